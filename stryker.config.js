@@ -4,7 +4,7 @@ export default {
   vitest: { configFile: 'vitest.stryker.config.ts' },
   mutate: [
     'src/{access,features/classes,inventory,proxmox}/**/*.ts',
-    'src/{features/*/plan,features/replication/policy,graphql/sql}/**/*.ts',
+    'src/{features/*/plan,features/replication/policy,graphql/reads}/**/*.ts',
   ],
   reporters: ['clear-text', 'progress'],
   dryRunTimeoutMinutes: 20,

@@ -1,4 +1,4 @@
-/** Prisma generator for the table and column names of each model, which Prisma Client does not expose. */
+/** Prisma generator for the table names of each model, which Prisma Client does not expose. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import helper from '@prisma/generator-helper';
@@ -11,9 +11,8 @@ helper.generatorHandler({
     const tables = dmmf.datamodel.models.map((model) => ({
       model: model.name,
       name: model.dbName ?? model.name,
-      columns: Object.fromEntries(model.fields.map(({ name, dbName }) => [name, dbName ?? name])),
     }));
-    const type = '{ model: string; name: string; columns: Record<string, string> }[]';
+    const type = '{ model: string; name: string }[]';
     await mkdir(dirname(file), { recursive: true });
     await writeFile(file, `export const tableNames: ${type} = ${JSON.stringify(tables, null, 2)};\n`);
   },

@@ -1,5 +1,5 @@
 import { AccessRole } from '../../prisma/generated/sqlite/enums.ts';
-import type { AccessScope } from '../store/sql/access-scope.ts';
+import type { AccessScope } from '../store/access-scope.ts';
 
 /** Roles in ascending order. Each role includes the permissions of the preceding ones. */
 export const roles = [AccessRole.VIEWER, AccessRole.OPERATOR, AccessRole.ADMIN] as const;

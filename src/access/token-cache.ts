@@ -1,7 +1,7 @@
 import type { Clock } from '../lib/clock.ts';
 import { isUnchanged, type TableVersions } from '../store/revision.ts';
-import { resolveTableNames } from '../store/sql/tables.ts';
 import type { Store } from '../store/store.ts';
+import { resolveTableNames } from '../store/tables.ts';
 import type { Logger } from '../telemetry/logger.ts';
 import { parseTokenClusters, type StoredToken } from './token.ts';
 

@@ -36,7 +36,7 @@ export function parseId(type: string, id: string): number {
   );
 }
 
-export interface IdArguments {
+interface IdArguments {
   readonly id?: string | null;
   readonly databaseId?: number | null;
 }
@@ -49,6 +49,16 @@ export function parseIdArguments(type: string, { id, databaseId }: IdArguments):
   if (typeof databaseId !== 'number') return isNullish(id) ? undefined : parseId(type, id);
   if (isNullish(id)) return databaseId;
   throw new RequestError('BAD_USER_INPUT', 'Specify either "id" or "databaseId", not both.');
+}
+
+/**
+ * Returns the row ID given by `id` or `databaseId`. `label` names the type in error messages.
+ * @throws {RequestError} `BAD_USER_INPUT` unless exactly one of them is set and valid.
+ */
+export function requireIdArgument(type: string, label: string, args: IdArguments): number {
+  const id = parseIdArguments(type, args);
+  if (id !== undefined) return id;
+  throw new RequestError('BAD_USER_INPUT', `Specify the ${label} by "id" or "databaseId".`);
 }
 
 function isNullish(value: unknown): value is null | undefined {

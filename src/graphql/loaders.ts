@@ -1,5 +1,4 @@
 import DataLoader from 'dataloader';
-import { z } from 'zod';
 import type {
   HubEvent,
   Prisma,
@@ -15,32 +14,46 @@ import {
   type Placement,
   type RunWait,
 } from '../features/replication/index.ts';
-import { isReplicaOf, isSourceOf } from '../inventory/lineage/sql.ts';
+import {
+  formatAddress,
+  isReplicaOf,
+  isSourceOf,
+  listCopyConditions,
+  listSourceConditions,
+} from '../inventory/lineage/relatives.ts';
 import type { Clock } from '../lib/clock.ts';
-import { RowRef } from '../store/sql/row-ref.ts';
-import { join, sql } from '../store/sql/sql.ts';
 import type { Store } from '../store/store.ts';
 import type { Services } from './services.ts';
-import type { LinkRead } from './sql/descriptors.ts';
-import { loadKeyed, writeOrder, type RowsToLoad } from './sql/rows.ts';
 
-/** A row ID and the Prisma selection to load. */
-interface LoaderKey<Query = TemplateQuery> {
+/** The relations to load with a template, which Pothos derives from the GraphQL selection. */
+interface TemplateQuery {
+  include?: Prisma.TemplateInclude;
+}
+
+interface StepQuery {
+  include?: Prisma.ReplicationStepInclude;
+}
+
+interface RowKey<Query> {
   readonly id: number;
   readonly query: Query;
 }
 
-interface StepQuery {
-  select?: Prisma.ReplicationStepSelect;
+interface LineageKey {
+  readonly template: Template;
+  readonly query: TemplateQuery;
 }
 
 /** Per-request loaders that batch lookups by ID to avoid N+1 queries. */
 export interface Loaders {
-  /** Loads the original of a replica as a one-item list, or an empty list if the original is unknown. */
-  readonly sources: DataLoader<LoaderKey, Template[]>;
-  readonly replicas: DataLoader<LoaderKey, Template[]>;
-  readonly templates: DataLoader<LoaderKey, Template | null>;
-  readonly steps: DataLoader<LoaderKey<StepQuery>, ReplicationStep | null>;
+  /** Loads the original of a replica. If several rows match, the lowest ID is used, as in the REST API. */
+  readonly source: DataLoader<LineageKey, Template | null>;
+  /** Loads the replicas and class templates of a template, sorted by ID. */
+  readonly replicas: DataLoader<LineageKey, Template[]>;
+  readonly templates: DataLoader<RowKey<TemplateQuery>, Template | null>;
+  readonly steps: DataLoader<RowKey<StepQuery>, ReplicationStep | null>;
+  /** Loads the `measures` column of a cluster, which would otherwise be parsed once per node and storage. */
+  readonly measures: DataLoader<string, unknown>;
   /** Loads the replication status of an original template on each node, by template ID. */
   readonly placements: DataLoader<number, Placement[]>;
   readonly change: DataLoader<number, TemplateChange | null>;
@@ -64,14 +77,25 @@ interface LoaderOptions {
 
 export function createLoaders({ store, services, clock }: LoaderOptions): Loaders {
   return {
-    sources: createLinkLoader(store, sourceLink),
-    replicas: createLinkLoader(store, replicaLink),
+    source: createQueryLoader<LineageKey, Template | null>(
+      (keys, query) => loadSources(store, keys, query),
+      null,
+    ),
+    replicas: createQueryLoader<LineageKey, Template[]>(
+      (keys, query) => loadReplicas(store, keys, query),
+      [],
+    ),
     templates: createRowLoader<TemplateQuery, Template>((query, where) =>
       store.prisma.template.findMany({ ...query, where }),
     ),
     steps: createRowLoader<StepQuery, ReplicationStep>((query, where) =>
       store.prisma.replicationStep.findMany({ ...query, where }),
     ),
+    measures: createLoader<string, unknown>(async (ids) => {
+      const where = { id: { in: [...new Set(ids)] } };
+      const clusters = await store.prisma.cluster.findMany({ where, select: { id: true, measures: true } });
+      return new Map(clusters.map(({ id, measures }) => [id, measures]));
+    }, {}),
     placements: createLoader<number, Placement[]>(
       (ids) => readPlacements(store.prisma, { id: { in: [...ids] } }),
       [],
@@ -116,7 +140,7 @@ function createLoader<Key, Value>(
 }
 
 function createIdLoader<Row extends { id: number }>(
-  load: (rows: RowsToLoad<number>) => Promise<Row[]>,
+  load: (rows: { where: { id: { in: number[] } } }) => Promise<Row[]>,
 ): DataLoader<number, Row | null> {
   return createLoader<number, Row | null>(async (ids) => {
     const rows = await load({ where: { id: { in: [...ids] } } });
@@ -124,87 +148,48 @@ function createIdLoader<Row extends { id: number }>(
   }, null);
 }
 
-function createLinkLoader(store: Store, link: LinkRead): DataLoader<LoaderKey, Template[]> {
-  return createQueryLoader<TemplateQuery, Template[]>(
-    (ids, query) => findLinked(store, link, { ids, query }),
-    [],
-  );
-}
-
 /** Creates a loader that fetches rows by ID with a Prisma selection. */
 function createRowLoader<Query extends object, Row extends { id: number }>(
   load: (query: Query, where: { id: { in: number[] } }) => Promise<Row[]>,
-): DataLoader<LoaderKey<Query>, Row | null> {
-  return createQueryLoader<Query, Row | null>(
-    (ids, query) =>
-      loadKeyed(
-        ids.map((id) => ({ id })),
-        ({ where }) => load(query, where),
-      ),
-    null,
-  );
+): DataLoader<RowKey<Query>, Row | null> {
+  return createQueryLoader<RowKey<Query>, Row | null>(async (keys, query) => {
+    const rows = await load(query, { id: { in: [...new Set(keys.map(({ id }) => id))] } });
+    const byId = new Map(rows.map((row) => [row.id, row]));
+    return keys.map(({ id }) => byId.get(id));
+  }, null);
 }
 
-/** Creates a loader that groups its keys by Prisma selection and runs one query per group. */
-function createQueryLoader<Query extends object, Value>(
-  loadMany: (ids: readonly number[], query: Query) => Promise<ReadonlyMap<number, Value>>,
+/** Creates a loader that runs one query per Prisma selection. `loadMany` returns values in the order of its keys. */
+function createQueryLoader<Key extends { readonly query: object }, Value>(
+  loadMany: (keys: readonly Key[], query: Key['query']) => Promise<(Value | undefined)[]>,
   missing: Value,
-): DataLoader<LoaderKey<Query>, Value> {
-  return createLoader<LoaderKey<Query>, Value>(async (keys) => {
-    const results = new Map<LoaderKey<Query>, Value>();
+): DataLoader<Key, Value> {
+  return createLoader<Key, Value>(async (keys) => {
+    const results = new Map<Key, Value>();
     for (const group of Map.groupBy(keys, ({ query }) => JSON.stringify(query)).values()) {
-      const [first] = group;
-      if (!first) continue;
-      const found = await loadMany([...new Set(group.map(({ id }) => id))], first.query);
-      for (const key of group) results.set(key, found.get(key.id) ?? missing);
+      const values = group[0] ? await loadMany(group, group[0].query) : [];
+      for (const [index, key] of group.entries()) results.set(key, values[index] ?? missing);
     }
     return results;
   }, missing);
 }
 
-/** Joins a replica to its original. If several rows match, the lowest ID is used, as in the REST API. */
-export const sourceLink: LinkRead = {
-  kind: 'link',
-  model: 'Template',
-  orders: [{ column: 'id', direction: 'asc' }],
-  where: isSourceOf,
-};
-
-/** The join from a template to its replicas and class templates. Results are sorted by ID. */
-export const replicaLink: LinkRead = {
-  kind: 'link',
-  model: 'Template',
-  orders: [{ column: 'id', direction: 'asc' }],
-  where: isReplicaOf,
-};
-
-/** The Prisma selection that Pothos derives from a GraphQL field. */
-export interface TemplateQuery {
-  select?: Prisma.TemplateSelect;
+async function loadSources({ prisma }: Store, keys: readonly LineageKey[], query: TemplateQuery) {
+  const copies = keys.map(({ template }) => template);
+  const where = { OR: listSourceConditions(copies) };
+  const found = await prisma.template.findMany({ ...query, where, orderBy: { id: 'asc' } });
+  const byAddress = Map.groupBy(found, (source) => formatAddress(source, source.vmid));
+  return copies.map((copy) =>
+    byAddress.get(formatAddress(copy, copy.sourceVmid))?.find((source) => isSourceOf(source, copy)),
+  );
 }
 
-const pairList = z.array(z.object({ origin: z.number(), id: z.number() }));
-
-/** Finds the IDs of related templates in one statement, then loads the selected fields with Prisma. */
-async function findLinked(
-  store: Store,
-  link: LinkRead,
-  { ids, query }: { ids: readonly number[]; query: TemplateQuery },
-): Promise<Map<number, Template[]>> {
-  const origin = new RowRef(store, 'Template', 'o');
-  const row = new RowRef(store, link.model, 't');
-  const pairs = pairList.parse(
-    await store.prisma.$queryRaw(
-      sql`SELECT ${origin.column('id')} AS origin, ${row.column('id')} AS id FROM ${origin.from} CROSS JOIN ${row.from}
-          WHERE ${origin.column('id')} IN (${join([...ids])}) AND ${link.where(row, origin)} ORDER BY ${writeOrder(link.orders, row)}`,
-    ),
-  );
-  const select = query.select ? { ...query.select, id: true } : undefined;
-  const rows = await loadKeyed(pairs, (args) =>
-    store.prisma.template.findMany({ ...(select ? { select } : {}), ...args }),
-  );
-  const byOrigin = Map.groupBy(pairs, (pair) => pair.origin);
-  return new Map(
-    [...byOrigin].map(([id, linked]) => [id, linked.flatMap((pair) => rows.get(pair.id) ?? [])]),
+async function loadReplicas({ prisma }: Store, keys: readonly LineageKey[], query: TemplateQuery) {
+  const sources = keys.map(({ template }) => template);
+  const where = { OR: listCopyConditions(sources) };
+  const found = await prisma.template.findMany({ ...query, where, orderBy: { id: 'asc' } });
+  const byAddress = Map.groupBy(found, (copy) => formatAddress(copy, copy.sourceVmid));
+  return sources.map((source) =>
+    byAddress.get(formatAddress(source, source.vmid))?.filter((copy) => isReplicaOf(copy, source)),
   );
 }

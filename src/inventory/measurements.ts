@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import { asRecord } from '../store/sql/json-codec.ts';
 import type { ClusterObservation } from './observation.ts';
 
 const measurementSchema = z.object({
@@ -50,12 +49,7 @@ export function mergeMeasurements(
   };
 }
 
-/** Validates a stored measurement. Returns an empty object if there is none. */
-export function parseMeasurement(measure: unknown): Measurement {
-  return measurementSchema.parse(measure ?? {});
-}
-
-/** Returns the stored usage figures of a node or storage. */
+/** Returns the stored usage figures of a node or storage, or an empty object if there are none. */
 export function findMeasurement(measures: unknown, measured: MeasuredResource): Measurement {
-  return parseMeasurement(asRecord(measures)[formatMeasurementKey(measured)]);
+  return measurementSchema.parse(Reflect.get(Object(measures), formatMeasurementKey(measured)) ?? {});
 }

@@ -1,7 +1,7 @@
 /** Lookups that tell clients which template to clone. They return only templates that are safe to clone. */
 import type { Prisma, Template } from '../../prisma/generated/sqlite/client.ts';
 import type { Database } from '../store/database.ts';
-import { isSameCluster } from './lineage/sql.ts';
+import { isSameCluster, listCopyConditions } from './lineage/relatives.ts';
 
 /** Identifies a cluster. As in the REST API, `clusterId` takes precedence over `clusterIp`. */
 export interface ClusterFilter {
@@ -76,19 +76,8 @@ export async function findTemplatesByName(
     where: { ...inCluster, name, isReplica: false, isClassTemplate: false, state: { not: 'MISSING' } },
     select: { vmid: true, clusterId: true, clusterIp: true },
   });
-  const replicas = [
-    ...Map.groupBy(originals, ({ clusterId, clusterIp }) => clusterId ?? clusterIp).values(),
-  ].map((group) => ({
-    ...attachedReplica,
-    ...whereSameCluster(group[0]),
-    sourceVmid: { in: group.map(({ vmid }) => vmid) },
-  }));
+  const replicas = listCopyConditions(originals).map((copy) => ({ ...attachedReplica, ...copy }));
   return findServable(prisma, { ...inCluster, OR: [{ name }, ...replicas] });
-}
-
-/** Legacy rows of unconfigured clusters have no cluster ID and are matched by address. */
-function whereSameCluster({ clusterId = null, clusterIp = null }: ClusterFilter = {}) {
-  return clusterId === null ? { clusterId, clusterIp } : { clusterId };
 }
 
 /** The locations of an original and its replicas. */

@@ -3,8 +3,8 @@ import { z } from 'zod';
 import { getDatamodel } from '../../prisma/generated/pothos/types.ts';
 import type { Database } from './database.ts';
 import { DatabaseError } from './errors.ts';
-import { resolveTableNames, type Tables } from './sql/tables.ts';
 import type { Store } from './store.ts';
+import { resolveTableNames, type Tables } from './tables.ts';
 
 export interface StoreCopyOptions {
   readonly from: Store;
@@ -129,7 +129,7 @@ function listModels(tables: Tables): CopiedModel[] {
   const add = (model: string) => {
     if (ordered.has(model)) return;
     for (const relation of tables.get(model)?.relations.values() ?? [])
-      if (relation.from !== 'id' && relation.model !== model) add(relation.model);
+      if (relation.hasForeignKey && relation.model !== model) add(relation.model);
     ordered.add(model);
   };
   for (const model of tables.keys()) add(model);

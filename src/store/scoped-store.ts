@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
-import { getTableScope, type TableScope, type AccessScope } from './sql/access-scope.ts';
-import type { Relation, Tables } from './sql/tables.ts';
+import { getTableScope, type TableScope, type AccessScope } from './access-scope.ts';
 import type { Store } from './store.ts';
+import type { Relation, Tables } from './tables.ts';
 
 const readOperations: ReadonlySet<string> = new Set([
   'aggregate',
@@ -15,9 +15,7 @@ const readOperations: ReadonlySet<string> = new Set([
   'groupBy',
 ]);
 
-/**
- * Creates a read-only store whose Prisma queries and generated SQL return only rows within the access scope.
- */
+/** Creates a read-only store whose Prisma queries return only rows within the access scope. Raw SQL is not restricted. */
 export function createScopedStore(store: Store, scope: AccessScope): Store {
   const { prisma, tables } = store;
   const context = { tables, scope };
@@ -37,14 +35,18 @@ function createScopedClient(prisma: PrismaClient, context: ScopeContext): Prisma
             throw new TypeError(
               `Cannot run ${operation}: a store that is restricted to a caller's access scope is read-only`,
             );
-          const narrowed = applyRowFilter(args, getRowFilter(model, context));
+          const filter = getRowFilter(model, context);
           // A caller with access to all clusters may read every related row.
-          if (context.scope.clusters === null) return query(narrowed);
-          return hideInaccessibleRelations(
-            await query(scopeRelations(narrowed, model, context)),
-            model,
-            context,
-          );
+          if (context.scope.clusters === null) return query(applyRowFilter(args, filter));
+          const nested = scopeRelations(args, model, context);
+          // Prisma batches `findUnique` calls only if they filter by key alone, so check the row afterwards.
+          // An inaccessible row falls through to the filtered query, which reports it as missing.
+          if (operation.startsWith('findUnique')) {
+            const row: unknown = await query(selectScopeColumn(nested, filter));
+            if (row === null || matchesFilter(row, filter))
+              return hideInaccessibleRelations(row, model, context);
+          }
+          return hideInaccessibleRelations(await query(applyRowFilter(nested, filter)), model, context);
         },
       },
     },
@@ -53,12 +55,20 @@ function createScopedClient(prisma: PrismaClient, context: ScopeContext): Prisma
   return scoped as unknown as PrismaClient;
 }
 
+/**
+ * Returns the conditions that restrict a model to the accessible rows. The scoped client adds them to queries
+ * and selections itself, but a relation filter in `where` must include them.
+ */
+export function getScopeCondition({ tables, scope }: Store, model: string): object[] {
+  const filter = scope ? getRowFilter(model, { tables, scope }) : 'all';
+  return filter === 'all' ? [] : [{ [filter.column]: { in: [...filter.values] } }];
+}
+
 const selectionSchema = z.looseObject({
   select: z.record(z.string(), z.unknown()).nullish(),
   include: z.record(z.string(), z.unknown()).nullish(),
 });
 type SelectionArgs = z.output<typeof selectionSchema>;
-const rowSchema = z.record(z.string(), z.unknown());
 
 export interface ScopeContext {
   readonly tables: Tables;
@@ -108,28 +118,30 @@ function scopeRelation(
   const filter = getRowFilter(model, context);
   if (isList) return applyRowFilter(inner, filter);
   // Prisma cannot filter to-one relations, so select the column that `hideInaccessibleRelations` checks.
-  if (filter === 'all' || !inner.select) return inner;
-  return { ...inner, select: { ...inner.select, [filter.column]: true } };
+  return selectScopeColumn(inner, filter);
 }
 
-/** Replaces to-one relations outside the access scope with null. */
+function selectScopeColumn<Args extends object>(args: Args, filter: RowFilter): Args {
+  const { select } = selectionSchema.parse(args);
+  return filter === 'all' || !select ? args : { ...args, select: { ...select, [filter.column]: true } };
+}
+
+/** Replaces to-one relations outside the access scope with null. Modifies the rows, to avoid copying long lists. */
 function hideInaccessibleRelations(found: unknown, model: string, context: ScopeContext): unknown {
   if (Array.isArray(found)) return found.map((row) => hideInaccessibleRelations(row, model, context));
-  const relations = context.tables.get(model)?.relations;
-  if (typeof found !== 'object' || found === null || !relations) return found;
-  const visible = Object.entries(found).map(([name, value]: [string, unknown]) => {
-    const relation = relations.get(name);
-    if (!relation || value === null) return [name, value];
-    const isVisible =
-      relation.isList || matchesFilter(rowSchema.parse(value), getRowFilter(relation.model, context));
-    return [name, isVisible ? hideInaccessibleRelations(value, relation.model, context) : null];
-  });
-  return Object.fromEntries(visible);
+  if (typeof found !== 'object' || found === null) return found;
+  for (const [name, relation] of context.tables.get(model)?.relations ?? []) {
+    const related: unknown = Reflect.get(found, name);
+    if (!related) continue;
+    if (relation.isList || matchesFilter(related, getRowFilter(relation.model, context)))
+      hideInaccessibleRelations(related, relation.model, context);
+    else Reflect.set(found, name, null);
+  }
+  return found;
 }
 
-function matchesFilter(row: Readonly<Record<string, unknown>>, filter: RowFilter): boolean {
-  if (filter === 'all') return true;
-  return filter.values.some((value) => value === row[filter.column]);
+function matchesFilter(row: unknown, filter: RowFilter): boolean {
+  return filter === 'all' || filter.values.some((value) => value === Reflect.get(Object(row), filter.column));
 }
 
 const whereSchema = z.looseObject({ AND: z.unknown().optional() });

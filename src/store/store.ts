@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
 import { createVault, openKeyFile, type KeySource, type Vault } from '../lib/vault.ts';
+import type { AccessScope } from './access-scope.ts';
 import { noNotifications, type Notifications, type StoreBackend } from './backend.ts';
 import type { ChangeFeed } from './change-feed.ts';
 import { parseDatabaseUrl, type DatabaseLocation } from './database-url.ts';
@@ -9,14 +10,13 @@ import { DatabaseError, explainPostgresqlError, explainSqliteError } from './err
 import { readBundledMigrations } from './migrations.ts';
 import { retryTransaction } from './retry.ts';
 import type { Revision } from './revision.ts';
-import type { AccessScope } from './sql/access-scope.ts';
-import { readTables, type Tables } from './sql/tables.ts';
+import { readTables, type Tables } from './tables.ts';
 
 /** An open Template Hub database. */
 export interface Store {
   readonly prisma: PrismaClient;
   readonly provider: DatabaseLocation['provider'];
-  /** Table metadata for generating SQL. */
+  /** The columns and relations of each Prisma model. */
   readonly tables: Tables;
   /** The caller's access scope. Without a scope, all rows are accessible. */
   readonly scope?: AccessScope;

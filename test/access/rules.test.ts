@@ -18,7 +18,7 @@ import {
   validateToken,
   type StoredToken,
 } from '../../src/access/token.ts';
-import { getTableScope } from '../../src/store/sql/access-scope.ts';
+import { getTableScope } from '../../src/store/access-scope.ts';
 
 describe('the token codec', () => {
   it('parses a formatted token back into its ID and secret', () => {
@@ -118,7 +118,7 @@ test.each([
 ])(
   'getTableScope limits access to the %s table for a caller that is restricted to one cluster',
   (model, names, expected) => {
-    const column = { name: '', type: 'String', isEnum: false, nullable: false };
+    const column = { type: 'String', nullable: false };
     const table = { model, columns: new Map(names.map((name) => [name, column])) };
     expect(getTableScope(table, getAccessScope({ role: 'ADMIN', clusters: ['lab'] }))).toEqual(expected);
     expect(getTableScope(table, getAccessScope({ role: 'ADMIN', clusters: null }))).toBe('all');

@@ -174,6 +174,15 @@ describe('authorization', () => {
     },
   );
 
+  test('a relation filter does not match a class that is hidden from the caller', async () => {
+    const templates = { create: { name: 'imported', vmid: 8004, clusterId: 'cluster1' } };
+    await hub.store.prisma.class.create({ data: { name: 'hidden', clusterId: 'cluster2', templates } });
+    const query = '{ templates(where: { class: { name: { eq: "hidden" } } }) { totalCount } }';
+    expect(await run(query, restricted)).toEqual({ data: { templates: { totalCount: 0 } } });
+    for (const caller of permitted)
+      expect(await run(query, caller)).toEqual({ data: { templates: { totalCount: 1 } } });
+  });
+
   test.each(['OR: []', 'AND: [{ OR: [] }]'])(
     'the filter %s matches no templates because its OR list is empty',
     async (filter) => {

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
 import { startHub, type StartedHub } from '../server/start-hub.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
-import { filters } from './sql/filter-arbitrary.ts';
+import { filters } from './reads/filter-arbitrary.ts';
 
 const cases = z
   .array(z.object({ path: z.string(), status: z.number(), body: z.unknown() }))

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate as nextTick } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { prepareStatement, sql } from '../../src/store/sql/sql.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
 import { createTestDatabase } from '../support/database.ts';
 
@@ -49,8 +48,7 @@ it('Prisma queries do not return uncommitted rows from a concurrent transaction'
 });
 
 it('raw SQL queries do not return uncommitted rows from a concurrent transaction', async () => {
-  const statement = prepareStatement(sql`SELECT id FROM clusters LIMIT ${5}`, store.provider);
-  const read = () => store.prisma.$queryRawUnsafe(statement.text, ...statement.bind([]));
+  const read = () => store.prisma.$queryRaw`SELECT id FROM clusters`;
   expect(await duringRollback(read)).toEqual([]);
   await store.prisma.cluster.create(cluster('committed'));
   expect(await read()).toEqual([{ id: 'committed' }]);

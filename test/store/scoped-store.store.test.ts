@@ -51,6 +51,14 @@ test('a cluster-scoped store hides the rows of other clusters in to-many relatio
 
 test('a cluster-scoped store hides the rows of other clusters in top-level queries', async () => {
   expect(await prisma.class.findUnique({ where: { id: classIds.theirs } })).toBeNull();
+  const select = { name: true };
+  expect(await prisma.class.findUnique({ where: { id: classIds.theirs }, select })).toBeNull();
+  await expect(
+    prisma.class.findUniqueOrThrow({ where: { id: classIds.theirs }, select }),
+  ).rejects.toMatchObject({ code: 'P2025' });
+  expect(await prisma.class.findUniqueOrThrow({ where: { id: classIds.ours }, select })).toMatchObject({
+    name: 'our class',
+  });
   expect(await prisma.template.count()).toBe(2);
 });
 

@@ -10,9 +10,8 @@ import { describeCaller, hasRole, isHubAdmin } from '../../access/caller.ts';
 import type { GraphqlContext } from '../context.ts';
 import { RequestError } from '../errors.ts';
 import { parseGlobalId } from '../ids.ts';
-import { describeRoot } from '../sql/descriptors.ts';
-import { pageSize } from '../sql/pagination.ts';
-import { auditPlugin, columnsPlugin, idempotencyPlugin } from './plugins.ts';
+import { pageSize } from '../reads/pagination.ts';
+import { auditPlugin, idempotencyPlugin } from './plugins.ts';
 
 /** Assumed length of an unpaginated list in cost estimates. */
 const listCost = 5;
@@ -42,15 +41,7 @@ export const builder = new SchemaBuilder<{
   };
 }>({
   // The first plugin wraps the others, so the audit log sees denied mutations and unmodified inputs.
-  plugins: [
-    auditPlugin,
-    ScopeAuthPlugin,
-    idempotencyPlugin,
-    ComplexityPlugin,
-    RelayPlugin,
-    PrismaPlugin,
-    columnsPlugin,
-  ],
+  plugins: [auditPlugin, ScopeAuthPlugin, idempotencyPlugin, ComplexityPlugin, RelayPlugin, PrismaPlugin],
   defaultFieldNullability: false,
   // Scopes authorize actions. Row visibility is enforced by the caller's scoped store.
   scopeAuth: {
@@ -102,7 +93,6 @@ export const builder = new SchemaBuilder<{
     nodeQueryOptions: {
       description: 'Returns the object that has the given global ID, or null if not found.',
       args: { id: { description: 'A global ID.' } },
-      extensions: describeRoot({ kind: 'node' }),
     },
     nodesQueryOptions: false,
   },

@@ -1,5 +1,5 @@
 import type { InputRef } from '@pothos/core';
-import type { FilterFields, Where } from '../sql/filters.ts';
+import type { FilterFields, Where } from '../reads/filters.ts';
 import { builder } from './builder.ts';
 import * as enums from './enums.ts';
 

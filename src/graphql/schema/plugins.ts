@@ -1,12 +1,11 @@
 import { hash } from 'node:crypto';
 import SchemaBuilder, { BasePlugin, type PothosOutputFieldConfig, type SchemaTypes } from '@pothos/core';
-import { defaultFieldResolver, type GraphQLFieldResolver } from 'graphql';
+import type { GraphQLFieldResolver } from 'graphql';
 import { z } from 'zod';
 import type { AuditResult } from '../../access/audit-log.ts';
 import { isValidIdempotencyKey } from '../../store/idempotency.ts';
 import type { GraphqlContext } from '../context.ts';
 import { RequestError } from '../errors.ts';
-import { exposesColumn } from '../sql/descriptors.ts';
 
 /** The parts of a mutation payload that the audit log records. */
 const payload = z.object({
@@ -26,7 +25,6 @@ declare global {
   namespace PothosSchemaTypes {
     interface Plugins<Types extends SchemaTypes> {
       audit: AuditPlugin<Types>;
-      columns: ColumnsPlugin<Types>;
       idempotency: IdempotencyPlugin<Types>;
     }
   }
@@ -88,20 +86,3 @@ class IdempotencyPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
 
 export const idempotencyPlugin = 'idempotency';
 SchemaBuilder.registerPlugin(idempotencyPlugin, IdempotencyPlugin);
-
-/**
- * Tells the SQL planner that each Prisma field with the default resolver reads the column of the same name.
- * If the names differ, the field must use `exposesColumn`.
- */
-class ColumnsPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
-  override onOutputFieldConfig(field: PothosOutputFieldConfig<Types>): PothosOutputFieldConfig<Types> {
-    if (field.kind !== 'PrismaObject' || field.resolve !== defaultFieldResolver) return field;
-    // The planner does not check scopes, so protected fields are left to their resolvers.
-    const type = this.buildCache.getTypeConfig(field.parentType, 'Object');
-    if (field.pothosOptions.authScopes || type.pothosOptions.authScopes) return field;
-    return { ...field, extensions: { ...exposesColumn(field.name), ...field.extensions } };
-  }
-}
-
-export const columnsPlugin = 'columns';
-SchemaBuilder.registerPlugin(columnsPlugin, ColumnsPlugin);

@@ -8,8 +8,8 @@ import {
 } from '../../features/status/index.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { isUnchanged, type TableVersions } from '../../store/revision.ts';
-import { resolveTableNames } from '../../store/sql/tables.ts';
 import type { Store } from '../../store/store.ts';
+import { resolveTableNames } from '../../store/tables.ts';
 
 export interface MetricSample {
   readonly labels: Readonly<Record<string, string>>;

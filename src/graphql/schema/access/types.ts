@@ -1,13 +1,11 @@
+import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
 import * as stored from '../../../../prisma/generated/sqlite/enums.ts';
 import { localAdmin, type Caller } from '../../../access/caller.ts';
 import { getTokenState, parseTokenClusters } from '../../../access/token.ts';
-import { all, sql } from '../../../store/sql/sql.ts';
-import { nodeOptions } from '../../sql/fields.ts';
-import { writeOperators } from '../../sql/filters.ts';
-import { pageComplexity, totalCountField, type PageArguments, type PagedList } from '../../sql/pagination.ts';
-import { resolvePage } from '../../sql/resolvers.ts';
-import { equalColumns } from '../../sql/rows.ts';
+import { validateFilterValues } from '../../reads/filters.ts';
+import { newestFirst, pageComplexity, resolvePage, totalCountField } from '../../reads/pagination.ts';
 import { builder } from '../builder.ts';
+import { nodeOptions } from '../fields.ts';
 
 export const AccessRole = builder.enumType(stored.AccessRole, {
   name: 'AccessRole',
@@ -32,7 +30,8 @@ const ApiTokenState = builder.enumType('ApiTokenState', {
 });
 
 export const ApiTokenRef = builder.prismaNode('ApiToken', {
-  ...nodeOptions('ApiToken'),
+  ...nodeOptions,
+  select: {},
   authScopes: { hubAdmin: true },
   description: 'An API token. Its secret is returned only on creation or rotation.',
   fields: (t) => ({
@@ -77,13 +76,6 @@ export const ApiTokenRef = builder.prismaNode('ApiToken', {
   }),
 });
 
-const tokenList: PagedList<PageArguments, null> = {
-  model: 'ApiToken',
-  orders: () => [{ column: 'id', direction: 'asc' }],
-  read: () => null,
-  where: () => all([]),
-};
-
 builder.queryField('apiTokens', (t) =>
   t.connection(
     {
@@ -91,8 +83,7 @@ builder.queryField('apiTokens', (t) =>
       authScopes: { hubAdmin: true },
       complexity: pageComplexity,
       description: 'Lists API tokens, including revoked tokens, oldest first.',
-      resolve: (_parent, args, context, info) =>
-        resolvePage(tokenList, { args, context, info }, (rows) => context.prisma.apiToken.findMany(rows)),
+      resolve: (_parent, args, context, info) => resolvePage({ model: 'ApiToken' }, { args, context, info }),
     },
     {
       name: 'ApiTokenConnection',
@@ -139,7 +130,8 @@ const AuditOutcome = builder.enumType(stored.AuditOutcome, {
 });
 
 const AuditEventRef = builder.prismaNode('AuditEvent', {
-  ...nodeOptions('AuditEvent'),
+  ...nodeOptions,
+  select: {},
   authScopes: { hubAdmin: true },
   description: 'An audit log entry for an action that was performed or denied.',
   fields: (t) => ({
@@ -192,34 +184,6 @@ const AuditEventRef = builder.prismaNode('AuditEvent', {
   }),
 });
 
-interface AuditArguments extends PageArguments {
-  readonly actor?: string | null;
-  readonly action?: string | null;
-  readonly outcome?: stored.AuditOutcome | null;
-  readonly since?: Date | null;
-  readonly runId?: number | null;
-  readonly includeDryRuns?: boolean | null;
-}
-
-const auditList: PagedList<AuditArguments, Omit<AuditArguments, keyof PageArguments>> = {
-  model: 'AuditEvent',
-  orders: () => [{ column: 'id', direction: 'desc' }],
-  read: ({ actor, action, outcome, runId, since, includeDryRuns }) => ({
-    runId,
-    actor,
-    action,
-    outcome,
-    since,
-    includeDryRuns,
-  }),
-  where: ({ since, includeDryRuns, ...equal }, row) =>
-    all([
-      ...equalColumns(equal, row),
-      ...writeOperators({ gte: since }, row, 'at'),
-      ...(includeDryRuns ? [] : [sql`(NOT ${row.column('dryRun')} OR ${row.column('outcome')} = 'DENIED')`]),
-    ]),
-};
-
 builder.queryField('auditEvents', (t) =>
   t.connection(
     {
@@ -242,8 +206,18 @@ builder.queryField('auditEvents', (t) =>
         }),
       },
       description: 'Lists audit log entries, newest first.',
-      resolve: (_parent, args, context, info) =>
-        resolvePage(auditList, { args, context, info }, (rows) => context.prisma.auditEvent.findMany(rows)),
+      resolve: (_parent, args, context, info) => {
+        validateFilterValues({ since: args.since });
+        const where: Prisma.AuditEventWhereInput = {
+          actor: args.actor ?? undefined,
+          action: args.action ?? undefined,
+          outcome: args.outcome ?? undefined,
+          runId: args.runId ?? undefined,
+          at: { gte: args.since ?? undefined },
+          OR: args.includeDryRuns ? undefined : [{ dryRun: false }, { outcome: 'DENIED' }],
+        };
+        return resolvePage({ model: 'AuditEvent', where, orders: newestFirst }, { args, context, info });
+      },
     },
     {
       name: 'AuditEventConnection',

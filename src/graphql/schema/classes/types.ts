@@ -1,16 +1,13 @@
-import type { Class, Prisma } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
 import { canManage } from '../../../access/caller.ts';
 import { findIncompleteGuests, formatRoster, parseClassSettings } from '../../../features/classes/index.ts';
 import { readClassFailures, type ClassFailure } from '../../../features/status/index.ts';
-import { sql } from '../../../store/sql/sql.ts';
 import type { GraphqlContext } from '../../context.ts';
-import { describeField, describeRoot, exposesColumn, type RowsRead } from '../../sql/descriptors.ts';
-import { belongsTo, computed, defineLookupById, related, nodeOptions } from '../../sql/fields.ts';
-import { resolveList, resolveOne } from '../../sql/resolvers.ts';
-import { numberKeys } from '../../sql/rows.ts';
+import { requireIdArgument } from '../../ids.ts';
 import { builder } from '../builder.ts';
 import { splitList } from '../conversions.ts';
 import { ClassState, MachineRole, MachineState } from '../enums.ts';
+import { nodeOptions } from '../fields.ts';
 import { IncompleteGuestRef } from './plan.ts';
 
 const teacherMachine = { where: { role: 'TEACHER' }, orderBy: { id: 'asc' }, take: 1 } as const;
@@ -45,10 +42,11 @@ async function readStatus({ id, classId }: { id: number; classId: number }, cont
 }
 
 export const ClassMachineRef = builder.prismaNode('ClassMachine', {
-  ...nodeOptions('ClassMachine'),
+  ...nodeOptions,
+  select: {},
   description: 'A teacher or student VM in a class.',
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { extensions: exposesColumn('id'), description: 'Database ID.' }),
+    databaseId: t.exposeInt('id', { description: 'Database ID.' }),
     role: t.expose('role', {
       type: MachineRole,
       description: 'Whether the VM belongs to the teacher or a student.',
@@ -100,11 +98,11 @@ export const ClassMachineRef = builder.prismaNode('ClassMachine', {
 });
 
 export const ClassRef = builder.prismaNode('Class', {
-  ...nodeOptions('Class'),
+  ...nodeOptions,
+  select: {},
   description: 'A teaching class, consisting of base templates, a teacher VM and student VMs.',
   fields: (t) => ({
     databaseId: t.exposeInt('id', {
-      extensions: exposesColumn('id'),
       description: 'Database ID (`class_id` in the REST API).',
     }),
     name: t.exposeString('name', { description: 'Name of the class.' }),
@@ -118,7 +116,8 @@ export const ClassRef = builder.prismaNode('Class', {
     pool: t.exposeString('pool', { nullable: true, description: 'Proxmox resource pool of the class VMs.' }),
     nodes: t.stringList({
       description: 'Nodes that may host student VMs. An empty list allows all nodes.',
-      ...computed<Pick<Class, 'nodes'>, string[]>({ nodes: true }, ({ nodes }) => splitList(nodes)),
+      select: { nodes: true },
+      resolve: ({ nodes }) => splitList(nodes),
     }),
     vmidFirst: t.exposeInt('vmidFirst', {
       nullable: true,
@@ -133,37 +132,36 @@ export const ClassRef = builder.prismaNode('Class', {
     }),
     tags: t.stringList({
       description: 'Proxmox tags for the class VMs.',
-      ...computed<Pick<Class, 'tags'>, string[]>({ tags: true }, ({ tags }) => splitList(tags)),
+      select: { tags: true },
+      resolve: ({ tags }) => splitList(tags),
     }),
     createdAt: t.expose('createdAt', { type: 'DateTime', description: 'Creation time.' }),
     updatedAt: t.expose('updatedAt', { type: 'DateTime', description: 'Last modification time.' }),
     cluster: t.relation('cluster', {
-      ...belongsTo('cluster'),
       nullable: true,
       description: 'Cluster that hosts the class.',
     }),
     baseTemplates: t.relation('templates', {
-      ...related('templates', { where: { isClassTemplate: true }, orderBy: { id: 'asc' } }),
+      query: { where: { isClassTemplate: true }, orderBy: { id: 'asc' } },
       description: 'The base template and its replicas, sorted by database ID.',
     }),
     machines: t.relation('machines', {
-      ...related('machines', { orderBy: { id: 'asc' } }),
+      query: { orderBy: { id: 'asc' } },
       description: 'All teacher and student VMs.',
     }),
     students: t.relation('machines', {
-      ...related('machines', { where: { role: 'STUDENT' }, orderBy: byNumber }),
+      query: { where: { role: 'STUDENT' }, orderBy: byNumber },
       description: 'Student VMs, sorted by student number.',
     }),
     teacherMachine: t.field({
       type: ClassMachineRef,
       nullable: true,
       select: (_args, _context, nested) => ({ machines: nested(teacherMachine) }),
-      extensions: describeField({ kind: 'relation', relation: 'machines', query: teacherMachine }),
       description: 'The teacher VM, if any.',
       resolve: ({ machines }) => machines[0] ?? null,
     }),
     pendingRemovals: t.relation('leftoverGuests', {
-      ...related('leftoverGuests', { where: { state: 'PENDING_REMOVAL' }, orderBy: { vmid: 'asc' } }),
+      query: { where: { state: 'PENDING_REMOVAL' }, orderBy: { vmid: 'asc' } },
       description: 'Guests of the class that could not be removed yet. Removal is retried automatically.',
     }),
     incompleteGuests: t.field({
@@ -174,7 +172,7 @@ export const ClassRef = builder.prismaNode('Class', {
       resolve: ({ id }, _args, { prisma }) => findIncompleteGuests(prisma, id),
     }),
     runs: t.relation('runs', {
-      ...related('runs', { orderBy: { id: 'desc' }, take: maxRecentRuns }),
+      query: { orderBy: { id: 'desc' }, take: maxRecentRuns },
       description: `The ${maxRecentRuns} most recent runs, newest first.`,
     }),
   }),
@@ -196,14 +194,13 @@ builder.prismaObjectFields('Class', (t) => ({
   }),
   start: t.boolean({
     description: 'Whether student VMs are started after creation.',
-    ...computed<Pick<Class, 'settings'>, boolean>({ settings: true }, (row) => parseClassSettings(row).start),
+    select: { settings: true },
+    resolve: (row) => parseClassSettings(row).start,
   }),
   allowFullClones: t.boolean({
     description: 'Whether full clones are allowed if the storage does not support linked clones.',
-    ...computed<Pick<Class, 'settings'>, boolean>(
-      { settings: true },
-      (row) => parseClassSettings(row).allowFullClones,
-    ),
+    select: { settings: true },
+    resolve: (row) => parseClassSettings(row).allowFullClones,
   }),
   failures: t.field({
     type: [ClassFailureRef],
@@ -224,21 +221,6 @@ builder.prismaObjectFields('Class', (t) => ({
   }),
 }));
 
-const classById = defineLookupById('Class', 'class');
-
-const classesByName: RowsRead<object, object> = {
-  kind: 'list',
-  list: {
-    model: 'Class',
-    orders: [
-      { column: 'name', direction: 'asc' },
-      { column: 'id', direction: 'asc' },
-    ],
-    where: () => sql`TRUE`,
-  },
-  read: () => ({}),
-};
-
 builder.queryFields((t) => ({
   class: t.prismaField({
     type: 'Class',
@@ -247,20 +229,14 @@ builder.queryFields((t) => ({
       id: t.arg.id({ description: 'Global ID or database ID of the class.' }),
       databaseId: t.arg.int({ description: 'Database ID of the class, as an alternative to `id`.' }),
     },
-    extensions: describeRoot(classById),
     description: 'Returns a class by ID, or null if not found.',
-    resolve: (query, _parent, args, { prisma, store }) =>
-      resolveOne(classById, { args, store, keys: numberKeys }, (rows) =>
-        prisma.class.findMany({ ...query, ...rows }),
-      ),
+    resolve: (query, _parent, args, { prisma }) =>
+      prisma.class.findUnique({ ...query, where: { id: requireIdArgument('Class', 'class', args) } }),
   }),
   classes: t.prismaField({
     type: ['Class'],
-    extensions: describeRoot(classesByName),
     description: 'Lists all classes, sorted by name.',
-    resolve: (query, _parent, args, { prisma, store }) =>
-      resolveList(classesByName, { args, store, keys: numberKeys }, (rows) =>
-        prisma.class.findMany({ ...query, ...rows }),
-      ),
+    resolve: (query, _parent, _args, { prisma }) =>
+      prisma.class.findMany({ ...query, orderBy: [{ name: 'asc' }, { id: 'asc' }] }),
   }),
 }));

@@ -1,39 +1,14 @@
 import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
-import { findMeasurement, parseMeasurement, type Measurement } from '../../../inventory/measurements.ts';
-import type { RowRef } from '../../../store/sql/row-ref.ts';
-import { raw, sql, type Sql, type SqlValue } from '../../../store/sql/sql.ts';
-import { describeField, describeRoot, exposesColumn, type RowsRead } from '../../sql/descriptors.ts';
-import { belongsTo, related, nodeOptions } from '../../sql/fields.ts';
-import { resolveList, resolveOne } from '../../sql/resolvers.ts';
-import { stringKeys } from '../../sql/rows.ts';
+import { findMeasurement, type MeasuredResource } from '../../../inventory/measurements.ts';
+import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
 import { ClusterStatus, GuestKind, LeftoverGuestRole, LeftoverGuestState, NodeState } from '../enums.ts';
+import { nodeOptions } from '../fields.ts';
 import { ReplicationPolicyRef } from '../replication/policy.ts';
 
-/** A node or storage row, joined to the cluster column that stores memory and disk usage. */
-interface MeasuredRow {
-  readonly name: string;
-  readonly node?: string;
-  readonly cluster: { readonly measures: unknown };
-}
-
-const selectMeasurements = { cluster: { select: { measures: true } } } as const;
-
-/**
- * Returns the options for a node or storage field whose value is stored in the cluster's `measures` JSON
- * column.
- */
-function measurementField<Value>(getValue: (measure: Measurement) => Value) {
-  return {
-    resolve: ({ cluster, ...row }: MeasuredRow) => getValue(findMeasurement(cluster.measures, row)),
-    extensions: {
-      ...describeField({
-        kind: 'subquery',
-        write: writeMeasure,
-        finish: (found) => getValue(parseMeasurement(found)),
-      }),
-    },
-  };
+/** Reads the usage figures of a node or storage from its cluster's `measures` column. */
+async function readMeasurement(row: MeasuredResource & { clusterId: string }, { loaders }: GraphqlContext) {
+  return findMeasurement(await loaders.measures.load(row.clusterId), row);
 }
 
 function toBytes(bytes: number | null | undefined): bigint | null {
@@ -44,22 +19,9 @@ function toTime(text: string | null | undefined): Date | null {
   return text === null || text === undefined ? null : new Date(text);
 }
 
-function writeMeasure(row: RowRef): Sql {
-  const { other, condition } = row.follow('cluster');
-  const name = row.table.columns.has('node')
-    ? sql`${row.column('node')} || '/' || ${row.column('name')}`
-    : row.column('name');
-  const each = raw(row.target.provider === 'sqlite' ? 'json_each' : 'jsonb_each');
-  return sql`coalesce((SELECT CAST(measure.value AS TEXT) FROM ${other.from}, ${each}(${other.column('measures')}) AS measure
-    WHERE ${condition} AND measure.key = ${name}), 'null')`;
-}
-
 const storageOrder: Prisma.StorageOrderByWithRelationInput[] = [{ node: 'asc' }, { name: 'asc' }];
 
-const presentTemplates = { state: { not: 'MISSING' } } as const;
-
 export const ClusterRef = builder.prismaNode('Cluster', {
-  extensions: { model: 'Cluster' },
   nullable: true,
   description: 'A Proxmox VE cluster and its state at the last scan.',
   id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
@@ -67,7 +29,6 @@ export const ClusterRef = builder.prismaNode('Cluster', {
   findUnique: (id) => ({ id }),
   fields: (t) => ({
     clusterId: t.exposeID('id', {
-      extensions: exposesColumn('id'),
       description: 'Cluster ID, as defined in the clusters file.',
     }),
     name: t.exposeString('name', { description: 'Display name, as defined in the clusters file.' }),
@@ -136,7 +97,7 @@ export const ClusterRef = builder.prismaNode('Cluster', {
 
 builder.prismaObjectFields('Cluster', (t) => ({
   leftoverGuests: t.relation('leftoverGuests', {
-    ...related('leftoverGuests', { orderBy: { vmid: 'asc' } }),
+    query: { orderBy: { vmid: 'asc' } },
     description:
       'Guests that are marked as created by Template Hub but are no longer tracked as a template or class VM.',
   }),
@@ -149,29 +110,27 @@ builder.prismaObjectFields('Cluster', (t) => ({
     resolve: ({ id }, _args, { loaders }) => loaders.policy.load(id),
   }),
   nodes: t.relation('nodes', {
-    ...related('nodes', { orderBy: { name: 'asc' } }),
+    query: { orderBy: { name: 'asc' } },
     description: "The cluster's nodes, sorted by name.",
   }),
   storages: t.relation('storages', {
-    ...related('storages', { orderBy: storageOrder }),
+    query: { orderBy: storageOrder },
     description: 'The storages of each node, sorted by node and name.',
   }),
   templateCount: t.relationCount('templates', {
-    where: presentTemplates,
-    extensions: {
-      ...describeField({ kind: 'count', relation: 'templates', where: presentTemplates }),
-    },
+    where: { state: { not: 'MISSING' } },
     description:
       'Number of originals, replicas and class templates in the cluster. Templates that no longer exist in Proxmox are not counted.',
   }),
 }));
 
 builder.prismaNode('Node', {
-  ...nodeOptions('Node'),
+  ...nodeOptions,
+  select: {},
   name: 'ClusterNode',
   description: 'A node of a cluster.',
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { extensions: exposesColumn('id'), description: 'Database ID.' }),
+    databaseId: t.exposeInt('id', { description: 'Database ID.' }),
     name: t.exposeString('name', { description: 'Name of the node.' }),
     state: t.expose('state', {
       type: NodeState,
@@ -190,17 +149,17 @@ builder.prismaNode('Node', {
     memoryUsed: t.field({
       type: 'BigInt',
       nullable: true,
-      select: { name: true, ...selectMeasurements },
-      ...measurementField(({ used }) => toBytes(used)),
+      select: { name: true, clusterId: true },
       description: 'Used memory, in bytes.',
+      resolve: async (row, _args, context) => toBytes((await readMeasurement(row, context)).used),
     }),
     guests: t.exposeInt('guests', { nullable: true, description: 'Number of guests on the node.' }),
     lastSeenAt: t.field({
       type: 'DateTime',
       nullable: true,
-      select: { name: true, ...selectMeasurements },
-      ...measurementField(({ seenAt }) => toTime(seenAt)),
+      select: { name: true, clusterId: true },
       description: 'When a scan last reached the node.',
+      resolve: async (row, _args, context) => toTime((await readMeasurement(row, context)).seenAt),
     }),
     lastErrorCode: t.exposeString('lastErrorCode', {
       nullable: true,
@@ -211,37 +170,10 @@ builder.prismaNode('Node', {
       description: 'Message for `lastErrorCode`.',
     }),
     cluster: t.relation('cluster', {
-      ...belongsTo('cluster'),
       description: 'The cluster that contains the node.',
     }),
   }),
 });
-
-interface ClustersArguments {
-  readonly includeRemoved?: boolean | null;
-}
-
-const clusters: RowsRead<ClustersArguments, { includeRemoved: boolean }> = {
-  kind: 'list',
-  list: {
-    model: 'Cluster',
-    orders: [{ column: 'id', direction: 'asc' }],
-    where: ({ includeRemoved }, row) =>
-      includeRemoved ? sql`TRUE` : sql`${row.column('configured')} = TRUE`,
-  },
-  read: ({ includeRemoved }) => ({ includeRemoved: includeRemoved ?? false }),
-};
-
-const clusterById: RowsRead<{ readonly clusterId: string }, { id: SqlValue }> = {
-  kind: 'one',
-  list: {
-    model: 'Cluster',
-    orders: [{ column: 'id', direction: 'asc' }],
-    where: ({ id }, row) => sql`${row.column('id')} = ${id}`,
-    limit: 1,
-  },
-  read: ({ clusterId }) => ({ id: clusterId }),
-};
 
 builder.queryFields((t) => ({
   clusters: t.prismaField({
@@ -252,12 +184,13 @@ builder.queryFields((t) => ({
         description: 'Whether to include clusters that were removed from the clusters file.',
       }),
     },
-    extensions: describeRoot(clusters),
     description: 'Lists clusters, sorted by ID.',
-    resolve: (query, _parent, args, { prisma, store }) =>
-      resolveList(clusters, { args, store, keys: stringKeys }, (rows) =>
-        prisma.cluster.findMany({ ...query, ...rows }),
-      ),
+    resolve: (query, _parent, { includeRemoved }, { prisma }) =>
+      prisma.cluster.findMany({
+        ...query,
+        where: includeRemoved ? {} : { configured: true },
+        orderBy: { id: 'asc' },
+      }),
   }),
   cluster: t.prismaField({
     type: 'Cluster',
@@ -268,17 +201,13 @@ builder.queryFields((t) => ({
         description: 'Cluster ID, as defined in the clusters file.',
       }),
     },
-    extensions: describeRoot(clusterById),
     description: 'Returns a cluster by ID, or null if not found.',
-    resolve: (query, _parent, args, { prisma, store }) =>
-      resolveOne(clusterById, { args, store, keys: stringKeys }, (rows) =>
-        prisma.cluster.findMany({ ...query, ...rows }),
-      ),
+    resolve: (query, _parent, { clusterId }, { prisma }) =>
+      prisma.cluster.findUnique({ ...query, where: { id: clusterId } }),
   }),
 }));
 
 builder.prismaObject('Storage', {
-  extensions: { model: 'Storage' },
   name: 'ClusterStorage',
   description: 'A storage on one node. Shared storage is listed once per node.',
   select: {},
@@ -293,31 +222,30 @@ builder.prismaObject('Storage', {
     totalBytes: t.field({
       type: 'BigInt',
       nullable: true,
-      select: { node: true, name: true, ...selectMeasurements },
-      ...measurementField(({ total }) => toBytes(total)),
+      select: { node: true, name: true, clusterId: true },
       description: 'Capacity in bytes. Null if Proxmox does not report it.',
+      resolve: async (row, _args, context) => toBytes((await readMeasurement(row, context)).total),
     }),
     availableBytes: t.field({
       type: 'BigInt',
       nullable: true,
-      select: { node: true, name: true, ...selectMeasurements },
-      ...measurementField(({ available }) => toBytes(available)),
+      select: { node: true, name: true, clusterId: true },
       description:
         'Free space in bytes. The value is an estimate for thin-provisioned storage. Null if Proxmox does not report free space.',
+      resolve: async (row, _args, context) => toBytes((await readMeasurement(row, context)).available),
     }),
     lastSeenAt: t.field({
       type: 'DateTime',
       nullable: true,
-      select: { node: true, name: true, ...selectMeasurements },
-      ...measurementField(({ seenAt }) => toTime(seenAt)),
+      select: { node: true, name: true, clusterId: true },
       description:
         'Time of the most recent scan that found the storage. Null if no scan has found the storage.',
+      resolve: async (row, _args, context) => toTime((await readMeasurement(row, context)).seenAt),
     }),
   }),
 });
 
 builder.prismaObject('LeftoverGuest', {
-  extensions: { model: 'LeftoverGuest' },
   description:
     'A guest that Template Hub created but no longer tracks as a template or class VM. The guest is listed until Proxmox reports that the VMID is free.',
   select: {},

@@ -89,7 +89,6 @@ builder.objectFields(PlacementRef, (t) => ({
 builder.prismaObjectField('Template', 'placements', (t) =>
   t.field({
     type: [PlacementRef],
-    select: { id: true },
     // The placements of a page are read together. `Placement.template` carries the cost of nested fields.
     complexity: { field: 1, multiplier: 1 },
     description:

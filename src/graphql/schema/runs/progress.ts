@@ -1,10 +1,8 @@
-import type { ReplicationRun, ReplicationStep } from '../../../../prisma/generated/sqlite/client.ts';
 import type { RunWait } from '../../../features/replication/index.ts';
 import { estimateEnd, estimateRunEnd, measureRate, measureRun, measureStep } from '../../../jobs/index.ts';
 import { isUnchanged, type TableVersions } from '../../../store/revision.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { parseId } from '../../ids.ts';
-import { computed } from '../../sql/fields.ts';
 import { runTables, type RunState } from '../../subscriptions/shared-reads.ts';
 import { watch } from '../../subscriptions/watch.ts';
 import { builder } from '../builder.ts';
@@ -28,9 +26,6 @@ const completionColumns = {
   stepsTotal: true,
 } as const;
 
-type RateRow = Pick<ReplicationStep, keyof typeof rateColumns>;
-type CompletionRow = Pick<ReplicationRun, keyof typeof completionColumns>;
-
 builder.prismaObjectFields('ReplicationRun', (t) => ({
   bytesTotal: t.expose('bytesTotal', {
     type: 'BigInt',
@@ -43,26 +38,24 @@ builder.prismaObjectFields('ReplicationRun', (t) => ({
   percent: t.float({
     description:
       'Progress of the run as a percentage from 0 to 100, based on the bytes copied or, if sizes are unknown, on the number of steps.',
-    ...computed<CompletionRow, number>(completionColumns, measureRun),
+    select: completionColumns,
+    resolve: (run) => measureRun(run),
   }),
   bytesPerSecond: t.float({
     nullable: true,
     description:
       'Combined transfer rate of all running copy operations. Null if nothing is being copied or no progress was reported for 30 seconds.',
-    ...computed<RateRow & Pick<ReplicationRun, 'status'>, number | null>(
-      { ...rateColumns, status: true },
-      (run, now) => (run.status === 'RUNNING' ? measureRate(run, now()) : undefined) ?? null,
-    ),
+    select: { ...rateColumns, status: true },
+    resolve: (run, _args, { clock }) => (run.status === 'RUNNING' ? measureRate(run, clock.now()) : null),
   }),
   estimatedEndAt: t.field({
     type: 'DateTime',
     nullable: true,
     description:
       'Estimated time at which the run will finish, based on the current or average transfer rate. Null if unknown.',
-    ...computed<RateRow & CompletionRow & Pick<ReplicationRun, 'startedAt' | 'overlapBytes'>, Date | null>(
-      { ...rateColumns, ...completionColumns, startedAt: true, overlapBytes: true },
-      (run, now) => (run.status === 'RUNNING' ? toDate(estimateRunEnd(run, now())) : null),
-    ),
+    select: { ...rateColumns, ...completionColumns, startedAt: true, overlapBytes: true },
+    resolve: (run, _args, { clock }) =>
+      run.status === 'RUNNING' ? toDate(estimateRunEnd(run, clock.now())) : null,
   }),
 }));
 
@@ -70,10 +63,7 @@ builder.prismaObjectFields('ReplicationStep', (t) => ({
   percent: t.float({
     description:
       'Percentage of bytes copied, from 0 to 100. A step that copies nothing reports 100 when it is done.',
-    ...computed<Pick<ReplicationStep, 'phase' | 'bytesDone' | 'bytesTotal'>, number>(
-      { phase: true, bytesDone: true, bytesTotal: true },
-      measureStep,
-    ),
+    resolve: (step) => measureStep(step),
   }),
   bytesTotal: t.expose('bytesTotal', {
     type: 'BigInt',
@@ -89,17 +79,15 @@ builder.prismaObjectFields('ReplicationStep', (t) => ({
     nullable: true,
     description:
       'Current copy rate. Null if the step is not copying or no progress was reported for 30 seconds.',
-    ...computed<RateRow, number | null>(rateColumns, (step, now) =>
-      step.bytesPerSecond === null ? null : (measureRate(step, now()) ?? null),
-    ),
+    resolve: (step, _args, { clock }) =>
+      step.bytesPerSecond === null ? null : measureRate(step, clock.now()),
   }),
   estimatedEndAt: t.field({
     type: 'DateTime',
     nullable: true,
     description: 'Estimated time at which the copy completes at the current rate. Null if unknown.',
-    ...computed<RateRow, Date | null>(rateColumns, (step, now) =>
-      step.bytesPerSecond === null ? null : toDate(estimateEnd(step, now())),
-    ),
+    resolve: (step, _args, { clock }) =>
+      step.bytesPerSecond === null ? null : toDate(estimateEnd(step, clock.now())),
   }),
 }));
 

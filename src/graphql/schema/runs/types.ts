@@ -1,24 +1,12 @@
 import { readRemoveOptions } from '../../../guests/index.ts';
-import { all } from '../../../store/sql/sql.ts';
-import { parseRowId } from '../../ids.ts';
-import { describeField, describeRoot, exposesColumn } from '../../sql/descriptors.ts';
-import {
-  belongsTo,
-  computed,
-  crossClusterField,
-  defineLookupById,
-  related,
-  nodeOptions,
-} from '../../sql/fields.ts';
-import { pageComplexity, totalCountField, type PageArguments, type PagedList } from '../../sql/pagination.ts';
-import { resolveOne, resolvePage } from '../../sql/resolvers.ts';
-import { equalColumns, numberKeys } from '../../sql/rows.ts';
+import { parseRowId, requireIdArgument } from '../../ids.ts';
+import { newestFirst, pageComplexity, resolvePage, totalCountField } from '../../reads/pagination.ts';
 import { builder } from '../builder.ts';
 import { GuestKind, RunKind, RunOutcome, RunStatus, RunTrigger, StepKind, StepPhase } from '../enums.ts';
+import { crossClusterField, nodeOptions } from '../fields.ts';
 import { RemovalCause } from '../replication/plan.ts';
 
 export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
-  extensions: { model: 'ReplicationRun' },
   nullable: true,
   description:
     'A background job on one cluster that replicates or builds templates, or creates or removes the guests of a class.',
@@ -31,7 +19,6 @@ export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
   findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
     databaseId: t.exposeInt('id', {
-      extensions: exposesColumn('id'),
       description: 'Database ID of the run.',
     }),
     kind: t.expose('kind', { type: RunKind, description: 'The operation that the run performs.' }),
@@ -75,35 +62,18 @@ export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
       description: 'When execution finished.',
     }),
     cluster: t.relation('cluster', {
-      ...belongsTo('cluster'),
       description: 'The cluster that the run operates on.',
     }),
     class: t.relation('class', {
-      ...belongsTo('class'),
       nullable: true,
       description: 'The class that the run operates on, if any.',
     }),
     steps: t.relation('steps', {
-      ...related('steps', { orderBy: { id: 'asc' } }),
+      query: { orderBy: { id: 'asc' } },
       description: "The run's steps, one per guest.",
     }),
   }),
 });
-
-interface RunArguments extends PageArguments {
-  readonly clusterId?: string | null;
-  readonly status?: typeof RunStatus.$inferType | null;
-  readonly kind?: typeof RunKind.$inferType | null;
-}
-
-const runById = defineLookupById('ReplicationRun', 'run');
-
-const runList: PagedList<RunArguments, Pick<RunArguments, 'clusterId' | 'status' | 'kind'>> = {
-  model: 'ReplicationRun',
-  orders: () => [{ column: 'id', direction: 'desc' }],
-  read: ({ clusterId, status, kind }) => ({ clusterId, status, kind }),
-  where: (values, row) => all(equalColumns(values, row)),
-};
 
 builder.queryFields((t) => ({
   replicationRun: t.prismaField({
@@ -113,12 +83,12 @@ builder.queryFields((t) => ({
       id: t.arg.id({ description: 'Global ID or database ID of the run.' }),
       databaseId: t.arg.int({ description: 'Database ID of the run, as an alternative to `id`.' }),
     },
-    extensions: describeRoot(runById),
     description: 'Returns a run by ID, or null if not found.',
-    resolve: (query, _parent, args, { prisma, store }) =>
-      resolveOne(runById, { args, store, keys: numberKeys }, (rows) =>
-        prisma.replicationRun.findMany({ ...query, ...rows }),
-      ),
+    resolve: (query, _parent, args, { prisma }) =>
+      prisma.replicationRun.findUnique({
+        ...query,
+        where: { id: requireIdArgument('ReplicationRun', 'run', args) },
+      }),
   }),
   replicationRuns: t.connection(
     {
@@ -129,10 +99,15 @@ builder.queryFields((t) => ({
         status: t.arg({ type: RunStatus, description: 'Filter by status.' }),
         kind: t.arg({ type: RunKind, description: 'Filter by kind.' }),
       },
-      extensions: describeRoot({ kind: 'page', list: runList }),
       description: 'Lists runs, newest first.',
-      resolve: (_parent, args, context, info) =>
-        resolvePage(runList, { args, context, info }, (rows) => context.prisma.replicationRun.findMany(rows)),
+      resolve: (_parent, args, context, info) => {
+        const where = {
+          clusterId: args.clusterId ?? undefined,
+          status: args.status ?? undefined,
+          kind: args.kind ?? undefined,
+        };
+        return resolvePage({ model: 'ReplicationRun', where, orders: newestFirst }, { args, context, info });
+      },
     },
     {
       name: 'ReplicationRunConnection',
@@ -144,11 +119,10 @@ builder.queryFields((t) => ({
 }));
 
 builder.prismaNode('ReplicationStep', {
-  ...nodeOptions('ReplicationStep'),
+  ...nodeOptions,
   description: 'The part of a run that creates or removes one guest.',
   fields: (t) => ({
     databaseId: t.exposeInt('id', {
-      extensions: exposesColumn('id'),
       description: 'Database ID of the step.',
     }),
     kind: t.expose('kind', { type: StepKind, description: 'The operation that the step performs.' }),
@@ -167,8 +141,6 @@ builder.prismaNode('ReplicationStep', {
       nullable: true,
       description:
         'VMID of the original or class base template that the guest is created from. Null if that template does not exist yet or if the step removes a VM.',
-      select: { sourceVmid: true },
-      extensions: describeField({ kind: 'column', column: 'sourceVmid', none: 0 }),
       resolve: ({ sourceVmid }) => (sourceVmid === 0 ? null : sourceVmid),
     }),
     sourceNode: t.exposeString('sourceNode', {
@@ -208,7 +180,7 @@ builder.prismaNode('ReplicationStep', {
       nullable: true,
       description: 'When execution finished.',
     }),
-    run: t.relation('run', { ...belongsTo('run'), description: 'The run that contains the step.' }),
+    run: t.relation('run', { description: 'The run that contains the step.' }),
   }),
 });
 
@@ -240,9 +212,7 @@ builder.prismaObjectField('ReplicationStep', 'removalCause', (t) =>
     type: RemovalCause,
     nullable: true,
     description: 'Reason why the step removes a template. Null for other steps.',
-    ...computed({ kind: true, parameters: true }, (step: { kind: string; parameters: string }) =>
-      step.kind === 'REMOVE' ? (readRemoveOptions(step).cause ?? null) : null,
-    ),
+    resolve: (step) => (step.kind === 'REMOVE' ? (readRemoveOptions(step).cause ?? null) : null),
   }),
 );
 

@@ -1,23 +1,19 @@
 import type { Prisma, TemplateChange } from '../../../../prisma/generated/sqlite/client.ts';
 import { isUnchanged, type TableVersions } from '../../../store/revision.ts';
-import { all } from '../../../store/sql/sql.ts';
 import type { GraphqlContext } from '../../context.ts';
-import { describeRoot, exposesColumn } from '../../sql/descriptors.ts';
-import { belongsTo, nodeOptions } from '../../sql/fields.ts';
-import { validateFilterValues, writeOperators } from '../../sql/filters.ts';
-import { pageComplexity, totalCountField, type PageArguments, type PagedList } from '../../sql/pagination.ts';
-import { resolvePage } from '../../sql/resolvers.ts';
-import { equalColumns } from '../../sql/rows.ts';
+import { validateFilterValues } from '../../reads/filters.ts';
+import { newestFirst, pageComplexity, resolvePage, totalCountField } from '../../reads/pagination.ts';
 import { watch } from '../../subscriptions/watch.ts';
 import { builder } from '../builder.ts';
 import { ChangeKind } from '../enums.ts';
+import { nodeOptions } from '../fields.ts';
 
 export const TemplateChangeRef = builder.prismaNode('TemplateChange', {
-  ...nodeOptions('TemplateChange'),
+  ...nodeOptions,
+  select: {},
   description: "An entry in a template's change history.",
   fields: (t) => ({
     databaseId: t.exposeInt('id', {
-      extensions: exposesColumn('id'),
       description: 'Database ID. IDs increase in chronological order.',
     }),
     at: t.expose('at', { type: 'DateTime', description: 'When the change occurred or was detected.' }),
@@ -42,34 +38,11 @@ export const TemplateChangeRef = builder.prismaNode('TemplateChange', {
       description: 'Database ID of the run that caused the change.',
     }),
     template: t.relation('template', {
-      ...belongsTo('template'),
       nullable: true,
       description: 'The template that changed. Null if its record has been deleted from the database.',
     }),
   }),
 });
-
-interface ChangeArguments extends PageArguments {
-  readonly clusterId?: string | null;
-  readonly vmid?: number | null;
-  readonly kinds?: readonly (typeof ChangeKind.$inferType)[] | null;
-  readonly since?: Date | null;
-}
-
-const changeList: PagedList<ChangeArguments, Omit<ChangeArguments, keyof PageArguments>> = {
-  model: 'TemplateChange',
-  orders: () => [{ column: 'id', direction: 'desc' }],
-  read: ({ clusterId, vmid, kinds, since }) => {
-    validateFilterValues({ kinds, since });
-    return { clusterId, vmid, kinds, since };
-  },
-  where: ({ clusterId, vmid, kinds, since }, row) =>
-    all([
-      ...equalColumns({ clusterId, vmid }, row),
-      ...writeOperators({ in: kinds }, row, 'kind'),
-      ...writeOperators({ gte: since }, row, 'at'),
-    ]),
-};
 
 builder.queryField('templateChanges', (t) =>
   t.connection(
@@ -82,12 +55,18 @@ builder.queryField('templateChanges', (t) =>
         kinds: t.arg({ type: [ChangeKind], description: 'Filter by kind of change.' }),
         since: t.arg({ type: 'DateTime', description: 'Return only changes at or after this time.' }),
       },
-      extensions: describeRoot({ kind: 'page', list: changeList }),
       description: 'Lists template changes, newest first.',
-      resolve: (_parent, args, context, info) =>
-        resolvePage(changeList, { args, context, info }, (rows) =>
-          context.prisma.templateChange.findMany(rows),
-        ),
+      resolve: (_parent, args, context, info) => {
+        const { clusterId, vmid, kinds, since } = args;
+        validateFilterValues({ kinds, since });
+        const where = {
+          clusterId: clusterId ?? undefined,
+          vmid: vmid ?? undefined,
+          kind: { in: kinds ?? undefined },
+          at: { gte: since ?? undefined },
+        };
+        return resolvePage({ model: 'TemplateChange', where, orders: newestFirst }, { args, context, info });
+      },
     },
     {
       name: 'TemplateChangeConnection',

@@ -1,16 +1,18 @@
 import type { InputRef } from '@pothos/core';
 import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
-import { isNodeOf, isSourceOf } from '../../../inventory/lineage/sql.ts';
-import { all, sql } from '../../../store/sql/sql.ts';
+import { listCopyConditions } from '../../../inventory/lineage/relatives.ts';
+import { all, any, not, type Condition } from '../../reads/conditions.ts';
+import type { Order } from '../../reads/cursors.ts';
 import {
   columnFilter,
   relationFilter,
-  writeOperators,
-  writeWhere,
+  translateOperators,
+  translateWhere,
   type FilterFields,
+  type FilterOperators,
+  type FilterTarget,
   type Where,
-} from '../../sql/filters.ts';
-import type { Orders } from '../../sql/rows.ts';
+} from '../../reads/filters.ts';
 import { builder } from '../builder.ts';
 import {
   BigIntFilter,
@@ -103,10 +105,12 @@ export const templateFilter: FilterFields = {
     'When a scan first found that the template no longer exists in Proxmox.',
   ),
   cluster: relationFilter('cluster', ClusterWhere, {
+    model: 'Cluster',
     fields: clusterFilter,
     description: "Filter by the template's cluster.",
   }),
   class: relationFilter('class', ClassWhere, {
+    model: 'Class',
     fields: classFilter,
     description: 'Filter by the class that the template belongs to.',
   }),
@@ -114,21 +118,46 @@ export const templateFilter: FilterFields = {
     description: 'Filter replicas by the original template from which they were copied.',
     type: () => TemplateWhere,
     inner: () => templateFilter,
-    write: (where, row) => {
-      const source = row.sibling('Template');
-      const condition = all([isSourceOf(source, row), writeWhere(where, source, templateFilter)]);
-      return [sql`${row.column('isReplica')} = TRUE`, source.exists(condition)];
-    },
+    translate: translateSource,
   },
   nodeState: {
     description: "Filter by the state of the template's node.",
     type: () => NodeStateFilter,
-    write: (operators, row) => {
-      const node = row.sibling('Node');
-      return [node.exists(all([isNodeOf(node, row), ...writeOperators(operators, node, 'state')]))];
-    },
+    translate: translateNodeState,
   },
 };
+
+/** Matches the replicas whose original matches a filter. There is no foreign key, so the originals are read first. */
+async function translateSource(where: Where, target: FilterTarget): Promise<Condition> {
+  const originals = await target.store.prisma.template.findMany({
+    where: { AND: [{ isReplica: false }, await translateWhere(where, templateFilter, target)] },
+    select: { clusterId: true, clusterIp: true, vmid: true, state: true },
+  });
+  // As in `isSourceOf`, an orphaned replica belongs only to a missing original.
+  const { missing = [], present = [] } = Object.groupBy(originals, ({ state }) =>
+    state === 'MISSING' ? 'missing' : 'present',
+  );
+  return all([
+    { isReplica: true, sourceClusterId: null },
+    any([
+      ...listCopyConditions(missing),
+      all([not({ state: 'ORPHANED' }), any(listCopyConditions(present))]),
+    ]),
+  ]);
+}
+
+/** Matches the templates on the nodes whose state matches. There is no foreign key, so the nodes are read first. */
+async function translateNodeState(operators: FilterOperators, target: FilterTarget): Promise<Condition> {
+  const nodes = await target.store.prisma.node.findMany({
+    where: await translateOperators(operators, 'state', { ...target, model: 'Node' }),
+    select: { clusterId: true, name: true },
+  });
+  const isOnNode = [...Map.groupBy(nodes, ({ clusterId }) => clusterId)].map(([clusterId, group]) => ({
+    clusterId,
+    node: { in: group.map(({ name }) => name) },
+  }));
+  return all([{ clusterId: { not: null }, node: { not: null } }, any(isOnNode)]);
+}
 
 export const TemplateWhere: InputRef<Where> = defineFilterInput(
   'TemplateWhere',
@@ -185,8 +214,7 @@ export const TemplateOrder = builder.inputType('TemplateOrder', {
   }),
 });
 
-/** Converts `orderBy` to sort columns. The ID is appended as a tie-breaker to keep pagination stable. */
-export function readOrder(orders: readonly (typeof TemplateOrder.$inferInput)[] | null | undefined): Orders {
-  const read = (orders ?? []).map(({ field, direction }) => ({ column: orderColumns[field], direction }));
-  return [...read, { column: 'id', direction: 'asc' }];
+/** Converts `orderBy` to sort columns. */
+export function readOrder(orders: readonly (typeof TemplateOrder.$inferInput)[]): Order[] {
+  return orders.map(({ field, direction }) => ({ column: orderColumns[field], direction }));
 }

@@ -1,27 +1,64 @@
+import { Kind, type FieldNode, type GraphQLResolveInfo } from 'graphql';
 import { RequestError } from '../../errors.ts';
-import { parseIdArguments, type IdArguments } from '../../ids.ts';
-import { describeRoot } from '../../sql/descriptors.ts';
-import { validateFilter, writeWhere, type Where } from '../../sql/filters.ts';
-import { pageComplexity, totalCountField, type PageArguments, type PagedList } from '../../sql/pagination.ts';
-import { resolvePage } from '../../sql/resolvers.ts';
+import { parseIdArguments } from '../../ids.ts';
+import { isDefined, translateFilter } from '../../reads/filters.ts';
+import { pageComplexity, resolvePage, totalCountField } from '../../reads/pagination.ts';
 import { builder } from '../builder.ts';
 import { readOrder, templateFilter, TemplateOrder, TemplateWhere } from './filters.ts';
 import { TemplateRef } from './types.ts';
 
-interface ListArguments extends PageArguments {
-  readonly where?: Where | null;
-  readonly orderBy?: readonly (typeof TemplateOrder.$inferInput)[] | null;
+/** The columns that the REST list returns. Loading only these, instead of whole rows, halves its cost. */
+const summaryColumns = {
+  id: true,
+  name: true,
+  vmid: true,
+  clusterIp: true,
+  node: true,
+  isReplica: true,
+  isClassTemplate: true,
+  classId: true,
+  sourceVmid: true,
+  sourceNode: true,
+  sourceClusterId: true,
+  lastVerifiedAt: true,
+} as const;
+
+/** Returns whether a connection query needs only `summaryColumns`. Fragments and edges are not inspected. */
+function selectsSummary({ fieldNodes }: GraphQLResolveInfo): boolean {
+  const everyField = (parent: FieldNode, test: (name: string, field: FieldNode) => boolean) =>
+    (parent.selectionSet?.selections ?? []).every(
+      (field) => field.kind === Kind.FIELD && test(field.name.value, field),
+    );
+  const isSummary = (name: string) => name === 'databaseId' || Object.hasOwn(summaryColumns, name);
+  return fieldNodes.every((connection) =>
+    everyField(connection, (name, field) =>
+      name === 'nodes' ? everyField(field, isSummary) : name !== 'edges',
+    ),
+  );
 }
 
-const templateList: PagedList<ListArguments, { where: Where }> = {
-  model: 'Template',
-  orders: ({ orderBy }) => readOrder(orderBy),
-  read: ({ where }) => {
-    if (where) validateFilter(where, templateFilter);
-    return { where: where ?? {} };
-  },
-  where: ({ where }, row) => writeWhere(where, row, templateFilter),
-};
+/**
+ * Parses the arguments that identify a template.
+ * @throws {RequestError} `BAD_USER_INPUT` unless exactly one form of identifier is given.
+ */
+function readTemplateKey({
+  clusterId,
+  vmid,
+  ...named
+}: {
+  id?: string | null;
+  databaseId?: number | null;
+  clusterId?: string | null;
+  vmid?: number | null;
+}): { id: number } | { clusterId: string; vmid: number } {
+  const id = parseIdArguments('Template', named);
+  if (isDefined(id) && !isDefined(clusterId) && !isDefined(vmid)) return { id };
+  if (!isDefined(id) && isDefined(clusterId) && isDefined(vmid)) return { clusterId, vmid };
+  throw new RequestError(
+    'BAD_USER_INPUT',
+    'Specify the template by "id", by "databaseId", or by "clusterId" and "vmid".',
+  );
+}
 
 builder.queryFields((t) => ({
   template: t.prismaField({
@@ -59,13 +96,18 @@ builder.queryFields((t) => ({
             'Sort criteria for the templates. If omitted, templates are sorted by database ID. The database ID also breaks ties.',
         }),
       },
-      extensions: {
-        ...describeRoot({ kind: 'page', list: templateList }),
-      },
       description:
         'Lists templates. Templates that no longer exist in Proxmox are included unless `where` excludes them.',
-      resolve: (_parent, args, context, info) =>
-        resolvePage(templateList, { args, context, info }, (rows) => context.prisma.template.findMany(rows)),
+      resolve: async (_parent, args, context, info) => {
+        const model = 'Template';
+        const where = await translateFilter(args.where ?? {}, templateFilter, {
+          store: context.store,
+          model,
+        });
+        const orders = readOrder(args.orderBy ?? []);
+        const select = selectsSummary(info) ? summaryColumns : undefined;
+        return resolvePage({ model, where, orders, select }, { args, context, info });
+      },
     },
     {
       name: 'TemplateConnection',
@@ -75,24 +117,3 @@ builder.queryFields((t) => ({
     { name: 'TemplateEdge', description: 'A template and its cursor.' },
   ),
 }));
-
-interface TemplateArguments extends IdArguments {
-  readonly clusterId?: string | null;
-  readonly vmid?: number | null;
-}
-
-/**
- * Parses the arguments that identify a template.
- * @throws {RequestError} `BAD_USER_INPUT` unless exactly one form of identifier is given.
- */
-function readTemplateKey({ clusterId, vmid, ...named }: TemplateArguments) {
-  const id = parseIdArguments('Template', named);
-  const location = [clusterId, vmid].filter((value) => value !== null && value !== undefined);
-  if (id !== undefined && location.length === 0) return { id };
-  if (id === undefined && typeof clusterId === 'string' && typeof vmid === 'number')
-    return { clusterId, vmid };
-  throw new RequestError(
-    'BAD_USER_INPUT',
-    'Specify the template by "id", by "databaseId", or by "clusterId" and "vmid".',
-  );
-}

@@ -1,17 +1,17 @@
-import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
-import { replicaLink, sourceLink } from '../../loaders.ts';
-import { describeField, exposesColumn } from '../../sql/descriptors.ts';
-import { belongsTo, computed, crossClusterField, nodeOptions } from '../../sql/fields.ts';
 import { builder } from '../builder.ts';
 import { splitList } from '../conversions.ts';
 import { GuestKind, Integrity, TemplateState } from '../enums.ts';
+import { crossClusterField, nodeOptions } from '../fields.ts';
 
+/**
+ * Has no type-level `select`, which would make long lists three times slower. A resolver that returns this
+ * type must therefore load whole rows.
+ */
 export const TemplateRef = builder.prismaNode('Template', {
-  ...nodeOptions('Template'),
+  ...nodeOptions,
   description: 'A Proxmox template: an original, a replica or a class base template.',
   fields: (t) => ({
     databaseId: t.exposeInt('id', {
-      extensions: exposesColumn('id'),
       description: 'Database ID (`id` in the REST API).',
     }),
     name: t.exposeString('name', { description: 'Name in Proxmox.' }),
@@ -90,37 +90,29 @@ export const TemplateRef = builder.prismaNode('Template', {
 
 builder.prismaObjectFields('Template', (t) => ({
   cluster: t.relation('cluster', {
-    ...belongsTo('cluster'),
     nullable: true,
     description:
       'The cluster that hosts the template. Null if the template does not belong to a configured cluster.',
   }),
   sourceCluster: t.relation('sourceCluster', {
-    ...belongsTo('sourceCluster'),
     nullable: true,
     description: 'The cluster that the template was transferred from, if any.',
   }),
   class: t.relation('class', {
-    ...belongsTo('class'),
     nullable: true,
     description: 'The class that the template belongs to, if any.',
   }),
   source: t.prismaField({
     type: 'Template',
     nullable: true,
-    select: { id: true },
-    extensions: describeField(sourceLink),
     description:
       'The original of this replica. Null if the template is not a replica or the original is unknown.',
-    resolve: async (query, { id }, _args, { loaders }) =>
-      (await loaders.sources.load({ id, query }))[0] ?? null,
+    resolve: (query, template, _args, { loaders }) => loaders.source.load({ template, query }),
   }),
   replicas: t.prismaField({
     type: ['Template'],
-    select: { id: true },
-    extensions: describeField(replicaLink),
     description: 'Copies of this template, including class templates, sorted by database ID.',
-    resolve: (query, { id }, _args, { loaders }) => loaders.replicas.load({ id, query }),
+    resolve: (query, template, _args, { loaders }) => loaders.replicas.load({ template, query }),
   }),
 }));
 
@@ -153,9 +145,7 @@ builder.prismaObjectFields('Template', (t) => ({
   }),
   storages: t.stringList({
     description: "Sorted names of the storages that hold the template's disks.",
-    ...computed<Pick<Template, 'storageNames'>, string[]>({ storageNames: true }, (row) =>
-      splitList(row.storageNames),
-    ),
+    resolve: ({ storageNames }) => splitList(storageNames),
   }),
   onSharedStorage: t.exposeBoolean('onSharedStorage', {
     nullable: true,
@@ -177,7 +167,7 @@ builder.prismaObjectFields('Template', (t) => ({
   }),
   tags: t.stringList({
     description: 'Tags in Proxmox.',
-    ...computed<Pick<Template, 'tags'>, string[]>({ tags: true }, ({ tags }) => splitList(tags)),
+    resolve: ({ tags }) => splitList(tags),
   }),
   pool: t.exposeString('pool', {
     nullable: true,

@@ -1,13 +1,11 @@
+import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
 import * as stored from '../../../../prisma/generated/sqlite/enums.ts';
-import type { RowRef } from '../../../store/sql/row-ref.ts';
-import { all, sql, type Sql } from '../../../store/sql/sql.ts';
 import { displayWebhookUrl } from '../../../webhooks/input.ts';
-import { nodeOptions } from '../../sql/fields.ts';
-import { pageComplexity, totalCountField, type PageArguments, type PagedList } from '../../sql/pagination.ts';
-import { resolvePage } from '../../sql/resolvers.ts';
+import { newestFirst, pageComplexity, resolvePage, totalCountField } from '../../reads/pagination.ts';
 import { builder } from '../builder.ts';
 import { splitList } from '../conversions.ts';
 import { ChangeKind, HubEventKind, RunOutcome } from '../enums.ts';
+import { nodeOptions } from '../fields.ts';
 import { TemplateChangeRef } from '../templates/changes.ts';
 
 export const WebhookFormat = builder.enumType(stored.WebhookFormat, {
@@ -35,7 +33,6 @@ const WebhookDeliveryState = builder.enumType('WebhookDeliveryState', {
 type State = typeof WebhookDeliveryState.$inferType;
 
 const HubEventRef = builder.prismaObject('HubEvent', {
-  extensions: { model: 'HubEvent' },
   authScopes: { hubAdmin: true },
   description:
     'An event that concerns a cluster, a run or a template family. Events are retained for 30 days.',
@@ -75,7 +72,8 @@ const HubEventRef = builder.prismaObject('HubEvent', {
 });
 
 const WebhookDeliveryRef = builder.prismaNode('WebhookDelivery', {
-  ...nodeOptions('WebhookDelivery'),
+  ...nodeOptions,
+  select: {},
   authScopes: { hubAdmin: true },
   description: 'The delivery of one change or event to a webhook. Retained for 30 days after completion.',
   fields: (t) => ({
@@ -139,28 +137,15 @@ function readState(delivery: { readonly deliveredAt: Date | null; readonly faile
   return delivery.failedAt ? 'FAILED' : 'PENDING';
 }
 
-interface DeliveryArguments extends PageArguments {
-  readonly webhookId: number;
-  readonly state?: State | null;
-}
-
-const deliveryList: PagedList<DeliveryArguments, { webhookId: number; state: State | null }> = {
-  model: 'WebhookDelivery',
-  orders: () => [{ column: 'id', direction: 'desc' }],
-  read: ({ webhookId, state }) => ({ webhookId, state: state ?? null }),
-  where: ({ webhookId, state }, row) =>
-    all([sql`${row.column('webhookId')} = ${webhookId}`, ...(state ? [isInState(state, row)] : [])]),
+const stateConditions: Record<State, Prisma.WebhookDeliveryWhereInput> = {
+  PENDING: { deliveredAt: null, failedAt: null },
+  DELIVERED: { deliveredAt: { not: null } },
+  FAILED: { deliveredAt: null, failedAt: { not: null } },
 };
 
-function isInState(state: State, row: RowRef): Sql {
-  const [delivered, failed] = [row.column('deliveredAt'), row.column('failedAt')];
-  if (state === 'DELIVERED') return sql`${delivered} IS NOT NULL`;
-  if (state === 'FAILED') return sql`(${delivered} IS NULL AND ${failed} IS NOT NULL)`;
-  return sql`(${delivered} IS NULL AND ${failed} IS NULL)`;
-}
-
 export const WebhookRef = builder.prismaNode('Webhook', {
-  ...nodeOptions('Webhook'),
+  ...nodeOptions,
+  select: {},
   authScopes: { hubAdmin: true },
   description:
     'An HTTP endpoint that receives template changes and events as signed POST requests. The API never returns the signing secret.',
@@ -204,10 +189,11 @@ export const WebhookRef = builder.prismaNode('Webhook', {
         complexity: pageComplexity,
         args: { state: t.arg({ type: WebhookDeliveryState, description: 'Filter by delivery state.' }) },
         description: 'Past and pending deliveries, newest first.',
-        resolve: ({ id }, pageArgs, context, info) => {
-          const args = { ...pageArgs, webhookId: id };
-          return resolvePage(deliveryList, { args, context, info }, (rows) =>
-            context.prisma.webhookDelivery.findMany(rows),
+        resolve: ({ id }, args, context, info) => {
+          const where = { webhookId: id, ...(args.state && stateConditions[args.state]) };
+          return resolvePage(
+            { model: 'WebhookDelivery', where, orders: newestFirst },
+            { args, context, info },
           );
         },
       },

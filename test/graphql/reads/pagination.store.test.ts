@@ -94,6 +94,7 @@ const orders = [
     { field: 'LAST_VERIFIED_AT', direction: 'DESC' },
     { field: 'VMID', direction: 'DESC' },
   ],
+  [{ field: 'STATE', direction: 'DESC' }],
   [{ field: 'DISK_BYTES', direction: 'ASC' }],
   [{ field: 'DISK_BYTES', direction: 'DESC' }],
 ];
@@ -106,6 +107,12 @@ test.each(orders)(
       where: { name: 'b' },
       data: { diskBytes: 9_007_199_254_740_993n, lastVerifiedAt: new Date('2026-01-15T10:30:00.123Z') },
     });
+    for (const [name, state] of [
+      ['a', 'ORPHANED'],
+      ['c', 'MISSING'],
+      ['', 'OUTDATED'],
+    ] as const)
+      await hub.store.prisma.template.updateMany({ where: { name }, data: { state } });
     const whole = listIds(await readTemplates({ orderBy }));
     expect(await collect((after) => readTemplates({ orderBy, first: 2, after }), 'next')).toEqual(whole);
     expect(await collect((before) => readTemplates({ orderBy, last: 2, before }), 'previous')).toEqual(whole);

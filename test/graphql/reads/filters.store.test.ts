@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { z } from 'zod';
 import type { Template } from '../../../prisma/generated/sqlite/client.ts';
-import type { FilterOperators } from '../../../src/graphql/sql/filters.ts';
+import type { FilterOperators } from '../../../src/graphql/reads/filters.ts';
 import { startHub, type StartedHub } from '../../server/start-hub.ts';
 import { propertyRuns } from '../../support/property-runs.ts';
 import { filters, type GeneratedWhere } from './filter-arbitrary.ts';
@@ -11,6 +12,8 @@ let rows: Template[];
 beforeAll(async () => {
   hub = await startHub();
   await hub.store.prisma.template.create({ data: { name: 'no cluster, no node', vmid: 999 } });
+  await hub.store.prisma.template.create({ data: { name: 'no source', vmid: 998, isReplica: true } });
+  await hub.store.prisma.node.create({ data: { clusterId: 'cluster1', name: 'pve2', state: 'ONLINE' } });
   rows = await hub.store.prisma.template.findMany({ orderBy: { id: 'asc' } });
 });
 afterAll(() => hub.close());
@@ -29,6 +32,24 @@ test('random filters match the same rows as an in-memory reference implementatio
     }),
     { numRuns: propertyRuns(100) },
   );
+});
+
+test.each([
+  [{ class: {} }],
+  [{ class: { teacher: { contains: 'a' } } }],
+  [{ cluster: { name: { ne: 'Second' } } }],
+  [{ source: {} }],
+  [{ source: { name: { eq: 'Windows 11 Pro' } } }],
+  [{ nodeState: { eq: 'ONLINE' } }],
+])('the nested filter %j and its negation together match every row once', async (where) => {
+  const count = async (filter: object) => {
+    const document = 'query ($filter: TemplateWhere) { templates(where: $filter) { totalCount } }';
+    const { data } = await hub.query(document, { filter });
+    return z.object({ totalCount: z.int() }).parse(data?.['templates']).totalCount;
+  };
+  const matching = await count(where);
+  expect(matching).toBeGreaterThan(0);
+  expect(await count({ NOT: where })).toBe(rows.length - matching);
 });
 
 function matches(filter: GeneratedWhere, row: Template): boolean {

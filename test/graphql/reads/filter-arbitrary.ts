@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { FilterOperators } from '../../../src/graphql/sql/filters.ts';
+import type { FilterOperators } from '../../../src/graphql/reads/filters.ts';
 
 const texts = [
   'pve1',

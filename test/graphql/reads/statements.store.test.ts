@@ -1,0 +1,106 @@
+import { execute, parse } from 'graphql';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { getAccessScope, localAdmin, type Caller } from '../../../src/access/caller.ts';
+import { createContext } from '../../../src/graphql/context.ts';
+import { createSchema } from '../../../src/graphql/schema/index.ts';
+import { createServerState } from '../../../src/graphql/server-state.ts';
+import { systemClock as clock } from '../../../src/lib/clock.ts';
+import { createScopedStore } from '../../../src/store/scoped-store.ts';
+import type { Store } from '../../../src/store/store.ts';
+import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
+import { watchStatements } from '../../support/watch-statements.ts';
+
+const clusterIds = ['a', 'b', 'c', 'd'];
+const restricted: Caller = { name: 'restricted', role: 'VIEWER', clusters: clusterIds, tokenId: null };
+
+let small: Awaited<ReturnType<typeof openTemporaryStore>>;
+let large: typeof small;
+beforeAll(async () => {
+  [small, large] = [await openTemporaryStore(), await openTemporaryStore()];
+  for (const clusterId of clusterIds.slice(0, 2)) await addCluster(small.store, clusterId, 2);
+  for (const clusterId of clusterIds) await addCluster(large.store, clusterId, 5);
+});
+afterAll(async () => {
+  await small.remove();
+  await large.remove();
+});
+
+/** Adds a cluster with an original, and `size` nodes that each have a storage, a replica, a class and a run. */
+async function addCluster({ prisma }: Store, clusterId: string, size: number): Promise<void> {
+  await prisma.cluster.create({ data: { id: clusterId, name: clusterId, host: clusterId } });
+  await prisma.template.create({ data: { clusterId, name: 'debian', vmid: 100, node: 'pve1' } });
+  for (let index = 1; index <= size; index += 1) {
+    const node = `pve${index}`;
+    const guest = { clusterId, name: 'debian', vmid: 100 + index, node };
+    await prisma.node.create({ data: { clusterId, name: node, state: 'ONLINE' } });
+    const storage = { name: 'local', type: 'dir', content: '', shared: false, active: true, enabled: true };
+    await prisma.storage.create({ data: { clusterId, node, ...storage } });
+    const { id: classId } = await prisma.class.create({ data: { clusterId, name: node } });
+    const roles = ['TEACHER', 'STUDENT'] as const;
+    await prisma.classMachine.createMany({ data: roles.map((role) => ({ clusterId, classId, role })) });
+    const replica = await prisma.template.create({
+      data: { ...guest, classId, isReplica: true, sourceVmid: 100 },
+    });
+    await prisma.templateChange.create({
+      data: { ...guest, at: new Date(0), kind: 'REPLICATED', templateId: replica.id },
+    });
+    const step = { clusterId, sourceVmid: 100, targetNode: node, method: 'LOCAL_MIGRATE', name: 'debian' };
+    await prisma.replicationRun.create({
+      data: { clusterId, classId, trigger: 'TIMER', steps: { create: { ...step, token: clusterId + node } } },
+    });
+  }
+}
+
+/** Executes a query and counts its SELECT statements. */
+async function countStatements(document: string, store: Store, caller: Caller): Promise<number> {
+  const contextValue = createContext({
+    store: createScopedStore(store, getAccessScope(caller)),
+    services: {},
+    clock,
+    server: createServerState({ store, clock }),
+    caller,
+    clientAddress: null,
+    unlimited: false,
+    trigger: 'MUTATION',
+    requestId: 'test',
+  });
+  let count = 0;
+  const stop = watchStatements((sql) => {
+    if (/^\s*(?:SELECT|WITH)/i.test(sql)) count += 1;
+  });
+  try {
+    const { errors } = await execute({ schema: createSchema(), document: parse(document), contextValue });
+    expect(errors).toBeUndefined();
+  } finally {
+    stop();
+  }
+  return count;
+}
+
+describe.each([localAdmin, restricted])('for the caller $name', (caller) => {
+  test.each([
+    ['{ templates { nodes { name vmid } } }', 1],
+    ['{ templates { totalCount edges { cursor node { name tags } } } }', 2],
+    ['{ template(databaseId: 1) { name } }', 1],
+    ['{ node(id: "VGVtcGxhdGU6MQ==") { ... on Template { name } } }', 1],
+  ])('%s runs %i statements', async (document, statements) => {
+    expect(await countStatements(document, large.store, caller)).toBe(statements);
+  });
+
+  test.each([
+    '{ templates { nodes { cluster { name } class { name } source { name } replicas { name } } } }',
+    '{ templates { nodes { replicas { cluster { name } source { replicas { class { name } } } } } } }',
+    '{ templates { nodes { placements { status template { cluster { name } } step { run { status } } } } } }',
+    '{ templates(where: { source: { vmid: { eq: 100 } }, nodeState: { eq: ONLINE } }) { nodes { name } } }',
+    '{ templatesByName(name: "debian") { cluster { name } class { name } } }',
+    '{ nodeDistribution(vmid: 100) { nodes { node template { tags cluster { name } } } } }',
+    '{ templateChanges { nodes { template { source { name } } } } }',
+    '{ clusters { templateCount nodes { memoryUsed } storages { availableBytes } } }',
+    '{ classes { machines { role } students { number } teacherMachine { vmid } runs { percent } } }',
+    '{ replicationRuns { nodes { cluster { name } class { name } steps { percent remoteNode } } } }',
+  ])('the number of statements for %s does not grow with the rows', async (document) => {
+    const statements = await countStatements(document, small.store, caller);
+    expect(statements).toBeGreaterThan(0);
+    expect(await countStatements(document, large.store, caller)).toBe(statements);
+  });
+});
