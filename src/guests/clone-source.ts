@@ -1,6 +1,12 @@
 import { omittedScriptNote } from '../inventory/drift.ts';
 import { fingerprintGeneration, isReopenedSince } from '../inventory/lineage/generation.ts';
-import { markDescription, parseMarker, type Marker, type MarkerKind } from '../inventory/lineage/marker.ts';
+import {
+  markDescription,
+  parseMarker,
+  registeredToken,
+  type Marker,
+  type MarkerKind,
+} from '../inventory/lineage/marker.ts';
 import { signMarker } from '../inventory/proof/signature.ts';
 import { hasProvenMarker } from '../inventory/proof/verification.ts';
 import { toTemplateDetails } from '../inventory/scan/guests.ts';
@@ -99,19 +105,26 @@ async function findGeneration(
   { address, config }: Guest,
 ): Promise<string> {
   const { store } = context;
+  const marker = parseMarker(config.description, address.vmid);
   if (address.vmid === step.sourceVmid) {
+    // An administrator vouches for a registered base, as for an original.
+    const isCopy =
+      marker?.kind === 'link-copy' || (marker?.kind === 'class-base' && marker.token !== registeredToken);
+    if (isCopy && (await hasForeignTask(context, step, address))) {
+      const message = `Cannot clone template ${address.vmid}: it is a copy, and another user has run a task that may have changed its disks. Check its task history in Proxmox, and delete it so that it is copied again.`;
+      throw new StepFailure('give-up', { code: 'SOURCE_CHANGED', message });
+    }
     const generation = fingerprintGeneration(address.kind, config, step.sourceGeneration);
     if (!clonesKnownBase(step) || generation === step.sourceGeneration) return generation;
     const message = `Cannot clone base template ${address.vmid}: the template or its disks changed after the run was planned. Check the template, then repeat the request.`;
     throw new StepFailure('give-up', { code: 'SOURCE_CHANGED', message });
   }
-  const marker = parseMarker(config.description, address.vmid);
   const isCurrent = marker?.source === step.sourceVmid && marker.generation === step.sourceGeneration;
   if (
     isCurrent &&
     (await hasProvenMarker(store, step.clusterId, { address, config })) &&
     (await isUnmodified(store, step, { address, config, marker })) &&
-    !(await hasForeignTask(context, address))
+    !(await hasForeignTask(context, step, address))
   )
     return marker.generation;
   const message = `Guest ${address.vmid} is no longer an up-to-date, unmodified copy of template ${step.sourceVmid}.`;
@@ -150,22 +163,49 @@ async function isUnmodified(
   );
 }
 
-const readOnlyTaskTypes = new Set(['qmclone', 'vzclone', 'vzdump']);
-
-/**
- * Returns whether another user has run a task that can change a copy since Template Hub converted it. On ZFS,
- * nothing else reveals an imported disk that has the name and size of the one that it replaced.
- */
 async function hasForeignTask(
-  { client, signal }: StepContext,
+  { client, signal, store }: StepContext,
+  { clusterId }: StepRow,
   { node, vmid }: GuestAddress,
 ): Promise<boolean> {
   const tasks = await listNodeTasks(client, node, { source: 'all', vmid, limit: 5000, signal });
-  const isOwn = ({ user }: TaskRow) => getAccountUser(user) === getAccountUser(client.account ?? '');
-  // Tasks before the conversion may belong to an earlier guest with this VMID.
-  const conversions = tasks.filter((task) => isOwn(task) && task.type.endsWith('template'));
-  const since = Math.max(0, ...conversions.map(({ startTime }) => startTime));
-  return tasks.some((task) => !isOwn(task) && !readOnlyTaskTypes.has(task.type) && task.startTime >= since);
+  const row = await store.prisma.template.findFirst({ where: { clusterId, vmid, state: 'PRESENT' } });
+  return includesForeignChange(tasks, {
+    account: client.account ?? '',
+    recordedAt: row?.createdAt.getTime() ?? 0,
+  });
+}
+
+const readOnlyTaskTypes = new Set(['qmclone', 'vzclone', 'vzdump']);
+/** Allows for a difference between the clocks of Template Hub and the node. */
+const clockToleranceMs = 60_000;
+
+/**
+ * Returns whether another user has run a task that can change a copy since the copy was converted. On ZFS,
+ * nothing else reveals an imported disk that has the name and size of the one that it replaced.
+ *
+ * @param copy.recordedAt - When the copy was first recorded, in epoch milliseconds. If `account` did not convert
+ * the copy, as with a legacy replica, the last conversion before that time counts.
+ */
+export function includesForeignChange(
+  tasks: readonly Pick<TaskRow, 'type' | 'user' | 'startTime'>[],
+  { account, recordedAt }: { account: string; recordedAt: number },
+): boolean {
+  const isOwn = ({ user }: Pick<TaskRow, 'user'>) => getAccountUser(user) === getAccountUser(account);
+  const conversions = tasks.filter(({ type }) => type.endsWith('template'));
+  const own = conversions.filter(isOwn);
+  const trusted =
+    own.length > 0
+      ? own
+      : conversions.filter(({ startTime }) => startTime * 1000 <= recordedAt + clockToleranceMs);
+  // Tasks before the conversion created the copy, or belong to an earlier guest with this VMID.
+  const since = Math.max(0, ...trusted.map(({ startTime }) => startTime));
+  return tasks.some((task) => {
+    if (isOwn(task) || readOnlyTaskTypes.has(task.type)) return false;
+    // Start times have whole seconds, so the tasks that created the copy can tie with its conversion.
+    const mayHaveCreated = own.length === 0 || task.type.endsWith('tunnel');
+    return mayHaveCreated ? task.startTime > since : task.startTime >= since;
+  });
 }
 
 function hasExpectedContent(step: StepRow, { address, config }: Guest): boolean {

@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
 import { z } from 'zod';
-import { familyOf, openScenario } from './support/scenario.ts';
+import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
 
 /** Opens a cluster with original 9000 on pve1 and replica 100 on pve2. */
 async function openReplicated() {
@@ -59,6 +59,19 @@ test('a replica on which another user has run a task is not cloned', async () =>
   await lab.apply({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve3' } });
   expect(await lab.run()).toMatchObject({ code: 1 });
   expect(findReplica('pve1')).toBe(0);
+});
+
+test('a link copy on which another user has run a task is not cloned', async () => {
+  const lab = await openScenario('link', { links: [labToEdge] });
+  await lab.run();
+  const find = (isReplica: boolean) =>
+    lab.guests('edge').find(({ config }) => config['description']?.includes('kind=replica') === isReplica);
+  const [copy, replica] = [find(false), find(true)];
+  assert(copy && replica);
+  await lab.delete(replica.vmid, 'edge');
+  await lab.admin('POST', `/nodes/${copy.node}/qemu/${copy.vmid}/config`, { protection: '0' }, 'edge');
+  expect(await lab.run()).toMatchObject({ code: 1 });
+  expect(find(true)).toBeUndefined();
 });
 
 test('a clone of an adopted original can become a new version', async () => {

@@ -8,10 +8,11 @@ import type { Marker } from './marker.ts';
  * build IDs, promotions and revocations still refer to it. The template's row decides. Without a row, the
  * template's copies decide, and then its own notes and tags.
  *
+ * @param database - Undefined if there is no database yet.
  * @param isSigned - Signed markers take precedence, because anyone can write an unsigned one.
  */
 export async function keepRecordedGenerations(
-  database: Pick<Database, 'template'>,
+  database: Pick<Database, 'template'> | undefined,
   observation: ClusterObservation,
   isSigned: (marker: Marker) => boolean,
 ): Promise<ClusterObservation> {
@@ -22,7 +23,7 @@ export async function keepRecordedGenerations(
   const linked = new Set<string | null>();
   for (const batch of chunk(affected)) {
     const vmid = { in: batch.map((template) => template.vmid) };
-    const rows = await database.template.findMany({
+    const rows = await database?.template.findMany({
       where: {
         OR: [
           { clusterId, vmid },
@@ -31,7 +32,7 @@ export async function keepRecordedGenerations(
       },
       select: { generation: true, sourceClusterId: true, sourceGeneration: true },
     });
-    for (const row of rows) {
+    for (const row of rows ?? []) {
       stored.add(row.generation);
       if (row.sourceClusterId === clusterId) linked.add(row.sourceGeneration);
     }

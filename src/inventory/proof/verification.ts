@@ -36,17 +36,21 @@ export async function proveObservation(
   scanned: ClusterObservation,
 ): Promise<ClusterObservation> {
   if (!scanned.reachable) return scanned;
-  const signer = createMarkerSigner(context.store.vault);
-  const observation = await keepRecordedGenerations(
-    context.store.prisma,
-    scanned,
-    (marker) => verifyMarker(signer, scanned.clusterId, marker) !== undefined,
-  );
+  const observation = await keepGenerations(context.store, scanned);
   const claims = listClaims(observation);
   const loaded = await loadEvidence(context.store, observation.clusterId, claims);
   const hasSignatures = loaded.some(({ claim, key }) => key && claim.marker?.guest !== undefined);
   const pins = await updatePins(context, { observation, claims, hasSignatures });
   return applyEvidence(observation, loaded, pins);
+}
+
+function keepGenerations({ prisma, vault }: Pick<Store, 'prisma' | 'vault'>, scanned: ClusterObservation) {
+  const signer = createMarkerSigner(vault);
+  return keepRecordedGenerations(
+    prisma,
+    scanned,
+    (marker) => verifyMarker(signer, scanned.clusterId, marker) !== undefined,
+  );
 }
 
 /** Reads from the database, or returns undefined if there is no usable database. */
@@ -58,10 +62,13 @@ export type StoreReader = <Result>(read: (store: Store) => Promise<Result>) => P
  * @param options.trustedCopies - The pins that apply before the cluster's first scan.
  */
 export async function previewProof(
-  observation: ClusterObservation,
+  scanned: ClusterObservation,
   { readStore, trustedCopies = {} }: { readStore?: StoreReader; trustedCopies?: Pins },
 ): Promise<ClusterObservation> {
-  const { clusterId } = observation;
+  const { clusterId } = scanned;
+  const observation =
+    (await readStore?.((store) => keepGenerations(store, scanned))) ??
+    (await keepRecordedGenerations(undefined, scanned, () => false));
   const claims = listClaims(observation);
   const stored = await readStore?.(async (store) => ({
     loaded: await loadEvidence(store, clusterId, claims),
