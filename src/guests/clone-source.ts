@@ -1,12 +1,6 @@
 import { omittedScriptNote } from '../inventory/drift.ts';
 import { fingerprintGeneration, isReopenedSince } from '../inventory/lineage/generation.ts';
-import {
-  markDescription,
-  parseMarker,
-  registeredToken,
-  type Marker,
-  type MarkerKind,
-} from '../inventory/lineage/marker.ts';
+import { markDescription, parseMarker, type Marker, type MarkerKind } from '../inventory/lineage/marker.ts';
 import { signMarker } from '../inventory/proof/signature.ts';
 import { hasProvenMarker } from '../inventory/proof/verification.ts';
 import { toTemplateDetails } from '../inventory/scan/guests.ts';
@@ -107,10 +101,8 @@ async function findGeneration(
   const { store } = context;
   const marker = parseMarker(config.description, address.vmid);
   if (address.vmid === step.sourceVmid) {
-    // An administrator vouches for a registered base, as for an original.
-    const isCopy =
-      marker?.kind === 'link-copy' || (marker?.kind === 'class-base' && marker.token !== registeredToken);
-    if (isCopy && (await hasForeignTask(context, step, address))) {
+    // A class base is exempt: its students depend on it, so it could not be replaced after a harmless task.
+    if (marker?.kind === 'link-copy' && (await hasForeignTask(context, step, address))) {
       const message = `Cannot clone template ${address.vmid}: it is a copy, and another user has run a task that may have changed its disks. Check its task history in Proxmox, and delete it so that it is copied again.`;
       throw new StepFailure('give-up', { code: 'SOURCE_CHANGED', message });
     }

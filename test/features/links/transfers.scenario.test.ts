@@ -38,8 +38,8 @@ test('a link transfers each original exactly once despite server restarts and da
     [9100, 'south', false],
   ]);
 
-  for (let restart = 1; restart <= 4; restart += 1) {
-    if (restart === 2 || restart === 3) await environment.forgetDatabase();
+  for (let restart = 1; restart <= 20; restart += 1) {
+    if (restart === 10 || restart === 11) await environment.forgetDatabase();
     const server = environment.boot();
     await environment.settle(server);
     await environment.drive(server.replicator.stop());
