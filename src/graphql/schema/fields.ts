@@ -27,8 +27,10 @@ export function crossClusterField<
     nullable: true as const,
     resolve: (row: Row, _args: object, { store: { scope } }: GraphqlContext): Row[Column] | null => {
       const clusterId: unknown = Reflect.get(row, clusterColumn);
-      const isHidden = scope && clusterId !== null && !canAccessCluster(scope, String(clusterId));
-      return isHidden ? null : row[column];
+      // Undefined means that the column was not loaded, which must not reveal the value.
+      const isVisible =
+        !scope || clusterId === null || (typeof clusterId === 'string' && canAccessCluster(scope, clusterId));
+      return isVisible ? row[column] : null;
     },
   };
 }

@@ -129,7 +129,7 @@ const rolesResponse = sortedListOf(
 );
 
 /** Lists all roles with their privileges. */
-export function listRoles(
+function listRoles(
   client: ProxmoxClient,
   options?: CallOptions,
 ): Promise<{ id: string; privileges: string[] }[]> {

@@ -121,8 +121,8 @@ test.each<[Pin, string, BuildOriginal[], string[], number]>([
   ['revoked', 'the original is restored under another name and VMID', [restored], ['1:2'], 0],
   ['revoked', 'only a link copy with an earlier name remains', [linkCopy], ['1:3'], 0],
   ['revoked', 'the original is rebuilt', [second], [], 1],
-])('the members of a version that is %s if %s', (pin, _change, originals, members, conflicts) => {
-  expect(assign(family(pin), originals)).toEqual([members, conflicts]);
+])('the members of a version that is %s if %s', (pin, _change, originals, ...expected) => {
+  expect(assign(family(pin), originals)).toEqual(expected);
 });
 
 test('a repeated promotion accepts a rebuild, but only if the promoted original is gone', () => {
