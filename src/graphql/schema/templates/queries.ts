@@ -7,7 +7,7 @@ import { builder } from '../builder.ts';
 import { readOrder, templateFilter, TemplateOrder, TemplateWhere } from './filters.ts';
 import { TemplateRef } from './types.ts';
 
-/** The columns that the REST list returns. Loading only these, instead of whole rows, halves its cost. */
+/** The columns that the REST list returns. A whole row has almost four times as many. */
 const summaryColumns = {
   id: true,
   name: true,
