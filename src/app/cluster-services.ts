@@ -127,6 +127,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
       createDoctor({
         ...dependencies,
         clusters: config.clusters,
+        createClient: options.createClient,
         guard: (client) => duplicates.guard(client),
         findPolicy: async (id) => (await jobs.replicator.readPolicies([id])).get(id)?.policy,
         diagnoseBuilds: (clusterId) => jobs.builds.diagnose(clusterId),

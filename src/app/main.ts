@@ -13,17 +13,22 @@ import { createProxmoxMetrics } from '../proxmox/metrics.ts';
 import type { ServerSettings } from '../server/options.ts';
 import { createHubServer, isAuthUnconfigured, type HubServer } from '../server/server.ts';
 import { createHistoryPruner } from '../store/history-pruner.ts';
-import { openStore, type Store } from '../store/store.ts';
+import { openStore, type OpenStoreOptions, type Store } from '../store/store.ts';
 import type { Logger } from '../telemetry/logger.ts';
 import { encryptWebhookSecretsAtStartup } from '../webhooks/secrets.ts';
 import { createWebhookSender, type WebhookSenderOptions } from '../webhooks/sender.ts';
 import { createWebhookService } from '../webhooks/service.ts';
 import { createWebhookTransport } from '../webhooks/transport.ts';
-import { createClusterServices, type ClusterServices } from './cluster-services.ts';
+import {
+  createClusterServices,
+  type ClusterServices,
+  type ClusterServicesOptions,
+} from './cluster-services.ts';
 import { recordConfigured } from './config-sync.ts';
 import { HealthLog } from './health-log.ts';
 
-export interface TemplateHubOptions {
+export interface TemplateHubOptions
+  extends Pick<ClusterServicesOptions, 'createClient'>, Pick<OpenStoreOptions, 'createPrisma'> {
   readonly config: Config;
   readonly logger: Logger;
   /** Base directory for a relative database path. Defaults to the working directory. */
@@ -74,6 +79,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
     createClusterServices({
       ...dependencies,
       config: nextConfig,
+      createClient: options.createClient,
       observe,
       healthLog,
       onTemplate: () => sender.wake(),
@@ -131,12 +137,14 @@ async function openConfigured({
   folder,
   signal,
   upgrade = true,
+  createPrisma,
 }: TemplateHubOptions): Promise<Store> {
   const store = await openStore({
     url: config.databaseUrl,
     folder,
     signal,
     upgrade,
+    createPrisma,
     warn: (message) => logger.warn(message),
     secretKeys: config.secretKeys?.map((key) => key.reveal()),
   });

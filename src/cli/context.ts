@@ -1,6 +1,7 @@
 import { constants } from 'node:os';
 import { basename } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
+import type { TemplateHubOptions } from '../app/main.ts';
 import type { Environment } from '../config/environment.ts';
 import { systemClock, type Clock, type Random } from '../lib/clock.ts';
 import type { CommandHintOptions } from '../telemetry/command-hints.ts';
@@ -19,7 +20,7 @@ export interface TextInput extends Readable {
 }
 
 /** The environment, streams and clock available to a command. Tests inject replacements. */
-export interface CliContext {
+export interface CliContext extends Pick<TemplateHubOptions, 'createClient' | 'createPrisma'> {
   readonly environment: Environment;
   /** Base directory for relative paths. */
   readonly folder: string;

@@ -67,7 +67,8 @@ export class ManualClock implements Clock {
       next.wake();
       await settle();
     }
-    this.#now = end;
+    // A concurrent call may have advanced further.
+    this.#now = Math.max(this.#now, end);
     await settle();
   }
 

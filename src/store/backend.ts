@@ -1,3 +1,4 @@
+import type { SqlDriverAdapterFactory } from '@prisma/driver-adapter-utils';
 import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
 import type { ChangeFeed } from './change-feed.ts';
 import type { Revision } from './revision.ts';
@@ -34,3 +35,6 @@ export const noNotifications: Notifications = {
   send: async () => undefined,
   listen: () => () => undefined,
 };
+
+/** Creates the Prisma client of a SQLite store. Tests replace it to reuse clients and their compiled queries. */
+export type CreatePrisma = (adapter: SqlDriverAdapterFactory) => Promise<PrismaClient>;

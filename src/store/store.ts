@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
 import { createVault, openKeyFile, type KeySource, type Vault } from '../lib/vault.ts';
 import type { AccessScope } from './access-scope.ts';
-import { noNotifications, type Notifications, type StoreBackend } from './backend.ts';
+import { noNotifications, type CreatePrisma, type Notifications, type StoreBackend } from './backend.ts';
 import type { ChangeFeed } from './change-feed.ts';
 import { parseDatabaseUrl, type DatabaseLocation } from './database-url.ts';
 import type { Database } from './database.ts';
@@ -68,6 +68,7 @@ export interface OpenStoreOptions {
   readonly signal?: AbortSignal;
   /** Receives warnings about the database's setup. */
   readonly warn?: (message: string) => void;
+  readonly createPrisma?: CreatePrisma;
 }
 
 /**
@@ -145,12 +146,12 @@ async function probeWrite(prisma: PrismaClient): Promise<boolean> {
 /** Imports and opens only the selected backend, because each Prisma client uses megabytes of memory. */
 async function openBackend(
   location: DatabaseLocation,
-  { signal, warn, migrate = true, upgrade = false }: OpenStoreOptions,
+  { signal, warn, createPrisma, migrate = true, upgrade = false }: OpenStoreOptions,
 ): Promise<StoreBackend> {
   const migrations = migrate ? readBundledMigrations(location.provider) : undefined;
   if (location.provider === 'sqlite') {
     const { openSqlite } = await import('./sqlite/backend.ts');
-    return openSqlite(location.file, migrations, { upgrade, warn }).catch((error: unknown) => {
+    return openSqlite(location.file, migrations, { upgrade, warn, createPrisma }).catch((error: unknown) => {
       throw explainSqliteError(location.file, error);
     });
   }

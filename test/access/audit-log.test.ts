@@ -5,8 +5,8 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { createAuditLog } from '../../src/access/audit-log.ts';
 import { anonymousCaller, systemCaller } from '../../src/access/caller.ts';
 import { systemClock } from '../../src/lib/clock.ts';
-import { openStore, type Store } from '../../src/store/store.ts';
-import { createTestDatabase } from '../support/database.ts';
+import type { Store } from '../../src/store/store.ts';
+import { createTestDatabase, openTestStore } from '../support/database.ts';
 
 const minute = 60_000;
 let now = Date.UTC(2026, 0, 1);
@@ -16,7 +16,7 @@ let folder: string;
 let store: Store;
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'hub-audit-'));
-  store = await openStore({ url: await createTestDatabase(join(folder, 'hub.db')) });
+  store = await openTestStore({ url: await createTestDatabase(join(folder, 'hub.db')) });
 });
 afterEach(async () => {
   await store.close();

@@ -5,8 +5,8 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { createTokenService, type TokenService } from '../../src/access/token-service.ts';
 import { parseToken } from '../../src/access/token.ts';
 import { ManualClock } from '../../src/lib/manual-clock.ts';
-import { openStore, type Store } from '../../src/store/store.ts';
-import { createTestDatabase } from '../support/database.ts';
+import type { Store } from '../../src/store/store.ts';
+import { createTestDatabase, openTestStore } from '../support/database.ts';
 
 const clock = new ManualClock();
 let folder: string;
@@ -14,7 +14,7 @@ let store: Store;
 let tokens: TokenService;
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'hub-tokens-'));
-  store = await openStore({ url: await createTestDatabase(join(folder, 'hub.db')) });
+  store = await openTestStore({ url: await createTestDatabase(join(folder, 'hub.db')) });
   await store.prisma.cluster.create({ data: { id: 'lab', name: 'Lab', host: '10.0.0.1' } });
   tokens = createTokenService({ store, clock });
 });

@@ -3,8 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
+import type { CliContext } from '../../src/cli/context.ts';
 import { runCli } from '../../src/cli/program.ts';
 import { systemClock, type Clock } from '../../src/lib/clock.ts';
+import { reusePrisma } from '../support/reused-prisma.ts';
 import { bareEnvironment } from './bare-environment.ts';
 
 /** A link to the launcher, as npm installs it. */
@@ -77,17 +79,17 @@ export function runHub(args: readonly string[], options: RunOptions): Promise<Ou
   return startHub(args, options).ended;
 }
 
-export interface InProcessOptions extends RunOptions {
+export interface InProcessOptions extends RunOptions, Pick<CliContext, 'createClient'> {
   readonly clock?: Clock;
 }
 
 /** Runs the CLI in this process, which is faster than spawning and allows injecting a clock. */
 export async function runHubInProcess(args: readonly string[], options: InProcessOptions): Promise<Outcome> {
-  const { folder, environment = {}, clock = systemClock } = options;
+  const { folder, environment = {}, clock = systemClock, createClient } = options;
   const [stdout, stderr] = [collect(), collect()];
   const signal = new AbortController().signal;
   const context = { environment, folder, stdout, stderr, clock, random: Math.random, signal };
-  const code = await runCli(args, context);
+  const code = await runCli(args, { ...context, createClient, createPrisma: reusePrisma });
   return { code, stdout: stdout.text(), stderr: stderr.text() };
 }
 

@@ -65,6 +65,7 @@ describe('a run without a server', () => {
 describe('a link to nodes that have their own certificates', () => {
   async function openLink() {
     const scenario = await openScenario('link', {
+      tls: true,
       policy: { mode: 'ON_DEMAND' },
       change: (cluster) => ({
         ...cluster,

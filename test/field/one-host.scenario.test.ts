@@ -6,6 +6,7 @@ let scenario: CliEnvironment;
 
 beforeAll(async () => {
   scenario = await openCliEnvironment('prot', {
+    tls: true,
     beside: (cluster) => ({ ...cluster, id: 'lab2', name: 'lab2' }),
   });
 });

@@ -13,6 +13,7 @@ let scenario: CliEnvironment;
 
 beforeEach(async () => {
   scenario = await openCliEnvironment('n', {
+    tls: true,
     change: (cluster) => ({
       ...cluster,
       tokens: cluster.tokens.map((token) => ({ ...token, privsep: false })),

@@ -5,7 +5,7 @@ test.each([
   { status: 429, path: '/migrate$', times: 4 },
   { status: 524, path: '/clone$', times: 1 },
 ])('a copy completes after a proxy responds to $path with HTTP $status', async (fault) => {
-  const scenario = await openScenario('one');
+  const scenario = await openScenario('one', { tls: true });
   await scenario.control({
     do: 'fault-on',
     cluster: 'lab',

@@ -1,7 +1,7 @@
 /** Tests that every command reports what is blocked, lost or left out. */
 import { cpSync } from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { createTempFolder, runHubInProcess } from '../cli/support.ts';
+import { createTempFolder } from '../cli/support.ts';
 import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
 
 const including = (...items: object[]) =>
@@ -65,12 +65,12 @@ describe('status reporting', { timeout: 120_000 }, () => {
 
   it('reports the extra replica that a second installation created', async () => {
     const lab = await openScenario('one');
-    const other = { ...createTempFolder(), clock: lab.clock };
+    const other = createTempFolder();
     onTestFinished(() => other.remove());
     cpSync(lab.folder, other.folder, { recursive: true });
-    await runHubInProcess(['scan'], other);
+    await lab.hubIn(other.folder, 'scan');
     await lab.run();
-    await runHubInProcess(['replicate', 'run'], other);
+    await lab.hubIn(other.folder, 'replicate', 'run');
 
     // The other installation signs its markers with another key.
     expect(await lab.hubJson('replicate', 'run')).toMatchObject([

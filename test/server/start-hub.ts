@@ -8,9 +8,9 @@ import type { Services } from '../../src/graphql/services.ts';
 import { systemClock, type Clock } from '../../src/lib/clock.ts';
 import type { ServerSettings } from '../../src/server/options.ts';
 import { createHubServer } from '../../src/server/server.ts';
-import { openStore, type Store } from '../../src/store/store.ts';
+import type { Store } from '../../src/store/store.ts';
 import { createLogger, type Logger } from '../../src/telemetry/logger.ts';
-import { createTestDatabase, secretKeys } from '../support/database.ts';
+import { createTestDatabase, openTestStore, secretKeys } from '../support/database.ts';
 
 /** A running test server and its database. */
 export interface StartedHub {
@@ -66,7 +66,7 @@ export async function startHub(options: StartOptions = {}): Promise<StartedHub> 
   const url = options.databaseUrl ?? (await createTestDatabase(join(folder, 'hub.db')));
   // The test keys are not applied to a database that the caller supplies.
   const keys = options.databaseUrl === undefined ? secretKeys : undefined;
-  const store = await openStore({ url, secretKeys: keys });
+  const store = await openTestStore({ url, secretKeys: keys });
   const clock = options.clock ?? systemClock;
   if (!options.empty) {
     const file = join(import.meta.dirname, '..', 'data', 'lab_portal.db');

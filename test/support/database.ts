@@ -2,7 +2,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import pg from 'pg';
-import { openStore } from '../../src/store/store.ts';
+import { openStore, type OpenStoreOptions, type Store } from '../../src/store/store.ts';
+import { reusePrisma } from './reused-prisma.ts';
 
 /** URL of the shared PostgreSQL server. Undefined in the SQLite tiers. */
 const server = process.env['TEST_STORE'] === 'postgresql' ? process.env['TEST_POSTGRESQL'] : undefined;
@@ -22,6 +23,11 @@ export async function createTestDatabase(file: string): Promise<string> {
   const name = `hub_${process.pid}_${(count += 1)}`;
   await createDatabase(server, { name, like: await createTemplateDatabase(server) });
   return getDatabaseUrl(server, name);
+}
+
+/** Opens a store with a Prisma client that earlier tests have warmed up. */
+export function openTestStore(options: OpenStoreOptions): Promise<Store> {
+  return openStore({ ...options, createPrisma: reusePrisma });
 }
 
 let count = 0;

@@ -81,6 +81,7 @@ async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promi
     url: databaseUrl,
     folder: context.folder,
     mustExist: true,
+    createPrisma: context.createPrisma,
     secretKeys: secretKeys.map((key) => key.reveal()),
   });
   const { clock } = context;
@@ -123,8 +124,17 @@ export async function openApplication(
   };
   const logger = createLogger({ level: 'warn', format: settings.log.format, output: context.stderr });
   const { createTemplateHub } = await import('../../app/main.ts');
-  const { clock, random, folder, upgrade = false } = context;
-  const hub = await createTemplateHub({ config, logger, folder, clock, random, upgrade });
+  const { clock, random, folder, createClient, createPrisma, upgrade = false } = context;
+  const hub = await createTemplateHub({
+    config,
+    logger,
+    folder,
+    clock,
+    random,
+    createClient,
+    createPrisma,
+    upgrade,
+  });
   if (context.runsJobs) await hub.replicator?.start();
   return hub;
 }

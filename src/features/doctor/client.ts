@@ -7,15 +7,17 @@ import { isProxmoxError, type ProxmoxError } from '../../proxmox/errors.ts';
 export interface DiagnosticClientOptions {
   readonly clock: Clock;
   readonly random: Random;
+  /** Creates the Proxmox clients. Defaults to clients that use HTTPS. */
+  readonly createClient?: typeof createProxmoxClient;
   /** Wraps a client so that its requests fail if the cluster is configured twice. */
   readonly guard?: DuplicateClusterGuard['guard'];
 }
 
 function createDiagnosticClient(
   cluster: ClusterConfig,
-  { clock, random }: Pick<DiagnosticClientOptions, 'clock' | 'random'>,
+  { clock, random, createClient = createProxmoxClient }: DiagnosticClientOptions,
 ): ProxmoxClient {
-  return createProxmoxClient({ connection: revealConnection(cluster), clock, random, attempts: 1 });
+  return createClient({ connection: revealConnection(cluster), clock, random, attempts: 1 });
 }
 
 /** Runs `work` with a temporary client that does not retry requests. */
@@ -35,7 +37,7 @@ export async function withDiagnosticClient<T>(
 /** Runs `work` with a temporary guard that detects clusters that are configured twice. */
 export async function withDuplicateClusterGuard<T>(
   clusters: readonly ClusterConfig[],
-  options: { readonly clock: Clock; readonly random: Random },
+  options: Omit<DiagnosticClientOptions, 'guard'>,
   work: (guard: DuplicateClusterGuard['guard']) => Promise<T>,
 ): Promise<T> {
   const clients = new Map(clusters.map((cluster) => [cluster.id, createDiagnosticClient(cluster, options)]));

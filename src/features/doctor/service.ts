@@ -1,14 +1,13 @@
 import type { ClusterConfig } from '../../config/config.ts';
 import type { DuplicateClusterGuard } from '../../inventory/duplicate-clusters.ts';
 import { JobError } from '../../jobs/index.ts';
-import type { Clock, Random } from '../../lib/clock.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import type { Store } from '../../store/store.ts';
 import type { ReplicationPolicy } from '../replication/index.ts';
 import { listProblems } from '../status/index.ts';
 import { checkLinks, type LinkDiagnosis } from './checks/links.ts';
 import { checkProblems } from './checks/problems.ts';
-import { withDiagnosticClient } from './client.ts';
+import { withDiagnosticClient, type DiagnosticClientOptions } from './client.ts';
 import { diagnoseCluster } from './diagnosis.ts';
 import type { DoctorCheck } from './types.ts';
 
@@ -24,7 +23,7 @@ export interface Doctor {
   diagnose(clusterId: string, store?: Store): Promise<readonly DoctorCheck[]>;
 }
 
-export interface DoctorOptions {
+export interface DoctorOptions extends DiagnosticClientOptions {
   readonly store: Store;
   readonly clusters: readonly ClusterConfig[];
   readonly guard: DuplicateClusterGuard['guard'];
@@ -34,8 +33,6 @@ export interface DoctorOptions {
   diagnoseLinks(clusterId: string): Promise<readonly LinkDiagnosis[]>;
   /** Checks the preconditions of the cloud image builds in a cluster. */
   diagnoseBuilds(clusterId: string): Promise<readonly DoctorCheck[]>;
-  readonly clock: Clock;
-  readonly random: Random;
 }
 
 /** Creates the diagnostics service for the configured clusters. */

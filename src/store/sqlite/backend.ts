@@ -1,9 +1,10 @@
 import { closeSync, mkdirSync, openSync, realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
+import type { SqlDriverAdapterFactory } from '@prisma/driver-adapter-utils';
 import { PrismaClient } from '../../../prisma/generated/sqlite/client.ts';
 import { systemClock } from '../../lib/clock.ts';
 import { privateFileMode, privateDirectoryMode, restrictToOwner } from '../../lib/file-permissions.ts';
-import type { StoreBackend } from '../backend.ts';
+import type { CreatePrisma, StoreBackend } from '../backend.ts';
 import type { Migration, MigrationOptions } from '../migrations.ts';
 import { createSqliteAdapter } from './adapter.ts';
 import { createSqliteFeed } from './change-feed.ts';
@@ -14,7 +15,7 @@ import { createSqliteRevision } from './revision.ts';
 export async function openSqlite(
   file: string,
   migrations: readonly Migration[] | undefined,
-  options: MigrationOptions,
+  options: MigrationOptions & { readonly createPrisma?: CreatePrisma },
 ): Promise<StoreBackend> {
   mkdirSync(dirname(file), { recursive: true, mode: privateDirectoryMode });
   // SQLite creates the WAL file with the same permissions as the database file.
@@ -28,7 +29,7 @@ export async function openSqlite(
     writes.hasFailed = true;
   };
   const adapter = createSqliteAdapter({ file, clock: systemClock, onUnwritable });
-  const prisma = new PrismaClient({ adapter, errorFormat: 'minimal' });
+  const prisma = await (options.createPrisma ?? createSqliteClient)(adapter);
   await prisma.$connect();
   return {
     prisma,
@@ -37,4 +38,8 @@ export async function openSqlite(
     appliedMigrations,
     writes,
   };
+}
+
+export function createSqliteClient(adapter: SqlDriverAdapterFactory): PrismaClient {
+  return new PrismaClient({ adapter, errorFormat: 'minimal' });
 }

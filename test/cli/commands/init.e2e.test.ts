@@ -19,6 +19,7 @@ const wrongSecret = '11111111-1111-4111-8111-111111111111';
 /** Starts a two-node cluster with two 8 GiB templates, one of them in a pool, and creates an empty folder. */
 async function openCluster(version = '8.4.21') {
   const scenario = await openCliEnvironment('n', {
+    tls: true,
     simulatorSpeed: 50,
     change: (cluster) => ({
       ...cluster,

@@ -8,16 +8,16 @@ import { createDoctor } from '../../../src/features/doctor/service.ts';
 import { guardServices } from '../../../src/graphql/services.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
 import { createScopedStore } from '../../../src/store/scoped-store.ts';
-import { openStore, type Store } from '../../../src/store/store.ts';
+import type { Store } from '../../../src/store/store.ts';
 import { createStubServices } from '../../server/access/stub-services.ts';
-import { createTestDatabase } from '../../support/database.ts';
+import { createTestDatabase, openTestStore } from '../../support/database.ts';
 
 let folder: string;
 let store: Store;
 
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'hub-doctor-'));
-  store = await openStore({ url: await createTestDatabase(join(folder, 'hub.db')) });
+  store = await openTestStore({ url: await createTestDatabase(join(folder, 'hub.db')) });
 });
 
 afterEach(async () => {

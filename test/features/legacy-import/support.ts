@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { importLegacy, type ImportOptions } from '../../../src/features/legacy-import/service.ts';
 import { ManualClock } from '../../../src/lib/manual-clock.ts';
-import { openStore, type Store } from '../../../src/store/store.ts';
-import { createTestDatabase } from '../../support/database.ts';
+import type { Store } from '../../../src/store/store.ts';
+import { createTestDatabase, openTestStore } from '../../support/database.ts';
 
 /** The clusters of the sample databases. */
 const sampleClusters = [
@@ -26,7 +26,7 @@ export async function createImportFixture(): Promise<{
   close(): Promise<void>;
 }> {
   const folder = mkdtempSync(join(tmpdir(), 'hub-import-'));
-  const store = await openStore({ url: await createTestDatabase(join(folder, 'hub.db')) });
+  const store = await openTestStore({ url: await createTestDatabase(join(folder, 'hub.db')) });
   return {
     folder,
     store,

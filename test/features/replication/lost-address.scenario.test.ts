@@ -5,9 +5,8 @@ import { expect, test, vi } from 'vitest';
 import { createJobServices } from '../../../src/app/job-services.ts';
 import { createProxmoxClient } from '../../../src/proxmox/client.ts';
 import { startSimulator } from '../../../src/simulator/simulator.ts';
-import { openStore } from '../../../src/store/store.ts';
 import { startTcpProxy } from '../../campaigns/fault/multi-server/tcp-proxy.ts';
-import { createTestDatabase } from '../../support/database.ts';
+import { createTestDatabase, openTestStore } from '../../support/database.ts';
 import { silentLogger } from '../../support/environment/environment.ts';
 import { createScaledClock } from '../../support/scaled-clock.ts';
 import { createRandom } from './support/random.ts';
@@ -28,7 +27,7 @@ test('replication fails over to the second cluster address during a clone withou
     timeouts: { connectMs: 120_000, responseMs: 600_000 },
   });
   const folder = mkdtempSync(join(tmpdir(), 'hub-address-'));
-  const store = await openStore({ url: await createTestDatabase(join(folder, 'hub.db')) });
+  const store = await openTestStore({ url: await createTestDatabase(join(folder, 'hub.db')) });
   await store.prisma.cluster.create({ data: { id: clusterId, name: clusterId, host } });
   const clients = new Map([[clusterId, client]]);
   const tools = { store, clients, clock, random, logger: silentLogger };

@@ -1,33 +1,43 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createScaledClock } from '../../../src/cli/commands/demo/scaled-clock.ts';
+// The CLI imports these on demand, and the manual clock would not wait for the files to load.
+import '../../../src/app/main.ts';
+import '../../../src/cli/api/local.ts';
 import { simulatedClusterConfigs } from '../../../src/cli/commands/demo/simulated-config.ts';
 import { systemClock, type Clock } from '../../../src/lib/clock.ts';
-import { startSimulator, type Simulator, type SimulatorAddress } from '../../../src/simulator/simulator.ts';
+import { ManualClock } from '../../../src/lib/manual-clock.ts';
+import { createProxmoxClient } from '../../../src/proxmox/client.ts';
+import type { Simulator, SimulatorAddress } from '../../../src/simulator/simulator.ts';
 import type { ClusterState } from '../../../src/simulator/state.ts';
 import { readWorld, type World, type WorldCluster } from '../../../src/simulator/world/schema.ts';
-import { createTempFolder, runHubInProcess, type Outcome } from '../../cli/support.ts';
+import { runHubInProcess, type Outcome } from '../../cli/support.ts';
+import { createSimulatorTransport } from '../../proxmox/support/simulator-transport.ts';
 import { createTestDatabase } from '../../support/database.ts';
-import { startIdleClock } from '../../support/idle-clock.ts';
+import { createTestEnvironment } from '../../support/environment/environment.ts';
+import { startFastClock, startIdleClock } from '../../support/idle-clock.ts';
 
-/** A simulated cluster served over HTTPS, and a CLI with its own database. */
+/** A test environment that is used through the CLI. Each command opens the database in `data/` anew. */
 export interface CliEnvironment {
   readonly simulator: Simulator;
   readonly addresses: readonly SimulatorAddress[];
   /** The folder that contains the clusters file and the database. */
   readonly folder: string;
-  /** The clock that CLI commands use. */
+  /** The simulator's clock. */
   readonly clock: Clock;
   /** Returns the simulator state of the first cluster. */
   state(): ClusterState;
   /** Runs a CLI command to completion on the simulator's clock. */
   hub(...args: string[]): Promise<Outcome>;
+  /** Runs a CLI command of another installation, whose files are in `folder`. */
+  hubIn(folder: string, ...args: string[]): Promise<Outcome>;
+  /** Waits for the promise while simulated time passes. */
+  drive<Result>(promise: Promise<Result>): Promise<Result>;
   /** Runs a CLI command with `--json` and parses the output. */
   hubJson(...args: string[]): Promise<unknown>;
   /** Rewrites the clusters file, merging `change` into every cluster and `sections` into the top level. */
   configure(change: object, sections?: Pick<CliEnvironmentOptions, 'families' | 'links'>): void;
   control(step: Parameters<Simulator['control']>[0]): ReturnType<Simulator['control']>;
-  /** Advances simulated time. Has no effect if `simulatorSpeed` is set. */
+  /** Advances simulated time. */
   advance(ms: number): Promise<void>;
   close(): Promise<void>;
 }
@@ -43,7 +53,9 @@ export interface CliEnvironmentOptions {
   readonly families?: readonly object[];
   /** The clusters file's `links`. */
   readonly links?: readonly object[];
-  /** Runs the simulator this many times faster than real time, and the CLI on real time. */
+  /** Connects over HTTPS instead of in process. Simulated time then passes whenever the process is idle. */
+  readonly tls?: boolean;
+  /** Runs the simulator this many times faster than real time, and the CLI on real time. Implies `tls`. */
   readonly simulatorSpeed?: number;
 }
 
@@ -56,12 +68,20 @@ export async function openCliEnvironment(
   const read = await readWorld(join(import.meta.dirname, '..', 'worlds', `${name}.yaml`));
   const changed = read.clusters.map((item) => change(adaptForTests(item)));
   const world: World = { clusters: [...changed, ...(beside ? changed.map(beside) : [])] };
-  const place = createTempFolder();
-  mkdirSync(join(place.folder, 'data'), { mode: 0o700 });
-  await createTestDatabase(join(place.folder, 'data', 'template-hub.db'));
-  const idle = startIdleClock();
-  const clock = simulatorSpeed ? createScaledClock(systemClock, simulatorSpeed) : idle.clock;
-  const { simulator, addresses, close } = await startSimulator({ world, clock });
+  const ticking = simulatorSpeed
+    ? startFastClock(simulatorSpeed)
+    : options.tls
+      ? startIdleClock()
+      : undefined;
+  const environment = await createTestEnvironment({
+    world,
+    clock: ticking?.clock ?? new ManualClock(Date.now()),
+  });
+  const { simulator, folder, clock } = environment;
+  mkdirSync(join(folder, 'data'), { mode: 0o700 });
+  await createTestDatabase(join(folder, 'data', 'template-hub.db'));
+  // Links between simulated clusters need addresses and certificates, even if the CLI does not connect to them.
+  const addresses = await simulator.listen({ host: '127.0.0.1', port: 0 });
   const entries = simulatedClusterConfigs(world, addresses).map(
     ({ id, host, port, token, user, password, tls }) => ({
       id,
@@ -77,29 +97,56 @@ export async function openCliEnvironment(
   const configure: CliEnvironment['configure'] = (change, sections) => {
     const changed = entries.map((entry) => ({ ...entry, ...change }));
     writeFileSync(
-      join(place.folder, 'clusters.json'),
+      join(folder, 'clusters.json'),
       JSON.stringify({ clusters: changed, families, links, ...sections }),
     );
   };
   configure({});
-  const here = simulatorSpeed ? systemClock : clock;
-  const hub = (...args: string[]) => runHubInProcess(args, { folder: place.folder, clock: here });
+  const drive = async <Result>(promise: Promise<Result>): Promise<Result> => {
+    if (!ticking) await environment.drive(promise);
+    return promise;
+  };
+  const createClient = ticking ? undefined : connectInProcess(simulator, addresses);
+  const hubIn: CliEnvironment['hubIn'] = async (folder, ...args) => {
+    // No two commands start at the same time.
+    if (!ticking) await clock.advance(1000);
+    return drive(
+      runHubInProcess(args, { folder, clock: simulatorSpeed ? systemClock : clock, createClient }),
+    );
+  };
+  const hub = (...args: string[]) => hubIn(folder, ...args);
   return {
     simulator,
     addresses,
-    folder: place.folder,
-    clock: here,
+    folder,
+    clock,
+    drive,
+    hubIn,
     state: () => simulator.state().clusters[0] ?? fail(),
     hub,
     configure,
     hubJson: async (...args) => JSON.parse((await hub(...args, '--json')).stdout),
-    control: (step) => simulator.control(step),
-    advance: (ms) => idle.clock.advance(ms),
+    control: (step) => drive(simulator.control(step)),
+    advance: (ms) => clock.advance(ms),
     close: async () => {
-      await close();
-      await idle.stop();
-      place.remove();
+      await simulator.close();
+      await ticking?.stop();
+      await environment.close();
     },
+  };
+}
+
+/** Returns a client factory that passes requests directly to the simulator that listens at the address. */
+function connectInProcess(
+  simulator: Simulator,
+  addresses: readonly SimulatorAddress[],
+): typeof createProxmoxClient {
+  return (options) => {
+    const { host, port } = options.connection;
+    const address = addresses.find((address) => address.host === host && address.port === port);
+    if (!address)
+      throw new Error(`Nothing listens at ${host}:${port}. To test this case, set the tls option.`);
+    return createProxmoxClient({ ...options, transport: createSimulatorTransport(simulator, address) });
   };
 }
 

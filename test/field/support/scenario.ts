@@ -1,7 +1,7 @@
 /** Extends a scenario with the actions that administrators and guest owners take. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { onTestFinished, vi } from 'vitest';
+import { onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { openCliEnvironment, type CliEnvironment, type CliEnvironmentOptions } from './cli-environment.ts';
 
@@ -94,16 +94,18 @@ async function callAsRoot(
 ): Promise<unknown> {
   const encoded = new URLSearchParams(parameters).toString();
   const hasBody = method === 'POST' || method === 'PUT';
-  const response = await scenario.simulator.handle({
-    cluster,
-    method,
-    path: `/api2/json${path}${hasBody || !encoded ? '' : `?${encoded}`}`,
-    headers: {
-      authorization: 'PVEAPIToken=root@pam!admin=00000000-0000-4000-8000-000000000002',
-      'content-type': 'application/x-www-form-urlencoded',
-    },
-    body: hasBody ? encoded : undefined,
-  });
+  const response = await scenario.drive(
+    scenario.simulator.handle({
+      cluster,
+      method,
+      path: `/api2/json${path}${hasBody || !encoded ? '' : `?${encoded}`}`,
+      headers: {
+        authorization: 'PVEAPIToken=root@pam!admin=00000000-0000-4000-8000-000000000002',
+        'content-type': 'application/x-www-form-urlencoded',
+      },
+      body: hasBody ? encoded : undefined,
+    }),
+  );
   if (response.status !== 200)
     throw new Error(`${method} ${path} failed: ${response.reason} ${response.body}`);
   return z.object({ data: z.unknown() }).parse(JSON.parse(response.body)).data;
@@ -111,12 +113,12 @@ async function callAsRoot(
 
 async function waitForTask(scenario: CliEnvironment, cluster: string, upid: string): Promise<void> {
   const path = `/nodes/${upid.split(':')[1]}/tasks/${encodeURIComponent(upid)}/status`;
-  const { exitstatus } = await vi.waitFor(
-    async () =>
-      z
-        .object({ exitstatus: z.string() })
-        .parse(await callAsRoot(scenario, { method: 'GET', path, cluster })),
-    { timeout: 60_000 },
-  );
-  if (exitstatus !== 'OK') throw new Error(`Task ${upid} failed: ${exitstatus}`);
+  const statusSchema = z.object({ exitstatus: z.string().optional() });
+  for (let seconds = 0; seconds < 3600; seconds += 1) {
+    const { exitstatus } = statusSchema.parse(await callAsRoot(scenario, { method: 'GET', path, cluster }));
+    if (exitstatus === 'OK') return;
+    if (exitstatus !== undefined) throw new Error(`Task ${upid} failed: ${exitstatus}`);
+    await scenario.advance(1000);
+  }
+  throw new Error(`Task ${upid} did not finish within a simulated hour`);
 }

@@ -14,24 +14,30 @@ import { createProxmoxClient, type ProxmoxClient } from '../../../src/proxmox/cl
 import type { Transport } from '../../../src/proxmox/http/transport.ts';
 import { createSimulator, type Simulator, type SimulatorOptions } from '../../../src/simulator/simulator.ts';
 import type { WorldInput } from '../../../src/simulator/world/schema.ts';
-import { openStore, type Store } from '../../../src/store/store.ts';
+import type { Store } from '../../../src/store/store.ts';
 import type { Mirror } from '../../features/builds/support/mirror.ts';
 import { createRandom } from '../../features/replication/support/random.ts';
 import { password, user } from '../../features/replication/support/small-world.ts';
 import { createSimulatorTransport } from '../../proxmox/support/simulator-transport.ts';
-import { createTestDatabase, secretKeys } from '../database.ts';
+import { createTestDatabase, openTestStore, secretKeys } from '../database.ts';
 import { driveUntil } from './drive-until.ts';
 import { ServerLifetime, type KillPoint, type Stall } from './server-lifetime.ts';
 
 export interface EnvironmentOptions {
   world: WorldInput;
   seed?: number;
+  /** Defaults to a clock that only `drive` advances. */
+  clock?: ManualClock;
   /** Wraps the transport to the simulator, for example to corrupt responses. */
   injectFaults?: (transport: Transport) => Transport;
   logger?: JobLogger;
   attempts?: number;
   intervals?: ReplicatorOptions['intervals'];
   policy?: unknown;
+  /** Whether a server replicates when it starts. Default: true. */
+  runAtStart?: boolean;
+  /** Whether the clusters have a trust rule that covers every VMID. Default: true. */
+  isTrusted?: boolean;
   /** Called for every request that the simulator has handled. */
   onRequest?: SimulatorOptions['onRequest'];
   /** Called for each server that boots. */
@@ -62,6 +68,8 @@ export interface TestEnvironment {
   clock: ManualClock;
   simulator: Simulator;
   random: Random;
+  /** A temporary folder, which `close` deletes. */
+  folder: string;
   /** Creates a server without starting it. */
   boot(options?: { killAt?: KillPoint; stall?: Omit<Stall, 'clock'>; policy?: unknown }): TestServer;
   /** Advances the clock until the promise settles or `over` returns true. */
@@ -83,7 +91,7 @@ export const silentLogger: JobLogger = { debug: silent, info: silent, warn: sile
 export async function createTestEnvironment(options: EnvironmentOptions): Promise<TestEnvironment> {
   const { world, seed = 1, injectFaults = (transport) => transport, logger = silentLogger } = options;
   const random = createRandom(seed);
-  const clock = new ManualClock();
+  const clock = options.clock ?? new ManualClock();
   const { onRequest } = options;
   const clusterIds = world.clusters.map(({ id }) => id);
   const simulator = createSimulator({ world, clock, random, onRequest, download: options.mirror?.fetch });
@@ -94,6 +102,7 @@ export async function createTestEnvironment(options: EnvironmentOptions): Promis
     clock,
     simulator,
     random,
+    folder,
     store: await openFresh(folder, 1, options),
     boot: ({ killAt, stall, policy = options.policy } = {}) => {
       const lifetime = new ServerLifetime(killAt, stall && { ...stall, clock });
@@ -126,6 +135,7 @@ export async function createTestEnvironment(options: EnvironmentOptions): Promis
         policies,
         owner,
         attempts,
+        runAtStart: options.runAtStart,
         intervals: { runMs: 0, ...intervals },
         links: options.links,
         connect: connectLink,
@@ -173,12 +183,15 @@ function hostOf(clusterId: string): string {
 
 async function openFresh(folder: string, number: number, options: EnvironmentOptions): Promise<Store> {
   const file = join(folder, `hub-${number}.db`);
-  const store = await openStore({
+  const store = await openTestStore({
     url: await createTestDatabase(file),
     secretKeys: options.secretKeys ?? secretKeys,
   });
   // Families with `removeOriginals` require a trust rule.
-  const trust = JSON.stringify({ vmidRanges: [{ first: 100, last: 999_999_999 }] });
+  const trust =
+    options.isTrusted === false
+      ? undefined
+      : JSON.stringify({ vmidRanges: [{ first: 100, last: 999_999_999 }] });
   for (const { id } of options.world.clusters)
     await store.prisma.cluster.create({ data: { id, name: id, host: hostOf(id), trust } });
   return store;

@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Prisma, Webhook, WebhookDelivery } from '../../../prisma/generated/sqlite/client.ts';
 import { ManualClock } from '../../../src/lib/manual-clock.ts';
-import { openStore, type Store } from '../../../src/store/store.ts';
+import type { Store } from '../../../src/store/store.ts';
 import {
   createWebhookSender,
   type WebhookSender,
   type WebhookSenderOptions,
 } from '../../../src/webhooks/sender.ts';
 import { createWebhookService, type WebhookService } from '../../../src/webhooks/service.ts';
-import { createTestDatabase } from '../../support/database.ts';
+import { createTestDatabase, openTestStore } from '../../support/database.ts';
 import { sendToLoopback } from './send-to-loopback.ts';
 
 export const secret = 'webhook secret for tests';
@@ -37,7 +37,7 @@ export interface Outbox {
 /** Opens the fixture on a temporary database, or on `url` to share a database with another server. */
 export async function openOutbox(url?: string): Promise<Outbox> {
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-webhooks-'));
-  const store = await openStore({
+  const store = await openTestStore({
     url: url ?? (await createTestDatabase(join(folder, 'hub.db'))),
     secretKeys: ['a key of the tests'],
   });
