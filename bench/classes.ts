@@ -53,7 +53,7 @@ async function withClass(
   { storage, lockMs }: Case,
   measure: (environment: ClassEnvironment, classId: number) => Promise<number>,
 ): Promise<number> {
-  const environment = await openClassEnvironment({ storage, nodes: nodes.length });
+  const environment = await openClassEnvironment({ storage, nodes: nodes.length }, {});
   try {
     const size = students + nodes.length;
     const input = { name: 'Bench', clusterId, sourceVmid: original, students: size };

@@ -88,6 +88,7 @@ export async function measure(policy: unknown): Promise<Measurement> {
   const endpoints = entryHosts.map((host) => ({ host, port: 8006 }));
   const environment = await createTestEnvironment({
     world: await buildLinkWorld(),
+    intervals: {},
     policy,
     links: [northToSouth({ endpoints })],
     observe: ({ replicator }) => replicateAfterTransfers(replicator, silentLogger),

@@ -90,6 +90,7 @@ export interface Measurement {
 export async function measure(scenario: Scenario, { rebuild = false } = {}): Promise<Measurement> {
   const environment = await createTestEnvironment({
     world: buildBenchWorld(scenario),
+    intervals: {},
     policy: scenario.policy,
   });
   try {

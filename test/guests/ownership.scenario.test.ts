@@ -25,7 +25,7 @@ async function open(
   policy: unknown = {},
 ): Promise<{ lab: TestEnvironment; server: TestServer }> {
   // Polling at the default interval would dominate the run time of the long simulated waits.
-  environment = await createTestEnvironment({ world, policy, intervals: { pollMs: 20_000 } });
+  environment = await createTestEnvironment({ world, policy });
   const server = environment.boot();
   await environment.settle(server);
   return { lab: environment, server };

@@ -57,7 +57,6 @@ async function runFirst(
   const environment = await createTestEnvironment({
     ...options,
     injectFaults,
-    intervals: { pollMs: 30_000 },
   });
   try {
     const { replicator } = environment.boot();

@@ -32,6 +32,7 @@ export interface EnvironmentOptions {
   injectFaults?: (transport: Transport) => Transport;
   logger?: JobLogger;
   attempts?: number;
+  /** Defaults to `rarePolling`. Pass `{}` for the intervals of the product. */
   intervals?: ReplicatorOptions['intervals'];
   policy?: unknown;
   /** Whether a server replicates when it starts. Default: true. */
@@ -85,6 +86,9 @@ export interface TestEnvironment {
   close(): Promise<void>;
 }
 
+/** Idle polls and lease renewals cost more than the work of a scenario that waits for minutes. */
+const rarePolling = { pollMs: 60_000, leaseMs: 240_000 };
+
 const silent = () => undefined;
 export const silentLogger: JobLogger = { debug: silent, info: silent, warn: silent, error: silent };
 
@@ -119,7 +123,7 @@ export async function createTestEnvironment(options: EnvironmentOptions): Promis
       };
       const clients = new Map(clusterIds.map((id) => [id, connect(id)]));
       const policies = new Map(clusterIds.map((id) => [id, policy ?? {}]));
-      const { attempts, intervals } = options;
+      const { attempts, intervals = rarePolling } = options;
       const owner = `server-${lifetimes.length}`;
       const connectLink = ({ to, token }: Link, { host }: { host: string }): ProxmoxClient => {
         const node = nodeAt(world, host);

@@ -96,7 +96,6 @@ export async function runBuilds(
     // Builds are recovered from signed notes, so the key must outlive the database.
     secretKeys: ['a key of the build campaign'],
     // Most of a build is spent waiting, and polls of the database would dominate the cost of a run.
-    intervals: { pollMs: 60_000, leaseMs: 240_000 },
     onRequest: (request, { status }) => {
       if (status === 200) oracle.note(request);
     },

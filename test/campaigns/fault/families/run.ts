@@ -64,6 +64,7 @@ export async function runFamilies({
   };
   const environment = await createTestEnvironment({
     world: buildFamilyWorld(),
+    intervals: {},
     seed,
     onRequest: (request, { status }) => {
       const deletion = status === 200 ? readDeletion(request) : undefined;

@@ -62,6 +62,7 @@ export async function runInProcess(options: FaultRun): Promise<FaultRunResult> {
   const tracker = new CopyTracker(() => environment.simulator.state());
   const environment = await createTestEnvironment({
     world: scenario.world,
+    intervals: {},
     seed,
     logger,
     observe,

@@ -78,7 +78,6 @@ export async function openBuildLab({
     world: { clusters },
     mirror: { ...mirror, download },
     secretKeys: ['a key of the build tests'],
-    intervals: { pollMs: 60_000, leaseMs: 240_000 },
   });
   onTestFinished(() => environment.close());
   const { clock, simulator } = environment;

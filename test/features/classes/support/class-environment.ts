@@ -7,6 +7,7 @@ import type { GuestState } from '../../../../src/simulator/state.ts';
 import {
   createTestEnvironment,
   silentLogger,
+  type EnvironmentOptions,
   type TestEnvironment,
 } from '../../../support/environment/environment.ts';
 import { buildClassWorld, clusterId, type ClassWorld } from './class-world.ts';
@@ -26,9 +27,13 @@ export interface ClassEnvironment extends Pick<TestEnvironment, 'clock' | 'simul
   close(): Promise<void>;
 }
 
-export async function openClassEnvironment(world: ClassWorld = {}): Promise<ClassEnvironment> {
+export async function openClassEnvironment(
+  world: ClassWorld = {},
+  intervals?: EnvironmentOptions['intervals'],
+): Promise<ClassEnvironment> {
   const environment = await createTestEnvironment({
     world: buildClassWorld(world),
+    intervals,
     runAtStart: false,
     isTrusted: false,
   });

@@ -47,9 +47,7 @@ export async function readSites(): Promise<WorldInput> {
 export async function openSites(options: Partial<EnvironmentOptions> = {}): Promise<TestEnvironment> {
   const world = options.world ?? (await readSites());
   const policy = { mode: 'ON_DEMAND' };
-  // Transfers take minutes, so polling at the default interval would dominate the run time.
-  const intervals = { pollMs: 30_000 };
-  return createTestEnvironment({ world, policy, intervals, links: [northToSouth()], ...options });
+  return createTestEnvironment({ world, policy, links: [northToSouth()], ...options });
 }
 
 export function listGuests({ simulator }: TestEnvironment, site: 'north' | 'south') {
