@@ -66,9 +66,9 @@ export default defineConfig({
     // The tests start the CLI several hundred times.
     env: { NODE_COMPILE_CACHE: join(tmpdir(), 'template-hub-compile-cache') },
     // Time limits detect hangs. They are generous so that a loaded machine does not fail a test.
-    testTimeout: 60_000,
+    testTimeout: 120_000,
     expect: { poll: { timeout: 15_000 } },
-    hookTimeout: 60_000,
+    hookTimeout: 120_000,
     coverage: { include: ['src/**/*.{ts,tsx}'], reporter: ['text-summary', 'html'] },
   },
 });

@@ -11,6 +11,7 @@ import { startSimulator, type StartedSimulator } from '../../../src/simulator/si
 import { findWorld, readWorld, type World } from '../../../src/simulator/world/schema.ts';
 import { createSilentLogger } from '../../../src/telemetry/logger.ts';
 import { openBrowser } from '../../browser/open-browser.ts';
+import { reusePrisma } from '../../support/reused-prisma.ts';
 
 /** A Template Hub server with simulated clusters and a browser. */
 export interface Dashboard {
@@ -64,7 +65,11 @@ export async function openDashboard(options: DashboardOptions = {}): Promise<Das
     ...options.config,
   };
   const start = async (port: number) => {
-    const hub = await createTemplateHub({ config: { ...config, port }, logger: createSilentLogger() });
+    const hub = await createTemplateHub({
+      config: { ...config, port },
+      logger: createSilentLogger(),
+      createPrisma: reusePrisma,
+    });
     return { hub, url: (await hub.start()).url };
   };
   let { hub, url } = await start(config.port);

@@ -18,13 +18,13 @@ import type { Random } from '../../../../src/lib/clock.ts';
 import type { ManualClock } from '../../../../src/lib/manual-clock.ts';
 import { createProxmoxClient } from '../../../../src/proxmox/client.ts';
 import { backUpSqlite, restoreSqlite } from '../../../../src/store/sqlite/backup.ts';
-import { openStore, type Store } from '../../../../src/store/store.ts';
+import type { Store } from '../../../../src/store/store.ts';
 import { createSilentLogger } from '../../../../src/telemetry/logger.ts';
 import {
   createSimulatorTransport,
   type RequestHandler,
 } from '../../../proxmox/support/simulator-transport.ts';
-import { createTestDatabase } from '../../../support/database.ts';
+import { createTestDatabase, openTestStore } from '../../../support/database.ts';
 import { driveUntil } from '../../../support/environment/drive-until.ts';
 import { ServerLifetime, type KillPoint } from '../../../support/environment/server-lifetime.ts';
 import { buildClustersFile, intendedRules, locations } from './world.ts';
@@ -142,7 +142,7 @@ export class Hub {
   }
 
   async #openDatabase() {
-    const store = await openStore({ url: await createTestDatabase(this.#files.database), secretKeys });
+    const store = await openTestStore({ url: await createTestDatabase(this.#files.database), secretKeys });
     // Simulated crashes do not affect the operating system, so commits need not wait for the disk.
     await store.prisma.$queryRawUnsafe('PRAGMA synchronous = OFF');
     return store;
