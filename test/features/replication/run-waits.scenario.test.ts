@@ -52,7 +52,8 @@ test('a run that is queued behind another run reports OTHER_RUN', async () => {
     [second?.id, expect.objectContaining({ reason: 'OTHER_RUN' })],
   ]);
   server.lifetime.kill();
-  await lab.clock.advance(120_000);
+  // Longer than the lease.
+  await lab.clock.advance(300_000);
   const { store, clock } = lab;
   expect((await readRunWaits({ store, clock }, ids)).get(ids[0] ?? 0)).toMatchObject({ reason: 'NO_SERVER' });
 });
