@@ -16,8 +16,6 @@ import { buildWorld, password, user } from '../features/replication/support/smal
 import { createTestConfig } from '../support/config.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
 
-vi.setConfig({ testTimeout: 120_000 });
-
 const servers = new Map<TemplateHub, string>();
 let postgres: PostgresServer;
 let simulator: StartedSimulator;

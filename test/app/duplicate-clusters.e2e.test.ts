@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import { createTemplateHub, type TemplateHub } from '../../src/app/main.ts';
 import type { ClusterConfig } from '../../src/config/config.ts';
 import { Secret } from '../../src/config/secret.ts';
@@ -13,8 +13,6 @@ import { startTcpProxy, type TcpProxy } from '../campaigns/fault/multi-server/tc
 import { buildWorld, password, user } from '../features/replication/support/small-world.ts';
 import { createTestConfig } from '../support/config.ts';
 import { createTestDatabase } from '../support/database.ts';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const world = buildWorld({ nodes: 2, local: 2, shared: 0, bytes: 1024 ** 2 });
 const host = '127.0.0.1';

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import { z } from 'zod';
 import { createTemplateHub, type TemplateHub } from '../../src/app/main.ts';
 import type { ClusterConfig, Config } from '../../src/config/config.ts';
@@ -13,8 +13,6 @@ import { createLogger } from '../../src/telemetry/logger.ts';
 import { buildWorld, password, user } from '../features/replication/support/small-world.ts';
 import { createScaledClock } from '../support/scaled-clock.ts';
 import { startReceiver, type Receiver } from '../webhooks/support/receiver.ts';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const world = buildWorld({ nodes: 2, local: 1, shared: 0 });
 /** Shortens the server's polling interval of several seconds. */

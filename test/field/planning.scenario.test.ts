@@ -1,10 +1,9 @@
 /** Regression tests for templates that were cloned again in every run or silently skipped. */
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { openCliEnvironment, type CliEnvironment } from './support/cli-environment.ts';
 
 // These tests execute complete runs over HTTPS.
-vi.setConfig({ testTimeout: 120_000 });
 
 let scenario: CliEnvironment | undefined;
 

@@ -6,8 +6,6 @@ import { loadConfig } from '../../src/config/loader.ts';
 import { createSilentLogger } from '../../src/telemetry/logger.ts';
 import { openCliEnvironment, type CliEnvironment } from './support/cli-environment.ts';
 
-vi.setConfig({ testTimeout: 90_000, hookTimeout: 90_000 });
-
 const warning = 'overrides the clusters file (bandwidthLimit). The pause in the file still applies';
 let scenario: CliEnvironment;
 

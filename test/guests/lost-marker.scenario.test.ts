@@ -1,11 +1,10 @@
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
 import type { Transport, TransportRequest } from '../../src/proxmox/http/transport.ts';
 import { buildWorld, clusterId } from '../features/replication/support/small-world.ts';
 import { createTestEnvironment, type TestEnvironment } from '../support/environment/environment.ts';
 
 let environment: TestEnvironment | undefined;
 
-vi.setConfig({ testTimeout: 90_000 });
 afterEach(() => environment?.close());
 
 /** Drops the description from requests whose path matches. */

@@ -1,4 +1,4 @@
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
 import { createToken } from '../../src/jobs/identifiers.ts';
 import type { RunKind } from '../../src/jobs/rows.ts';
 import { createNoOpTasks, type NoOpCall } from '../features/replication/support/no-op-tasks.ts';
@@ -11,7 +11,6 @@ import {
 
 let environment: TestEnvironment | undefined;
 
-vi.setConfig({ testTimeout: 90_000 });
 afterEach(() => environment?.close());
 
 const attempts = 8;

@@ -1,4 +1,4 @@
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
 import { buildWorld } from '../features/replication/support/small-world.ts';
 import { createTestEnvironment, type TestEnvironment } from '../support/environment/environment.ts';
 
@@ -7,7 +7,6 @@ const storage = 'thin';
 const filler = { storage, name: 'vm-8999-disk-0' };
 let lab: TestEnvironment;
 
-vi.setConfig({ testTimeout: 90_000 });
 afterEach(() => lab.close());
 
 /** Opens two nodes with pools of 100 GiB. The template on pve1 has 20 GiB of data on a disk of `size` GiB. */

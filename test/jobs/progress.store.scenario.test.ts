@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
 import { measureRun, measureStep, sumSteps } from '../../src/jobs/progress.ts';
 import type { RunRow, StepRow } from '../../src/jobs/rows.ts';
 import { buildWorld, clusterId } from '../features/replication/support/small-world.ts';
@@ -11,7 +11,6 @@ import {
 
 let environment: TestEnvironment | undefined;
 
-vi.setConfig({ testTimeout: 90_000 });
 afterEach(() => environment?.close());
 
 const bytes = 4 * 2 ** 30;

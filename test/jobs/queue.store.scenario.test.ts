@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
 import { createToken } from '../../src/jobs/identifiers.ts';
 import { isRunnable } from '../../src/jobs/queue.ts';
 import type { RunRow } from '../../src/jobs/rows.ts';
@@ -12,7 +12,6 @@ import {
 
 let environment: TestEnvironment | undefined;
 
-vi.setConfig({ testTimeout: 90_000 });
 afterEach(() => environment?.close());
 
 async function open(): Promise<{ lab: TestEnvironment; server: TestServer }> {

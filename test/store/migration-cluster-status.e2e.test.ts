@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import pg from 'pg';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { ChangeKind } from '../../prisma/generated/sqlite/enums.ts';
 import { readMigrations, type Migration } from '../../src/store/migrations.ts';
 import { migratePostgresql } from '../../src/store/postgresql/migrations.ts';
@@ -12,8 +12,6 @@ import { migrateSqlite } from '../../src/store/sqlite/migrations.ts';
 import { openStore } from '../../src/store/store.ts';
 import { serializeKinds } from '../../src/webhooks/fan-out.ts';
 import { startPostgres } from '../support/postgres.ts';
-
-vi.setConfig({ testTimeout: 90_000 });
 
 const before = (provider: string): Migration[] => {
   const folder = join(import.meta.dirname, '..', '..', 'prisma', provider, 'migrations');

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import pg from 'pg';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { linkRulesSchema } from '../../src/features/links/link.ts';
 import { parseBasis } from '../../src/features/replication/plan/rejections.ts';
 import { replicationPolicySchema } from '../../src/features/replication/policy/policy.ts';
@@ -13,8 +13,6 @@ import { migratePostgresql } from '../../src/store/postgresql/migrations.ts';
 import { migrateSqlite } from '../../src/store/sqlite/migrations.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
 import { startPostgres } from '../support/postgres.ts';
-
-vi.setConfig({ testTimeout: 90_000 });
 
 const time = "'2026-12-01 00:00:00'";
 const note = 'User text with "atOnce": and "errorCode":"NOT_OURS"';

@@ -1,11 +1,10 @@
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
 import { readRunWaits } from '../../../src/features/replication/run-waits.ts';
 import { createTestEnvironment, type TestEnvironment } from '../../support/environment/environment.ts';
 import { buildWorld, clusterId } from './support/small-world.ts';
 
 let environment: TestEnvironment | undefined;
 
-vi.setConfig({ testTimeout: 90_000 });
 afterEach(() => environment?.close());
 
 async function open(policy: unknown = { mode: 'ON_DEMAND' }) {

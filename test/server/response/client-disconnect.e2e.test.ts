@@ -4,14 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { systemClock } from '../../../src/lib/clock.ts';
 import { createHubServer } from '../../../src/server/server.ts';
 import { openStore, type Store } from '../../../src/store/store.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
 import { startPostgres } from '../../support/postgres.ts';
-
-vi.setConfig({ testTimeout: 90_000 });
 
 /** Nested operations, so that a client can disconnect between two SQL statements. */
 const documents = [
