@@ -155,7 +155,6 @@ test("a replica takes over if the original's node goes offline during the only c
 test('a replaced replica is kept and reported while a possible linked clone cannot be read', async () => {
   let isUnreadable = true;
   const lab = await open(2, {
-    intervals: {},
     injectFaults: (transport) => (request) =>
       isUnreadable && request.path.includes('/qemu/200/config')
         ? Promise.resolve({ status: 500, reason: 'VM is locked (backup)', body: '' })
