@@ -4,7 +4,7 @@ import type { Simulator } from '../../../src/simulator/simulator.ts';
 import { workloads } from '../../campaigns/fault/sources/workloads.ts';
 import { createTestEnvironment, type EnvironmentOptions } from '../../support/environment/environment.ts';
 import { buildStep } from './support/rows.ts';
-import { buildWorld } from './support/small-world.ts';
+import { buildWorld, machine } from './support/small-world.ts';
 
 type ControlStep = Parameters<Simulator['control']>[0];
 
@@ -155,6 +155,8 @@ test("a replica takes over if the original's node goes offline during the only c
 test('a replaced replica is kept and reported while a possible linked clone cannot be read', async () => {
   let isUnreadable = true;
   const lab = await open(2, {
+    // Only a guest on the replica's node can be a linked clone of it.
+    world: buildWorld({ nodes: 2, shared: 0, foreign: [machine(200, 'pve2')] }),
     injectFaults: (transport) => (request) =>
       isUnreadable && request.path.includes('/qemu/200/config')
         ? Promise.resolve({ status: 500, reason: 'VM is locked (backup)', body: '' })
