@@ -57,16 +57,15 @@ export interface RestRoute {
 }
 
 const templateTables = ['templates', 'clusters', 'classes', 'nodes'];
+/** Lookups omit revoked builds, and a revocation writes only to its version. */
+const lookupTables = [...templateTables, 'family_versions'];
 
 /** The REST routes by URL: four from the legacy API and one that looks up the template of a release channel. */
 export const restRoutes: Readonly<Record<string, RestRoute>> = {
   '/api/templates': createRoute(readListFilter, listTemplates, templateTables),
-  '/api/templates/nodes': createRoute(readOriginal, showNodes, templateTables),
+  '/api/templates/nodes': createRoute(readOriginal, showNodes, lookupTables),
   '/api/templates/stats': createRoute(readCluster, showStats, templateTables),
-  '/api/templates/by-name/:name': createRoute(readTemplateName, listByName, [
-    ...templateTables,
-    'family_versions',
-  ]),
+  '/api/templates/by-name/:name': createRoute(readTemplateName, listByName, lookupTables),
   // A scheduled revocation changes this response without a write.
   '/api/families/:family/channels/:channel': createRoute(readChannelRequest, showChannel),
 };

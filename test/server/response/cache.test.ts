@@ -40,6 +40,22 @@ test('the server returns 304 for a matching ETag until the data changes', async 
   }
 });
 
+test.each([
+  ['/api/templates/nodes?vmid=4100', 4100],
+  ['/api/templates/by-name/build-4101', 4101],
+])('%s stops returning a build as soon as its version is revoked', async (path, vmid) => {
+  const { prisma } = hub.store;
+  const name = `build-${vmid}`;
+  const { id: versionId } = await prisma.familyVersion.create({
+    data: { name: '1', firstSeenAt: new Date(0), family: { create: { name, spec: '{}' } } },
+  });
+  await prisma.template.create({ data: { name, vmid, buildId: name, versionId } });
+  const read = async () => (await fetch(hub.url + path)).text();
+  expect(await read()).toContain(name);
+  await prisma.familyVersion.update({ where: { id: versionId }, data: { revokedFrom: new Date(0) } });
+  expect(await read()).not.toContain(name);
+});
+
 test('every table that a REST route names exists', () => {
   const known = [...hub.store.tables.values()].map(({ name }) => name);
   for (const { tables = [] } of Object.values(restRoutes))
