@@ -12,6 +12,7 @@ export type RollbackOutcome = z.output<typeof rollbackOutcomeSchema>;
  * and are preserved.
  */
 export const rollbackStateSchema = z.looseObject({
+  /** The outcome of the rollback. Stored steps use this key. */
   verdict: rollbackOutcomeSchema.optional(),
   /** The original failure that triggered the rollback. */
   because: z

@@ -23,19 +23,11 @@ export function isUnchanged(tables: readonly string[], before: TableVersions, no
   return before === now || tables.every((table) => before.get(table) === now.get(table));
 }
 
-/** Maps Prisma field names to SQL column names for the columns that record the progress of a copy. */
-const progressColumns: ReadonlyMap<string, string> = new Map([
-  ['bytesDone', 'bytes_done'],
-  ['bytesPerSecond', 'bytes_per_second'],
-  ['progressAt', 'progress_at'],
-  ['updatedAt', 'updated_at'],
-]);
+/** The SQL columns that record the progress of a copy. */
+const progressColumns = ['bytes_done', 'bytes_per_second', 'progress_at', 'updated_at'];
 
-/** Maps the Prisma models that have progress columns to their SQL table names. */
-const progressTables: ReadonlyMap<string, string> = new Map([
-  ['ReplicationRun', 'replication_runs'],
-  ['ReplicationStep', 'replication_steps'],
-]);
+/** The SQL tables that have progress columns. */
+const progressTables = ['replication_runs', 'replication_steps'];
 
 /** The WHEN condition of a table's update trigger. */
 export interface TriggerCondition {
@@ -43,6 +35,7 @@ export interface TriggerCondition {
   readonly condition: string | undefined;
 }
 
+/** Existing triggers and stored counters depend on this text. */
 const nonProgressSuffix = '/still';
 
 /** Returns the key of the counter that tracks all writes to a table except progress updates. */
@@ -56,16 +49,6 @@ export function parseVersionKey(name: string): { model: string; ignoresProgress:
   return { model: ignoresProgress ? name.slice(0, -nonProgressSuffix.length) : name, ignoresProgress };
 }
 
-/** Checks whether a Prisma model receives frequent progress updates. */
-export function isProgressModel(model: string): boolean {
-  return progressTables.has(model);
-}
-
-/** Checks whether any of the Prisma fields receives frequent progress updates. */
-export function includesProgressColumn(columns: readonly string[]): boolean {
-  return columns.some((column) => progressColumns.has(column));
-}
-
 /**
  * Builds a trigger condition for each table that has progress columns. The condition is true if an update
  * changes any other column. It is undefined if the table does not exist.
@@ -73,8 +56,8 @@ export function includesProgressColumn(columns: readonly string[]): boolean {
 export function buildNonProgressConditions(
   columnsOf: (table: string) => readonly string[],
 ): TriggerCondition[] {
-  const columns = { allBut: [...progressColumns.values()] };
-  return [...progressTables.values()].map((table) => ({
+  const columns = { allBut: progressColumns };
+  return progressTables.map((table) => ({
     table,
     condition: buildUpdateCondition({ columns }, columnsOf(table)),
   }));

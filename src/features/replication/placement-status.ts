@@ -45,12 +45,12 @@ const noGuestsVisibleCode = 'NO_GUESTS_VISIBLE';
 /** Computes a placement's status. Observed guests and active steps take precedence over the last plan. */
 export function computePlacementStatus(facts: PlacementFacts): PlacementStatus {
   const { guest, phase, decision, nodeState } = facts;
-  const isSeen = nodeState !== 'UNKNOWN' && facts.nodeErrorCode !== noGuestsVisibleCode;
-  if (guest !== null && guest !== 'OUTDATED') return isSeen ? 'PRESENT' : 'UNKNOWN';
+  const isObserved = nodeState !== 'UNKNOWN' && facts.nodeErrorCode !== noGuestsVisibleCode;
+  if (guest !== null && guest !== 'OUTDATED') return isObserved ? 'PRESENT' : 'UNKNOWN';
   if (phase === 'PLANNED') return 'WAITING';
   if (phase !== null && !finishedPhases.has(phase)) return 'IN_PROGRESS';
-  if (guest === 'OUTDATED') return isSeen ? 'OUTDATED' : 'UNKNOWN';
-  if (!isSeen) return 'UNKNOWN';
+  if (guest === 'OUTDATED') return isObserved ? 'OUTDATED' : 'UNKNOWN';
+  if (!isObserved) return 'UNKNOWN';
   if (decision === 'EXCLUDED' || decision === 'SHARED') {
     // The failure of an on-demand copy is more informative than the exclusion.
     return phase === 'FAILED' && facts.decisionCode === 'ON_DEMAND' ? 'FAILED' : decision;

@@ -1,5 +1,6 @@
 import type { Clock } from '../../lib/clock.ts';
 import { compareStrings } from '../../lib/compare.ts';
+import { nonProgressKey } from '../../store/revision.ts';
 import type { Store } from '../../store/store.ts';
 import { readBuildLeftovers, readSourceProblems } from './builds.ts';
 import {
@@ -52,8 +53,8 @@ export const problemModels = [
   'Node',
   'PendingRemoval',
   'PlacementDecision',
-  'ReplicationRun/still',
-  'ReplicationStep/still',
+  nonProgressKey('ReplicationRun'),
+  nonProgressKey('ReplicationStep'),
   'Template',
   'TemplateChange',
 ] as const;

@@ -105,9 +105,9 @@ export async function recordNodes(database: Database, observation: ClusterObserv
     await database.node.createMany({
       data: missing.map((node) => ({ clusterId, name: node.name, ...toNodeColumns(node) })),
     });
-  const seen = new Map(nodes.map((node) => [node.name, node]));
+  const observed = new Map(nodes.map((node) => [node.name, node]));
   for (const row of rows.values()) {
-    const node = seen.get(row.name);
+    const node = observed.get(row.name);
     if (!node) await database.node.delete({ where: { id: row.id } });
     const data = node && findChangedColumns(row, toNodeColumns(node));
     if (data) await database.node.update({ where: { id: row.id }, data });
@@ -143,9 +143,9 @@ export async function recordStorages(database: Database, observation: ClusterObs
         return { clusterId, node, name, ...toStorageColumns(storage) };
       }),
     });
-  const seen = new Map(storages.map((storage) => [formatMeasurementKey(storage), storage]));
+  const observed = new Map(storages.map((storage) => [formatMeasurementKey(storage), storage]));
   for (const [name, row] of rows) {
-    const storage = seen.get(name);
+    const storage = observed.get(name);
     const data = findChangedColumns(
       row,
       storage ? toStorageColumns(storage) : { active: false, enabled: false },

@@ -112,7 +112,7 @@ async function observeGuests(
   const absent = [...expected].filter((vmid) => !listed.has(vmid)).sort((a, b) => a - b);
   const free = await findFreeVmids(client, { vmids: absent, cache, signal });
 
-  const unseen = candidates.filter(
+  const offline = candidates.filter(
     ({ node, vmid, template }) => !online.has(node) && (template || known.has(vmid)),
   );
   const unconfirmed = absent.filter((vmid) => !free.includes(vmid));
@@ -124,7 +124,7 @@ async function observeGuests(
     resources,
     nodes,
     guestReads,
-    unseen,
+    offline,
     known,
     free,
     unconfirmed,
@@ -160,7 +160,7 @@ export interface ScanData {
   /** The results of reading the configuration of each possible template on an online node. */
   guestReads: readonly GuestReadResult[];
   /** Templates on nodes that are not online. */
-  unseen: readonly GuestResource[];
+  offline: readonly GuestResource[];
   /** VMIDs of the tracked templates. */
   known: ReadonlySet<number>;
   free: readonly number[];
@@ -171,11 +171,11 @@ export interface ScanData {
 
 /** Builds the result of a cluster scan from the raw data that the scan collected. */
 export function assembleObservation(collected: ScanData): ClusterObservation {
-  const { clusterId, at, lists, resources, guestReads, unseen, cache, unconfirmed } = collected;
+  const { clusterId, at, lists, resources, guestReads, offline, cache, unconfirmed } = collected;
   const { guestsHidden, storagesHidden } = lists.visibility ?? {};
   const nodes = collected.nodes.map((node) => applyNodeFailures(node, collected));
-  const seen = guestReads.flatMap((result) => toObservedTemplate(result, collected.known));
-  const templates = [...seen, ...unseen.map((row) => toOfflineTemplate(row, cache))].sort(
+  const observed = guestReads.flatMap((result) => toObservedTemplate(result, collected.known));
+  const templates = [...observed, ...offline.map((row) => toOfflineTemplate(row, cache))].sort(
     (a, b) => a.vmid - b.vmid,
   );
   return {

@@ -26,7 +26,7 @@ function assemble(more: Partial<ScanData> & { guests?: GuestResource[] }) {
       storages: [],
     },
     guestReads: [],
-    unseen: [],
+    offline: [],
     known: new Set(),
     free: [],
     unconfirmed: [],
@@ -124,8 +124,8 @@ describe('assembleObservation', () => {
 it('a scan keeps the last known state of templates on offline nodes', () => {
   const cache = createTemplateCache();
   cache.guests.set(101, { ...config, details });
-  const unseen = [row({ vmid: 102 }), row({ vmid: 101 }), row({ vmid: 100, name: 'listed' })];
-  expect(assemble({ unseen, cache }).templates).toMatchObject([
+  const offline = [row({ vmid: 102 }), row({ vmid: 101 }), row({ vmid: 100, name: 'listed' })];
+  expect(assemble({ offline, cache }).templates).toMatchObject([
     { vmid: 100, name: 'listed', isRead: false, details: undefined },
     { vmid: 101, name: 'read', isRead: false, details },
     { vmid: 102, name: 'VM 102', isRead: false, details: undefined },
