@@ -8,7 +8,7 @@ const disks = [
   { key: 'efidisk0', storage: 'local-lvm', size: '4M', options: 'efitype=4m' },
 ];
 
-test.each(['lab', 'edge'])(
+test.each(['neither', 'lab', 'edge'])(
   'link copies and their replicas from an earlier release survive new EFI disk sizes and a lost database if %s is scanned first',
   async (first) => {
     const nodes = ['pve1', 'edge1', 'edge2'];
@@ -43,7 +43,7 @@ test.each(['lab', 'edge'])(
     expect(await observe()).toEqual(before);
 
     lab.loseDatabase();
-    expect(await lab.hub('scan', '--cluster', first)).toMatchObject({ code: 0 });
+    if (first !== 'neither') expect(await lab.hub('scan', '--cluster', first)).toMatchObject({ code: 0 });
     expect(await observe()).toEqual(before);
   },
 );

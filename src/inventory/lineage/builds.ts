@@ -1,5 +1,5 @@
 import type { Database } from '../../store/database.ts';
-import type { ObservedTemplate } from '../observation.ts';
+import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import type { Lineage } from './lineage.ts';
 import { unknownGeneration } from './marker.ts';
@@ -9,6 +9,8 @@ interface BuildContext {
   templatesByVmid: ReadonlyMap<number, ObservedTemplate>;
   rows: ReadonlyMap<number, Pick<TemplateRow, 'buildId' | 'generation'>>;
   lineages: ReadonlyMap<number, Lineage>;
+  /** See `readLinkedBuildIds`. */
+  linkedBuildIds?: ReadonlySet<string | null>;
 }
 
 /** The longest chain of copies in a cluster: a link copy, a replica, a class base and a replica of that base. */
@@ -25,8 +27,10 @@ export function resolveBuildId(vmid: number, context: BuildContext, depth = 0): 
   const generation = readGeneration(vmid, context);
   const stored = (row?.generation === generation ? row?.buildId : undefined) ?? undefined;
   const marked = lineage?.marked ? details?.marker?.build : undefined;
-  if (lineage === undefined || (lineage.role === 'original' && !lineage.origin))
-    return marked ?? stored ?? generation;
+  if (lineage === undefined || (lineage.role === 'original' && !lineage.origin)) {
+    const linked = details?.equivalentGenerations?.find((id) => context.linkedBuildIds?.has(id));
+    return marked ?? stored ?? linked ?? generation;
+  }
 
   const { origin, sourceVmid, sourceReused } = lineage;
   const recorded = origin?.generation ?? lineage.sourceGeneration;
@@ -44,6 +48,22 @@ export function resolveBuildId(vmid: number, context: BuildContext, depth = 0): 
 
 function readGeneration(vmid: number, { templatesByVmid, rows }: BuildContext): string | undefined {
   return templatesByVmid.get(vmid)?.details?.generation ?? rows.get(vmid)?.generation ?? undefined;
+}
+
+/**
+ * Reads the build IDs of the copies that a cluster sent over links. After a lost database, a copy may be recorded,
+ * and its build revoked, after the original's generation was chosen. Call it in the transaction that records the scan.
+ */
+export async function readLinkedBuildIds(
+  database: Pick<Database, 'template'>,
+  { clusterId, templates }: ClusterObservation,
+): Promise<Set<string | null>> {
+  if (!templates.some(({ details }) => details?.equivalentGenerations)) return new Set();
+  const rows = await database.template.findMany({
+    where: { sourceClusterId: clusterId },
+    select: { buildId: true },
+  });
+  return new Set(rows.map(({ buildId }) => buildId));
 }
 
 /** Returns the build ID of the source that a step copied, or null if the step has not read its source. */

@@ -3,6 +3,7 @@ import type { ChangeKind } from '../../../prisma/generated/sqlite/enums.ts';
 import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
+import { readLinkedBuildIds } from '../lineage/builds.ts';
 import type { FamilyLookup } from '../lineage/lineage.ts';
 import { mergeMeasurements } from '../measurements.ts';
 import type { ClusterObservation } from '../observation.ts';
@@ -85,6 +86,7 @@ async function recordResources(
     observation,
     rows,
     findFamily,
+    linkedBuildIds: await readLinkedBuildIds(database, observation),
     host: clusters.find(({ id }) => id === observation.clusterId)?.host ?? host,
     classIds: listIds(classes),
     activeClassIds: listIds(classes.filter(({ state }) => state !== 'DELETED')),

@@ -33,6 +33,8 @@ export interface ReconcileInput extends Omit<RowContext, 'templatesByVmid'> {
   /** The cluster's existing `Template` rows, sorted by ID. */
   rows: readonly TemplateRow[];
   findFamily?: FamilyLookup;
+  /** See `readLinkedBuildIds`. */
+  linkedBuildIds?: ReadonlySet<string | null>;
 }
 
 /**
@@ -40,7 +42,7 @@ export interface ReconcileInput extends Omit<RowContext, 'templatesByVmid'> {
  * keeps its row. A row becomes MISSING only if the template is confirmed gone, and rows are never deleted.
  */
 export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
-  const { observation, host, classIds, activeClassIds, clusterIds, findFamily } = input;
+  const { observation, host, classIds, activeClassIds, clusterIds, findFamily, linkedBuildIds } = input;
   const rows = input.rows.filter((row) => !isNewer(row, observation.at));
   const byVmid = Map.groupBy(rows, ({ vmid }) => vmid);
   const newer = new Set(input.rows.filter((row) => isNewer(row, observation.at)).map(({ vmid }) => vmid));
@@ -79,7 +81,12 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
     const state = computeState({ lineage, row, templatesByVmid, gone, existingRows });
     const columns = {
       reopenedAt: existingRows.get(template.vmid)?.reopenedAt,
-      buildId: resolveBuildId(template.vmid, { templatesByVmid, rows: existingRows, lineages }),
+      buildId: resolveBuildId(template.vmid, {
+        templatesByVmid,
+        rows: existingRows,
+        lineages,
+        linkedBuildIds,
+      }),
       ...toTemplateColumns(template, { row, lineage, state }, context),
       ...toDriftColumns(template, { templatesByVmid, rows: existingRows, lineages }),
       ...assessIntegrity(template.vmid, { observation, templatesByVmid, rows: existingRows, lineages }),

@@ -11,6 +11,10 @@ import { readLostRevocation, type RevocableGuest } from './tags.ts';
 export interface TaggedTemplate extends Original, Omit<RevocableGuest, 'tags'> {
   readonly id: number;
   readonly buildId: string | null;
+  readonly sourceClusterId: string | null;
+  readonly sourceVmid: number | null;
+  /** The creation time in Proxmox, in epoch milliseconds. Null for containers. */
+  readonly ctime: number | null;
   /** Whether the template was discovered during the first scan of its cluster. */
   readonly isFromFirstScan: boolean;
 }
@@ -44,11 +48,25 @@ export function findRecoveries(
     const revokedFrom = times.length === 0 ? undefined : new Date(Math.min(...times));
     const channels = listLostChannels(family, decision, own).filter((channel) => {
       const assign = createAssigner(families.map(({ spec }) => spec));
-      const rivals = tagged.filter((item) => !own.includes(item) && listChannels(item).includes(channel));
+      const copies = tagged.filter((item) => own.some((source) => isLinkCopyOf(item, source)));
+      const ownBuilds = new Set([...builds.accepted, ...copies.flatMap(({ buildId }) => buildId ?? [])]);
+      const rivals = tagged.filter(
+        (item) => !ownBuilds.has(item.buildId ?? '') && listChannels(item).includes(channel),
+      );
       return rivals.every((rival) => assign(rival)?.family !== family.name);
     });
     return revokedFrom || channels.length > 0 ? { family, version, builds, revokedFrom, channels } : [];
   });
+}
+
+/**
+ * Recognizes a link copy without its build ID. After a lost database, the ID of a UEFI template's copy can differ
+ * from the original's until the link next runs, which is too late to recover a channel.
+ */
+function isLinkCopyOf(copy: TaggedTemplate, { clusterId, vmid, ctime }: TaggedTemplate): boolean {
+  return (
+    copy.sourceClusterId === clusterId && copy.sourceVmid === vmid && ctime !== null && copy.ctime === ctime
+  );
 }
 
 /**

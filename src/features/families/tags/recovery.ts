@@ -23,6 +23,9 @@ export async function readTaggedTemplates({
       tags: true,
       pool: true,
       clusterId: true,
+      sourceClusterId: true,
+      sourceVmid: true,
+      builtAt: true,
       createdAt: true,
       buildId: true,
       machineId: true,
@@ -32,12 +35,13 @@ export async function readTaggedTemplates({
   if (rows.length === 0) return [];
   const clusters = await template.groupBy({ by: ['clusterId'], _min: { createdAt: true } });
   const firstScans = new Map(clusters.map(({ clusterId, _min }) => [clusterId, _min.createdAt?.getTime()]));
-  return rows.map(({ clusterId, createdAt, tags, pool, ...row }) => ({
+  return rows.map(({ clusterId, builtAt, createdAt, tags, pool, ...row }) => ({
     ...row,
     clusterId: clusterId ?? '',
     tags: splitNames(tags),
     pool: pool ?? undefined,
     builtAt: createdAt,
+    ctime: builtAt?.getTime() ?? null,
     isFromFirstScan: createdAt.getTime() === firstScans.get(clusterId),
   }));
 }

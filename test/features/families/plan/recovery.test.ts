@@ -14,7 +14,8 @@ function original(id: number, ...tags: string[]) {
     name: `debian-${id}`,
     tags,
     clusterId: 'lab',
-    sourceClusterId: null,
+    sourceClusterId: null as string | null,
+    sourceVmid: null as number | null,
     versionId: null,
     buildId: `build-${id}`,
     machineId: String(id).repeat(16),
@@ -30,9 +31,27 @@ const revocation = { revokedFrom, revokesLater: false, unrevokedAt: null };
 const [revoked = ''] = computeRevocationTags(original(1), revocation).wanted;
 const stable = 'channel-stable';
 
+/** Builds a link copy of `original(1)` that is recorded under another build ID, as that of a UEFI template can be. */
+function linkCopy(changes: Partial<ReturnType<typeof original>> = {}) {
+  const source = { name: 'debian-1', ctime: 1, sourceClusterId: 'lab', sourceVmid: 1 };
+  return { ...original(7, stable), clusterId: 'edge', ...source, ...changes };
+}
+
+const promoted = [{ version: '1', channels: ['stable'] }];
+
 test.each([
-  ['a channel tag', 'tags', [original(1, stable), original(2)], [{ version: '1', channels: ['stable'] }]],
+  ['a channel tag', 'tags', [original(1, stable), original(2)], promoted],
   ['a channel tag on two versions', 'tags', [original(1, stable), original(2, stable)], []],
+  ['an original that was recorded before its link copy', 'tags', [original(1, stable), linkCopy()], promoted],
+  [
+    'an original that was recorded after its link copy',
+    'tags',
+    [linkCopy({ id: 0 }), original(1, stable)],
+    promoted,
+  ],
+  ['a link copy of an earlier build', 'tags', [original(1, stable), linkCopy({ ctime: 0 })], []],
+  ['a link copy of another original', 'tags', [original(1, stable), linkCopy({ sourceVmid: 2 })], []],
+  ['a revoked original and its link copy', 'none', [original(1, revoked), linkCopy()], [{ revokedFrom }]],
   ['a channel tag in a family without channel tags', 'none', [original(1, stable)], []],
   ['the tag of the latest channel', 'tags', [original(1, 'channel-latest')], []],
   ['a revocation tag', 'none', [original(1, revoked)], [{ version: '1', revokedFrom, channels: [] }]],
