@@ -1,12 +1,13 @@
 import DataLoader from 'dataloader';
 import type {
   HubEvent,
+  LeftoverGuest,
   Prisma,
   ReplicationStep,
   Template,
   TemplateChange,
 } from '../../prisma/generated/sqlite/client.ts';
-import type { ClassStatus } from '../features/classes/index.ts';
+import { findIncompleteGuests, type ClassStatus, type IncompleteGuest } from '../features/classes/index.ts';
 import {
   readPlacements,
   readRunWaits,
@@ -14,6 +15,7 @@ import {
   type Placement,
   type RunWait,
 } from '../features/replication/index.ts';
+import { readClassFailures, type ClassFailure } from '../features/status/index.ts';
 import {
   formatAddress,
   isReplicaOf,
@@ -23,6 +25,7 @@ import {
 } from '../inventory/lineage/relatives.ts';
 import type { Clock } from '../lib/clock.ts';
 import type { Store } from '../store/store.ts';
+import { getDelegate } from './reads/conditions.ts';
 import type { Services } from './services.ts';
 
 /** The relations to load with a template, which Pothos derives from the GraphQL selection. */
@@ -44,6 +47,17 @@ interface LineageKey {
   readonly query: TemplateQuery;
 }
 
+/**
+ * Loads the rows that match `query` and have the column values in `parent`. The query must load those columns,
+ * and keys with the same query must name the same columns.
+ */
+type ListLoader<Query, Row> = DataLoader<ListKey<Query, Row>, Row[]>;
+
+interface ListKey<Query, Row> {
+  readonly parent: Partial<Row>;
+  readonly query: Query;
+}
+
 /** Per-request loaders that batch lookups by ID to avoid N+1 queries. */
 export interface Loaders {
   /** Loads the original of a replica. If several rows match, the lowest ID is used, as in the REST API. */
@@ -52,6 +66,9 @@ export interface Loaders {
   readonly replicas: DataLoader<LineageKey, Template[]>;
   readonly templates: DataLoader<RowKey<TemplateQuery>, Template | null>;
   readonly steps: DataLoader<RowKey<StepQuery>, ReplicationStep | null>;
+  readonly templateList: ListLoader<Prisma.TemplateFindManyArgs, Template>;
+  readonly stepList: ListLoader<Prisma.ReplicationStepFindManyArgs, ReplicationStep>;
+  readonly leftoverList: ListLoader<Prisma.LeftoverGuestFindManyArgs, LeftoverGuest>;
   /** Loads the `measures` column of a cluster, which would otherwise be parsed once per node and storage. */
   readonly measures: DataLoader<string, unknown>;
   /** Loads the replication status of an original template on each node, by template ID. */
@@ -67,6 +84,8 @@ export interface Loaders {
   readonly runWait: DataLoader<number, RunWait | null>;
   /** Loads the live status of a class's VMs from Proxmox, by class ID. */
   readonly classStatus: DataLoader<number, ClassStatus | undefined>;
+  readonly classFailures: DataLoader<number, ClassFailure[]>;
+  readonly incompleteGuests: DataLoader<number, IncompleteGuest[]>;
 }
 
 interface LoaderOptions {
@@ -91,6 +110,9 @@ export function createLoaders({ store, services, clock }: LoaderOptions): Loader
     steps: createRowLoader<StepQuery, ReplicationStep>((query, where) =>
       store.prisma.replicationStep.findMany({ ...query, where }),
     ),
+    templateList: createListLoader(store, 'Template'),
+    stepList: createListLoader(store, 'ReplicationStep'),
+    leftoverList: createListLoader(store, 'LeftoverGuest'),
     measures: createLoader<string, unknown>(async (ids) => {
       const where = { id: { in: [...new Set(ids)] } };
       const clusters = await store.prisma.cluster.findMany({ where, select: { id: true, measures: true } });
@@ -112,6 +134,11 @@ export function createLoaders({ store, services, clock }: LoaderOptions): Loader
       const load = async (id: number) => [id, await services.classes?.readStatus(id)] as const;
       return new Map(await Promise.all([...new Set(ids)].map(load)));
     }, undefined),
+    classFailures: createLoader<number, ClassFailure[]>((ids) => readClassFailures(store.prisma, ids), []),
+    incompleteGuests: createLoader<number, IncompleteGuest[]>(
+      async (ids) => Map.groupBy(await findIncompleteGuests(store.prisma, ...ids), ({ classId }) => classId),
+      [],
+    ),
     runWait: createLoader<number, RunWait | null>(
       async (ids) => services.replicator?.findRunWaits(ids) ?? readRunWaits({ store, clock }, ids),
       null,
@@ -157,6 +184,25 @@ function createRowLoader<Query extends object, Row extends { id: number }>(
     const byId = new Map(rows.map((row) => [row.id, row]));
     return keys.map(({ id }) => byId.get(id));
   }, null);
+}
+
+function createListLoader<Query extends { where?: object }, Row extends object>(
+  store: Store,
+  model: Prisma.ModelName,
+): ListLoader<Query, Row> {
+  return createQueryLoader<ListKey<Query, Row>, Row[]>(async (keys, query) => {
+    const columns = Object.keys(keys[0]?.parent ?? {});
+    const identify = (row: object) => JSON.stringify(row, columns);
+    const ofParents = columns.map((column) => ({
+      [column]: { in: [...new Set(keys.map(({ parent }): unknown => Reflect.get(parent, column)))] },
+    }));
+    const where = { AND: [query.where ?? {}, ...ofParents] };
+    const byParent = Map.groupBy(
+      await getDelegate<Row>(store, model).findMany({ ...query, where }),
+      identify,
+    );
+    return keys.map(({ parent }) => byParent.get(identify(parent)));
+  }, []);
 }
 
 /** Creates a loader that runs one query per Prisma selection. `loadMany` returns values in the order of its keys. */

@@ -59,19 +59,19 @@ async function hasActiveRun(database: Database, classId: number): Promise<boolea
  */
 export async function findIncompleteGuests(
   database: Pick<Database, 'replicationStep'>,
-  classId: number,
-): Promise<IncompleteGuest[]> {
+  ...classIds: readonly number[]
+): Promise<(IncompleteGuest & { readonly classId: number })[]> {
   const steps = await database.replicationStep.findMany({
     where: {
-      classId,
+      classId: { in: [...classIds] },
       kind: { in: ['CLASS_BASE', 'CLASS_TEACHER', 'CLASS_STUDENT'] },
       phase: { in: ['FAILED', 'CANCELLED'] },
       vmid: { not: null },
     },
     orderBy: { id: 'asc' },
   });
-  return steps.flatMap(({ id: stepId, vmid, name, targetNode: node, errorMessage }) => {
+  return steps.flatMap(({ id: stepId, classId, vmid, name, targetNode: node, errorMessage }) => {
     const message = errorMessage ?? 'the guest was only partially created';
-    return vmid === null ? [] : [{ stepId, vmid, name, node, message }];
+    return vmid === null || classId === null ? [] : [{ stepId, classId, vmid, name, node, message }];
   });
 }

@@ -1,3 +1,4 @@
+import type { ReplicationRun, ReplicationStep } from '../../../prisma/generated/sqlite/client.ts';
 import type { Database } from '../../store/database.ts';
 
 /** A cause of failure in the latest run of a class. */
@@ -29,21 +30,41 @@ const nextActions: Readonly<Record<string, string>> = {
   CLASS_DELETE: 'delete the class again',
 };
 
-/** Returns the causes of failure in the latest run of a class, grouped by code, in step order. */
+/** Returns the causes of failure in the latest run of each class, keyed by class ID. Omits classes without runs. */
 export async function readClassFailures(
-  database: Pick<Database, 'replicationRun' | 'replicationStep'>,
-  classId: number,
-): Promise<ClassFailure[]> {
-  const run = await database.replicationRun.findFirst({ where: { classId }, orderBy: { id: 'desc' } });
-  if (!run) return [];
-  const steps = await database.replicationStep.findMany({
-    where: {
-      runId: run.id,
-      OR: [{ phase: 'FAILED' }, { phase: 'DONE', errorCode: { in: ['NOT_STARTED', 'ACCESS_NOT_GRANTED'] } }],
-    },
-    select: { name: true, errorCode: true, errorMessage: true },
-    orderBy: { id: 'asc' },
+  { replicationRun }: Pick<Database, 'replicationRun'>,
+  classIds: readonly number[],
+): Promise<Map<number, ClassFailure[]>> {
+  const latest = await replicationRun.groupBy({
+    by: ['classId'],
+    where: { classId: { in: [...classIds] } },
+    _max: { id: true },
   });
+  const runs = await replicationRun.findMany({
+    where: { id: { in: latest.flatMap(({ _max }) => _max.id ?? []) } },
+    include: {
+      steps: {
+        where: {
+          OR: [
+            { phase: 'FAILED' },
+            { phase: 'DONE', errorCode: { in: ['NOT_STARTED', 'ACCESS_NOT_GRANTED'] } },
+          ],
+        },
+        select: { name: true, errorCode: true, errorMessage: true },
+        orderBy: { id: 'asc' },
+      },
+    },
+  });
+  return new Map(
+    runs.flatMap((run) => (run.classId === null ? [] : [[run.classId, listFailures(run, run.steps)]])),
+  );
+}
+
+/** Groups the failures of a run by code, in step order. */
+function listFailures(
+  run: ReplicationRun,
+  steps: readonly Pick<ReplicationStep, 'name' | 'errorCode' | 'errorMessage'>[],
+): ClassFailure[] {
   const describe = (code: string, message: string | null | undefined, guests: string[]) => ({
     runId: run.id,
     code,

@@ -145,22 +145,24 @@ export const readClassProblems: ProblemSource = async ({ prisma }, clusterIds) =
   const classes = await prisma.class.findMany({
     where: { clusterId: { in: clusterIds }, state: 'DEGRADED' },
   });
-  return Promise.all(
-    classes.map(async ({ id, name, clusterId }) => {
-      const [failure] = await readClassFailures(prisma, id);
-      const cause = failure ? `: ${failure.message}` : '';
-      return createProblem(
-        { clusterId },
-        {
-          kind: 'DEGRADED',
-          code: 'CLASS_DEGRADED',
-          subject: 'classes',
-          message: `Class ${name} (${id}) has guests that are missing or could not be removed${cause}`,
-          remedy: `hub class show ${id}`,
-        },
-      );
-    }),
+  const failures = await readClassFailures(
+    prisma,
+    classes.map(({ id }) => id),
   );
+  return classes.map(({ id, name, clusterId }) => {
+    const failure = failures.get(id)?.[0];
+    const cause = failure ? `: ${failure.message}` : '';
+    return createProblem(
+      { clusterId },
+      {
+        kind: 'DEGRADED',
+        code: 'CLASS_DEGRADED',
+        subject: 'classes',
+        message: `Class ${name} (${id}) has guests that are missing or could not be removed${cause}`,
+        remedy: `hub class show ${id}`,
+      },
+    );
+  });
 };
 
 /** Reports the guests created by Template Hub that are untracked or could not be removed yet. */

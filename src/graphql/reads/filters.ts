@@ -82,7 +82,10 @@ export function translateFilter(
   return translateWhere(where, fields, { store, model, texts: new Map() });
 }
 
-/** Translates one group of a filter that has been validated. */
+/**
+ * Translates one group of a filter that has been validated.
+ * @throws {RequestError} `BAD_USER_INPUT` if the condition has too many values for one statement.
+ */
 export async function translateWhere(
   where: Where,
   fields: FilterFields,
@@ -101,7 +104,16 @@ export async function translateWhere(
   if (isDefined(where.AND)) parts.push(all(await translateEach(where.AND)));
   if (isDefined(where.OR)) parts.push(any(await translateEach(where.OR)));
   if (isDefined(where.NOT)) parts.push(not(await translateWhere(where.NOT, fields, target)));
+  if (countValues(parts) > maxValues)
+    rejectFilter(
+      `A filter can compare at most ${maxValues} values, including the originals that "source" matches and the names that a search for "%", "_" or "\\" matches. Use a more specific filter.`,
+    );
   return all(parts);
+}
+
+function countValues(condition: unknown): number {
+  if (typeof condition !== 'object' || condition === null || condition instanceof Date) return 1;
+  return Object.values(condition).reduce((sum: number, part) => sum + countValues(part), 0);
 }
 
 function isGroup(input: FilterValue): input is FilterObject {
@@ -197,6 +209,8 @@ const maxListLength = 1000;
 const maxParts = 50;
 /** Maximum nesting depth of a filter. */
 const maxDepth = 15;
+/** A statement can have 32,766 parameters, some of which the access scope and the cursor need. */
+const maxValues = 32_000;
 
 /** Rejects filters that would be slow or fail in the database. */
 function validateFilter(where: Where, fields: FilterFields): void {

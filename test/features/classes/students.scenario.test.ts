@@ -76,13 +76,13 @@ describe('a roster', () => {
     const { classId, first } = await deploy('Anna');
     await configure(first, { protection: '1' });
     await room.finish(room.classes.removeStudents({ classId, trigger, numbers: [1] }));
-    expect(await readClassFailures(room.store.prisma, classId)).toMatchObject([
+    expect((await readClassFailures(room.store.prisma, [classId])).get(classId)).toMatchObject([
       { code: 'PROTECTED', guests: ['go-Anna'] },
     ]);
     await configure(first, { protection: '0' });
     await room.finish(room.classes.deployClass({ classId, trigger }));
     expect(guest(first)).toBeUndefined();
-    expect(await readClassFailures(room.store.prisma, classId)).toEqual([]);
+    expect((await readClassFailures(room.store.prisma, [classId])).get(classId)).toEqual([]);
   });
 
   it('still allows VM resets after a student is renamed', async () => {

@@ -52,6 +52,14 @@ test.each([
   expect(await count({ NOT: where })).toBe(rows.length - matching);
 });
 
+test('a filter with more values than a statement can bind is rejected', async () => {
+  const vmids = Array.from({ length: 1000 }, (_, index) => index);
+  const groups = '{ vmid: { notIn: $vmids } } '.repeat(33);
+  const document = `query ($vmids: [Int!]) { templates(where: { source: { OR: [${groups}] } }) { totalCount } }`;
+  const { errors } = await hub.query(document, { vmids });
+  expect(errors).toMatchObject([{ extensions: { code: 'BAD_USER_INPUT' } }]);
+});
+
 function matches(filter: GeneratedWhere, row: Template): boolean {
   const { AND, OR, NOT, ...columns } = filter;
   if (AND && !AND.every((part) => matches(part, row))) return false;

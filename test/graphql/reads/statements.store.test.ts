@@ -1,6 +1,8 @@
 import { execute, parse } from 'graphql';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { getAccessScope, localAdmin, type Caller } from '../../../src/access/caller.ts';
+import { parseLinkRules } from '../../../src/features/links/link.ts';
+import type { LinkService } from '../../../src/features/links/service.ts';
 import { createContext } from '../../../src/graphql/context.ts';
 import { createSchema } from '../../../src/graphql/schema/index.ts';
 import { createServerState } from '../../../src/graphql/server-state.ts';
@@ -25,10 +27,35 @@ afterAll(async () => {
   await large.remove();
 });
 
-/** Adds a cluster with an original, and `size` nodes that each have a storage, a replica, a class and a run. */
+/** Adds a cluster with an original in its own version, and `size` nodes that each have a storage, a replica, a class and a run. */
 async function addCluster({ prisma }: Store, clusterId: string, size: number): Promise<void> {
   await prisma.cluster.create({ data: { id: clusterId, name: clusterId, host: clusterId } });
-  await prisma.template.create({ data: { clusterId, name: 'debian', vmid: 100, node: 'pve1' } });
+  const family = {
+    name: 'debian',
+    spec: JSON.stringify({ name: 'debian', originals: { names: ['debian'] } }),
+  };
+  const { id: familyId } = await prisma.family.upsert({
+    where: { name: 'debian' },
+    create: family,
+    update: {},
+  });
+  const { id: versionId } = await prisma.familyVersion.create({
+    data: { familyId, name: clusterId, firstSeenAt: new Date(0) },
+  });
+  const sourceClusterId = clusterId === 'a' ? null : 'a';
+  await prisma.template.create({
+    data: { clusterId, name: 'debian', vmid: 100, node: 'pve1', versionId, sourceClusterId },
+  });
+  const leftover = {
+    vmid: 99,
+    kind: 'QEMU',
+    node: 'pve1',
+    role: 'TRANSFER',
+    state: 'PENDING_REMOVAL',
+  } as const;
+  await prisma.leftoverGuest.create({
+    data: { ...leftover, clusterId, name: clusterId, since: new Date(0), lastCheckedAt: new Date(0) },
+  });
   for (let index = 1; index <= size; index += 1) {
     const node = `pve${index}`;
     const guest = { clusterId, name: 'debian', vmid: 100 + index, node };
@@ -45,17 +72,28 @@ async function addCluster({ prisma }: Store, clusterId: string, size: number): P
       data: { ...guest, at: new Date(0), kind: 'REPLICATED', templateId: replica.id },
     });
     const step = { clusterId, sourceVmid: 100, targetNode: node, method: 'LOCAL_MIGRATE', name: 'debian' };
-    await prisma.replicationRun.create({
+    const { id: runId } = await prisma.replicationRun.create({
       data: { clusterId, classId, trigger: 'TIMER', steps: { create: { ...step, token: clusterId + node } } },
+    });
+    const failed = { kind: 'CLASS_STUDENT', phase: 'FAILED', name: node, vmid: 200 + index } as const;
+    await prisma.replicationStep.create({
+      data: { ...step, ...failed, runId, classId, token: `failed-${classId}` },
     });
   }
 }
 
-/** Executes a query and counts its SELECT statements. */
-async function countStatements(document: string, store: Store, caller: Caller): Promise<number> {
+/** Executes a query and counts its SELECT statements. Cluster `a` has a link to each other cluster. */
+async function run(document: string, store: Store, caller: Caller) {
+  const targets = await store.prisma.cluster.findMany({
+    where: { id: { not: 'a' } },
+    orderBy: { id: 'asc' },
+  });
+  const link = { ...parseLinkRules({}), from: 'a', token: { reveal: () => '' }, endpoints: [] };
+  const list = async () => targets.map(({ id }) => ({ ...link, to: id }));
+  const links: LinkService = { list, plan: vi.fn(), set: vi.fn(), preview: vi.fn(), reset: vi.fn() };
   const contextValue = createContext({
     store: createScopedStore(store, getAccessScope(caller)),
-    services: {},
+    services: { links },
     clock,
     server: createServerState({ store, clock }),
     caller,
@@ -69,22 +107,47 @@ async function countStatements(document: string, store: Store, caller: Caller): 
     if (/^\s*(?:SELECT|WITH)/i.test(sql)) count += 1;
   });
   try {
-    const { errors } = await execute({ schema: createSchema(), document: parse(document), contextValue });
+    const { data, errors } = await execute({
+      schema: createSchema(),
+      document: parse(document),
+      contextValue,
+    });
     expect(errors).toBeUndefined();
+    return { data, count };
   } finally {
     stop();
   }
-  return count;
 }
 
 describe.each([localAdmin, restricted])('for the caller $name', (caller) => {
+  test('batched lists give each parent its own rows', async () => {
+    const document = `{
+      classes { failures { guests } incompleteGuests { name } }
+      links { copies { clusterId } leftovers { name } }
+      families { versions { originals { clusterId } } }
+    }`;
+    expect((await run(document, large.store, caller)).data).toEqual({
+      classes: [1, 2, 3, 4, 5].flatMap((index) =>
+        clusterIds.map(() => ({
+          failures: [{ guests: [`pve${index}`] }],
+          incompleteGuests: [{ name: `pve${index}` }],
+        })),
+      ),
+      links: ['b', 'c', 'd'].map((clusterId) => ({
+        copies: [{ clusterId }],
+        leftovers: [{ name: clusterId }],
+      })),
+      families: [{ versions: clusterIds.toReversed().map((clusterId) => ({ originals: [{ clusterId }] })) }],
+    });
+  });
+
   test.each([
     ['{ templates { nodes { name vmid } } }', 1],
     ['{ templates { totalCount edges { cursor node { name tags } } } }', 2],
     ['{ template(databaseId: 1) { name } }', 1],
     ['{ node(id: "VGVtcGxhdGU6MQ==") { ... on Template { name } } }', 1],
   ])('%s runs %i statements', async (document, statements) => {
-    expect(await countStatements(document, large.store, caller)).toBe(statements);
+    expect((await run(document, large.store, caller)).count).toBe(statements);
   });
 
   test.each([
@@ -97,10 +160,13 @@ describe.each([localAdmin, restricted])('for the caller $name', (caller) => {
     '{ templateChanges { nodes { template { source { name } } } } }',
     '{ clusters { templateCount nodes { memoryUsed } storages { availableBytes } } }',
     '{ classes { machines { role } students { number } teacherMachine { vmid } runs { percent } } }',
+    '{ classes { failures { code } incompleteGuests { vmid } } }',
+    '{ families { versions { originals { cluster { name } } } } }',
+    '{ links { copies { cluster { name } } transfers { phase } leftovers { vmid } } }',
     '{ replicationRuns { nodes { cluster { name } class { name } steps { percent remoteNode } } } }',
   ])('the number of statements for %s does not grow with the rows', async (document) => {
-    const statements = await countStatements(document, small.store, caller);
+    const { count: statements } = await run(document, small.store, caller);
     expect(statements).toBeGreaterThan(0);
-    expect(await countStatements(document, large.store, caller)).toBe(statements);
+    expect((await run(document, large.store, caller)).count).toBe(statements);
   });
 });

@@ -1,7 +1,7 @@
 import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
 import { canManage } from '../../../access/caller.ts';
-import { findIncompleteGuests, formatRoster, parseClassSettings } from '../../../features/classes/index.ts';
-import { readClassFailures, type ClassFailure } from '../../../features/status/index.ts';
+import { formatRoster, parseClassSettings } from '../../../features/classes/index.ts';
+import type { ClassFailure } from '../../../features/status/index.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { requireIdArgument } from '../../ids.ts';
 import { builder } from '../builder.ts';
@@ -169,7 +169,7 @@ export const ClassRef = builder.prismaNode('Class', {
       select: { id: true },
       description:
         'Guests that earlier runs created only partially. The next run for the class deletes these guests.',
-      resolve: ({ id }, _args, { prisma }) => findIncompleteGuests(prisma, id),
+      resolve: ({ id }, _args, { loaders }) => loaders.incompleteGuests.load(id),
     }),
     runs: t.relation('runs', {
       query: { orderBy: { id: 'desc' }, take: maxRecentRuns },
@@ -206,7 +206,7 @@ builder.prismaObjectFields('Class', (t) => ({
     type: [ClassFailureRef],
     select: { id: true },
     description: 'Causes of failure in the latest run, grouped by error code.',
-    resolve: ({ id }, _args, { prisma }) => readClassFailures(prisma, id),
+    resolve: ({ id }, _args, { loaders }) => loaders.classFailures.load(id),
   }),
   csv: t.string({
     select: { id: true },

@@ -248,7 +248,8 @@ builder.prismaObject('Storage', {
 builder.prismaObject('LeftoverGuest', {
   description:
     'A guest that Template Hub created but no longer tracks as a template or class VM. The guest is listed until Proxmox reports that the VMID is free.',
-  select: {},
+  // `ClusterLink.leftovers` groups the rows by cluster.
+  select: { clusterId: true },
   fields: (t) => ({
     vmid: t.exposeInt('vmid', { description: 'Proxmox VMID.' }),
     name: t.exposeString('name', { description: 'Name in Proxmox.' }),

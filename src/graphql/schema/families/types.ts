@@ -114,11 +114,10 @@ export const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').
       complexity: { field: 1, multiplier: 4 },
       description:
         'The original templates of this version, excluding templates that are no longer found in Proxmox.',
-      resolve: (query, { id }, _args, { prisma }) =>
-        prisma.template.findMany({
-          ...query,
-          where: { versionId: id, isReplica: false, state: { not: 'MISSING' } },
-          orderBy: { id: 'asc' },
+      resolve: (query, { id }, _args, { loaders }) =>
+        loaders.templateList.load({
+          parent: { versionId: id },
+          query: { ...query, where: { isReplica: false, state: { not: 'MISSING' } }, orderBy: { id: 'asc' } },
         }),
     }),
   }),

@@ -75,31 +75,28 @@ builder.objectFields(LinkRef, (t) => ({
   copies: t.prismaField({
     type: ['Template'],
     description: 'Existing copies transferred over the link, sorted by VMID.',
-    resolve: (query, { from, to }, _args, { prisma }) =>
-      prisma.template.findMany({
-        ...query,
-        where: { clusterId: to, sourceClusterId: from, state: { not: 'MISSING' } },
-        orderBy: { vmid: 'asc' },
+    resolve: (query, { from, to }, _args, { loaders }) =>
+      loaders.templateList.load({
+        parent: { clusterId: to, sourceClusterId: from },
+        query: { ...query, where: { state: { not: 'MISSING' } }, orderBy: { vmid: 'asc' } },
       }),
   }),
   transfers: t.prismaField({
     type: ['ReplicationStep'],
     description: 'Planned and running transfers.',
-    resolve: (query, { from, to }, _args, { prisma }) =>
-      prisma.replicationStep.findMany({
-        ...query,
-        where: { clusterId: from, remoteClusterId: to, phase: { notIn: [...finalPhases] } },
-        orderBy: { id: 'asc' },
+    resolve: (query, { from, to }, _args, { loaders }) =>
+      loaders.stepList.load({
+        parent: { clusterId: from, remoteClusterId: to },
+        query: { ...query, where: { phase: { notIn: [...finalPhases] } }, orderBy: { id: 'asc' } },
       }),
   }),
   leftovers: t.prismaField({
     type: ['LeftoverGuest'],
     description: 'Guests left in the target cluster by failed transfers, with cleanup instructions.',
-    resolve: (query, { to }, _args, { prisma }) =>
-      prisma.leftoverGuest.findMany({
-        ...query,
-        where: { clusterId: to, role: 'TRANSFER' },
-        orderBy: { vmid: 'asc' },
+    resolve: (query, { to }, _args, { loaders }) =>
+      loaders.leftoverList.load({
+        parent: { clusterId: to },
+        query: { ...query, where: { role: 'TRANSFER' }, orderBy: { vmid: 'asc' } },
       }),
   }),
 }));
