@@ -1,7 +1,6 @@
 import type { Clock } from '../lib/clock.ts';
 import { isUnchanged, type TableVersions } from '../store/revision.ts';
 import type { Store } from '../store/store.ts';
-import { resolveTableNames } from '../store/tables.ts';
 import type { Logger } from '../telemetry/logger.ts';
 import { parseTokenClusters, type StoredToken } from './token.ts';
 
@@ -24,16 +23,14 @@ export interface TokenCache {
 }
 
 export interface TokenCacheOptions {
-  readonly store: Pick<Store, 'prisma' | 'tables'>;
-  readonly revision: { current(): TableVersions };
+  readonly store: Pick<Store, 'prisma' | 'revision'>;
   readonly clock: Clock;
   readonly logger: Pick<Logger, 'warn'>;
 }
 
 const lastUsedIntervalMs = 60_000;
 
-export function createTokenCache({ store, revision, clock, logger }: TokenCacheOptions): TokenCache {
-  const tables = resolveTableNames(store.tables, ['ApiToken']);
+export function createTokenCache({ store, clock, logger }: TokenCacheOptions): TokenCache {
   let cached: { tokens: TokensById; versions: TableVersions } | undefined;
   let reading: Promise<TokensById> | undefined;
   let next: Promise<TokensById> | undefined;
@@ -41,7 +38,7 @@ export function createTokenCache({ store, revision, clock, logger }: TokenCacheO
   let writing = Promise.resolve();
   async function reload(): Promise<TokensById> {
     // Read the revision first, so that a concurrent write invalidates the result.
-    const versions = revision.current();
+    const versions = store.revision.current();
     const rows = await store.prisma.apiToken.findMany();
     const tokens = new Map(
       rows.map(({ clusters, ...row }) => [row.id, { ...row, clusters: parseTokenClusters(clusters) }]),
@@ -67,8 +64,8 @@ export function createTokenCache({ store, revision, clock, logger }: TokenCacheO
   return {
     getIfFresh: () => {
       if (!cached) return undefined;
-      const now = revision.current();
-      if (!isUnchanged(tables, cached.versions, now)) return undefined;
+      const now = store.revision.current();
+      if (!isUnchanged(['api_tokens'], cached.versions, now)) return undefined;
       cached.versions = now;
       return cached.tokens;
     },

@@ -4,7 +4,7 @@ import { z } from 'zod';
  * The kinds of change feed entries, named after Prisma models. A `Family` entry also covers the family's
  * versions and channels. A `Placements` entry covers all placements in a cluster.
  */
-export const feedEntryKinds = [
+const feedEntryKinds = [
   'Cluster',
   'Family',
   'Placements',
@@ -104,7 +104,7 @@ export function feedTriggerName({ table, kind }: FeedTrigger): string {
 
 /** Builds the WHEN condition of an update trigger. Returns undefined if no column is tracked. */
 export function buildUpdateCondition(
-  { columns }: Pick<FeedTrigger, 'columns'>,
+  { columns }: FeedTrigger,
   columnsOfTable: readonly string[],
 ): string | undefined {
   const tracked = columnsOfTable.filter((column) =>

@@ -1,10 +1,8 @@
 import { hash } from 'node:crypto';
-import { z } from 'zod';
-import { getDatamodel } from '../../prisma/generated/pothos/types.ts';
 import type { Database } from './database.ts';
 import { DatabaseError } from './errors.ts';
 import type { Store } from './store.ts';
-import { resolveTableNames, type Tables } from './tables.ts';
+import type { Table, Tables } from './tables.ts';
 
 export interface StoreCopyOptions {
   readonly from: Store;
@@ -43,28 +41,20 @@ export function copyStore({ from, to, force, confirm }: StoreCopyOptions): Promi
       for (const model of models) copied += await copyTable(model, source, target);
       return copied;
     }, reading);
-    if (to.provider === 'postgresql') await resetSequences(target, to, models);
+    if (to.provider === 'postgresql') await resetSequences(target, models);
     await confirm();
     return { tables: models.length, rows };
   }, transactionLimits);
 }
 
 /** Blocks other writers until the transaction ends. SQLite transactions already hold the write lock. */
-async function lockTables(
-  database: Database,
-  { provider, tables }: Store,
-  models: readonly CopiedModel[],
-): Promise<void> {
+async function lockTables(database: Database, { provider }: Store, models: readonly Table[]): Promise<void> {
   if (provider !== 'postgresql') return;
-  const names = resolveTableNames(
-    tables,
-    models.map(({ model }) => model),
-  );
-  const quoted = names.map((name) => `"${name}"`).join(', ');
+  const quoted = models.map(({ name }) => `"${name}"`).join(', ');
   await database.$executeRawUnsafe(`LOCK TABLE ${quoted} IN SHARE ROW EXCLUSIVE MODE`);
 }
 
-async function ensureEmpty(target: Database, models: readonly CopiedModel[], force: boolean): Promise<void> {
+async function ensureEmpty(target: Database, models: readonly Table[], force: boolean): Promise<void> {
   for (const model of models.toReversed()) {
     const table = getDelegate(target, model);
     if (force) await table.deleteMany();
@@ -76,7 +66,7 @@ const notEmptyMessage =
   'The target database is not empty; nothing was changed.\nChoose another database, or pass --force to overwrite it.';
 
 /** Copies and verifies a table. Returns its row count. */
-async function copyTable(model: CopiedModel, source: Database, target: Database): Promise<number> {
+async function copyTable(model: Table, source: Database, target: Database): Promise<number> {
   const read: string[] = [];
   const written: string[] = [];
   for await (const rows of readBatches(source, model)) {
@@ -91,40 +81,20 @@ async function copyTable(model: CopiedModel, source: Database, target: Database)
 }
 
 /** Advances ID sequences past the copied rows. PostgreSQL does not do this for explicitly inserted IDs. */
-async function resetSequences(
-  target: Database,
-  { tables }: Store,
-  models: readonly CopiedModel[],
-): Promise<void> {
-  for (const { model } of models) {
-    const table = tables.get(model);
-    if (table?.columns.get('id')?.type !== 'Int') continue;
+async function resetSequences(target: Database, models: readonly Table[]): Promise<void> {
+  for (const table of models) {
+    if (table.columns.get('id')?.type !== 'Int') continue;
     await target.$executeRawUnsafe(
       `SELECT setval(pg_get_serial_sequence('${table.name}', 'id'), coalesce(max(id), 0) + 1, false) FROM ${table.name}`,
     );
   }
 }
 
-export interface CopiedModel {
-  readonly model: string;
-  /** Prisma names of the primary key fields. */
-  readonly key: readonly string[];
-}
-
 /** The models that are not copied, because they describe running processes. */
 const transientModels: ReadonlySet<string> = new Set(['Lease', 'Server']);
 
-const modelKeysSchema = z.record(
-  z.string(),
-  z.object({
-    fields: z.array(z.object({ name: z.string(), isId: z.boolean().optional() })),
-    primaryKey: z.object({ fields: z.array(z.string()) }).nullish(),
-  }),
-);
-
 /** Lists the models in foreign key order, with referenced models first. */
-function listModels(tables: Tables): CopiedModel[] {
-  const described = modelKeysSchema.parse(getDatamodel().datamodel.models);
+function listModels(tables: Tables): Table[] {
   const ordered = new Set<string>();
   const add = (model: string) => {
     if (ordered.has(model)) return;
@@ -135,11 +105,7 @@ function listModels(tables: Tables): CopiedModel[] {
   for (const model of tables.keys()) add(model);
   return [...ordered]
     .filter((model) => !transientModels.has(model))
-    .map((model) => {
-      const { fields = [], primaryKey } = described[model] ?? {};
-      const own = fields.filter(({ isId }) => isId).map(({ name }) => name);
-      return { model, key: primaryKey?.fields ?? own };
-    });
+    .flatMap((model) => tables.get(model) ?? []);
 }
 
 /** A row keyed by Prisma field names. */
@@ -152,7 +118,7 @@ interface ModelDelegate {
   count(): Promise<number>;
 }
 
-function getDelegate(database: object, { model }: CopiedModel): ModelDelegate {
+function getDelegate(database: object, { model }: Table): ModelDelegate {
   const delegate: unknown = Reflect.get(database, model.charAt(0).toLowerCase() + model.slice(1));
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Prisma has no common type for its model delegates.
   return delegate as ModelDelegate;
@@ -161,7 +127,7 @@ function getDelegate(database: object, { model }: CopiedModel): ModelDelegate {
 const batchSize = 500;
 
 /** Reads a whole table in batches, ordered by primary key. */
-async function* readBatches(database: object, copied: CopiedModel): AsyncGenerator<Row[]> {
+async function* readBatches(database: object, copied: Table): AsyncGenerator<Row[]> {
   const orderBy = copied.key.map((name) => ({ [name]: 'asc' }));
   let last: Row | undefined;
   do {

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { getDatamodel } from '../../prisma/generated/pothos/types.ts';
 import { tableNames } from '../../prisma/generated/table-names.ts';
-import { nonProgressKey, parseVersionKey } from './revision.ts';
 
 export interface Column {
   /** The Prisma type name, such as `Int`, `String` or the name of an enum. */
@@ -22,6 +21,8 @@ export interface Table {
   readonly model: string;
   /** The SQL table name. */
   readonly name: string;
+  /** Prisma names of the primary key fields. */
+  readonly key: readonly string[];
   readonly columns: ReadonlyMap<string, Column>;
   readonly relations: ReadonlyMap<string, Relation>;
 }
@@ -35,20 +36,23 @@ const fieldSchema = z.object({
   kind: z.enum(['scalar', 'enum', 'object']),
   isList: z.boolean(),
   isRequired: z.boolean(),
+  isId: z.boolean().optional(),
   relationFromFields: z.array(z.string()).default([]),
 });
-type Field = z.output<typeof fieldSchema>;
 
-/** The schema of the Pothos data model, which lists each model's fields without their SQL names. */
-const modelsSchema = z.record(z.string(), z.object({ fields: z.array(fieldSchema) }));
+/** A model of the Pothos data model, which lists its fields without their SQL names. */
+const modelSchema = z.object({
+  fields: z.array(fieldSchema),
+  primaryKey: z.object({ fields: z.array(z.string()) }).nullish(),
+});
 
 /** Builds the table map from the generated data model. */
 export function readTables(): Tables {
-  const described = modelsSchema.parse(getDatamodel().datamodel.models);
+  const { models } = getDatamodel().datamodel;
   return new Map(
     tableNames.map(({ model, name }) => [
       model,
-      { model, name, ...readFields(described[model]?.fields ?? []) },
+      { model, name, ...readFields(modelSchema.parse(Reflect.get(models, model))) },
     ]),
   );
 }
@@ -60,21 +64,7 @@ export function getColumn(tables: Tables, model: string, name: string): Column {
   throw new TypeError(`Prisma model ${model} has no column named ${name}`);
 }
 
-/**
- * Maps model names to SQL table names.
- *
- * @throws {TypeError} for an unknown model, whose changes would otherwise go undetected.
- */
-export function resolveTableNames(tables: Tables, models: readonly string[]): string[] {
-  return models.map((name) => {
-    const { model, ignoresProgress } = parseVersionKey(name);
-    const table = tables.get(model);
-    if (!table) throw new TypeError(`Unknown model ${model}`);
-    return ignoresProgress ? nonProgressKey(table.name) : table.name;
-  });
-}
-
-function readFields(fields: readonly Field[]) {
+function readFields({ fields, primaryKey }: z.output<typeof modelSchema>) {
   const columns = new Map<string, Column>();
   const relations = new Map<string, Relation>();
   for (const { name, type, kind, isList, isRequired, relationFromFields } of fields) {
@@ -82,5 +72,6 @@ function readFields(fields: readonly Field[]) {
       relations.set(name, { model: type, isList, hasForeignKey: relationFromFields.length > 0 });
     else columns.set(name, { type, nullable: !isRequired });
   }
-  return { columns, relations };
+  const key = primaryKey?.fields ?? fields.filter(({ isId }) => isId).map(({ name }) => name);
+  return { key, columns, relations };
 }

@@ -18,7 +18,7 @@ beforeEach(async () => {
   store = await openStore({ url });
   other = await openStore({ url });
   const logger = { warn: (fields: object) => void warnings.push(fields) };
-  cache = createTokenCache({ store, revision: store.revision, clock: systemClock, logger });
+  cache = createTokenCache({ store, clock: systemClock, logger });
 });
 afterEach(async () => {
   await store.close();
@@ -57,7 +57,7 @@ it("the token cache saves a token's last-used time at most once a minute", async
   const logger = { warn: () => undefined };
   let now = 0;
   const clock = { now: () => now, sleep: () => Promise.resolve() };
-  const uses = createTokenCache({ store, revision: store.revision, clock, logger });
+  const uses = createTokenCache({ store, clock, logger });
   const useAt = async (at: number) => {
     now = at;
     uses.recordUse(row.id);

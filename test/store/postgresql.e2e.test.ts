@@ -7,7 +7,6 @@ import { migratePostgresql } from '../../src/store/postgresql/migrations.ts';
 import { isUnchanged, type TableVersions } from '../../src/store/revision.ts';
 import { openStore } from '../../src/store/store.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
-import { createStep } from './support/create-step.ts';
 
 let server: PostgresServer;
 
@@ -199,30 +198,6 @@ describe('a store on PostgreSQL', () => {
     taken.release(true);
     expect((await pool.query('SELECT 1 AS one')).rows).toEqual([{ one: 1 }]);
     await pool.end();
-  });
-
-  it('tracks progress updates separately from other changes to replication steps', async () => {
-    const { prisma, revision, close } = await openStore({ url: await server.createDatabase('progress') });
-    await prisma.cluster.create({ data: { id: 'lab', name: 'Lab', host: 'lab' } });
-    await createStep({ prisma }, 'lab');
-    const settle = () => vi.waitUntil(() => revision.current() === revision.current(), { timeout: 5_000 });
-    // A stall can make the listener invalidate every table, so the comparison is repeated if it fails.
-    const moved = await vi.waitFor(async () => {
-      await settle();
-      const before = revision.current();
-      await prisma.replicationStep.updateMany({
-        data: { bytesDone: { increment: 5n }, progressAt: new Date() },
-      });
-      await settle();
-      const after = revision.current();
-      expect(isUnchanged(['replication_steps'], before, after)).toBe(false);
-      expect(isUnchanged(['replication_steps/still'], before, after)).toBe(true);
-      return after;
-    }, 30_000);
-    await prisma.replicationStep.updateMany({ data: { phase: 'CLONING' } });
-    await settle();
-    expect(isUnchanged(['replication_steps/still'], moved, revision.current())).toBe(false);
-    await close();
   });
 
   it('leaves the cache version of a table unchanged when only other tables are modified', async () => {

@@ -6,7 +6,6 @@ import { readBundledMigrations } from '../../src/store/migrations.ts';
 import { isUnchanged } from '../../src/store/revision.ts';
 import { migrateSqlite } from '../../src/store/sqlite/migrations.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
-import { createStep } from './support/create-step.ts';
 
 let folder: string;
 const opened: Store[] = [];
@@ -58,19 +57,6 @@ describe('a store on SQLite', () => {
     expect(await prisma.$queryRawUnsafe('PRAGMA journal_mode')).toEqual([{ journal_mode: 'wal' }]);
     expect(await prisma.$queryRawUnsafe('PRAGMA foreign_keys')).toMatchObject([{ foreign_keys: 1n }]);
     expect(await prisma.$queryRawUnsafe('PRAGMA busy_timeout')).toMatchObject([{ timeout: 0n }]);
-  });
-
-  it('tracks progress updates separately from other changes to replication steps', async () => {
-    const { prisma, revision } = await open();
-    await prisma.cluster.create({ data: { id: 'lab', name: 'Lab', host: 'lab' } });
-    await createStep({ prisma }, 'lab');
-    const began = revision.current();
-    await prisma.replicationStep.updateMany({ data: { bytesDone: 5n, progressAt: new Date() } });
-    const moved = revision.current();
-    expect(isUnchanged(['replication_steps'], began, moved)).toBe(false);
-    expect(isUnchanged(['replication_steps/still'], began, moved)).toBe(true);
-    await prisma.replicationStep.updateMany({ data: { phase: 'CLONING', bytesDone: 6n } });
-    expect(isUnchanged(['replication_steps/still'], moved, revision.current())).toBe(false);
   });
 
   it('does not change the database revision for uncommitted writes', async () => {

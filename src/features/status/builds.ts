@@ -14,11 +14,7 @@ export interface SourceHealth {
   readonly image: { readonly ageMs: number; readonly isStale: boolean } | undefined;
 }
 
-/**
- * Reads the health of each family that is built in the given clusters, within the store's access scope.
- *
- * @param clock - Read only if a family has an image.
- */
+/** Reads the health of each family that is built in the given clusters, within the store's access scope. */
 export async function readSourceHealth(
   store: Store,
   clusterIds: readonly string[],

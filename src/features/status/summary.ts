@@ -1,6 +1,5 @@
 import type { Clock } from '../../lib/clock.ts';
 import { compareStrings } from '../../lib/compare.ts';
-import { nonProgressKey } from '../../store/revision.ts';
 import type { Store } from '../../store/store.ts';
 import { readBuildLeftovers, readSourceProblems } from './builds.ts';
 import {
@@ -40,31 +39,11 @@ const sources: readonly ProblemSource[] = [
   readPendingRemovals,
 ];
 
-/** The models that `listProblems` reads, for cache invalidation. */
-export const problemModels = [
-  'AppliedTags',
-  'Class',
-  'Cluster',
-  'Family',
-  'FamilyChannel',
-  'FamilyVersion',
-  'ImageBuild',
-  'LeftoverGuest',
-  'Node',
-  'PendingRemoval',
-  'PlacementDecision',
-  nonProgressKey('ReplicationRun'),
-  nonProgressKey('ReplicationStep'),
-  'Template',
-  'TemplateChange',
-] as const;
-
 const severityRanks = { ERROR: 0, WARNING: 1, INFO: 2 };
 
 /**
  * Lists the problems of the configured clusters in the store's access scope, most severe first.
  *
- * @param clock - Read only if the result depends on the time, so callers can cache all other results.
  * @param clusterId - Omits the problems of other clusters.
  */
 export async function listProblems(

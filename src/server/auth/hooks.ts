@@ -27,7 +27,7 @@ export function installAuthentication(
   { settings, store, logger, clock }: HubServerOptions,
   requests: RateLimiter,
 ): Authentication {
-  const tokenCache = createTokenCache({ store, revision: store.revision, clock, logger });
+  const tokenCache = createTokenCache({ store, clock, logger });
   app.addHook('onClose', () => tokenCache.flush());
   const sessions = createSessionService({ store, clock });
   const oidc = createOidc(settings.oidc, { clock, logger });

@@ -40,20 +40,13 @@ export function createServerMetrics(registry: Registry, refresh: () => Promise<v
     registers: [registry],
   });
   for (const outcome of ['hit', 'miss']) lookups.inc({ outcome }, 0);
-  const children = new Map<string, Histogram.Internal<string>>();
-  const find = (route: string | undefined, status: number) => {
-    const key = `${route} ${status}`;
-    let child = children.get(key);
-    if (!child) {
-      child = seconds.labels(classifyRoute(route), route ?? 'unknown', String(status));
-      children.set(key, child);
-    }
-    return child;
-  };
   return {
     install: (app) => {
       app.addHook('onResponse', (request, reply, done) => {
-        find(request.routeOptions.url, reply.raw.statusCode).observe(reply.elapsedTime / 1000);
+        const route = request.routeOptions.url;
+        seconds
+          .labels(classifyRoute(route), route ?? 'unknown', String(reply.raw.statusCode))
+          .observe(reply.elapsedTime / 1000);
         done();
       });
     },

@@ -2,14 +2,11 @@ import type { ClusterStatus } from '../../../prisma/generated/sqlite/enums.ts';
 import {
   countPlacements,
   listProblems,
-  problemModels,
   readSourceHealth,
   type SourceHealth,
 } from '../../features/status/index.ts';
 import type { Clock } from '../../lib/clock.ts';
-import { isUnchanged, type TableVersions } from '../../store/revision.ts';
 import type { Store } from '../../store/store.ts';
-import { resolveTableNames } from '../../store/tables.ts';
 
 export interface MetricSample {
   readonly labels: Readonly<Record<string, string>>;
@@ -171,39 +168,19 @@ export function readClusterScanStates(prisma: Store['prisma']): Promise<ClusterS
   });
 }
 
-/** Minimum time to cache placement and problem counts, which are slow to compute on large clusters. */
-const minStatusCacheMs = 60_000;
+/** Time to cache placement and problem counts, which are slow to compute on large clusters. */
+const statusCacheMs = 60_000;
 
 type StatusCounts = Pick<StoreStatistics, 'placements' | 'problems'>;
 
-interface CachedStatusCounts {
-  /** When the counts were read, in epoch milliseconds. */
-  readonly at: number;
-  readonly versions: TableVersions;
-  readonly counts: StatusCounts;
-  /** Whether the counts can change without a write to the database. */
-  readonly dependsOnTime: boolean;
-}
-
 /** Creates a function that counts placements and problems, and caches the counts. */
 export function createStatusCounter({ store, clock }: { store: Store; clock: Pick<Clock, 'now'> }) {
-  const tables = resolveTableNames(store.tables, problemModels);
-  let cached: CachedStatusCounts | undefined;
-  const isFresh = ({ at, versions, dependsOnTime }: CachedStatusCounts) =>
-    Math.abs(clock.now() - at) < minStatusCacheMs ||
-    (!dependsOnTime && isUnchanged(tables, versions, store.revision.current()));
+  let cached: { readonly at: number; readonly counts: StatusCounts } | undefined;
   return async (): Promise<StatusCounts> => {
-    if (cached && isFresh(cached)) return cached.counts;
-    const [at, versions] = [clock.now(), store.revision.current()];
-    let dependsOnTime = false;
-    const counts = await countStatus(store, {
-      now: () => {
-        dependsOnTime = true;
-        return at;
-      },
-    });
-    cached = { at, versions, counts, dependsOnTime };
-    return counts;
+    const at = clock.now();
+    if (!cached || Math.abs(at - cached.at) >= statusCacheMs)
+      cached = { at, counts: await countStatus(store, clock) };
+    return cached.counts;
   };
 }
 

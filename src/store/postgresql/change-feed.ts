@@ -10,7 +10,6 @@ import {
   type ChangeFeed,
   type FeedTrigger,
 } from '../change-feed.ts';
-import { nonProgressKey, buildNonProgressConditions, type TriggerCondition } from '../revision.ts';
 import { notifyChannel, writePrefix } from './listener.ts';
 
 const feedEndSchema = z.tuple([z.object({ feed: z.string(), snapshot: z.string(), moved: z.boolean() })]);
@@ -95,7 +94,6 @@ export async function installChangeTracking(client: pg.Client): Promise<void> {
   const desiredSql = [
     ...feedTriggers.map((write) => buildFeedTriggers(write, namesOf.get(write.table) ?? [])),
     ...buildNotifyTriggers(own.rows.map(({ table }) => table)),
-    ...buildNonProgressConditions((table) => namesOf.get(table) ?? []).map(buildNonProgressTriggers),
   ].join('\n');
   const previous = await client.query<{ text: string }>(
     "SELECT obj_description('changed_rows'::regclass) AS text",
@@ -126,7 +124,7 @@ export async function dropChangeTracking(client: pg.Client): Promise<void> {
 /** Builds triggers that notify all servers of the modified tables when a transaction commits. */
 function buildNotifyTriggers(tables: readonly string[]): string[] {
   const notifyFunction = `CREATE OR REPLACE FUNCTION noted_tables() RETURNS trigger LANGUAGE plpgsql AS $$
-    BEGIN PERFORM pg_notify('${notifyChannel}', '${writePrefix}' || coalesce(TG_ARGV[0], TG_TABLE_NAME)); RETURN NULL; END $$;`;
+    BEGIN PERFORM pg_notify('${notifyChannel}', '${writePrefix}' || TG_TABLE_NAME); RETURN NULL; END $$;`;
   const tracked = tables.filter((table) => !untrackedTables.has(table));
   return [
     notifyFunction,
@@ -135,14 +133,6 @@ function buildNotifyTriggers(tables: readonly string[]): string[] {
         `CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "${table}" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();`,
     ),
   ];
-}
-
-/** Builds triggers that send an additional notification for writes other than progress updates. */
-function buildNonProgressTriggers({ table, condition }: TriggerCondition): string {
-  if (condition === undefined) return '';
-  const trigger = (verbs: string, suffix: string, when: string) =>
-    `CREATE OR REPLACE TRIGGER "noted_still_${suffix}" AFTER ${verbs} ON "${table}" FOR EACH ROW ${when} EXECUTE FUNCTION noted_tables('${nonProgressKey(table)}');`;
-  return trigger('INSERT OR DELETE', 'rows', '') + trigger('UPDATE', 'update', `WHEN (${condition})`);
 }
 
 function buildFeedTriggers(write: FeedTrigger, columns: readonly string[]): string {

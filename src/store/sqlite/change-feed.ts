@@ -9,7 +9,6 @@ import {
   type ChangeFeed,
   type FeedTrigger,
 } from '../change-feed.ts';
-import { nonProgressKey, buildNonProgressConditions, type TriggerCondition } from '../revision.ts';
 
 const feedEndSchema = z.tuple([z.object({ feed: z.string(), position: z.string() })]);
 
@@ -58,10 +57,9 @@ export function installChangeTracking(database: Database.Database): void {
   database.exec(createFeedTableSql);
   const readColumnsOf = (table: string) =>
     columnNamesSchema.parse(database.prepare('SELECT name FROM pragma_table_info(?)').pluck().all(table));
-  const desired = new Map([
-    ...feedTriggers.flatMap((write) => buildFeedTriggers(write, readColumnsOf(write.table))),
-    ...buildNonProgressConditions(readColumnsOf).flatMap(buildNonProgressTriggers),
-  ]);
+  const desired = new Map(
+    feedTriggers.flatMap((write) => buildFeedTriggers(write, readColumnsOf(write.table))),
+  );
   const existing = readTriggers(database);
   for (const [name, sql] of existing) if (desired.get(name) !== sql) database.exec(`DROP TRIGGER "${name}"`);
   for (const [name, sql] of desired) if (existing.get(name) !== sql) database.exec(sql);
@@ -85,19 +83,6 @@ function readTriggers(database: Database.Database): Map<string, string> {
     .raw()
     .all();
   return new Map(triggerRowsSchema.parse(found));
-}
-
-/** Builds triggers that count a table's writes, excluding progress updates. */
-function buildNonProgressTriggers({ table, condition }: TriggerCondition): [string, string][] {
-  if (condition === undefined) return [];
-  return ['INSERT', 'UPDATE', 'DELETE'].map((verb) => {
-    const name = `noted_${table}_still_${verb.toLowerCase()}`;
-    const when = verb === 'UPDATE' ? ` WHEN ${condition}` : '';
-    const sql = `CREATE TRIGGER "${name}" AFTER ${verb} ON "${table}"${when} BEGIN
-    INSERT INTO write_counts VALUES ('${nonProgressKey(table)}', 1) ON CONFLICT (name) DO UPDATE SET number = number + 1;
-  END`;
-    return [name, sql];
-  });
 }
 
 /** Builds a table's change feed triggers as `[name, sql]` pairs, exactly as SQLite stores them. */

@@ -54,10 +54,11 @@ test('cached problem counts include an image that became stale without a databas
   expect((await count()).problems).toMatchObject([{ labels: { kind: 'DEGRADED' }, value: 1 }]);
 });
 
-test('a removed family has no problems and does not make the summary depend on the time', async () => {
+test('a removed family has no problems', async () => {
   await addRun({ outcome: 'FAILED' });
   await store.prisma.family.updateMany({ data: { dormant: true } });
-  expect(await listProblems(store, { now: () => expect.unreachable() })).toEqual([]);
+  now = staleAt;
+  expect(await listProblems(store, clock)).toEqual([]);
 });
 
 test('a failed check is reported until a later run of the same family succeeds', async () => {
