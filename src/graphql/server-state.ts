@@ -2,10 +2,10 @@ import type { Clock } from '../lib/clock.ts';
 import type { Store } from '../store/store.ts';
 import { createActivityFeed, type ActivityFeed } from './subscriptions/activity-feed.ts';
 import {
-  createCommittedChanges,
-  createRunStates,
-  type CommittedChanges,
-  type RunStates,
+  shareLastChange,
+  shareRunStates,
+  type RunState,
+  type SharedRead,
 } from './subscriptions/shared-reads.ts';
 
 /** A setting as displayed to administrators, with secrets redacted. */
@@ -20,8 +20,8 @@ export interface ServerState {
   readonly settings: readonly SettingView[] | undefined;
   /** Whether GraphiQL is enabled. */
   readonly graphiql: boolean;
-  readonly runStates: RunStates;
-  readonly committedChanges: CommittedChanges;
+  readonly readRunState: (runId: number) => SharedRead<RunState>;
+  readonly readLastChange: () => SharedRead<number>;
   readonly activity: ActivityFeed;
 }
 
@@ -37,8 +37,8 @@ export function createServerState({ store, clock, settings, graphiql = false }: 
     startedAt: new Date(clock.now()),
     settings,
     graphiql,
-    runStates: createRunStates(store),
-    committedChanges: createCommittedChanges(store),
+    readRunState: shareRunStates(store),
+    readLastChange: shareLastChange(store),
     activity: createActivityFeed({ store, clock }),
   };
 }

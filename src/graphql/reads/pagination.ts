@@ -1,4 +1,5 @@
 import { queryFromInfo } from '@pothos/plugin-prisma';
+import type { DefaultConnectionArguments } from '@pothos/plugin-relay';
 import type { GraphQLResolveInfo } from 'graphql';
 import type PrismaTypes from '../../../prisma/generated/pothos/types.ts';
 import type { Store } from '../../store/store.ts';
@@ -15,14 +16,6 @@ export const pageSize = { default: 50, max: 100 } as const;
 const allRows = 1_000_000;
 
 export const newestFirst: readonly Order[] = [{ column: 'id', direction: 'desc' }];
-
-/** Relay pagination arguments. */
-interface PageArguments {
-  readonly first?: number | null;
-  readonly last?: number | null;
-  readonly after?: string | null;
-  readonly before?: string | null;
-}
 
 /** The rows of a connection. */
 interface PagedList<Model extends keyof PrismaTypes> {
@@ -45,7 +38,11 @@ const paths = [['nodes'], ['edges', 'node']];
  */
 export async function resolvePage<Model extends keyof PrismaTypes>(
   { model, where = {}, orders = [], select }: PagedList<Model>,
-  { args, context, info }: { args: PageArguments; context: GraphqlContext; info: GraphQLResolveInfo },
+  {
+    args,
+    context,
+    info,
+  }: { args: DefaultConnectionArguments; context: GraphqlContext; info: GraphQLResolveInfo },
 ) {
   const { store, unlimited } = context;
   checkPage(args, unlimited);
@@ -118,7 +115,7 @@ function toOrderBy({ column, direction, nullable }: SortKey): object {
   };
 }
 
-function checkPage(args: PageArguments, unlimited: boolean): void {
+function checkPage(args: DefaultConnectionArguments, unlimited: boolean): void {
   for (const name of ['first', 'last'] as const) {
     const size = args[name] ?? 0;
     if (size < 0 || (size > pageSize.max && !unlimited)) {
@@ -142,7 +139,7 @@ const exclusive = [
 ] as const;
 
 /** Returns the cost parameters of a connection: a base cost of 1 and the page size as multiplier. */
-export function pageComplexity(page: PageArguments): { field: number; multiplier: number } {
+export function pageComplexity(page: DefaultConnectionArguments): { field: number; multiplier: number } {
   const size = page.first ?? page.last ?? pageSize.default;
   return { field: 1, multiplier: Math.max(1, size) };
 }

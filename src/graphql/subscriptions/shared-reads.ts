@@ -53,17 +53,8 @@ export interface RunState {
 }
 
 /** Shares run state queries among all subscribers to a run. */
-export interface RunStates {
-  /** The database revision, used to detect writes to `runTables`. */
-  readonly revision: Store['revision'];
-  read(runId: number): SharedRead<RunState>;
-}
-
-export function createRunStates(store: Store): RunStates {
-  return {
-    revision: store.revision,
-    read: shareReads(store, runTables, (runId: number) => readState(store, runId)),
-  };
+export function shareRunStates(store: Store): (runId: number) => SharedRead<RunState> {
+  return shareReads(store, runTables, (runId: number) => readState(store, runId));
 }
 
 async function readState({ prisma }: Store, runId: number): Promise<RunState> {
@@ -86,17 +77,13 @@ function writeBigInt(_key: string, value: unknown): unknown {
   return typeof value === 'bigint' ? String(value) : value;
 }
 
-export interface CommittedChanges {
-  /**
-   * Returns the highest change ID below which no change is still uncommitted. A subscriber can read up to
-   * this ID without skipping a change. All subscribers share the query.
-   */
-  findLast(): SharedRead<number>;
-}
-
-export function createCommittedChanges(store: Store): CommittedChanges {
+/**
+ * Shares the query for the highest change ID below which no change is still uncommitted. A subscriber can
+ * read up to this ID without skipping a change.
+ */
+export function shareLastChange(store: Store): () => SharedRead<number> {
   const read = shareReads(store, ['template_changes'], () => findLast(store));
-  return { findLast: () => read('last') };
+  return () => read('last');
 }
 
 async function findLast({ prisma, provider, transaction }: Store): Promise<number> {

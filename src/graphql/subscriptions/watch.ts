@@ -1,4 +1,5 @@
 import { sleepUnlessAborted, type Clock } from '../../lib/clock.ts';
+import { createWakeSignal } from '../../lib/concurrency.ts';
 
 export interface WatchOptions {
   readonly clock: Clock;
@@ -19,36 +20,20 @@ export async function* watch({
   clock,
   interval,
   throttle = 0,
-  signal,
+  signal = new AbortController().signal,
   listen,
 }: WatchOptions): AsyncGenerator<void> {
-  let pending = false;
-  let wake: () => void = () => undefined;
-  const stop = listen(() => {
-    pending = true;
-    wake();
-  });
+  const wake = createWakeSignal(clock);
+  const stop = listen(wake.notify);
   try {
-    for (;;) {
-      if (signal?.aborted) return;
+    while (!signal.aborted) {
       yield;
       if (throttle > 0) await sleepUnlessAborted(clock, throttle, signal);
-      if (!pending) await waitForNotification({ clock, interval, signal }, (notify) => (wake = notify));
-      pending = false;
+      await wake.wait(interval, signal).catch((error: unknown) => {
+        if (!signal.aborted) throw error;
+      });
     }
   } finally {
     stop();
   }
-}
-
-/** Resolves on a notification, after the interval, or when the signal aborts. */
-async function waitForNotification(
-  { clock, interval, signal }: Pick<WatchOptions, 'clock' | 'interval' | 'signal'>,
-  register: (notify: () => void) => void,
-): Promise<void> {
-  const cancelSleep = new AbortController();
-  const ended = signal ? AbortSignal.any([signal, cancelSleep.signal]) : cancelSleep.signal;
-  const notification = new Promise<void>((resolve) => register(resolve));
-  await Promise.race([notification, sleepUnlessAborted(clock, interval, ended)]);
-  cancelSleep.abort();
 }

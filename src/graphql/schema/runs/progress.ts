@@ -174,8 +174,7 @@ builder.subscriptionField('replicationRun', (t) =>
  * which is never shared: a result cached for the current state may have outdated rates and estimates.
  */
 async function* watchRun(runId: number, context: GraphqlContext): AsyncGenerator<number | RunState> {
-  const { clock, signal, prisma } = context;
-  const { runStates } = context.server;
+  const { clock, signal, prisma, store, server } = context;
   // Run states are shared by all subscribers, so first check that this caller can access the run.
   if (!(await prisma.replicationRun.findUnique({ where: { id: runId }, select: { id: true } }))) {
     yield runId;
@@ -191,9 +190,9 @@ async function* watchRun(runId: number, context: GraphqlContext): AsyncGenerator
   let revision: TableVersions | undefined;
   let lastFingerprint = '';
   for await (const _ of wake) {
-    const now = runStates.revision.current();
+    const now = store.revision.current();
     if (revision && isUnchanged(runTables, revision, now)) continue;
-    const { versions, value } = runStates.read(runId);
+    const { versions, value } = server.readRunState(runId);
     revision = versions;
     const state = await value;
     if (state.fingerprint !== lastFingerprint) yield lastFingerprint === '' ? runId : state;

@@ -106,17 +106,16 @@ builder.subscriptionField('templateChanged', (t) =>
 
 /** Yields each matching change exactly once. Each query resumes after the last ID that was sent. */
 async function* watchChanges(filter: ChangeFilter, context: GraphqlContext): AsyncGenerator<TemplateChange> {
-  const { clock, signal, services, prisma } = context;
-  const { runStates, committedChanges } = context.server;
+  const { clock, signal, services, prisma, store, server } = context;
   const where = { clusterId: filter.clusterId ?? undefined, vmid: filter.vmid ?? undefined };
   let last = filter.after ?? (await findStart(context, where));
   const listen = (notify: () => void) =>
     services.replicator?.events.on('template', notify) ?? (() => undefined);
   let revision: TableVersions | undefined;
   for await (const _ of watch({ clock, interval: pollIntervalMs, signal, listen })) {
-    const now = runStates.revision.current();
+    const now = store.revision.current();
     if (revision && isUnchanged(['template_changes'], revision, now)) continue;
-    const { versions, value } = committedChanges.findLast();
+    const { versions, value } = server.readLastChange();
     revision = versions;
     const end = await value;
     for (;;) {
