@@ -1,15 +1,17 @@
 import { Gauge, type Registry } from 'prom-client';
 import type { ClusterStatus } from '../../../prisma/generated/sqlite/enums.ts';
-import type { SourceHealth } from '../../features/status/index.ts';
+import { readSourceHealth, type SourceHealth } from '../../features/status/index.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { Store } from '../../store/store.ts';
 import type { Logger } from '../../telemetry/logger.ts';
 import {
+  countRecentFailures,
   createStatusCounter,
-  readStoreStatistics,
+  readClusterScanStates,
+  readReplicaLags,
   type ClusterScanState,
   type MetricSample,
-  type StoreStatistics,
+  type StatusCounts,
 } from './store-statistics.ts';
 
 export interface StoreMetricsOptions {
@@ -34,10 +36,17 @@ export function createStoreMetrics({ store, clock, logger, registry }: StoreMetr
   const countStatus = createStatusCounter({ store, clock });
 
   const fill = async () => {
-    const now = clock.now();
-    const statistics = { ...(await readStoreStatistics(store, now)), ...(await countStatus()) };
-    for (const { gauge, read } of gauges)
-      for (const { labels, value } of read(statistics, now)) gauge.set({ ...labels }, value);
+    const { prisma } = store;
+    const clusters = await readClusterScanStates(prisma);
+    const ids = clusters.map(({ id }) => id);
+    const sources = await readSourceHealth(store, ids, clock);
+    const scrape = { prisma, now: clock.now(), clusters, sources, ...(await countStatus()) };
+    // Nothing is set until every query has succeeded.
+    const results = await Promise.all(
+      gauges.map(async ({ gauge, read }) => ({ gauge, samples: await read(scrape) })),
+    );
+    for (const { gauge, samples } of results)
+      for (const { labels, value } of samples) gauge.set({ ...labels }, value);
   };
 
   return {
@@ -59,20 +68,28 @@ export function isClusterReachable(status: ClusterStatus): boolean {
   return status === 'ONLINE' || status === 'DEGRADED';
 }
 
-export interface StoreGauge {
+/** The data that the gauges share during one scrape. */
+interface Scrape extends StatusCounts {
+  readonly prisma: Store['prisma'];
+  /** The current time in epoch milliseconds. */
+  readonly now: number;
+  readonly clusters: readonly ClusterScanState[];
+  readonly sources: readonly SourceHealth[];
+}
+
+interface StoreGauge {
   /** Metric name without the `template_hub_` prefix. */
   readonly name: string;
   readonly help: string;
   readonly labels: readonly string[];
-  /** Computes the metric's samples from the statistics. `now` is the current time in epoch milliseconds. */
-  read(statistics: StoreStatistics, now: number): readonly MetricSample[];
+  read(scrape: Scrape): readonly MetricSample[] | Promise<readonly MetricSample[]>;
 }
 
 /** Produces one metric sample per cluster, skipping clusters for which the value is unknown. */
 function perCluster(
   read: (cluster: ClusterScanState, now: number) => number | undefined,
 ): StoreGauge['read'] {
-  return ({ clusters }, now) =>
+  return ({ clusters, now }) =>
     clusters.flatMap((cluster) => {
       const value = read(cluster, now);
       return value === undefined ? [] : [{ labels: { cluster: cluster.id }, value }];
@@ -136,7 +153,13 @@ const storeGauges: readonly StoreGauge[] = [
     name: 'templates',
     help: 'Number of templates in each state.',
     labels: ['cluster', 'state', 'replica'],
-    read: ({ templates }) => templates,
+    read: async ({ prisma }) => {
+      const groups = await prisma.template.groupBy({ by: ['clusterId', 'state', 'isReplica'], _count: true });
+      return groups.map(({ clusterId, state, isReplica, _count }) => ({
+        labels: { cluster: clusterId ?? '', state, replica: String(isReplica) },
+        value: _count,
+      }));
+    },
   },
   {
     name: 'placements',
@@ -154,7 +177,7 @@ const storeGauges: readonly StoreGauge[] = [
     name: 'replica_lag_seconds',
     help: 'The longest time, in seconds, that any currently outdated replica has been out of date.',
     labels: ['cluster'],
-    read: ({ lags }) => lags,
+    read: ({ prisma, clusters, now }) => readReplicaLags(prisma, clusters, now),
   },
   {
     name: 'family_image_age_seconds',
@@ -178,36 +201,66 @@ const storeGauges: readonly StoreGauge[] = [
     name: 'runs',
     help: 'Number of runs, by kind and state. The state is the outcome of a finished run or the status of an unfinished run.',
     labels: ['cluster', 'kind', 'state'],
-    read: ({ runs }) => runs,
+    read: async ({ prisma }) => {
+      const groups = await prisma.replicationRun.groupBy({
+        by: ['clusterId', 'kind', 'status', 'outcome'],
+        _count: true,
+      });
+      return groups.map(({ clusterId: cluster, kind, status, outcome, _count }) => ({
+        labels: { cluster, kind, state: outcome ?? status },
+        value: _count,
+      }));
+    },
   },
   {
     name: 'recent_failed_runs',
     help: 'Number of runs that failed completely or partially in the last hour.',
     labels: ['cluster', 'outcome'],
-    read: ({ recentFailures }) => recentFailures,
+    read: ({ prisma, clusters, now }) => countRecentFailures(prisma, clusters, now),
   },
   {
     name: 'steps',
     help: 'Number of run steps in each phase.',
     labels: ['cluster', 'phase'],
-    read: ({ steps }) => steps,
+    read: async ({ prisma }) => {
+      const groups = await prisma.replicationStep.groupBy({ by: ['clusterId', 'phase'], _count: true });
+      return groups.map(({ clusterId: cluster, phase, _count }) => ({
+        labels: { cluster, phase },
+        value: _count,
+      }));
+    },
   },
   {
     name: 'copied_bytes',
     help: 'Total bytes copied by the runs recorded in the database. The value decreases when old runs are pruned.',
     labels: ['cluster'],
-    read: ({ copied }) => copied,
+    read: async ({ prisma }) => {
+      const groups = await prisma.replicationRun.groupBy({ by: ['clusterId'], _sum: { bytesDone: true } });
+      return groups.map(({ clusterId: cluster, _sum }) => ({
+        labels: { cluster },
+        value: Number(_sum.bytesDone ?? 0),
+      }));
+    },
   },
   {
     name: 'leases',
     help: 'Number of active leases across all servers that share the database.',
     labels: [],
-    read: ({ leases }) => [{ labels: {}, value: leases }],
+    read: async ({ prisma, now }) => [
+      { labels: {}, value: await prisma.lease.count({ where: { expiresAt: { gt: new Date(now) } } }) },
+    ],
   },
   {
     name: 'webhook_deliveries',
     help: 'Number of pending and failed webhook deliveries.',
     labels: ['state'],
-    read: ({ webhooks }) => webhooks,
+    read: async ({ prisma }) => {
+      const pending = await prisma.webhookDelivery.count({ where: { deliveredAt: null, failedAt: null } });
+      const failed = await prisma.webhookDelivery.count({ where: { failedAt: { not: null } } });
+      return [
+        { labels: { state: 'pending' }, value: pending },
+        { labels: { state: 'failed' }, value: failed },
+      ];
+    },
   },
 ];
