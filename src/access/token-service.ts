@@ -113,7 +113,7 @@ const tokenNameSchema = z
   .min(1, "must not be empty; use a name that describes the token's owner or purpose")
   .max(100, 'must be at most 100 characters long');
 
-export const createTokenSchema = z.strictObject({
+const createTokenSchema = z.strictObject({
   name: tokenNameSchema,
   role: z.enum(roles),
   /** Clusters that the token may access, or null for all clusters. */

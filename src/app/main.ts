@@ -10,7 +10,6 @@ import { createAddressRule } from '../lib/address-rule.ts';
 import { systemClock, type Clock, type Random } from '../lib/clock.ts';
 import { redactUrl } from '../lib/url-redaction.ts';
 import { createProxmoxMetrics } from '../proxmox/metrics.ts';
-import type { ServerSettings } from '../server/options.ts';
 import { createHubServer, isAuthUnconfigured, type HubServer } from '../server/server.ts';
 import { createHistoryPruner } from '../store/history-pruner.ts';
 import { openStore, type OpenStoreOptions, type Store } from '../store/store.ts';
@@ -86,7 +85,11 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
     }),
   );
   const services = createServices(dependencies, clusters.current, webhooks);
-  const settings = readSettings(config);
+  const settings = {
+    ...config,
+    apiToken: config.apiToken?.reveal(),
+    displayedSettings: describeSettings(config),
+  };
   const server = createHubServer({ settings, store, services, logger, clock, registry });
   return {
     store,
@@ -215,28 +218,6 @@ function createReloadableServices(
 
 const openWarning =
   'Authentication is disabled, so every local user has full access. Enable it with: hub token create <name> --role admin';
-
-function readSettings(config: Config): ServerSettings {
-  const { host, port, dashboard, graphiql, introspection, scanInterval } = config;
-  const { apiToken, oidc, certificate, trustProxy, streams, connections, perMinute } = config;
-  return {
-    host,
-    port,
-    dashboard,
-    graphiql,
-    introspection,
-    scanInterval,
-    oidc,
-    certificate,
-    trustProxy,
-    publicUrl: config.publicUrl,
-    streams,
-    connections,
-    perMinute,
-    apiToken: apiToken?.reveal(),
-    displayedSettings: describeSettings(config),
-  };
-}
 
 const proxyWarning =
   'TRUST_PROXY or PUBLIC_URL is set but no token exists, so all API requests are denied. Run "hub token create <name> --role admin" or set API_TOKEN.';

@@ -11,14 +11,26 @@ export function optionalString(): z.ZodType<string | undefined> {
     .transform((text) => text || undefined);
 }
 
-/** Creates a case-insensitive boolean schema that accepts true/false, yes/no, on/off and 1/0. */
-export function booleanField(fallback: boolean): z.ZodType<boolean> {
+/** Creates a schema for a value with a default. `parse` returns undefined if the text is not `expected`. */
+function parsedField<Value>(
+  fallback: Value,
+  expected: string,
+  parse: (text: string) => Value | undefined,
+): z.ZodType<Value> {
   return optionalString().transform((text, context) => {
     if (text === undefined) return fallback;
-    if (/^(true|yes|on|1)$/i.test(text)) return true;
-    if (/^(false|no|off|0)$/i.test(text)) return false;
-    context.addIssue({ code: 'custom', message: `must be true or false, not "${text}"` });
+    const value = parse(text);
+    if (value !== undefined) return value;
+    context.addIssue({ code: 'custom', message: `must be ${expected}, not "${text}"` });
     return z.NEVER;
+  });
+}
+
+/** Creates a case-insensitive boolean schema that accepts true/false, yes/no, on/off and 1/0. */
+export function booleanField(fallback: boolean): z.ZodType<boolean> {
+  return parsedField(fallback, 'true or false', (text) => {
+    if (/^(true|yes|on|1)$/i.test(text)) return true;
+    return /^(false|no|off|0)$/i.test(text) ? false : undefined;
   });
 }
 
@@ -39,26 +51,17 @@ export function listField(
 /** Creates a schema for a TCP port. Port 0 (any free port) is accepted only if `allowZero` is set. */
 export function portField(fallback: number, allowZero = false): z.ZodType<number> {
   const min = allowZero ? 0 : 1;
-  return optionalString().transform((text, context) => {
-    if (text === undefined) return fallback;
+  return parsedField(fallback, `a port from ${min} to 65535`, (text) => {
     const port = /^\d{1,5}$/.test(text) ? Number(text) : -1;
-    if (port >= min && port <= 65_535) return port;
-    context.addIssue({ code: 'custom', message: `must be a port from ${min} to 65535, not "${text}"` });
-    return z.NEVER;
+    return port >= min && port <= 65_535 ? port : undefined;
   });
 }
 
 /** Creates a schema for an integer between `min` and 1,000,000. */
 export function countField(fallback: number, min = 1): z.ZodType<number> {
-  return optionalString().transform((text, context) => {
-    if (text === undefined) return fallback;
+  return parsedField(fallback, `a number from ${min} to 1000000`, (text) => {
     const count = /^\d{1,7}$/.test(text) ? Number(text) : -1;
-    if (count >= min && count <= 1_000_000) return count;
-    context.addIssue({
-      code: 'custom',
-      message: `must be a number from ${min} to 1000000, not "${text}"`,
-    });
-    return z.NEVER;
+    return count >= min && count <= 1_000_000 ? count : undefined;
   });
 }
 
@@ -67,14 +70,7 @@ export function countField(fallback: number, min = 1): z.ZodType<number> {
  * means seconds, and `off` means 0.
  */
 export function durationField(fallback: number): z.ZodType<number> {
-  return optionalString().transform((text, context) => {
-    if (text === undefined) return fallback;
-    const duration = parseDuration(text);
-    if (duration !== undefined) return duration;
-    const message = `must be a duration such as 90s, 5m, 1h30m, or off, not "${text}"`;
-    context.addIssue({ code: 'custom', message });
-    return z.NEVER;
-  });
+  return parsedField(fallback, 'a duration such as 90s, 5m, 1h30m, or off', parseDuration);
 }
 
 /** Converts a duration to milliseconds. Returns undefined if it is invalid. */

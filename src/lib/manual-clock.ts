@@ -2,7 +2,6 @@ import type { Clock } from './clock.ts';
 
 interface Sleeper {
   readonly at: number;
-  readonly order: number;
   readonly wake: () => void;
   readonly removeListener: () => void;
 }
@@ -13,7 +12,6 @@ interface Sleeper {
  */
 export class ManualClock implements Clock {
   #now: number;
-  #order = 0;
   #sleepers: Sleeper[] = [];
 
   constructor(start = Date.UTC(2026, 0, 1)) {
@@ -46,15 +44,10 @@ export class ManualClock implements Clock {
         removeListener();
         resolve();
       };
-      const sleeper: Sleeper = {
-        at: this.#now + Math.max(0, ms),
-        order: this.#order++,
-        wake,
-        removeListener,
-      };
+      const sleeper: Sleeper = { at: this.#now + Math.max(0, ms), wake, removeListener };
       signal?.addEventListener('abort', abort, { once: true });
       this.#sleepers.push(sleeper);
-      this.#sleepers.sort((a, b) => a.at - b.at || a.order - b.order);
+      this.#sleepers.sort((a, b) => a.at - b.at);
     });
   }
 
