@@ -10,7 +10,7 @@ import { StepFailure, type StepContext, type StepKind, type StepRow } from '../j
 import { getAccountUser } from '../lib/account.ts';
 import type { Vault } from '../lib/vault.ts';
 import { getGuestConfig, type GuestConfig } from '../proxmox/endpoints/guest-config.ts';
-import { listNodeTasks, type TaskRow } from '../proxmox/endpoints/tasks.ts';
+import { listNodeTasks, type TaskStatus } from '../proxmox/endpoints/tasks.ts';
 import { isProxmoxError } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { findGuest } from './inspection.ts';
@@ -180,10 +180,10 @@ const clockToleranceMs = 60_000;
  * the copy, as with a legacy replica, the last conversion before that time counts.
  */
 export function includesForeignChange(
-  tasks: readonly Pick<TaskRow, 'type' | 'user' | 'startTime'>[],
+  tasks: readonly Pick<TaskStatus, 'type' | 'user' | 'startTime'>[],
   { account, recordedAt }: { account: string; recordedAt: number },
 ): boolean {
-  const isOwn = ({ user }: Pick<TaskRow, 'user'>) => getAccountUser(user) === getAccountUser(account);
+  const isOwn = ({ user }: Pick<TaskStatus, 'user'>) => getAccountUser(user) === getAccountUser(account);
   const conversions = tasks.filter(({ type }) => type.endsWith('template'));
   const own = conversions.filter(isOwn);
   const trusted =

@@ -7,7 +7,7 @@ import {
   type StepRow,
 } from '../jobs/index.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
-import { listNodeTasks, stopTask, type TaskRow } from '../proxmox/endpoints/tasks.ts';
+import { listNodeTasks, stopTask, type TaskStatus } from '../proxmox/endpoints/tasks.ts';
 import { getTaskOutcome } from '../proxmox/error-classification.ts';
 import { isProxmoxError, type ProxmoxErrorCode } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
@@ -156,7 +156,7 @@ export interface TaskSearch {
 }
 
 /** Lists a node's running tasks for one task type and VMID. */
-export async function findRunningTasks(client: ProxmoxClient, search: TaskSearch): Promise<TaskRow[]> {
+export async function findRunningTasks(client: ProxmoxClient, search: TaskSearch): Promise<TaskStatus[]> {
   const { node, type, vmid, signal } = search;
   const tasks = await listNodeTasks(client, node, { source: 'active', typefilter: type, vmid, signal });
   return tasks.filter((task) => task.running && task.type === type && task.id === String(vmid));
@@ -217,7 +217,7 @@ export async function readTaskHistory(
   return { starts: timesOf('qmstart', 'vzstart'), conversions: timesOf('qmtemplate', 'vztemplate'), stops };
 }
 
-function hasSucceeded({ exitStatus }: TaskRow): boolean {
+function hasSucceeded({ exitStatus }: TaskStatus): boolean {
   return exitStatus !== undefined && isSuccess({ outcome: getTaskOutcome(exitStatus) });
 }
 

@@ -3,7 +3,11 @@ import type { ProxmoxClient } from '../../src/proxmox/client.ts';
 import { getPermissions, listPools } from '../../src/proxmox/endpoints/access.ts';
 import { listClusterResources } from '../../src/proxmox/endpoints/cluster-resources.ts';
 import { getClusterStatus, getNextId } from '../../src/proxmox/endpoints/cluster.ts';
-import { getFeature, getGuestConfig, updateGuestConfig } from '../../src/proxmox/endpoints/guest-config.ts';
+import {
+  getGuestConfig,
+  hasCloneFeature,
+  updateGuestConfig,
+} from '../../src/proxmox/endpoints/guest-config.ts';
 import * as guestTasks from '../../src/proxmox/endpoints/guest-tasks.ts';
 import { getGuestStatus, listGuests } from '../../src/proxmox/endpoints/guests.ts';
 import { getNodeVersion, getVersion } from '../../src/proxmox/endpoints/nodes.ts';
@@ -23,7 +27,6 @@ const full = {
   target: 'b',
   storage: 's',
   pool: 'p',
-  snapname: 'x',
   bwlimit: 9,
 };
 
@@ -50,8 +53,8 @@ const calls: Readonly<Record<string, (client: ProxmoxClient) => Promise<unknown>
     }),
   'updateGuestConfig of a container': (client) =>
     updateGuestConfig(client, ct, { remove: ['tags'], digest: 'ab' }),
-  'getFeature of a VM': (client) => getFeature(client, vm, { feature: 'clone', snapname: 's' }),
-  'getFeature of a container': (client) => getFeature(client, ct, { feature: 'copy' }),
+  'hasCloneFeature of a VM': (client) => hasCloneFeature(client, vm),
+  'hasCloneFeature of a container': (client) => hasCloneFeature(client, ct),
   'cloneGuest of a VM': (client) => guestTasks.cloneGuest(client, vm, { ...full, format: 'qcow2' }),
   'cloneGuest of a container': (client) => guestTasks.cloneGuest(client, ct, { ...full, format: 'qcow2' }),
   'migrateGuest of a VM': (client) =>
@@ -59,16 +62,13 @@ const calls: Readonly<Record<string, (client: ProxmoxClient) => Promise<unknown>
       target: 'b',
       targetStorage: 's',
       bwlimit: 9,
-      online: true,
-      withLocalDisks: true,
     }),
   'migrateGuest of a container': (client) =>
-    guestTasks.migrateGuest(client, ct, { target: 'b', targetStorage: 's', bwlimit: 9, restart: true }),
+    guestTasks.migrateGuest(client, ct, { target: 'b', targetStorage: 's', bwlimit: 9 }),
   'convertToTemplate of a VM': (client) => guestTasks.convertToTemplate(client, vm, { disk: 'scsi0' }),
   'convertToTemplate of a container': (client) => guestTasks.convertToTemplate(client, ct),
-  'deleteGuest of a VM': (client) =>
-    guestTasks.deleteGuest(client, vm, { purge: true, destroyUnreferencedDisks: false }),
-  'deleteGuest of a container': (client) => guestTasks.deleteGuest(client, ct, { purge: true }),
+  'deleteGuest of a VM': (client) => guestTasks.deleteGuest(client, vm),
+  'deleteGuest of a container': (client) => guestTasks.deleteGuest(client, ct),
   startGuest: (client) => guestTasks.startGuest(client, vm),
   stopGuest: (client) => guestTasks.stopGuest(client, vm),
   listStorageContent: (client) =>
@@ -195,7 +195,7 @@ describe('the response parser', () => {
       { kind: 'qemu', vmid: 9000, node: 'pve1', template: true, tags: ['gold', 'linux'] },
       { kind: 'lxc', vmid: 105, node: 'pve3', template: undefined, name: undefined },
     ]);
-    expect(nodes).toMatchObject([{ node: 'pve1', status: 'online', cores: 2, cpu: 0.5 }]);
+    expect(nodes).toMatchObject([{ node: 'pve1', status: 'online', cores: 2 }]);
     expect(storages).toMatchObject([
       { storage: 'nfs', available: true, shared: true, content: ['images', 'iso'] },
     ]);
@@ -203,22 +203,12 @@ describe('the response parser', () => {
 
   test('parses the responses of the guest feature and storage content endpoints', async () => {
     const feature = createTestClient(async () => okResponse({ hasFeature: '1', nodes: ['a', 'b'] }));
-    expect(await getFeature(feature.client, vm, { feature: 'clone' })).toEqual({
-      has: true,
-      nodes: ['a', 'b'],
-    });
+    expect(await hasCloneFeature(feature.client, vm)).toBe(true);
     const content = createTestClient(async () =>
       okResponse([{ volid: 'l:base-1-disk-0', vmid: '100', size: '1024', format: 'raw', parent: null }]),
     );
     expect(await listStorageContent(content.client, { node: 'a', storage: 'l' })).toEqual([
-      {
-        volume: 'l:base-1-disk-0',
-        vmid: 100,
-        size: 1024,
-        format: 'raw',
-        parent: undefined,
-        content: undefined,
-      },
+      { volume: 'l:base-1-disk-0', vmid: 100 },
     ]);
   });
 
@@ -250,9 +240,9 @@ describe('the response parser', () => {
 
   test('returns no lines for an empty task log', async () => {
     const empty = createTestClient(async () => okResponse([{ n: 1, t: 'no content' }]));
-    expect(await tasks.getTaskLog(empty.client, upid)).toEqual({ lines: [] });
+    expect(await tasks.getTaskLog(empty.client, upid)).toEqual([]);
     const gone = createTestClient(async () => okResponse({ n: 1, t: 'unable to open file' }));
-    expect(await tasks.getTaskLog(gone.client, upid)).toEqual({ lines: ['unable to open file'] });
+    expect(await tasks.getTaskLog(gone.client, upid)).toEqual(['unable to open file']);
   });
 });
 

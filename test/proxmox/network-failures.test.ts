@@ -4,10 +4,11 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { systemClock } from '../../src/lib/clock.ts';
 import type { ProxmoxClient } from '../../src/proxmox/client.ts';
 import { updateGuestConfig } from '../../src/proxmox/endpoints/guest-config.ts';
-import { cloneGuest, deleteGuest } from '../../src/proxmox/endpoints/guest-tasks.ts';
+import { cloneGuest } from '../../src/proxmox/endpoints/guest-tasks.ts';
 import { getVersion } from '../../src/proxmox/endpoints/nodes.ts';
 import { ProxmoxError } from '../../src/proxmox/errors.ts';
 import type { GuestAddress } from '../../src/proxmox/guests/address.ts';
+import { nothing } from '../../src/proxmox/lenient-schemas.ts';
 import {
   connectTo,
   secrets,
@@ -168,7 +169,8 @@ describe('the Proxmox client', () => {
       full: true,
       target: 'pve2',
     });
-    await deleteGuest(client, guest, { purge: true });
+    const path = '/nodes/pve1/qemu/9000';
+    await client.call({ method: 'DELETE', path, parameters: { purge: true }, schema: nothing });
     const [posted, deleted] = server.seen;
     expect(posted).toMatchObject({
       method: 'POST',

@@ -89,7 +89,6 @@ test('the Proxmox client parses the disks and description of a recorded template
     description: 'hello\nworld',
     memory: 64,
     createdAt: 1795381568,
-    uuid: 'b6eed87a-f189-4953-91fc-4bb225f93020',
     disks: [
       {
         drive: 'scsi0',

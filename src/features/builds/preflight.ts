@@ -140,7 +140,7 @@ async function checkPool(
   // Without Pool.Audit, the list omits existing pools.
   if (pool === undefined || !(await readHeld(client, `/pool/${pool}`, signal)).has(requiredTo.readPools))
     return [];
-  if ((await listPools(client, { signal })).some(({ id }) => id === pool)) return [];
+  if ((await listPools(client, { signal })).includes(pool)) return [];
   return [
     {
       level: 'fail',

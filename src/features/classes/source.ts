@@ -3,7 +3,7 @@ import { fingerprintGeneration, isCopiedDisk, isReopenedSince } from '../../inve
 import { readSettings } from '../../inventory/settings.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { getFeature, getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
+import { getGuestConfig, hasCloneFeature } from '../../proxmox/endpoints/guest-config.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
 import { parseHostRequirements } from '../../proxmox/guests/host-requirements.ts';
 import type { Database } from '../../store/database.ts';
@@ -159,7 +159,7 @@ async function describeTemplate(
   const guest = toAddress(row);
   const { kind } = guest;
   const config = await getGuestConfig(client, guest);
-  const { has } = await getFeature(client, guest, { feature: 'clone' });
+  const has = await hasCloneFeature(client, guest);
   const copied = config.disks.filter(isCopiedDisk);
   return {
     ...guest,

@@ -3,7 +3,7 @@ import { fingerprintIdentity, isCopiedDisk } from '../../inventory/lineage/gener
 import { formatMarker, markDescription } from '../../inventory/lineage/marker.ts';
 import { signMarker } from '../../inventory/proof/signature.ts';
 import { StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
-import { getFeature, getGuestConfig, updateGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
+import { getGuestConfig, hasCloneFeature, updateGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { convertToTemplate } from '../../proxmox/endpoints/guest-tasks.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { TaskResult } from '../../proxmox/tasks/polling.ts';
@@ -83,7 +83,7 @@ async function findPlainDrive(
 ): Promise<string | undefined> {
   const plain = config.disks.find((disk) => isCopiedDisk(disk) && !disk.base);
   if (plain === undefined || (result !== undefined && isSuccess(result))) return undefined;
-  const { has } = await getFeature(context.client, address, { feature: 'clone', signal: context.signal });
+  const has = await hasCloneFeature(context.client, address, { signal: context.signal });
   return has ? undefined : plain.drive;
 }
 

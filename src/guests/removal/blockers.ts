@@ -3,7 +3,7 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { listReplicationJobs } from '../../proxmox/endpoints/cluster.ts';
 import { getGuestStatus } from '../../proxmox/endpoints/guests.ts';
-import { listNodeTasks, type TaskRow } from '../../proxmox/endpoints/tasks.ts';
+import { listNodeTasks, type TaskStatus } from '../../proxmox/endpoints/tasks.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
@@ -73,12 +73,13 @@ async function readLock({ client, guest, signal }: RemovalCheck): Promise<LockFa
   const { address, config } = guest;
   if (config.lock === undefined) return undefined;
   const tasks = await listNodeTasks(client, address.node, { source: 'active', signal });
-  const isHolder = ({ type, id }: TaskRow) => id === String(address.vmid) || isMultiGuestBackup({ type, id });
+  const isHolder = ({ type, id }: TaskStatus) =>
+    id === String(address.vmid) || isMultiGuestBackup({ type, id });
   return { name: config.lock, held: tasks.some((task) => task.running && isHolder(task)) };
 }
 
 /** Returns whether a task backs up several guests. Such a task has no VMID and locks each guest in turn. */
-function isMultiGuestBackup({ type, id }: Pick<TaskRow, 'type' | 'id'>): boolean {
+function isMultiGuestBackup({ type, id }: Pick<TaskStatus, 'type' | 'id'>): boolean {
   return type === 'vzdump' && id === undefined;
 }
 

@@ -136,19 +136,13 @@ function listRoles(
   return client.call(get('/access/roles', rolesResponse, options));
 }
 
-export interface Pool {
-  id: string;
-  comment?: string;
-}
+const poolsResponse = sortedListOf(
+  z.object({ poolid: text }).transform(({ poolid }) => poolid),
+  (id) => id,
+);
 
-const pool = z
-  .object({ poolid: text, comment: maybe(text) })
-  .transform(({ poolid, comment }): Pool => ({ id: poolid, comment }));
-
-const poolsResponse = sortedListOf(pool, ({ id }) => id);
-
-/** Lists the pools visible to the caller. */
-export function listPools(client: ProxmoxClient, options?: CallOptions): Promise<Pool[]> {
+/** Lists the IDs of the pools visible to the caller. */
+export function listPools(client: ProxmoxClient, options?: CallOptions): Promise<string[]> {
   return client.call(get('/pools', poolsResponse, options));
 }
 

@@ -36,8 +36,6 @@ export interface GuestResource {
   memory?: number;
   /** Boot disk size, in bytes. */
   diskSize?: number;
-  /** Time since the guest was started, in seconds. */
-  uptime?: number;
 }
 
 export interface NodeResource {
@@ -48,13 +46,9 @@ export interface NodeResource {
    */
   status: string;
   cores?: number;
-  /** CPU utilization across all cores, from 0 to 1. */
-  cpu?: number;
   /** Used and total memory, in bytes. */
   memoryUsed?: number;
   memory?: number;
-  /** Time since the node booted, in seconds. */
-  uptime?: number;
 }
 
 /** The status of a storage on one node, as listed in `/cluster/resources`. */
@@ -87,13 +81,11 @@ const row = z.object({
   tags: names,
   lock: maybeNonEmpty,
   pool: maybeNonEmpty,
-  cpu: maybe(number),
   maxcpu: maybe(number),
   mem: maybe(number),
   maxmem: maybe(number),
   disk: maybe(number),
   maxdisk: maybe(number),
-  uptime: maybe(number),
   shared: maybeFlag,
   plugintype: maybeNonEmpty,
   content: sortedNames,
@@ -121,15 +113,15 @@ export function listClusterResources(
 }
 
 function toGuest(found: Row): GuestResource[] {
-  const { type, vmid, node, status = 'unknown', name, template, tags, lock, pool, uptime } = found;
+  const { type, vmid, node, status = 'unknown', name, template, tags, lock, pool } = found;
   if ((type !== 'qemu' && type !== 'lxc') || vmid === undefined || node === undefined) return [];
-  const figures = { cores: found.maxcpu, memory: found.maxmem, diskSize: found.maxdisk, uptime };
+  const figures = { cores: found.maxcpu, memory: found.maxmem, diskSize: found.maxdisk };
   return [{ kind: type, vmid, node, status, name, template, tags, lock, pool, ...figures }];
 }
 
-function toNode({ type, node, status = 'unknown', cpu, maxcpu, mem, maxmem, uptime }: Row): NodeResource[] {
+function toNode({ type, node, status = 'unknown', maxcpu, mem, maxmem }: Row): NodeResource[] {
   if (type !== 'node' || node === undefined) return [];
-  return [{ node, status, cores: maxcpu, cpu, memoryUsed: mem, memory: maxmem, uptime }];
+  return [{ node, status, cores: maxcpu, memoryUsed: mem, memory: maxmem }];
 }
 
 function toStorage(found: Row): StorageResource[] {

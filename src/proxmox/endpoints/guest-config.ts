@@ -29,15 +29,12 @@ export interface GuestConfig {
   protection: boolean;
   ostype?: string;
   cores?: number;
-  sockets?: number;
   /** The guest's configured memory, in MiB. */
   memory?: number;
   /** Name of the snapshot on which the guest's current state is based. */
   parent?: string;
   /** Creation time, in epoch seconds (VMs only). */
   createdAt?: number;
-  /** The VM's UUID, which Proxmox regenerates for every clone. Containers have none. */
-  uuid?: string;
   disks: Disk[];
   /** All scalar options in the guest configuration, converted to strings. */
   options: Readonly<Record<string, string>>;
@@ -54,11 +51,9 @@ const configFields = z.object({
   protection: maybeFlag,
   ostype: maybe(text),
   cores: maybe(integer),
-  sockets: maybe(integer),
   memory: maybe(text),
   parent: maybeNonEmpty,
   meta: maybe(text),
-  smbios1: maybe(text),
 });
 
 const configResponse = z
@@ -108,29 +103,16 @@ export function updateGuestConfig(
   });
 }
 
-export const features = ['clone', 'copy', 'snapshot'] as const;
+const featureResponse = z.object({ hasFeature: flag }).transform(({ hasFeature }) => hasFeature);
 
-/** Whether a guest's storages support a feature. */
-export interface FeatureSupport {
-  has: boolean;
-  /** Nodes that share all of the guest's storages; empty for local disks and containers. */
-  nodes: string[];
-}
-
-const featureResponse = z
-  .object({ hasFeature: flag, nodes: maybe(z.array(text)) })
-  .transform(({ hasFeature, nodes = [] }): FeatureSupport => ({ has: hasFeature, nodes }));
-
-/**
- * Checks whether all of a guest's disks support a feature; `clone` means linked clones. Requires VM.Audit.
- */
-export function getFeature(
+/** Checks whether all of a guest's disks support linked clones. Requires VM.Audit. */
+export function hasCloneFeature(
   client: ProxmoxClient,
   guest: GuestAddress,
-  { feature, snapname, ...options }: CallOptions & { feature: (typeof features)[number]; snapname?: string },
-): Promise<FeatureSupport> {
+  options?: CallOptions,
+): Promise<boolean> {
   const path = guestPath(guest, 'feature');
-  return client.call(get(path, featureResponse, { parameters: { feature, snapname }, ...options }));
+  return client.call(get(path, featureResponse, { parameters: { feature: 'clone' }, ...options }));
 }
 
 /** Converts options to strings, dropping null and nested values such as a container's `lxc` entries. */
@@ -140,7 +122,7 @@ function toOptions(raw: Record<string, unknown>): Record<string, string> {
 }
 
 function toConfig(found: z.output<typeof configFields>, options: Record<string, string>): GuestConfig {
-  const { name, hostname, memory, meta, smbios1, ...rest } = found;
+  const { name, hostname, memory, meta, ...rest } = found;
   const createdAt = getProperty(meta, 'ctime');
   return {
     ...rest,
@@ -148,7 +130,6 @@ function toConfig(found: z.output<typeof configFields>, options: Record<string, 
     // Since Proxmox VE 8.0, `memory` may be a property string: `current=2048`.
     memory: memory === undefined ? undefined : Number(getProperty(memory, 'current') ?? memory),
     createdAt: createdAt === undefined ? undefined : Number(createdAt),
-    uuid: getProperty(smbios1, 'uuid'),
     disks: parseDisks(options),
     options,
   };

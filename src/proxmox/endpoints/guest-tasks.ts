@@ -19,7 +19,6 @@ export interface CloneParameters {
   /** Target disk format. Applies only to VMs. */
   format?: 'raw' | 'qcow2' | 'vmdk';
   pool?: string;
-  snapname?: string;
   /** Bandwidth limit in KiB/s. */
   bwlimit?: number;
 }
@@ -30,10 +29,6 @@ export interface MigrateParameters {
   targetStorage?: string;
   /** Bandwidth limit in KiB/s. */
   bwlimit?: number;
-  online?: boolean;
-  withLocalDisks?: boolean;
-  /** Whether to stop a running container and restart it on the target node. */
-  restart?: boolean;
 }
 
 /**
@@ -97,15 +92,11 @@ export function cloneGuest(
 export function migrateGuest(
   client: ProxmoxClient,
   guest: GuestAddress,
-  migration: MigrateParameters & CallOptions,
+  { target, targetStorage, bwlimit, ...options }: MigrateParameters & CallOptions,
 ): Promise<string> {
-  const { target, targetStorage, bwlimit, online, withLocalDisks, restart, signal, timeoutMs } = migration;
-  const kindParameters: Parameters =
-    guest.kind === 'qemu'
-      ? { targetstorage: targetStorage, 'with-local-disks': withLocalDisks }
-      : { 'target-storage': targetStorage, restart };
-  const parameters = { target, bwlimit, online, ...kindParameters };
-  return startTask(client, guestPath(guest, 'migrate'), parameters, { signal, timeoutMs });
+  const storageKey = guest.kind === 'qemu' ? 'targetstorage' : 'target-storage';
+  const parameters = { target, bwlimit, [storageKey]: targetStorage };
+  return startTask(client, guestPath(guest, 'migrate'), parameters, options);
 }
 
 /**
@@ -134,23 +125,9 @@ export function convertToTemplate(
 export function deleteGuest(
   client: ProxmoxClient,
   guest: GuestAddress,
-  { purge, destroyUnreferencedDisks, ...options }: CallOptions & DeleteParameters = {},
+  options?: CallOptions,
 ): Promise<string> {
-  const parameters = { purge, 'destroy-unreferenced-disks': destroyUnreferencedDisks };
-  return client.call({
-    method: 'DELETE',
-    path: guestPath(guest),
-    parameters,
-    schema: upidSchema,
-    ...options,
-  });
-}
-
-export interface DeleteParameters {
-  /** Whether to also remove the guest from backup jobs, replication jobs and HA. */
-  purge?: boolean;
-  /** Whether to also delete unreferenced volumes with this VMID. Slow: every storage is searched. */
-  destroyUnreferencedDisks?: boolean;
+  return client.call({ method: 'DELETE', path: guestPath(guest), schema: upidSchema, ...options });
 }
 
 /** Starts a guest; returns the UPID. */
@@ -184,9 +161,9 @@ export function stopGuest(
 export function createSnapshot(
   client: ProxmoxClient,
   guest: GuestAddress,
-  { snapname, description, ...options }: CallOptions & { snapname: string; description?: string },
+  { snapname, ...options }: CallOptions & { snapname: string },
 ): Promise<string> {
-  return startTask(client, guestPath(guest, 'snapshot'), { snapname, description }, options);
+  return startTask(client, guestPath(guest, 'snapshot'), { snapname }, options);
 }
 
 function startTask(client: ProxmoxClient, path: string, parameters: Parameters, options?: CallOptions) {

@@ -17,8 +17,6 @@ export interface GuestRow {
   memory?: number;
   /** Boot disk size, in bytes. */
   diskSize?: number;
-  /** Time since the guest was started, in seconds. */
-  uptime?: number;
 }
 
 export interface GuestStatus extends GuestRow {
@@ -34,7 +32,6 @@ const state = z.object({
   cpus: maybe(number),
   maxmem: maybe(number),
   maxdisk: maybe(number),
-  uptime: maybe(number),
 });
 
 const row = state

@@ -37,13 +37,7 @@ export interface StorageAddress {
 
 export interface StorageVolume {
   volume: string;
-  content?: string;
-  format?: string;
-  /** Size of the volume, in bytes. */
-  size?: number;
   vmid?: number;
-  /** Base volume of a linked clone. The format depends on the storage type. */
-  parent?: string;
   /** Creation time in epoch seconds. Not every storage type reports it. */
   ctime?: number;
 }
@@ -68,15 +62,7 @@ const definition = z
 const definitionsResponse = sortedListOf(definition, ({ storage }) => storage);
 
 const volume = z
-  .object({
-    volid: text,
-    content: maybe(text),
-    format: maybe(text),
-    size: maybe(number),
-    vmid: maybe(integer),
-    parent: maybe(text),
-    ctime: maybe(integer),
-  })
+  .object({ volid: text, vmid: maybe(integer), ctime: maybe(integer) })
   .transform(({ volid, ...rest }): StorageVolume => ({ volume: volid, ...rest }));
 
 /**

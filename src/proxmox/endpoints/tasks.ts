@@ -22,14 +22,6 @@ export interface TaskStatus extends TaskOrigin {
   exitStatus?: string;
 }
 
-export interface TaskRow extends TaskStatus {
-  endTime?: number;
-}
-
-export interface TaskLog {
-  lines: string[];
-}
-
 export interface TaskFilter {
   /** Which tasks to list. Proxmox defaults to `archive`, which contains only finished tasks. */
   source?: 'all' | 'active' | 'archive';
@@ -68,11 +60,11 @@ type TaskFields = z.output<z.ZodObject<typeof common>>;
 
 const row = z
   .object({ upid: upidSchema, ...common, endtime: maybe(integer), status: maybe(text) })
-  .transform(({ upid, endtime, status, ...fields }): TaskRow => {
+  .transform(({ upid, endtime, status, ...fields }): TaskStatus => {
     // For a running task, the node's list reports RUNNING and the cluster's list omits the status.
     const running = endtime === undefined && (status === undefined || status === 'RUNNING');
     const exitStatus = running ? undefined : status;
-    return { ...describeTask(upid, fields), endTime: endtime, running, exitStatus };
+    return { ...describeTask(upid, fields), running, exitStatus };
   });
 
 const status = z.object({ ...common, status: z.enum(['running', 'stopped']), exitstatus: maybe(text) });
@@ -90,7 +82,7 @@ export function listNodeTasks(
   client: ProxmoxClient,
   node: string,
   { source, vmid, typefilter, since, limit, ...options }: CallOptions & TaskFilter = {},
-): Promise<TaskRow[]> {
+): Promise<TaskStatus[]> {
   const parameters = { source, vmid, typefilter, since, limit };
   const path = buildPath('nodes', node, 'tasks');
   return client.call(get(path, listOf(row), { parameters, ...options }));
@@ -113,11 +105,11 @@ export async function getTaskLog(
   client: ProxmoxClient,
   upid: string,
   { start, limit, ...options }: CallOptions & { start?: number; limit?: number } = {},
-): Promise<TaskLog> {
+): Promise<string[]> {
   const path = taskPath(upid, 'log');
   const parameters = { start, limit };
   const lines = await client.call(get(path, logResponse, { parameters, ...options }));
-  return { lines: lines.length === 1 && lines[0] === 'no content' ? [] : lines };
+  return lines.length === 1 && lines[0] === 'no content' ? [] : lines;
 }
 
 /**

@@ -146,7 +146,7 @@ class LogReader {
   async #readPage(): Promise<number> {
     const { upid, signal } = this.#options;
     try {
-      const { lines } = await getTaskLog(this.#client, upid, {
+      const lines = await getTaskLog(this.#client, upid, {
         start: this.#read,
         limit: pageLength,
         signal,

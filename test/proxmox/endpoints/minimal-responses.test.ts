@@ -8,7 +8,7 @@ import {
   listMappings,
   listNodesInMaintenance,
 } from '../../../src/proxmox/endpoints/cluster.ts';
-import { getFeature, getGuestConfig } from '../../../src/proxmox/endpoints/guest-config.ts';
+import { getGuestConfig, hasCloneFeature } from '../../../src/proxmox/endpoints/guest-config.ts';
 import { getGuestStatus, listGuests } from '../../../src/proxmox/endpoints/guests.ts';
 import { getClusterCaFingerprint } from '../../../src/proxmox/endpoints/nodes.ts';
 import { getTaskLog, getTaskStatus, listNodeTasks } from '../../../src/proxmox/endpoints/tasks.ts';
@@ -68,9 +68,9 @@ const calls: Record<
       { vmid: 100, status: 'unknown', template: false, tags: [], haManaged: position === 3 },
     ]),
   ],
-  getFeature: [
-    (client) => getFeature(client, guest, { feature: 'clone' }),
-    [[{ hasFeature: 0 }, { has: false, nodes: [] }]],
+  hasCloneFeature: [
+    async (client) => ({ has: await hasCloneFeature(client, guest) }),
+    [[{ hasFeature: 0 }, { has: false }]],
   ],
   getGuestConfig: [
     (client) => getGuestConfig(client, guest),
@@ -84,10 +84,9 @@ const calls: Record<
           digest: 'd',
           memory: 'current=2048',
           meta: 'creation-qemu=9,ctime=5',
-          smbios1: 'uuid=u',
           parent: '',
         },
-        { memory: 2048, createdAt: 5, uuid: 'u', parent: undefined },
+        { memory: 2048, createdAt: 5, parent: undefined },
       ],
     ],
   ],
@@ -123,7 +122,7 @@ const calls: Record<
     [
       [[{ upid }], [{ ...task, running: true }]],
       [[{ upid, status: 'OK' }], [{ ...task, running: false, exitStatus: 'OK' }]],
-      [[{ upid, endtime: 9 }], [{ ...task, running: false, endTime: 9 }]],
+      [[{ upid, endtime: 9 }], [{ ...task, running: false }]],
       [[{ upid: nameless }], [{ type: 'vzdump', id: undefined }]],
     ],
   ],
@@ -138,7 +137,7 @@ const calls: Record<
     ],
   ],
   getTaskLog: [
-    (client) => getTaskLog(client, upid),
+    async (client) => ({ lines: await getTaskLog(client, upid) }),
     [
       [null, { lines: [] }],
       [[{ n: 2, t: 'b' }, { n: 1 }], { lines: ['', 'b'] }],

@@ -85,7 +85,7 @@ export async function allocateStudentPhase(context: StepContext, step: StepRow):
     throw new StepFailure('leave', { code: 'STATE_CHANGED', message });
   }
   const saved = parseSavedIdentity(row)?.pool;
-  const hasPool = saved !== undefined && (await listPools(client, { signal })).some(({ id }) => id === saved);
+  const hasPool = saved !== undefined && (await listPools(client, { signal })).includes(saved);
   const recipe = { ...state.recipe, ...(hasPool && { pool: saved }), vmid: row.reservedVmid ?? undefined };
   return allocatePhase(context, { ...step, parameters: formatCloneState({ ...state, recipe }) });
 }

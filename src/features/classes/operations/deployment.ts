@@ -154,9 +154,8 @@ async function markDeployed(database: Database, { id }: DeployableClass): Promis
 async function checkPool(context: ClassContext, { pool, clusterId }: DeployableClass): Promise<void> {
   if (pool === null) return;
   const pools = await listPools(getRetryingClient(context, clusterId));
-  if (pools.length === 0 || pools.some(({ id }) => id === pool)) return;
-  const poolIds = pools.map(({ id }) => id).join(', ');
-  const message = `Pool "${pool}" does not exist in cluster "${clusterId}". Available pools: ${poolIds}.`;
+  if (pools.length === 0 || pools.includes(pool)) return;
+  const message = `Pool "${pool}" does not exist in cluster "${clusterId}". Available pools: ${pools.join(', ')}.`;
   throw new ClassError('POOL_NOT_FOUND', message, { field: ['pool'] });
 }
 

@@ -189,7 +189,7 @@ async function recordTunnelTask(context: StepContext, step: StepRow, upid: strin
   const { client, clock, signal, settings, journal } = context;
   for (let polls = 0; polls < maxLogPolls; polls += 1) {
     try {
-      const { lines } = await getTaskLog(client, upid, { start: 0, limit: 5, signal });
+      const lines = await getTaskLog(client, upid, { start: 0, limit: 5, signal });
       const remoteUpid = findTunnelTask(lines);
       if (remoteUpid !== undefined) return await journal.writeStep(step, { remoteUpid });
       if (lines.some((line) => line.startsWith('TASK '))) return step;
