@@ -4,7 +4,7 @@ import type { ProxmoxClient } from '../proxmox/client.ts';
 import { listClusterResources } from '../proxmox/endpoints/cluster-resources.ts';
 import { getNextId } from '../proxmox/endpoints/cluster.ts';
 import { getGuestConfig, type GuestConfig } from '../proxmox/endpoints/guest-config.ts';
-import { isProxmoxError } from '../proxmox/errors.ts';
+import { ignoreProxmoxError } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { requiredTo } from '../proxmox/privileges.ts';
 import type { Store } from '../store/store.ts';
@@ -95,12 +95,7 @@ export async function isVmidFree(
   vmid: number,
   signal?: AbortSignal,
 ): Promise<boolean> {
-  try {
-    return (await getNextId(client, { vmid, signal })) === vmid;
-  } catch (error) {
-    if (isProxmoxError(error, 'VMID_TAKEN')) return false;
-    throw error;
-  }
+  return (await ignoreProxmoxError(getNextId(client, { vmid, signal }), 'VMID_TAKEN')) === vmid;
 }
 
 export function describeHidden(vmid: number): { code: 'FORBIDDEN'; message: string } {
@@ -109,15 +104,10 @@ export function describeHidden(vmid: number): { code: 'FORBIDDEN'; message: stri
 }
 
 /** Returns the guest's configuration, or undefined if the guest does not exist at this address. */
-export async function findGuestConfig(
+export function findGuestConfig(
   client: ProxmoxClient,
   guest: GuestAddress,
   signal?: AbortSignal,
 ): Promise<GuestConfig | undefined> {
-  try {
-    return await getGuestConfig(client, guest, { signal });
-  } catch (error) {
-    if (isProxmoxError(error, 'GUEST_NOT_FOUND')) return undefined;
-    throw error;
-  }
+  return ignoreProxmoxError(getGuestConfig(client, guest, { signal }), 'GUEST_NOT_FOUND');
 }

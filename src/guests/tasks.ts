@@ -9,7 +9,7 @@ import {
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { listNodeTasks, stopTask, type TaskStatus } from '../proxmox/endpoints/tasks.ts';
 import { getTaskOutcome } from '../proxmox/error-classification.ts';
-import { isProxmoxError, type ProxmoxErrorCode } from '../proxmox/errors.ts';
+import { ignoreProxmoxError, type ProxmoxErrorCode } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { findFailureReason } from '../proxmox/tasks/failure-reason.ts';
 import { waitForTask, type TaskProgress, type TaskResult } from '../proxmox/tasks/polling.ts';
@@ -46,11 +46,7 @@ export async function awaitTask(
 
 /** Stops a task, unless it no longer exists or the account may not stop it. */
 export async function abortTask({ client, signal }: StepContext, upid: string): Promise<void> {
-  try {
-    await stopTask(client, upid, { signal });
-  } catch (error) {
-    if (!isProxmoxError(error, 'TASK_NOT_FOUND', 'FORBIDDEN')) throw error;
-  }
+  await ignoreProxmoxError(stopTask(client, upid, { signal }), 'TASK_NOT_FOUND', 'FORBIDDEN');
 }
 
 /** Converts per-disk progress from the task log to the step's total progress and transfer rate. */

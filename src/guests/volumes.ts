@@ -1,6 +1,6 @@
 import { finalPhases, isTransient, type StepContext, type StepRow } from '../jobs/index.ts';
 import { listStorageContent } from '../proxmox/endpoints/storages.ts';
-import { isProxmoxError } from '../proxmox/errors.ts';
+import { ignoreProxmoxError, isProxmoxError } from '../proxmox/errors.ts';
 import { inspectVmid, type PresentGuest, type GuestInspection } from './inspection.ts';
 import { readCloneState, requireVmid } from './step-state.ts';
 
@@ -45,12 +45,7 @@ export async function findConflictingVolumes(
   step: StepRow,
   vmid: number,
 ): Promise<UnreferencedVolume[]> {
-  try {
-    return await listVolumes(context, step, vmid);
-  } catch (error) {
-    if (isProxmoxError(error)) return [];
-    throw error;
-  }
+  return (await ignoreProxmoxError(listVolumes(context, step, vmid))) ?? [];
 }
 
 /**

@@ -7,6 +7,7 @@ import { getClusterCaFingerprint } from '../proxmox/endpoints/nodes.ts';
 import { isProxmoxError, ProxmoxError } from '../proxmox/errors.ts';
 import type { Call, CallOptions } from '../proxmox/http/call.ts';
 import { defaultPort } from '../proxmox/http/connection.ts';
+import { wrapClient } from '../proxmox/wrapper.ts';
 import type { Store } from '../store/store.ts';
 
 /** A configured cluster and its endpoints. */
@@ -64,26 +65,17 @@ export class DuplicateClusterGuard {
    * cluster. Calls are allowed if the cluster's identity is unknown.
    */
   guard(client: ProxmoxClient): ProxmoxClient {
-    const { clusterId, isRoot, account, clock, random } = client;
+    const { clusterId } = client;
     const { entries } = this.#options;
     if (entries.length < 2 || !entries.some(({ id }) => id === clusterId)) return client;
-    return {
-      clusterId,
-      isRoot,
-      account,
-      clock,
-      random,
-      call: async (call) => {
-        const duplicate = await abortable(
-          this.#duplicates(clusterId, () => this.#findDuplicate(client)),
-          call.signal,
-        );
-        if (duplicate) throw this.#createError(call, { clusterId, duplicate });
-        return client.call(call);
-      },
-      certificateEnd: () => client.certificateEnd(),
-      close: () => client.close(),
-    };
+    return wrapClient(client, async (call) => {
+      const duplicate = await abortable(
+        this.#duplicates(clusterId, () => this.#findDuplicate(client)),
+        call.signal,
+      );
+      if (duplicate) throw this.#createError(call, { clusterId, duplicate });
+      return client.call(call);
+    });
   }
 
   /** Aborts pending identity lookups. */

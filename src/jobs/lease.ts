@@ -1,6 +1,7 @@
 import type { Clock } from '../lib/clock.ts';
 import { HubError } from '../lib/hub-error.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
+import { wrapClient } from '../proxmox/wrapper.ts';
 import type { Database } from '../store/database.ts';
 import { isUniqueViolation } from '../store/errors.ts';
 import type { Store } from '../store/store.ts';
@@ -147,21 +148,11 @@ export function guardStore(store: Store, lease: Pick<Lease, 'guard'>): Store {
  * before sending, because the process may have stalled since the request was queued.
  */
 export function guardClient(client: ProxmoxClient, lease: Pick<Lease, 'assertHeld'>): ProxmoxClient {
-  const { clusterId, isRoot, account, clock, random } = client;
-  return {
-    clusterId,
-    isRoot,
-    account,
-    clock,
-    random,
-    call: (call) => {
-      const beforeSending = () => {
-        lease.assertHeld();
-        call.beforeSending?.();
-      };
-      return client.call(call.method === 'GET' ? call : { ...call, beforeSending });
-    },
-    certificateEnd: () => client.certificateEnd(),
-    close: () => client.close(),
-  };
+  return wrapClient(client, (call) => {
+    const beforeSending = () => {
+      lease.assertHeld();
+      call.beforeSending?.();
+    };
+    return client.call(call.method === 'GET' ? call : { ...call, beforeSending });
+  });
 }

@@ -54,12 +54,15 @@ export function isProxmoxError(error: unknown, ...codes: ProxmoxErrorCode[]): er
   return error instanceof ProxmoxError && (codes.length === 0 || codes.includes(error.code));
 }
 
-/** Awaits a request, returning undefined if it fails with a `ProxmoxError`. */
-export async function ignoreProxmoxError<Result>(request: Promise<Result>): Promise<Result | undefined> {
+/** Awaits a request, returning undefined if it fails with a `ProxmoxError` (one of `codes`, if given). */
+export async function ignoreProxmoxError<Result>(
+  request: Promise<Result>,
+  ...codes: ProxmoxErrorCode[]
+): Promise<Result | undefined> {
   try {
     return await request;
   } catch (error) {
-    if (isProxmoxError(error)) return undefined;
+    if (isProxmoxError(error, ...codes)) return undefined;
     throw error;
   }
 }

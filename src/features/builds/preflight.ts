@@ -5,7 +5,7 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listPools, readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { getNodeVersion } from '../../proxmox/endpoints/nodes.ts';
 import { getUrlSize } from '../../proxmox/endpoints/storages.ts';
-import { isProxmoxError } from '../../proxmox/errors.ts';
+import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { newGuestPath, requiredTo } from '../../proxmox/privileges.ts';
 import { readGrantCommands, type PrivilegeRequirement } from '../doctor/index.ts';
 import type { ImageSource } from '../families/index.ts';
@@ -88,12 +88,7 @@ async function readImageSize({
 }: PreflightInput & PlacementInput): Promise<number | undefined> {
   const draft = placeBuild({ ...input, imageBytes: 0 });
   if (url === undefined || !('placement' in draft)) return undefined;
-  try {
-    return await getUrlSize(client, draft.placement.node, { url, signal });
-  } catch (error) {
-    if (isProxmoxError(error)) return undefined;
-    throw error;
-  }
+  return ignoreProxmoxError(getUrlSize(client, draft.placement.node, { url, signal }));
 }
 
 async function checkPlacement(input: PreflightInput, placement: BuildPlacement): Promise<BuildCheck[]> {

@@ -4,6 +4,7 @@ import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { isProxmoxError, type ProxmoxErrorCode } from '../../proxmox/errors.ts';
 import { computeRetryDelay, withRetries } from '../../proxmox/http/retry.ts';
+import { wrapClient } from '../../proxmox/wrapper.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import type { Replicator, ScanReport } from '../replication/index.ts';
@@ -132,21 +133,10 @@ const transientErrorCodes: readonly ProxmoxErrorCode[] = [
  * single failure would abort the whole operation. Writes are not retried.
  */
 export function createRetryingClient(client: ProxmoxClient): ProxmoxClient {
-  const { clusterId, isRoot, account, clock, random } = client;
-  return {
-    clusterId,
-    isRoot,
-    account,
-    clock,
-    random,
-    call: (call) => {
-      if (call.method !== 'GET') return client.call(call);
-      const repeatable = (error: unknown) => isProxmoxError(error, ...transientErrorCodes);
-      return withRetries({ clock, random, signal: call.signal, attempts, repeatable }, () =>
-        client.call(call),
-      );
-    },
-    certificateEnd: () => client.certificateEnd(),
-    close: () => client.close(),
-  };
+  const { clock, random } = client;
+  return wrapClient(client, (call) => {
+    if (call.method !== 'GET') return client.call(call);
+    const repeatable = (error: unknown) => isProxmoxError(error, ...transientErrorCodes);
+    return withRetries({ clock, random, signal: call.signal, attempts, repeatable }, () => client.call(call));
+  });
 }

@@ -14,7 +14,7 @@ import { describeError } from '../../lib/hub-error.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getPermissions, type Permissions } from '../../proxmox/endpoints/access.ts';
 import { getClusterStatus, getNextId } from '../../proxmox/endpoints/cluster.ts';
-import { isProxmoxError } from '../../proxmox/errors.ts';
+import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import { readRetired, readRevoked, type PlanRequest } from '../replication/index.ts';
 import {
   confirmLinkedCluster,
@@ -140,12 +140,7 @@ async function readFacts(
  * Returns the target's next free VMID, or 100 if the request fails. Each VMID is checked again before use.
  */
 async function readFirstVmid(context: LinkContext, { to }: Link, signal?: AbortSignal): Promise<number> {
-  try {
-    return await getNextId(getClient(context, to), { signal });
-  } catch (error) {
-    if (isProxmoxError(error)) return 100;
-    throw error;
-  }
+  return (await ignoreProxmoxError(getNextId(getClient(context, to), { signal }))) ?? 100;
 }
 
 async function readRunning({ store }: LinkContext, { from, to }: Link): Promise<ReadonlySet<number>> {

@@ -2,7 +2,7 @@ import { fromRowKind } from '../../inventory/template-rows.ts';
 import { StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
 import { computeBackoff } from '../../lib/backoff.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
-import { isProxmoxError } from '../../proxmox/errors.ts';
+import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { parseUpid } from '../../proxmox/tasks/upid.ts';
 import { describeHidden, inspectVmid, type PresentGuest } from '../inspection.ts';
 import { awaitUnlock, classifyOwnership, detectManualStart } from '../ownership.ts';
@@ -65,13 +65,8 @@ async function endTask(context: StepContext, step: StepRow, upid: string): Promi
 async function hasArrived({ client, signal }: StepContext, step: StepRow): Promise<boolean> {
   const { guestKind, vmid, targetNode: node } = step;
   if (vmid === null) return false;
-  try {
-    await getGuestConfig(client, { kind: fromRowKind(guestKind), vmid, node }, { signal });
-    return true;
-  } catch (error) {
-    if (isProxmoxError(error)) return false;
-    throw error;
-  }
+  const guest = { kind: fromRowKind(guestKind), vmid, node };
+  return (await ignoreProxmoxError(getGuestConfig(client, guest, { signal }))) !== undefined;
 }
 
 async function removeOwn(context: StepContext, step: StepRow, guest: PresentGuest): Promise<StepRow> {

@@ -4,7 +4,7 @@ import { readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { listReplicationJobs } from '../../proxmox/endpoints/cluster.ts';
 import { getGuestStatus } from '../../proxmox/endpoints/guests.ts';
 import { listNodeTasks, type TaskStatus } from '../../proxmox/endpoints/tasks.ts';
-import { isProxmoxError } from '../../proxmox/errors.ts';
+import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import type { PresentGuest } from '../inspection.ts';
@@ -84,14 +84,8 @@ function isMultiGuestBackup({ type, id }: Pick<TaskStatus, 'type' | 'id'>): bool
 }
 
 /** Awaits a request, and returns undefined if Proxmox denies or does not support it. */
-async function ignoreUnsupported<Result>(request: Promise<Result>): Promise<Result | undefined> {
-  try {
-    return await request;
-  } catch (error) {
-    if (isProxmoxError(error, 'FORBIDDEN', 'NOT_IMPLEMENTED', 'PARAMETER', 'PARAMETER_UNSUPPORTED'))
-      return undefined;
-    throw error;
-  }
+function ignoreUnsupported<Result>(request: Promise<Result>): Promise<Result | undefined> {
+  return ignoreProxmoxError(request, 'FORBIDDEN', 'NOT_IMPLEMENTED', 'PARAMETER', 'PARAMETER_UNSUPPORTED');
 }
 
 /** The reason why an original template cannot be removed. */

@@ -2,7 +2,7 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import { getNextId } from '../../proxmox/endpoints/cluster.ts';
 import { getGuestConfig, type GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
-import { isProxmoxError } from '../../proxmox/errors.ts';
+import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import { parseHostRequirements } from '../../proxmox/guests/host-requirements.ts';
 import {
@@ -180,10 +180,5 @@ function isValidVmid(vmid: number): boolean {
 
 /** Returns whether Proxmox confirms that the VMID is free. Returns false if the request fails. */
 async function isVmidFree(client: ProxmoxClient, vmid: number, signal?: AbortSignal): Promise<boolean> {
-  try {
-    return (await getNextId(client, { vmid, signal })) === vmid;
-  } catch (error) {
-    if (isProxmoxError(error)) return false;
-    throw error;
-  }
+  return (await ignoreProxmoxError(getNextId(client, { vmid, signal }))) === vmid;
 }

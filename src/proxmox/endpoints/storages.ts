@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
-import { isProxmoxError } from '../errors.ts';
+import { ignoreProxmoxError } from '../errors.ts';
 import { buildPath, get, type CallOptions } from '../http/call.ts';
 import {
   integer,
@@ -119,13 +119,9 @@ export async function getThinPoolUsage(
   { node, storage, vgname, thinpool }: StorageAddress & Pick<StorageDefinition, 'vgname' | 'thinpool'>,
   options?: CallOptions,
 ): Promise<ThinPoolUsage> {
-  const pools = await client
-    .call(get(buildPath('nodes', node, 'disks', 'lvmthin'), thinPoolsResponse, options))
-    .catch((error: unknown) => {
-      if (isProxmoxError(error, 'FORBIDDEN')) return [];
-      throw error;
-    });
-  const pool = pools.find(({ vg, lv }) => vg === vgname && lv === thinpool);
+  const request = get(buildPath('nodes', node, 'disks', 'lvmthin'), thinPoolsResponse, options);
+  const pools = await ignoreProxmoxError(client.call(request), 'FORBIDDEN');
+  const pool = pools?.find(({ vg, lv }) => vg === vgname && lv === thinpool);
   if (pool?.used !== undefined) {
     const metadata = { size: pool.metadata_size ?? 0, used: pool.metadata_used ?? 0 };
     return { data: { size: pool.lv_size, used: pool.used }, metadata };

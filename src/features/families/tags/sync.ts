@@ -1,11 +1,12 @@
 import type { AppliedTags } from '../../../../prisma/generated/sqlite/client.ts';
+import { findGuestConfig } from '../../../guests/index.ts';
 import { fingerprintGeneration } from '../../../inventory/lineage/generation.ts';
 import { fromRowKind } from '../../../inventory/template-rows.ts';
 import { computeBackoff } from '../../../lib/backoff.ts';
 import type { Clock, Random } from '../../../lib/clock.ts';
 import { describeError } from '../../../lib/hub-error.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
-import { getGuestConfig, updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
+import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError, type ProxmoxErrorCode } from '../../../proxmox/errors.ts';
 import type { GuestAddress } from '../../../proxmox/guests/address.ts';
 import type { Database } from '../../../store/database.ts';
@@ -139,10 +140,7 @@ async function writeTags(
   signal: AbortSignal,
 ): Promise<readonly string[] | undefined> {
   const guest: GuestAddress = { vmid, node, kind: fromRowKind(kind) };
-  const config = await getGuestConfig(client, guest, { signal }).catch((error: unknown) => {
-    if (isProxmoxError(error, 'GUEST_NOT_FOUND')) return undefined;
-    throw error;
-  });
+  const config = await findGuestConfig(client, guest, signal);
   if (!config?.template || fingerprintGeneration(guest.kind, config, generation) !== generation)
     return undefined;
   const tags = mergeTags({ ...facts, current: config.tags });
