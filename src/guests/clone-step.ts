@@ -1,5 +1,11 @@
 import type { StepFailure, StepHandler, StepPhase, StepRow } from '../jobs/index.ts';
 import { estimateOverlap, fullCloneGroup, linkedCloneGroup } from './concurrency.ts';
+import { allocatePhase } from './phases/allocate.ts';
+import { clonePhase } from './phases/clone.ts';
+import { configurePhase } from './phases/configure.ts';
+import { migratePhase } from './phases/migrate.ts';
+import { rollbackPhase } from './phases/rollback.ts';
+import { withSourceFailover } from './source-failover.ts';
 import { readCloneState, formatCloneState } from './step-state.ts';
 import { addAdvice } from './volumes.ts';
 
@@ -13,6 +19,15 @@ export const cloneStepTraits: Omit<StepHandler, 'phases'> = {
     const { rounds, change } = nextRound(step);
     return { rounds, change: { ...(failure.action === 'new-vmid' && avoidId(step, failure)), ...change } };
   },
+};
+
+/** The phases shared by the steps that clone a guest within a cluster. Each step adds its final phases. */
+export const cloneStepPhases: StepHandler['phases'] = {
+  PLANNED: allocatePhase,
+  CLONING: withSourceFailover(clonePhase),
+  PREPARING: withSourceFailover(configurePhase),
+  MIGRATING: withSourceFailover(migratePhase),
+  ROLLING_BACK: rollbackPhase,
 };
 
 /**

@@ -7,7 +7,7 @@
  */
 
 export { describeLineage } from './clone-source.ts';
-export { cloneStepTraits } from './clone-step.ts';
+export { cloneStepPhases, cloneStepTraits } from './clone-step.ts';
 export { fullCloneGroup } from './concurrency.ts';
 export { countCloned } from './copy-progress.ts';
 export {
@@ -60,12 +60,12 @@ export {
 export { clonePhase } from './phases/clone.ts';
 export { configurePhase } from './phases/configure.ts';
 export { convertPhase } from './phases/convert.ts';
-export { migratePhase } from './phases/migrate.ts';
 export {
   completeStep,
   createRegisterPhase,
   recordCreatedOriginal,
   recordCreatedTemplate,
+  recordTransferredTemplate,
 } from './phases/register.ts';
 export { finishRollback, rollbackPhase } from './phases/rollback.ts';
 export { startPhase } from './phases/start.ts';

@@ -11,6 +11,7 @@ import { listNodeTasks, stopTask, type TaskStatus } from '../proxmox/endpoints/t
 import { getTaskOutcome } from '../proxmox/error-classification.ts';
 import { ignoreProxmoxError, type ProxmoxErrorCode } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
+import { truncate } from '../proxmox/http/response.ts';
 import { findFailureReason } from '../proxmox/tasks/failure-reason.ts';
 import { waitForTask, type TaskProgress, type TaskResult } from '../proxmox/tasks/polling.ts';
 import { parseUpid } from '../proxmox/tasks/upid.ts';
@@ -85,7 +86,7 @@ const maxReasonLength = 300;
 /** Builds the error for a task that failed or has an unknown outcome. Includes the task's last log lines. */
 export function describeTaskFailure(result: TaskResult): FailureReason<ProxmoxErrorCode> {
   const { upid, outcome, exitStatus, logTail, failure } = result;
-  const reason = truncate(findFailureReason(exitStatus, logTail));
+  const reason = truncate(findFailureReason(exitStatus, logTail), maxReasonLength);
   const how = outcome === 'unknown' ? 'ended with an unknown outcome' : 'failed';
   return {
     code: failure?.code ?? 'TASK_UNEXPECTED',
@@ -131,10 +132,6 @@ function nameTask(upid: string): string {
 function describeEnd({ upid, exitStatus, logTail }: TaskResult): string {
   const lines = [`${upid} ended with: ${exitStatus}`, ...logTail];
   return lines.map((line) => line.replaceAll(/\p{Cc}+/gu, ' ').trimEnd()).join('\n');
-}
-
-function truncate(reason: string): string {
-  return reason.length > maxReasonLength ? `${reason.slice(0, maxReasonLength)}…` : reason;
 }
 
 /** Returns whether the task reported success, with or without warnings. */

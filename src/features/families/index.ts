@@ -19,7 +19,7 @@ export { createRevokedCloneTracker } from './handlers/revoked-clones.ts';
 export { lookUpTemplate } from './lookup.ts';
 export type { Resolution } from './plan/resolution.ts';
 export { latestChannel } from './plan/channels.ts';
-export { parseVersionBuilds } from './plan/claims.ts';
+export { getBuildKey, parseVersionBuilds } from './plan/claims.ts';
 export { computeRemovalDate, fingerprintRules, formatUnpinnedMark } from './plan/retention.ts';
 export { compareVersions, computeVersionState, isRevoked } from './plan/versions.ts';
 export { imagePresetNames, imagePresets, type ImagePreset, type ImagePresetName } from './presets.ts';

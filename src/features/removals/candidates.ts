@@ -9,6 +9,7 @@ import {
   computeRemovalDate,
   fingerprintRules,
   formatUnpinnedMark,
+  getBuildKey,
   isRevoked,
   latestChannel,
   loadFamilyLookup,
@@ -17,7 +18,7 @@ import {
 } from '../families/index.ts';
 import { channelTagPrefix, normalizeTag, type PlannedRemoval } from '../replication/index.ts';
 import type { Candidate, CandidateVersion } from './plan/gate.ts';
-import { getBuildKey, readRecovery } from './recovery.ts';
+import { readRecovery } from './recovery.ts';
 
 export interface RemovalContext {
   readonly store: Store;

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { Store } from '../../store/store.ts';
+import { getBuildKey } from '../families/index.ts';
 import type { RecordedScan } from '../replication/index.ts';
 
 /** The ID of a SQLite database that is not a copy of another one. */
@@ -15,11 +15,6 @@ async function readDatabaseId({ prisma, provider }: Store): Promise<string> {
     ? prisma.$queryRaw`SELECT CAST(user_version AS TEXT) AS id FROM pragma_user_version`
     : prisma.$queryRaw`SELECT 'recovery_states'::regclass::oid::text AS id`);
   return z.tuple([z.object({ id: z.string() })]).parse(rows)[0].id;
-}
-
-/** Returns a template's build ID, or a unique placeholder if the build is unknown. */
-export function getBuildKey({ id, buildId }: Pick<TemplateRow, 'id' | 'buildId'>): string {
-  return buildId ?? `template ${id}`;
 }
 
 /**

@@ -17,12 +17,13 @@ export {
 export { readPlacementRecords, readPlacements, type OriginalPlacements } from './placements.ts';
 export {
   buildClusterModel,
+  isObserved,
   type ClusterModel,
   type ObservedPlanTemplate,
   type PlanTemplate,
 } from './plan/cluster-model.ts';
 export { findIntegrityExclusion, findSourceBlocker, isRequested } from './plan/placement-rules.ts';
-export { digestPrivileges } from './plan/rejections.ts';
+export { digest, digestPrivileges } from './plan/rejections.ts';
 export { planReplication } from './plan/planner.ts';
 export type {
   DeferralReason,

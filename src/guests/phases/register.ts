@@ -84,6 +84,26 @@ export function recordCreatedOriginal(
   return saveTemplate(database, step, { lineage, now, kind: 'DISCOVERED', detail });
 }
 
+/** Saves a transferred template without waiting for the next scan of the target cluster. */
+export async function recordTransferredTemplate(database: Database, step: StepRow, now: Date): Promise<void> {
+  const { remoteClusterId: clusterId, remoteVmid: vmid, remoteNode: targetNode } = step;
+  if (clusterId === null || vmid === null || targetNode === null) return;
+  const lineage = {
+    isReplica: false,
+    isClassTemplate: false,
+    sourceClusterId: step.clusterId,
+    sourceVmid: step.sourceVmid,
+    sourceNode: step.sourceNode,
+    sourceGeneration: step.sourceGeneration,
+    buildId: await readCopiedBuildId(database, step),
+    copiedAt: step.startedAt ?? now,
+  };
+  const target = { ...step, clusterId, vmid, targetNode, classId: null };
+  // Callers without access to the source cluster can read this change.
+  const detail = 'transferred from another cluster';
+  await saveTemplate(database, target, { lineage, now, kind: 'REPLICATED', detail });
+}
+
 interface SavedTemplate extends Pick<CreatedTemplate, 'now' | 'detail'> {
   readonly kind: 'REPLICATED' | 'DISCOVERED';
   readonly lineage: Pick<
@@ -111,11 +131,11 @@ async function saveTemplate(
     kind: step.guestKind,
     state: 'PRESENT',
     classId,
+    sourceClusterId: null,
     ...lineage,
     // Clear values left by an earlier guest with this VMID. The next scan fills them in.
     generation: null,
     versionId: null,
-    sourceClusterId: null,
     ...freshCopyColumns,
     lastVerifiedAt: now,
     missingSince: null,

@@ -1,14 +1,10 @@
 import {
-  allocatePhase,
-  clonePhase,
+  cloneStepPhases,
   cloneStepTraits,
-  configurePhase,
   convertPhase,
   createRegisterPhase,
-  migratePhase,
-  rollbackPhase,
-  withSourceFailover,
   startPhase,
+  withSourceFailover,
 } from '../../../guests/index.ts';
 import type { StepHandler } from '../../../jobs/index.ts';
 import { recordClassBase, recordClassMachine } from './guest-records.ts';
@@ -23,13 +19,9 @@ import {
 export const classBaseStepHandler: StepHandler = {
   ...cloneStepTraits,
   phases: {
-    PLANNED: allocatePhase,
-    CLONING: withSourceFailover(clonePhase),
-    PREPARING: withSourceFailover(configurePhase),
-    MIGRATING: withSourceFailover(migratePhase),
+    ...cloneStepPhases,
     CONVERTING: convertPhase,
     REGISTERING: createRegisterPhase(recordClassBase),
-    ROLLING_BACK: rollbackPhase,
   },
 };
 
@@ -37,12 +29,8 @@ export const classBaseStepHandler: StepHandler = {
 export const classTeacherStepHandler: StepHandler = {
   ...cloneStepTraits,
   phases: {
-    PLANNED: allocatePhase,
-    CLONING: withSourceFailover(clonePhase),
-    PREPARING: withSourceFailover(configurePhase),
-    MIGRATING: withSourceFailover(migratePhase),
+    ...cloneStepPhases,
     REGISTERING: createRegisterPhase(recordClassMachine),
-    ROLLING_BACK: rollbackPhase,
   },
 };
 
@@ -51,7 +39,7 @@ export const classStudentStepHandler: StepHandler = {
   ...cloneStepTraits,
   canStart: canStartStudent,
   phases: {
-    ...classTeacherStepHandler.phases,
+    ...cloneStepPhases,
     PLANNED: allocateStudentPhase,
     PREPARING: withSourceFailover(configureStudentPhase),
     STARTING: startPhase,

@@ -168,7 +168,7 @@ export function isSource({ sourceClusterId }: BuildOriginal): boolean {
 }
 
 /** Returns the build ID, or a unique placeholder if the template has never been read. */
-export function getBuildKey({ buildId, id }: BuildOriginal): string {
+export function getBuildKey({ buildId, id }: Pick<BuildOriginal, 'id' | 'buildId'>): string {
   return buildId ?? `template ${id}`;
 }
 

@@ -14,13 +14,11 @@ import {
   inspectVmid,
   PoolWatch,
   readCloneState,
+  recordTransferredTemplate,
   requireVmid,
   rollbackPhase,
   type RemoteCopyAccess,
 } from '../../../guests/index.ts';
-import { freshCopyColumns } from '../../../inventory/drift.ts';
-import { readCopiedBuildId } from '../../../inventory/lineage/builds.ts';
-import { readClusterAddress } from '../../../inventory/template-rows.ts';
 import {
   StepFailure,
   type ConcurrencyGroup,
@@ -33,7 +31,6 @@ import type { NodeEndpoint } from '../../../lib/endpoint.ts';
 import { getVersion } from '../../../proxmox/endpoints/nodes.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
-import type { Database } from '../../../store/database.ts';
 import { getClient, type LinkContext } from '../context.ts';
 import type { Link } from '../link.ts';
 import { probeEndpoints } from '../plan-loader.ts';
@@ -291,41 +288,4 @@ async function removeSourceClone(context: StepContext, step: StepRow): Promise<S
     findMigrationTask(step) !== undefined ||
     (step.upid !== null && parseUpid(step.upid).node !== step.targetNode);
   return rollbackPhase(context, isTaskOver ? await context.journal.writeStep(step, { upid: null }) : step);
-}
-
-/** Records a transferred template without waiting for the next scan of the target cluster. */
-async function recordTransferredTemplate(database: Database, step: StepRow, now: Date): Promise<void> {
-  const { remoteClusterId: clusterId, remoteVmid: vmid, remoteNode: node, name, runId } = step;
-  if (clusterId === null || vmid === null) return;
-  const data = {
-    name,
-    node,
-    kind: step.guestKind,
-    state: 'PRESENT',
-    isReplica: false,
-    isClassTemplate: false,
-    classId: null,
-    sourceClusterId: step.clusterId,
-    sourceVmid: step.sourceVmid,
-    sourceNode: step.sourceNode,
-    sourceGeneration: step.sourceGeneration,
-    buildId: await readCopiedBuildId(database, step),
-    // Clear values left by a previous guest with this VMID. The next scan fills them in.
-    generation: null,
-    versionId: null,
-    ...freshCopyColumns,
-    lastVerifiedAt: now,
-    missingSince: null,
-    reopenedAt: null,
-    copiedAt: step.startedAt ?? now,
-  } as const;
-  const existing = await database.template.findFirst({ where: { clusterId, vmid }, orderBy: { id: 'asc' } });
-  const clusterIp = await readClusterAddress(database, clusterId);
-  const template = existing
-    ? await database.template.update({ where: { id: existing.id }, data })
-    : await database.template.create({ data: { ...data, vmid, clusterId, clusterIp } });
-  // Callers without access to the source cluster can read this change.
-  const detail = 'transferred from another cluster';
-  const change = { at: now, templateId: template.id, clusterId, vmid, name, node, runId, detail } as const;
-  await database.templateChange.create({ data: { ...change, kind: 'REPLICATED' } });
 }

@@ -4,15 +4,15 @@ import { isSuccessor } from '../../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import {
   buildClusterModel,
+  describeModifiedCopy,
   findIntegrityExclusion,
   findSourceBlocker,
-  describeModifiedCopy,
+  isObserved,
   isRequested,
   listRepairWarnings,
-  needsRepair,
   matchesSelector,
+  needsRepair,
   type ClusterModel,
-  type ObservedPlanTemplate,
   type PlanTemplate,
 } from '../../replication/index.ts';
 import { compareWithOriginal, planCopyUpdate, type ComparedCopy } from './drift.ts';
@@ -221,10 +221,6 @@ function findVersionExclusion(vmid: number, { retired, revoked }: LinkPlanInput)
   const describe = (state: string) => `Template ${vmid} is not transferred because its version was ${state}`;
   if (retired?.has(vmid)) return { code: 'VERSION_RETIRED', message: describe('retired') };
   return revoked?.has(vmid) ? { code: 'VERSION_REVOKED', message: describe('revoked') } : undefined;
-}
-
-function isObserved(item: PlanTemplate): item is ObservedPlanTemplate {
-  return item.observed !== undefined;
 }
 
 /**

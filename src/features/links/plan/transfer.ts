@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import {
   findPrivilegeBlocker,
   getStorageKey,
@@ -12,6 +11,7 @@ import {
 } from '../../../guests/index.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import {
+  digest,
   digestPrivileges,
   type ClusterModel,
   type ObservedPlanTemplate,
@@ -170,10 +170,6 @@ function planClone(
 /** Formats a mapping in the Proxmox syntax `a:b,c:d`, listing every name explicitly. */
 export function formatMapping(names: readonly string[], map: Readonly<Record<string, string>>): string {
   return names.map((name) => `${name}:${mapName(map, name)}`).join(',');
-}
-
-function digest(value: unknown): string {
-  return createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 16);
 }
 
 function findPreviousRejection(step: PlannedTransfer, { rejections = [], request, link }: LinkPlanInput) {

@@ -1,15 +1,10 @@
 import {
-  allocatePhase,
-  clonePhase,
+  cloneStepPhases,
   cloneStepTraits,
-  configurePhase,
   convertPhase,
   createRegisterPhase,
   createStorageMap,
-  migratePhase,
   recordCreatedTemplate,
-  rollbackPhase,
-  withSourceFailover,
   type CloneStepSpec,
 } from '../../../guests/index.ts';
 import { observeStorages } from '../../../inventory/scan/nodes.ts';
@@ -113,15 +108,11 @@ async function readPrivileges({ client, signal }: StepContext, step: StepRow): P
 export const replicaStepHandler: StepHandler = {
   ...cloneStepTraits,
   phases: {
-    PLANNED: allocatePhase,
-    CLONING: withSourceFailover(clonePhase),
-    PREPARING: withSourceFailover(configurePhase),
-    MIGRATING: withSourceFailover(migratePhase),
+    ...cloneStepPhases,
     CONVERTING: convertPhase,
     REGISTERING: createRegisterPhase((database, step, current) =>
       recordCreatedTemplate(database, step, { now: current }),
     ),
-    ROLLING_BACK: rollbackPhase,
   },
   describeRejection,
 };

@@ -120,6 +120,10 @@ function joinTemplates(
   return items.sort(byVmid);
 }
 
+export function isObserved(item: PlanTemplate): item is ObservedPlanTemplate {
+  return item.observed !== undefined;
+}
+
 function byVmid(a: { vmid: number }, b: { vmid: number }): number {
   return a.vmid - b.vmid;
 }

@@ -118,6 +118,7 @@ export function digestPrivileges(permissions: Permissions, vmids: readonly numbe
   return digest(chosen);
 }
 
-function digest(value: unknown): string {
+/** Returns a short hash of a JSON value. */
+export function digest(value: unknown): string {
   return createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 16);
 }

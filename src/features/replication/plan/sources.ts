@@ -17,6 +17,7 @@ import { formatOwnTags } from '../policy/replica-tags.ts';
 import { findNodeExclusion } from '../policy/selection.ts';
 import {
   formatPlacementKey,
+  isObserved,
   type ObservedPlanTemplate,
   type PlanContext,
   type PlanTemplate,
@@ -75,10 +76,6 @@ function listIntactReplicas(
       .filter(({ row }) => !isReopenedSince(source.row, row) && !isReopenedSince(row, row))
       .sort((a, b) => a.vmid - b.vmid)
   );
-}
-
-function isObserved(item: PlanTemplate): item is ObservedPlanTemplate {
-  return item.observed !== undefined;
 }
 
 /** A template that can be cloned. An entry without a VMID refers to a planned copy. */
