@@ -18,7 +18,7 @@ export interface ClassWorld {
 
 export const clusterId = 'lab';
 export const user = 'hub@pve';
-export const password = 'correct horse';
+const password = 'correct horse';
 /** VMID of the class source template. */
 export const original = 9000;
 export const unmanagedVmid = 200;
