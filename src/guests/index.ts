@@ -86,6 +86,7 @@ export { planPreparation, type CopyPreparation } from './preconditions/preparati
 export { blockedBy, type Reason, type ReasonCode, type Warning } from './preconditions/reasons.ts';
 export {
   canCloneInPlace,
+  isLinkedCloneIndependent,
   findConversion,
   listSpaceUses,
   resolveCopySource,

@@ -1,5 +1,5 @@
 import { isCopiedDisk } from '../../inventory/lineage/generation.ts';
-import type { ObservedStorage } from '../../inventory/observation.ts';
+import type { ObservedNode, ObservedStorage } from '../../inventory/observation.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
@@ -16,7 +16,7 @@ import {
 } from './storage.ts';
 
 /** A disk that a full clone copies. */
-export interface CopiedDisk {
+export interface CopiedDisk extends Partial<Pick<Disk, 'base' | 'cloudinit'>> {
   drive: string;
   storage: ObservedStorage;
   format: VolumeFormat;
@@ -54,6 +54,8 @@ export function resolveCopySource(
       storage,
       format: getVolumeFormat(disk, storage.type),
       size: disk.size ?? 0,
+      base: disk.base,
+      cloudinit: disk.cloudinit,
     });
   }
   const cds = disks.flatMap(({ cdrom, drive, storage }) =>
@@ -86,6 +88,27 @@ export function listSpaceUses(
  */
 export function canCloneInPlace({ disks, kind }: CopySource): boolean {
   return disks.every(({ storage }) => acceptsDisks(storage, kind));
+}
+
+/**
+ * Returns whether a linked clone of a template can replace a full clone that has no `storage` or `format`. On
+ * LVM-thin, such a clone is a snapshot that can be migrated, can become a template and outlives its base. This
+ * was verified only for VMs on Proxmox VE 9, so a node of unknown version does not qualify.
+ */
+export function isLinkedCloneIndependent(
+  source: CopySource,
+  nodes: readonly Pick<ObservedNode, 'name' | 'version'>[],
+): boolean {
+  const version = nodes.find(({ name }) => name === source.node)?.version ?? '';
+  // Proxmox creates a new cloud-init drive for every clone.
+  const disks = source.disks.filter(({ cloudinit }) => !cloudinit);
+  return (
+    source.kind === 'qemu' &&
+    Number.parseInt(version, 10) >= 9 &&
+    canCloneInPlace(source) &&
+    disks.length > 0 &&
+    disks.every(({ base, storage }) => base && storage.type === 'lvmthin' && !storage.shared)
+  );
 }
 
 /** The storage and format of a clone whose disks can be migrated to their destination. */
