@@ -216,3 +216,18 @@ describe('the storage status API', () => {
     expect([code, errors]).toEqual([400, { storage: 'No such storage.' }]);
   });
 });
+
+test('a sparse ZFS pool reports compressed sizes', async () => {
+  const disks = [{ key: 'scsi0', storage: 'tank', size: '8G', data: '3G' }];
+  const lab = new Lab(
+    createCluster({
+      storages: [{ id: 'tank', type: 'zfspool', compression: 3, options: { sparse: '1' } }],
+      guests: [{ vmid: 100, node: 'pve1', template: true, disks }],
+    }),
+  );
+  const read = async (path: string) => (await lab.call('GET', path)).data;
+  const storage = '/nodes/pve1/storage/tank';
+  expect(await read('/storage')).toMatchObject([{ sparse: 1 }]);
+  expect(await read(`${storage}/content/tank:base-100-disk-0`)).toMatchObject({ size: 8 * gibi, used: gibi });
+  expect(await read(`${storage}/status`)).toMatchObject({ used: gibi });
+});

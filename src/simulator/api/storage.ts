@@ -2,12 +2,19 @@ import { createHash } from 'node:crypto';
 import type { Storage } from '../engine/cluster.ts';
 import { describeVolume, type Volume } from '../engine/volumes.ts';
 import { serverError, parameterError, permissionError } from '../errors.ts';
-import { describePath, isActive, isUsable, measureSpace, requireActive } from '../storage/access.ts';
+import {
+  describePath,
+  isActive,
+  isUsable,
+  measureSpace,
+  measureUsed,
+  requireActive,
+} from '../storage/access.ts';
 import { freeVolume } from '../storage/allocation.ts';
 import { findKind } from '../storage/kinds.ts';
 import { describeThinPool } from '../storage/thin-pool.ts';
 import { readFileFormat } from '../storage/volume-names.ts';
-import { isBaseInUse } from '../storage/volumes.ts';
+import { isBaseInUse, requireVolume } from '../storage/volumes.ts';
 import { type ApiCall, forkWorker, type Handlers, waitForTask } from './call.ts';
 
 const base = '/nodes/{node}/storage';
@@ -23,6 +30,7 @@ export const storageHandlers: Handlers = {
   [`GET ${base}`]: listNodeStorages,
   [`GET ${base}/{storage}/status`]: getState,
   [`GET ${base}/{storage}/content`]: listContent,
+  [`GET ${base}/{storage}/content/{volume}`]: getAttributes,
   [`DELETE ${base}/{storage}/content/{volume}`]: deleteVolume,
   'GET /nodes/{node}/disks/lvmthin': ({ cluster, node }) =>
     [...cluster.storages.values()]
@@ -64,6 +72,7 @@ function describeDefinition(cluster: ApiCall['cluster'], storage: Storage, diges
     ...(storage.nodes ? { nodes: cluster.order.shuffle(storage.nodes).join(',') } : {}),
     ...(storage.disabled ? { disable: 1 } : {}),
     ...storage.options,
+    ...('sparse' in storage.options && { sparse: Number(storage.options['sparse']) }),
   };
 }
 
@@ -173,6 +182,16 @@ function describeContent(storage: Storage, volume: Volume): object {
     ...(isFile ? { used: volume.data } : {}),
     ...(links === 'plain' || links === 'none' ? {} : parentField),
   };
+}
+
+/** LVM-thin reports `used: 0` for a base volume, which is inactive, whatever it holds. */
+function getAttributes(call: ApiCall): object {
+  const storage = call.cluster.requireStorage(call.parameters.require('storage'));
+  const name = call.parameters.require('volume').replace(`${storage.id}:`, '');
+  const volume = requireVolume(call, `${storage.id}:${name}`);
+  if (!isVisible(call, storage, volume)) throw permissionError(`/vms/${volume.vmid}, VM.Config.Disk`);
+  const used = storage.type === 'lvmthin' && name.startsWith('base-') ? 0 : measureUsed(storage, volume);
+  return { path: describePath(storage, name), format: volume.format, size: volume.size, used };
 }
 
 async function deleteVolume(call: ApiCall): Promise<string | null> {

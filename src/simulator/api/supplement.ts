@@ -16,6 +16,11 @@ const userid = { type: 'string', format: 'pve-userid', maxLength: 64 } as const;
 const tokenid = { in: 'path', type: 'string', pattern: '(?:[A-Za-z][A-Za-z0-9.\\-_]+)' } as const;
 const node = { in: 'path', type: 'string', format: 'pve-node' } as const;
 const unsigned = { in: 'body', type: 'integer', optional: true, minimum: 0 } as const;
+const volume = {
+  node,
+  storage: { ...node, format: 'pve-storage-id' },
+  volume: { in: 'path', type: 'string' },
+};
 const proxied = { proxiedToNodeParam: true };
 const all = { user: 'all' };
 
@@ -41,6 +46,10 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
     define('GET /nodes/{node}/certificates/info', all, { node }, proxied),
     define('GET /nodes/{node}/capabilities/qemu/machines', all, { node }, proxied),
     define('GET /nodes/{node}/disks/lvmthin', needs('/', 'Sys.Audit'), { node }, proxied),
+    define('GET /nodes/{node}/storage/{storage}/content/{volume}', all, volume, {
+      ...proxied,
+      runsAsRoot: true,
+    }),
     ...listRemoteEndpoints(bundled),
   ];
 }

@@ -1,4 +1,5 @@
 import type { Cluster, Storage } from '../engine/cluster.ts';
+import type { Volume } from '../engine/volumes.ts';
 import { serverError } from '../errors.ts';
 
 /** Returns whether the storage is enabled and configured for the node. */
@@ -40,11 +41,15 @@ export interface Space {
   readonly available: number;
 }
 
+/** Returns the bytes that a volume occupies on its storage, after compression. */
+export function measureUsed({ type, compression = 1 }: Storage, volume: Volume): number {
+  return type === 'lvm' ? volume.size : Math.ceil(volume.data / compression);
+}
+
 /** Computes a storage's usage on a node by adding its simulated volumes to its configured `used` value. */
 export function measureSpace(cluster: Cluster, storage: Storage, node: string): Space {
   const volumes = cluster.volumes.listOn(storage.id, storage.shared ? undefined : node);
-  const isThick = storage.type === 'lvm';
-  const taken = volumes.reduce((sum, volume) => sum + (isThick ? volume.size : volume.data), 0);
+  const taken = volumes.reduce((sum, volume) => sum + measureUsed(storage, volume), 0);
   const isFull = cluster.faults.find(
     'storage-full',
     (fault) => fault.storage === storage.id && (fault.node === undefined || fault.node === node),

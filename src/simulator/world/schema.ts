@@ -88,9 +88,11 @@ export const storageSchema = z.object({
   used: bytesSchema.default(0),
   /** Bytes reserved by the file system, which count as neither used nor available. */
   reserved: bytesSchema.default(0),
+  /** The ratio by which the storage compresses data, as ZFS does. Defaults to 1. */
+  compression: z.number().min(1).optional(),
   /** The throughput in bytes per second, which concurrent copies share. */
   bandwidth: bytesSchema.default(200 * 1024 ** 2),
-  /** Additional options that GET /storage returns verbatim, such as `prune-backups`, `pool` or `server`. */
+  /** Additional options that GET /storage returns, such as `prune-backups`, `pool` or `sparse`. */
   options: z.record(z.string(), z.string()).default({}),
 });
 
