@@ -97,7 +97,7 @@ export function getTaskOutcome(exitStatus: string): TaskOutcome {
 /**
  * Classifies a task failure, using the log if the exit status gives no reason. A late migration failure is
  * always `MIGRATION_PROBLEMS`, because the guest has already moved. An unrecognized reason is treated as
- * permanent; a failure without a reason is retryable.
+ * permanent, unless the sender broke off a ZFS stream; a failure without a reason is retryable.
  */
 export function classifyExitStatus(exitStatus: string, logTail: readonly string[] = []): FailureClass {
   const fromStatus = classifyMessage(exitStatus);
@@ -105,8 +105,11 @@ export function classifyExitStatus(exitStatus: string, logTail: readonly string[
   const line = findFailureReason(exitStatus, logTail);
   const fromLog = classifyMessage(line);
   if (fromLog !== undefined && fromLog.code !== 'MIGRATION_ABORTED') return fromLog;
-  return { code: fromStatus?.code ?? 'TASK_FAILED', retryable: isSpecificReason(line) ? 'never' : 'safe' };
+  const isPermanent = isSpecificReason(line) && !logTail.some((text) => brokenStream.test(text));
+  return { code: fromStatus?.code ?? 'TASK_FAILED', retryable: isPermanent ? 'never' : 'safe' };
 }
+
+const brokenStream = /cannot receive.*(?:failed to read from|incomplete) stream/;
 
 const parameterRules: readonly (readonly [RegExp, ProxmoxErrorCode, Retryable])[] = [
   [/no such task/, 'TASK_NOT_FOUND', 'unknown-outcome'],
@@ -166,7 +169,7 @@ const rules: readonly Rule[] = [
   // Guests, VMIDs and volume names
   rule('VOLUME_EXISTS', 'never', /logical volume "[^"]*" already exists|dataset already exists/i),
   rule('VOLUME_EXISTS', 'never', /\(17\) File exists|disk image '[^']*' already exists/),
-  rule('DIGEST_MISMATCH', 'never', /checksum mismatch|detected modified configuration/),
+  rule('DIGEST_MISMATCH', 'never', /checksum mismatch(?! or incomplete)|detected modified configuration/),
   rule('VMID_TAKEN', 'never', /config file already exists|\.conf' failed: File exists/),
   rule('VMID_TAKEN', 'never', /\b(?:VM|CT|CT\|VM) \d+ already exists/),
   rule('NO_FREE_VMID', 'never', /unable to get any free VMID/),
@@ -199,7 +202,11 @@ const rules: readonly Rule[] = [
 
   // Storages. LVM's "running out of space" warning appears whenever it creates a thin volume and must not
   // match.
-  rule('STORAGE_FULL', 'never', /no space left|(?:not enough|insufficient) free space|disk quota exceeded/i),
+  rule(
+    'STORAGE_FULL',
+    'never',
+    /no space left|(?:not enough|insufficient) free space|(?:disk|space) quota exceeded/i,
+  ),
   rule('STORAGE_FULL', 'never', /(?<!running )out of space|free space in thin pool \S+ reached threshold/i),
   // Proxmox VE 8.4 reports a full storage during a download as "No such file or directory".
   rule('STORAGE_FULL', 'never', /download failed: Cannot write to /),

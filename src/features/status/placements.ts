@@ -96,6 +96,8 @@ function toProblem(
       ? [step.errorCode, step.errorMessage]
       : [decision?.reasonCode, decision?.reason];
   const command = problem.kind === 'BLOCKED' ? 'plan' : 'run';
+  // Under ON_DEMAND, a run that names no template would copy all of them.
+  const only = decision?.reasonCode === 'ON_DEMAND' || status === 'OUTDATED' ? ` --vmid ${vmid}` : '';
   return createProblem(
     { clusterId, node, vmid },
     {
@@ -103,7 +105,7 @@ function toProblem(
       code: code ?? `REPLICA_${status}`,
       subject: 'replicas',
       message: `${formatGuest({ name, vmid, node })}: ${message ?? problem.message}`,
-      remedy: `hub replicate ${command} --cluster ${clusterId}${status === 'FAILED' ? ' --retry' : ''}`,
+      remedy: `hub replicate ${command} --cluster ${clusterId}${only}${status === 'FAILED' ? ' --retry' : ''}`,
     },
   );
 }

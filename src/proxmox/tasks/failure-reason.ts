@@ -11,6 +11,9 @@ const vaguePatterns: readonly RegExp[] = [
   /^send\/receive failed/,
   /^aborting phase \d/,
   /broken pipe/i,
+  /^start failed: QEMU exited with code \d+$/,
+  // After any failed `zfs recv`, Proxmox tries to destroy the dataset that was never created.
+  /^cannot open '[^']*': dataset does not exist$/,
 ];
 
 /** Matches generic prefixes that precede the actual cause in a task's error message. */
@@ -19,7 +22,7 @@ const wrapperPrefix =
 
 /** Matches keywords that suggest that a task log line describes a failure. */
 const failurePattern =
-  /\b(?:errors?|fail(?:ed|ure|s)?|can't|cannot|could not|unable|denied|refused|no such|not (?:found|exist|available|supported|enough|allowed|defined|online|permitted|a valid)|does not|doesn't|already (?:exists|running)|invalid|unsupported|insufficient|timed? ?out|no space|out of space|missing|unreachable|no route|lost|unknown|mismatch|in use|locked|killed|interrupted|referenced by)\b/i;
+  /^kvm: |\b(?:errors?|fail(?:ed|ure|s)?|can't|cannot|could not|unable|denied|refused|no such|not (?:found|exist|available|supported|enough|allowed|defined|online|permitted|a valid)|does not|doesn't|already (?:exists|running)|invalid|unsupported|insufficient|timed? ?out|no space|out of space|missing|unreachable|no route|lost|unknown|mismatch|in use|locked|killed|interrupted|referenced by)\b/i;
 
 /** Matches warning lines in a task log, which are ignored even if they contain a failure keyword. */
 const harmless = /^(?:perl: )?warn(?:ing)?\b|^use of uninitialized value|: warning: /i;
@@ -58,11 +61,11 @@ function findError(lines: readonly LogLine[]): LogLine | undefined {
   return lines.find((line) => isError(line) && isSpecific(line));
 }
 
-/** Finds the last line with a failure keyword before the first explicit error. */
+/** Finds the first line with a failure keyword before any explicit error. Later lines are its consequences. */
 function findHint(lines: readonly LogLine[]): LogLine | undefined {
   const error = lines.findIndex(isError);
   const before = error === -1 ? lines : lines.slice(0, error);
-  return before.findLast((line) => line.weight === 'HINT' && isSpecific(line));
+  return before.find((line) => line.weight === 'HINT' && isSpecific(line));
 }
 
 function isError({ weight }: LogLine): boolean {

@@ -13,6 +13,34 @@ const noPipe =
 const scan = "Problem found while scanning volumes - can't migrate VM - check log";
 const copyFailed = "clone failed: copy failed: command '/usr/bin/qemu-img convert -p -n' failed: exit code 1";
 
+const quota =
+  'cannot receive new filesystem stream: destination rpool/data/vm-90013-disk-0 space quota exceeded.';
+const startFailed = 'start failed: QEMU exited with code 1';
+
+/** Returns the recorded log of a failed ZFS migration, with `cause` in place of the line about the quota. */
+function buildZfsLog(...cause: string[]): string[] {
+  const failed =
+    "storage migration for 'local-zfs:vm-90013-disk-0' to storage 'local-zfs' failed - command 'set -o pipefail && pvesm export local-zfs:vm-90013-disk-0 zfs - -with-snapshots 0 -snapshot __migration__ | /usr/bin/ssh -e none -o 'BatchMode=yes' -o 'HostKeyAlias=pve1' -o 'UserKnownHostsFile=/etc/pve/nodes/pve1/ssh_known_hosts' -o 'GlobalKnownHostsFile=none' root@10.77.0.11 -- pvesm import local-zfs:vm-90013-disk-0 zfs - -with-snapshots 0 -snapshot __migration__ -delete-snapshot __migration__ -allow-rename 1' failed: exit code 1";
+  return [
+    "2026-12-26 06:24:03 starting migration of VM 90013 to node 'pve1' (10.77.0.11)",
+    "2026-12-26 06:24:04 found local disk 'local-zfs:vm-90013-disk-0' (attached)",
+    '2026-12-26 06:24:04 copying local disk images',
+    '2026-12-26 06:24:06 full send of rpool/data/vm-90013-disk-0@__migration__ estimated size is 5.10M',
+    '2026-12-26 06:24:06 total estimated size is 5.10M',
+    '2026-12-26 06:24:07 TIME        SENT   SNAPSHOT rpool/data/vm-90013-disk-0@__migration__',
+    '2026-12-26 06:24:08 06:24:08   2.12M   rpool/data/vm-90013-disk-0@__migration__',
+    '2026-12-26 06:24:09 06:24:09   3.11M   rpool/data/vm-90013-disk-0@__migration__',
+    ...cause.map((line) => `2026-12-26 06:24:09 ${line}`),
+    "2026-12-26 06:24:10 cannot open 'rpool/data/vm-90013-disk-0': dataset does not exist",
+    "2026-12-26 06:24:10 command 'zfs recv -F -x encryption -- rpool/data/vm-90013-disk-0' failed: exit code 1",
+    'send/receive failed, cleaning up snapshot(s)..',
+    `2026-12-26 06:24:12 ERROR: ${failed}`,
+    '2026-12-26 06:24:12 aborting phase 1 - cleanup resources',
+    `2026-12-26 06:24:12 ERROR: migration aborted (duration 00:00:10): ${failed}`,
+    'TASK ERROR: migration aborted',
+  ];
+}
+
 /** Exit status, log, expected reason and code. Cases are recorded or taken from user reports. */
 const cases: Readonly<Record<string, readonly [string, readonly string[], string, string]>> = {
   'a storage whose thin pool is gone': [
@@ -143,6 +171,32 @@ const cases: Readonly<Record<string, readonly [string, readonly string[], string
     "can't lock file '/var/lock/qemu-server/lock-170.conf' - got timeout",
     'LOCK_TIMEOUT',
   ],
+  'a ZFS quota followed by the error of the cleanup (recorded)': [
+    'migration aborted',
+    buildZfsLog(quota),
+    quota,
+    'STORAGE_FULL',
+  ],
+  'a CPU type that the host cannot run': [
+    startFailed,
+    [
+      "kvm: warning: host doesn't support requested feature: CPUID.07H:EBX.avx2 [bit 5]",
+      "kvm: Host doesn't support requested features",
+      `TASK ERROR: ${startFailed}`,
+    ],
+    "kvm: Host doesn't support requested features",
+    'TASK_FAILED',
+  ],
+  'a missing bridge followed by the error of QEMU': [
+    startFailed,
+    [
+      "bridge 'vmbr1' does not exist",
+      'kvm: -netdev type=tap,id=net0: network script /usr/libexec/qemu-server/pve-bridge failed with status 512',
+    ],
+    "bridge 'vmbr1' does not exist",
+    'TASK_FAILED',
+  ],
+  'a start that failed without explanation': [startFailed, [], startFailed, 'TASK_FAILED'],
   'an empty log': ['migration aborted', [], 'migration aborted', 'MIGRATION_ABORTED'],
 };
 
@@ -153,6 +207,20 @@ test.each(Object.entries(cases))(
     expect(classifyExitStatus(exitStatus, log).code).toBe(code);
   },
 );
+
+test.each([
+  [[]],
+  [['cannot receive: failed to read from stream']],
+  [['cannot receive new filesystem stream: checksum mismatch or incomplete stream']],
+  [["invalid option 'U'", 'cannot receive: failed to read from stream']],
+])('a ZFS migration that fails on the sending side with %j is retryable', (cause) => {
+  const log = buildZfsLog(...cause);
+  expect(findFailureReason('migration aborted', log)).toContain(cause[0] ?? 'pvesm export');
+  expect(classifyExitStatus('migration aborted', log)).toEqual({
+    code: 'MIGRATION_ABORTED',
+    retryable: 'safe',
+  });
+});
 
 test('findFailureReason strips progress output, control characters and Perl source locations', () => {
   const line =

@@ -103,8 +103,9 @@ type PlanLine = PlanView['lines'][number];
  * Formats the copies, removals and blocked placements in a plan, followed by the cluster's other problems.
  * If `all` is set, also lists synced and excluded placements.
  */
-export function describePlan(plan: PlanView, problems: readonly Problem[], all = false): Block[] {
+export function describePlan(plan: PlanView, recorded: readonly Problem[], all = false): Block[] {
   if (plan.errorCode !== null && plan.lines.length === 0) return [];
+  const problems = recorded.filter((problem) => !isExcluded(problem, plan));
   const requested = plan.lines.filter((line) => line.reasonCode !== 'NOT_REQUESTED');
   const visible = requested.filter((line) => (all ? !isBlockedOrFailed(line) : needsCopy(line)));
   const current = selectProblems(problems, plan.clusterId);
@@ -122,6 +123,14 @@ export function describePlan(plan: PlanView, problems: readonly Problem[], all =
     ...describePolicyWarnings(plan.warnings),
     ...describeProblems(omitPlanned(current, plan)),
   ];
+}
+
+/** Until a run has recorded that the policy excludes a new template, its replicas count as missing. */
+function isExcluded({ code, clusterId, vmid, node }: Problem, plan: PlanView): boolean {
+  if (code !== 'REPLICA_MISSING' || clusterId !== plan.clusterId) return false;
+  return plan.lines.some(
+    (line) => line.state === 'EXCLUDED' && line.sourceVmid === vmid && line.targetNode === node,
+  );
 }
 
 /** Omits the problems that the plan's own output already explains. */

@@ -131,6 +131,6 @@ async function findAclPath(
   if (missing.length === 0) return `/vms/${vmid}`;
   throw new ClassError(
     'PRIVILEGE_MISSING',
-    `${prefix}: the Proxmox account lacks ${missing.join(', ')}. Grant the privileges (hub doctor shows the command).`,
+    `${prefix}: the Proxmox account lacks ${missing.join(', ')}. Grant the privileges (see docs/installation.md#additional-privileges).`,
   );
 }

@@ -6,6 +6,7 @@ import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { shutDownGuest, startGuest, stopGuest } from '../../../proxmox/endpoints/guest-tasks.ts';
 import { isProxmoxError, type ProxmoxError } from '../../../proxmox/errors.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
+import { findFailureReason } from '../../../proxmox/tasks/failure-reason.ts';
 import { waitForTask } from '../../../proxmox/tasks/polling.ts';
 import type { Store } from '../../../store/store.ts';
 import { findLiveClass, getRetryingClient, type ClassContext } from '../context.ts';
@@ -104,7 +105,7 @@ function describeError({ code, message }: ProxmoxError): Omit<PowerResult, 'mach
   if (code !== 'FORBIDDEN') return { outcome: 'FAILED', message };
   return {
     outcome: 'FAILED',
-    message: `The Proxmox account lacks ${requiredTo.startGuests}. Grant the privilege (hub doctor shows the command).`,
+    message: `The Proxmox account lacks ${requiredTo.startGuests}. Grant the privilege (see docs/installation.md#additional-privileges).`,
   };
 }
 
@@ -119,5 +120,5 @@ async function awaitResult(
   if (task === undefined || task.outcome === 'unknown') return result;
   return isSuccess(task)
     ? { machine, outcome: 'DONE' }
-    : { machine, outcome: 'FAILED', message: task.exitStatus };
+    : { machine, outcome: 'FAILED', message: findFailureReason(task.exitStatus, task.logTail) };
 }

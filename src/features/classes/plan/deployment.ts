@@ -259,7 +259,7 @@ export function listPrivilegeWarnings(
   if (!spec.start || create.length === 0 || !lacksGuestPrivilege(cluster, requiredTo.startGuests, location))
     return [];
   return [
-    `The student VMs will be created but not started, because the Proxmox account lacks ${requiredTo.startGuests}. Grant the privilege (hub doctor shows the command).`,
+    `The student VMs will be created but not started, because the Proxmox account lacks ${requiredTo.startGuests}. Grant the privilege (see docs/installation.md#additional-privileges).`,
   ];
 }
 

@@ -12,6 +12,8 @@ export interface PrivilegeRequirement {
   readonly purpose: string;
   /** Whether replication works without the privileges. */
   readonly optional?: boolean;
+  /** Whether to suggest no commands, because only a feature that may never be used needs the privileges. */
+  readonly mentionOnly?: boolean;
 }
 
 export interface RequirementInput {
@@ -52,7 +54,9 @@ export function listRequirements(input: RequirementInput): PrivilegeRequirement[
       path: input.pool === undefined ? '/vms' : `/pool/${input.pool}`,
       privileges: [...new Set([...classPrivileges, ...(input.studentAccess ?? [])])],
       below: true,
-      purpose: 'starting, snapshotting, resetting and assigning student VMs',
+      purpose:
+        'starting, snapshotting, resetting and assigning student VMs (for classes, see docs/installation.md#additional-privileges)',
+      mentionOnly: true,
       optional: true,
     },
   ];

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { ClusterConfig } from '../../../config/config.ts';
 import { formatTokenId, getAccountUser, parseToken, type TokenId } from '../../../lib/account.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
@@ -45,7 +46,7 @@ export function checkPrivileges(input: PrivilegeCheckInput): DoctorCheck[] {
       level: requirement.optional ? 'warn' : 'fail',
       subject: 'privileges',
       message: `${missing} missing on ${requirement.path}${below}: needed for ${requirement.purpose}`,
-      commands: buildGrantCommands(requirement, input),
+      commands: requirement.mentionOnly ? [] : buildGrantCommands(requirement, input),
     };
   });
   if (checks.every((check) => check.level !== 'fail'))
@@ -195,6 +196,10 @@ function buildGrantCommands(requirement: PrivilegeRequirement, input: PrivilegeC
   if (held.users === undefined) return grantUserAndToken(requirement, { user, token }, input);
   const userLacks = findMissingPrivileges(requirement, held.users).length > 0;
   const users = { user, held: held.users };
+  // A token that mirrors its user probably has `privsep 0`. If it does not, the next diagnosis shows that.
+  const mirrorsUser =
+    listGrantedPrivileges(held.users, '/').length > 0 && isDeepStrictEqual(held.users, held.effective);
+  if (mirrorsUser) return grantUser(requirement, users, input);
   return [
     ...(userLacks ? grantUser(requirement, users, input) : []),
     ...grantToken(requirement, { token, users, userLacks }, input),

@@ -45,7 +45,7 @@ export function findTemplateExclusion(
   if (policy.mode !== 'ON_DEMAND' || isRequested) return undefined;
   return {
     code: 'ON_DEMAND',
-    message: 'The policy is set to on-demand replication. Use the replicate mutation to request a copy',
+    message: `The policy copies templates only on demand. Request a copy with: hub replicate run --vmid ${template.vmid}`,
   };
 }
 

@@ -156,6 +156,17 @@ describe('checkPrivileges', () => {
     expect(checks.map((check) => check.level)).toEqual(['ok', 'warn', 'warn']);
   });
 
+  it('suggests no commands for the privileges that only classes need', () => {
+    const checks = runCheck(hold(rolePrivileges), hold(rolePrivileges));
+    expect(checks).toMatchObject([{ level: 'ok' }, { level: 'warn', commands: [] }]);
+  });
+
+  it('grants nothing to a token that has exactly the privileges of its user', () => {
+    const commands = runCheck(without('Sys.Audit'), without('Sys.Audit'))[0]?.commands?.join();
+    expect(commands).toContain('-user');
+    expect(commands).not.toContain('-token');
+  });
+
   it('treats a privilege on /vms as missing if it does not propagate to child paths', () => {
     const vms = requirements.find((requirement) => requirement.path === '/vms');
     if (!vms) throw new Error('no requirement on /vms');
