@@ -18,6 +18,23 @@ describe('status reporting', { timeout: 120_000 }, () => {
     );
   });
 
+  it.each([{ mode: 'ON_DEMAND' }, { templates: { exclude: { vmids: [9000] } } }])(
+    'plans no pending replica for a new template under the policy %j',
+    async (policy) => {
+      const lab = await openScenario('one', { policy });
+      expect((await lab.hub('replicate', 'plan')).stdout).not.toContain('pending');
+    },
+  );
+
+  it('names the template in the command that replaces an outdated on-demand replica', async () => {
+    const lab = await openScenario('one', { policy: { mode: 'ON_DEMAND' } });
+    await lab.hub('replicate', 'run', '--vmid', '9000');
+    await lab.delete(9000);
+    await lab.add(9000, 'debian-1.0.0');
+    await lab.hub('scan');
+    expect((await lab.hub('status')).stdout).toContain('hub replicate run --cluster lab --vmid 9000');
+  });
+
   it('counts blocked transfers until their link is removed', async () => {
     const lab = await openScenario('link-options', { links: [labToEdge] });
     await lab.delete(9002);

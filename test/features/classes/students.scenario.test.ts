@@ -170,7 +170,10 @@ describe('power actions', () => {
   it('continue after a VM fails to start', async () => {
     const { classId, first } = await deploy('Anna\nBen');
     await configure(first, { net0: 'virtio=BC:24:11:00:00:02,bridge=gone' });
-    expect(await power({ classId, action: 'START' })).toEqual(['FAILED', 'DONE']);
+    expect(await room.drive(room.classes.setPower({ classId, action: 'START' }))).toMatchObject([
+      { outcome: 'FAILED', message: "bridge 'gone' does not exist" },
+      { outcome: 'DONE' },
+    ]);
   });
 
   it('stop but do not start VMs on a node in maintenance', async () => {

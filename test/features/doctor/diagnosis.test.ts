@@ -108,11 +108,12 @@ it.each(['storage-full', 'metadata-full'] as const)('reports a thin pool with th
   expect(await readLevels()).toEqual(['fail']);
 });
 
-it('grants the privileges that the student role has on the installed version', async () => {
+it('names the privileges that the student role has on the installed version', async () => {
   const acl = [grant('/', 'TemplateHub'), grantToken('/', 'TemplateHub')];
   const lab = new Lab(buildCluster({ version: '9.2.11', roles: [readmeRole], acl }));
-  await followAll(lab);
-  expect(await listPrivileges(lab)).toContain(`${tokenId} /vms VM.GuestAgent.Audit`);
+  expect(await diagnose(lab)).toContainEqual(
+    expect.objectContaining({ message: expect.stringContaining('VM.GuestAgent.Audit'), commands: [] }),
+  );
 });
 
 /** Runs every suggested `pveum` command verbatim. */

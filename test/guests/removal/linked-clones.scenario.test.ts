@@ -74,3 +74,28 @@ test('an offline node prevents the search for linked clones only on shared stora
     await expect(environment.drive(search(9500))).rejects.toMatchObject({ code: 'NODE_UNREACHABLE' });
   }
 });
+
+test.each([
+  ['qemu', 'scsi0'],
+  ['lxc', 'rootfs'],
+] as const)(
+  'a linked clone does not keep a %s template on LVM-thin from being removed',
+  async (type, key) => {
+    const world = buildWorld();
+    const [cluster] = world.clusters;
+    const disks = [{ key, storage: 'thin', size: '1G' }];
+    cluster?.storages?.push({ id: 'thin', type: 'lvmthin', content: ['images', 'rootdir'] });
+    cluster?.guests?.push({ vmid: 9100, type, node: 'pve1', template: true, disks });
+    const environment = await createTestEnvironment({ world });
+    onTestFinished(() => environment.close());
+    const server = environment.boot();
+    await cloneLinked(environment, server, 9100);
+
+    const client = server.clients.get(clusterId);
+    const guest = client && (await environment.drive(inspectVmid(client, 9100)));
+    if (!client || guest?.state !== 'present') throw new Error('no template');
+    expect(await environment.drive(inspectVmid(client, linkedVmid))).toMatchObject({ state: 'present' });
+    for (const find of [findLinkedClones, findClonesOfOriginal])
+      expect(await environment.drive(find({ client }, guest))).toEqual([]);
+  },
+);

@@ -99,7 +99,6 @@ describe('checkPrivileges', () => {
     expect(role).toContain('VM.PowerMgmt');
     expect(grants.filter((command) => command.startsWith('pveum acl'))).toEqual([
       "pveum acl modify /sdn/zones/localnetwork -user 'hub@pve' -role TemplateHub-sdn-zones-localnetwork-more",
-      "pveum acl modify / -token 'hub@pve!main' -role TemplateHub",
     ]);
     expect(runCheck(lacking, without())[0]?.commands?.join()).not.toContain('-user');
   });
