@@ -5,7 +5,12 @@ import { createClassService, type ClassService } from '../../../src/features/cla
 import { addAclEntry } from '../../../src/proxmox/endpoints/access.ts';
 import { updateGuestConfig } from '../../../src/proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../../src/proxmox/errors.ts';
-import { buildWorld, clusterId, machine } from '../../features/replication/support/small-world.ts';
+import {
+  buildWorld,
+  clusterId,
+  machine,
+  type LocalStorage,
+} from '../../features/replication/support/small-world.ts';
 import type { TestEnvironment, TestServer } from '../../support/environment/environment.ts';
 import {
   auditClasses,
@@ -24,8 +29,12 @@ const silent = { info: () => undefined, warn: () => undefined };
  * Builds a scenario with two similarly named classes from one original on two nodes. The first class is
  * deployed and two student VMs are reset. The second is deployed and then deleted.
  */
-export function classesScenario({ shared = false }: { shared?: boolean } = {}): Scenario {
+export function classesScenario(
+  storage: LocalStorage,
+  { shared = false }: { shared?: boolean } = {},
+): Scenario {
   const world = buildWorld({
+    storage,
     nodes: 2,
     local: shared ? 0 : 1,
     shared: shared ? 1 : 0,

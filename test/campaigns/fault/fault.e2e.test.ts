@@ -13,8 +13,8 @@ const nothing = { duplicates: 0, orphans: 0, lost: 0, foreignDeleted: 0 };
 test('replication completes despite a server crash and frequent request failures', async () => {
   const plan = await planRuns({ scenario: 'replication', runs: 330, seed: 11, share: 0.2 });
   const inProcess = plan.runs.filter(({ kind }) => kind === 'in-process');
-  // Test every tenth kill point. `npm run fault` tests all of them.
-  const chosen = inProcess.filter((_, index) => index % 10 === 0);
+  // Test every eleventh kill point, which alternates between the storages. `npm run fault` tests all of them.
+  const chosen = inProcess.filter((_, index) => index % 11 === 0);
   const reports: RunReport[] = [];
   for (const run of chosen) reports.push(await executePlannedRun(run));
   const failed = reports.filter(({ clean }) => !clean);
@@ -26,7 +26,7 @@ test('a new server process finishes the work of a process that was killed by SIG
   const common = { kind: 'process', scenario: 'replication', share: 0.1 } as const;
   const reports = await Promise.all([
     executePlannedRun({ ...common, seed: 1, killAfterMs: 900 }),
-    executePlannedRun({ ...common, seed: 2, killAfterMs: 1800 }),
+    executePlannedRun({ ...common, scenario: 'replication-zfs', seed: 2, killAfterMs: 1800 }),
   ]);
   expect(reports.map(({ clean, error }) => ({ clean, error }))).toEqual(
     reports.map(() => ({ clean: true, error: undefined })),

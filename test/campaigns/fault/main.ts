@@ -113,6 +113,10 @@ const covered = new Set(aims).size;
 printLine(
   `scenario ${campaign ?? names.join(' and ')}, seed ${seed}: ${chosen.length} runs, ${processes} of them killed processes, ${chosen.filter(({ kind }) => kind === 'source').length} disrupted a source`,
 );
+if (names.length > 0) {
+  const used = Map.groupBy(chosen, (run) => ('scenario' in run ? run.scenario : run.kind));
+  printLine([...used].map(([name, { length }]) => `${name}: ${length} runs`).join(', '));
+}
 printLine(`${covered} of ${plan.sites.length} await sites are targeted by a kill`);
 
 const reports: RunReport[] = [];

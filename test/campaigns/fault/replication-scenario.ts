@@ -1,5 +1,10 @@
 import type { ReplicationRequest } from '../../../src/features/replication/types.ts';
-import { buildWorld, clusterId, machine } from '../../features/replication/support/small-world.ts';
+import {
+  buildWorld,
+  clusterId,
+  machine,
+  type LocalStorage,
+} from '../../features/replication/support/small-world.ts';
 import type { TestServer } from '../../support/environment/environment.ts';
 import { audit } from './support/audit.ts';
 import { injectedErrors } from './support/injector.ts';
@@ -11,12 +16,20 @@ const mebibyte = 1024 ** 2;
  * Builds a two-node scenario with one local and one shared template. One of the unmanaged VMs has the name of
  * a replica.
  */
-export function replicationScenario(): Scenario {
+export function replicationScenario(storage: LocalStorage): Scenario {
   const impostor = machine(201, 'pve2', 'template-9000-replica');
   const foreign = [machine(200, 'pve1'), impostor];
   return {
     name: 'replication',
-    world: buildWorld({ nodes: 2, local: 1, shared: 1, bytes: 40 * mebibyte, cloudinit: true, foreign }),
+    world: buildWorld({
+      storage,
+      nodes: 2,
+      local: 1,
+      shared: 1,
+      bytes: 40 * mebibyte,
+      cloudinit: true,
+      foreign,
+    }),
     submit: async ({ replicator }) => {
       const requests = await findInjectedRejections(replicator);
       const runs = await replicator.request({ trigger: 'COMMAND' });

@@ -7,7 +7,7 @@ import { findBuild, listNamesakes, rank, readVersion, recordApproval, type Build
 import { runRemedies } from './remedies.ts';
 import type { Session } from './session.ts';
 import { poolFills, runWithFullPool } from './thin-pools.ts';
-import { dayMs, firstVmids, intendedRules, labLocations, storage, type Guest, type Rules } from './world.ts';
+import { dayMs, firstVmids, intendedRules, labLocations, type Guest, type Rules } from './world.ts';
 
 /** `choice` selects the action's target. An action without a target does nothing, so every sequence is valid. */
 type Action = (session: Session, choice: number) => Promise<void>;
@@ -74,11 +74,14 @@ const proxmoxActions = {
     return session.edit(guest, { ciuser: 'edited' });
   }),
   'delete-copy': choose(listCopies, (session, guest) => session.remove(guest)),
-  'detach-disk': choose(listCopies, (session, guest) => session.edit(guest, { scsi0: null })),
+  'detach-disk': choose(listCopies, (session, guest) => {
+    session.detached.add(guest.config['scsi0']?.split(',')[0]);
+    return session.edit(guest, { scsi0: null });
+  }),
   'lose-disk': choose(listCopies, (session, { clusterId, node, config }) => {
     const name = config['scsi0']?.split(/[:,]/)[1] ?? '';
     session.log?.(`  delete the volume ${name} on ${node}`);
-    return session.change(clusterId, { do: 'remove-volume', storage, node, name });
+    return session.change(clusterId, { do: 'remove-volume', storage: session.storage, node, name });
   }),
   /** Restores the backup of a copy under a trusted VMID. */
   'restore-copy': choose(listCopies, async (session, guest) => {

@@ -7,6 +7,7 @@ test.each([
   ['a class is not cloned from a guest with a forged marker', 'forge-marker replay-marker deploy-class'],
   ['changed settings reach every node despite a crash', 'edit-original:2 edit-copy crash:20'],
   ['a copy into a full thin pool is not served', 'fill-pool:0 fill-pool:3 fill-pool:4 fill-pool:5'],
+  ['a crash on ZFS leaves nothing behind', 'zfs build crash:20 run'],
   ['a lost database and a mistyped rule delete nothing', 'lose-database mistype-rules:1 run wait'],
   ['UEFI templates keep their builds after a migration and a rescan', 'migrate-original run rescan rescan:1'],
   ['a version that exists only in the link target is not READY', 'delete-original:2'],

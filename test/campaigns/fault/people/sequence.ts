@@ -1,12 +1,15 @@
 import fc from 'fast-check';
+import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
+import type { StockStorage } from '../../../support/stock-storages.ts';
 import { cleanupCommandPattern, runCommand } from '../support/administrator.ts';
+import { findOrphanedVolumes, isManaged } from '../support/audit.ts';
 import { actions, confirmRestoredStable, promote } from './actions.ts';
 import { createModel } from './model.ts';
 import type { Violation } from './oracle.ts';
 import { Session, type Log, type Snapshot } from './session.ts';
 import { buildWorld, describeGuest, locations } from './world.ts';
 
-/** Actions in the form `name` or `name:choice`. */
+/** Actions in the form `name` or `name:choice`. A leading `zfs` selects ZFS instead of LVM-thin. */
 export type Sequence = string[];
 
 export interface SequenceReport {
@@ -40,11 +43,13 @@ export function generateSequences({ runs, seed }: { runs: number; seed: number }
     weight: weights[name] ?? 1,
   }));
   const action = fc.tuple(fc.oneof(...names), fc.nat(59)).map((parts) => parts.join(':'));
-  return fc.sample(fc.array(action, { minLength: 6, maxLength: 12 }), {
-    numRuns: runs,
-    seed,
-    unbiased: true,
-  });
+  return fc
+    .sample(fc.array(action, { minLength: 6, maxLength: 12 }), {
+      numRuns: runs,
+      seed,
+      unbiased: true,
+    })
+    .map((sequence, index) => (index % 2 === 0 ? sequence : ['zfs', ...sequence]));
 }
 
 /** Removes actions from a failing sequence for as long as `fails` holds. */
@@ -66,15 +71,17 @@ export async function shrinkSequence(
   return counterexample?.[0] ?? sequence;
 }
 
-let initialState: Promise<Snapshot> | undefined;
+const initialStates: Partial<Record<StockStorage, Promise<Snapshot>>> = {};
 
 /** Executes a sequence up to its first violation. If there is none, checks that the installation converges. */
 export async function executeSequence(sequence: Sequence, log?: Log): Promise<SequenceReport> {
-  const session = new Session(await (initialState ??= createInitialState()), log);
+  const isZfs = sequence[0] === 'zfs';
+  const storage = isZfs ? 'local-zfs' : 'local-lvm';
+  const session = new Session(await (initialStates[storage] ??= createInitialState(storage)), log);
   const { violations } = session.oracle;
   try {
     await session.hub.start();
-    for (const item of sequence) {
+    for (const item of sequence.slice(isZfs ? 1 : 0)) {
       const [name = '', choice = '0'] = item.split(':');
       const action = actionsByName.get(name);
       if (!action)
@@ -94,8 +101,8 @@ export async function executeSequence(sequence: Sequence, log?: Log): Promise<Se
 }
 
 /** Replicates a template outside the family and three versions, of which the oldest is `stable`. */
-async function createInitialState(): Promise<Snapshot> {
-  const session = new Session({ world: await buildWorld(), model: createModel() });
+async function createInitialState(storage: StockStorage): Promise<Snapshot> {
+  const session = new Session({ world: await buildWorld(storage), storage, model: createModel() });
   const { hub, model, simulator, clock, oracle } = session;
   try {
     await hub.start();
@@ -112,7 +119,7 @@ async function createInitialState(): Promise<Snapshot> {
     await clock.advance(60_000);
     for (const cluster of ['lab', 'edge']) await simulator.control({ do: 'broadcast', cluster });
     await actions['back-up-database'](session);
-    return { world: simulator.snapshot(), model, files: await hub.readFiles(), now: clock.now() };
+    return { world: simulator.snapshot(), storage, model, files: await hub.readFiles(), now: clock.now() };
   } finally {
     await hub.close();
   }
@@ -143,8 +150,30 @@ async function converge(session: Session): Promise<boolean> {
     defects = await oracle.listDefects();
   }
   if (!latest || model.stable !== latest.image) defects.push('the latest build was not promoted');
+  defects.push(...(await listLeftovers(session)));
   for (const defect of defects) oracle.report('not_converged', defect);
   return defects.length === 0;
+}
+
+/** Lists the temporary clones and unused volumes that Template Hub left behind without reporting them. */
+async function listLeftovers({ simulator, oracle, guests, detached }: Session): Promise<string[]> {
+  const problems = await oracle.listProblems();
+  const clones = guests
+    .filter((guest) => !guest.template && isManaged(guest))
+    .filter(({ config, vmid }) => !parseMarker(config['description'], vmid)?.classId)
+    .filter(
+      (guest) =>
+        !problems.some(({ clusterId, vmid }) => clusterId === guest.clusterId && vmid === guest.vmid),
+    )
+    .map(describeGuest);
+  const volumes = simulator.state().clusters.flatMap((cluster) =>
+    findOrphanedVolumes(cluster, {
+      volumes: cluster.volumes.filter(
+        ({ volid }) => detached.has(volid) || problems.some(({ message }) => message?.includes(volid)),
+      ),
+    }),
+  );
+  return [...clones, ...volumes].map((leftover) => `${leftover} was left behind`);
 }
 
 /** Runs the commands that the status recommends for stale locks, which only root can remove. */

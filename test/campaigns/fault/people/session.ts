@@ -3,15 +3,17 @@ import type { RawRequest } from '../../../../src/simulator/http/message.ts';
 import { createSimulator, type Simulator } from '../../../../src/simulator/simulator.ts';
 import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
+import type { StockStorage } from '../../../support/stock-storages.ts';
 import { outageMs, SourceDisruptor, type Disruption } from '../sources/disruption.ts';
 import { Hub, type DatabaseFiles } from './hub.ts';
 import { checkRemoval, type Model } from './model.ts';
 import { Oracle } from './oracle.ts';
-import { describeGuest, firstVmids, listGuests, storage, type Guest, type Location } from './world.ts';
+import { describeGuest, firstVmids, listGuests, type Guest, type Location } from './world.ts';
 
 /** The state from which a session starts. */
 export interface Snapshot {
   readonly world: WorldInput;
+  readonly storage: StockStorage;
   readonly model: Model;
   readonly files?: DatabaseFiles;
   /** Epoch milliseconds. */
@@ -29,6 +31,7 @@ interface TemplateSpec extends Location {
 
 /** The simulator, the installation and the model for one sequence, with the operations that actions share. */
 export class Session {
+  readonly storage: StockStorage;
   readonly clock: ManualClock;
   readonly simulator: Simulator;
   readonly hub: Hub;
@@ -37,13 +40,16 @@ export class Session {
   readonly log: Log | undefined;
   /** Lets an action change a cluster just before Proxmox handles a request. */
   beforeRequest: ((request: RawRequest) => Promise<void>) | undefined;
+  /** The volumes that people have detached, which are not Template Hub's leftovers. */
+  readonly detached = new Set<string | undefined>();
   #hasUnscannedChanges = false;
   #disruptor: SourceDisruptor | undefined;
 
-  constructor({ world, model, files, now }: Snapshot, log?: Log) {
+  constructor({ world, storage, model, files, now }: Snapshot, log?: Log) {
     // The seed differs from that of the session that took the snapshot, so that UUIDs do not repeat.
     const random = createRandom(model.serial + 1);
     const clock = new ManualClock(now);
+    this.storage = storage;
     this.log = log;
     this.clock = clock;
     this.model = structuredClone(model);
@@ -101,6 +107,7 @@ export class Session {
       smbios1: `uuid=00000000-0000-4000-8000-${String(this.nextSerial()).padStart(12, '0')}`,
       ...overrides,
     };
+    const { storage } = this;
     const disks = [{ key: 'scsi0', storage, size: '4M', data: '1M', image }];
     const efiDisk = { key: 'efidisk0', storage, size: '4M', data: '528K', options: 'efitype=4m' };
     this.log?.(`  add ${name} (${vmid} on ${node}, ${image})`);

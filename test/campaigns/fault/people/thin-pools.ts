@@ -1,6 +1,6 @@
 import { cleanupCommandPattern, runCommand } from '../support/administrator.ts';
 import type { Session } from './session.ts';
-import { locations, storage } from './world.ts';
+import { locations } from './world.ts';
 
 /** The requests that write a disk, each combined with the part of the pool that runs out. */
 export const poolFills = ['clone', 'migrate', 'remote_migrate'].flatMap((request) =>
@@ -20,7 +20,7 @@ export async function runWithFullPool(
   session: Session,
   { request, part }: (typeof poolFills)[number],
 ): Promise<void> {
-  const { simulator } = session;
+  const { simulator, storage } = session;
   let filled: (typeof locations)[number][] = [];
   session.beforeRequest = async ({ method, path, body }) => {
     if (method !== 'POST' || !path.endsWith(`/${request}`) || filled.length > 0) return;

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import type { Simulator } from '../../../../src/simulator/simulator.ts';
 import type { GuestState } from '../../../../src/simulator/state.ts';
 import { readWorld, type WorldInput } from '../../../../src/simulator/world/schema.ts';
+import { listStockStorages, stockVersion, type StockStorage } from '../../../support/stock-storages.ts';
 
 /**
  * Originals are built in `lab`, and a link sends the family's originals to `edge`. Four nodes are the minimum
@@ -22,7 +23,6 @@ export interface Location {
 }
 
 export const labLocations = locations.filter(({ clusterId }) => clusterId === 'lab');
-export const storage = 'local-lvm';
 export const dayMs = 86_400_000;
 
 /** The hostile user gets the lowest VMIDs, because lookups prefer them. Only the administrator's are trusted. */
@@ -38,12 +38,14 @@ export const intendedRules: Rules = { family: 'debian', keep: 2 };
 
 const fingerprint = Array.from({ length: 32 }, () => 'AB').join(':');
 
-/** Builds two empty clusters with the documented roles. */
-export async function buildWorld(): Promise<WorldInput> {
+/** Builds two empty stock clusters with the documented roles. */
+export async function buildWorld(storage: StockStorage): Promise<WorldInput> {
   const { clusters } = await readWorld(join(import.meta.dirname, '../../../field/worlds/link.yaml'));
   return {
     clusters: clusters.map((cluster) => ({
       ...cluster,
+      version: stockVersion,
+      storages: listStockStorages(storage),
       guests: [],
       nodes: locations
         .filter(({ clusterId }) => clusterId === cluster.id)

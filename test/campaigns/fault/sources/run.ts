@@ -50,7 +50,7 @@ export async function runSourceFault(run: SourceRun): Promise<FaultRunResult> {
   let requests = 0;
   let changed: GuestState | undefined;
   const environment: TestEnvironment = await createTestEnvironment({
-    ...(await prepare()),
+    ...(await prepare(run.seed % 2 === 0 ? 'local-lvm' : 'local-zfs')),
     seed: run.seed,
     intervals: { pollMs: 30_000 },
     injectFaults: (transport) => (request) => disruptor.intercept(request, () => transport(request)),

@@ -8,12 +8,13 @@ import {
   type EnvironmentOptions,
   type TestServer,
 } from '../../../support/environment/environment.ts';
+import type { StockStorage } from '../../../support/stock-storages.ts';
 
 /** Work that spreads one template to enough nodes that copies become sources. */
 interface Workload {
   /** The cluster in which the template spreads. */
   readonly cluster: string;
-  prepare(): Promise<EnvironmentOptions>;
+  prepare(storage: StockStorage): Promise<EnvironmentOptions>;
   /** Submits the remaining work. */
   submit(server: TestServer, environment: TestEnvironment): Promise<unknown>;
   /** Selects the guests of which every node must have exactly one in the end. */
@@ -31,12 +32,15 @@ export const workloads = {
   replication: {
     ...replicate,
     cluster: clusterId,
-    prepare: () => Promise.resolve({ world: buildWorld({ nodes, shared: 0, bytes }) }),
+    prepare: (storage) => Promise.resolve({ world: buildWorld({ storage, nodes, shared: 0, bytes }) }),
   },
   classes: {
     cluster: clusterId,
-    prepare: () =>
-      Promise.resolve({ world: buildWorld({ nodes, shared: 0, bytes }), policy: { mode: 'ON_DEMAND' } }),
+    prepare: (storage) =>
+      Promise.resolve({
+        world: buildWorld({ storage, nodes, shared: 0, bytes }),
+        policy: { mode: 'ON_DEMAND' },
+      }),
     submit: deployClass,
     isResult: ({ name }) => /^Linux-\d+$/.test(name),
   },

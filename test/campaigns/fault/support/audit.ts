@@ -98,16 +98,18 @@ export function isManaged({ config }: GuestState): boolean {
   return findMarkers(description).length > 0 || description.includes('qmclone temporary file');
 }
 
-/** Lists new volumes that no guest configuration references. */
-export function findOrphanedVolumes(last: ClusterState, first: ClusterState): string[] {
-  const existing = new Set(first.volumes.map(({ volid }) => volid));
+/** Lists new volumes that no guest on their node uses. A detached volume is unused. */
+export function findOrphanedVolumes(last: ClusterState, first: Pick<ClusterState, 'volumes'>): string[] {
+  const existing = new Set(first.volumes.map(({ volid, node }) => `${volid} ${node}`));
   return last.volumes
-    .filter(({ volid }) => !existing.has(volid))
+    .filter(({ volid, node }) => !existing.has(`${volid} ${node}`))
     .filter(({ volid, vmid, node }) => {
       const owner = last.guests.find(
         (guest) => guest.vmid === vmid && (node === undefined || guest.node === node),
       );
-      return owner === undefined || !Object.values(owner.config).some((value) => value.startsWith(volid));
+      return !Object.entries(owner?.config ?? {}).some(
+        ([key, value]) => !key.startsWith('unused') && value.split(',')[0] === volid,
+      );
     })
     .map(({ volid, node }) => `volume ${volid} on ${node ?? 'shared storage'}`);
 }

@@ -3,7 +3,7 @@ import type { SimulatorRequest, SimulatorResponse } from '../../../../src/simula
 import type { SimulatorState } from '../../../../src/simulator/state.ts';
 import type { Store } from '../../../../src/store/store.ts';
 
-/** A full clone and its outcome. */
+/** A copy and its outcome. */
 interface Copy {
   readonly source: number;
   readonly vmid: number;
@@ -21,7 +21,7 @@ interface Copy {
 }
 
 /**
- * Tracks full clones from the requests that the simulator receives. A copy that is abandoned without an
+ * Tracks copies from the requests that the simulator receives. A copy that is abandoned without an
  * injected fault was rejected. Repeating it before the cluster changes counts as wasted bytes.
  */
 export class CopyTracker {
@@ -83,13 +83,14 @@ export class CopyTracker {
   }
 
   #begin(source: number, form: URLSearchParams): void {
-    if (form.get('full') === '0') return;
     const cluster = this.#state().clusters[0];
     const volumes = cluster?.volumes.filter((volume) => volume.vmid === source) ?? [];
     const bytes = volumes.reduce((sum, { data }) => sum + data, 0);
     const vmid = Number(form.get('newid'));
     const target = form.get('target') ?? '';
-    const token = parseMarker(form.get('description') ?? undefined, vmid)?.token;
+    const { kind, token } = parseMarker(form.get('description') ?? undefined, vmid) ?? {};
+    // A linked clone moves data only if it is migrated, which a class VM never is.
+    if (form.get('full') === '0' && kind !== 'replica' && kind !== 'class-base') return;
     const copy = { source, vmid, token, bytes, target, epoch: this.#epoch };
     this.#copies.push({ ...copy, isExcused: false, state: 'running' });
   }

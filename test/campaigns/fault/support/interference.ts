@@ -5,6 +5,8 @@ import type { ControlStepInput } from '../../../../src/simulator/control/schema.
 import { ControlError } from '../../../../src/simulator/errors.ts';
 import type { Simulator } from '../../../../src/simulator/simulator.ts';
 import type { ClusterState, GuestState } from '../../../../src/simulator/state.ts';
+import { findKind } from '../../../../src/simulator/storage/kinds.ts';
+import { formatVolumeName } from '../../../../src/simulator/storage/volume-names.ts';
 import type { World } from '../../../../src/simulator/world/schema.ts';
 import { user } from '../../../features/replication/support/small-world.ts';
 import { isManaged } from './audit.ts';
@@ -125,7 +127,7 @@ const confining: ReadonlySet<string> = new Set(['serial device', 'mapped device'
 type Steps = Omit<Interference, 'name'>;
 
 const kinds: Readonly<Record<string, (situation: Situation) => Steps | undefined>> = {
-  'hook script': (situation) => changeOriginal(situation, 'hookscript', 'data:snippets/hook.pl'),
+  'hook script': (situation) => changeOriginal(situation, 'hookscript', 'nas:snippets/hook.pl'),
   'usb device': (situation) => changeOriginal(situation, 'usb0', 'host=046d:c52b'),
   'serial device': (situation) => changeOriginal(situation, 'serial0', '/dev/ttyS0'),
   'mapped device': (situation) => changeOriginal(situation, 'hostpci0', 'mapping=gpu'),
@@ -169,8 +171,15 @@ function putUnderHa({ cluster, random }: Situation): Steps | undefined {
   return { begin: [{ do: 'set-guest', vmid, ha: 'started' }], end: [{ do: 'set-guest', vmid, ha: null }] };
 }
 
+function pickImageStorage({ storages }: Situation['definition'], random: Random) {
+  return pick(
+    storages.filter(({ content }) => content.includes('images')),
+    random,
+  );
+}
+
 function switchContentOff({ definition, random }: Situation): Steps | undefined {
-  const storage = pick(definition.storages, random);
+  const storage = pickImageStorage(definition, random);
   if (!storage) return undefined;
   return {
     begin: [{ do: 'set-storage', storage: { ...storage, content: ['iso'] } }],
@@ -180,20 +189,26 @@ function switchContentOff({ definition, random }: Situation): Steps | undefined 
 
 /** Leaves an orphaned cloud-init volume for each of the next three free VMIDs. */
 function leaveVolumes({ cluster, definition, random }: Situation): Steps | undefined {
-  const storage = pick(definition.storages, random);
+  const storage = pickImageStorage(definition, random);
   if (!storage) return undefined;
   const taken = new Set(cluster.guests.map(({ vmid }) => vmid));
   const free = Array.from({ length: 100 }, (_, index) => 100 + index).filter((vmid) => !taken.has(vmid));
   const nodes = storage.type === 'nfs' ? [undefined] : definition.nodes.map(({ name }) => name);
+  const format = findKind(storage.type).layout === 'file' ? 'qcow2' : 'raw';
   const volumes = free
     .slice(0, 3)
     .flatMap((vmid) =>
-      nodes.map((node) => ({ storage: storage.id, node, name: `${vmid}/vm-${vmid}-cloudinit.qcow2`, vmid })),
+      nodes.map((node) => ({
+        storage: storage.id,
+        node,
+        name: formatVolumeName(storage.type, { vmid, suffix: 'cloudinit', format }),
+        vmid,
+      })),
     );
   const existing = new Set(cluster.volumes.map(({ volid }) => volid));
   const fresh = volumes.filter(({ name }) => !existing.has(`${storage.id}:${name}`));
   return {
-    begin: fresh.map((volume) => ({ do: 'add-volume', volume: { ...volume, format: 'qcow2', size: '4M' } })),
+    begin: fresh.map((volume) => ({ do: 'add-volume', volume: { ...volume, format, size: '4M' } })),
     end: fresh.map(({ storage: id, name, node }) => ({ do: 'remove-volume', storage: id, name, node })),
   };
 }

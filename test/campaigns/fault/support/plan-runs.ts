@@ -2,7 +2,7 @@ import { createRandom } from '../../../features/replication/support/random.ts';
 import type { KillPoint } from '../../../support/environment/server-lifetime.ts';
 import type { BuildRun } from '../builds/run.ts';
 import type { LinkRun } from '../links/link-run.ts';
-import { findScenario } from '../scenarios.ts';
+import { findScenario, listVariants } from '../scenarios.ts';
 import type { SourceRun } from '../sources/run.ts';
 import { runInProcess } from './run-in-process.ts';
 import { sampleEvenly } from './sampling.ts';
@@ -37,19 +37,29 @@ const processLifeMs = 4_000;
 
 /**
  * Plans runs that kill real processes at random times, then one in-process run per await site. The remaining
- * runs use random kill points, and every third of them kills twice.
+ * runs use random kill points, and every third of them kills twice. Runs alternate between the storages.
  */
 export async function planRuns({ scenario, runs, seed, share }: PlanOptions): Promise<RunPlan> {
   const random = createRandom(seed);
-  const { sites, points } = await findAwaitSites(scenario, seed);
+  const variants: Variant[] = [];
+  for (const name of listVariants(scenario)) variants.push(await findAwaitSites(name, seed));
+  const sites = [...new Set(variants.flatMap((variant) => variant.sites))];
   const processes = Math.min(maxProcesses, Math.ceil(runs / 10));
-  const chosen = sampleEvenly(sites, runs - processes);
+  // Even a short campaign must reach the code that only one storage uses.
+  const specific = sampleEvenly(
+    sites.filter((site) => variants.some((variant) => !variant.sites.includes(site))),
+    Math.floor((runs - processes) / 3),
+  );
+  const others = sites.filter((site) => !specific.includes(site));
+  const chosen = [...specific, ...sampleEvenly(others, runs - processes - specific.length)];
   const planned = Array.from({ length: runs }, (_, index): PlannedRun => {
-    const common = { scenario, share, seed: seed * 100_000 + index };
+    const site = chosen[index - processes];
+    const suitable = variants.filter((variant) => site === undefined || variant.sites.includes(site));
+    const { name = scenario, points = 0 } = suitable[index % suitable.length] ?? {};
+    const common = { scenario: name, share, seed: seed * 100_000 + index };
     if (index < processes) {
       return { kind: 'process', ...common, killAfterMs: Math.floor(random() * processLifeMs) };
     }
-    const site = chosen[index - processes];
     if (site !== undefined) return { kind: 'in-process', ...common, killAt: [{ site }] };
     const anywhere = () => ({ point: 1 + Math.floor(random() * points) });
     return {
@@ -63,15 +73,23 @@ export async function planRuns({ scenario, runs, seed, share }: PlanOptions): Pr
 
 /** Plans runs in which two servers share a database and a cluster. */
 export function planTwoServers({ scenario, runs, seed }: Omit<PlanOptions, 'share'>): PlannedRun[] {
+  const variants = listVariants(scenario);
   return Array.from({ length: runs }, (_, index) => ({
     kind: 'two-servers',
-    scenario,
+    scenario: variants[index % variants.length] ?? scenario,
     seed: seed * 100_000 + index,
   }));
 }
 
+interface Variant {
+  name: string;
+  sites: string[];
+  /** Number of kill points. */
+  points: number;
+}
+
 /** Discovers the await sites in a run without faults. */
-async function findAwaitSites(scenario: string, seed: number): Promise<{ sites: string[]; points: number }> {
+async function findAwaitSites(scenario: string, seed: number): Promise<Variant> {
   const seen: string[][] = [];
   const { points } = await runInProcess({
     scenario: findScenario(scenario),
@@ -83,5 +101,5 @@ async function findAwaitSites(scenario: string, seed: number): Promise<{ sites: 
       seen.push(lifetime.sites);
     },
   });
-  return { sites: [...new Set(seen[0] ?? [])], points: points.length };
+  return { name: scenario, sites: [...new Set(seen[0] ?? [])], points: points.length };
 }

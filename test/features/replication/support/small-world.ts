@@ -1,10 +1,15 @@
 import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
+import { listStockStorages, stockVersion, type StockStorage } from '../../../support/stock-storages.ts';
 
 const gibibyte = 1024 ** 3;
 
 type GuestInput = NonNullable<NonNullable<WorldInput['clusters'][number]['guests']>[number]>;
 
+/** A stock installation's storage, or the directory `data` with qcow2 disks on Proxmox VE 8. */
+export type LocalStorage = StockStorage | 'data';
+
 export interface SmallWorld {
+  storage?: LocalStorage;
   nodes?: number;
   /** Number of templates on local storage, distributed round-robin across the nodes. */
   local?: number;
@@ -26,6 +31,7 @@ export const password = 'correct horse';
  * Builds cluster `lab` with local templates from VMID 9000, shared templates from 9500, and unmanaged VM 200.
  */
 export function buildWorld({
+  storage = 'data',
   nodes = 3,
   local = 1,
   shared = 1,
@@ -36,27 +42,38 @@ export function buildWorld({
   const names = Array.from({ length: nodes }, (_, index) => `pve${index + 1}`);
   const nodeFor = (index: number) => names[index % names.length] ?? 'pve1';
   const locals = Array.from({ length: local }, (_, index) =>
-    buildTemplate(9000 + index, nodeFor(index), { storage: 'data', bytes, cloudinit }),
+    buildTemplate(9000 + index, nodeFor(index), { storage, bytes, cloudinit }),
   );
   const shareds = Array.from({ length: shared }, (_, index) =>
     buildTemplate(9500 + index, nodeFor(index), { storage: 'nas', bytes, cloudinit }),
   );
-  const others = foreign ?? [machine(200, nodeFor(0))];
+  const others = (foreign ?? [machine(200, nodeFor(0))]).map((guest) => moveLocalDisks(guest, storage));
+  const total = 4000 * gibibyte;
   return {
     clusters: [
       {
         id: clusterId,
         name: clusterId,
+        ...(storage !== 'data' && { version: stockVersion }),
         nodes: names.map((name) => ({ name })),
         storages: [
-          { id: 'data', type: 'dir', content: ['images'], total: 4000 * gibibyte },
-          { id: 'nas', type: 'nfs', content: ['images'], total: 4000 * gibibyte },
+          ...(storage === 'data'
+            ? [{ id: storage, type: 'dir' as const, content: ['images'], total }]
+            : listStockStorages(storage, total)),
+          { id: 'nas', type: 'nfs', content: ['images'], total },
         ],
         users: [{ id: user, password }],
         acl: [{ path: '/', type: 'user', id: user, role: 'Administrator' }],
         guests: [...locals, ...shareds, ...others],
       },
     ],
+  };
+}
+
+function moveLocalDisks(guest: GuestInput, storage: LocalStorage): GuestInput {
+  return {
+    ...guest,
+    disks: guest.disks?.map((disk) => (disk.storage === 'data' ? { ...disk, storage } : disk)),
   };
 }
 
@@ -70,6 +87,7 @@ export function buildTemplate(
     cloudinit = false,
   }: { storage: string; bytes: number; size?: number; cloudinit?: boolean },
 ): GuestInput {
+  const format = storage === 'local-lvm' || storage === 'local-zfs' ? 'raw' : 'qcow2';
   const generated = { key: 'ide2', storage, size: 4 * 1024 ** 2, cloudinit: true };
   return {
     vmid,
@@ -77,14 +95,12 @@ export function buildTemplate(
     name: `template-${vmid}`,
     template: true,
     config: identity(vmid),
-    disks: [{ key: 'scsi0', storage, size, data: bytes, format: 'qcow2' }, ...(cloudinit ? [generated] : [])],
+    disks: [{ key: 'scsi0', storage, size, data: bytes, format }, ...(cloudinit ? [generated] : [])],
   };
 }
 
 export function machine(vmid: number, node: string, name = `machine-${vmid}`): GuestInput {
-  const disks = [
-    { key: 'scsi0', storage: 'data', size: gibibyte, data: gibibyte / 4, format: 'qcow2' as const },
-  ];
+  const disks = [{ key: 'scsi0', storage: 'data', size: gibibyte, data: gibibyte / 4 }];
   return { vmid, node, name, config: identity(vmid), disks };
 }
 
