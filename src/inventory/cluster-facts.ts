@@ -1,7 +1,8 @@
+import { isOlderVersion } from '../lib/compare.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { getPermissions, readPrivileges, type Permissions } from '../proxmox/endpoints/access.ts';
 import { listMappings, listNodesInMaintenance } from '../proxmox/endpoints/cluster.ts';
-import { listBridges, listMachineVersions } from '../proxmox/endpoints/nodes.ts';
+import { getVersion, listBridges, listCpuFlags, listMachineVersions } from '../proxmox/endpoints/nodes.ts';
 import { listStorageContent, listStorageDefinitions } from '../proxmox/endpoints/storages.ts';
 import { isProxmoxError } from '../proxmox/errors.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
@@ -20,6 +21,10 @@ export interface ClusterFacts {
   files: ReadonlyMap<string, ReadonlySet<string>>;
   /** The supported QEMU machine versions by node. */
   machines: ReadonlyMap<string, ReadonlySet<string>>;
+  /** The CPU flags by node. */
+  cpuFlags: ReadonlyMap<string, ReadonlySet<string>>;
+  /** The Proxmox VE version. Read only if a privilege depends on it. */
+  version?: string;
   /** Storages that are confirmed not to exist. */
   missingStorages: ReadonlySet<string>;
   /** The nodes that provide each mapped device, keyed by mapping name (such as `pci/gpu`). */
@@ -44,6 +49,7 @@ export const unknownFacts: ClusterFacts = {
   bridges: new Map(),
   files: new Map(),
   machines: new Map(),
+  cpuFlags: new Map(),
   missingStorages: new Set(),
   mappings: new Map(),
   privileges: new Map(),
@@ -65,8 +71,13 @@ export interface FactsRequest {
  * that cannot be fetched are omitted.
  */
 export async function readClusterFacts(request: FactsRequest): Promise<ClusterFacts> {
-  const { client, signal } = request;
+  const { client, guests, nodes, signal } = request;
   const queries = listFactQueries(request);
+  const askNodes = (isNeeded: (needs: HostRequirements) => unknown, list: typeof listCpuFlags) =>
+    collect(guests.some(({ needs }) => isNeeded(needs)) ? unique(nodes) : [], (node) =>
+      tryRequest(list(client, node, { signal }), signal),
+    );
+  const needsVersion = guests.flatMap(listClonePrivileges).some(({ since }) => since);
   const [bridges, files, missingStorages, mappings, privileges, permissions, maintenance] = await Promise.all(
     [
       collect(queries.bridges, (node) => tryRequest(listBridges(client, node, { signal }), signal)),
@@ -81,7 +92,9 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
   return {
     bridges,
     files,
-    machines: await readMachineVersions(request),
+    machines: await askNodes(({ machine }) => machine, listMachineVersions),
+    cpuFlags: await askNodes(({ cpu }) => cpu?.flags.length, listCpuFlags),
+    version: needsVersion ? (await tryRequest(getVersion(client, { signal }), signal))?.version : undefined,
     missingStorages,
     mappings,
     privileges,
@@ -107,16 +120,6 @@ async function collect(
 ): Promise<Map<string, ReadonlySet<string>>> {
   const results = await Promise.all(keys.map(async (key) => [key, await load(key)] as const));
   return new Map(results.flatMap(([key, names]) => (names ? [[key, new Set(names)] as const] : [])));
-}
-
-function readMachineVersions({
-  client,
-  guests,
-  nodes,
-  signal,
-}: FactsRequest): Promise<ClusterFacts['machines']> {
-  const queried = guests.some(({ needs }) => needs.machine) ? unique(nodes) : [];
-  return collect(queried, (node) => tryRequest(listMachineVersions(client, node, { signal }), signal));
 }
 
 async function listFiles(client: ProxmoxClient, key: string, signal?: AbortSignal): Promise<string[]> {
@@ -204,9 +207,16 @@ export interface ClonePrivilege {
   privilege: string;
   /** The resource that requires the privilege, for use in messages. */
   description: string;
+  /** The first Proxmox VE release that always checks the privilege, if older ones do not. */
+  since?: string;
 }
 
-/** Lists the extra privileges needed to clone a guest that uses mapped devices or the host's CD drive. */
+/** Returns whether a Proxmox VE version is known to check a privilege. */
+export function isEnforced({ since }: ClonePrivilege, version: string | undefined): boolean {
+  return since === undefined || (version !== undefined && !isOlderVersion(version, since));
+}
+
+/** Lists the extra privileges for cloning a guest with mapped devices, a custom CPU or the host's CD drive. */
 export function listClonePrivileges({ needs, disks }: GuestRequirements): ClonePrivilege[] {
   const devices = needs.devices.flatMap(({ key, mapping }) => {
     if (mapping === undefined) return [];
@@ -218,5 +228,9 @@ export function listClonePrivileges({ needs, disks }: GuestRequirements): CloneP
       ? [{ key: drive, path: '/', privilege: requiredTo.useHostDrive, description: "the host's CD drive" }]
       : [],
   );
-  return [...devices, ...drives];
+  const model = /^custom-(.+)/.exec(needs.cpu?.type ?? '')?.[1];
+  if (model === undefined) return [...devices, ...drives];
+  // The check arrived in qemu-server 9.1.15, so some installations of Proxmox VE 9.1 have it too.
+  const cpu = { key: 'cpu', path: `/mapping/cpu/${model}`, privilege: requiredTo.useMappings, since: '9.2' };
+  return [...devices, ...drives, { ...cpu, description: `the custom CPU model ${model}` }];
 }

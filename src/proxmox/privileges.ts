@@ -55,6 +55,7 @@ export const requiredTo = {
   addPoolMembers: 'Pool.Allocate',
   /** Does not exist before Proxmox VE 8. */
   useBridges: 'SDN.Use',
+  /** Also covers custom CPU models, on `/mapping/cpu/<model>`. */
   useMappings: 'Mapping.Use',
 
   /** On `/access/groups`. Either privilege is sufficient. */

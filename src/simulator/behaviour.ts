@@ -48,6 +48,8 @@ export interface Behaviour {
   readonly logsProgressInLines: boolean;
   /** Whether the HA status includes the watchdog state. */
   readonly reportsWatchdogs: boolean;
+  /** Whether cloning a VM with a custom CPU model requires Mapping.Use (qemu-server 9.1.15). */
+  readonly guardsCpuModels: boolean;
 }
 
 export type SchemaVersion = '7.4' | '8.4' | '9.1' | '9.2';
@@ -86,6 +88,7 @@ export function describeVersion(version: string): Behaviour {
     listsNoLog: at(9, 0),
     logsProgressInLines: at(9, 2),
     reportsWatchdogs: at(9, 2),
+    guardsCpuModels: at(9, 2),
   };
 }
 

@@ -1,5 +1,6 @@
 /** The rules that `checkNode` applies. Each one reports problems; `check.ts` decides what they mean for a purpose. */
 import {
+  isEnforced,
   listClonePrivileges,
   type ClusterFacts,
   type GuestRequirements,
@@ -93,6 +94,7 @@ export const findMissingPrivileges: Rule = ({ guest, source, facts: targetFacts 
   const cannotCreate = location && findPrivilegeBlocker(facts, location);
   if (cannotCreate) return [cannotCreate];
   return listClonePrivileges(guest)
+    .filter((required) => isEnforced(required, facts.version))
     .filter(({ path, privilege }) => facts.privileges.get(path)?.has(privilege) === false)
     .map(({ key, description, path, privilege }) => ({
       code: 'PRIVILEGE_MISSING',
@@ -198,6 +200,17 @@ export const findOldQemu: Rule = ({ guest, node, facts }) => {
   if (supported.some((version) => !isOlderVersion(version, machine.version))) return [];
   const message = `QEMU on node ${node} is too old for machine type ${machine.type} (machine)`;
   return [{ code: 'MACHINE_UNSUPPORTED', message }];
+};
+
+export const findMissingCpuFlags: Rule = ({ guest, node, facts }) => {
+  const cpu = guest?.needs.cpu;
+  const available = facts.cpuFlags.get(node);
+  // Every x86-64 CPU has SSE2, so a list without it proves nothing.
+  if (!cpu || !available?.has('sse2')) return [];
+  const missing = cpu.flags.filter((flag) => !available.has(flag));
+  if (missing.length === 0) return [];
+  const message = `The CPU of node ${node} lacks ${missing.join(', ')} for CPU type ${cpu.type} (cpu)`;
+  return [{ code: 'CPU_UNSUPPORTED', message }];
 };
 
 /** Determines whether a file on a storage is available to a node. */

@@ -5,6 +5,7 @@ import {
   findLostIso,
   findMaintenance,
   findMissingBridges,
+  findMissingCpuFlags,
   findMissingFiles,
   findMissingMappings,
   findMissingPrivileges,
@@ -45,6 +46,7 @@ const preconditions: readonly Precondition[] = [
   { find: findMissingFiles, copy: 'warn', transfer: 'warn', start: 'block', build: 'warn' },
   { find: findMissingMappings, copy: 'warn', transfer: 'warn', start: 'block', build: 'warn' },
   { find: findOldQemu, copy: 'warn', transfer: 'warn', start: 'block', build: 'warn' },
+  { find: findMissingCpuFlags, copy: 'warn', transfer: 'warn', start: 'block', build: 'block' },
 ];
 
 export interface NodeCheck {

@@ -15,6 +15,7 @@ export type ReasonCode =
   | 'SNIPPET_MISSING'
   | 'MAPPING_MISSING'
   | 'MACHINE_UNSUPPORTED'
+  | 'CPU_UNSUPPORTED'
   // Source
   | 'SOURCE_UNAVAILABLE'
   | 'SOURCE_LOCKED'

@@ -33,6 +33,15 @@ export async function getNodeUptime(
     .uptime;
 }
 
+const cpuFlagsResponse = z
+  .object({ cpuinfo: z.object({ flags: text }) })
+  .transform(({ cpuinfo }) => cpuinfo.flags.split(' '));
+
+/** Lists the flags of a node's CPU, as `/proc/cpuinfo` spells them. Requires Sys.Audit. */
+export function listCpuFlags(client: ProxmoxClient, node: string, options?: CallOptions): Promise<string[]> {
+  return client.call(get(buildPath('nodes', node, 'status'), cpuFlagsResponse, options));
+}
+
 const bridgesResponse = sortedListOf(
   z.object({ iface: text }).transform(({ iface }) => iface),
   (name) => name,

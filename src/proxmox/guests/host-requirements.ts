@@ -35,6 +35,8 @@ export interface HostRequirements {
   files: RequiredFile[];
   /** A pinned machine type, such as `pc-q35-10.0+pve1`, and the QEMU version that it needs, such as `10.0`. */
   machine?: { type: string; version: string };
+  /** The CPU type, and the host flags that it is known to need, as `/proc/cpuinfo` spells them. */
+  cpu?: { type: string; flags: string[] };
 }
 
 /** Extracts the host requirements from a guest configuration, sorted by option key. */
@@ -48,7 +50,31 @@ export function parseHostRequirements(
     networkDevices: lines.flatMap(readNetworkDevice),
     files: lines.flatMap(readFiles),
     machine: readMachine(options['machine']),
+    cpu: readCpu(options),
   };
+}
+
+/** The levels are those of the x86-64 psABI. Proxmox includes AES from v3 on. */
+const v2 = ['pni', 'popcnt', 'sse4_1', 'sse4_2', 'ssse3'];
+const v3 = [...v2, 'abm', 'aes', 'avx', 'avx2', 'bmi1', 'bmi2', 'f16c', 'fma', 'movbe', 'xsave'];
+const cpuTypeFlags = new Map([
+  ['x86-64-v2', v2],
+  ['x86-64-v2-AES', [...v2, 'aes']],
+  ['x86-64-v3', v3],
+  ['x86-64-v4', [...v3, 'avx512bw', 'avx512cd', 'avx512dq', 'avx512f', 'avx512vl']],
+]);
+
+function readCpu({ cpu, kvm }: Readonly<Record<string, string>>): HostRequirements['cpu'] {
+  const properties = parseProperties(cpu ?? '', 'cputype');
+  const type = properties.get('cputype');
+  if (type === undefined) return undefined;
+  // QEMU tolerates missing flags for an emulated CPU and for the type `host`.
+  if (kvm === '0' || type === 'host') return { type, flags: [] };
+  const changes = properties.get('flags')?.split(';') ?? [];
+  // A VM can enable other flags too, but `/proc/cpuinfo` does not reliably show those.
+  const added = ['aes', 'pdpe1gb'].filter((flag) => changes.includes(`+${flag}`));
+  const flags = new Set([...(cpuTypeFlags.get(type) ?? []), ...added]);
+  return { type, flags: [...flags].filter((flag) => !changes.includes(`-${flag}`)) };
 }
 
 function readMachine(value = ''): HostRequirements['machine'] {

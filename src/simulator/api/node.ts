@@ -1,3 +1,4 @@
+import { listCpuFlags } from '../guests/cpu.ts';
 import { X509Certificate } from 'node:crypto';
 import type { ApiCall, Handlers } from './call.ts';
 
@@ -64,7 +65,7 @@ function getStatus({ cluster, node: name }: ApiCall): object {
       mhz: '2400.000',
       hvm: '1',
       user_hz: 100,
-      flags: 'fpu vme de pse',
+      flags: listCpuFlags().filter((flag) => !node.missingCpuFlags.includes(flag)).join(' '),
     },
     idle: 0,
     wait: 0,

@@ -9,6 +9,7 @@ import { measureData } from '../storage/copy.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { requireVolume } from '../storage/volumes.ts';
 import { applyPending } from './config-change.ts';
+import { needsCpuFlag } from './cpu.ts';
 import { requireUnlocked, withGuestLock } from './guest-lock.ts';
 import { type HostDevice, hasMapping, listHostDevices } from './host-devices.ts';
 import { applySeed } from './seed-boot.ts';
@@ -93,6 +94,15 @@ function checkStart(call: StorageCall, guest: Guest): void {
   if (call.cluster.behaviour.readsBridgeSize) requireReadableBridges(call, guest);
   for (const volume of listStartVolumes(guest)) requireVolume(call, volume);
   connectNics(call, guest);
+  checkCpu(call, guest);
+}
+
+function checkCpu({ cluster, node, worker }: StorageCall, { config }: Guest): void {
+  const missing = cluster.requireNode(node).missingCpuFlags.filter((flag) => needsCpuFlag(config, flag));
+  if (missing.length === 0) return;
+  for (const flag of missing) worker.log(`kvm: warning: host doesn't support requested feature: ${flag}`);
+  worker.log("kvm: Host doesn't support requested features");
+  throw serverError('start failed: QEMU exited with code 1');
 }
 
 /** Generates the cloud-init drive's content. Throws if a custom snippet is missing or is not a snippet. */

@@ -181,6 +181,9 @@ export function checkCopiedDevices(access: GuestAccess, config: ReadonlyMap<stri
   const source = parseProperties(config.get('rng0') ?? '', 'source').get('source');
   if (source === '/dev/hwrng')
     requirePrivilege(access.cluster, access.identity, '/mapping/hwrng', 'Mapping.Use');
+  const model = /(?:^|cputype=)custom-([^,]+)/.exec(config.get('cpu') ?? '')?.[1];
+  if (model !== undefined && access.cluster.behaviour.guardsCpuModels)
+    requirePrivilege(access.cluster, access.identity, `/mapping/cpu/${model}`, 'Mapping.Use');
 }
 
 function checkUsb(access: GuestAccess, device: HostDevice): void {

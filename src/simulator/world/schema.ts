@@ -67,6 +67,8 @@ export const nodeSchema = z.object({
   bridges: z.array(z.string()).default(['vmbr0']),
   /** Addresses of the PCI devices available for passthrough, such as `0000:01:00.0`. */
   pci: z.array(z.string()).default([]),
+  /** The flags that the node's CPU lacks, as `/proc/cpuinfo` spells them. By default it supports x86-64-v4. */
+  missingCpuFlags: z.array(z.string()).default([]),
   /** Whether the node is in HA maintenance mode. */
   maintenance: z.boolean().default(false),
 });

@@ -119,21 +119,27 @@ function placeOnNode(node: string, cluster: TargetCluster, input: PlacementInput
       "The template would be outside the cluster's trust rule, so it could not be replicated. Set source.pool or source.vmidRange to a trusted pool or VMID range",
     );
   const placement = { node, disks, imports, seeds, ...location };
-  const { blockers, warnings } = checkNode(cluster, {
-    node,
-    purpose: 'build',
-    guest: getBuildRequirements(source),
-  });
+  const guest = getBuildRequirements(source);
+  const { blockers, warnings } = checkNode(cluster, { node, purpose: 'build', guest });
+  const olderCpus = observation.nodes
+    .filter(({ name }) => name !== node && !findNodeExclusion(policy, name))
+    .flatMap(({ name }) => checkNode(cluster, { node: name, purpose: 'copy', guest }).warnings)
+    .filter(({ code }) => code === 'CPU_UNSUPPORTED');
   const checks = [
     ...blockers.map((reason) => toCheck('fail', reason)),
-    ...warnings.map((reason) => toCheck('warn', reason)),
+    ...[...warnings, ...olderCpus].map((reason) => toCheck('warn', reason)),
   ];
   return checkSpace(placement, input) ?? { placement, checks };
 }
 
+const advice: Partial<Record<Reason['code'], string>> = {
+  BRIDGE_MISSING: `, or the account lacks ${requiredTo.useBridges} on it. Grant that privilege, or set source.options.net0 to "virtio,bridge=<name>"`,
+  CPU_UNSUPPORTED:
+    ', so the VM cannot start there. Set source.options.cpu to an older type if the image supports one',
+};
+
 function toCheck(level: BuildCheck['level'], { code, message }: Reason): BuildCheck {
-  const advice = `, or the account lacks ${requiredTo.useBridges} on it. Grant that privilege, or set source.options.net0 to "virtio,bridge=<name>"`;
-  return { level, code, message: code === 'BRIDGE_MISSING' ? message + advice : message };
+  return { level, code, message: message + (advice[code] ?? '') };
 }
 
 /** Returns whether a storage holds only staging files, so that Datastore.Allocate on it endangers no disk or backup. */

@@ -2,7 +2,7 @@
  * Predicts which options the target of a transfer rejects. The target sets every option with the link's token, and
  * does so only after it has received all disks. A migration within a cluster has no such check.
  */
-import { listClonePrivileges } from '../../../inventory/cluster-facts.ts';
+import { isEnforced, listClonePrivileges } from '../../../inventory/cluster-facts.ts';
 import { isOlderVersion } from '../../../lib/compare.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
@@ -87,6 +87,6 @@ function listOptionPrivileges(
     ...disks
       .filter(({ cdrom }) => cdrom)
       .map(({ drive }) => ({ key: drive, path: '/vms', privilege: requiredTo.setCdDrives })),
-    ...listClonePrivileges({ needs, disks: [] }),
+    ...listClonePrivileges({ needs, disks: [] }).filter((required) => isEnforced(required, version)),
   ].filter(({ key }) => key in settings);
 }

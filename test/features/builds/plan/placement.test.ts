@@ -12,11 +12,15 @@ const observation = {
 };
 const maintenance = new Set(['pve1']);
 const bridges = new Map([['pve1', new Set(['lan'])]]);
+const cpuFlags = new Map([['pve1', new Set(['sse2', 'pni', 'popcnt', 'sse4_1', 'sse4_2', 'ssse3'])]]);
+const noAes = { code: 'CPU_UNSUPPORTED', message: expect.stringMatching(/pve1 lacks aes .*options\.cpu/) };
 
 test.each<[string, Partial<ClusterFacts>, string | undefined, object]>([
   ['uses the first node', {}, undefined, { placement: { node: 'pve1' }, checks: [] }],
   ['skips a node in maintenance', { maintenance }, undefined, { placement: { node: 'pve2' } }],
   ['skips a node without the bridge', { bridges }, undefined, { placement: { node: 'pve2' }, checks: [] }],
+  ['skips an old CPU and warns', { cpuFlags }, undefined, { placement: { node: 'pve2' }, checks: [{ level: 'warn', ...noAes }] }],
+  ['fails if its node has an old CPU', { cpuFlags }, 'pve1', { checks: [{ level: 'fail', ...noAes }] }],
   ['fails if its node is in maintenance', { maintenance }, 'pve1', { failure: { code: 'NODE_UNAVAILABLE' } }],
   [
     'fails if its node lacks the bridge',

@@ -90,6 +90,7 @@ const facts: fc.Arbitrary<ClusterFacts> = fc
       optionalEntry('pve1/local', new Set(['local:snippets/hook.pl'])),
       optionalEntry('pve3/local', new Set<string>()),
     ),
+    cpuFlags: fc.constant(new Map<string, Set<string>>()),
     machines: fc.constant(new Map<string, Set<string>>()),
     missingStorages: fc.constantFrom(new Set<string>(), new Set(['oldnfs'])),
     mappings: someNodes.chain((list) => optionalEntry('pci/gpu', new Set(list))),
