@@ -42,6 +42,8 @@ export interface ObservedStorage {
   type: string;
   shared: boolean;
   content: string[];
+  /** Whether Proxmox allows linked clones. Asked only for a type that is unknown and holds a template. */
+  canLink?: boolean;
   /** Whether the node can reach the storage and reports current statistics for it. */
   active: boolean;
   /** Capacity in bytes. */

@@ -131,7 +131,7 @@ function describeScanFailure({ failure }: ClusterObservation): DoctorCheck {
 async function diagnosePrivileges(context: DiagnosisContext): Promise<DoctorCheck[]> {
   const { cluster, client, version, policy, definitions, observation } = context;
   const images = listImageStorages('value' in definitions ? definitions.value : []);
-  const special = client.isRoot ? [] : listTemplateRequirements(observation.templates);
+  const special = client.isRoot ? [] : listTemplateRequirements(observation.templates, version);
   const general = listRequirements({
     version,
     storages: images.map(({ storage }) => storage),

@@ -3,6 +3,7 @@ import type { ObservedNode, ObservedStorage } from '../../inventory/observation.
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
+import { isFileStorage } from '../../proxmox/storage-types.ts';
 import { blockedBy, type Reason } from './reasons.ts';
 import type { SpaceUse } from './space.ts';
 import {
@@ -10,7 +11,6 @@ import {
   canMigrateVolume,
   getStorageKey,
   getVolumeFormat,
-  isFileStorage,
   type StorageMap,
   type VolumeFormat,
 } from './storage.ts';

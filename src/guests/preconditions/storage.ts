@@ -2,6 +2,7 @@ import type { ObservedStorage } from '../../inventory/observation.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
+import { getLinkedCloneSupport, isFileStorage } from '../../proxmox/storage-types.ts';
 import type { Reason } from './reasons.ts';
 
 /** A cluster's storages, indexed by node and name. */
@@ -48,7 +49,7 @@ export function findStorageBlockers(map: StorageMap, node: string, request: Disk
       const message = `Storage ${name} is unavailable on node ${node} or does not accept guest disks`;
       return [{ code: 'STORAGE_UNAVAILABLE', message }];
     }
-    if (!request.linkedClones || supportsLinkedClones(storage.type)) return [];
+    if (!request.linkedClones || supportsLinkedClones(storage)) return [];
     const message = `Storage ${name} (${storage.type}) on node ${node} does not support linked clones`;
     return [{ code: 'STORAGE_CANNOT_HOLD_BASES', message }];
   });
@@ -69,27 +70,12 @@ function byFreeSpace(a: ObservedStorage, b: ObservedStorage): number {
 
 export type VolumeFormat = 'raw' | 'qcow2' | 'vmdk' | 'subvol';
 
-const fileTypes = new Set(['dir', 'nfs', 'cifs']);
 const blockTypes = new Set(['lvmthin', 'lvm', 'btrfs', 'rbd']);
 const thinTypes = new Set(['dir', 'nfs', 'cifs', 'btrfs', 'lvmthin', 'rbd']);
-const snapshotTypes = new Set(['btrfs', 'lvmthin', 'zfspool', 'zfs', 'rbd']);
-const fullCloneOnlyTypes = new Set(['lvm', 'iscsi', 'iscsidirect']);
 
-/** Returns whether a storage type supports linked clones of a guest kind, or undefined for an unknown type. */
-export function getLinkedCloneSupport(type: string, kind: GuestKind): boolean | undefined {
-  if (fileTypes.has(type) || type === 'glusterfs') return kind === 'qemu';
-  if (fullCloneOnlyTypes.has(type)) return false;
-  return snapshotTypes.has(type) ? true : undefined;
-}
-
-/** Returns whether a storage type supports linked clones of VMs. Unknown types are assumed to support them. */
-export function supportsLinkedClones(type: string): boolean {
-  return getLinkedCloneSupport(type, 'qemu') ?? true;
-}
-
-/** Returns whether a storage type stores images as files and therefore supports every image format. */
-export function isFileStorage(type: string): boolean {
-  return fileTypes.has(type);
+/** Returns whether a storage supports linked clones of VMs. A plugin does, unless Proxmox has denied it. */
+export function supportsLinkedClones({ type, canLink }: Pick<ObservedStorage, 'type' | 'canLink'>): boolean {
+  return getLinkedCloneSupport(type, 'qemu') ?? canLink ?? true;
 }
 
 /**
@@ -123,7 +109,7 @@ export interface VolumeMigration {
 export function canMigrateVolume({ from, format, to }: VolumeMigration): boolean {
   if (from === 'zfspool' || to === 'zfspool') return from === to;
   if (format === 'subvol') return from === to;
-  if (format !== 'raw') return fileTypes.has(from) && fileTypes.has(to);
-  if (fileTypes.has(from) || blockTypes.has(from)) return fileTypes.has(to) || blockTypes.has(to);
+  if (format !== 'raw') return isFileStorage(from) && isFileStorage(to);
+  if (isFileStorage(from) || blockTypes.has(from)) return isFileStorage(to) || blockTypes.has(to);
   return from === to;
 }

@@ -18,10 +18,18 @@ export interface TemplateCache {
   taken: Set<number>;
   /** The Proxmox version of each online node, and when it was fetched (in epoch milliseconds). */
   versions: Map<string, { version: string; readAt: number }>;
+  /** The feature check's answer for each storage plugin, and the configuration digest of the template asked. */
+  plugins: Map<string, { digest: string; canLink: boolean }>;
 }
 
 export function createTemplateCache(): TemplateCache {
-  return { guests: new GuestCache(), free: new Set(), taken: new Set(), versions: new Map() };
+  return {
+    guests: new GuestCache(),
+    free: new Set(),
+    taken: new Set(),
+    versions: new Map(),
+    plugins: new Map(),
+  };
 }
 
 /** Fingerprints a guest's entry in the resource list to detect changes. The pool is ignored. */

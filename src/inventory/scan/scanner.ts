@@ -15,6 +15,7 @@ import type { TemplateCache } from './cache.ts';
 import { findConnectionFailure, listCluster, requestStatus, type ClusterLists } from './cluster-lists.ts';
 import { findFreeVmids, readGuests, type GuestReadResult } from './guests.ts';
 import { observeNodes, observeStorages, readNodeVersions } from './nodes.ts';
+import { checkStoragePlugins } from './plugins.ts';
 import { checkTemplateVolumes } from './volumes.ts';
 
 /** A template in the database that is not marked MISSING. */
@@ -62,7 +63,7 @@ export async function observeCluster(options: ObserveOptions): Promise<ClusterOb
         await observeGuests(options, { at, lists, resources: lists.resources }),
         options,
       );
-      return { ...observation, trust: options.trust };
+      return { ...(await checkStoragePlugins(observation, options)), trust: options.trust };
     } finally {
       cache.guests.pack();
     }

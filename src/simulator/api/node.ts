@@ -1,5 +1,5 @@
-import { listCpuFlags } from '../guests/cpu.ts';
 import { X509Certificate } from 'node:crypto';
+import { listCpuFlags } from '../guests/cpu.ts';
 import type { ApiCall, Handlers } from './call.ts';
 
 export const nodeHandlers: Handlers = {
@@ -65,7 +65,9 @@ function getStatus({ cluster, node: name }: ApiCall): object {
       mhz: '2400.000',
       hvm: '1',
       user_hz: 100,
-      flags: listCpuFlags().filter((flag) => !node.missingCpuFlags.includes(flag)).join(' '),
+      flags: listCpuFlags()
+        .filter((flag) => !node.missingCpuFlags.includes(flag))
+        .join(' '),
     },
     idle: 0,
     wait: 0,

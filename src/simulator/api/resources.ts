@@ -127,7 +127,7 @@ export function describeStorage(
     type: 'storage',
     storage: storage.id,
     node,
-    plugintype: storage.type,
+    plugintype: storage.plugin ?? storage.type,
     status: hasMetrics ? 'available' : 'unknown',
     shared: storage.shared ? 1 : 0,
     content: cluster.order.shuffle(storage.content).join(','),

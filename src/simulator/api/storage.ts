@@ -64,7 +64,7 @@ function digestDefinitions(cluster: ApiCall['cluster']): string {
 function describeDefinition(cluster: ApiCall['cluster'], storage: Storage, digest: string): object {
   return {
     storage: storage.id,
-    type: storage.type,
+    type: storage.plugin ?? storage.type,
     content: cluster.order.shuffle(storage.content).join(','),
     digest,
     ...(storage.path === undefined ? {} : { path: storage.path }),
@@ -119,7 +119,7 @@ function describeState({ cluster, node }: ApiCall, storage: Storage): Record<str
     : { total: 0, used: 0, available: 0 };
   return {
     storage: storage.id,
-    type: storage.type,
+    type: storage.plugin ?? storage.type,
     content: cluster.order.shuffle(storage.content).join(','),
     shared: storage.shared ? 1 : 0,
     enabled: isUsable(storage, node) ? 1 : 0,

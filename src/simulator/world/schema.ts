@@ -78,6 +78,8 @@ export const storageTypes = ['dir', 'nfs', 'cifs', 'lvmthin', 'lvm', 'zfspool', 
 export const storageSchema = z.object({
   id: z.string().regex(/^[A-Za-z][A-Za-z0-9_.-]*[A-Za-z0-9]$/),
   type: z.enum(storageTypes),
+  /** The type that the API reports, such as `drbd`, for a plugin that behaves like `type`. */
+  plugin: z.string().optional(),
   path: z.string().optional(),
   /** Whether all nodes share the storage. NFS, CIFS and RBD storages are always shared. */
   shared: z.boolean().default(false),

@@ -40,7 +40,10 @@ const net = { net0: 'virtio,bridge=vmbr1' };
 const gpu = { hostpci0: 'mapping=gpu' };
 const unmapped = { config: gpu, facts: { mappings: index('pci/gpu', 'pve1') } };
 const oldCpu = { cpuFlags: index('pve2', 'sse2', 'pni', 'popcnt', 'sse4_1', 'sse4_2', 'ssse3') };
-const customCpu = (version?: string) => ({ config: { cpu: 'custom-lab,flags=+aes' }, facts: { version, privileges: index('/mapping/cpu/lab') } });
+const customCpu = (version?: string) => ({
+  config: { cpu: 'custom-lab,flags=+aes' },
+  facts: { version, privileges: index('/mapping/cpu/lab') },
+});
 const stays = { migrates: false };
 const purposes = ['copy', 'transfer', 'start', 'build'] as const;
 
@@ -117,7 +120,14 @@ const table: [string, Situation, ReasonCode, string][] = [
     'MACHINE_UNSUPPORTED',
     'warn warn block warn',
   ],
-  ...['x86-64-v2-AES', 'cputype=x86-64-v3', 'x86-64-v4', 'kvm64,flags=+pcid;+aes'].map((cpu): (typeof table)[number] => [`an old CPU for ${cpu}`, { config: { cpu }, facts: oldCpu }, 'CPU_UNSUPPORTED', 'warn warn block block']),
+  ...['x86-64-v2-AES', 'cputype=x86-64-v3', 'x86-64-v4', 'kvm64,flags=+pcid;+aes'].map(
+    (cpu): (typeof table)[number] => [
+      `an old CPU for ${cpu}`,
+      { config: { cpu }, facts: oldCpu },
+      'CPU_UNSUPPORTED',
+      'warn warn block block',
+    ],
+  ),
   ['no privilege for a custom CPU model', customCpu('9.2.11'), 'PRIVILEGE_MISSING', 'block block block -'],
 ];
 
@@ -131,7 +141,9 @@ describe.each(purposes)('checkNode for the purpose %s', (purpose) => {
 
   it.each<[string, Situation]>([
     ['a healthy node', {}],
-    ...['x86-64-v2', 'x86-64-v2-AES,flags=-aes', 'host,flags=+aes', 'EPYC', 'kvm64,flags=+spec-ctrl'].map((cpu): [string, Situation] => [`an old CPU for ${cpu}`, { config: { cpu }, facts: oldCpu }]),
+    ...['x86-64-v2', 'x86-64-v2-AES,flags=-aes', 'host,flags=+aes', 'EPYC', 'kvm64,flags=+spec-ctrl'].map(
+      (cpu): [string, Situation] => [`an old CPU for ${cpu}`, { config: { cpu }, facts: oldCpu }],
+    ),
     ['an emulated CPU', { config: { cpu: 'x86-64-v3', kvm: '0' }, facts: oldCpu }],
     ['an empty list of CPU flags', { config: { cpu: 'x86-64-v3' }, facts: { cpuFlags: index('pve2', '') } }],
     ['a custom CPU model on an older version', customCpu('8.4.21')],

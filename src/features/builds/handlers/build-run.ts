@@ -3,7 +3,6 @@ import {
   cloneOptionsSchema,
   formatInitialState,
   getStorageKey,
-  isFileStorage,
   readFailureCode,
 } from '../../../guests/index.ts';
 import {
@@ -14,6 +13,7 @@ import {
   type RunHandler,
   type RunRow,
 } from '../../../jobs/index.ts';
+import { isFileStorage } from '../../../proxmox/storage-types.ts';
 import type { Database } from '../../../store/database.ts';
 import { readFamilies, type ImageSource } from '../../families/index.ts';
 import { queueReplication, readPolicy } from '../../replication/index.ts';

@@ -91,7 +91,7 @@ function placeOnNode(node: string, cluster: TargetCluster, input: PlacementInput
   const { storages } = cluster;
   const wanted = source.storage ?? policy.storage[node] ?? policy.storage['*'];
   const usable = storages.usable(node, 'qemu').filter(({ name }) => name === (wanted ?? name));
-  const disks = usable.find(({ type }) => supportsLinkedClones(type)) ?? usable[0];
+  const disks = usable.find(supportsLinkedClones) ?? usable[0];
   if (disks === undefined)
     return fail(
       'STORAGE_UNAVAILABLE',

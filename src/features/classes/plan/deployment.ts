@@ -247,7 +247,9 @@ function listNodeWarnings(facts: ClassFacts, create: readonly PlannedGuest[]): s
     const isUsed = create.some(({ role, node }) => role !== 'BASE' && node === name);
     return isUsed
       ? warnings.map(({ message }) => `${message}: VMs on this node cannot start until this is fixed.`)
-      : blockers.map(({ message }) => `${message}: no VMs are placed on this node.`);
+      : [...blockers, ...warnings.filter(({ code }) => code === 'CPU_UNSUPPORTED')].map(
+          ({ message }) => `${message}: no VMs are placed on this node.`,
+        );
   });
 }
 

@@ -130,7 +130,9 @@ function findClassBlocker(
     // `assertCloneable` reports the problems of a clone that stays on its node, because they affect all nodes.
     source: migrates ? { ...(source.substitute ?? source), migrates } : undefined,
   };
-  const [blocker] = checkClassNode(facts, node, request).blockers;
+  const { blockers, warnings } = checkClassNode(facts, node, request);
+  // Unlike a bridge or a file, a CPU feature cannot be added before the VMs are started.
+  const blocker = blockers[0] ?? warnings.find(({ code }) => code === 'CPU_UNSUPPORTED');
   if (blocker || !spec.start) return blocker;
   const [missing] = checkClassNode(facts, node, { ...request, purpose: 'start' }).blockers;
   return missing && { ...missing, message: `VMs would fail to start: ${missing.message}` };

@@ -1,5 +1,6 @@
-import { createSpaceLedger, getLinkedCloneSupport, listSpaceUses } from '../../../guests/index.ts';
+import { createSpaceLedger, listSpaceUses } from '../../../guests/index.ts';
 import type { ObservedStorage } from '../../../inventory/observation.ts';
+import { getLinkedCloneSupport } from '../../../proxmox/storage-types.ts';
 import { ClassError } from '../errors.ts';
 import type { ClassFacts, ClassSpec, NodeFacts, SourceFacts } from './facts.ts';
 import type { PlannedGuest, PlannedStorage } from './types.ts';

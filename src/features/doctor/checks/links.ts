@@ -15,7 +15,12 @@ export interface LinkDiagnosis {
 }
 
 /** The plan warnings that an administrator must fix in the target cluster. */
-const setupWarnings = new Set(['SNIPPET_MISSING', 'MACHINE_UNSUPPORTED', 'CPU_UNSUPPORTED', 'POOL_NOT_ASSIGNED']);
+const setupWarnings = new Set([
+  'SNIPPET_MISSING',
+  'MACHINE_UNSUPPORTED',
+  'CPU_UNSUPPORTED',
+  'POOL_NOT_ASSIGNED',
+]);
 
 /**
  * Reports problems with endpoints, privileges, storages, bridges or VMIDs that block transfers to other

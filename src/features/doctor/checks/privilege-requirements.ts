@@ -1,4 +1,4 @@
-import { listClonePrivileges } from '../../../inventory/cluster-facts.ts';
+import { isEnforced, listClonePrivileges } from '../../../inventory/cluster-facts.ts';
 import type { ObservedTemplate } from '../../../inventory/observation.ts';
 import { classPrivileges, requiredTo } from '../../../proxmox/privileges.ts';
 
@@ -113,10 +113,13 @@ function requireBridges({ version }: RequirementInput): PrivilegeRequirement[] {
 /** Lists the additional privileges that individual templates require. */
 export function listTemplateRequirements(
   templates: readonly Pick<ObservedTemplate, 'vmid' | 'details'>[],
+  version: string | undefined,
 ): PrivilegeRequirement[] {
-  const needed = templates.flatMap(({ vmid, details }) =>
-    details ? listClonePrivileges(details).map((requirement) => ({ ...requirement, vmid })) : [],
-  );
+  const needed = templates
+    .flatMap(({ vmid, details }) =>
+      details ? listClonePrivileges(details).map((requirement) => ({ ...requirement, vmid })) : [],
+    )
+    .filter((requirement) => isEnforced(requirement, version));
   return [...Map.groupBy(needed, ({ path }) => path)].map(([path, requirements]) => ({
     path,
     privileges: [...new Set(requirements.map(({ privilege }) => privilege))],

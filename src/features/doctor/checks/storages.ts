@@ -66,7 +66,7 @@ export function checkStorages(
     const message = `no storage is visible: ${requiredTo.readStorages} is missing on /storage`;
     return [{ level: 'fail', subject: 'storages', message }];
   }
-  const fullCloneOnly = usable.filter((storage) => !supportsLinkedClones(storage.type));
+  const fullCloneOnly = usable.filter((storage) => !supportsLinkedClones(storage));
   const checks: DoctorCheck[] = [
     ...poolChecks,
     ...fullCloneOnly.map(({ storage, type }): DoctorCheck => ({

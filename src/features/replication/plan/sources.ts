@@ -2,7 +2,6 @@
 import {
   findBlocker,
   groupSources,
-  isFileStorage,
   resolveCopySource,
   selectSubstitutes,
   type CopyPreparation,
@@ -13,6 +12,7 @@ import {
 } from '../../../guests/index.ts';
 import { listDifferences } from '../../../inventory/drift.ts';
 import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
+import { isFileStorage } from '../../../proxmox/storage-types.ts';
 import { formatOwnTags } from '../policy/replica-tags.ts';
 import { findNodeExclusion } from '../policy/selection.ts';
 import {

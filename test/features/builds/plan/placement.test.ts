@@ -19,7 +19,12 @@ test.each<[string, Partial<ClusterFacts>, string | undefined, object]>([
   ['uses the first node', {}, undefined, { placement: { node: 'pve1' }, checks: [] }],
   ['skips a node in maintenance', { maintenance }, undefined, { placement: { node: 'pve2' } }],
   ['skips a node without the bridge', { bridges }, undefined, { placement: { node: 'pve2' }, checks: [] }],
-  ['skips an old CPU and warns', { cpuFlags }, undefined, { placement: { node: 'pve2' }, checks: [{ level: 'warn', ...noAes }] }],
+  [
+    'skips an old CPU and warns',
+    { cpuFlags },
+    undefined,
+    { placement: { node: 'pve2' }, checks: [{ level: 'warn', ...noAes }] },
+  ],
   ['fails if its node has an old CPU', { cpuFlags }, 'pve1', { checks: [{ level: 'fail', ...noAes }] }],
   ['fails if its node is in maintenance', { maintenance }, 'pve1', { failure: { code: 'NODE_UNAVAILABLE' } }],
   [
