@@ -1,3 +1,4 @@
+import { migrateGuest } from '../../src/proxmox/endpoints/guest-tasks.ts';
 import type { WorldInput } from '../../src/simulator/world/schema.ts';
 import {
   buildTemplate,
@@ -41,30 +42,40 @@ export interface Scenario {
   readonly nodes: number;
   readonly originals: readonly Original[];
   readonly policy?: unknown;
+  /** Whether to use LVM-thin on Proxmox VE 9 instead of a directory storage. */
+  readonly isThin?: boolean;
 }
 
-function buildOriginal({ gib, node }: Original, index: number) {
-  const bytes = gib * gibibyte;
-  return buildTemplate(9000 + index, `pve${node}`, { storage: 'data', bytes, size: bytes });
+function buildOriginals({ originals, isThin }: Scenario) {
+  return originals.map(({ gib, node }, index) => {
+    const bytes = gib * gibibyte;
+    const guest = buildTemplate(9000 + index, `pve${node}`, { storage: 'data', bytes, size: bytes });
+    return isThin
+      ? { ...guest, disks: [{ key: 'scsi0', storage: 'data', size: bytes, data: bytes }] }
+      : guest;
+  });
 }
 
 /** Builds a cluster with local storage only. */
-function buildBenchWorld({ nodes, originals }: Scenario): WorldInput {
+function buildBenchWorld(scenario: Scenario, guests = buildOriginals(scenario)): WorldInput {
+  const { nodes, isThin } = scenario;
+  const type = isThin ? 'lvmthin' : 'dir';
   return {
     clusters: [
       {
         id: clusterId,
         name: clusterId,
+        ...(isThin && { version: '9.2.11' }),
         nodes: Array.from({ length: nodes }, (_, index) => ({
           name: `pve${index + 1}`,
           bandwidth: linkBandwidth,
         })),
         storages: [
-          { id: 'data', type: 'dir', content: ['images'], total: 8000 * gibibyte, bandwidth: diskBandwidth },
+          { id: 'data', type, content: ['images'], total: 8000 * gibibyte, bandwidth: diskBandwidth },
         ],
         users: [{ id: user, password }],
         acl: [{ path: '/', type: 'user', id: user, role: 'Administrator' }],
-        guests: originals.map(buildOriginal),
+        guests,
       },
     ],
   };
@@ -84,6 +95,8 @@ export interface Measurement {
   /** Simulated seconds from the start of the first step to the end of the last step. */
   seconds: number;
   replicas: number;
+  /** Bytes written on each node, by node name. */
+  written: Record<string, number>;
 }
 
 /** Replicates all originals. With `rebuild`, then rebuilds them and measures only the replacement of the replicas. */
@@ -113,18 +126,40 @@ export async function measure(scenario: Scenario, { rebuild = false } = {}): Pro
     if (replicas !== expected) throw new Error(`The run created ${replicas} of ${expected} replicas`);
     const times = (pick: 'startedAt' | 'finishedAt') => steps.flatMap((step) => step[pick]?.getTime() ?? []);
     const seconds = (Math.max(...times('finishedAt')) - Math.min(...times('startedAt'))) / 1000;
-    return { seconds, replicas };
+    const moved = Object.entries(environment.simulator.state().clusters[0]?.bytesMoved ?? {});
+    return {
+      seconds,
+      replicas,
+      written: Object.fromEntries(moved.map(([node, { written }]) => [node, written])),
+    };
+  } finally {
+    await environment.close();
+  }
+}
+
+/** Returns the simulated seconds that Proxmox takes to migrate the first original, as a regular VM, to pve2. */
+export async function measureMigration(scenario: Scenario): Promise<number> {
+  const guests = buildOriginals(scenario).map((guest) => ({ ...guest, template: false }));
+  const environment = await createTestEnvironment({ world: buildBenchWorld(scenario, guests) });
+  try {
+    const { clock, simulator } = environment;
+    const client = environment.boot().clients.get(clusterId);
+    if (client === undefined) throw new Error(`Cluster ${clusterId} has no client`);
+    const guest = { kind: 'qemu', vmid: 9000, node: 'pve1' } as const;
+    await environment.drive(migrateGuest(client, guest, { target: 'pve2' }));
+    const start = clock.now();
+    const hasEnded = () => simulator.state().clusters[0]?.counts.migrations === 1;
+    await environment.drive(clock.sleep(3_600_000), hasEnded);
+    if (!hasEnded()) throw new Error('The migration did not complete');
+    return (clock.now() - start) / 1000;
   } finally {
     await environment.close();
   }
 }
 
 /** Replaces each original with a new build that has the same name and VMID. */
-async function rebuildOriginals(
-  { simulator, clock }: TestEnvironment,
-  { originals }: Scenario,
-): Promise<void> {
-  for (const guest of originals.map(buildOriginal)) {
+async function rebuildOriginals({ simulator, clock }: TestEnvironment, scenario: Scenario): Promise<void> {
+  for (const guest of buildOriginals(scenario)) {
     const config = {
       ...guest.config,
       smbios1: `uuid=11111111-0000-4000-8000-00000000${guest.vmid}`,

@@ -1,11 +1,12 @@
 import type { StepRow } from '../jobs/index.ts';
 import type { TaskProgress } from '../proxmox/tasks/polling.ts';
-import { readCloneState } from './step-state.ts';
+import { linkedMigration, readCloneState } from './step-state.ts';
 
 export type CopiedStep = Pick<
   StepRow,
   'phase' | 'bytesTotal' | 'parameters' | 'cloneSourceNode' | 'sourceNode' | 'targetNode'
->;
+> &
+  Partial<Pick<StepRow, 'method'>>;
 
 /**
  * Returns true if the guest is cloned directly onto its target node. Otherwise a migration copies the data a
@@ -19,11 +20,13 @@ export function isCopiedOnce({ cloneSourceNode, sourceNode, targetNode, paramete
 
 /**
  * Converts the bytes copied by the current task to the step's progress, capped at `bytesTotal`. If the guest
- * is also migrated, the clone and the migration each count for half.
+ * is also migrated, the clone and the migration each count for half, unless the clone is linked.
  */
 export function countDone(step: CopiedStep, copied: number): bigint {
-  const copies = isCopiedOnce(step) ? 1n : 2n;
-  const before = step.phase === 'MIGRATING' ? step.bytesTotal / copies : 0n;
+  const isLinked = step.method === linkedMigration;
+  if (isLinked && step.phase !== 'MIGRATING') return 0n;
+  const copies = isLinked || isCopiedOnce(step) ? 1n : 2n;
+  const before = step.phase === 'MIGRATING' && !isLinked ? step.bytesTotal / copies : 0n;
   const own = BigInt(Math.max(0, Math.round(copied)));
   const done = before + (own > step.bytesTotal ? step.bytesTotal : own) / copies;
   return done > step.bytesTotal ? step.bytesTotal : done;

@@ -1,25 +1,34 @@
-import { isLastAttempt, StepFailure, type PhaseHandler } from '../jobs/index.ts';
+import {
+  isLastAttempt,
+  StepFailure,
+  toFailure,
+  type PhaseHandler,
+  type StepContext,
+  type StepRow,
+} from '../jobs/index.ts';
+import { ProxmoxError } from '../proxmox/errors.ts';
 import { clonesCopy } from './clone-source.ts';
 import { canReplaceSource } from './source-selection.ts';
-import { formatCloneState, readCloneState } from './step-state.ts';
+import { formatCloneState, linkedMigration, readCloneState } from './step-state.ts';
 
 /**
  * Wraps a phase that depends on the source or its node. If the copy must start again, the source is recorded as
  * failed so that the next attempt uses another. A permanent failure is final only if the step cloned the
- * original or has no other source.
+ * original or has no other source. A refused linked clone is first replaced by a full clone.
  */
 export function withSourceFailover(phase: PhaseHandler): PhaseHandler {
   return async (context, step) => {
     try {
       return await phase(context, step);
     } catch (failure) {
+      const refusal = step.method === linkedMigration && findRefusal(context, step, failure);
+      if (refusal) return fallBackToFullClone(context, step, refusal);
       if (!(failure instanceof StepFailure) || !canReplaceSource(step)) throw failure;
       const { action } = failure;
       if (action === 'leave' || action === 'new-vmid') throw failure;
       // Another source would fill the target's storage again.
       if (failure.code === 'STORAGE_FULL' && step.phase === 'MIGRATING') throw failure;
-      const isFinal =
-        action === 'give-up' || isLastAttempt(context, step, { failure, attempts: step.attempts + 1 });
+      const isFinal = isFinalFailure(context, step, failure);
       if (isFinal ? !clonesCopy(step) : action === 'retry') throw failure;
       const latest = await context.store.prisma.replicationStep.findUniqueOrThrow({ where: { id: step.id } });
       const state = readCloneState(latest);
@@ -28,4 +37,51 @@ export function withSourceFailover(phase: PhaseHandler): PhaseHandler {
       throw isFinal ? new StepFailure('roll-back', failure, failure.cause) : failure;
     }
   };
+}
+
+const refusalCodes: ReadonlySet<string> = new Set(['LINKED_CLONE_UNSUPPORTED', 'TRANSFER_UNSUPPORTED']);
+/** Errors that count as a refusal with unknown wording once they are final. */
+const unclassifiedCodes: ReadonlySet<string> = new Set([
+  'TASK_FAILED',
+  'MIGRATION_ABORTED',
+  'REQUEST_REFUSED',
+]);
+
+/** Returns the failure if it means that Proxmox refuses a linked clone or its migration. */
+function findRefusal(context: StepContext, step: StepRow, error: unknown): StepFailure | undefined {
+  const failure = error instanceof ProxmoxError ? toFailure(error) : error;
+  if (!(failure instanceof StepFailure)) return undefined;
+  const isUnexplained = unclassifiedCodes.has(failure.code) && isFinalFailure(context, step, failure);
+  return isUnexplained || refusalCodes.has(failure.code) ? failure : undefined;
+}
+
+/** Switches the step and its sources to full clones and starts the rollback. One write keeps a crash from separating the two. */
+async function fallBackToFullClone(
+  context: StepContext,
+  step: StepRow,
+  { message }: StepFailure,
+): Promise<StepRow> {
+  context.logger.warn(
+    { stepId: step.id },
+    `Cannot copy through a linked clone, so a full clone is made: ${message}`,
+  );
+  const state = readCloneState(
+    await context.store.prisma.replicationStep.findUniqueOrThrow({ where: { id: step.id } }),
+  );
+  const sources = state.recipe.sources?.map((route) =>
+    route.method === linkedMigration ? { ...route, method: nameFullMethod(route) } : route,
+  );
+  const parameters = formatCloneState({ ...state, recipe: { ...state.recipe, sources }, verdict: 'RETRY' });
+  const method = nameFullMethod(state.recipe);
+  return context.journal.writeStep(step, { phase: 'ROLLING_BACK', attempts: 0, method, parameters });
+}
+
+function nameFullMethod({ migrateStorage }: { migrateStorage?: string }): string {
+  return migrateStorage === undefined ? 'LOCAL_MIGRATE' : 'LOCAL_MIGRATE_STORAGE';
+}
+
+function isFinalFailure(context: StepContext, step: StepRow, failure: StepFailure): boolean {
+  return (
+    failure.action === 'give-up' || isLastAttempt(context, step, { failure, attempts: step.attempts + 1 })
+  );
 }

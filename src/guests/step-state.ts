@@ -4,6 +4,9 @@ import { rollbackStateSchema, StepFailure, type StepPhase, type StepRow } from '
 const vmidSchema = z.int().min(100).max(999_999_999);
 const vmidRangeSchema = z.object({ first: vmidSchema, last: vmidSchema });
 
+/** The method of a copy that migrates a linked clone in place of a full one (see `isLinkedCloneIndependent`). */
+export const linkedMigration = 'LINKED_MIGRATE';
+
 /** The options that depend on where the source's disks are stored. */
 const routeOptions = {
   /** Whether to clone directly to the target node (shared storage) instead of migrating. */
@@ -39,7 +42,7 @@ export type SourceRoute = z.output<typeof sourceRouteSchema>;
  * under `recipe` in the step's `parameters` JSON, so that any server can resume the step.
  */
 export const cloneOptionsSchema = z.object({
-  /** Whether to create a full clone instead of a linked clone. */
+  /** Whether to create a full copy instead of a linked clone. With `linkedMigration`, the migration makes it. */
   full: z.boolean().default(true),
   ...routeOptions,
   pool: z.string().optional(),

@@ -1,6 +1,7 @@
 import type { Cluster, Counts } from './engine/cluster.ts';
 import { isTemplate } from './engine/guests.ts';
 import { describeGuestName } from './engine/statistics.ts';
+import type { BytesMoved } from './engine/transfers.ts';
 import { describeVolume } from './engine/volumes.ts';
 import type { Fault } from './faults.ts';
 import type { WorldAcl } from './world/schema.ts';
@@ -19,6 +20,7 @@ export interface ClusterState {
   readonly tasks: readonly TaskState[];
   readonly acl: readonly WorldAcl[];
   readonly counts: Counts;
+  readonly bytesMoved: Readonly<Record<string, BytesMoved>>;
   readonly faults: readonly { readonly id: string; readonly fault: Fault }[];
 }
 
@@ -92,6 +94,7 @@ export function describeCluster(cluster: Cluster): ClusterState {
     })),
     acl: cluster.access.acl,
     counts: { ...cluster.counts },
+    bytesMoved: { ...cluster.transfers.moved },
     faults: cluster.faults.list(),
   };
 }

@@ -37,6 +37,7 @@ export const phaseLabels: Readonly<Record<StepRow['phase'], string>> = {
 /** The label of each copy method. If a method has no label, its code is displayed. */
 export const copyMethodLabels: Readonly<Record<string, string>> = {
   SHARED_TARGET: 'Clone via shared storage',
+  LINKED_MIGRATE: 'Migrate a linked clone',
   LOCAL_MIGRATE: 'Clone and migrate',
   LOCAL_MIGRATE_STORAGE: 'Clone and migrate to another storage',
   CONVERTING_CLONE: 'Clone via intermediate storage',

@@ -14,8 +14,9 @@ import { describeCopy, readSource, readSourceIfSame, type CopySource } from '../
 import { countCloned } from '../copy-progress.ts';
 import { describeHidden, inspectVmid, type PresentGuest, type GuestInspection } from '../inspection.ts';
 import { awaitUnlock, classifyOwnership, ensureMarked, fingerprintGuest, isComplete } from '../ownership.ts';
+import { referencesBase } from '../removal/linked-clones.ts';
 import { canReplaceSource } from '../source-selection.ts';
-import { formatCloneState, readCloneState, requireVmid } from '../step-state.ts';
+import { formatCloneState, linkedMigration, readCloneState, requireVmid } from '../step-state.ts';
 import {
   awaitTask,
   cloneTaskFilter,
@@ -80,7 +81,13 @@ async function startClone(context: StepContext, step: StepRow, watch: PoolWatch)
   });
   const request = { ...describeClone(step, source, context.store.vault), signal };
   const storages = listTargetStorages(source.config, request.storage);
-  if (request.full) await watch.begin(step, { node: request.target ?? source.address.node, storages });
+  // A linked clone needs no space, but Proxmox copies its TPM state, which a full pool would damage.
+  const target = {
+    node: request.target ?? source.address.node,
+    storages,
+    bytes: request.full ? undefined : 0,
+  };
+  if (readCloneState(step).recipe.full) await watch.begin(step, target);
   const upid = await cloneGuest(client, source.address, request).catch((error: unknown) => {
     throw toCallFailure(error);
   });
@@ -91,16 +98,17 @@ async function startClone(context: StepContext, step: StepRow, watch: PoolWatch)
 
 export function describeClone(step: StepRow, source: CopySource, vault: Vault): CloneParameters {
   const { recipe } = readCloneState(step);
+  const full = recipe.full && step.method !== linkedMigration;
   return {
     newid: requireVmid(step),
     name: step.name,
     description: describeCopy(step, source, { note: recipe.note, vault }),
-    full: recipe.full,
+    full,
     target: recipe.cloneTarget && step.targetNode !== source.address.node ? step.targetNode : undefined,
     storage: recipe.cloneStorage,
     format: recipe.cloneFormat,
     pool: recipe.pool,
-    bwlimit: recipe.full ? recipe.bandwidthLimit : undefined,
+    bwlimit: full ? recipe.bandwidthLimit : undefined,
   };
 }
 
@@ -151,6 +159,12 @@ async function finishClone(
   if (!(result && isSuccess(result)) && !inspection.config.template)
     await checkComplete(context, step, inspection);
   const { marker } = await ensureMarked(context, step, inspection);
+  // The source's disks may have been moved to another storage since the copy was planned.
+  const base = step.cloneSourceVmid ?? step.sourceVmid;
+  if (readCloneState(step).recipe.full && referencesBase(inspection.config, base)) {
+    const message = `Linked clone ${requireVmid(step)} depends on template ${base}; it will be replaced by a full clone.`;
+    throw new StepFailure('roll-back', { code: 'LINKED_CLONE_UNSUPPORTED', message });
+  }
   return context.journal.writeStep(step, {
     phase: 'PREPARING',
     upid: null,

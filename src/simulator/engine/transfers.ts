@@ -5,9 +5,23 @@ export interface Channel {
   readonly bandwidth: number;
 }
 
+/** The bytes that a node has read, written and sent for completed clones and migrations within its cluster. */
+export type BytesMoved = Readonly<Record<'read' | 'written' | 'sent', number>>;
+
 /** Divides the bandwidth of each disk or network link among its active transfers. */
 export class Transfers {
   readonly #users = new Map<string, number>();
+  /** The totals by node name. */
+  readonly moved: Record<string, BytesMoved> = {};
+
+  count(node: string, { read = 0, written = 0, sent = 0 }: Partial<BytesMoved>): void {
+    const before = this.moved[node] ?? { read: 0, written: 0, sent: 0 };
+    this.moved[node] = {
+      read: before.read + read,
+      written: before.written + written,
+      sent: before.sent + sent,
+    };
+  }
 
   /** Registers a transfer and returns a function that unregisters it. */
   begin(channels: readonly Channel[]): () => void {

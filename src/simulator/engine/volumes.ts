@@ -13,8 +13,8 @@ export interface Volume {
   size: number;
   /** The number of bytes written to the volume. */
   data: number;
-  /** Whether this is a linked clone of a volume with data. On LVM-thin, such a clone has no `parent`. */
-  readonly inheritsData?: boolean;
+  /** The bytes that a linked clone without a `parent`, as on LVM-thin, shares with its base. They take no space. */
+  readonly sharedData?: number;
   /** A label for the data on the volume. Complete copies inherit it, and the Proxmox API never reveals it. */
   image?: string;
   /** Whether a full thin pool has discarded writes to the volume. */

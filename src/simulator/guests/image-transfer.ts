@@ -1,6 +1,6 @@
 import type { Cluster } from '../engine/cluster.ts';
 import type { Volume } from '../engine/volumes.ts';
-import { measureData } from '../storage/copy.ts';
+import { measureData, measureWrite } from '../storage/copy.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { writeToThinPool } from '../storage/thin-pool.ts';
 import type { MigrationLog } from './migration-log.ts';
@@ -52,6 +52,8 @@ export async function sendImage(
   } finally {
     done();
   }
+  cluster.transfers.count(node, { read: data, sent: bytes });
+  cluster.transfers.count(target, { written: measureWrite(to, data) });
   log.writeTotals(bytes, cluster.clock.now() - started, describeSent);
 }
 

@@ -81,7 +81,7 @@ function hasSystem(cluster: Cluster, guest: Guest): boolean {
   if (guest.type === 'lxc') return true;
   return listDrives(guest.config)
     .map((drive) => cluster.volumes.findById(drive.volume, guest.node))
-    .some((volume) => volume !== undefined && (volume.inheritsData || measureData(cluster, volume) > 0));
+    .some((volume) => volume !== undefined && measureData(cluster, volume) > 0);
 }
 
 /** Throws if a resource needed to start the guest is missing. Checks run in the same order as in Proxmox. */

@@ -9,6 +9,8 @@ import { chooseSuffix, formatVolumeName } from './volume-names.ts';
 
 /** Milliseconds needed to create a volume on an idle storage. */
 const allocationTime = 100;
+/** The bytes of metadata written to link or free a volume, as measured on LVM-thin. */
+const metadataWrite = 350 * 1024;
 
 export interface VolumeSpec {
   readonly storage: string;
@@ -51,8 +53,9 @@ export async function linkVolume(call: StorageCall, base: Volume, vmid: number):
       ...createVolume(cluster, storage, spec),
       image: base.image,
       system: base.system,
-      inheritsData: base.data > 0,
+      sharedData: parent === undefined ? base.data + (base.sharedData ?? 0) : 0,
     };
+    cluster.transfers.count(node, { written: metadataWrite });
     cluster.volumes.add(volume);
     for (const line of describeLink(cluster, storage, { base, volume })) worker.log(line);
     return volume;
@@ -65,6 +68,7 @@ export async function freeVolume(call: StorageCall, volume: Volume): Promise<voi
   await withStorageLock(call, storage, async () => {
     await call.worker.sleep(allocationTime);
     call.cluster.volumes.remove(volume);
+    call.cluster.transfers.count(call.node, { written: metadataWrite });
     const file = volume.name.split('/').at(-1) ?? volume.name;
     if (isLvm(storage)) call.worker.log(`  Logical volume "${file}" successfully removed.`);
     if (storage.type === 'rbd') call.worker.log('Removing image: 100% complete...done.');

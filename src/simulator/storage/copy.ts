@@ -48,6 +48,7 @@ export async function copyImage(call: StorageCall, copy: ImageCopy): Promise<voi
   } finally {
     done();
   }
+  cluster.transfers.count(node, { read: data, written: measureWrite(to, data) });
   inheritContents(copy.target, copy.source, data);
 }
 
@@ -78,7 +79,15 @@ export function measureData(cluster: Cluster, volume: Volume): number {
     volume.parent === undefined
       ? undefined
       : cluster.volumes.find(volume.storage, volume.parent, volume.node);
-  return Math.min(volume.size, volume.data + (parent ? measureData(cluster, parent) : 0));
+  return Math.min(
+    volume.size,
+    volume.data + (parent ? measureData(cluster, parent) : (volume.sharedData ?? 0)),
+  );
+}
+
+/** Returns the bytes written to store `data` bytes. A thin pool zeroes each new block first. */
+export function measureWrite({ type }: Storage, data: number): number {
+  return type === 'lvmthin' ? 2 * data : data;
 }
 
 class DiskFull extends Error {
@@ -190,6 +199,7 @@ export async function copyTree(call: StorageCall, { source, target, limit }: Ima
   } finally {
     done();
   }
+  cluster.transfers.count(node, { read: data, written: measureWrite(to, data) });
   inheritContents(target, source, data);
   worker.log(`Number of files: 20,000 (reg: 15,000, dir: 2,000, link: 3,000)`);
   worker.log(`Total transferred file size: ${data} bytes`);

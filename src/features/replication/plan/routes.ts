@@ -4,6 +4,7 @@ import {
   canMigrateVolume,
   findConversion,
   findStorageBlockers,
+  isLinkedCloneIndependent,
   listSpaceUses,
   type CopiedDisk,
   type CopySource,
@@ -11,7 +12,7 @@ import {
   type SpaceDemand,
   type StorageMap,
 } from '../../../guests/index.ts';
-import type { ObservedStorage } from '../../../inventory/observation.ts';
+import type { ObservedNode, ObservedStorage } from '../../../inventory/observation.ts';
 import type { CloneParameters, MigrateParameters, CopyMethod } from './types.ts';
 
 /** The clone and migration operations that copy a guest to a node, and the space that they need. */
@@ -31,15 +32,24 @@ export interface RouteRequest {
   /** The storage that the policy specifies for the target node. */
   policyStorage?: string;
   storages: StorageMap;
+  /** The nodes' Proxmox versions, which decide whether a linked clone can be migrated. */
+  nodes?: readonly Pick<ObservedNode, 'name' | 'version'>[];
   /** Whether to allow storages that do not support linked clones. */
   fullCloneOnly: boolean;
 }
 
 /** Finds the cheapest way to copy a guest to another node, or returns the reason why it is impossible. */
 export function findRoute(request: RouteRequest): RouteResult {
-  const { policyStorage } = request;
-  if (policyStorage === undefined) return findRouteByNames(request);
-  return checkStorages(request, [policyStorage]) ?? routeToAnyStorage(request);
+  const { policyStorage, source, nodes = [] } = request;
+  const result =
+    policyStorage === undefined
+      ? findRouteByNames(request)
+      : (checkStorages(request, [policyStorage]) ?? routeToAnyStorage(request));
+  if ('reason' in result) return result;
+  const { route } = result;
+  const canLink =
+    route.migrate && route.clone.storage === undefined && isLinkedCloneIndependent(source, nodes);
+  return canLink ? { route: { ...route, method: 'LINKED_MIGRATE', temporary: [] } } : result;
 }
 
 /**

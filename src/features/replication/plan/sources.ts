@@ -106,6 +106,7 @@ export function planSources(
       target,
       policyStorage: step.targetStorage,
       storages: context.model.storages,
+      nodes: context.model.nodes,
       fullCloneOnly: policy.fullCloneOnly === 'replicate',
     });
     if ('reason' in result || formatDestination(result.route) !== formatDestination(planned)) return [];
@@ -166,7 +167,8 @@ function predictLayout({ step, layout }: StepDraft, { model }: PlanContext): Cop
     if (layout.kind === 'lxc' && storage.type !== disk.storage.type)
       return { ...disk, storage, format: storage.type === 'zfspool' ? 'subvol' : 'raw' } as const;
     const keepsFormat = layout.kind === 'lxc' || isFileStorage(storage.type);
-    return { ...disk, storage, format: clone.format ?? (keepsFormat ? disk.format : 'raw') };
+    const format = clone.format ?? (keepsFormat ? disk.format : 'raw');
+    return { ...disk, storage, format, base: !disk.cloudinit };
   });
   return { ...layout, node, disks, cds: layout.cds.filter(({ drive }) => !prepare.detach.includes(drive)) };
 }

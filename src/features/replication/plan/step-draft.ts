@@ -46,6 +46,7 @@ export interface StepDraft {
 /** The copy methods, ordered from cheapest to most expensive. */
 const methodsByCost: readonly CopyMethod[] = [
   'SHARED_TARGET',
+  'LINKED_MIGRATE',
   'LOCAL_MIGRATE',
   'LOCAL_MIGRATE_STORAGE',
   'CONVERTING_CLONE',
@@ -95,6 +96,7 @@ function routeFrom(
     target,
     policyStorage: getTargetStorage(policy, target),
     storages: model.storages,
+    nodes: model.nodes,
     fullCloneOnly: policy.fullCloneOnly === 'replicate',
   });
   if ('reason' in result) return result;

@@ -18,11 +18,17 @@ import type { ReplicationPolicy } from '../policy/policy.ts';
 /**
  * How a replica reaches its node:
  * - SHARED_TARGET: a full clone directly to the target node, on shared storage.
+ * - LINKED_MIGRATE: a linked clone on LVM-thin, which an offline migration turns into a complete copy.
  * - LOCAL_MIGRATE: a local full clone, then an offline migration to storages with the same names.
  * - LOCAL_MIGRATE_STORAGE: like LOCAL_MIGRATE, but with `targetstorage`.
  * - CONVERTING_CLONE: a full clone to an intermediate storage from which the disks can be migrated.
  */
-export type CopyMethod = 'SHARED_TARGET' | 'LOCAL_MIGRATE' | 'LOCAL_MIGRATE_STORAGE' | 'CONVERTING_CLONE';
+export type CopyMethod =
+  | 'SHARED_TARGET'
+  | 'LINKED_MIGRATE'
+  | 'LOCAL_MIGRATE'
+  | 'LOCAL_MIGRATE_STORAGE'
+  | 'CONVERTING_CLONE';
 
 export type PlannedPlacementStatus =
   | 'PRESENT'

@@ -367,3 +367,19 @@ it('converts the disk format while cloning if that avoids transferring data betw
     { cloneSourceVmid: 100, targetNode: 'pve3', method: 'CONVERTING_CLONE' },
   ]);
 });
+
+describe('a template on Proxmox VE 9', () => {
+  const full = storage('pve1/thin', { type: 'lvmthin', available: 2 ** 30 });
+  it.each([
+    ['LVM-thin to LVM-thin', onThin, [thin('pve1'), thin('pve2')], 'LINKED_MIGRATE'],
+    ['LVM-thin without room for a full clone', onThin, [full, thin('pve2')], 'LINKED_MIGRATE'],
+    ['LVM-thin to a directory', onThin, [thin('pve1'), local('pve2')], 'LINKED_MIGRATE'],
+    ['LVM-thin to ZFS', onThin, [thin('pve1'), zfs('pve1'), zfs('pve2')], 'CONVERTING_CLONE'],
+    ['ZFS to ZFS', onZfs, [zfs('pve1'), zfs('pve2')], 'LOCAL_MIGRATE'],
+    ['qcow2 to qcow2', onLocal, [local('pve1'), local('pve2')], 'LOCAL_MIGRATE'],
+  ])('is copied from %s', (_, config, storages, method) => {
+    const nodes = ['pve1', 'pve2'].map((name) => ({ ...node(name), version: '9.2.11' }));
+    const { steps } = planReplication(input(observe({ nodes, storages, templates: [source(config)] })));
+    expect(steps).toMatchObject([{ method }]);
+  });
+});
