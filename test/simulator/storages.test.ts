@@ -231,3 +231,14 @@ test('a sparse ZFS pool reports compressed sizes', async () => {
   expect(await read(`${storage}/content/tank:base-100-disk-0`)).toMatchObject({ size: 8 * gibi, used: gibi });
   expect(await read(`${storage}/status`)).toMatchObject({ used: gibi });
 });
+
+test.each([
+  ['zfspool', 0, 57_344],
+  ['lvmthin', gibi, 0],
+] as const)('a base volume on %s with %d bytes of data reports %d as used', async (type, data, used) => {
+  const disks = [{ key: 'scsi0', storage: 'tank', size: '32G', data }];
+  const guests = [{ vmid: 100, node: 'pve1', template: true, disks }];
+  const lab = new Lab(createCluster({ storages: [{ id: 'tank', type }], guests }));
+  const reply = await lab.call('GET', '/nodes/pve1/storage/tank/content/tank:base-100-disk-0');
+  expect(reply.data).toMatchObject({ used });
+});

@@ -1,5 +1,5 @@
 import type { Cluster } from '../engine/cluster.ts';
-import { isCdrom, listConfigVolumes, parseVolumeId } from '../engine/drives.ts';
+import { isCdrom, isCloudinit, listConfigVolumes, parseVolumeId } from '../engine/drives.ts';
 import type { Guest } from '../engine/guests.ts';
 import { isHaManaged } from '../engine/high-availability.ts';
 import { serverError, parameterError } from '../errors.ts';
@@ -126,6 +126,7 @@ function listLocalDisks(cluster: Cluster, guest: Guest): object[] {
         cdrom: isCdrom(drive) ? 1 : 0,
         drivename: drive.key,
         is_attached: isUnused ? 0 : 1,
+        ...(cluster.behaviour.logsCloneIds && { is_cloudinit: isCloudinit(drive) ? 1 : 0 }),
         is_tpmstate: drive.key === 'tpmstate0' ? 1 : 0,
         is_unused: isUnused ? 1 : 0,
         is_vmstate: 0,

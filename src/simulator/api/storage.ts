@@ -18,6 +18,7 @@ import { isBaseInUse, requireVolume } from '../storage/volumes.ts';
 import { type ApiCall, forkWorker, type Handlers, waitForTask } from './call.ts';
 
 const base = '/nodes/{node}/storage';
+const emptyZvolBytes = 56 * 1024;
 
 export const storageHandlers: Handlers = {
   'GET /storage': listDefinitions,
@@ -164,21 +165,23 @@ function isVisible({ cluster, identity }: ApiCall, storage: Storage, volume: Vol
 
 function describeContent(storage: Storage, volume: Volume): object {
   const { layout, links } = findKind(storage.type);
-  const isFile = layout === 'file';
+  const [isFile, isZfs] = [layout === 'file', storage.type === 'zfspool'];
   const { format, size, content, createdAt: ctime } = volume;
   const row = {
     volid: describeVolume(volume),
     format,
     size,
     content,
-    ...(storage.type !== 'zfspool' && { ctime }),
+    ...(!isZfs && { ctime: storage.type.startsWith('lvm') ? String(ctime) : ctime }),
   };
   if (readFileFormat(volume.name) !== undefined) return row;
   const parent = isFile && volume.parent !== undefined ? `../${volume.parent}` : `${volume.parent}@__base__`;
-  const parentField = volume.parent === undefined ? (isFile ? { parent: null } : {}) : { parent };
+  const noParent = isFile || isZfs ? { parent: null } : {};
+  const parentField = volume.parent === undefined ? noParent : { parent };
   return {
     ...row,
     ...(volume.vmid === undefined ? {} : { vmid: volume.vmid }),
+    ...(isZfs && { name: volume.name.split('/').at(-1) }),
     ...(isFile ? { used: volume.data } : {}),
     ...(links === 'plain' || links === 'none' ? {} : parentField),
   };
@@ -191,7 +194,13 @@ function getAttributes(call: ApiCall): object {
   const volume = requireVolume(call, `${storage.id}:${name}`);
   if (!isVisible(call, storage, volume)) throw permissionError(`/vms/${volume.vmid}, VM.Config.Disk`);
   const used = storage.type === 'lvmthin' && name.startsWith('base-') ? 0 : measureUsed(storage, volume);
-  return { path: describePath(storage, name), format: volume.format, size: volume.size, used };
+  const least = storage.type === 'zfspool' ? emptyZvolBytes : 0;
+  return {
+    path: describePath(storage, name),
+    format: volume.format,
+    size: volume.size,
+    used: Math.max(least, used),
+  };
 }
 
 async function deleteVolume(call: ApiCall): Promise<string | null> {

@@ -92,6 +92,8 @@ export async function cloneContainer(
 ): Promise<void> {
   const { cluster } = call;
   const created: Volume[] = [];
+  if (cluster.behaviour.logsCloneIds)
+    call.worker.log(`creating a clone of container ${source.vmid} with ID ${request.newid}`);
   try {
     const config = composeConfig(source, request);
     renewIdentity(cluster, 'lxc', config);
@@ -140,13 +142,13 @@ async function cloneVolume(
   const { cluster, node, worker } = call;
   const source = cluster.volumes.findById(drive.volume, node);
   if (!source) throw serverError(`no such volume '${drive.volume}'`);
+  const noun = cluster.behaviour.logsCloneIds ? 'mount point' : 'mountpoint';
+  worker.log(`create ${full ? 'full' : 'linked'} clone of ${noun} ${drive.key} (${drive.volume})`);
   if (!full) {
-    worker.log(`create linked clone of mountpoint ${drive.key} (${drive.volume})`);
     const volume = await linkVolume(call, source, request.newid);
     created.push(volume);
     return volume;
   }
-  worker.log(`create full clone of mountpoint ${drive.key} (${drive.volume})`);
   const storage = cluster.requireStorage(request.storage ?? source.storage);
   const format = storage.type === 'zfspool' ? 'subvol' : 'raw';
   const target = await allocateVolume(call, {

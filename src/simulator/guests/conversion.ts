@@ -1,4 +1,11 @@
-import { changeDrive, type Drive, formatDrive, isCdrom, listDrives } from '../engine/drives.ts';
+import {
+  changeDrive,
+  type Drive,
+  findFixedSize,
+  formatDrive,
+  isCdrom,
+  listDrives,
+} from '../engine/drives.ts';
 import { describeConfigPath, type Guest, isTemplate } from '../engine/guests.ts';
 import { describeVolume } from '../engine/volumes.ts';
 import { serverError } from '../errors.ts';
@@ -30,12 +37,18 @@ export async function convertVm(call: StorageCall, guest: Guest, disk: string | 
 async function convertDisks(call: StorageCall, guest: Guest, disk?: string): Promise<void> {
   const { cluster } = call;
   cluster.guests.change(guest, ({ config }) => config.set('template', '1'));
-  for (const drive of listDrives(guest.config)) {
+  const drives = listDrives(guest.config);
+  for (const drive of drives.toSorted(
+    (left, right) => Number(hasFixedSize(left)) - Number(hasFixedSize(right)),
+  )) {
     if (disk !== undefined && drive.key !== disk) continue;
     const line = await convertDrive(call, drive);
     cluster.guests.change(guest, ({ config }) => config.set(drive.key, line));
   }
 }
+
+/** Proxmox converts the EFI disk and the TPM state last. */
+const hasFixedSize = (drive: Drive): boolean => findFixedSize(drive) !== undefined;
 
 /** Converts a drive to a base volume if its storage allows, and returns the new drive configuration. */
 async function convertDrive(call: StorageCall, drive: Drive): Promise<string> {

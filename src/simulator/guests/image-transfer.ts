@@ -3,21 +3,13 @@ import type { Volume } from '../engine/volumes.ts';
 import { measureData, measureWrite } from '../storage/copy.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { writeToThinPool } from '../storage/thin-pool.ts';
-import type { MigrationLog } from './migration-log.ts';
-import type { LocalVolume } from './migration-volumes.ts';
+import type { ImageTransfer, LocalVolume } from './migration-volumes.ts';
+import { openZfsStream } from './zfs-stream.ts';
 
 /** Returns the milliseconds between progress messages. Longer transfers report less often. */
 function getProgressInterval(elapsed: number): number {
   if (elapsed < 60_000) return 3_000;
   return elapsed < 600_000 ? 10_000 : 30_000;
-}
-
-export interface ImageTransfer {
-  readonly local: LocalVolume;
-  /** The volume on the target node. */
-  readonly copy: Volume;
-  readonly target: string;
-  readonly log: MigrationLog;
 }
 
 /** Sends an image to another node, sharing bandwidth with other transfers and logging progress. */
@@ -35,6 +27,10 @@ export async function sendImage(
     { name: `storage:${node}:${from.id}`, bandwidth: from.bandwidth },
     { name: `storage:${target}:${to.id}`, bandwidth: to.bandwidth },
   ];
+  const stream =
+    from.type === 'zfspool'
+      ? openZfsStream({ cluster, worker, node }, { local, copy, target, log }, bytes)
+      : undefined;
   const done = cluster.transfers.begin(channels);
   const started = cluster.clock.now();
   try {
@@ -45,7 +41,8 @@ export async function sendImage(
       sent += step;
       await writeToThinPool({ cluster, worker, node: target }, copy, data * (sent / bytes));
       const now = cluster.clock.now();
-      if (sent >= bytes || now - lastReported < getProgressInterval(now - started)) continue;
+      stream?.receive(sent, now - started);
+      if (stream || sent >= bytes || now - lastReported < getProgressInterval(now - started)) continue;
       lastReported = now;
       log.write(describeSent(sent, lastReported - started));
     }
@@ -54,7 +51,8 @@ export async function sendImage(
   }
   cluster.transfers.count(node, { read: data, sent: bytes });
   cluster.transfers.count(target, { written: measureWrite(to, data) });
-  log.writeTotals(bytes, cluster.clock.now() - started, describeSent);
+  if (stream) stream.end();
+  else log.writeTotals(bytes, cluster.clock.now() - started, describeSent);
 }
 
 /** Returns the number of bytes to transfer: only the written data for ZFS, otherwise the whole image. */

@@ -71,6 +71,14 @@ export interface LocalVolume {
   readonly to: Storage;
 }
 
+export interface ImageTransfer {
+  readonly local: LocalVolume;
+  /** The volume on the target node. */
+  readonly copy: Volume;
+  readonly target: string;
+  readonly log: MigrationLog;
+}
+
 function listLocalVolumes(cluster: Cluster, guest: Guest, map: StorageMap): LocalVolume[] {
   return listLocalDrives(cluster, guest).flatMap((drive) => {
     const id = parseVolumeId(drive.volume);

@@ -1,6 +1,6 @@
 import { describeError } from '../../lib/hub-error.ts';
 import type { Cluster } from '../engine/cluster.ts';
-import { changeDrive, formatDrive, resetEfiSize } from '../engine/drives.ts';
+import { changeDrive, formatDrive, isCloudinit, resetEfiSize } from '../engine/drives.ts';
 import { describeConfigPath, type Guest } from '../engine/guests.ts';
 import { describeVolume, inheritContents, type Volume } from '../engine/volumes.ts';
 import { serverError, WorkerKilled } from '../errors.ts';
@@ -9,6 +9,7 @@ import { measureData } from '../storage/copy.ts';
 import { explainNoTransfer } from '../storage/kinds.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { translateVolumeName } from '../storage/volume-names.ts';
+import { formatSize } from '../world/schema.ts';
 import { defaultLockWait, requireUnlocked, withFileLock, withGuestLock } from './guest-lock.ts';
 import { listLocalResources, listMissingMappings } from './host-devices.ts';
 import { sendImage } from './image-transfer.ts';
@@ -65,7 +66,7 @@ interface Phase {
 /** Copies the local volumes. On failure, removes the copies and unlocks the source. */
 async function copyOrRollBack(call: StorageCall, { migration, log, copies }: Phase): Promise<void> {
   try {
-    const locals = scanVolumes(call.cluster, migration, log);
+    const locals = scanVolumes(call.cluster, migration, log).map((local) => addMissingSize(local, log));
     breakEarly(call, migration);
     await copyAll(call, { migration, log, copies }, locals);
   } catch (error) {
@@ -79,6 +80,15 @@ async function copyOrRollBack(call: StorageCall, { migration, log, copies }: Pha
     call.cluster.guests.setLock(migration.guest, undefined);
     throw error;
   }
+}
+
+/** A cloud-init drive has no `size` option until it is cloned or migrated. */
+function addMissingSize(local: LocalVolume, log: MigrationLog): LocalVolume {
+  const { drive, volume } = local;
+  if (!isCloudinit(drive) || drive.options.has('size')) return local;
+  const size = formatSize(volume.size);
+  log.write(`drive '${drive.key}': size of disk '${drive.volume}' updated from 0T to ${size}`);
+  return { ...local, drive: changeDrive(drive, drive.volume, { size }) };
 }
 
 function breakEarly({ cluster }: StorageCall, { guest }: Migration): void {
@@ -144,7 +154,7 @@ async function finish(call: StorageCall, { migration, log, copies }: Phase): Pro
     log.write(`ERROR: migration finished with problems (duration ${log.duration()})`);
     throw serverError('migration problems');
   }
-  for (const { local } of copies) await freeVolume({ ...call, worker: log.prefix(worker) }, local.volume);
+  for (const { local } of copies) await freeVolume(call, local.volume);
   call.cluster.guests.setLock(guest, undefined);
   cluster.counts.migrations += 1;
   log.write(`migration finished successfully (duration ${log.duration()})`);

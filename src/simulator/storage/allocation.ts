@@ -34,7 +34,7 @@ export async function allocateVolume(call: StorageCall, spec: VolumeSpec): Promi
       call.worker.log(describeRenaming(storage, spec.name));
     requireSpace(call, storage, volume);
     call.cluster.volumes.add(volume);
-    for (const line of describeCreation(storage, volume)) call.worker.log(line);
+    for (const line of describeCreation(call.cluster, storage, volume)) call.worker.log(line);
     return volume;
   });
 }
@@ -142,9 +142,13 @@ function requireSpace({ cluster, node }: StorageCall, storage: Storage, volume: 
   );
 }
 
-function describeCreation(storage: Storage, volume: Volume): string[] {
+function describeCreation(cluster: Cluster, storage: Storage, volume: Volume): string[] {
   const file = volume.name.split('/').at(-1) ?? volume.name;
-  if (isLvm(storage)) return [`  Logical volume "${file}" created.`];
+  const created = `  Logical volume "${file}" created.`;
+  // Proxmox VE 9 disables the automatic activation of a new thin volume.
+  if (storage.type === 'lvmthin' && cluster.behaviour.major >= 9)
+    return [created, `  Logical volume ${storage.options['vgname'] ?? storage.id}/${file} changed.`];
+  if (isLvm(storage)) return [created];
   if (findKind(storage.type).layout === 'block' || volume.format === 'subvol') return [];
   const path = describePath(storage, volume.name);
   if (volume.format !== 'qcow2')
@@ -160,16 +164,16 @@ function describeLink(
   { base, volume }: { readonly base: Volume; readonly volume: Volume },
 ): string[] {
   const file = volume.name.split('/').at(-1) ?? volume.name;
-  if (isLvm(storage)) return [`  Logical volume "${file}" created.`];
+  if (isLvm(storage)) return describeCreation(cluster, storage, volume);
   if (storage.type === 'rbd') return [`clone ${base.name}: ${base.name} snapname __base__ to ${file}`];
   if (findKind(storage.type).links !== 'overlay') return [];
   const options = cluster.behaviour.extendedLinkedClones
-    ? 'extended_l2=on preallocation=metadata compression_type=zlib'
-    : 'extended_l2=off compression_type=zlib';
+    ? 'cluster_size=131072 extended_l2=on preallocation=metadata compression_type=zlib'
+    : 'cluster_size=65536 extended_l2=off compression_type=zlib';
   const path = describePath(storage, volume.name);
   return [
     `clone ${base.name}: images, ${file}, ${volume.vmid} to ${file} (base=../${base.name})`,
-    `Formatting '${path}', fmt=qcow2 cluster_size=65536 ${options} size=${volume.size} backing_file=../${base.name} backing_fmt=${base.format} lazy_refcounts=off refcount_bits=16`,
+    `Formatting '${path}', fmt=qcow2 ${options} size=${volume.size} backing_file=../${base.name} backing_fmt=${base.format} lazy_refcounts=off refcount_bits=16`,
   ];
 }
 
@@ -214,7 +218,8 @@ function describeRenaming(storage: Storage, name: string): string {
   }
 }
 
-function describeDataset(storage: Storage, name: string): string {
+/** Returns the name of a volume's ZFS dataset. */
+export function describeDataset(storage: Storage, name: string): string {
   return `${storage.options['pool'] ?? storage.id}/${name}`;
 }
 

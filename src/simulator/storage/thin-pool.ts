@@ -5,7 +5,6 @@ import type { StorageCall } from './storage-lock.ts';
 
 /** The kernel's `no_space_timeout`: how long writes to a full pool wait before they are discarded. */
 const noSpaceTimeoutSeconds = 60;
-const metadataSize = 8 * 1024 ** 2;
 
 /**
  * Grows a volume on LVM-thin to `data` bytes. Writes are buffered, so the writer gets no error if the pool is
@@ -39,7 +38,8 @@ function isMetadataFull({ faults }: Cluster, { id }: Storage, node: string): boo
 /** Describes a storage's pool as an entry of `GET /nodes/{node}/disks/lvmthin`. */
 export function describeThinPool(cluster: Cluster, storage: Storage, node: string): object {
   const { total, used } = measureSpace(cluster, storage, node);
-  const share = isMetadataFull(cluster, storage, node) ? 1 : 0.11 + (0.2 * used) / total;
+  const share = isMetadataFull(cluster, storage, node) ? 1 : 0.11;
+  const metadataSize = (total < 1024 ** 3 ? 4 : 8) * 1024 ** 2;
   return {
     vg: storage.options['vgname'] ?? storage.id,
     lv: storage.options['thinpool'] ?? 'data',

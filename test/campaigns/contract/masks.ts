@@ -13,6 +13,8 @@ const ROOTS = 'var|mnt|etc|usr|run|dev|tmp|root|home|opt|rpool|srv';
 const MASKS: readonly Mask[] = [
   // The dots, padding and units in a progress line of wget depend on the transfer rate.
   { pattern: /^ *\d+K [ .]*\d+% .*$/g, placeholder: '<progress>' },
+  // So do the padding and the unit in a progress line of `zfs send`.
+  { pattern: /(?<=:\d\d) +[\d.]+[BKMGT] {3}(?=\S+@)/g, placeholder: ' <progress> ' },
   { pattern: /UPID:[^:\s]+:[0-9A-Fa-f]{8}:[0-9A-Fa-f]{8,9}:[0-9A-Fa-f]{8}:/g, placeholder: 'UPID:<id>:' },
   { pattern: /\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/gi, placeholder: '<uuid>' },
   { pattern: /\b[0-9a-f]{2}(?::[0-9a-f]{2}){5,}\b/gi, placeholder: '<mac>' },
@@ -20,7 +22,7 @@ const MASKS: readonly Mask[] = [
   { pattern: /\b\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d\b/g, placeholder: '<time>' },
   { pattern: /\b\d\d:\d\d:\d\d\b/g, placeholder: '<time>' },
   { pattern: new RegExp(`(?<![\\w/])/(?:${ROOTS})(?:/[\\w.+@%-]+)+`, 'g'), placeholder: '<path>' },
-  { pattern: /\b\d+(?:\.\d+)? (?:[KMGT]i?B|B)\b/g, placeholder: '<size>' },
+  { pattern: /\b\d+(?:\.\d+)? (?:[kKMGT]i?B|B)\b/g, placeholder: '<size>' },
   { pattern: /\b\d+[wdhms](?: \d+[dhms])*\b/g, placeholder: '<duration>' },
   { pattern: /\d+(?:\.\d+)?/g, placeholder: '<n>' },
 ];
@@ -47,11 +49,17 @@ function sortKeys(quoted: string): string {
   }
 }
 
+/** A warning caused by the LVM configuration of the recorded lab. A stock node does not print it. */
+const LAB_WARNING = 'WARNING: This metadata update is NOT backed up.';
+
 /**
  * Masks a task log and collapses repeated lines, such as progress and lock waits. Carriage returns count as
  * line breaks.
  */
 export function maskLog(lines: readonly string[]): string[] {
-  const masked = lines.flatMap((line) => line.split('\r')).map(maskText);
+  const masked = lines
+    .flatMap((line) => line.split('\r'))
+    .filter((line) => !line.endsWith(LAB_WARNING))
+    .map(maskText);
   return masked.filter((line, index) => line !== masked[index - 1]);
 }

@@ -31,6 +31,7 @@ const KEYS = [
   'roleid',
   'name',
   'subdir',
+  'lv',
 ];
 
 /** Pairs the elements of two unordered lists by identifier or, if there is none, by shape. */
@@ -40,7 +41,8 @@ export function pairElements(
   readName?: ReadName,
 ): Pairing {
   const key = KEYS.find((candidate) => isKey(candidate, recorded) && isKey(candidate, replayed));
-  if (key === undefined) return pairBy(recorded, replayed, { groupOf: getShape, label: () => 'element' });
+  if (key === undefined)
+    return pairBy(sortNames(recorded), sortNames(replayed), { groupOf: getShape, label: () => 'element' });
   const label = (element: Json) => `${key}=${String(getName(element, key))}`;
   const groupOfReplayed = (element: Json) => labelRead(element, key, readName);
   const byName = pairBy(recorded, replayed, { groupOf: label, groupOfReplayed, label });
@@ -48,6 +50,11 @@ export function pairElements(
   // The UPIDs of tasks from unrecorded steps cannot be mapped. Pair those tasks by type, ID and user.
   const rest = pairBy(byName.missing, byName.extra, { groupOf: getTaskKey, label: getTaskKey });
   return { pairs: [...byName.pairs, ...rest.pairs], missing: rest.missing, extra: rest.extra };
+}
+
+/** Sorts a list of strings, so that equal strings are paired. */
+function sortNames(list: readonly Json[]): readonly Json[] {
+  return list.every((element) => typeof element === 'string') ? list.toSorted() : list;
 }
 
 interface Grouping {

@@ -14,7 +14,13 @@ export type SeriesPlan = Pick<ReplayPlan, 'series' | 'steps' | 'world' | 'addres
 
 /** Plans a series from the first setup of its version that lists it, or infers a plan if none does. */
 export function planSeries(series: Series, catalog: SetupCatalog): SeriesPlan {
-  const setup = catalog.listFor(series.pve).find((candidate) => Object.hasOwn(candidate.series, series.name));
+  const listing = catalog
+    .listFor(series.pve)
+    .filter((candidate) => Object.hasOwn(candidate.series, series.name));
+  // Recordings of different installations can use the same series name.
+  const hasNodes = (candidate: Setup): boolean =>
+    series.exchanges.every(({ node }) => node in catalog.findAddresses(candidate));
+  const setup = listing.find(hasNodes) ?? listing[0];
   const own = setup?.series[series.name];
   if (setup === undefined || own === undefined) return guessPlan(series, catalog);
   const world = buildWorld(catalog.pickLayers(setup, own.start));

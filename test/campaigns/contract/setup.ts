@@ -25,6 +25,8 @@ const stepSchema = z.union([
       path: z.string().startsWith('/'),
       body: z.string().optional(),
       user: z.string().default('root@pam'),
+      /** An exchange that queries the task of this request. Its caller replaces `user`. */
+      queriedBy: exchangeRefSchema.optional(),
     }),
   }),
   /** Any simulator control step (see src/simulator/control/schema.ts). */

@@ -4,7 +4,7 @@ import { describeForm } from './line-formats.ts';
 import type { Machine } from './machine.ts';
 import { findPosition } from './positions.ts';
 import type { Series } from './recording.ts';
-import { announcedUpid } from './scope.ts';
+import { announcedUpid, requestedUpid } from './scope.ts';
 import { SetupError, type ExchangeRef, type Step } from './setup.ts';
 import type { Translation } from './translation.ts';
 
@@ -55,14 +55,20 @@ async function actOnTask(
 type RequestStep = Extract<Step, { request: unknown }>['request'];
 
 async function runRequest(step: RequestStep, context: StepContext): Promise<void> {
-  const { machine, translation, identities } = context;
+  const { machine, translation, identities, series } = context;
   const body = step.body ?? null;
   const address = /^\/nodes\/([^/]+)/.exec(step.path)?.[1] ?? machine.anyAddress;
-  const headers = { ...(await identities.login(step.user, address)), ...describeForm(body) };
+  const query =
+    step.queriedBy === undefined ? undefined : series.exchanges[findPosition(series, step.queriedBy) ?? -1];
+  const credentials = query
+    ? (await identities.complete(query)).headers
+    : await identities.login(step.user, address);
+  const headers = { ...credentials, ...describeForm(body) };
   const request = { method: step.method, path: `/api2/json${step.path}`, headers, body };
   const response = await machine.send(translation.translate(request), address);
   if (response.status !== 200)
     throw new SetupError('SETUP_REQUEST', `the request returned ${response.status} ${response.reason}`);
+  if (query) translation.learn({ data: requestedUpid(query.request.path) ?? null }, response.body);
   const upid = announcedUpid(response.body);
   if (upid !== undefined) await machine.control({ do: 'wait-task', upid });
 }
