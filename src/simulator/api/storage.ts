@@ -14,7 +14,7 @@ import { freeVolume } from '../storage/allocation.ts';
 import { findKind } from '../storage/kinds.ts';
 import { describeThinPool } from '../storage/thin-pool.ts';
 import { readFileFormat } from '../storage/volume-names.ts';
-import { isBaseInUse, requireVolume } from '../storage/volumes.ts';
+import { isBaseInUse } from '../storage/volumes.ts';
 import { type ApiCall, forkWorker, type Handlers, waitForTask } from './call.ts';
 
 const base = '/nodes/{node}/storage';
@@ -189,29 +189,32 @@ function describeContent(storage: Storage, volume: Volume): object {
 
 /** LVM-thin reports `used: 0` for a base volume, which is inactive, whatever it holds. */
 function getAttributes(call: ApiCall): object {
-  const storage = call.cluster.requireStorage(call.parameters.require('storage'));
-  const name = call.parameters.require('volume').replace(`${storage.id}:`, '');
-  const volume = requireVolume(call, `${storage.id}:${name}`);
+  const { storage, name, volume, volid } = findRequested(call);
+  if (!volume) throw serverError(`volume_size_info on '${volid}' failed - no format`);
   if (!isVisible(call, storage, volume)) throw permissionError(`/vms/${volume.vmid}, VM.Config.Disk`);
-  const used = storage.type === 'lvmthin' && name.startsWith('base-') ? 0 : measureUsed(storage, volume);
-  const least = storage.type === 'zfspool' ? emptyZvolBytes : 0;
+  const taken = Math.max(measureUsed(storage, volume), storage.type === 'zfspool' ? emptyZvolBytes : 0);
+  const used = storage.type === 'lvmthin' && name.startsWith('base-') ? 0 : taken;
+  const size = volume.file?.virtualSize ?? volume.size;
+  return { path: describePath(storage, name), format: volume.format, size, used };
+}
+
+function findRequested({ cluster, node, parameters }: ApiCall) {
+  const storage = requireActive(cluster, parameters.require('storage'), node);
+  const name = parameters.require('volume').replace(new RegExp(`^${storage.id}:`), '');
   return {
-    path: describePath(storage, name),
-    format: volume.format,
-    size: volume.size,
-    used: Math.max(least, used),
+    storage,
+    name,
+    volume: cluster.volumes.find(storage.id, name, node),
+    volid: `${storage.id}:${name}`,
   };
 }
 
 async function deleteVolume(call: ApiCall): Promise<string | null> {
-  const { cluster, identity, node, parameters } = call;
-  const storage = requireActive(cluster, parameters.require('storage'), node);
-  const name = parameters.require('volume').replace(new RegExp(`^${storage.id}:`), '');
-  const volume = cluster.volumes.find(storage.id, name, node);
+  const { cluster, identity, parameters } = call;
+  const { storage, name, volume, volid } = findRequested(call);
   if (!hasAny({ cluster, identity }, storage.id, ['Datastore.Allocate'])) {
     throw permissionError(`/storage/${storage.id}, Datastore.Allocate`);
   }
-  const volid = `${storage.id}:${name}`;
   if (!volume && readFileFormat(name) === undefined) {
     const isFile = /^(?:import|iso|vztmpl)\//.test(name);
     throw serverError(

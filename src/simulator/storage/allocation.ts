@@ -131,11 +131,8 @@ function requireSpace({ cluster, node }: StorageCall, storage: Storage, volume: 
       `lvcreate '${vgname}/${volume.name}' error:   Cannot create new thin volume, free space in thin pool ${vgname}/${thinpool} reached threshold.`,
     );
   }
-  if (storage.type === 'zfspool') {
-    throw serverError(
-      `zfs error: cannot create '${storage.options['pool'] ?? storage.id}/${volume.name}': out of space`,
-    );
-  }
+  if (storage.type === 'zfspool')
+    throw serverError(`zfs error: cannot create '${describeDataset(storage, volume.name)}': out of space`);
   const path = describePath(storage, volume.name);
   throw serverError(
     `unable to create image: qemu-img: ${path}: Could not resize file: No space left on device`,

@@ -8,7 +8,7 @@ import { withStorageLock, type StorageCall } from './storage-lock.ts';
 import { formatBaseName, parseVolumeName } from './volume-names.ts';
 
 /** Returns the volume with the given ID. Throws if the volume is missing or its storage is inactive. */
-export function requireVolume({ cluster, node }: Omit<StorageCall, 'worker'>, volid: string): Volume {
+export function requireVolume({ cluster, node }: StorageCall, volid: string): Volume {
   const id = parseVolumeId(volid);
   if (!id) throw serverError(`unable to parse volume ID '${volid}'`);
   const storage = requireActive(cluster, id.storage, node);

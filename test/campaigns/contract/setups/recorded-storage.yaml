@@ -4,6 +4,7 @@ description: >-
   It determines which transfers log progress, so steps also set the bandwidth.
 pve: 9.2.11
 addresses: { pve1: pve1, pve2: pve2, pve3: pve3, pve4: pve4 }
+base: [four-nodes]
 
 parts:
   - &lvm {
