@@ -10,7 +10,13 @@ clusters:
       - { name: room4, ip: 10.30.0.14, cpus: 32, memory: 256G }
     storages:
       - { id: local, type: dir, path: /var/lib/vz, content: [iso, vztmpl, backup], total: 100G, used: 12G }
-      - { id: local-zfs, type: zfspool, total: 2T, bandwidth: 500M, options: { pool: rpool/data } }
+      - {
+          id: local-zfs,
+          type: zfspool,
+          total: 2T,
+          bandwidth: 500M,
+          options: { pool: rpool/data, sparse: '1' },
+        }
       - {
           id: classes,
           type: nfs,

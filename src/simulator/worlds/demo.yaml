@@ -3,7 +3,7 @@
 clusters:
   - id: alpha
     name: alpha
-    version: 8.4.21
+    version: 9.2.11
     nodes:
       - { name: alpha1, ip: 10.10.0.11, cpus: 16, memory: 64G }
       - { name: alpha2, ip: 10.10.0.12, cpus: 16, memory: 64G }
@@ -127,14 +127,13 @@ clusters:
       - { name: beta2, ip: 10.20.0.12, cpus: 32, memory: 128G }
       - { name: beta3, ip: 10.20.0.13, cpus: 32, memory: 128G, online: false }
     storages:
+      - { id: local, type: dir, path: /var/lib/vz, content: [iso, vztmpl, backup], total: 200G, used: 20G }
       - {
-          id: local,
-          type: dir,
-          path: /var/lib/vz,
-          content: [iso, vztmpl, backup, images],
-          total: 200G,
-          used: 20G,
+          id: local-lvm,
+          type: lvmthin,
+          total: 800G,
           bandwidth: 300M,
+          options: { vgname: pve, thinpool: data },
         }
       - {
           id: ceph,
@@ -165,7 +164,7 @@ clusters:
             tags: 'gold;linux',
           }
         disks:
-          - { key: scsi0, storage: local, size: 10G, format: qcow2, data: 1500M }
+          - { key: scsi0, storage: local-lvm, size: 10G, data: 1500M }
       - vmid: 8001
         node: beta2
         name: windows-2022

@@ -2,18 +2,11 @@
 clusters:
   - id: small
     name: null
-    version: 8.4.21
+    version: 9.2.11
     nodes:
       - { name: pve, ip: 10.0.0.10 }
     storages:
-      - {
-          id: local,
-          type: dir,
-          path: /var/lib/vz,
-          content: [iso, vztmpl, backup, images, rootdir],
-          total: 100G,
-          used: 10G,
-        }
+      - { id: local, type: dir, path: /var/lib/vz, content: [iso, vztmpl, backup], total: 100G, used: 10G }
       - { id: local-lvm, type: lvmthin, total: 200G, options: { vgname: pve, thinpool: data } }
     users:
       - { id: root@pam, password: small }

@@ -36,10 +36,10 @@ describe('hub scan', () => {
       {
         clusterId: 'alpha',
         cluster: {
-          version: '8.4.21',
+          version: '9.2.11',
           templateCount: 3,
           lastErrorCode: null,
-          nodes: expect.arrayContaining([{ name: 'alpha1', state: 'ONLINE', version: '8.4.21' }]),
+          nodes: expect.arrayContaining([{ name: 'alpha1', state: 'ONLINE', version: '9.2.11' }]),
         },
       },
       {
@@ -200,7 +200,7 @@ describe('hub class create', () => {
 describe('hub cluster list', () => {
   it('shows each cluster as of its last scan', async () => {
     const { stdout } = await hub('cluster', 'list');
-    expect(stdout).toMatch(/^alpha +127\.0\.0\.1:\d+ +8\.4\.21 +3\/3 online +9 /m);
+    expect(stdout).toMatch(/^alpha +127\.0\.0\.1:\d+ +9\.2\.11 +3\/3 online +9 /m);
     expect(stdout).toMatch(/^beta +127\.0\.0\.2:\d+ +\S+ +2\/3 online +4 /m);
   });
 });
