@@ -1,3 +1,4 @@
+import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
 import type { Clock } from '../../../../src/lib/clock.ts';
 import type { Simulator, SimulatorRequest } from '../../../../src/simulator/simulator.ts';
 import type { GuestState } from '../../../../src/simulator/state.ts';
@@ -43,7 +44,7 @@ export class SourceDisruptor {
   ): Promise<Response> {
     const { isIntermediate, when } = this.#options;
     const [, node, vmid] = /\/nodes\/([^/]+)\/qemu\/(\d+)\/clone$/.exec(path) ?? [];
-    if (this.source || node === undefined || new URLSearchParams(body).get('full') !== '1') return send();
+    if (this.source || node === undefined || !isCopy(new URLSearchParams(body))) return send();
     const source = this.#find(Number(vmid));
     if (source?.node !== node || !isIntermediate(source)) return send();
     this.source = source;
@@ -98,4 +99,10 @@ export class SourceDisruptor {
     }
     onChange?.(this.#find(vmid) ?? source);
   }
+}
+
+/** Checks whether a clone request creates an independent copy. On LVM-thin, a linked clone does. */
+function isCopy(form: URLSearchParams): boolean {
+  const kind = parseMarker(form.get('description') ?? undefined, Number(form.get('newid')))?.kind;
+  return form.get('full') === '1' || kind === 'replica' || kind === 'class-base';
 }

@@ -54,8 +54,11 @@ export async function runCommand(
       const lock = findGuest(administration, Number(target))?.lock;
       if (!part.endsWith(` | grep -qx 'lock: ${lock}'`)) return;
     } else if (verb === 'unlock') await changeGuest(administration, Number(target), { unlock: true });
-    else if (verb === 'destroy') await changeGuest(administration, Number(target), { unlock: false });
-    else throw new Error(`Unsupported cleanup command: ${part}`);
+    else if (verb === 'destroy') {
+      if (part.includes('--destroy-unreferenced-disks 1'))
+        await destroyWithVolumes(administration, Number(target), node);
+      else await changeGuest(administration, Number(target), { unlock: false });
+    } else throw new Error(`Unsupported cleanup command: ${part}`);
   }
 }
 
@@ -74,6 +77,13 @@ async function changeGuest(
   if (findGuest(access, vmid) === undefined) return;
   if (unlock) await control({ do: 'set-guest', cluster, vmid, config: { lock: null } });
   else await control({ do: 'remove-guest', cluster, vmid });
+}
+
+async function destroyWithVolumes(access: ClusterAccess, vmid: number, node: string): Promise<void> {
+  if (findGuest(access, vmid) === undefined) return;
+  await changeGuest(access, vmid, { unlock: false });
+  const volumes = access.state().clusters.find(({ id }) => id === access.cluster)?.volumes ?? [];
+  for (const volume of volumes) if (volume.vmid === vmid) await freeVolume(access, volume.volid, node);
 }
 
 async function freeVolume(
