@@ -50,6 +50,10 @@ export interface ObservedStorage {
   total?: number;
   /** Free space in bytes. This is an estimate on thin-provisioned storage. */
   available?: number;
+  /** Whether a ZFS storage is thin-provisioned. Set by `readSizes`. */
+  sparse?: boolean;
+  /** Bytes of data by volume ID, after compression on ZFS. Set by `readSizes`. */
+  written?: ReadonlyMap<string, number>;
 }
 
 /** A VM or container found by a scan. A field is undefined if its value is unknown. */

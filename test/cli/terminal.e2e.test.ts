@@ -82,6 +82,8 @@ const planLine = {
   targetStorage: null,
   cloneSourceVmid: null,
   bytes: null,
+  spaceBytes: null,
+  trafficBytes: null,
   reasonCode: 'NODE_OFFLINE',
   reason: `Node ${evil} is offline`,
   warnings: [],

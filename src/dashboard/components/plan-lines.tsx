@@ -14,6 +14,8 @@ export const planFields = graphql(`
       state
       method
       bytes
+      spaceBytes
+      trafficBytes
       reason
       warnings {
         message
@@ -42,7 +44,8 @@ export function PlanLines({ plan }: { plan: Plan }) {
   const blocked = plan.lines.filter(
     ({ method, state }) => method === null && (state === 'BLOCKED' || state === 'FAILED'),
   );
-  const bytes = copies.reduce((sum, line) => sum + Number(line.bytes ?? 0), 0);
+  const total = (field: 'bytes' | 'spaceBytes' | 'trafficBytes') =>
+    formatBytes(copies.reduce((sum, line) => sum + Number(line[field] ?? 0), 0));
   const warnings = new Set(copies.flatMap((line) => line.warnings.map(({ message }) => message)));
   return (
     <section class="plan">
@@ -51,9 +54,12 @@ export function PlanLines({ plan }: { plan: Plan }) {
       {plan.errorMessage === null && (
         <p>
           <strong>
-            {copies.length === 0 ? texts.noChanges : texts.copies(copies.length, formatBytes(bytes))}
+            {copies.length === 0 ? texts.noChanges : texts.copies(copies.length, total('bytes'))}
           </strong>
         </p>
+      )}
+      {copies.some(({ bytes }) => bytes !== null) && (
+        <p>{texts.cost(total('spaceBytes'), total('trafficBytes'))}</p>
       )}
       <Lines
         items={copies.map((line) =>

@@ -3,6 +3,7 @@ import { pluralize } from './common.ts';
 export const planTexts = {
   noChanges: 'Nothing to copy.',
   copies: (count: number, bytes: string) => `${pluralize(count, 'copy', 'copies')}, ${bytes}`,
+  cost: (space: string, traffic: string) => `Expected: ${space} of space, ${traffic} of network traffic`,
   copy: (name: string, node: string, bytes: string) => `${name} → ${node}, ${bytes}`,
   blocked: (count: number) => `${pluralize(count, 'placement')} blocked or failed:`,
   placement: (name: string, node: string, reason: string | null) =>

@@ -1,6 +1,7 @@
 /** Checks whether a cluster can build a family's image, without changing anything. */
 import { readClusterFacts } from '../../inventory/cluster-facts.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
+import { readSizes } from '../../inventory/storage-sizes.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listPools, readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { getNodeVersion } from '../../proxmox/endpoints/nodes.ts';
@@ -58,7 +59,13 @@ export async function checkPreconditions(input: PreflightInput): Promise<Preflig
     storages: observation.storages,
     signal,
   });
-  const result = placeBuild({ ...input, facts, imageBytes: await readImageSize({ ...input, facts }) });
+  const sized = await readSizes(client, { ...observation, templates: [] }, { vmids: [], signal });
+  const result = placeBuild({
+    ...input,
+    observation: sized,
+    facts,
+    imageBytes: await readImageSize({ ...input, facts }),
+  });
   const placement = 'placement' in result ? result.placement : undefined;
   const version = placement
     ? (await getNodeVersion(client, placement.node, { signal })).version

@@ -1,6 +1,7 @@
 import { readReservedVmids } from '../../guests/index.ts';
 import { readClusterFacts } from '../../inventory/cluster-facts.ts';
 import { findMeasurement } from '../../inventory/measurements.ts';
+import { readSizes } from '../../inventory/storage-sizes.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
 import { defaultPolicy } from '../replication/index.ts';
@@ -34,6 +35,9 @@ export async function loadClassFacts(context: ClassContext, classRow: Deployable
     nodes: nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name),
     storages: listNodeStorages(nodes),
   });
+  const copied = source.substitute ?? source;
+  const subject = { storages: listNodeStorages(nodes), templates: [{ ...copied, details: source.guest }] };
+  const { storages } = await readSizes(client, subject, { vmids: [copied.vmid] });
   const { machines, taken } = await syncMachines(context.store, client, classRow.id);
   const claimed = await readReservedVmids(prisma, clusterId);
   const pendingRemovals = await inspectPendingRemovals(context.store, client, classRow.id);
@@ -43,7 +47,10 @@ export async function loadClassFacts(context: ClassContext, classRow: Deployable
     policy,
     spec: toClassSpec(classRow),
     source,
-    nodes,
+    nodes: nodes.map((entry) => ({
+      ...entry,
+      storages: storages.filter((item) => item.node === entry.name),
+    })),
     cluster,
     taken: new Set([...taken, ...claimed]),
     reservedVmids: listReservedVmids(machines),

@@ -8,6 +8,7 @@ import {
 import { listClonePrivileges, readClusterFacts, type ClusterFacts } from '../../inventory/cluster-facts.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
 import { unlessScanSuperseded } from '../../inventory/record/recorder.ts';
+import { assumeSmallestSizes, readSizes } from '../../inventory/storage-sizes.ts';
 import { finalPhases } from '../../jobs/index.ts';
 import type { NodeEndpoint } from '../../lib/endpoint.ts';
 import { describeError } from '../../lib/hub-error.ts';
@@ -54,10 +55,23 @@ export async function loadLinkPlan(
   if (options.request !== undefined) context.caches.get(link.to)?.guests.expire();
   const target = await observeLinkedCluster(context, link.to, options.signal);
   const input = await loadPlanInput(context, { link, target, options });
-  const plan = planLink(input);
-  if (plan.steps.length === 0) return { target, plan, input };
-  const confirmed = await confirmLinkedCluster(context, target, options.signal);
-  const confirmedInput = { ...input, target: { ...input.target, observation: confirmed } };
+  const replace = (from: ClusterObservation, to: ClusterObservation): LinkPlanInput => ({
+    ...input,
+    source: { ...input.source, observation: from },
+    target: { ...input.target, observation: to },
+  });
+  const source = input.source.observation;
+  const { steps } = planLink(
+    replace(assumeSmallestSizes(source), assumeSmallestSizes(input.target.observation)),
+  );
+  if (steps.length === 0) return { target, plan: planLink(input), input };
+  const { signal } = options;
+  const confirmed = await confirmLinkedCluster(context, target, signal);
+  const vmids = steps.map(({ sourceVmid }) => sourceVmid);
+  const confirmedInput = replace(
+    await readSizes(getClient(context, link.from), source, { vmids, signal }),
+    await readSizes(getClient(context, link.to), confirmed, { vmids: [], signal }),
+  );
   return { target: confirmed, plan: planLink(confirmedInput), input: confirmedInput };
 }
 

@@ -75,6 +75,8 @@ function toLine(
       targetStorage: step.targetStorage,
       cloneSourceVmid: step.cloneSourceVmid,
       bytes: BigInt(step.bytes),
+      spaceBytes: BigInt(step.expected.space),
+      trafficBytes: BigInt(step.expected.traffic),
     }),
     reasonCode: reason?.code,
     reason: reason?.message,

@@ -9,6 +9,7 @@ import {
 } from '../../inventory/record/recorder.ts';
 import { confirmObservation } from '../../inventory/scan/confirmation.ts';
 import { observeCluster } from '../../inventory/scan/scanner.ts';
+import { assumeSmallestSizes, readSizes } from '../../inventory/storage-sizes.ts';
 import { readTrackedTemplates, readTemplateRows, type ClusterKey } from '../../inventory/template-rows.ts';
 import { finalPhases, guardStore, type EngineCluster, type Lease } from '../../jobs/index.ts';
 import type { Limiter } from '../../lib/concurrency.ts';
@@ -54,8 +55,12 @@ export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
   const policy = options.policy ?? (await readPolicy(engine, cluster.id));
   if (request !== undefined) cluster.cache.guests.expire();
   const first = await observe(options);
-  // Include rejected copies: only the facts read below show whether they are possible now.
-  const draft = await computePlan(options, { observation: first, policy, ignoreRejections: true });
+  // Include rejected and large copies: only the facts read below show whether they are possible now.
+  const draft = await computePlan(options, {
+    observation: assumeSmallestSizes(first),
+    policy,
+    ignoreRejections: true,
+  });
   if (isIdle(draft) && (request === undefined || draft.blocker !== undefined)) {
     await record(options, first);
     const plan = await computePlan(options, { observation: first, policy, isRecorded: true });
@@ -72,11 +77,11 @@ export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
   const confirmed = await confirmObservation({ client, observation: first, cache, nodes, sources, signal });
   const observation = await proveObservation({ ...engine, client, signal }, confirmed);
   await record(options, observation);
-  const facts = await readFacts(options, { observation, policy });
+  const checked = await readFacts(options, { observation, policy });
   return {
     observation,
     policy,
-    plan: await computePlan(options, { observation, policy, facts, isRecorded: true }),
+    plan: await computePlan(options, { ...checked, isRecorded: true }),
   };
 }
 
@@ -85,24 +90,26 @@ function isIdle({ steps, updates, removals }: Plan): boolean {
 }
 
 /**
- * Reads the privileges and host resources needed to check the candidate copies. Returns undefined if there is
- * nothing to copy.
+ * Adds the privileges, host resources and sizes needed to check the candidate copies, if there are any.
  */
-async function readFacts(
-  options: ScanOptions,
-  { observation, policy }: PlanSources,
-): Promise<ClusterFacts | undefined> {
+async function readFacts(options: ScanOptions, { observation, policy }: PlanSources): Promise<PlanSources> {
   const { cluster, signal } = options;
-  const { steps, updates } = await computePlan(options, { observation, policy, ignoreRejections: true });
+  const { steps, updates } = await computePlan(options, {
+    observation: assumeSmallestSizes(observation),
+    policy,
+    ignoreRejections: true,
+  });
   // An update becomes a copy if the account lacks a privilege.
   const work = [...steps, ...updates.map((update) => ({ ...update, cloneSourceVmid: update.sourceVmid }))];
-  if (work.length === 0) return undefined;
+  if (work.length === 0) return { observation, policy };
   const vmids = new Set(work.flatMap(({ sourceVmid, cloneSourceVmid }) => [sourceVmid, cloneSourceVmid]));
   const guests = observation.templates.flatMap(({ vmid, details }) =>
     details && vmids.has(vmid) ? [details] : [],
   );
   const nodes = [...new Set(work.map(({ targetNode }) => targetNode))];
-  return readClusterFacts({ client: cluster.client, guests, nodes, storages: observation.storages, signal });
+  const { client } = cluster;
+  const facts = await readClusterFacts({ client, guests, nodes, storages: observation.storages, signal });
+  return { observation: await readSizes(client, observation, { vmids: [...vmids], signal }), policy, facts };
 }
 
 /** Scans a cluster and records the result, without planning. */

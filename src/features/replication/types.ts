@@ -47,6 +47,8 @@ export interface PlanLine {
   /** VMID of the guest that would be cloned to create the replica. */
   cloneSourceVmid?: number;
   bytes?: bigint;
+  spaceBytes?: bigint;
+  trafficBytes?: bigint;
   /** The reason no copy is planned. */
   reasonCode?: string;
   reason?: string;

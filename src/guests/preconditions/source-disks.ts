@@ -11,6 +11,7 @@ import {
   canMigrateVolume,
   getStorageKey,
   getVolumeFormat,
+  isThinStorage,
   type StorageMap,
   type VolumeFormat,
 } from './storage.ts';
@@ -22,6 +23,8 @@ export interface CopiedDisk extends Partial<Pick<Disk, 'base' | 'cloudinit'>> {
   format: VolumeFormat;
   /** Size of the disk, in bytes. */
   size: number;
+  /** Bytes of data on the disk, if known. Compressed on ZFS. */
+  written?: number;
 }
 
 /** The drives of a source guest and the storages on which those drives are located. */
@@ -54,6 +57,7 @@ export function resolveCopySource(
       storage,
       format: getVolumeFormat(disk, storage.type),
       size: disk.size ?? 0,
+      written: storage.written?.get(disk.volume ?? ''),
       base: disk.base,
       cloudinit: disk.cloudinit,
     });
@@ -64,22 +68,24 @@ export function resolveCopySource(
   return { source: { kind, node, disks: copied, cds } };
 }
 
-type StorageAddress = Parameters<typeof getStorageKey>[0];
+type StorageAddress = Pick<ObservedStorage, 'node' | 'name' | 'shared' | 'type' | 'sparse'>;
 
 /**
  * Lists the space needed to copy the disks to `storage`, or by default to their current storages. Replication,
  * links and classes all derive the size of a copy here.
  */
 export function listSpaceUses(
-  disks: readonly { storage: StorageAddress; size: number }[],
+  disks: readonly { storage: StorageAddress; size: number; written?: number }[],
   { target, storage }: { target: string; storage?: StorageAddress },
 ): SpaceUse[] {
-  return disks.map((disk) => ({
-    key: getStorageKey(storage ?? disk.storage),
-    bytes: disk.size,
-    from: getStorageKey(disk.storage),
-    target,
-  }));
+  return disks.map(({ storage: from, size, written }) => {
+    const to = storage ?? from;
+    // Compressed data grows on other storage, and a ZFS stream carries the reservation of a thick volume.
+    const keepsSize =
+      isThinStorage(from) && isThinStorage(to) && (from.type !== 'zfspool' || to.type === 'zfspool');
+    const data = keepsSize && written !== undefined ? Math.min(written, size || written) : undefined;
+    return { key: getStorageKey(to), bytes: size, data, from: getStorageKey(from), target };
+  });
 }
 
 /**

@@ -8,6 +8,8 @@ export interface SpaceUse {
   key: string;
   /** The disk's virtual size in bytes, which may exceed the amount of data on the disk. */
   bytes: number;
+  /** The bytes that the copy will occupy on thin storage, if Proxmox reports the data of the source disk. */
+  data?: number;
   /** Key of the source storage. */
   from: string;
   /** Identifies the recipient, usually a node. Each recipient gets at most one copy of a source disk. */
@@ -43,8 +45,11 @@ interface StorageBalance {
   /** The free space in bytes, excluding the storage reserve. */
   free: number;
   thin: boolean;
-  /** Total virtual disk size of the planned copies in bytes, grouped by source storage and target node. */
-  reserved: ReadonlyMap<string, { bytes: number; from: string }>;
+  /**
+   * The planned copies in bytes, grouped by source storage and target node: their virtual size, their known
+   * data, and the virtual size of the disks whose data is unknown.
+   */
+  reserved: ReadonlyMap<string, { bytes: number; data: number; unknown: number; from: string }>;
 }
 
 type SpaceCheckResult = { reason: Reason } | { warnings: Warning[]; balance: StorageBalance };
@@ -54,7 +59,7 @@ type SpaceCheckResult = { reason: Reason } | { warnings: Warning[]; balance: Sto
  * as unlimited. The policy's reserve does not count as free space, even for a temporary clone.
  *
  * On thin-provisioned storage, reservations may total `overcommit` times the free space. If `overcommit` is
- * not set, reservations are accepted as long as all data written on the source storage would fit.
+ * not set, reservations are accepted as long as their estimated data fits.
  */
 export function createSpaceLedger(storages: readonly StorageSpace[], policy: SpacePolicy): SpaceLedger {
   const balances = createBalances(storages, policy);
@@ -103,24 +108,32 @@ interface SpaceCheckInput {
 function checkSpace({ key, uses, code, balance, used, policy }: SpaceCheckInput): SpaceCheckResult {
   const { overcommit, reservePercent } = policy;
   const next = { ...balance, reserved: addReservations(balance, uses) };
-  const bytes = sum([...next.reserved.values()].map((entry) => entry.bytes));
+  const total = (field: 'bytes' | 'data' | 'unknown') =>
+    sum([...next.reserved.values()].map((entry) => entry[field]));
+  const bytes = total('bytes');
   const { free, thin } = balance;
   if (bytes <= free) return { warnings: [], balance: next };
   const reserve = reservePercent > 0 ? ` above the policy's ${reservePercent}% reserve (reservePercent)` : '';
-  const needs = `The copies planned for storage ${key} need ${formatBytes(bytes)}, but only ${formatBytes(free)} is free${reserve}`;
-  if (!thin) return blockedBy(code, `${needs}. Free some space or choose another storage`);
+  const isTooFull = thin && total('data') > free;
+  const needs = `The copies planned for storage ${key} need ${formatBytes(isTooFull ? total('data') : bytes)}, but only ${formatBytes(free)} is free${reserve}`;
+  if (!thin || isTooFull) return blockedBy(code, `${needs}. Free some space or choose another storage`);
+  // Data that fits twice leaves room for the error of an estimate, and needs no warning.
+  const accept = (message: string): SpaceCheckResult => ({
+    warnings: 2 * (total('data') + total('unknown')) <= free ? [] : [{ code: 'OVERCOMMITTED', message }],
+    balance: next,
+  });
   const limit = `increase the policy's overcommit factor`;
   if (overcommit === undefined) {
     const written = estimateWrittenBytes(next, used);
     if (written > free)
       return blockedBy(code, `${needs}. Free some space or, if the disks are sparse, ${limit}`);
-    const message = `${needs}. The copies fit as long as they stay thin-provisioned (their data is estimated at no more than ${formatBytes(written)})`;
-    return { warnings: [{ code: 'OVERCOMMITTED', message }], balance: next };
+    const message = `${needs}. The copies fit as long as they stay thin-provisioned (their data is estimated at up to ${formatBytes(written)})`;
+    return accept(message);
   }
   if (bytes > overcommit * free)
     return blockedBy(code, `${needs}. Free some space or ${limit} (currently ${overcommit})`);
   const message = `${needs}. The policy's overcommit factor of ${overcommit} allows this, but the disks must stay thin-provisioned`;
-  return { warnings: [{ code: 'OVERCOMMITTED', message }], balance: next };
+  return accept(message);
 }
 
 function addReservations(
@@ -128,19 +141,25 @@ function addReservations(
   uses: readonly SpaceUse[],
 ): StorageBalance['reserved'] {
   const next = new Map(reserved);
-  for (const { from, target, bytes } of uses) {
+  for (const { from, target, bytes, data } of uses) {
     const group = `${from} ${target}`;
-    next.set(group, { from, bytes: bytes + (next.get(group)?.bytes ?? 0) });
+    const before = next.get(group) ?? { bytes: 0, data: 0, unknown: 0 };
+    const unknown = before.unknown + (data === undefined ? bytes : 0);
+    next.set(group, { from, bytes: before.bytes + bytes, data: before.data + (data ?? 0), unknown });
   }
   return next;
 }
 
 /**
- * Estimates the most data that the planned copies will write: what their source storage holds, or their
- * nominal size if that is unknown. Compression that Proxmox does not report can make the estimate too low.
+ * Estimates the most data that the planned copies will write: their known data or else their nominal size,
+ * but no more than their source storage holds. Compression can make the estimate too low.
  */
 function estimateWrittenBytes({ reserved }: StorageBalance, used: ReadonlyMap<string, number>): number {
-  return sum([...reserved.values()].map(({ bytes, from }) => Math.min(bytes, used.get(from) ?? bytes)));
+  return sum(
+    [...reserved.values()].map(({ data, unknown, from }) =>
+      Math.min(data + unknown, used.get(from) ?? Infinity),
+    ),
+  );
 }
 
 /**
@@ -153,12 +172,12 @@ function createBalances(
 ): Map<string, StorageBalance> {
   const balances = new Map<string, StorageBalance>();
   for (const storage of storages) {
-    const { available, total = 0, type } = storage;
+    const { available, total = 0 } = storage;
     const key = getStorageKey(storage);
     if (available === undefined) continue;
     const usable = Math.max(0, available - Math.ceil((total * reservePercent) / 100));
     const free = Math.min(usable, balances.get(key)?.free ?? usable);
-    balances.set(key, { free, thin: isThinStorage(type), reserved: new Map() });
+    balances.set(key, { free, thin: isThinStorage(storage), reserved: new Map() });
   }
   return balances;
 }

@@ -78,12 +78,9 @@ export function supportsLinkedClones({ type, canLink }: Pick<ObservedStorage, 't
   return getLinkedCloneSupport(type, 'qemu') ?? canLink ?? true;
 }
 
-/**
- * Returns whether a storage type is thin-provisioned. Returns false for ZFS, where thin provisioning depends
- * on the storage's options.
- */
-export function isThinStorage(type: string): boolean {
-  return thinTypes.has(type);
+/** Returns whether a storage is thin-provisioned. ZFS counts as thick unless it is known to be sparse. */
+export function isThinStorage({ type, sparse }: Pick<ObservedStorage, 'type' | 'sparse'>): boolean {
+  return type === 'zfspool' ? sparse === true : thinTypes.has(type);
 }
 
 /** Infers a volume's format from its name and storage type. */

@@ -27,6 +27,8 @@ export interface StorageDefinition {
   /** The volume group and the pool of an LVM-thin storage. */
   vgname?: string;
   thinpool?: string;
+  /** Whether a ZFS storage creates volumes without reserving their size. */
+  sparse?: boolean;
 }
 
 /** A storage as one node accesses it. */
@@ -40,6 +42,8 @@ export interface StorageVolume {
   vmid?: number;
   /** Creation time in epoch seconds. Not every storage type reports it. */
   ctime?: number;
+  /** Bytes of data. Only file storage reports it. */
+  used?: number;
 }
 
 const definition = z
@@ -52,6 +56,7 @@ const definition = z
     nodes: sortedNames,
     vgname: maybe(text),
     thinpool: maybe(text),
+    sparse: maybeFlag,
   })
   .transform(({ disable, nodes, ...rest }): StorageDefinition => ({
     ...rest,
@@ -62,7 +67,7 @@ const definition = z
 const definitionsResponse = sortedListOf(definition, ({ storage }) => storage);
 
 const volume = z
-  .object({ volid: text, vmid: maybe(integer), ctime: maybe(integer) })
+  .object({ volid: text, vmid: maybe(integer), ctime: maybe(integer), used: maybe(number) })
   .transform(({ volid, ...rest }): StorageVolume => ({ volume: volid, ...rest }));
 
 /**
@@ -76,6 +81,16 @@ export function listStorageContent(
 ): Promise<StorageVolume[]> {
   const path = buildPath('nodes', node, 'storage', storage, 'content');
   return client.call(get(path, listOf(volume), { parameters: { content, vmid }, ...options }));
+}
+
+/** Returns the bytes of data on a volume. ZFS reports them after compression, and LVM-thin reports 0. */
+export async function getVolumeUsage(
+  client: ProxmoxClient,
+  { node, storage, volume: id }: StorageAddress & { volume: string },
+  options?: CallOptions,
+): Promise<number | undefined> {
+  const path = buildPath('nodes', node, 'storage', storage, 'content', id);
+  return (await client.call(get(path, z.object({ used: maybe(number) }), options))).used;
 }
 
 /** Lists the configuration of all storages visible to the caller. */

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { planReplication } from '../../../src/features/replication/plan/planner.ts';
+import { listSpaceUses } from '../../../src/guests/preconditions/source-disks.ts';
 import { createSpaceLedger } from '../../../src/guests/preconditions/space.ts';
 import {
   gibibyte,
@@ -150,6 +151,36 @@ describe('a thin disk of 200 GiB', () => {
   it('requires 200 GiB of free space on thick-provisioned storage, regardless of the overcommit factor', () => {
     const pools = { size: 200, sourcePool: { total: 500, used: 5 }, targetPool: { total: 100, used: 0 } };
     expect(plan(pools, { type: 'zfspool', overcommit: 9 }).reason?.code).toBe('NO_SPACE');
+  });
+});
+
+describe('a disk of 200 bytes on a busy storage, copied to a storage with 100 free bytes', () => {
+  const sparse = { type: 'zfspool', sparse: true };
+  const thick = { type: 'zfspool', sparse: false };
+  const files = { type: 'dir' };
+  const lvmthin = { type: 'lvmthin' };
+
+  it.each([
+    { from: sparse, to: sparse, written: 50, codes: [] },
+    { from: sparse, to: sparse, written: 51, codes: ['OVERCOMMITTED'] },
+    { from: sparse, to: sparse, written: 101, codes: ['NO_SPACE'] },
+    { from: sparse, to: sparse, written: 101, overcommit: 9, codes: ['NO_SPACE'] },
+    { from: sparse, to: sparse, written: 1, overcommit: 1, codes: ['NO_SPACE'] },
+    { from: sparse, to: sparse, written: undefined, codes: ['NO_SPACE'] },
+    { from: sparse, to: sparse, written: undefined, overcommit: 2, codes: ['OVERCOMMITTED'] },
+    { from: sparse, to: thick, written: 1, codes: ['NO_SPACE'] },
+    { from: thick, to: sparse, written: 1, codes: ['NO_SPACE'] },
+    { from: sparse, to: lvmthin, written: 1, codes: ['NO_SPACE'] },
+    { from: files, to: lvmthin, written: 50, codes: [] },
+    { from: files, to: sparse, written: 50, codes: [] },
+  ])('gives $codes for $written bytes from $from to $to', ({ from, to, written, overcommit, codes }) => {
+    const source = { ...storage('pve1/a', { total: 1000, available: 500 }), ...from };
+    const target = { ...storage('pve2/b', { total: 100, available: 100 }), ...to };
+    const disks = [{ storage: source, size: 200, written }];
+    const permanent = listSpaceUses(disks, { target: 'pve2', storage: target });
+    const ledger = createSpaceLedger([source, target], { ...noReserve, overcommit });
+    const result = ledger.reserve({ permanent, temporary: [] });
+    expect(('reason' in result ? [result.reason] : result.warnings).map(({ code }) => code)).toEqual(codes);
   });
 });
 

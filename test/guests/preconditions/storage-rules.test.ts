@@ -50,5 +50,5 @@ it.each([
   ['lvm', { thin: false, bases: false }],
   ['zfspool', { thin: false, bases: true }],
 ])('storage type %s has capabilities %o', (type, { thin, bases }) => {
-  expect({ thin: isThinStorage(type), bases: supportsLinkedClones({ type }) }).toEqual({ thin, bases });
+  expect({ thin: isThinStorage({ type }), bases: supportsLinkedClones({ type }) }).toEqual({ thin, bases });
 });

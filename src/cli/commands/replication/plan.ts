@@ -78,6 +78,8 @@ export const planFields = graphql(
         targetStorage
         cloneSourceVmid
         bytes
+        spaceBytes
+        trafficBytes
         reasonCode
         reason
         warnings {
@@ -117,6 +119,7 @@ export function describePlan(plan: PlanView, recorded: readonly Problem[], all =
   return [
     [styled('bold', plan.clusterId), `: ${sum}`],
     createTable(['vmid', 'name', 'to', 'state', 'method', 'storage', 'size'], visible.map(planRow)),
+    ...describeCost(requested),
     ...describeRemovals(plan),
     ...describeReasons(requested.filter((line) => all || !needsNoAction(line))),
     ...describeWarnings(requested),
@@ -173,6 +176,13 @@ function summarizePlan(lines: readonly PlanLine[], { remove, keep }: PlanView): 
     ...(blocked ? [`${blocked} blocked`] : []),
   ];
   return parts.join('; ');
+}
+
+function describeCost(lines: readonly PlanLine[]): Block[] {
+  const total = (field: 'spaceBytes' | 'trafficBytes') =>
+    formatBytes(lines.reduce((sum, line) => sum + (line[field] ?? 0n), 0n));
+  if (lines.every(({ spaceBytes }) => spaceBytes === null)) return [];
+  return [`Expected: ${total('spaceBytes')} of space, ${total('trafficBytes')} of network traffic`];
 }
 
 function planRow(line: PlanLine): Cell[] {

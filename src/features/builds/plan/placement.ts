@@ -199,7 +199,7 @@ function checkSpace(
 ): PlacementResult | undefined {
   const { source, policy, observation, imageBytes = gib } = input;
   const virtualBytes = source.diskGiB * gib;
-  const diskBytes = isThinStorage(disks.type) ? imageBytes * expansion : Math.max(virtualBytes, imageBytes);
+  const diskBytes = isThinStorage(disks) ? imageBytes * expansion : Math.max(virtualBytes, imageBytes);
   const use = (storage: ObservedStorage, bytes: number) => ({
     key: getStorageKey(storage),
     bytes,

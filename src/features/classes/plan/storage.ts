@@ -76,14 +76,18 @@ export function reserveSpace(
   sourceNode: string,
 ) {
   const storages = listNodeStorages(nodes);
-  const locate = (node: string, name: string) => ({
-    node,
-    name,
-    shared: storages.some((storage) => storage.name === name && storage.shared),
-  });
+  const locate = (node: string, name: string) => {
+    const named = storages.filter((storage) => storage.name === name);
+    const found = named.find((storage) => storage.node === node) ?? named[0];
+    return { type: 'unknown', ...found, node, name, shared: named.some(({ shared }) => shared) };
+  };
   const disks = source.drives
     .filter(({ use }) => use === 'DISK')
-    .map(({ storage, size = 0 }) => ({ storage: locate((source.substitute ?? source).node, storage), size }));
+    .map(({ drive, storage: name, size = 0 }) => {
+      const storage = locate((source.substitute ?? source).node, name);
+      const volume = source.guest.disks.find((disk) => disk.drive === drive)?.volume;
+      return { storage, size, written: storage.written?.get(volume ?? '') };
+    });
   const listUses = (guests: readonly PlannedGuest[]) =>
     guests.flatMap(({ key, node }) =>
       disks.flatMap((disk) =>

@@ -4,6 +4,7 @@ import { readClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { createTemplateCache } from '../../../inventory/scan/cache.ts';
 import { observeCluster } from '../../../inventory/scan/scanner.ts';
+import { readSizes } from '../../../inventory/storage-sizes.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
 import {
@@ -45,8 +46,10 @@ export async function planInitialRun(
   const named = templates.map((template) =>
     template.proof?.basis === 'row' ? { ...template, proof: undefined } : template,
   );
+  const vmids = templates.flatMap(({ vmid, details }) => (details?.marker ? [] : vmid));
+  const sized = await readSizes(client, observation, { vmids });
   return planReplication({
-    observation: { ...observation, templates: named },
+    observation: { ...sized, templates: named },
     policy,
     facts,
     rows: [],

@@ -143,7 +143,10 @@ function addSources(drafts: readonly StepDraft[], context: PlanningContext): Pla
 function sumStorageUse(drafts: readonly StepDraft[]): Plan['storageUse'] {
   const uses = drafts.flatMap(({ route }) => route.permanent);
   return [...Map.groupBy(uses, ({ key }) => key)]
-    .map(([storage, group]) => ({ storage, bytes: group.reduce((sum, { bytes }) => sum + bytes, 0) }))
+    .map(([storage, group]) => ({
+      storage,
+      bytes: group.reduce((sum, { bytes, data = bytes }) => sum + data, 0),
+    }))
     .sort((a, b) => compareStrings(a.storage, b.storage));
 }
 

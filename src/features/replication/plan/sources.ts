@@ -101,8 +101,16 @@ export function planSources(
   const { policy } = context.input;
   const others = listHolders(draft, siblings, context).flatMap(({ vmid, layout }): PlannedSource[] => {
     if (vmid === cloneSourceVmid || layout.node === target) return [];
+    // Only the planned source was measured. Its copies hold as much data on the same type of storage.
+    const disks = layout.disks.map((disk) => {
+      const measured = draft.layout.disks.find(({ drive }) => drive === disk.drive);
+      return {
+        ...disk,
+        written: measured?.storage.type === disk.storage.type ? measured.written : undefined,
+      };
+    });
     const result = findRoute({
-      source: layout,
+      source: { ...layout, disks },
       target,
       policyStorage: step.targetStorage,
       storages: context.model.storages,

@@ -116,7 +116,10 @@ function buildDraft(
 ): Omit<StepDraft, 'copies'> {
   const { reference, policy, model } = request;
   const { prepare, warnings } = prepareCopy(request, route);
-  const step = buildStep(request, { copy, route, prepare });
+  const step = {
+    ...buildStep(request, { copy, route, prepare }),
+    expected: estimateCopy(route, layout, model),
+  };
   const { facts, storages } = model;
   const basis = computeBasis({ step, source: reference, copy, policy, storages, facts });
   return {
@@ -124,6 +127,20 @@ function buildDraft(
     route,
     layout,
     warnings,
+  };
+}
+
+/** A migration from ZFS sends only the data. Other storage sends the whole disk, including its zeros. */
+function estimateCopy(route: CopyRoute, { node, disks }: CopySource, { storages }: ClusterModel) {
+  const via = storages.find(node, route.clone.storage ?? '');
+  const sent = disks.map(({ storage, size, written = size }) => {
+    const { shared, type } = via ?? storage;
+    if (!route.migrate || shared) return 0;
+    return type === 'zfspool' ? written : size;
+  });
+  return {
+    space: route.permanent.reduce((sum, { bytes, data = bytes }) => sum + data, 0),
+    traffic: sent.reduce((sum, bytes) => sum + bytes, 0),
   };
 }
 
@@ -142,7 +159,7 @@ function prepareCopy({ reference, target, model }: DraftRequest, route: CopyRout
 function buildStep(
   { source, reference, target, policy, model, replacesVmid }: DraftRequest,
   { copy, route, prepare }: SelectedRoute & { prepare: CopyPreparation },
-): Omit<PlannedStep, 'basis'> {
+): Omit<PlannedStep, 'basis' | 'expected'> {
   const { vmid, name, lineage } = source;
   const { observed } = reference;
   const writtenStorages = [...route.temporary, ...route.permanent].map(({ key }) => key);

@@ -119,6 +119,8 @@ export interface PlannedStep {
   prepare: CopyPreparation;
   name: string;
   bytes: number;
+  /** The bytes that the copy is expected to occupy, and to send between nodes. Nominal if its data is unknown. */
+  expected: { space: number; traffic: number };
   /** Bandwidth limit, in KiB/s. */
   bandwidthLimit?: number;
   /** Keys of the storages that the copy reads and writes (see `getStorageKey`). */

@@ -123,7 +123,23 @@ const ReplicationPlanLine = builder.objectRef<PlanLine>('ReplicationPlanLine').i
       nullable: true,
       description: 'VMID of the guest used as the clone source.',
     }),
-    bytes: t.expose('bytes', { type: 'BigInt', nullable: true, description: 'Bytes to be copied.' }),
+    bytes: t.expose('bytes', {
+      type: 'BigInt',
+      nullable: true,
+      description: 'Nominal size of the disks to be copied, in bytes.',
+    }),
+    spaceBytes: t.expose('spaceBytes', {
+      type: 'BigInt',
+      nullable: true,
+      description:
+        'Bytes that the copy is expected to occupy. The nominal size if the storage is thick or the amount of data is unknown.',
+    }),
+    trafficBytes: t.expose('trafficBytes', {
+      type: 'BigInt',
+      nullable: true,
+      description:
+        'Bytes that the migration is expected to send: the data from ZFS, and the nominal size from other storage.',
+    }),
     reasonCode: t.exposeString('reasonCode', {
       nullable: true,
       description: 'Machine-readable code that explains the value of `state`.',

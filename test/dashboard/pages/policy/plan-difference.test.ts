@@ -6,7 +6,17 @@ type Line = Plan['lines'][number];
 
 function line(targetNode: string, state: Line['state'], method: string | null = null): Line {
   const source = { sourceVmid: 9000, sourceName: 'debian-12' };
-  return { ...source, targetNode, state, method, bytes: 1, reason: null, warnings: [] };
+  return {
+    ...source,
+    targetNode,
+    state,
+    method,
+    bytes: 1,
+    spaceBytes: null,
+    trafficBytes: null,
+    reason: null,
+    warnings: [],
+  };
 }
 
 function plan(lines: Line[], remove: Plan['remove'] = []): Plan {

@@ -39,3 +39,20 @@ test.each<[string, Partial<ClusterFacts>, string | undefined, object]>([
     placeBuild({ source, policy: defaultPolicy, observation, facts: { ...unknownFacts, ...facts } }),
   ).toMatchObject(expected);
 });
+
+test.each([
+  [true, { placement: { disks: { name: 'zfs' } } }],
+  [false, { failure: { code: 'NO_SPACE' } }],
+])('a build on a small ZFS pool with sparse=%s gives %o', (sparse, expected) => {
+  const pool = { ...storage('pve1/zfs', { type: 'zfspool', total: 2 ** 33, available: 2 ** 33 }), sparse };
+  const source = imageSourceSchema.parse({
+    cluster: 'lab',
+    image: 'debian-13',
+    node: 'pve1',
+    storage: 'zfs',
+  });
+  const cluster = { ...observation, storages: [...observation.storages, pool] };
+  expect(
+    placeBuild({ source, policy: defaultPolicy, observation: cluster, facts: unknownFacts }),
+  ).toMatchObject(expected);
+});

@@ -21,6 +21,7 @@ function planned(targetNode: string): PlannedStep {
     prepare: { detach: [], remove: [] },
     name: 'template-replica',
     bytes: 1,
+    expected: { space: 0, traffic: 0 },
     storages: [],
     basis: { template: 't', policy: 'p', storages: 's', method: 'w' },
   };

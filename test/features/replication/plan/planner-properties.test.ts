@@ -153,7 +153,7 @@ describe('planReplication', () => {
           (item) => (item.shared ? item.name : `${item.node}/${item.name}`) === key,
         );
         const freeBytes = Math.min(...free.map(({ available = 0 }) => available));
-        const thin = free.some(({ type }) => isThinStorage(type));
+        const thin = free.some(isThinStorage);
         expect(bytes).toBeLessThanOrEqual(thin ? freeBytes * overcommit : freeBytes);
       }
     });

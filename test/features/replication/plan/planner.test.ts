@@ -32,6 +32,7 @@ describe('planReplication', () => {
     const source = template({ vmid: 100, node: 'pve1', name: 'debian' });
     const [step] = planReplication(input(cluster(source), { policy: { bandwidthLimit: 5000 } })).steps;
     expect(step).toEqual({
+      expected: { space: 10 * 1024 ** 3, traffic: 10 * 1024 ** 3 },
       kind: 'REPLICA',
       guestKind: 'qemu',
       method: 'LOCAL_MIGRATE',

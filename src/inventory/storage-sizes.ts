@@ -1,0 +1,73 @@
+/** Adds what a space check needs and a scan does not read: whether ZFS is sparse, and the data on disks. */
+import type { ProxmoxClient } from '../proxmox/client.ts';
+import { getVolumeUsage, listStorageContent, listStorageDefinitions } from '../proxmox/endpoints/storages.ts';
+import { ignoreProxmoxError } from '../proxmox/errors.ts';
+import type { Disk } from '../proxmox/guests/disks.ts';
+import type { ClusterObservation, ObservedStorage } from './observation.ts';
+
+interface SizeSubject {
+  storages: ObservedStorage[];
+  templates: readonly {
+    vmid: number;
+    node: string;
+    details?: { disks: readonly Pick<Disk, 'drive' | 'storage' | 'volume'>[] };
+  }[];
+}
+
+/** The storage types that report written data. LVM-thin reports 0 for a base volume. */
+const reportingTypes: ReadonlySet<string> = new Set(['dir', 'nfs', 'cifs', 'zfspool']);
+
+/** Sets `sparse` on all storages, and `written` for the templates in `vmids`. Omits what cannot be read. */
+export async function readSizes<Subject extends SizeSubject>(
+  client: ProxmoxClient,
+  subject: Subject,
+  { vmids, signal }: { vmids: readonly number[]; signal?: AbortSignal },
+): Promise<Subject> {
+  const definitions = subject.storages.some(({ type }) => type === 'zfspool')
+    ? await ignoreProxmoxError(listStorageDefinitions(client, { signal }))
+    : [];
+  const templates = subject.templates.filter(({ vmid }) => vmids.includes(vmid));
+  const measure = async (storage: ObservedStorage): Promise<ObservedStorage> => {
+    const address = { node: storage.node, storage: storage.name };
+    const read = async ({ vmid, volume }: { vmid: number; volume: string }) => {
+      const request =
+        storage.type === 'zfspool'
+          ? getVolumeUsage(client, { ...address, volume }, { signal })
+          : listStorageContent(client, address, { vmid, signal }).then(
+              (listed) => listed.find((entry) => entry.volume === volume)?.used,
+            );
+      const used = await ignoreProxmoxError(request);
+      return used ? [[volume, used] as const] : [];
+    };
+    const entries = await Promise.all(listMeasurable(storage, templates).map(read));
+    const sparse = definitions?.find((entry) => entry.storage === storage.name)?.sparse;
+    return { ...storage, sparse, written: new Map(entries.flat()) };
+  };
+  const storages = await Promise.all(subject.storages.map(measure));
+  signal?.throwIfAborted();
+  return { ...subject, storages };
+}
+
+/** Assumes the best result of `readSizes`, so that a draft plan includes every copy that may turn out to fit. */
+export function assumeSmallestSizes(observation: ClusterObservation): ClusterObservation {
+  const byNode = Map.groupBy(observation.templates, ({ node }) => node);
+  const storages = observation.storages.map((storage) => {
+    const volumes = listMeasurable(storage, byNode.get(storage.node) ?? []);
+    return { ...storage, sparse: true, written: new Map(volumes.map(({ volume }) => [volume, 1])) };
+  });
+  return { ...observation, storages };
+}
+
+/** Matches a base volume, unless it is a linked clone, whose usage excludes the data of its parent. */
+const independentBase = /^[^:]+:(?:\d+\/)?base(?:vol)?-[^/]*$/;
+
+function listMeasurable({ node, name, type, active }: ObservedStorage, templates: SizeSubject['templates']) {
+  if (!active || !reportingTypes.has(type)) return [];
+  return templates
+    .filter((template) => template.node === node)
+    .flatMap(({ vmid, details }) =>
+      (details?.disks ?? [])
+        .filter((disk) => disk.storage === name && !/^(?:efi|tpm|unused)/.test(disk.drive))
+        .flatMap(({ volume = '' }) => (independentBase.test(volume) ? { vmid, volume } : [])),
+    );
+}
