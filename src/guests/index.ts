@@ -136,6 +136,8 @@ export {
   cloneOptionsSchema,
   formatCloneState,
   formatInitialState,
+  linkedCopy,
+  linkedMigration,
   readCloneState,
   readFailureCode,
   readRemoveOptions,

@@ -9,7 +9,7 @@ import {
 import { ProxmoxError } from '../proxmox/errors.ts';
 import { clonesCopy } from './clone-source.ts';
 import { canReplaceSource } from './source-selection.ts';
-import { formatCloneState, linkedMigration, readCloneState } from './step-state.ts';
+import { copiesViaLink, formatCloneState, linkedCopy, readCloneState } from './step-state.ts';
 
 /**
  * Wraps a phase that depends on the source or its node. If the copy must start again, the source is recorded as
@@ -21,7 +21,7 @@ export function withSourceFailover(phase: PhaseHandler): PhaseHandler {
     try {
       return await phase(context, step);
     } catch (failure) {
-      const refusal = step.method === linkedMigration && findRefusal(context, step, failure);
+      const refusal = copiesViaLink(step) && findRefusal(context, step, failure);
       if (refusal) return fallBackToFullClone(context, step, refusal);
       if (!(failure instanceof StepFailure) || !canReplaceSource(step)) throw failure;
       const { action } = failure;
@@ -69,14 +69,15 @@ async function fallBackToFullClone(
     await context.store.prisma.replicationStep.findUniqueOrThrow({ where: { id: step.id } }),
   );
   const sources = state.recipe.sources?.map((route) =>
-    route.method === linkedMigration ? { ...route, method: nameFullMethod(route) } : route,
+    copiesViaLink(route) ? { ...route, method: nameFullMethod(route.method, route) } : route,
   );
   const parameters = formatCloneState({ ...state, recipe: { ...state.recipe, sources }, verdict: 'RETRY' });
-  const method = nameFullMethod(state.recipe);
+  const method = nameFullMethod(step.method, state.recipe);
   return context.journal.writeStep(step, { phase: 'ROLLING_BACK', attempts: 0, method, parameters });
 }
 
-function nameFullMethod({ migrateStorage }: { migrateStorage?: string }): string {
+function nameFullMethod(method: string | null, { migrateStorage }: { migrateStorage?: string }): string {
+  if (method === linkedCopy) return 'FULL_CLONE';
   return migrateStorage === undefined ? 'LOCAL_MIGRATE' : 'LOCAL_MIGRATE_STORAGE';
 }
 

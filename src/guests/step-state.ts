@@ -6,6 +6,13 @@ const vmidRangeSchema = z.object({ first: vmidSchema, last: vmidSchema });
 
 /** The method of a copy that migrates a linked clone in place of a full one (see `isLinkedCloneIndependent`). */
 export const linkedMigration = 'LINKED_MIGRATE';
+/** The method of such a linked clone that stays on its source's node. */
+export const linkedCopy = 'LINKED_COPY';
+
+/** Returns whether a step or route makes a linked clone in place of a full one. */
+export function copiesViaLink({ method }: { method: string | null }): boolean {
+  return method === linkedMigration || method === linkedCopy;
+}
 
 /** The options that depend on where the source's disks are stored. */
 const routeOptions = {

@@ -42,6 +42,7 @@ export const copyMethodLabels: Readonly<Record<string, string>> = {
   LOCAL_MIGRATE_STORAGE: 'Clone and migrate to another storage',
   CONVERTING_CLONE: 'Clone via intermediate storage',
   REMOTE_MIGRATE: 'Clone and migrate to another cluster',
+  LINKED_COPY: 'Independent linked clone',
   FULL_CLONE: 'Full clone',
   LINKED_CLONE: 'Linked clone',
   REMOVE: 'Removal',

@@ -16,7 +16,7 @@ import { describeHidden, inspectVmid, type PresentGuest, type GuestInspection } 
 import { awaitUnlock, classifyOwnership, ensureMarked, fingerprintGuest, isComplete } from '../ownership.ts';
 import { referencesBase } from '../removal/linked-clones.ts';
 import { canReplaceSource } from '../source-selection.ts';
-import { formatCloneState, linkedMigration, readCloneState, requireVmid } from '../step-state.ts';
+import { copiesViaLink, formatCloneState, readCloneState, requireVmid } from '../step-state.ts';
 import {
   awaitTask,
   cloneTaskFilter,
@@ -98,7 +98,7 @@ async function startClone(context: StepContext, step: StepRow, watch: PoolWatch)
 
 export function describeClone(step: StepRow, source: CopySource, vault: Vault): CloneParameters {
   const { recipe } = readCloneState(step);
-  const full = recipe.full && step.method !== linkedMigration;
+  const full = recipe.full && !copiesViaLink(step);
   return {
     newid: requireVmid(step),
     name: step.name,

@@ -1,6 +1,8 @@
 import {
   digestContent,
   groupSources,
+  linkedCopy,
+  linkedMigration,
   type CloneOptionsInput,
   type CloneStepSpec,
   type RemoveStepSpec,
@@ -28,6 +30,11 @@ const fullCopyMethods = {
   MIGRATE: 'LOCAL_MIGRATE',
 } as const;
 
+function chooseMethod({ transfer, viaLink }: Pick<PlannedGuest, 'transfer' | 'viaLink'>): string {
+  if (!viaLink) return fullCopyMethods[transfer];
+  return transfer === 'MIGRATE' ? linkedMigration : linkedCopy;
+}
+
 /** Options that are removed from clones, so that a class's VMs do not all start when a node boots. */
 const notInherited = ['onboot', 'startup'];
 
@@ -52,7 +59,7 @@ interface SpecContext {
 }
 
 function toCreateSpec(classRow: ClassRow, guest: PlannedGuest, context: SpecContext): CloneStepSpec {
-  const { role, key, source, copy, node, name, full, transfer, bytes } = guest;
+  const { role, key, source, copy, node, name, full, bytes } = guest;
   const { plan, tokenOf } = context;
   return {
     kind: stepKinds[role],
@@ -65,7 +72,7 @@ function toCreateSpec(classRow: ClassRow, guest: PlannedGuest, context: SpecCont
     cloneSourceNode: copy?.node,
     targetNode: node,
     targetStorage: full ? parseClassSettings(classRow).storage : undefined,
-    method: full ? fullCopyMethods[transfer] : 'LINKED_CLONE',
+    method: full ? chooseMethod(guest) : 'LINKED_CLONE',
     name,
     classId: classRow.id,
     bytes: BigInt(bytes),
@@ -89,7 +96,7 @@ function toCloneOptions(
   return {
     full,
     cloneTarget: transfer === 'TARGET',
-    cloneStorage: full ? storage : undefined,
+    cloneStorage: full && !guest.viaLink ? storage : undefined,
     pool: pool ?? undefined,
     detach: full ? plan.detach : [],
     set: tags === '' ? {} : { tags },
@@ -111,17 +118,18 @@ function toSourceOptions(
 ): Pick<CloneOptionsInput, 'content' | 'sources'> {
   const planned = guest.copy ?? guest.source;
   if (!planned || !content || !guest.alternatives) return {};
-  const sources = [{ ...planned, transfer: guest.transfer }, ...guest.alternatives].map(
-    ({ vmid, node, transfer }) => ({
-      vmid,
-      node,
-      method: fullCopyMethods[transfer],
-      cloneTarget: transfer === 'TARGET',
-      cloneStorage,
-      isFallback: transfer !== guest.transfer,
-      storages: listStorages({ ...guest, transfer, copy: { ...planned, node } }, storages),
-    }),
-  );
+  const sources = [
+    { ...planned, transfer: guest.transfer, viaLink: guest.viaLink },
+    ...guest.alternatives,
+  ].map(({ vmid, node, transfer, viaLink }) => ({
+    vmid,
+    node,
+    method: chooseMethod({ transfer, viaLink }),
+    cloneTarget: transfer === 'TARGET',
+    cloneStorage: viaLink ? undefined : cloneStorage,
+    isFallback: transfer !== guest.transfer,
+    storages: listStorages({ ...guest, transfer, copy: { ...planned, node } }, storages),
+  }));
   return {
     content: digestContent(content, { detach, remove: notInherited }),
     sources: groupSources(sources),

@@ -2,6 +2,7 @@ import type { InheritedContent, SpacePolicy } from '../../../guests/index.ts';
 import type { ClusterFacts, GuestRequirements } from '../../../inventory/cluster-facts.ts';
 import type { ObservedNodeState, ObservedStorage } from '../../../inventory/observation.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
+import type { Disk } from '../../../proxmox/guests/disks.ts';
 import type { ClassGuest } from './deletion.ts';
 import type { SourceTemplate } from './types.ts';
 import type { VmidRange } from './vmid-range.ts';
@@ -43,7 +44,7 @@ export interface SourceFacts extends SourceTemplate {
   name: string;
   drives: readonly SourceDrive[];
   /** Host resources that the original and its clones require. */
-  guest: GuestRequirements;
+  guest: Omit<GuestRequirements, 'disks'> & { disks: readonly Disk[] };
   /** Whether every disk of the template is a Proxmox base volume (a read-only template disk). */
   baseVolumes: boolean;
   /** Whether Proxmox reports that the template supports linked clones. */
@@ -67,6 +68,8 @@ export interface SourceFacts extends SourceTemplate {
 export interface NodeFacts {
   name: string;
   state: ObservedNodeState;
+  /** Proxmox VE version, if known. */
+  version?: string;
   /** Free memory, in bytes. */
   freeMemory?: number;
   storages: readonly Omit<ObservedStorage, 'node'>[];

@@ -1,30 +1,38 @@
+import { createStorageMap, isLinkedCloneIndependent, resolveCopySource } from '../../../guests/index.ts';
 import type { ClassFacts } from './facts.ts';
 import { checkClassNode, describeDisks } from './placement.ts';
-import { reserveSpace, type StorageCapabilities } from './storage.ts';
+import { listNodeStorages, reserveSpace, type StorageCapabilities } from './storage.ts';
 import type { AlternativeSource, PlannedGuest } from './types.ts';
 
 /**
- * Adds the other templates that each guest can be cloned from. A clone of a local replica falls back to the
+ * Decides how each guest is cloned, and adds the other templates that it can be cloned from. A clone of a local replica falls back to the
  * original or its substitute. A base template that must be migrated can also come from a replica or from
  * another new base.
  */
 export function addAlternatives(
   facts: ClassFacts,
   capabilities: StorageCapabilities,
-  create: readonly PlannedGuest[],
+  planned: readonly PlannedGuest[],
 ): PlannedGuest[] {
+  const create = planned.map((guest) => {
+    if (guest.role === 'STUDENT' || !canLinkFrom(facts, guest.copy ?? facts.source)) return guest;
+    return { ...guest, viaLink: true, bytes: guest.transfer === 'MIGRATE' ? guest.bytes : 0 };
+  });
   const { vmid, node } = facts.source.substitute ?? facts.source;
   const original: AlternativeSource = {
     vmid,
     node,
     transfer: capabilities.copyToTarget ? 'TARGET' : 'MIGRATE',
+    viaLink: canLinkFrom(facts, { vmid, node }),
   };
   const disks = describeDisks(facts, capabilities);
-  const holders = listHolders(facts, create).filter(
-    (holder) =>
-      checkClassNode(facts, holder.node, { disks }).blockers.length === 0 &&
-      !('reason' in reserveSpace(facts, create, holder.node)),
-  );
+  const holders = listHolders(facts, create)
+    .map((holder) => ({ ...holder, viaLink: canLinkFrom(facts, holder) }))
+    .filter(
+      (holder) =>
+        checkClassNode(facts, holder.node, { disks }).blockers.length === 0 &&
+        !('reason' in reserveSpace(facts, create, holder)),
+    );
   return create.map((guest) => {
     if (guest.role === 'BASE' && guest.transfer === 'MIGRATE') {
       const others = holders.filter((holder) => holder.node !== guest.node && holder.vmid !== vmid);
@@ -33,6 +41,28 @@ export function addAlternatives(
     if (!guest.copy) return guest;
     return { ...guest, alternatives: guest.copy.vmid === vmid ? [] : [original] };
   });
+}
+
+/** Returns whether a linked clone of the original, a replica or a planned base is as good as a full clone. */
+function canLinkFrom(
+  { spec, source, nodes }: ClassFacts,
+  { vmid, node }: Pick<AlternativeSource, 'vmid' | 'node'>,
+): boolean {
+  const replica = source.replicas.find((candidate) => candidate.vmid === vmid);
+  const movedTo = vmid === undefined ? spec.storage : replica?.storageNames;
+  const disks = source.guest.disks.map((disk) => ({
+    ...disk,
+    storage: disk.storage && (movedTo ?? disk.storage),
+  }));
+  const result = resolveCopySource(
+    { kind: source.kind, node, disks },
+    createStorageMap(listNodeStorages(nodes)),
+  );
+  if ('reason' in result) return false;
+  const staysInPlace = result.source.disks.every(
+    ({ storage }) => storage.name === (spec.storage ?? storage.name),
+  );
+  return staysInPlace && isLinkedCloneIndependent(result.source, nodes);
 }
 
 /**

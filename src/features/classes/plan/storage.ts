@@ -3,7 +3,7 @@ import type { ObservedStorage } from '../../../inventory/observation.ts';
 import { getLinkedCloneSupport } from '../../../proxmox/storage-types.ts';
 import { ClassError } from '../errors.ts';
 import type { ClassFacts, ClassSpec, NodeFacts, SourceFacts } from './facts.ts';
-import type { PlannedGuest, PlannedStorage } from './types.ts';
+import type { AlternativeSource, PlannedGuest, PlannedStorage } from './types.ts';
 
 /** The clone methods supported by the storages used for a class's base templates. */
 export interface StorageCapabilities {
@@ -64,16 +64,18 @@ export function listNodeStorages(nodes: readonly NodeFacts[]): ObservedStorage[]
  * @throws {ClassError} `NO_SPACE`
  */
 export function checkSpace(facts: ClassFacts, create: readonly PlannedGuest[]): string[] {
-  const result = reserveSpace(facts, create, (facts.source.substitute ?? facts.source).node);
+  const { node } = facts.source.substitute ?? facts.source;
+  const viaLink = create.some((guest) => guest.transfer === 'MIGRATE' && guest.viaLink);
+  const result = reserveSpace(facts, create, { node, viaLink });
   if ('reason' in result) throw new ClassError('NO_SPACE', `${result.reason.message}.`);
   return result.warnings.map(({ message }) => `${message}.`);
 }
 
-/** Tests whether a plan's full clones fit if the migrated clones are created on `sourceNode`. */
+/** Tests whether a plan's full clones fit if the migrated clones are created on the node of `from`. */
 export function reserveSpace(
   { spec, source, nodes, policy }: ClassFacts,
   create: readonly PlannedGuest[],
-  sourceNode: string,
+  from: Pick<AlternativeSource, 'node' | 'viaLink'>,
 ) {
   const storages = listNodeStorages(nodes);
   const locate = (node: string, name: string) => {
@@ -94,14 +96,14 @@ export function reserveSpace(
         listSpaceUses([disk], { target: key, storage: locate(node, spec.storage ?? disk.storage.name) }),
       ),
     );
-  const clones = create.filter(({ full }) => full);
+  const clones = create.filter(({ full, viaLink, transfer }) => full && (!viaLink || transfer === 'MIGRATE'));
   const migrated = clones.find(({ transfer }) => transfer === 'MIGRATE');
   const ledger = createSpaceLedger(storages, policy);
   const permanent = ledger.reserve({ permanent: listUses(clones), temporary: [] });
-  if ('reason' in permanent || !migrated) return permanent;
+  if ('reason' in permanent || !migrated || from.viaLink) return permanent;
   const temporary = ledger.reserve({
     permanent: [],
-    temporary: listUses([{ ...migrated, key: 'temporary', node: sourceNode }]),
+    temporary: listUses([{ ...migrated, key: 'temporary', node: from.node }]),
   });
   return 'reason' in temporary ? temporary : { warnings: [...permanent.warnings, ...temporary.warnings] };
 }

@@ -25,6 +25,7 @@ export interface AlternativeSource {
   vmid?: number;
   node: string;
   transfer: NodeTransfer;
+  viaLink?: boolean;
 }
 
 /** A guest to create for a class. */
@@ -40,8 +41,10 @@ export interface PlannedGuest {
   vmid?: number;
   /** Identifiers of the planned removals that must finish first. Set only by a reset. */
   after?: string[];
-  /** Whether to create a full clone rather than a linked clone. */
+  /** Whether the guest is independent of its source, rather than a linked clone. */
   full: boolean;
+  /** Whether a linked clone on LVM-thin takes the place of the full clone. It needs no space on the source's node. */
+  viaLink?: boolean;
   transfer: NodeTransfer;
   /** The template to record as the guest's source, if that template already exists. */
   source?: SourceTemplate;

@@ -55,8 +55,9 @@ const PlannedClassGuest = builder.objectRef<PlannedGuest>('PlannedClassGuest').i
     number: t.exposeInt('number', { nullable: true, description: 'Student number, starting at 1.' }),
     name: t.exposeString('name', { description: 'Name in Proxmox.' }),
     node: t.exposeString('node', { description: 'Target node.' }),
-    full: t.exposeBoolean('full', {
+    full: t.boolean({
       description: 'Whether the clone is a full clone rather than a linked clone.',
+      resolve: ({ full, viaLink, transfer }) => full && (!viaLink || transfer === 'MIGRATE'),
     }),
     transfer: t.expose('transfer', {
       type: ClassTransfer,

@@ -12,6 +12,8 @@ export interface ClassWorld {
    */
   storage?: 'data' | 'thin' | 'nas' | 'thick';
   nodes?: number;
+  /** Proxmox VE version. */
+  version?: string;
   /** Bytes written to each original's disk. */
   bytes?: number;
 }
@@ -27,6 +29,7 @@ export const unmanagedVmid = 200;
 export function buildClassWorld({
   storage = 'data',
   nodes = 3,
+  version,
   bytes = gibibyte,
 }: ClassWorld = {}): WorldInput {
   const names = Array.from({ length: nodes }, (_, index) => `pve${index + 1}`);
@@ -35,6 +38,7 @@ export function buildClassWorld({
       {
         id: clusterId,
         name: clusterId,
+        ...(version && { version }),
         nodes: names.map((name) => ({ name, memory: 256 * gibibyte })),
         storages: [
           { id: 'data', type: 'dir', content: ['images'], total: 4000 * gibibyte },
