@@ -71,7 +71,9 @@ async function fallBackToFullClone(
   const sources = state.recipe.sources?.map((route) =>
     copiesViaLink(route) ? { ...route, method: nameFullMethod(route.method, route) } : route,
   );
-  const parameters = formatCloneState({ ...state, recipe: { ...state.recipe, sources }, verdict: 'RETRY' });
+  const recipe = { ...state.recipe, sources };
+  // Earlier restarts must not use up the full clone's rounds. A step falls back only once.
+  const parameters = formatCloneState({ ...state, recipe, verdict: 'RETRY', rounds: 0 });
   const method = nameFullMethod(step.method, state.recipe);
   return context.journal.writeStep(step, { phase: 'ROLLING_BACK', attempts: 0, method, parameters });
 }

@@ -71,14 +71,15 @@ export class PoolWatch {
   /**
    * Checks the pools and records them in the step.
    *
-   * @param target.bytes - The nominal size of the disks. Defaults to the step's size.
+   * @param target.bytes - The nominal size of the disks. Defaults to the step's size, which is 0 (unknown) if a
+   * linked clone was planned.
    * @throws {StepFailure} `STORAGE_FULL`
    */
   async begin(
     step: StepRow,
     target: { node: string; storages: readonly string[]; bytes?: number },
   ): Promise<StepRow> {
-    const { node, storages, bytes = Number(step.bytesTotal) } = target;
+    const { node, storages, bytes = Number(step.bytesTotal) || Infinity } = target;
     const pools = await this.#findPools(storages);
     const write = { phase: this.#phase, clusterId: this.#client.clusterId, node, pools };
     // Twice the size leaves room for a concurrent copy.

@@ -82,12 +82,9 @@ async function startClone(context: StepContext, step: StepRow, watch: PoolWatch)
   const request = { ...describeClone(step, source, context.store.vault), signal };
   const storages = listTargetStorages(source.config, request.storage);
   // A linked clone needs no space, but Proxmox copies its TPM state, which a full pool would damage.
-  const target = {
-    node: request.target ?? source.address.node,
-    storages,
-    bytes: request.full ? undefined : 0,
-  };
-  if (readCloneState(step).recipe.full) await watch.begin(step, target);
+  const bytes = request.full ? undefined : 0;
+  const node = request.target ?? source.address.node;
+  if (readCloneState(step).recipe.full) await watch.begin(step, { node, storages, bytes });
   const upid = await cloneGuest(client, source.address, request).catch((error: unknown) => {
     throw toCallFailure(error);
   });
