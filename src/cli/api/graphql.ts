@@ -33,7 +33,9 @@ const bigIntFields = new Set([
   'originalBytes',
   'plannedBytes',
   'replicaBytes',
+  'spaceBytes',
   'totalBytes',
+  'trafficBytes',
 ]);
 
 /** Parses a JSON response. `BigInt` fields arrive as numbers or strings and are converted to `bigint`. */
