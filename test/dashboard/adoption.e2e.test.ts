@@ -5,7 +5,7 @@ import { openDashboard } from './support/open-dashboard.ts';
 
 test('adopting an unverified template has no default role, and a copy needs a confirmation', async () => {
   const dashboard = await openDashboard({
-    world: worldSchema.parse(buildWorld({ nodes: 2, shared: 0 })),
+    world: worldSchema.parse(buildWorld({ storage: 'data', nodes: 2, shared: 0 })),
     config: { replicateAtStart: false, scanInterval: 1000 },
   });
   onTestFinished(() => dashboard.close());

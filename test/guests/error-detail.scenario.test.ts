@@ -6,7 +6,9 @@ const message =
   "storage migration for 'data:100/vm-100-disk-0.qcow2' failed - no such logical volume pve/data";
 
 test('the end of the task log is stored only for failed steps', async () => {
-  const environment = await createTestEnvironment({ world: buildWorld({ nodes: 2, local: 1, shared: 0 }) });
+  const environment = await createTestEnvironment({
+    world: buildWorld({ storage: 'data', nodes: 2, local: 1, shared: 0 }),
+  });
   try {
     const fault = { kind: 'migration-breaks', when: 'early', message } as const;
     const { fault: id } = await environment.simulator.control({ do: 'fault-on', cluster: clusterId, fault });

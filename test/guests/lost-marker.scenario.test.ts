@@ -23,7 +23,7 @@ function withoutNotes(request: TransportRequest): TransportRequest {
 
 async function replicate(
   injectFaults: (transport: Transport) => Transport,
-  world = buildWorld({ nodes: 2, local: 1, shared: 1 }),
+  world = buildWorld({ storage: 'data', nodes: 2, local: 1, shared: 1 }),
 ): Promise<TestEnvironment> {
   environment = await createTestEnvironment({ world, injectFaults });
   await environment.settle(environment.boot());
@@ -48,7 +48,7 @@ test('a copy step restores an erased lineage marker without cloning again', asyn
 });
 
 test("a copy step restores the lineage marker if a clone inherited its source's notes", async () => {
-  const world = buildWorld({ nodes: 2, local: 1, shared: 0 });
+  const world = buildWorld({ storage: 'data', nodes: 2, local: 1, shared: 0 });
   const [cluster] = world.clusters;
   const [template] = cluster?.guests ?? [];
   if (template?.config) template.config['description'] = 'golden image\n\ntemplate-hub: v1 of another hub';
@@ -70,7 +70,10 @@ test("a copy step restores the lineage marker if a clone inherited its source's 
 });
 
 test('a copy is rolled back if Proxmox never stores its lineage marker', async () => {
-  const lab = await replicate(dropNotes(/\/clone$|\/config$/), buildWorld({ nodes: 2, local: 1, shared: 0 }));
+  const lab = await replicate(
+    dropNotes(/\/clone$|\/config$/),
+    buildWorld({ storage: 'data', nodes: 2, local: 1, shared: 0 }),
+  );
   const [step, ...others] = await lab.store.prisma.replicationStep.findMany();
   expect(others).toEqual([]);
   expect(step).toMatchObject({ phase: 'FAILED', errorCode: 'MARKER_LOST', vmid: null });
@@ -83,7 +86,9 @@ test('a copy is rolled back if Proxmox never stores its lineage marker', async (
 });
 
 test('a copy continues after restoring a lineage marker that was deleted before the migration', async () => {
-  environment = await createTestEnvironment({ world: buildWorld({ nodes: 2, local: 1, shared: 0 }) });
+  environment = await createTestEnvironment({
+    world: buildWorld({ storage: 'data', nodes: 2, local: 1, shared: 0 }),
+  });
   const lab = environment;
   const server = lab.boot();
   const moving = new Promise<number>((resolve) => {
@@ -102,7 +107,9 @@ test('a copy continues after restoring a lineage marker that was deleted before 
 });
 
 test('a copy step does not modify an unrelated guest that reuses the VMID of the clone', async () => {
-  environment = await createTestEnvironment({ world: buildWorld({ nodes: 2, local: 1, shared: 0 }) });
+  environment = await createTestEnvironment({
+    world: buildWorld({ storage: 'data', nodes: 2, local: 1, shared: 0 }),
+  });
   const lab = environment;
   const server = lab.boot();
   const moving = new Promise<number>((resolve) => {

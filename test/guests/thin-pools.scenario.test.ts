@@ -13,11 +13,13 @@ afterEach(() => lab.close());
 async function open(size = 20): Promise<void> {
   const disks = [{ key: 'scsi0', storage, size: size * gib, data: 20 * gib, image: 'good' }];
   const options = { vgname: 'pve', thinpool: 'data' };
-  const clusters = buildWorld({ nodes: 2, local: 1, shared: 0, foreign: [] }).clusters.map((cluster) => ({
-    ...cluster,
-    storages: [{ id: storage, type: 'lvmthin' as const, total: 100 * gib, options }],
-    guests: cluster.guests?.map((guest) => ({ ...guest, disks })),
-  }));
+  const clusters = buildWorld({ storage: 'data', nodes: 2, local: 1, shared: 0, foreign: [] }).clusters.map(
+    (cluster) => ({
+      ...cluster,
+      storages: [{ id: storage, type: 'lvmthin' as const, total: 100 * gib, options }],
+      guests: cluster.guests?.map((guest) => ({ ...guest, disks })),
+    }),
+  );
   lab = await createTestEnvironment({
     world: { clusters },
     secretKeys: ['a key that survives the database'],

@@ -11,7 +11,7 @@ async function withEnvironment(
   world: Parameters<typeof buildWorld>[0],
   work: (environment: TestEnvironment, server: TestServer) => Promise<void>,
 ): Promise<void> {
-  const environment = await createTestEnvironment({ world: buildWorld(world) });
+  const environment = await createTestEnvironment({ world: buildWorld({ storage: 'data', ...world }) });
   try {
     const server = environment.boot();
     await environment.settle(server);
@@ -124,7 +124,9 @@ test('replication skips an offline node until the node is back online', async ()
 });
 
 test('replication waits until a backup releases its lock on the source template', async () => {
-  const environment = await createTestEnvironment({ world: buildWorld({ nodes: 2, local: 0, shared: 1 }) });
+  const environment = await createTestEnvironment({
+    world: buildWorld({ storage: 'data', nodes: 2, local: 0, shared: 1 }),
+  });
   try {
     const fault = { kind: 'guest-locked', vmid: 9500, lock: 'backup' } as const;
     const on = await environment.simulator.control({ do: 'fault-on', cluster: clusterId, fault });

@@ -13,7 +13,10 @@ const faults = {
 
 const setups = {
   replicas: () =>
-    Promise.resolve({ world: buildWorld({ nodes: 2, local: 2, shared: 0, bytes: 2 ** 20 }), copies: 2 }),
+    Promise.resolve({
+      world: buildWorld({ storage: 'data', nodes: 2, local: 2, shared: 0, bytes: 2 ** 20 }),
+      copies: 2,
+    }),
   'link copies': async () => {
     const { clusters } = await readSites();
     const name = 'debian-12';

@@ -10,7 +10,10 @@ type ControlStep = Parameters<Simulator['control']>[0];
 
 /** Opens a cluster with original 9000 on pve1. The first replica gets VMID 100 on pve2. */
 async function open(nodes: number, options: Partial<EnvironmentOptions> = {}) {
-  const lab = await createTestEnvironment({ world: buildWorld({ nodes, shared: 0 }), ...options });
+  const lab = await createTestEnvironment({
+    world: buildWorld({ storage: 'data', nodes, shared: 0 }),
+    ...options,
+  });
   onTestFinished(() => lab.close());
   const control = (step: ControlStep) => lab.drive(lab.simulator.control(step));
   /** Runs replication, applies `change` once a step matches `when`, and returns the run's copy steps. */
@@ -63,6 +66,7 @@ test('completed container replicas are used as sources for further clones', asyn
   const disks = [{ key: 'rootfs', storage: 'data', size: 2 ** 30, data: 2 ** 28 }];
   const config = { net0: 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:00:01,ip=dhcp,type=veth' };
   const world = buildWorld({
+    storage: 'data',
     nodes: 4,
     local: 0,
     shared: 0,
@@ -156,7 +160,7 @@ test('a replaced replica is kept and reported while a possible linked clone cann
   let isUnreadable = true;
   const lab = await open(2, {
     // Only a guest on the replica's node can be a linked clone of it.
-    world: buildWorld({ nodes: 2, shared: 0, foreign: [machine(200, 'pve2')] }),
+    world: buildWorld({ storage: 'data', nodes: 2, shared: 0, foreign: [machine(200, 'pve2')] }),
     injectFaults: (transport) => (request) =>
       isUnreadable && request.path.includes('/qemu/200/config')
         ? Promise.resolve({ status: 500, reason: 'VM is locked (backup)', body: '' })

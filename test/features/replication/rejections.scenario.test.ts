@@ -14,7 +14,10 @@ afterEach(() => environment?.close());
 
 /** Creates two nodes with one local template, and a server that has not started yet. */
 async function open(policy?: unknown): Promise<{ lab: TestEnvironment; server: TestServer }> {
-  environment = await createTestEnvironment({ world: buildWorld({ nodes: 2, local: 1, shared: 0 }), policy });
+  environment = await createTestEnvironment({
+    world: buildWorld({ storage: 'data', nodes: 2, local: 1, shared: 0 }),
+    policy,
+  });
   const server = environment.boot();
   return { lab: environment, server };
 }
@@ -156,7 +159,9 @@ test('a run finds a template that was converted from a VM within the last two se
 });
 
 test('a dry run lists only the requested templates and nodes', async () => {
-  environment = await createTestEnvironment({ world: buildWorld({ nodes: 3, local: 2, shared: 2 }) });
+  environment = await createTestEnvironment({
+    world: buildWorld({ storage: 'data', nodes: 3, local: 2, shared: 2 }),
+  });
   const { replicator } = environment.boot();
   const planLines = async (request: Parameters<typeof replicator.plan>[0]) => {
     const [result] = (await environment?.drive(replicator.plan(request))) ?? [];
@@ -174,7 +179,7 @@ test('no templates are copied at server startup if the replication mode is ON_DE
 });
 
 test('a node in maintenance mode receives replicas only after the maintenance ends', async () => {
-  const world = buildWorld({ nodes: 2, local: 1, shared: 0 });
+  const world = buildWorld({ storage: 'data', nodes: 2, local: 1, shared: 0 });
   const [cluster] = world.clusters;
   const [, second] = cluster?.nodes ?? [];
   Object.assign(second ?? {}, { maintenance: true });

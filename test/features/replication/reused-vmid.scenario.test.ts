@@ -19,7 +19,13 @@ async function run(lab: TestEnvironment): Promise<void> {
 
 /** Replicates debian-1 (VMID 100) to pve2, where the replica gets VMID 101. */
 async function open(policy: object = {}): Promise<TestEnvironment> {
-  const world = buildWorld({ nodes: 2, local: 0, shared: 0, foreign: [template(100, 'debian-1')] });
+  const world = buildWorld({
+    storage: 'data',
+    nodes: 2,
+    local: 0,
+    shared: 0,
+    foreign: [template(100, 'debian-1')],
+  });
   const lab = await createTestEnvironment({ world, policy });
   onTestFinished(() => lab.close());
   await run(lab);

@@ -4,8 +4,8 @@ clusters:
     name: lab
     version: 9.2.11
     nodes:
-      - { name: pve1 }
-      - { name: pve2 }
+      - { name: pve1, host: 127.0.0.11 }
+      - { name: pve2, host: 127.0.0.12 }
     storages:
       - { id: local, type: dir, path: /var/lib/vz, content: [iso, vztmpl, backup, snippets] }
       - { id: staging, type: dir, path: /var/lib/staging, content: [import, iso] }

@@ -3,7 +3,7 @@ import { buildWorld } from '../../features/replication/support/small-world.ts';
 import { createTestEnvironment } from '../../support/environment/environment.ts';
 
 test('a copy is made again if the migration renames its cloud-init drive', async () => {
-  const world = buildWorld({ nodes: 2, shared: 0, bytes: 2 ** 28, cloudinit: true });
+  const world = buildWorld({ storage: 'data', nodes: 2, shared: 0, bytes: 2 ** 28, cloudinit: true });
   const environment = await createTestEnvironment({ world });
   onTestFinished(() => environment.close());
   const { simulator } = environment;

@@ -47,7 +47,7 @@ test.each([
 });
 
 test('an offline node prevents the search for linked clones only on shared storage', async () => {
-  const world = buildWorld({ foreign: [machine(200, 'pve3')] });
+  const world = buildWorld({ storage: 'data', foreign: [machine(200, 'pve3')] });
   const [cluster] = world.clusters;
   const onThinPool = {
     node: 'pve1',
@@ -81,7 +81,7 @@ test.each([
 ] as const)(
   'a linked clone does not keep a %s template on LVM-thin from being removed',
   async (type, key) => {
-    const world = buildWorld();
+    const world = buildWorld({ storage: 'data' });
     const [cluster] = world.clusters;
     const disks = [{ key, storage: 'thin', size: '1G' }];
     cluster?.storages?.push({ id: 'thin', type: 'lvmthin', content: ['images', 'rootdir'] });

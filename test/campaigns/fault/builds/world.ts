@@ -7,7 +7,7 @@ export const family = 'debian';
 
 /** Builds cluster `lab` with one unmanaged VM, no templates, and a local storage for staging files. */
 export function buildImageWorld(nodes: number): WorldInput {
-  const [cluster] = buildWorld({ nodes, local: 0, shared: 0 }).clusters;
+  const [cluster] = buildWorld({ storage: 'data', nodes, local: 0, shared: 0 }).clusters;
   if (cluster === undefined) throw new Error('The world has no cluster');
   const storages = [
     { id: 'data', type: 'lvmthin' as const, content: ['images'] },

@@ -27,7 +27,7 @@ export function buildFamilyWorld(): WorldInput {
   return {
     clusters: clusters.flatMap(({ id, nodes }) => {
       const foreign = nodes.map((node, index) => machine(200 + index, node));
-      const world = buildWorld({ nodes: nodes.length, local: 0, shared: 0, foreign });
+      const world = buildWorld({ storage: 'data', nodes: nodes.length, local: 0, shared: 0, foreign });
       return world.clusters.map((cluster) => ({ ...cluster, id, name: id }));
     }),
   };

@@ -17,7 +17,7 @@ test('the list of clones of a revoked version is refreshed hourly', async () => 
     machine(401, 'pve2'),
   ];
   const environment = await createTestEnvironment({
-    world: buildWorld({ nodes: 2, local: 1, shared: 0, foreign }),
+    world: buildWorld({ storage: 'data', nodes: 2, local: 1, shared: 0, foreign }),
   });
   try {
     const server = environment.boot();

@@ -11,7 +11,7 @@ const control = (command: Parameters<TestEnvironment['simulator']['control']>[0]
 
 /** Makes the migration to storage `old` fail, and prevents the rollback from removing guest 100. */
 beforeEach(async () => {
-  const world = buildWorld({ nodes: 2, local: 1, shared: 0, bytes: 2 ** 28 });
+  const world = buildWorld({ storage: 'data', nodes: 2, local: 1, shared: 0, bytes: 2 ** 28 });
   for (const id of ['old', 'new'])
     world.clusters[0]?.storages?.push({ id, type: 'dir', content: ['images'], total: 2 ** 42 });
   environment = await createTestEnvironment({ world, policy: { storage: { pve2: 'old' } } });

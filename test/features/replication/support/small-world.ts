@@ -5,7 +5,7 @@ const gibibyte = 1024 ** 3;
 
 type GuestInput = NonNullable<NonNullable<WorldInput['clusters'][number]['guests']>[number]>;
 
-/** A stock installation's storage, or the directory `data` with qcow2 disks on Proxmox VE 8. */
+/** A stock installation's storage (the default is LVM-thin), or the directory `data` with qcow2 disks on Proxmox VE 8. */
 export type LocalStorage = StockStorage | 'data';
 
 export interface SmallWorld {
@@ -31,7 +31,7 @@ export const password = 'correct horse';
  * Builds cluster `lab` with local templates from VMID 9000, shared templates from 9500, and unmanaged VM 200.
  */
 export function buildWorld({
-  storage = 'data',
+  storage = 'local-lvm',
   nodes = 3,
   local = 1,
   shared = 1,

@@ -34,7 +34,7 @@ afterEach(() => hub.close());
 /** Creates a replicator, without starting it, for a three-node cluster with one template on local storage. */
 function connect(store: Store, policy: unknown): Replicator {
   const random = createRandom(1);
-  const simulator = createSimulator({ world: buildWorld({ shared: 0 }), clock, random });
+  const simulator = createSimulator({ world: buildWorld({ storage: 'data', shared: 0 }), clock, random });
   const connection = { clusterId, host: 'lab.test', user, password, tls: { mode: 'insecure' } as const };
   const transport = createSimulatorTransport(simulator, { cluster: clusterId });
   const client = createProxmoxClient({ connection, clock, random, transport });
