@@ -36,3 +36,13 @@ export function parsePositiveInt(text: string): number {
   if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
   throw new InvalidArgumentError('Expected a positive integer.');
 }
+
+/** Creates a parser for the values of a GraphQL enum. It accepts any case, and `-` in place of `_`. */
+export function createEnumParser<Value extends string>(values: readonly Value[]): (text: string) => Value {
+  return (text) => {
+    const found = values.find((value) => value === text.toUpperCase().replaceAll('-', '_'));
+    if (found) return found;
+    const choices = new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(values);
+    throw new InvalidArgumentError(`Expected ${choices.toLowerCase()}.`);
+  };
+}

@@ -1,4 +1,4 @@
-import { Kind, type DocumentNode, type SelectionSetNode } from '@0no-co/graphql.web';
+import { Kind, parse, print, type DocumentNode, type SelectionSetNode } from '@0no-co/graphql.web';
 import type { TadaDocumentNode } from 'gql.tada';
 import { z } from 'zod';
 import { CommandFailed } from '../errors.ts';
@@ -76,8 +76,28 @@ function findMissingFields({ definitions }: DocumentNode, data: object): string[
   return visit(operation, data);
 }
 
+/**
+ * Executes a mutation whose root field has the alias `payload`, and returns that field. The document need not
+ * select `userErrors`.
+ *
+ * @throws {CommandFailed} If the request fails or the mutation returns user errors.
+ */
+export async function mutate<Payload, Input>(
+  api: ApiClient,
+  document: TadaDocumentNode<{ payload: Payload }, { input: Input }>,
+  input: NoInfer<Input>,
+): Promise<Payload> {
+  const withErrors: TadaDocumentNode<{ payload: Payload & { userErrors: UserError[] } }, { input: Input }> =
+    parse(print(document).replace(/payload:[^{]*\{/, '$& userErrors { code message }'));
+  const { payload } = await api.request(withErrors, { input });
+  throwOnUserErrors(payload.userErrors);
+  return payload;
+}
+
+type UserError = Readonly<Record<'code' | 'message', string>>;
+
 /** Throws `CommandFailed` if a mutation returned user errors. The code is taken from the first error. */
-export function throwOnUserErrors(errors: readonly { code: string; message: string }[]): void {
+export function throwOnUserErrors(errors: readonly UserError[]): void {
   const [first] = errors;
   if (first) throw new CommandFailed(first.code, errors.map((error) => error.message).join('\n'));
 }

@@ -58,10 +58,11 @@ async function openApi(options: ApiOptions, context: CliContext & ApiRequirement
     const { server: url, plainHttp } = options;
     return connectRemoteApi({ url, apiToken, plainHttp, signal: context.signal });
   }
-  const { runsJobs, needsClusters } = context;
-  return runsJobs || needsClusters
-    ? openApplicationApi(options, context)
-    : openStoreOnlyApi(options, context);
+  if (!context.runsJobs && !context.needsClusters) return openStoreOnlyApi(options, context);
+  const hub = await openApplication(options, context);
+  const { createLocalApi } = await import('./local.ts');
+  const { store, services } = hub;
+  return createLocalApi({ store, services, clock: context.clock, close: () => hub.stop() });
 }
 
 /** Creates an API client that uses only the database and needs no cluster credentials. */
@@ -91,20 +92,6 @@ async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promi
     tokens: createTokenService({ store, clock }),
   };
   return createLocalApi({ store, services, clock, close: () => store.close() });
-}
-
-async function openApplicationApi(
-  options: ApiOptions,
-  context: CliContext & ApiRequirements,
-): Promise<ApiClient> {
-  const hub = await openApplication(options, context);
-  const { createLocalApi } = await import('./local.ts');
-  return createLocalApi({
-    store: hub.store,
-    services: hub.services,
-    clock: context.clock,
-    close: () => hub.stop(),
-  });
 }
 
 /**

@@ -1,8 +1,8 @@
-import { InvalidArgumentError, type Command } from 'commander';
+import type { Command } from 'commander';
 import { AuditOutcome } from '../../../prisma/generated/sqlite/enums.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql, type ResultOf } from '../api/graphql.ts';
-import { parsePositiveInt, parseDurationArgument } from '../arguments.ts';
+import { createEnumParser, parsePositiveInt, parseDurationArgument } from '../arguments.ts';
 import type { CliContext } from '../context.ts';
 import { pluralize, formatEnum } from '../output/format.ts';
 import { createTable, toDateCell } from '../output/table.ts';
@@ -19,6 +19,8 @@ interface AuditOptions extends ApiOptions {
   readonly outcome?: AuditOutcome;
 }
 
+const parseOutcome = createEnumParser(Object.values(AuditOutcome));
+
 export function registerAudit(program: Command, context: CliContext): void {
   const command = program
     .command('audit')
@@ -34,12 +36,6 @@ export function registerAudit(program: Command, context: CliContext): void {
     .option('--action <name>', 'filter by action, such as replicate')
     .option('--outcome <outcome>', 'filter by outcome: done, failed, denied or started', parseOutcome);
   addApiOptions(command).action((options: AuditOptions) => printAudit(options, context));
-}
-
-function parseOutcome(text: string): AuditOutcome {
-  const outcome = Object.values(AuditOutcome).find((entry) => entry === text.toUpperCase());
-  if (outcome) return outcome;
-  throw new InvalidArgumentError('Expected done, failed, denied or started.');
 }
 
 type AuditEventView = ResultOf<typeof auditDocument>['auditEvents']['nodes'][number];

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { stringify } from 'yaml';
 import { linkRulesSchema } from '../../features/links/index.ts';
-import { throwOnUserErrors, type ApiClient } from '../api/client.ts';
+import { mutate, type ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
@@ -107,10 +107,6 @@ const setDocument = graphql(
         plan {
           ...LinkPlanFields
         }
-        userErrors {
-          code
-          message
-        }
       }
     }
   `,
@@ -127,26 +123,21 @@ async function setRules(request: RulesRequest, context: CliContext): Promise<voi
     bridge: toMappings(edited.bridge),
     outdated: toEnumValue(edited.outdated),
   };
-  const { payload } = await api.request(setDocument, { input: { ...link, rules, dryRun: options.dryRun } });
-  throwOnUserErrors(payload.userErrors);
-  if (!payload.plan) return printRules(request, context);
-  if (options.json) return writeJson(context.stdout, { ...link, rules: edited, plan: payload.plan });
-  writeBlocks(context, [...describeLinkPlan(payload.plan, false), 'Nothing was saved (--dry-run).']);
+  const { plan } = await mutate(api, setDocument, { ...link, rules, dryRun: options.dryRun });
+  if (!plan) return printRules(request, context);
+  if (options.json) return writeJson(context.stdout, { ...link, rules: edited, plan });
+  writeBlocks(context, [...describeLinkPlan(plan, false), 'Nothing was saved (--dry-run).']);
 }
 
 const resetDocument = graphql(`
   mutation ($input: ResetLinkRulesInput!) {
     payload: resetLinkRules(input: $input) {
-      userErrors {
-        code
-        message
-      }
+      __typename
     }
   }
 `);
 
 async function resetRules(request: RulesRequest, context: CliContext): Promise<void> {
-  const { payload } = await request.api.request(resetDocument, { input: request.link });
-  throwOnUserErrors(payload.userErrors);
+  await mutate(request.api, resetDocument, request.link);
   await printRules(request, context);
 }

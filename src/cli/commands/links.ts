@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { throwOnUserErrors } from '../api/client.ts';
+import { mutate } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql, type ResultOf } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
@@ -45,18 +45,8 @@ function addLinkFilterOptions(command: Command): Command {
 }
 
 async function printLinks(options: ApiOptions, context: CliContext): Promise<void> {
-  const document = graphql(
-    `
-      {
-        links {
-          ...LinkFields
-        }
-      }
-    `,
-    [linkFields],
-  );
   const { links } = await withApi(options, { ...context, needsClusters: true }, (api) =>
-    api.request(document, {}),
+    api.request(linksDocument, {}),
   );
   if (options.json) writeJson(context.stdout, links);
   else writeBlocks(context, describeLinks(links));
@@ -83,26 +73,28 @@ function hasError({ errorCode, endpoints }: LinkPlanView): boolean {
 }
 
 /** The link fields printed by `hub link list --json`. */
-const linkFields = graphql(`
-  fragment LinkFields on ClusterLink {
-    fromClusterId
-    toClusterId
-    endpoints
-    copies {
-      vmid
-    }
-    transfers {
-      databaseId
-    }
-    leftovers {
-      vmid
-      reason
+const linksDocument = graphql(`
+  {
+    links {
+      fromClusterId
+      toClusterId
+      endpoints
+      copies {
+        vmid
+      }
+      transfers {
+        databaseId
+      }
+      leftovers {
+        vmid
+        reason
+      }
     }
   }
 `);
 
 /** Formats links as a table, with warnings about leftover guests that need manual cleanup. */
-function describeLinks(links: readonly ResultOf<typeof linkFields>[]): Block[] {
+function describeLinks(links: ResultOf<typeof linksDocument>['links']): Block[] {
   if (links.length === 0) return ['No links are configured. See docs/guides/cross-cluster-replication.md.'];
   const rows = links.map(({ fromClusterId, toClusterId, endpoints, copies, transfers }) => [
     fromClusterId,
@@ -140,13 +132,9 @@ export interface LinkPlanOptions extends ApiOptions {
 const planLinksDocument = graphql(
   `
     mutation ($input: PlanLinksInput!) {
-      planLinks(input: $input) {
+      payload: planLinks(input: $input) {
         plans {
           ...LinkPlanFields
-        }
-        userErrors {
-          code
-          message
         }
       }
     }
@@ -160,9 +148,8 @@ export async function fetchLinkPlans(
   context: CliContext,
 ): Promise<LinkPlanView[]> {
   const input = { fromClusterId: from, toClusterId: to };
-  const { planLinks } = await withApi(options, { ...context, needsClusters: true }, (api) =>
-    api.request(planLinksDocument, { input }),
+  const { plans } = await withApi(options, { ...context, needsClusters: true }, (api) =>
+    mutate(api, planLinksDocument, input),
   );
-  throwOnUserErrors(planLinks.userErrors);
-  return planLinks.plans;
+  return plans;
 }

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import { throwOnUserErrors } from '../api/client.ts';
+import { mutate } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
-import { graphql, type InputOf, type ResultOf } from '../api/graphql.ts';
+import { graphql, type ResultOf } from '../api/graphql.ts';
 import { collectVmids } from '../arguments.ts';
 import { confirmByName } from '../confirmation.ts';
 import type { CliContext } from '../context.ts';
@@ -65,10 +65,6 @@ const approveDocument = graphql(
         removals {
           ...PendingRemovalFields
         }
-        userErrors {
-          code
-          message
-        }
       }
     }
   `,
@@ -99,17 +95,14 @@ async function listRemovals(options: RemovalOptions, context: CliContext): Promi
 async function approveRemovals(vmids: number[], options: RemovalOptions, context: CliContext): Promise<void> {
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
     const { clusterId } = await selectCluster(api, options.cluster);
-    const request = async (input: InputOf<typeof approveDocument>) => {
-      const { payload } = await api.request(approveDocument, { input });
-      throwOnUserErrors(payload.userErrors);
-      return payload.removals;
-    };
-    const removals = await request({ clusterId, vmids: vmids.length > 0 ? vmids : undefined, dryRun: true });
+    const selected = vmids.length > 0 ? vmids : undefined;
+    const { removals } = await mutate(api, approveDocument, { clusterId, vmids: selected, dryRun: true });
     const subject = `the removal of ${pluralize(removals.length, 'template')} from cluster ${clusterId}`;
     if (removals.length > 0) {
       if (!options.json) writeBlocks(context, describe(removals));
       await confirmByName({ options, action: `approve ${subject}`, names: [clusterId] }, context);
-      await request({ clusterId, vmids: removals.map(({ vmid }) => vmid), confirm: clusterId });
+      const confirmed = removals.map(({ vmid }) => vmid);
+      await mutate(api, approveDocument, { clusterId, vmids: confirmed, confirm: clusterId });
     }
     if (options.json) writeJson(context.stdout, removals);
     else

@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import type { TemplateHub } from '../../app/main.ts';
 import type { Config } from '../../config/config.ts';
 import { computeBackoff } from '../../lib/backoff.ts';
+import { sleepUnlessAborted } from '../../lib/clock.ts';
 import { describeError, HubError } from '../../lib/hub-error.ts';
 import type { StartupServer } from '../../server/startup-server.ts';
 import { explainStoreError } from '../../store/errors.ts';
@@ -115,9 +116,7 @@ async function openWithRetry(options: OpenWithRetryOptions): Promise<TemplateHub
           logger.warn({ port: startupServer.port }, `${reason} Waiting for the database.`);
         lastReason = reason;
       }
-      await clock.sleep(computeBackoff(failures, backOff, random), signal).catch((error: unknown) => {
-        if (!signal.aborted) throw error;
-      });
+      await sleepUnlessAborted(clock, computeBackoff(failures, backOff, random), signal);
     }
     return undefined;
   } finally {

@@ -206,55 +206,46 @@ async function printVmid(name: string, options: ResolveOptions, context: CliCont
     );
 }
 
-const templateFields = graphql(`
-  fragment TemplateFields on Template {
-    databaseId
-    name
-    vmid
-    clusterId
-    clusterIp
-    node
-    kind
-    state
-    integrity
-    integrityDetail
-    buildId
-    isReplica
-    sourceVmid
-    sourceNode
-    sourceClusterId
-    isClassTemplate
-    classId
-    diskBytes
-    storages
-    onSharedStorage
-    linkedClones
-    generation
-    createdAt
-    lastVerifiedAt
-    missingSince
-    imported
-  }
-`);
+export type TemplateView = ResultOf<typeof pageDocument>['templates']['nodes'][number];
 
-export type TemplateView = ResultOf<typeof templateFields>;
-
-const pageDocument = graphql(
-  `
-    query ($where: TemplateWhere, $after: String) {
-      templates(where: $where, orderBy: [{ field: DATABASE_ID, direction: ASC }], first: 100, after: $after) {
-        nodes {
-          ...TemplateFields
-        }
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
+const pageDocument = graphql(`
+  query ($where: TemplateWhere, $after: String) {
+    templates(where: $where, orderBy: [{ field: DATABASE_ID, direction: ASC }], first: 100, after: $after) {
+      nodes {
+        databaseId
+        name
+        vmid
+        clusterId
+        clusterIp
+        node
+        kind
+        state
+        integrity
+        integrityDetail
+        buildId
+        isReplica
+        sourceVmid
+        sourceNode
+        sourceClusterId
+        isClassTemplate
+        classId
+        diskBytes
+        storages
+        onSharedStorage
+        linkedClones
+        generation
+        createdAt
+        lastVerifiedAt
+        missingSince
+        imported
+      }
+      pageInfo {
+        hasNextPage
+        endCursor
       }
     }
-  `,
-  [templateFields],
-);
+  }
+`);
 
 export type TemplateFilter = VariablesOf<typeof pageDocument>['where'];
 

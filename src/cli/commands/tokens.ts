@@ -1,9 +1,9 @@
-import { InvalidArgumentError, type Command } from 'commander';
+import type { Command } from 'commander';
 import { roles, type Role } from '../../access/caller.ts';
-import { throwOnUserErrors, type ApiClient } from '../api/client.ts';
+import { mutate, type ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql, type ResultOf } from '../api/graphql.ts';
-import { parsePositiveInt, parseDurationArgument } from '../arguments.ts';
+import { createEnumParser, parsePositiveInt, parseDurationArgument } from '../arguments.ts';
 import type { CliContext } from '../context.ts';
 import { pluralize, formatEnum } from '../output/format.ts';
 import { createTable, toDateCell } from '../output/table.ts';
@@ -76,10 +76,13 @@ function describeTokens(tokens: readonly TokenView[]): Block[] {
 }
 
 interface TokenOptions extends ApiOptions {
-  readonly role: Role;
-  readonly cluster?: string[];
   /** Token lifetime in milliseconds. */
   readonly expires?: number;
+}
+
+interface CreateOptions extends TokenOptions {
+  readonly role: Role;
+  readonly cluster?: string[];
 }
 
 const dayMs = 86_400_000;
@@ -102,11 +105,11 @@ export function registerToken(program: Command, context: CliContext): void {
     .command('create')
     .description('create a token and print its secret')
     .argument('<name>', 'name that describes who uses the token or what it is for')
-    .option('--role <role>', 'role to grant: viewer, operator or admin', parseRole, 'VIEWER')
+    .option('--role <role>', 'role to grant: viewer, operator or admin', createEnumParser(roles), 'VIEWER')
     .option('--cluster <id...>', 'restrict the token to these clusters')
     .option('--expires <duration>', 'lifetime, such as 12h or 30d (default: 90d)', parseDurationArgument)
     .addHelpText('after', createHelp);
-  addApiOptions(create).action((name: string, options: TokenOptions) => createToken(name, options, context));
+  addApiOptions(create).action((name: string, options: CreateOptions) => createToken(name, options, context));
   addApiOptions(group.command('list').description('list tokens')).action((options: ApiOptions) =>
     printTokens(options, context),
   );
@@ -124,15 +127,7 @@ export function registerToken(program: Command, context: CliContext): void {
       'new token lifetime, counted from now (default: unchanged)',
       parseDurationArgument,
     );
-  addApiOptions(rotate).action((id: number, options: Omit<TokenOptions, 'role'>) =>
-    rotateToken(id, options, context),
-  );
-}
-
-function parseRole(text: string): Role {
-  const role = roles.find((entry) => entry === text.toUpperCase());
-  if (role) return role;
-  throw new InvalidArgumentError('Expected viewer, operator or admin.');
+  addApiOptions(rotate).action((id: number, options: TokenOptions) => rotateToken(id, options, context));
 }
 
 const createDocument = graphql(
@@ -142,10 +137,6 @@ const createDocument = graphql(
         token
         apiToken {
           ...TokenFields
-        }
-        userErrors {
-          code
-          message
         }
       }
     }
@@ -160,10 +151,6 @@ const rotateDocument = graphql(
         apiToken {
           ...TokenFields
         }
-        userErrors {
-          code
-          message
-        }
       }
     }
   `,
@@ -176,45 +163,36 @@ const revokeDocument = graphql(
         apiToken {
           ...TokenFields
         }
-        userErrors {
-          code
-          message
-        }
       }
     }
   `,
   [tokenFields],
 );
 
-async function createToken(name: string, options: TokenOptions, context: CliContext): Promise<void> {
+async function createToken(name: string, options: CreateOptions, context: CliContext): Promise<void> {
   const { role, cluster: clusterIds, expires = defaultLifetimeMs } = options;
   const input = { name, role, clusterIds, expiresAt: toExpiryTime(expires, context) };
-  await issueToken((api) => api.request(createDocument, { input }), options, context);
+  const issued = await withApi(options, context, (api) => mutate(api, createDocument, input));
+  printIssuedToken(issued, options, context);
 }
 
-async function rotateToken(
-  id: number,
-  options: Omit<TokenOptions, 'role'>,
-  context: CliContext,
-): Promise<void> {
+async function rotateToken(id: number, options: TokenOptions, context: CliContext): Promise<void> {
   const { expires } = options;
   const expiresAt = expires === undefined ? undefined : toExpiryTime(expires, context);
   const input = { id: String(id), expiresAt };
-  await issueToken((api) => api.request(rotateDocument, { input }), options, context);
+  const issued = await withApi(options, context, (api) => mutate(api, rotateDocument, input));
+  printIssuedToken(issued, options, context);
 }
 
 function toExpiryTime(lifetimeMs: number, { clock }: CliContext): string {
   return new Date(clock.now() + lifetimeMs).toISOString();
 }
 
-async function issueToken(
-  send: (api: ApiClient) => Promise<ResultOf<typeof createDocument>>,
+function printIssuedToken(
+  { token, apiToken }: ResultOf<typeof createDocument>['payload'],
   options: ApiOptions,
   context: CliContext,
-): Promise<void> {
-  const { payload } = await withApi(options, context, send);
-  throwOnUserErrors(payload.userErrors);
-  const { token, apiToken } = payload;
+): void {
   if (options.json) return writeJson(context.stdout, { ...apiToken, token });
   writeBlocks(context, [
     ...describeTokens(apiToken ? [apiToken] : []).slice(0, 1),
@@ -226,10 +204,7 @@ async function issueToken(
 }
 
 async function revokeToken(id: number, options: ApiOptions, context: CliContext): Promise<void> {
-  const { payload } = await withApi(options, context, (api) =>
-    api.request(revokeDocument, { input: { id: String(id) } }),
-  );
-  throwOnUserErrors(payload.userErrors);
+  const payload = await withApi(options, context, (api) => mutate(api, revokeDocument, { id: String(id) }));
   if (options.json) writeJson(context.stdout, payload.apiToken);
   else writeBlocks(context, [`Revoked token ${id}. Its subscriptions will close within 5 seconds.`]);
 }

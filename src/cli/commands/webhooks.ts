@@ -1,13 +1,13 @@
 import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
-import { InvalidArgumentError, type Command } from 'commander';
+import type { Command } from 'commander';
 import { ChangeKind, HubEventKind, WebhookFormat } from '../../../prisma/generated/sqlite/enums.ts';
 import { requireSecrets } from '../../config/secret-sources.ts';
 import { readTextFile } from '../../config/text-file.ts';
-import { throwOnUserErrors, type ApiClient } from '../api/client.ts';
+import { mutate, type ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql, type InputOf, type ResultOf } from '../api/graphql.ts';
-import { parsePositiveInt } from '../arguments.ts';
+import { createEnumParser, parsePositiveInt } from '../arguments.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed, UsageError } from '../errors.ts';
 import { pluralize, formatState, formatEnum } from '../output/format.ts';
@@ -50,10 +50,7 @@ export function registerWebhook(program: Command, context: CliContext): void {
     .option('--enable', 'enable the webhook')
     .option('--disable', 'disable the webhook and cancel pending deliveries');
   addApiOptions(update).action((id: number, options: WebhookOptions) => updateWebhook(id, options, context));
-  registerTestAndDelete(group, context);
-}
 
-function registerTestAndDelete(group: Command, context: CliContext): void {
   const commands = [
     ['test', 'send a test message and show the result', testWebhook],
     ['delete', 'delete a webhook and its pending deliveries', deleteWebhook],
@@ -72,7 +69,7 @@ function addWebhookOptions(command: Command): Command {
     .option(
       '--format <format>',
       'message format: json (default), or slack, discord or ntfy for a short text notification',
-      (text) => parseEnumValue(WebhookFormat, text),
+      createEnumParser(Object.values(WebhookFormat)),
     )
     .option(
       '--kind <kind...>',
@@ -88,18 +85,9 @@ function addWebhookOptions(command: Command): Command {
     .option('--secret-file <path>', 'read the signing secret from this file');
 }
 
-function collectEnumValues(kinds: object) {
-  return (text: string, before: readonly string[] | undefined): string[] => [
-    ...(before ?? []),
-    parseEnumValue(kinds, text),
-  ];
-}
-
-function parseEnumValue(kinds: object, text: string): string {
-  const kind = text.toUpperCase().replaceAll('-', '_');
-  if (Object.hasOwn(kinds, kind)) return kind;
-  const choices = Object.keys(kinds).map((word) => word.toLowerCase());
-  throw new InvalidArgumentError(`Expected one of ${choices.join(', ')}.`);
+function collectEnumValues(kinds: Readonly<Record<string, string>>) {
+  const parse = createEnumParser(Object.values(kinds));
+  return (text: string, before: readonly string[] | undefined) => [...(before ?? []), parse(text)];
 }
 
 async function printWebhooks(options: ApiOptions, context: CliContext): Promise<void> {
@@ -255,10 +243,6 @@ const createDocument = graphql(
         webhook {
           ...WebhookFields
         }
-        userErrors {
-          code
-          message
-        }
       }
     }
   `,
@@ -271,10 +255,6 @@ const updateDocument = graphql(
       payload: updateWebhook(input: $input) {
         webhook {
           ...WebhookFields
-        }
-        userErrors {
-          code
-          message
         }
       }
     }
@@ -294,9 +274,7 @@ async function createWebhook(url: string, options: WebhookOptions, context: CliC
     events: options.event,
     clusterId: options.cluster,
   };
-  const { payload } = await withApi(options, context, (api) => api.request(createDocument, { input }));
-  throwOnUserErrors(payload.userErrors);
-  const created = payload.webhook;
+  const { webhook: created } = await withApi(options, context, (api) => mutate(api, createDocument, input));
   if (options.json)
     return writeJson(context.stdout, { ...created, ...(providedSecret === undefined && { secret }) });
   writeBlocks(context, [
@@ -325,9 +303,7 @@ async function updateWebhook(webhookId: number, options: WebhookOptions, context
       'Specify at least one change: --url, --format, --kind, --event, --cluster, --secret-file, --enable or --disable.',
     );
   const input = { id: String(webhookId), ...changes };
-  const { payload } = await withApi(options, context, (api) => api.request(updateDocument, { input }));
-  throwOnUserErrors(payload.userErrors);
-  const changed = payload.webhook;
+  const { webhook: changed } = await withApi(options, context, (api) => mutate(api, updateDocument, input));
   if (options.json) writeJson(context.stdout, changed);
   else writeBlocks(context, describeWebhooks(changed ? [changed] : []).slice(0, 1));
 }
@@ -341,15 +317,11 @@ function readSecret({ secretFile }: WebhookOptions, context: CliContext): string
 
 const testDocument = graphql(`
   mutation ($input: TestWebhookInput!) {
-    testWebhook(input: $input) {
+    payload: testWebhook(input: $input) {
       test {
         delivered
         status
         error
-      }
-      userErrors {
-        code
-        message
       }
     }
   }
@@ -357,11 +329,8 @@ const testDocument = graphql(`
 
 /** Sends a test message. @throws {CommandFailed} `NOT_DELIVERED` if delivery fails. */
 async function testWebhook(webhookId: number, options: ApiOptions, context: CliContext): Promise<void> {
-  const result = await withApi(options, context, (api) =>
-    api.request(testDocument, { input: { id: String(webhookId) } }),
-  );
-  throwOnUserErrors(result.testWebhook.userErrors);
-  const outcome = result.testWebhook.test;
+  const input = { id: String(webhookId) };
+  const { test: outcome } = await withApi(options, context, (api) => mutate(api, testDocument, input));
   if (options.json) writeJson(context.stdout, outcome);
   else if (outcome?.delivered)
     writeBlocks(context, [`Test message delivered (${outcome.status ?? 'no status'}).`]);
@@ -371,21 +340,14 @@ async function testWebhook(webhookId: number, options: ApiOptions, context: CliC
 
 const deleteDocument = graphql(`
   mutation ($input: DeleteWebhookInput!) {
-    deleteWebhook(input: $input) {
+    payload: deleteWebhook(input: $input) {
       deletedId
-      userErrors {
-        code
-        message
-      }
     }
   }
 `);
 
 async function deleteWebhook(webhookId: number, options: ApiOptions, context: CliContext): Promise<void> {
-  const result = await withApi(options, context, (api) =>
-    api.request(deleteDocument, { input: { id: String(webhookId) } }),
-  );
-  throwOnUserErrors(result.deleteWebhook.userErrors);
+  await withApi(options, context, (api) => mutate(api, deleteDocument, { id: String(webhookId) }));
   if (options.json) writeJson(context.stdout, { deleted: webhookId });
   else writeBlocks(context, [`Deleted webhook ${webhookId}.`]);
 }

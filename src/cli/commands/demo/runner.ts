@@ -3,7 +3,7 @@ import { measureStep, type StepRow } from '../../../jobs/index.ts';
 import { HubError } from '../../../lib/hub-error.ts';
 import { bypassProxyForLoopback } from '../../../lib/proxy.ts';
 import { seedTime } from '../../../simulator/guests/seed-boot.ts';
-import { startSimulator } from '../../../simulator/simulator.ts';
+import { startSimulator, type StartedSimulator } from '../../../simulator/simulator.ts';
 import type { Store } from '../../../store/store.ts';
 import { waitForAbort, type CliContext } from '../../context.ts';
 import { CommandFailed } from '../../errors.ts';
@@ -14,15 +14,7 @@ import { createExamples } from './examples.ts';
 import { startDemoMirror } from './mirror.ts';
 import { createScaledClock } from './scaled-clock.ts';
 import { openDemoDirectory, startDemoServer, type DemoDirectory, type DemoServer } from './server.ts';
-import {
-  countDemo,
-  countBlocked,
-  listReplicas,
-  describeBuilds,
-  describeTransfers,
-  type DemoCounts,
-  type BlockedCounts,
-} from './summary.ts';
+import { countDemo, groupBlocked, listReplicas, describeBuilds, describeTransfers } from './summary.ts';
 
 export interface DemoOptions {
   /** Server port, or 0 for any free port. */
@@ -36,12 +28,10 @@ export interface DemoOptions {
 /** Simulated clock speed, as a multiple of real time. */
 const speedFactors = { interactive: 4, unattended: 50, shutdown: 5000 };
 
-type RunningSimulator = Awaited<ReturnType<typeof startSimulator>>;
-
 interface Demo {
   readonly options: DemoOptions;
   readonly directory: DemoDirectory;
-  readonly running: RunningSimulator;
+  readonly running: StartedSimulator;
   readonly context: CliContext;
   boot(): Promise<DemoServer>;
 }
@@ -101,11 +91,7 @@ async function runInteractive(demo: Demo): Promise<void> {
   try {
     printIntroduction(demo, started.url);
     const view = createProgressView(stdout, clock);
-    try {
-      await settle(started, view, signal);
-    } finally {
-      view.end();
-    }
+    await settle(started, view, signal).finally(() => view.end());
     if (signal.aborted) return;
     const outcome = { ...(await readOutcome(started)), clones: countClones(demo.running) };
     writeBlocks(demo.context, describeOutcome(outcome));
@@ -204,7 +190,7 @@ async function showPlanned({ prisma }: Store, runId: number, show: (step: StepRo
     show(step);
 }
 
-function countClones({ simulator }: RunningSimulator): number {
+function countClones({ simulator }: StartedSimulator): number {
   return simulator.state().clusters.reduce((sum, cluster) => sum + cluster.counts.clones, 0);
 }
 
@@ -221,19 +207,14 @@ function printIntroduction(demo: Demo, url: string): void {
   for (const line of lines) writeLine(demo.context.stdout, line);
 }
 
-interface Outcome {
-  readonly counts: DemoCounts;
-  readonly blocked: BlockedCounts;
-  /** Describes the templates that were built or transferred. */
-  readonly origins: readonly string[];
-  readonly clones: number;
-}
+type Outcome = Awaited<ReturnType<typeof readOutcome>> & { readonly clones: number };
 
-async function readOutcome({ hub }: DemoServer): Promise<Omit<Outcome, 'clones'>> {
+async function readOutcome({ hub }: DemoServer) {
   const plan = (await hub.replicator?.plan({})) ?? [];
   return {
     counts: await countDemo(hub, plan),
-    blocked: countBlocked(plan),
+    blocked: groupBlocked(plan),
+    /** Describes the templates that were built or transferred. */
     origins: [...(await describeBuilds(hub)), ...(await describeTransfers(hub))],
   };
 }
@@ -246,7 +227,7 @@ function describeOutcome({ counts, blocked, origins, clones }: Outcome): string[
   const first = missing === 0 ? `All ${status}` : `${pluralize(missing, 'replica')} still missing`;
   const totals = `${pluralize(originals, 'original')} and ${pluralize(replicas, 'replica')}`;
   const reasons = [...blocked].map(
-    ([reason, count]) => `  ${pluralize(count, 'placement')} blocked: ${reason}`,
+    ([reason, lines]) => `  ${pluralize(lines.length, 'placement')} blocked: ${reason}`,
   );
   return [
     `${first} (${pluralize(clones, 'clone')} created):`,

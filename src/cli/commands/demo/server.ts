@@ -13,11 +13,12 @@ import { join, resolve } from 'node:path';
 import { createTemplateHub, type TemplateHub } from '../../../app/main.ts';
 import { defaultLimits, type Config } from '../../../config/config.ts';
 import { privateDirectoryMode, privateFileMode } from '../../../lib/file-permissions.ts';
+import type { SimulatorAddress } from '../../../simulator/simulator.ts';
 import { findWorld, readWorld, type World } from '../../../simulator/world/schema.ts';
 import { createLogger } from '../../../telemetry/logger.ts';
 import type { CliContext } from '../../context.ts';
 import { addExampleVersions, listExampleFamilies } from './examples.ts';
-import { simulatedClusterConfigs, simulatedLinkConfigs, type SimulatedAddress } from './simulated-config.ts';
+import { simulatedClusterConfigs, simulatedLinkConfigs } from './simulated-config.ts';
 
 export interface DemoServer {
   readonly hub: TemplateHub;
@@ -28,7 +29,7 @@ export interface DemoServer {
 interface DemoServerOptions {
   readonly directory: DemoDirectory;
   readonly world: World;
-  readonly addresses: readonly SimulatedAddress[];
+  readonly addresses: readonly SimulatorAddress[];
   readonly mirrorUrl: string;
   readonly port: number;
   readonly context: CliContext;

@@ -1,21 +1,12 @@
 import type { ClusterConfig, LinkConfig } from '../../../config/config.ts';
 import { Secret } from '../../../config/secret.ts';
+import type { SimulatorAddress } from '../../../simulator/simulator.ts';
 import type { World, WorldCluster } from '../../../simulator/world/schema.ts';
-
-/** The listening address of a simulated cluster or node. */
-export interface SimulatedAddress {
-  readonly cluster: string;
-  readonly node?: string;
-  readonly host: string;
-  readonly port: number;
-  /** SHA-256 fingerprint in colon-separated hex. */
-  readonly fingerprint: string;
-}
 
 /** Builds the configuration for each simulated cluster, with credentials and a pinned certificate. */
 export function simulatedClusterConfigs(
   world: World,
-  addresses: readonly SimulatedAddress[],
+  addresses: readonly SimulatorAddress[],
 ): ClusterConfig[] {
   return world.clusters.flatMap((cluster) => {
     const address = chooseAddress(cluster, addresses);
@@ -29,14 +20,14 @@ export function simulatedClusterConfigs(
  */
 function chooseAddress(
   cluster: WorldCluster,
-  addresses: readonly SimulatedAddress[],
-): SimulatedAddress | undefined {
+  addresses: readonly SimulatorAddress[],
+): SimulatorAddress | undefined {
   const own = addresses.filter((address) => address.cluster === cluster.id);
   const online = new Set(cluster.nodes.filter((node) => node.online).map((node) => node.name));
   return own.find((address) => address.node !== undefined && online.has(address.node)) ?? own[0];
 }
 
-function toClusterConfig(cluster: WorldCluster, address: SimulatedAddress): ClusterConfig {
+function toClusterConfig(cluster: WorldCluster, address: SimulatorAddress): ClusterConfig {
   return {
     id: cluster.id,
     name: cluster.name ?? cluster.id,
@@ -60,7 +51,7 @@ function chooseCredentials(cluster: WorldCluster): Pick<ClusterConfig, 'token' |
  */
 export function simulatedLinkConfigs(
   world: World,
-  addresses: readonly SimulatedAddress[],
+  addresses: readonly SimulatorAddress[],
   rules: LinkConfig['rules'],
 ): LinkConfig[] {
   return world.clusters.flatMap((target) =>

@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { InvalidArgumentError, type Command } from 'commander';
 import type { ClusterConfig } from '../../../config/config.ts';
 import { privateFileMode } from '../../../lib/file-permissions.ts';
+import type { SimulatorAddress } from '../../../simulator/simulator.ts';
 import { parsePortArgument } from '../../arguments.ts';
 import { waitForAbort, type CliContext } from '../../context.ts';
 import { writeJson, writeLine } from '../../output/writer.ts';
@@ -78,14 +79,11 @@ function toClusterEntry({ id, name, host, port, user, password, token, tls }: Cl
   return { id, name, host, port, user, password: password?.reveal(), token: token?.reveal(), fingerprint };
 }
 
-interface Address {
-  readonly cluster: string;
-  readonly node?: string;
-  readonly url: string;
-  readonly fingerprint: string;
-}
-
-function printAddresses(addresses: readonly Address[], asJson: boolean, { stdout }: CliContext): void {
+function printAddresses(
+  addresses: readonly SimulatorAddress[],
+  asJson: boolean,
+  { stdout }: CliContext,
+): void {
   const summaries = addresses.map(({ cluster, node, url, fingerprint }) => ({
     cluster,
     node,

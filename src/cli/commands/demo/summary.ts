@@ -1,31 +1,11 @@
 import type { TemplateHub } from '../../../app/main.ts';
 import type { PlanPreview } from '../../../features/replication/index.ts';
 
-export interface DemoCounts {
-  readonly clusters: number;
-  readonly nodes: number;
-  readonly originals: number;
-  readonly replicas: number;
-  /** Number of required replicas that are missing from online nodes. */
-  readonly missing: number;
-}
-
-/** The number of replicas that cannot be created, keyed by the reason they are blocked. */
-export type BlockedCounts = ReadonlyMap<string, number>;
-
-/** The replica fields that the demo compares before and after it restarts the server. */
-export interface ReplicaSummary {
-  readonly clusterId: string | null;
-  readonly vmid: number;
-  readonly node: string | null;
-  readonly sourceVmid: number | null;
-}
-
 /** Placement states in which a required replica does not exist. */
 const missingStates = new Set(['PLANNED', 'IN_PROGRESS', 'FAILED', 'BLOCKED']);
 
 /** Counts the demo's clusters, nodes, originals, existing replicas and missing replicas. */
-export async function countDemo(hub: TemplateHub, plan: readonly PlanPreview[]): Promise<DemoCounts> {
+export async function countDemo(hub: TemplateHub, plan: readonly PlanPreview[]) {
   const { prisma } = hub.store;
   const present = { state: { not: 'MISSING' } } as const;
   const onlineNodes = await prisma.node.findMany({ where: { state: 'ONLINE' } });
@@ -40,12 +20,13 @@ export async function countDemo(hub: TemplateHub, plan: readonly PlanPreview[]):
       where: { ...present, isReplica: false, isClassTemplate: false },
     }),
     replicas: await prisma.template.count({ where: { ...present, isReplica: true, isClassTemplate: false } }),
+    /** Number of required replicas that are missing from online nodes. */
     missing: missing.length,
   };
 }
 
-/** Lists replicas sorted by cluster and VMID. */
-export async function listReplicas(hub: TemplateHub): Promise<ReplicaSummary[]> {
+/** Lists the replicas by cluster and VMID, with the fields that must survive a restart of the server. */
+export async function listReplicas(hub: TemplateHub) {
   return hub.store.prisma.template.findMany({
     where: { isReplica: true, state: { not: 'MISSING' } },
     select: { clusterId: true, vmid: true, node: true, sourceVmid: true },
@@ -53,16 +34,10 @@ export async function listReplicas(hub: TemplateHub): Promise<ReplicaSummary[]> 
   });
 }
 
-export function countBlocked(plan: readonly PlanPreview[]): BlockedCounts {
-  const reasons = new Map<string, number>();
-  for (const { lines } of plan) {
-    for (const { state, reason } of lines) {
-      if (state !== 'BLOCKED') continue;
-      const label = reason ?? 'unknown reason';
-      reasons.set(label, (reasons.get(label) ?? 0) + 1);
-    }
-  }
-  return reasons;
+/** Groups the replicas that cannot be created by the reason they are blocked. */
+export function groupBlocked(plan: readonly PlanPreview[]) {
+  const blocked = plan.flatMap(({ lines }) => lines).filter(({ state }) => state === 'BLOCKED');
+  return Map.groupBy(blocked, ({ reason }) => reason ?? 'unknown reason');
 }
 
 /** Describes each version that was built from a cloud image. */

@@ -1,7 +1,7 @@
 /** The `hub family` commands that build versions from a cloud image. */
 import type { Command } from 'commander';
 import { imagePresetNames } from '../../../features/families/index.ts';
-import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
+import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql, type InputOf } from '../../api/graphql.ts';
 import { parsePositiveInt } from '../../arguments.ts';
@@ -168,10 +168,6 @@ const buildDocument = graphql(
         run {
           ...RunFields
         }
-        userErrors {
-          code
-          message
-        }
       }
     }
   `,
@@ -185,9 +181,8 @@ async function buildFamily(
   invocation: { options: BuildOptions; context: CliContext },
 ): Promise<readonly RunView[]> {
   const { options, context } = invocation;
-  const { payload } = await api.request(buildDocument, { input: { family: name, force: options.force } });
-  throwOnUserErrors(payload.userErrors);
-  const queued = payload.run ? [payload.run] : [];
+  const { run } = await mutate(api, buildDocument, { family: name, force: options.force });
+  const queued = run ? [run] : [];
   const runs = options.wait ? await followReplication(api, queued, invocation) : queued;
   const [build] = runs;
   if (options.json || !options.wait) printRuns(runs, invocation);
@@ -213,10 +208,6 @@ const checkDocument = graphql(
       payload: checkFamilySource(input: $input) {
         check {
           ...CheckFields
-        }
-        userErrors {
-          code
-          message
         }
       }
     }
@@ -269,9 +260,8 @@ async function checkSources(
   const checks = await withApi(options, { ...context, needsClusters: true }, async (api) => {
     const results = [];
     for (const input of await listCheckInputs(api, name, options)) {
-      const { payload } = await api.request(checkDocument, { input });
-      throwOnUserErrors(payload.userErrors);
-      if (payload.check) results.push({ family: input.family ?? null, ...payload.check });
+      const { check } = await mutate(api, checkDocument, input);
+      if (check) results.push({ family: input.family ?? null, ...check });
     }
     return results;
   });

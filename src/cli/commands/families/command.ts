@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { z } from 'zod';
 import { inlineCloudConfig } from '../../../config/families.ts';
 import { describeError } from '../../../lib/hub-error.ts';
-import { throwOnUserErrors } from '../../api/client.ts';
+import { mutate } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql, type ResultOf } from '../../api/graphql.ts';
 import type { CliContext } from '../../context.ts';
@@ -119,17 +119,10 @@ async function removeFamily(name: string, options: ApiOptions, context: CliConte
     mutation ($input: RemoveFamilyInput!) {
       payload: removeFamily(input: $input) {
         name
-        userErrors {
-          code
-          message
-        }
       }
     }
   `);
-  const { payload } = await withApi(options, { ...context, needsClusters: true }, (api) =>
-    api.request(document, { input: { name } }),
-  );
-  throwOnUserErrors(payload.userErrors);
+  await withApi(options, { ...context, needsClusters: true }, (api) => mutate(api, document, { name }));
   if (options.json) writeJson(context.stdout, { name });
   else writeBlocks(context, [`Removed family ${name}. Its templates were kept.`]);
 }

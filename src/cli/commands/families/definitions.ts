@@ -1,4 +1,4 @@
-import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
+import { mutate, type ApiClient } from '../../api/client.ts';
 import { graphql } from '../../api/graphql.ts';
 
 const saveDocument = graphql(`
@@ -11,19 +11,12 @@ const saveDocument = graphql(`
         version
         claimedBy
       }
-      userErrors {
-        code
-        message
-      }
     }
   }
 `);
 
 /** Creates or replaces a family, and returns the originals that match it. */
 export async function requestSave(api: ApiClient, definition: unknown, dryRun = false) {
-  const { payload } = await api.request(saveDocument, {
-    input: { rules: JSON.stringify(definition), dryRun },
-  });
-  throwOnUserErrors(payload.userErrors);
-  return payload.members ?? [];
+  const { members } = await mutate(api, saveDocument, { rules: JSON.stringify(definition), dryRun });
+  return members ?? [];
 }

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
+import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql, type InputOf, type ResultOf } from '../../api/graphql.ts';
 import { confirmByName } from '../../confirmation.ts';
@@ -15,11 +15,6 @@ interface MoveOptions extends ApiOptions {
 
 /** Registers the `hub family` commands that change channels and revocations. */
 export function registerReleaseCommands(group: Command, context: CliContext): void {
-  registerChannelCommands(group, context);
-  registerRevocationCommands(group, context);
-}
-
-function registerChannelCommands(group: Command, context: CliContext): void {
   const promote = group
     .command('promote')
     .description('point a release channel, such as stable, to a template version')
@@ -29,11 +24,12 @@ function registerChannelCommands(group: Command, context: CliContext): void {
     .option('--force', 'promote even if the version is not ready')
     .option('--yes', 'create a new channel without confirmation');
   addMoveOptions(promote).action((family: string, version: string, channel: string, options: MoveOptions) => {
-    const input = { family, version, channel, force: options.force ?? false, ...toMoveInput(options) };
+    const { force = false, reason, dryRun = false } = options;
+    const input = { family, version, channel, force, reason, dryRun };
     return moveChannel(
       async (api) => {
         await confirmNewChannel(api, input, options, context);
-        return api.request(promoteDocument, { input });
+        return mutate(api, promoteDocument, input);
       },
       options,
       context,
@@ -45,8 +41,8 @@ function registerChannelCommands(group: Command, context: CliContext): void {
     .argument('<family>', 'family name')
     .argument('<channel>', 'channel name');
   addMoveOptions(rollback).action((family: string, channel: string, options: MoveOptions) => {
-    const input = { family, channel, ...toMoveInput(options) };
-    return moveChannel((api) => api.request(rollbackDocument, { input }), options, context);
+    const input = { family, channel, reason: options.reason, dryRun: options.dryRun ?? false };
+    return moveChannel((api) => mutate(api, rollbackDocument, input), options, context);
   });
   const remove = group
     .command('remove-channel')
@@ -54,13 +50,10 @@ function registerChannelCommands(group: Command, context: CliContext): void {
     .argument('<family>', 'family name')
     .argument('<channel>', 'channel name');
   addMoveOptions(remove).action((family: string, channel: string, options: MoveOptions) => {
-    const input = { family, channel, ...toMoveInput(options) };
+    const input = { family, channel, reason: options.reason, dryRun: options.dryRun ?? false };
     const message = `Channel ${family}@${channel} ${options.dryRun ? 'would be' : 'was'} removed.`;
-    return applyChange((api) => api.request(removeChannelDocument, { input }), message, options, context);
+    return applyChange((api) => mutate(api, removeChannelDocument, input), message, options, context);
   });
-}
-
-function registerRevocationCommands(group: Command, context: CliContext): void {
   const revoke = group
     .command('revoke')
     .description('revoke a template version so that "hub template resolve" no longer returns it')
@@ -78,7 +71,7 @@ function registerRevocationCommands(group: Command, context: CliContext): void {
   addApiOptions(unrevoke).action((family: string, version: string, options: MoveOptions) => {
     const input = { family, version, dryRun: options.dryRun };
     const message = `Version ${version} of ${family} ${options.dryRun ? 'would no longer be' : 'is no longer'} revoked.`;
-    return applyChange((api) => api.request(unrevokeDocument, { input }), message, options, context);
+    return applyChange((api) => mutate(api, unrevokeDocument, input), message, options, context);
   });
 }
 
@@ -99,10 +92,6 @@ const promoteDocument = graphql(`
         fromVersion
         toVersion
       }
-      userErrors {
-        code
-        message
-      }
     }
   }
 `);
@@ -115,10 +104,6 @@ const rollbackDocument = graphql(`
         channel
         fromVersion
         toVersion
-      }
-      userErrors {
-        code
-        message
       }
     }
   }
@@ -136,25 +121,20 @@ async function confirmNewChannel(
 ): Promise<void> {
   const { family, channel } = input;
   if (options.yes || options.dryRun || channel === 'stable') return;
-  const { payload } = await api.request(promoteDocument, { input: { ...input, dryRun: true } });
-  if (payload.moved?.fromVersion !== null) return;
+  const { moved } = await mutate(api, promoteDocument, { ...input, dryRun: true });
+  if (moved?.fromVersion !== null) return;
   await confirmByName(
     { options, action: `create the new channel ${family}@${channel}`, names: [channel] },
     context,
   );
 }
 
-function toMoveInput({ reason, dryRun = false }: MoveOptions) {
-  return { reason, dryRun };
-}
-
 async function moveChannel(
-  send: (api: ApiClient) => Promise<ResultOf<typeof promoteDocument>>,
+  send: (api: ApiClient) => Promise<ResultOf<typeof promoteDocument>['payload']>,
   options: MoveOptions,
   context: CliContext,
 ): Promise<void> {
-  const { payload } = await withApi(options, { ...context, needsClusters: true }, send);
-  throwOnUserErrors(payload.userErrors);
+  const payload = await withApi(options, { ...context, needsClusters: true }, send);
   if (options.json) return writeJson(context.stdout, payload.moved);
   const { family, channel, fromVersion, toVersion } = payload.moved ?? {};
   const before = fromVersion ? ` (was ${fromVersion})` : '';
@@ -177,18 +157,13 @@ async function revokeVersion(
           channels
           classIds
         }
-        userErrors {
-          code
-          message
-        }
       }
     }
   `);
   const input = { ...target, reason: options.reason ?? '', dryRun: options.dryRun ?? false };
-  const { payload } = await withApi(options, { ...context, needsClusters: true }, (api) =>
-    api.request(document, { input }),
+  const payload = await withApi(options, { ...context, needsClusters: true }, (api) =>
+    mutate(api, document, input),
   );
-  throwOnUserErrors(payload.userErrors);
   if (options.json) return writeJson(context.stdout, payload.revocation);
   const { channels = [], classIds = [] } = payload.revocation ?? {};
   const { family, version } = target;
@@ -206,10 +181,6 @@ const unrevokeDocument = graphql(`
   mutation ($input: UnrevokeVersionInput!) {
     payload: unrevokeVersion(input: $input) {
       name
-      userErrors {
-        code
-        message
-      }
     }
   }
 `);
@@ -218,22 +189,17 @@ const removeChannelDocument = graphql(`
   mutation ($input: RemoveChannelInput!) {
     payload: removeChannel(input: $input) {
       name
-      userErrors {
-        code
-        message
-      }
     }
   }
 `);
 
 async function applyChange(
-  send: (api: ApiClient) => Promise<ResultOf<typeof unrevokeDocument>>,
+  send: (api: ApiClient) => Promise<ResultOf<typeof unrevokeDocument>['payload']>,
   message: string,
   options: ApiOptions,
   context: CliContext,
 ): Promise<void> {
-  const { payload } = await withApi(options, { ...context, needsClusters: true }, send);
-  throwOnUserErrors(payload.userErrors);
+  const payload = await withApi(options, { ...context, needsClusters: true }, send);
   if (options.json) writeJson(context.stdout, { name: payload.name });
   else writeBlocks(context, [message]);
 }

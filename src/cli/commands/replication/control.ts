@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
+import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql } from '../../api/graphql.ts';
 import { parsePositiveInt } from '../../arguments.ts';
@@ -26,10 +26,6 @@ const runCommands = {
             run {
               ...RunFields
             }
-            userErrors {
-              code
-              message
-            }
           }
         }
       `,
@@ -44,10 +40,6 @@ const runCommands = {
           payload: retryReplicationRun(input: $input) {
             run {
               ...RunFields
-            }
-            userErrors {
-              code
-              message
             }
           }
         }
@@ -68,9 +60,8 @@ export function registerRunControl(
   const command = group.command(verb).description(description).argument('<run>', 'run ID', parsePositiveInt);
   addApiOptions(addWatchOptions(command)).action((runId: number, options: ApiOptions & WatchOptions) =>
     withApi(options, { ...context, runsJobs: true }, async (api) => {
-      const { payload } = await api.request(document, { input: { runId: encodeRunId(runId) } });
-      throwOnUserErrors(payload.userErrors);
-      const queued = payload.run ? [payload.run] : [];
+      const { run } = await mutate(api, document, { runId: encodeRunId(runId) });
+      const queued = run ? [run] : [];
       const follow = verb === 'retry' ? followReplication : followRuns;
       const runs = await follow(api, queued, { options, context });
       printRuns(runs, { options, context });
@@ -87,10 +78,6 @@ const pauseCommands = {
           payload: pauseReplication(input: $input) {
             cluster {
               ...ClusterFields
-            }
-            userErrors {
-              code
-              message
             }
           }
         }
@@ -110,10 +97,6 @@ const pauseCommands = {
           payload: resumeReplication(input: $input) {
             cluster {
               ...ClusterFields
-            }
-            userErrors {
-              code
-              message
             }
           }
         }
@@ -135,8 +118,7 @@ export function registerPause(group: Command, verb: keyof typeof pauseCommands, 
   addApiOptions(command).action(async (requestedId: string | undefined, options: ApiOptions) => {
     const cluster = await withApi(options, { ...context, needsClusters: true }, async (api) => {
       const { clusterId } = await selectCluster(api, requestedId);
-      const { payload } = await api.request(document, { input: { clusterId } });
-      throwOnUserErrors(payload.userErrors);
+      const payload = await mutate(api, document, { clusterId });
       if (verb === 'resume') await assertNoPolicyPause(api, clusterId);
       return payload.cluster;
     });

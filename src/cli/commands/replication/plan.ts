@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Problem } from '../../../features/status/index.ts';
-import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
+import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql, type ResultOf } from '../../api/graphql.ts';
 import { addRequestOptions } from '../../arguments.ts';
@@ -227,13 +227,9 @@ function describeWarnings(lines: readonly PlanLine[]): Block[] {
 const planDocument = graphql(
   `
     mutation ($input: ReplicateInput!) {
-      replicate(input: $input) {
+      payload: replicate(input: $input) {
         plans {
           ...PlanFields
-        }
-        userErrors {
-          code
-          message
         }
       }
     }
@@ -243,9 +239,7 @@ const planDocument = graphql(
 
 /** Fetches one plan per cluster without starting a run. */
 export async function fetchPlans(api: ApiClient, request: RunRequest): Promise<PlanView[]> {
-  const { replicate } = await api.request(planDocument, { input: { ...request, dryRun: true } });
-  throwOnUserErrors(replicate.userErrors);
-  const plans = replicate.plans ?? [];
-  if (plans.length === 0) throw noClustersError();
+  const { plans } = await mutate(api, planDocument, { ...request, dryRun: true });
+  if (!plans?.length) throw noClustersError();
   return plans;
 }

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { replicationPolicySchema } from '../../../features/replication/index.ts';
-import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
+import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql, type ResultOf } from '../../api/graphql.ts';
 import type { CliContext } from '../../context.ts';
@@ -111,10 +111,6 @@ const setDocument = graphql(
           ...PlanFields
         }
         warnings
-        userErrors {
-          code
-          message
-        }
       }
     }
   `,
@@ -126,10 +122,6 @@ const resetDocument = graphql(
       payload: resetReplicationPolicy(input: $input) {
         policy {
           ...PolicyFields
-        }
-        userErrors {
-          code
-          message
         }
       }
     }
@@ -152,24 +144,23 @@ async function setPolicy(
       context,
     );
     const input = { clusterId, policy: toPolicyInput(updated), dryRun: options.dryRun ?? false };
-    const { payload } = await api.request(setDocument, { input });
+    const payload = await mutate(api, setDocument, input);
     await printPolicyResult(clusterId, payload, { options, context });
   });
 }
 
 async function resetPolicy(clusterId: string, options: PolicyOptions, context: CliContext): Promise<void> {
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
-    const { payload } = await api.request(resetDocument, { input: { clusterId } });
+    const payload = await mutate(api, resetDocument, { clusterId });
     await printPolicyResult(clusterId, { ...payload, plan: null, warnings: [] }, { options, context });
   });
 }
 
 async function printPolicyResult(
   clusterId: string,
-  { policy, plan, warnings, userErrors }: ResultOf<typeof setDocument>['payload'],
+  { policy, plan, warnings }: ResultOf<typeof setDocument>['payload'],
   { options, context }: { options: PolicyOptions; context: CliContext },
 ): Promise<void> {
-  throwOnUserErrors(userErrors);
   const views = policy ? [toPolicyView(clusterId, policy)] : [];
   if (options.json) return writeJson(context.stdout, { ...views[0], warnings, ...(plan && { plan }) });
   if (!plan) {

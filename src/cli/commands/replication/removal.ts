@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
+import { mutate } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
-import { graphql, type InputOf, type ResultOf } from '../../api/graphql.ts';
+import { graphql, type ResultOf } from '../../api/graphql.ts';
 import { collectVmids } from '../../arguments.ts';
 import { confirmByName } from '../../confirmation.ts';
 import type { CliContext } from '../../context.ts';
@@ -118,10 +118,6 @@ const removeDocument = graphql(
         keep {
           ...KeptFields
         }
-        userErrors {
-          code
-          message
-        }
       }
     }
   `,
@@ -135,7 +131,7 @@ async function removeReplicas(vmids: number[], options: RemoveOptions, context: 
     throw new UsageError('Specify exactly one of: replica VMIDs, --source, --excluded or --all.');
   await withApi(options, { ...context, runsJobs: !options.dryRun, needsClusters: true }, async (api) => {
     const { clusterId } = await selectCluster(api, options.cluster);
-    const { remove, keep } = await requestRemoval(api, { clusterId, ...selection, dryRun: true });
+    const { remove, keep } = await mutate(api, removeDocument, { clusterId, ...selection, dryRun: true });
     if (!options.json) writeBlocks(context, describePreview({ remove, keep }, options));
     if (options.dryRun) {
       if (options.json) writeJson(context.stdout, { remove, keep });
@@ -155,7 +151,7 @@ async function removeReplicas(vmids: number[], options: RemoveOptions, context: 
     // Replicas that appeared after the preview were not confirmed. Blocked removals are reported by the run.
     const previewed = [...remove, ...keep.filter(({ reasonCode }) => reasonCode !== 'NOT_MANAGED')];
     const confirmed = selection.vmids ?? previewed.map(({ vmid }) => vmid);
-    const { run } = await requestRemoval(api, {
+    const { run } = await mutate(api, removeDocument, {
       clusterId,
       vmids: confirmed,
       excludeSources,
@@ -175,13 +171,4 @@ function describePreview(preview: Removals, { excluded, excludeSources }: Remove
     ? 'The originals of these replicas will be excluded from replication. This saves a policy that overrides the policy in the clusters file.'
     : 'The next run recreates the replicas that the policy requires. To prevent that, add --exclude-sources.';
   return [...notes, createNote(styled('yellow', '!'), consequence)];
-}
-
-async function requestRemoval(
-  api: ApiClient,
-  input: InputOf<typeof removeDocument>,
-): Promise<ResultOf<typeof removeDocument>['payload']> {
-  const { payload } = await api.request(removeDocument, { input });
-  throwOnUserErrors(payload.userErrors);
-  return payload;
 }

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { sleepUnlessAborted } from '../../../lib/clock.ts';
-import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
+import { mutate, type ApiClient } from '../../api/client.ts';
 import { graphql } from '../../api/graphql.ts';
 import { parseDurationArgument } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
@@ -13,13 +13,9 @@ import { describeRuns, fetchRun, listRuns, runFields, type RunDetails, type RunV
 const requestDocument = graphql(
   `
     mutation ($input: ReplicateInput!) {
-      replicate(input: $input) {
+      payload: replicate(input: $input) {
         runs {
           ...RunFields
-        }
-        userErrors {
-          code
-          message
         }
       }
     }
@@ -37,10 +33,9 @@ export interface RunRequest {
 
 /** Queues a replication run for each matching cluster. */
 export async function requestRuns(api: ApiClient, input: RunRequest): Promise<RunView[]> {
-  const { replicate } = await api.request(requestDocument, { input });
-  throwOnUserErrors(replicate.userErrors);
-  if (replicate.runs.length === 0) throw noClustersError();
-  return replicate.runs;
+  const { runs } = await mutate(api, requestDocument, input);
+  if (runs.length === 0) throw noClustersError();
+  return runs;
 }
 
 interface WatchInvocation {
@@ -187,14 +182,9 @@ async function watchRuns(
   const { stdout, stderr, clock } = context;
   const view = createProgressView(options.json ? stderr : stdout, clock);
   const runIds = runs.map((run) => run.databaseId);
-  try {
-    const watched = await pollRuns(api, runIds, { ...watch, view });
-    if (watched.end === 'FINISHED') return watched.runs;
-    view.end();
-    throw watchEndedError(watched, runIds, options);
-  } finally {
-    view.end();
-  }
+  const watched = await pollRuns(api, runIds, { ...watch, view }).finally(() => view.end());
+  if (watched.end === 'FINISHED') return watched.runs;
+  throw watchEndedError(watched, runIds, options);
 }
 
 /** Creates the error thrown when waiting for runs times out or is interrupted. */
@@ -260,9 +250,12 @@ async function pollRuns(
   let runs: RunDetails[] = [];
   let interval = pollIntervalMs.first;
   while (!signal.aborted) {
-    const seen = await readRuns(api, runIds, signal);
-    if (!seen) break;
-    runs = seen;
+    try {
+      runs = await Promise.all(runIds.map((runId) => fetchRun(api, runId)));
+    } catch (error) {
+      if (signal.aborted) break;
+      throw error;
+    }
     showRuns(runs, view, waitMessages);
     if (runs.every(isDone)) return { runs, end: 'FINISHED' };
     const left = deadline - clock.now();
@@ -271,20 +264,6 @@ async function pollRuns(
     interval = Math.min(interval * 1.5, pollIntervalMs.last);
   }
   return { runs, end: 'INTERRUPTED' };
-}
-
-/** Fetches the runs, or returns undefined if the command was interrupted. */
-async function readRuns(
-  api: ApiClient,
-  runIds: readonly number[],
-  signal: AbortSignal,
-): Promise<RunDetails[] | undefined> {
-  try {
-    return await Promise.all(runIds.map((runId) => fetchRun(api, runId)));
-  } catch (error) {
-    if (signal.aborted) return undefined;
-    throw error;
-  }
 }
 
 function showRuns(runs: readonly RunDetails[], view: ProgressView, waitMessages: Map<number, string>): void {
