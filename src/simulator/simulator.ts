@@ -1,4 +1,4 @@
-import { systemClock, type Clock, type Random } from '../lib/clock.ts';
+import { systemClock, type Random } from '../lib/clock.ts';
 import { describeUnknownCluster } from '../lib/suggestions.ts';
 import { accessHandlers } from './api/access.ts';
 import type { Handlers } from './api/call.ts';
@@ -14,7 +14,7 @@ import { Router } from './api/schema.ts';
 import { storageHandlers } from './api/storage.ts';
 import { taskHandlers } from './api/tasks.ts';
 import { controlStepSchema } from './control/schema.ts';
-import { runStep } from './control/steps.ts';
+import { runStep, type SimulatorClock } from './control/steps.ts';
 import type { Cluster } from './engine/cluster.ts';
 import { ControlError } from './errors.ts';
 import { withConnectionFaults } from './http/connection-faults.ts';
@@ -35,8 +35,8 @@ export type { SimulatorRequest, SimulatorResponse } from './http/message.ts';
 export interface SimulatorOptions {
   /** The initial state of the simulated clusters. It is validated when the simulator is created. */
   readonly world: WorldInput;
-  /** The source of all simulated time. Use `drive` to advance a ManualClock. */
-  readonly clock: Clock;
+  /** The source of all simulated time. */
+  readonly clock: SimulatorClock;
   readonly random: Random;
   /** Called for each request that produced a response. */
   readonly onRequest?: (request: SimulatorRequest, response: SimulatorResponse) => void;
@@ -133,12 +133,8 @@ function createServer(cluster: Cluster, network: Network, download: Download): S
   return { cluster, router, handlers };
 }
 
-export interface StartOptions extends ListenOptions {
+export interface StartOptions extends ListenOptions, Partial<SimulatorOptions> {
   readonly world: WorldInput;
-  readonly clock?: Clock;
-  readonly random?: Random;
-  readonly onRequest?: SimulatorOptions['onRequest'];
-  readonly download?: Download;
 }
 
 export interface StartedSimulator {
@@ -151,6 +147,6 @@ export interface StartedSimulator {
 export async function startSimulator(options: StartOptions): Promise<StartedSimulator> {
   const { world, clock = systemClock, random = Math.random, onRequest, download } = options;
   const simulator = createSimulator({ world, clock, random, onRequest, download });
-  const addresses = await simulator.listen({ host: options.host ?? '127.0.0.1', port: options.port ?? 0 });
+  const addresses = await simulator.listen(options);
   return { simulator, addresses, close: () => simulator.close() };
 }

@@ -1,64 +1,18 @@
-import type { Cluster, Counts } from './engine/cluster.ts';
+import type { Cluster } from './engine/cluster.ts';
 import { isTemplate } from './engine/guests.ts';
 import { describeGuestName } from './engine/statistics.ts';
-import type { BytesMoved } from './engine/transfers.ts';
 import { describeVolume } from './engine/volumes.ts';
-import type { Fault } from './faults.ts';
-import type { WorldAcl } from './world/schema.ts';
 
 /** The simulator's internal state, without the delays and permission filtering of the API. */
 export interface SimulatorState {
   readonly clusters: readonly ClusterState[];
 }
 
-export interface ClusterState {
-  readonly id: string;
-  readonly version: string;
-  readonly nodes: readonly { readonly name: string; readonly online: boolean }[];
-  readonly guests: readonly GuestState[];
-  readonly volumes: readonly VolumeState[];
-  readonly tasks: readonly TaskState[];
-  readonly acl: readonly WorldAcl[];
-  readonly counts: Counts;
-  readonly bytesMoved: Readonly<Record<string, BytesMoved>>;
-  readonly faults: readonly { readonly id: string; readonly fault: Fault }[];
-}
+export type ClusterState = ReturnType<typeof describeCluster>;
+export type GuestState = ClusterState['guests'][number];
+export type VolumeState = ClusterState['volumes'][number];
 
-export interface GuestState {
-  readonly vmid: number;
-  readonly type: 'qemu' | 'lxc';
-  readonly node: string;
-  readonly name: string;
-  readonly template: boolean;
-  readonly running: boolean;
-  readonly lock: string | undefined;
-  readonly config: Readonly<Record<string, string>>;
-}
-
-export interface VolumeState {
-  readonly volid: string;
-  readonly node: string | undefined;
-  readonly vmid: number | undefined;
-  readonly size: number;
-  readonly data: number;
-  /** `images` or `rootdir` for a guest's volume, and `import`, `iso` or `vztmpl` for a file. */
-  readonly content: string;
-  readonly image?: string;
-  /** Set if the disk, or the disk that it was copied from, was booted with a cloud-init seed. */
-  readonly seeded?: 'started' | 'finished';
-  readonly parent: string | undefined;
-}
-
-export interface TaskState {
-  readonly upid: string;
-  readonly node: string;
-  readonly type: string;
-  readonly id: string;
-  readonly status: 'running' | 'stopped';
-  readonly exitStatus: string | undefined;
-}
-
-export function describeCluster(cluster: Cluster): ClusterState {
+export function describeCluster(cluster: Cluster) {
   return {
     id: cluster.id,
     version: cluster.behaviour.version,
@@ -79,8 +33,10 @@ export function describeCluster(cluster: Cluster): ClusterState {
       vmid: volume.vmid,
       size: volume.size,
       data: volume.data,
+      /** `images` or `rootdir` for a guest's volume, and `import`, `iso` or `vztmpl` for a file. */
       content: volume.content,
       image: volume.image,
+      /** Set if the disk, or the disk that it was copied from, was booted with a cloud-init seed. */
       seeded: volume.system?.seeded,
       parent: volume.parent,
     })),
@@ -89,7 +45,7 @@ export function describeCluster(cluster: Cluster): ClusterState {
       node: task.parts.node,
       type: task.parts.type,
       id: task.parts.id,
-      status: task.endedAt === undefined ? 'running' : 'stopped',
+      status: task.endedAt === undefined ? ('running' as const) : ('stopped' as const),
       exitStatus: task.endedAt === undefined ? undefined : (task.exitStatus ?? 'unexpected status'),
     })),
     acl: cluster.access.acl,

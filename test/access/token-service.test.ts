@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { createTokenService, type TokenService } from '../../src/access/token-service.ts';
 import { parseToken } from '../../src/access/token.ts';
-import { ManualClock } from '../../src/lib/manual-clock.ts';
 import type { Store } from '../../src/store/store.ts';
 import { createTestDatabase, openTestStore } from '../support/database.ts';
+import { ManualClock } from '../support/manual-clock.ts';
 
 const clock = new ManualClock();
 let folder: string;

@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { HealthLog } from '../../src/app/health-log.ts';
 import { JobEvents } from '../../src/jobs/events.ts';
 import type { RunRow } from '../../src/jobs/rows.ts';
-import { ManualClock } from '../../src/lib/manual-clock.ts';
+import { ManualClock } from '../support/manual-clock.ts';
 
 let logged: string[];
 let events: JobEvents;

@@ -4,7 +4,7 @@ import { connect, type Socket } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import { createClient } from 'graphql-sse';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { ManualClock } from '../../src/lib/manual-clock.ts';
+import { ManualClock } from '../support/manual-clock.ts';
 import { progressDocument, type ProgressData } from './front-end-documents.ts';
 import { startHubWithRuns, type HubWithRuns } from './start-hub-with-runs.ts';
 

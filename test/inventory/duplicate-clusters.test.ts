@@ -4,10 +4,10 @@ import {
   DuplicateClusterGuard,
   type ClusterIdentityStore,
 } from '../../src/inventory/duplicate-clusters.ts';
-import { ManualClock } from '../../src/lib/manual-clock.ts';
 import type { ProxmoxClient } from '../../src/proxmox/client.ts';
 import { getVersion } from '../../src/proxmox/endpoints/nodes.ts';
 import { ProxmoxError, type ProxmoxErrorCode } from '../../src/proxmox/errors.ts';
+import { ManualClock } from '../support/manual-clock.ts';
 
 /**
  * A fake cluster's reaction to an identity lookup: its CA and first node address, an error, or no response.

@@ -2,8 +2,8 @@ import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { findUsableOriginal } from '../../src/features/classes/source.ts';
 import { createFamilyService } from '../../src/features/families/index.ts';
 import { reconcileFamilies } from '../../src/features/families/reconciler.ts';
-import { ManualClock } from '../../src/lib/manual-clock.ts';
 import { startHub, type StartedHub } from '../server/start-hub.ts';
+import { ManualClock } from '../support/manual-clock.ts';
 
 const clusterId = 'lab';
 let hub: StartedHub;

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { guardClient, LeaseLostError } from '../../src/jobs/lease.ts';
-import { ManualClock } from '../../src/lib/manual-clock.ts';
 import { createProxmoxClient } from '../../src/proxmox/client.ts';
 import { getVersion } from '../../src/proxmox/endpoints/nodes.ts';
 import { stopTask } from '../../src/proxmox/endpoints/tasks.ts';
+import { ManualClock } from '../support/manual-clock.ts';
 
 test('the lease is checked when a write request is sent, not when the request is queued', async () => {
   const sent: string[] = [];

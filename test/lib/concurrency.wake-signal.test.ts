@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createWakeSignal } from '../../src/lib/concurrency.ts';
-import { ManualClock } from '../../src/lib/manual-clock.ts';
+import { ManualClock } from '../support/manual-clock.ts';
 
 test('wait() resolves after notify(), even if notify() was called first', async () => {
   const clock = new ManualClock();

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { createLimiter } from '../../src/lib/concurrency.ts';
-import { ManualClock } from '../../src/lib/manual-clock.ts';
 import {
   createProxmoxClient,
   type ProxmoxClient,
@@ -16,6 +15,7 @@ import {
   type TransportRequest,
   type TransportResponse,
 } from '../../src/proxmox/http/transport.ts';
+import { ManualClock } from '../support/manual-clock.ts';
 
 const minute = 60_000;
 const version = { version: '8.4.21', release: '8.4', repoid: 'ab' };

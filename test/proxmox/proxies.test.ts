@@ -4,13 +4,12 @@ import { connect } from 'node:net';
 import { pipeline } from 'node:stream';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
-import { ManualClock } from '../../src/lib/manual-clock.ts';
 import { bypassProxyForLoopback, openProxyTunnel } from '../../src/lib/proxy.ts';
 import type { ProxmoxConnection } from '../../src/proxmox/http/connection.ts';
 import { parseRetryAfter } from '../../src/proxmox/http/retry.ts';
 import { fetchServerCertificate } from '../../src/proxmox/http/tls.ts';
 import type { Transport } from '../../src/proxmox/http/transport.ts';
-import { drive } from '../../src/simulator/drive.ts';
+import { drive, ManualClock } from '../support/manual-clock.ts';
 import {
   connectTo,
   secrets,

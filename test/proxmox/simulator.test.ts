@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { systemClock } from '../../src/lib/clock.ts';
-import { ManualClock } from '../../src/lib/manual-clock.ts';
 import { createProxmoxClient, type ProxmoxClient } from '../../src/proxmox/client.ts';
 import { listClusterResources } from '../../src/proxmox/endpoints/cluster-resources.ts';
 import { getClusterStatus, getNextId } from '../../src/proxmox/endpoints/cluster.ts';
@@ -16,10 +15,10 @@ import { getVersion } from '../../src/proxmox/endpoints/nodes.ts';
 import { listStorageDefinitions } from '../../src/proxmox/endpoints/storages.ts';
 import { ProxmoxError } from '../../src/proxmox/errors.ts';
 import { waitForTask, type TaskProgress } from '../../src/proxmox/tasks/polling.ts';
-import { drive } from '../../src/simulator/drive.ts';
 import type { FaultInput } from '../../src/simulator/faults.ts';
 import { createSimulator } from '../../src/simulator/simulator.ts';
 import type { WorldInput } from '../../src/simulator/world/schema.ts';
+import { drive, ManualClock } from '../support/manual-clock.ts';
 import { createSimulatorTransport } from './support/simulator-transport.ts';
 
 const GiB = 1024 ** 3;

@@ -1,6 +1,6 @@
 import { request } from 'node:https';
-import { drive } from '../../src/simulator/drive.ts';
 import type { SimulatorAddress } from '../../src/simulator/simulator.ts';
+import { drive } from '../support/manual-clock.ts';
 import { Lab, createCluster, type CallOptions } from './support.ts';
 
 /** An HTTP response or connection failure, as seen by the client. */

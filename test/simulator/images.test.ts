@@ -5,9 +5,9 @@ import { request } from 'node:https';
 import { json } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
-import { drive } from '../../src/simulator/drive.ts';
 import { createSimulatedImage, type SimulatedImageOptions } from '../../src/simulator/images.ts';
 import type { Download } from '../../src/simulator/web.ts';
+import { drive } from '../support/manual-clock.ts';
 import { createCluster, encodeUpload, Lab, readReply } from './support.ts';
 
 const node = '/nodes/pve1';

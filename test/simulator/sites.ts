@@ -1,10 +1,9 @@
 import { z } from 'zod';
-import { ManualClock } from '../../src/lib/manual-clock.ts';
 import type { ControlStepInput } from '../../src/simulator/control/schema.ts';
-import { drive } from '../../src/simulator/drive.ts';
 import type { FaultInput } from '../../src/simulator/faults.ts';
 import { createSimulator, type Simulator } from '../../src/simulator/simulator.ts';
 import { findWorld, readWorld, type World } from '../../src/simulator/world/schema.ts';
+import { drive, ManualClock } from '../support/manual-clock.ts';
 import { readReply, type Reply, seededRandom } from './support.ts';
 
 export type Site = 'north' | 'south';

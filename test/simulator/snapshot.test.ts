@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { ManualClock } from '../../src/lib/manual-clock.ts';
 import { createSimulator } from '../../src/simulator/simulator.ts';
 import type { WorldInput } from '../../src/simulator/world/schema.ts';
+import { ManualClock } from '../support/manual-clock.ts';
 import { propertyRuns } from '../support/property-runs.ts';
 import { Lab, seededRandom } from './support.ts';
 

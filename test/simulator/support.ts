@@ -1,11 +1,10 @@
 import { z } from 'zod';
-import { ManualClock } from '../../src/lib/manual-clock.ts';
 import type { ControlStepInput } from '../../src/simulator/control/schema.ts';
-import { drive } from '../../src/simulator/drive.ts';
 import type { FaultInput } from '../../src/simulator/faults.ts';
 import { createSimulator, type Simulator, type SimulatorResponse } from '../../src/simulator/simulator.ts';
 import type { Download } from '../../src/simulator/web.ts';
 import type { WorldInput } from '../../src/simulator/world/schema.ts';
+import { drive, ManualClock } from '../support/manual-clock.ts';
 
 type ClusterInput = WorldInput['clusters'][number];
 

@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
 import { createTemplateHub } from '../../src/app/main.ts';
-import { ManualClock } from '../../src/lib/manual-clock.ts';
 import { createHistoryPruner, pruneHistory } from '../../src/store/history-pruner.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
 import { pruneDeliveries } from '../../src/webhooks/outbox.ts';
 import { createTestConfig } from '../support/config.ts';
 import { createTestDatabase } from '../support/database.ts';
+import { ManualClock } from '../support/manual-clock.ts';
 
 const hour = 3_600_000;
 const now = Date.UTC(2026, 0, 1);

@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import { setTimeout as delay } from 'node:timers/promises';
-import { ManualClock } from '../../src/lib/manual-clock.ts';
+import { ManualClock } from './manual-clock.ts';
 
 const tickMs = 2;
 const stepMs = 200;

@@ -1,7 +1,5 @@
 import type { Clock } from '../../lib/clock.ts';
-import { ManualClock } from '../../lib/manual-clock.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
-import { drive } from '../drive.ts';
 import type { Cluster, Node } from '../engine/cluster.ts';
 import { changeDrive, formatDrive, listConfigVolumes, parseDrive } from '../engine/drives.ts';
 import type { Guest } from '../engine/guests.ts';
@@ -15,9 +13,14 @@ import { addGuest, addTask, completeToken, expandCluster } from '../world/builde
 import { formatSize } from '../world/schema.ts';
 import type { ControlReport, ControlStep } from './schema.ts';
 
+export interface SimulatorClock extends Clock {
+  /** Advances time until the promise settles. Only a clock that does not run by itself needs this. */
+  drive?(promise: Promise<void>): Promise<void>;
+}
+
 export interface ControlContext {
   readonly clusters: readonly Cluster[];
-  readonly clock: Clock;
+  readonly clock: SimulatorClock;
 }
 
 /**
@@ -57,24 +60,84 @@ async function runClusterStep(
       await advanceUntilSettled(clock, task.ended);
       return {};
     }
-    case 'broadcast':
-      broadcast(cluster, clock.now());
-      return {};
     case 'add-task':
       return { upid: addTask(cluster, step.task) };
     case 'fault-on':
       return { fault: enableFault(cluster, step) };
-    case 'fault-off':
-      disableFault(cluster, step);
-      return {};
-    case 'set-node':
-      setNode(cluster, step);
-      return {};
-    case 'expire-tickets':
-      cluster.tickets.expireAll();
-      return {};
+    case 'remove-guest':
+      return runRemoveGuest(cluster, step);
+    case 'set-token': {
+      const token = completeToken(step.token, cluster.random);
+      cluster.access.setToken(token);
+      return { secret: token.secret };
+    }
     default:
-      return runGuestStep(cluster, step) ?? runAccessStep(cluster, step);
+      applyStep(cluster, step);
+      return {};
+  }
+}
+
+/** Executes a step that takes no time and reports nothing. */
+function applyStep(cluster: Cluster, step: ClusterStep): void {
+  const { access } = cluster;
+  switch (step.do) {
+    case 'broadcast':
+      return broadcast(cluster, cluster.clock.now());
+    case 'fault-off':
+      return disableFault(cluster, step);
+    case 'set-node':
+      return setNode(cluster, step);
+    case 'expire-tickets':
+      return cluster.tickets.expireAll();
+    case 'write-data':
+      findDisk(cluster, step).volume.data = step.bytes;
+      return;
+    case 'set-guest':
+      return setGuest(cluster, step);
+    case 'add-guest':
+      return runAddGuest(cluster, step);
+    case 'snapshot-guest':
+      return snapshotGuest(cluster, step);
+    case 'resize-disk':
+      return resizeDisk(cluster, step);
+    case 'rescan':
+      return rescan(cluster, step);
+    case 'add-volume':
+      return cluster.volumes.add(step.volume);
+    case 'remove-volume': {
+      const volume = cluster.volumes.find(step.storage, step.name, step.node);
+      if (!volume) throw new ControlError(`Volume '${step.storage}:${step.name}' does not exist.`);
+      return cluster.volumes.remove(volume);
+    }
+    case 'set-user':
+      return access.setUser(step.user);
+    case 'remove-user':
+      return access.removeUser(step.id);
+    case 'remove-token':
+      return access.removeToken(step.user, step.id);
+    case 'set-role':
+      return access.setRole(step.role);
+    case 'set-acl':
+      return access.setAcl(step.acl);
+    case 'remove-acl':
+      return access.removeAcl(step.acl);
+    case 'set-pool': {
+      const { id, comment, guests, storages } = step.pool;
+      cluster.pools.set(id, { id, comment, guests: new Set(guests), storages: new Set(storages) });
+      return;
+    }
+    case 'set-storage':
+      return cluster.setStorage(step.storage);
+    case 'set-options':
+      return applyChanges(cluster.options, step.options);
+  }
+}
+
+/** Sets the given options, and removes those whose value is null. */
+function applyChanges(options: Map<string, string>, changes: Record<string, string | null>): void {
+  for (const [key, value] of Object.entries(changes)) {
+    if (value === null) options.delete(key);
+    else options.set(key, value);
   }
 }
 
@@ -85,8 +148,8 @@ function setNode(cluster: Cluster, step: StepByAction<'set-node'>): void {
 }
 
 /** Waits for the promise to settle. A manual clock is advanced during the wait. */
-async function advanceUntilSettled(clock: Clock, promise: Promise<void>): Promise<void> {
-  await (clock instanceof ManualClock ? drive(clock, promise) : promise);
+async function advanceUntilSettled(clock: SimulatorClock, promise: Promise<void>): Promise<void> {
+  await (clock.drive?.(promise) ?? promise);
 }
 
 function findCluster({ clusters }: ControlContext, id: string | undefined): Cluster {
@@ -104,58 +167,17 @@ function findTask(cluster: Cluster, upid: string) {
 
 type StepByAction<D extends ControlStep['do']> = Extract<ControlStep, { do: D }>;
 
-/** Executes a control step that modifies guests or volumes. Returns undefined for other steps. */
-function runGuestStep(cluster: Cluster, step: ControlStep): ControlReport | undefined {
-  switch (step.do) {
-    case 'write-data':
-      findDisk(cluster, step).volume.data = step.bytes;
-      return {};
-    case 'set-guest':
-      return setGuest(cluster, step);
-    case 'add-guest':
-      return runAddGuest(cluster, step);
-    case 'remove-guest':
-      return runRemoveGuest(cluster, step);
-    case 'snapshot-guest':
-      return snapshotGuest(cluster, step);
-    case 'resize-disk':
-      return resizeDisk(cluster, step);
-    case 'rescan':
-      return rescan(cluster, step);
-    case 'add-volume':
-      cluster.volumes.add({
-        ...step.volume,
-        node: step.volume.node,
-        vmid: step.volume.vmid,
-        parent: step.volume.parent,
-      });
-      return {};
-    case 'remove-volume': {
-      const volume = cluster.volumes.find(step.storage, step.name, step.node);
-      if (!volume) throw new ControlError(`Volume '${step.storage}:${step.name}' does not exist.`);
-      cluster.volumes.remove(volume);
-      return {};
-    }
-    default:
-      return undefined;
-  }
-}
-
-function setGuest(cluster: Cluster, step: StepByAction<'set-guest'>): ControlReport {
+function setGuest(cluster: Cluster, step: StepByAction<'set-guest'>): void {
   const guest = requireGuest(cluster, step.vmid);
   cluster.guests.change(guest, ({ config }) => {
-    for (const [key, value] of Object.entries(step.config)) {
-      if (value === null) config.delete(key);
-      else config.set(key, value);
-    }
+    applyChanges(config, step.config);
     guest.node = step.node ?? guest.node;
     if (step.ha !== undefined) guest.ha = step.ha ?? undefined;
   });
   if (step.running !== undefined) setRunning(cluster, guest, step.running, step.uptime);
-  return {};
 }
 
-function runAddGuest(cluster: Cluster, { guest }: StepByAction<'add-guest'>): ControlReport {
+function runAddGuest(cluster: Cluster, { guest }: StepByAction<'add-guest'>): void {
   requireNode(cluster, guest.node);
   const expanded = expandCluster({
     ...cluster.world,
@@ -163,17 +185,8 @@ function runAddGuest(cluster: Cluster, { guest }: StepByAction<'add-guest'>): Co
     guests: [guest],
     volumes: [],
   });
-  for (const volume of expanded.volumes) {
-    cluster.volumes.add({
-      ...volume,
-      node: volume.node,
-      vmid: volume.vmid,
-      parent: volume.parent,
-      createdAt: cluster.nowSeconds(),
-    });
-  }
+  for (const volume of expanded.volumes) cluster.volumes.add({ ...volume, createdAt: cluster.nowSeconds() });
   for (const expandedGuest of expanded.guests) addGuest(cluster, expandedGuest);
-  return {};
 }
 
 function runRemoveGuest(cluster: Cluster, step: StepByAction<'remove-guest'>): ControlReport {
@@ -200,22 +213,20 @@ function runRemoveGuest(cluster: Cluster, step: StepByAction<'remove-guest'>): C
   return { upid: addTask(cluster, { ...task, exitStatus: 'OK', log: ['TASK OK'] }) };
 }
 
-function snapshotGuest(cluster: Cluster, { vmid, name }: StepByAction<'snapshot-guest'>): ControlReport {
+function snapshotGuest(cluster: Cluster, { vmid, name }: StepByAction<'snapshot-guest'>): void {
   const guest = requireGuest(cluster, vmid);
   if (!guest.snapshots.has(name)) recordSnapshot(cluster, guest, { name, description: undefined });
-  return {};
 }
 
-function resizeDisk(cluster: Cluster, step: StepByAction<'resize-disk'>): ControlReport {
+function resizeDisk(cluster: Cluster, step: StepByAction<'resize-disk'>): void {
   const { guest, volume } = findDisk(cluster, step);
   volume.size = step.size;
   const drive = parseDrive(step.disk, guest.config.get(step.disk) ?? '');
   const line = formatDrive(changeDrive(drive, drive.volume, { size: formatSize(step.size) }));
   cluster.guests.change(guest, ({ config }) => config.set(step.disk, line));
-  return {};
 }
 
-function rescan(cluster: Cluster, { node }: StepByAction<'rescan'>): ControlReport {
+function rescan(cluster: Cluster, { node }: StepByAction<'rescan'>): void {
   for (const guest of cluster.guests.list()) {
     if (guest.type !== 'qemu' || guest.node !== (node ?? guest.node)) continue;
     for (const { key, volume, options } of listConfigVolumes(guest.config)) {
@@ -224,7 +235,6 @@ function rescan(cluster: Cluster, { node }: StepByAction<'rescan'>): ControlRepo
         resizeDisk(cluster, { do: 'resize-disk', vmid: guest.vmid, disk: key, size });
     }
   }
-  return {};
 }
 
 function requireNode(cluster: Cluster, name: string): Node {
@@ -247,56 +257,6 @@ function findDisk(
   const volume = cluster.volumes.findById(parseDrive(disk, guest.config.get(disk) ?? '').volume, guest.node);
   if (!volume) throw new ControlError(`Guest ${vmid} has no volume attached as '${disk}'.`);
   return { guest, volume };
-}
-
-/** Executes a control step that modifies cluster-wide settings, such as users, pools or storages. */
-function runAccessStep(cluster: Cluster, step: ControlStep): ControlReport {
-  if (step.do !== 'set-token') {
-    applyAccessStep(cluster, step);
-    return {};
-  }
-  const token = completeToken(step.token, cluster.random);
-  cluster.access.setToken(token);
-  return { secret: token.secret };
-}
-
-function applyAccessStep(cluster: Cluster, step: ControlStep): void {
-  const { access } = cluster;
-  switch (step.do) {
-    case 'set-user':
-      access.setUser(step.user);
-      break;
-    case 'remove-user':
-      access.removeUser(step.id);
-      break;
-    case 'remove-token':
-      access.removeToken(step.user, step.id);
-      break;
-    case 'set-role':
-      access.setRole(step.role);
-      break;
-    case 'set-acl':
-      access.setAcl(step.acl);
-      break;
-    case 'remove-acl':
-      access.removeAcl(step.acl);
-      break;
-    case 'set-pool': {
-      const { id, comment, guests, storages } = step.pool;
-      cluster.pools.set(id, { id, comment, guests: new Set(guests), storages: new Set(storages) });
-      break;
-    }
-    case 'set-storage':
-      cluster.setStorage(step.storage);
-      break;
-    case 'set-options':
-      for (const [key, value] of Object.entries(step.options)) {
-        if (value === null) cluster.options.delete(key);
-        else cluster.options.set(key, value);
-      }
-      break;
-    default:
-  }
 }
 
 /** Enables a fault, applies its immediate effects and returns its ID. */

@@ -1,7 +1,7 @@
 import { findPartition } from '../faults.ts';
 import { parseSize } from '../world/schema.ts';
 import type { Cluster } from './cluster.ts';
-import { isCdrom, listBootDrives, listDrives } from './drives.ts';
+import { isCdrom, listBootDrives, listDrives, readBootOrder } from './drives.ts';
 import { isTemplate, type Guest } from './guests.ts';
 import type { GuestMetrics, GuestStatistics } from './statistics-cache.ts';
 
@@ -132,7 +132,7 @@ function countCpus(cluster: Cluster, guest: Guest): number {
 /** Returns the size of the boot disk in bytes. */
 function measureBootDisk(guest: Guest): number {
   const disks = listDrives(guest.config).filter((drive) => !isCdrom(drive));
-  const order = /order=([^,]+)/.exec(guest.config.get('boot') ?? '')?.[1]?.split(';') ?? [];
+  const order = readBootOrder(guest.config.get('boot') ?? '');
   const candidates = guest.type === 'lxc' ? ['rootfs'] : [...order, guest.config.get('bootdisk') ?? ''];
   const boot = candidates
     .map((key) => disks.find((drive) => drive.key === key))

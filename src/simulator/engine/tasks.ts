@@ -1,4 +1,5 @@
 import type { Clock } from '../../lib/clock.ts';
+import { describeError } from '../../lib/hub-error.ts';
 import { WorkerKilled, WorkerStopped } from '../errors.ts';
 import type { WorldTask } from '../world/schema.ts';
 
@@ -138,7 +139,7 @@ export function spawnTask({ clock, registry, parts, run }: SpawnOptions): Task {
       await run(worker);
       finish(task, warnings > 0 ? `WARNINGS: ${warnings}` : 'OK');
     } catch (error) {
-      finish(task, describeFailure(error));
+      if (!(error instanceof WorkerKilled)) finish(task, describeError(error));
     }
     task.endedAt = clock.now();
     registry.archive(task);
@@ -146,15 +147,9 @@ export function spawnTask({ clock, registry, parts, run }: SpawnOptions): Task {
   }
 }
 
-function finish(task: Task, exitStatus: string | undefined): void {
-  if (exitStatus === undefined) return;
+function finish(task: Task, exitStatus: string): void {
   task.exitStatus = exitStatus.replaceAll('\n', ' ').trim();
   task.log.push(describeExit(task.exitStatus));
-}
-
-function describeFailure(error: unknown): string | undefined {
-  if (error instanceof WorkerKilled) return undefined;
-  return error instanceof Error ? error.message : String(error);
 }
 
 /** The fields encoded in a Proxmox task ID (UPID). */

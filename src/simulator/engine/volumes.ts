@@ -4,10 +4,10 @@ import { parseVolumeId } from './drives.ts';
 export interface Volume {
   readonly storage: string;
   /** The node that holds the volume, or undefined if the storage is shared. */
-  readonly node: string | undefined;
+  readonly node?: string;
   /** The part of the volume ID after the colon. */
   readonly name: string;
-  readonly vmid: number | undefined;
+  readonly vmid?: number;
   readonly format: string;
   readonly content: string;
   size: number;
@@ -22,7 +22,7 @@ export interface Volume {
   system?: WorldVolume['system'];
   readonly file?: WorldVolume['file'];
   /** The name of the base volume, if this is a linked clone. */
-  readonly parent: string | undefined;
+  readonly parent?: string;
   /** The time at which the volume was created, in epoch seconds. */
   readonly createdAt: number;
 }

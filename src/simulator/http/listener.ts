@@ -28,11 +28,6 @@ export interface SimulatorAddress {
   readonly ca: string;
 }
 
-interface Listening {
-  readonly addresses: readonly SimulatorAddress[];
-  close(): Promise<void>;
-}
-
 interface ListenTarget {
   readonly cluster: Cluster;
   readonly node: string | undefined;
@@ -45,12 +40,22 @@ export async function listenAll(
   simulator: SimulatorBackend,
   clusters: readonly Cluster[],
   { host = '127.0.0.1', port = 0 }: ListenOptions,
-): Promise<Listening> {
+) {
   const addresses: SimulatorAddress[] = [];
-  const servers: OpenServer[] = [];
-  const open = async (target: ListenTarget, authority: Authority): Promise<SimulatorAddress> => {
-    const { server, address } = await openListener(simulator, target, authority);
-    servers.push(server);
+  const closers: (() => Promise<void>)[] = [];
+  const open = async ({ cluster, node, host, port }: ListenTarget, authority: Authority) => {
+    const name = node ?? [...cluster.nodes.keys()][0] ?? 'node';
+    const hosts = [host, ...[...cluster.nodes.values()].map((member) => member.ip)];
+    const { certificate, key, fingerprint } = await createNodeCertificate(authority, {
+      name,
+      addresses: hosts,
+    });
+    const ca = authority.certificate;
+    const cert = `${certificate}\n${ca}`;
+    const server = await openServer({ simulator, cluster, node }, { host, port, cert, key });
+    const url = `https://${formatEndpoint({ host, port: server.port })}`;
+    const address = { cluster: cluster.id, node, url, host, port: server.port, fingerprint, ca };
+    closers.push(server.close);
     addresses.push(address);
     return address;
   };
@@ -68,36 +73,9 @@ export async function listenAll(
     }
   }
   const close = async (): Promise<void> => {
-    await Promise.all(servers.map((server) => server.close()));
+    await Promise.all(closers.map((closeServer) => closeServer()));
   };
   return { addresses, close };
-}
-
-async function openListener(
-  simulator: SimulatorBackend,
-  { cluster, node, host, port }: ListenTarget,
-  authority: Authority,
-): Promise<{ readonly server: OpenServer; readonly address: SimulatorAddress }> {
-  const name = node ?? [...cluster.nodes.keys()][0] ?? 'node';
-  const addresses = [host, ...[...cluster.nodes.values()].map((member) => member.ip)];
-  const { certificate, key, fingerprint } = await createNodeCertificate(authority, { name, addresses });
-  const cert = `${certificate}\n${authority.certificate}`;
-  const server = await openServer({ simulator, cluster, node }, { host, port, cert, key });
-  const address = {
-    cluster: cluster.id,
-    node,
-    url: `https://${formatEndpoint({ host, port: server.port })}`,
-    host,
-    port: server.port,
-    fingerprint,
-    ca: authority.certificate,
-  };
-  return { server, address };
-}
-
-export interface OpenServer {
-  readonly port: number;
-  close(): Promise<void>;
 }
 
 export interface ServerOptions {
@@ -110,7 +88,7 @@ export interface ServerOptions {
 }
 
 /** Listens for HTTPS and redirects plain HTTP requests on the same port. */
-async function openServer(listener: Listener, { host, port, cert, key }: ServerOptions): Promise<OpenServer> {
+async function openServer(listener: Listener, { host, port, cert, key }: ServerOptions) {
   const sockets = new Set<Socket>();
   const watch = (socket: Socket): Socket => {
     sockets.add(socket);

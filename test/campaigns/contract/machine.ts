@@ -1,7 +1,5 @@
 import { describeError } from '../../../src/lib/hub-error.ts';
-import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import type { ControlReport, ControlStepInput } from '../../../src/simulator/control/schema.ts';
-import { drive } from '../../../src/simulator/drive.ts';
 import { createSimulator, type Simulator } from '../../../src/simulator/simulator.ts';
 import type {
   WorldCluster,
@@ -10,6 +8,7 @@ import type {
   WorldToken,
   WorldUser,
 } from '../../../src/simulator/world/schema.ts';
+import { drive, ManualClock } from '../../support/manual-clock.ts';
 import type { ComparableResponse } from './compare.ts';
 import { serveRecordedFiles, useStandIns } from './image-files.ts';
 import type { Json } from './json.ts';

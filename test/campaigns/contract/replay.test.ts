@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import type { ControlStepInput } from '../../../src/simulator/control/schema.ts';
+import { ManualClock } from '../../support/manual-clock.ts';
 import type { Json } from './json.ts';
 import type { Caller } from './line-formats.ts';
 import { Machine, type Simulated } from './machine.ts';

@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import stringWidth from 'string-width';
 import { describe, expect, it } from 'vitest';
 import { createProgressView, type StepView } from '../../../src/cli/output/progress.ts';
-import { ManualClock } from '../../../src/lib/manual-clock.ts';
+import { ManualClock } from '../../support/manual-clock.ts';
 
 const gibibyte = 1024n ** 3n;
 

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { createRetryingClient } from '../../../src/features/classes/context.ts';
-import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import { createProxmoxClient } from '../../../src/proxmox/client.ts';
-import { drive } from '../../../src/simulator/drive.ts';
+import { drive, ManualClock } from '../../support/manual-clock.ts';
 
 /** Creates a retrying client whose first `failures` requests fail with `status`. */
 function open(failures: number, status = 500) {

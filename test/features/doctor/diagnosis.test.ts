@@ -5,10 +5,10 @@ import { z } from 'zod';
 import { Secret } from '../../../src/config/secret.ts';
 import { diagnoseCluster } from '../../../src/features/doctor/diagnosis.ts';
 import { createProxmoxClient } from '../../../src/proxmox/client.ts';
-import { drive } from '../../../src/simulator/drive.ts';
 import type { WorldInput } from '../../../src/simulator/world/schema.ts';
 import { createSimulatorTransport } from '../../proxmox/support/simulator-transport.ts';
 import { Lab, createCluster } from '../../simulator/support.ts';
+import { drive } from '../../support/manual-clock.ts';
 import { propertyRuns } from '../../support/property-runs.ts';
 import { runShell, type SendAsRoot } from '../../support/pveum.ts';
 

@@ -5,9 +5,9 @@ import {
 } from '../../../src/features/families/handlers/original-removal.ts';
 import { reconcileFamilies } from '../../../src/features/families/reconciler.ts';
 import { createFamilyService, type FamilyService } from '../../../src/features/families/service.ts';
-import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import { openStore, type Store } from '../../../src/store/store.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
+import { ManualClock } from '../../support/manual-clock.ts';
 import { startPostgres, type PostgresServer } from '../../support/postgres.ts';
 
 const actor = 'anna';

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { createChangeDetector, type ChangeDetector } from '../../../src/features/families/reconciler.ts';
-import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
+import { ManualClock } from '../../support/manual-clock.ts';
 
 let store: Store;
 let remove: () => Promise<void>;

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { importLegacy, type ImportOptions } from '../../../src/features/legacy-import/service.ts';
-import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { createTestDatabase, openTestStore } from '../../support/database.ts';
+import { ManualClock } from '../../support/manual-clock.ts';
 
 /** The clusters of the sample databases. */
 const sampleClusters = [

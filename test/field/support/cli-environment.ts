@@ -5,7 +5,6 @@ import '../../../src/app/main.ts';
 import '../../../src/cli/api/local.ts';
 import { simulatedClusterConfigs } from '../../../src/cli/commands/demo/simulated-config.ts';
 import { systemClock, type Clock } from '../../../src/lib/clock.ts';
-import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import { createProxmoxClient } from '../../../src/proxmox/client.ts';
 import type { Simulator, SimulatorAddress } from '../../../src/simulator/simulator.ts';
 import type { ClusterState } from '../../../src/simulator/state.ts';
@@ -15,6 +14,7 @@ import { createSimulatorTransport } from '../../proxmox/support/simulator-transp
 import { createTestDatabase } from '../../support/database.ts';
 import { createTestEnvironment } from '../../support/environment/environment.ts';
 import { startFastClock, startIdleClock } from '../../support/idle-clock.ts';
+import { ManualClock } from '../../support/manual-clock.ts';
 
 /** A test environment that is used through the CLI. Each command opens the database in `data/` anew. */
 export interface CliEnvironment {

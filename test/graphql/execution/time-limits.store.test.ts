@@ -5,8 +5,8 @@ import { createContext, type GraphqlContext } from '../../../src/graphql/context
 import { timeLimits, useTimeLimits } from '../../../src/graphql/execution/time-limits.ts';
 import { createGraphqlYoga, executeDocument } from '../../../src/graphql/execution/yoga.ts';
 import { createServerState } from '../../../src/graphql/server-state.ts';
-import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import { startHub, type StartedHub } from '../../server/start-hub.ts';
+import { ManualClock } from '../../support/manual-clock.ts';
 
 let hub: StartedHub;
 beforeAll(async () => {

@@ -1,7 +1,7 @@
-import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
 import { ProxmoxError, type ProxmoxErrorCode } from '../../../src/proxmox/errors.ts';
 import type { Call } from '../../../src/proxmox/http/call.ts';
+import { ManualClock } from '../../support/manual-clock.ts';
 
 /** A guest of the fake cluster. `stale` overrides its fields in `/cluster/resources`. */
 export interface FakeGuest {

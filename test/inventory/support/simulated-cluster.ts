@@ -1,10 +1,9 @@
-import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import { createProxmoxClient, type ProxmoxClient } from '../../../src/proxmox/client.ts';
 import type { Transport } from '../../../src/proxmox/http/transport.ts';
-import { drive } from '../../../src/simulator/drive.ts';
 import { createSimulator, type Simulator } from '../../../src/simulator/simulator.ts';
 import type { WorldInput } from '../../../src/simulator/world/schema.ts';
 import { createSimulatorTransport } from '../../proxmox/support/simulator-transport.ts';
+import { drive, ManualClock } from '../../support/manual-clock.ts';
 
 const secret = '00000000-0000-4000-8000-000000000001';
 

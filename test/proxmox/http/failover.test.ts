@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest';
-import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import { createFailover, FailoverNode } from '../../../src/proxmox/http/failover.ts';
 import {
   TransportError,
   type TransportRequest,
   type TransportResponse,
 } from '../../../src/proxmox/http/transport.ts';
-import { drive } from '../../../src/simulator/drive.ts';
+import { drive, ManualClock } from '../../support/manual-clock.ts';
 
 /**
  * Simulated failures: connection refused, connection reset, no response, lost quorum, no route to other

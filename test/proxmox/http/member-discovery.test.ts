@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import { MemberDiscovery } from '../../../src/proxmox/http/member-discovery.ts';
+import { ManualClock } from '../../support/manual-clock.ts';
 
 const request = { method: 'GET', path: '/api2/json/cluster/status', headers: {} } as const;
 

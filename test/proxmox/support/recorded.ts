@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
-import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import {
   createProxmoxClient,
   type ProxmoxClient,
   type ProxmoxClientOptions,
 } from '../../../src/proxmox/client.ts';
 import type { Transport, TransportRequest, TransportResponse } from '../../../src/proxmox/http/transport.ts';
+import { ManualClock } from '../../support/manual-clock.ts';
 
 const exchange = z.object({
   series: z.string(),

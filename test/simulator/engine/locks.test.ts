@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import { LockTable } from '../../../src/simulator/engine/locks.ts';
+import { ManualClock } from '../../support/manual-clock.ts';
 
 describe('the simulated lock manager', () => {
   test('grants an exclusive lock only after all shared holders release it', async () => {

@@ -1,4 +1,4 @@
-import type { ManualClock } from '../../../src/lib/manual-clock.ts';
+import type { ManualClock } from '../manual-clock.ts';
 import type { ServerLifetime } from './server-lifetime.ts';
 
 const maxHours = 72;

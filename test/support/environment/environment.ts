@@ -9,7 +9,6 @@ import type { ReplicationHooks, ReplicatorOptions } from '../../../src/features/
 import type { Replicator } from '../../../src/features/replication/types.ts';
 import type { JobLogger } from '../../../src/jobs/runtime.ts';
 import type { Clock, Random } from '../../../src/lib/clock.ts';
-import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import { createProxmoxClient, type ProxmoxClient } from '../../../src/proxmox/client.ts';
 import type { Transport } from '../../../src/proxmox/http/transport.ts';
 import { createSimulator, type Simulator, type SimulatorOptions } from '../../../src/simulator/simulator.ts';
@@ -20,6 +19,7 @@ import { createRandom } from '../../features/replication/support/random.ts';
 import { password, user } from '../../features/replication/support/small-world.ts';
 import { createSimulatorTransport } from '../../proxmox/support/simulator-transport.ts';
 import { createTestDatabase, openTestStore, secretKeys } from '../database.ts';
+import { ManualClock } from '../manual-clock.ts';
 import { driveUntil } from './drive-until.ts';
 import { ServerLifetime, type KillPoint, type Stall } from './server-lifetime.ts';
 

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Prisma, Webhook, WebhookDelivery } from '../../../prisma/generated/sqlite/client.ts';
-import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import type { Store } from '../../../src/store/store.ts';
 import {
   createWebhookSender,
@@ -12,6 +11,7 @@ import {
 } from '../../../src/webhooks/sender.ts';
 import { createWebhookService, type WebhookService } from '../../../src/webhooks/service.ts';
 import { createTestDatabase, openTestStore } from '../../support/database.ts';
+import { ManualClock } from '../../support/manual-clock.ts';
 import { sendToLoopback } from './send-to-loopback.ts';
 
 export const secret = 'webhook secret for tests';

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import type { Role } from '../../../../src/access/caller.ts';
-import { drive } from '../../../../src/simulator/drive.ts';
+import { drive } from '../../../support/manual-clock.ts';
 import { disruptions } from '../sources/disruption.ts';
 import { findBuild, listNamesakes, rank, readVersion, recordApproval, type Build } from './model.ts';
 import { runRemedies } from './remedies.ts';

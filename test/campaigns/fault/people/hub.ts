@@ -15,7 +15,6 @@ import { createGraphqlYoga, executeDocument } from '../../../../src/graphql/exec
 import { createSchema } from '../../../../src/graphql/schema/index.ts';
 import { createServerState } from '../../../../src/graphql/server-state.ts';
 import type { Random } from '../../../../src/lib/clock.ts';
-import type { ManualClock } from '../../../../src/lib/manual-clock.ts';
 import { createProxmoxClient } from '../../../../src/proxmox/client.ts';
 import { backUpSqlite, restoreSqlite } from '../../../../src/store/sqlite/backup.ts';
 import type { Store } from '../../../../src/store/store.ts';
@@ -27,6 +26,7 @@ import {
 import { createTestDatabase, openTestStore } from '../../../support/database.ts';
 import { driveUntil } from '../../../support/environment/drive-until.ts';
 import { ServerLifetime, type KillPoint } from '../../../support/environment/server-lifetime.ts';
+import type { ManualClock } from '../../../support/manual-clock.ts';
 import { buildClustersFile, intendedRules, locations } from './world.ts';
 
 const yoga = createGraphqlYoga({ schema: createSchema(), introspection: true });

@@ -1,8 +1,8 @@
-import { ManualClock } from '../../../../src/lib/manual-clock.ts';
 import type { RawRequest } from '../../../../src/simulator/http/message.ts';
 import { createSimulator, type Simulator } from '../../../../src/simulator/simulator.ts';
 import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
+import { ManualClock } from '../../../support/manual-clock.ts';
 import type { StockStorage } from '../../../support/stock-storages.ts';
 import { outageMs, SourceDisruptor, type Disruption } from '../sources/disruption.ts';
 import { Hub, type DatabaseFiles } from './hub.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { createScaledClock } from '../../../../src/cli/commands/demo/scaled-clock.ts';
-import { ManualClock } from '../../../../src/lib/manual-clock.ts';
+import { ManualClock } from '../../../support/manual-clock.ts';
 
 it('a scaled clock runs faster than its base clock', async () => {
   const clock = new ManualClock(1000);

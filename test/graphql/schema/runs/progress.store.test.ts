@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { ManualClock } from '../../../../src/lib/manual-clock.ts';
 import { startHub, type StartedHub } from '../../../server/start-hub.ts';
+import { ManualClock } from '../../../support/manual-clock.ts';
 
 const gibibyte = 1024n ** 3n;
 const clock = new ManualClock();

@@ -1,4 +1,4 @@
-import type { Clock } from './clock.ts';
+import type { SimulatorClock } from '../../src/simulator/control/steps.ts';
 
 interface Sleeper {
   readonly at: number;
@@ -10,7 +10,7 @@ interface Sleeper {
  * A clock that must be advanced manually. Pending `sleep` calls resolve in deadline order, with ties resolved
  * in call order. The code that awaits each call resumes before the next call resolves.
  */
-export class ManualClock implements Clock {
+export class ManualClock implements SimulatorClock {
   #now: number;
   #sleepers: Sleeper[] = [];
 
@@ -73,11 +73,34 @@ export class ManualClock implements Clock {
     return true;
   }
 
+  drive(promise: Promise<void>): Promise<void> {
+    return drive(this, promise);
+  }
+
   /** Discards pending sleeps without resolving them, so that they can be garbage collected. */
   end(): void {
     for (const { removeListener } of this.#sleepers) removeListener();
     this.#sleepers = [];
   }
+}
+
+/**
+ * Advances a manual clock until the promise settles. Use this for anything that takes simulated time, such as
+ * delayed 401 responses, waiting for locks, and worker tasks.
+ */
+export async function drive<T>(clock: ManualClock, promise: Promise<T>): Promise<T> {
+  const progress = { isSettled: false };
+  const finish = (): void => {
+    progress.isSettled = true;
+  };
+  promise.then(finish, finish);
+  while (!progress.isSettled) {
+    const before = clock.now();
+    // Let pending continuations run first. If calls are nested, only one of them advances the clock.
+    for (let tick = 0; tick < 3; tick += 1) await settle();
+    if (!progress.isSettled && clock.now() === before) await clock.advanceToNext();
+  }
+  return promise;
 }
 
 /** Yields to the event loop so that ready promises and I/O callbacks run. */
