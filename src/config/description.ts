@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { redactUrl } from '../lib/url-redaction.ts';
 import { revealConnection, type ClusterConfig, type Config } from './config.ts';
 import type { Settings } from './environment.ts';
+import { durationUnits } from './fields.ts';
 
 /** A setting that is safe to display. */
 export interface DescribedSetting {
@@ -69,18 +70,10 @@ function formatValue(value: SettingValue): string {
   return value.length === 0 ? 'not set' : value.join(', ');
 }
 
-const units = [
-  ['d', 86_400_000],
-  ['h', 3_600_000],
-  ['m', 60_000],
-  ['s', 1000],
-  ['ms', 1],
-] as const;
-
 /** Formats a duration in configuration syntax, such as `1h30m` or `0`. */
 function formatDuration(milliseconds: number): string {
   let rest = milliseconds;
-  const parts = units.map(([unit, size]) => {
+  const parts = Object.entries(durationUnits).map(([unit, size]) => {
     const amount = Math.floor(rest / size);
     rest -= amount * size;
     return amount === 0 ? '' : `${amount}${unit}`;

@@ -19,7 +19,7 @@ const minDistinctCharacters = 8;
 
 const environmentSchema = z.object({
   HOST: listenHostField(),
-  PORT: portField(8080, true),
+  PORT: portField(8080),
   PUBLIC_URL: publicUrlField(),
   API_TOKEN: strongTokenField(),
   SECRET_KEY: strongTokenField(),

@@ -1,6 +1,13 @@
 import { z } from 'zod';
 
-const units: Record<string, number> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+/** Milliseconds per unit, largest unit first. */
+export const durationUnits: Record<string, number> = {
+  d: 86_400_000,
+  h: 3_600_000,
+  m: 60_000,
+  s: 1000,
+  ms: 1,
+};
 
 /** Creates a schema that trims a string and treats a blank value as undefined. */
 export function optionalString(): z.ZodType<string | undefined> {
@@ -48,13 +55,11 @@ export function listField(
   });
 }
 
-/** Creates a schema for a TCP port. Port 0 (any free port) is accepted only if `allowZero` is set. */
-export function portField(fallback: number, allowZero = false): z.ZodType<number> {
-  const min = allowZero ? 0 : 1;
-  return parsedField(fallback, `a port from ${min} to 65535`, (text) => {
-    const port = /^\d{1,5}$/.test(text) ? Number(text) : -1;
-    return port >= min && port <= 65_535 ? port : undefined;
-  });
+/** Creates a schema for a TCP port. Port 0 means any free port. */
+export function portField(fallback: number): z.ZodType<number> {
+  return parsedField(fallback, 'a port from 0 to 65535', (text) =>
+    /^\d{1,5}$/.test(text) && Number(text) <= 65_535 ? Number(text) : undefined,
+  );
 }
 
 /** Creates a schema for an integer between `min` and 1,000,000. */
@@ -80,6 +85,6 @@ export function parseDuration(text: string): number | undefined {
   if (!/^(\d{1,9}(ms|s|m|h|d))+$/.test(text)) return undefined;
   let total = 0;
   for (const [, amount, unit] of text.matchAll(/(\d+)(ms|s|m|h|d)/g))
-    total += Number(amount) * (units[unit ?? ''] ?? 0);
+    total += Number(amount) * (durationUnits[unit ?? ''] ?? 0);
   return total;
 }

@@ -1,6 +1,5 @@
 import { basename, dirname } from 'node:path';
 import type { z } from 'zod';
-import type { NodeEndpoint } from '../lib/endpoint.ts';
 import { describeWorldReadable, isWorldReadable } from '../lib/file-permissions.ts';
 import { clusterEntrySchema, listNodeEndpoints } from './cluster-entry.ts';
 import { chooseClustersFile, readClustersFile } from './clusters-file.ts';
@@ -24,7 +23,6 @@ import { readFamilies } from './families.ts';
 import { readLinks } from './links.ts';
 import { buildOidcConfig } from './oidc.ts';
 import { addClusterSecrets, findUnusedSecrets, listSecretSettings, withSecrets } from './secret-sources.ts';
-import type { Secret } from './secret.ts';
 import { readServerTls } from './server-tls.ts';
 
 export interface LoadOptions {
@@ -144,14 +142,7 @@ function readClusters(context: LoadContext): ClusterConfig[] {
 }
 
 /** A cluster's identity and addresses, without credentials. */
-export interface NamedCluster {
-  readonly id: string;
-  readonly name: string;
-  readonly host: string;
-  readonly port: number;
-  /** Nodes to try if `host` is unreachable. */
-  readonly alternatives: readonly NodeEndpoint[];
-}
+type NamedCluster = Pick<ClusterConfig, 'id' | 'name' | 'host' | 'port' | 'alternatives'>;
 
 const namedClusterSchema = clusterEntrySchema.pick({ id: true, name: true, host: true, port: true });
 
@@ -160,13 +151,7 @@ const namedClusterSchema = clusterEntrySchema.pick({ id: true, name: true, host:
  *
  * @throws {ConfigError} Listing every validation issue.
  */
-export function loadStoreConfig(options: { environment: Environment; folder: string }): {
-  readonly databaseUrl: string;
-  readonly publicUrl: string | undefined;
-  readonly webhookAllowedHosts: readonly string[];
-  readonly secretKeys: readonly Secret[];
-  readonly clusters: readonly NamedCluster[];
-} {
+export function loadStoreConfig(options: { environment: Environment; folder: string }) {
   const issues: ConfigIssue[] = [];
   const environment = withSecrets({ ...options, issues, openFiles: [] });
   const variables = {

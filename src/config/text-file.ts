@@ -1,4 +1,4 @@
-import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs';
+import { closeSync, constants, fstatSync, openSync, readSync, type Stats } from 'node:fs';
 import { HubError } from '../lib/hub-error.ts';
 
 const defaultMaxBytes = 10_000_000;
@@ -21,14 +21,8 @@ export function readTextFile(file: string, limit: number = defaultMaxBytes): str
   }
 }
 
-interface FileStats {
-  readonly size: number;
-  isFile(): boolean;
-  isDirectory(): boolean;
-}
-
 /** Throws a `HubError` unless `file` is a regular file of at most `limit` bytes. */
-export function checkFile(stats: FileStats, { file, limit }: { file: string; limit: number }): void {
+export function checkFile(stats: Stats, { file, limit }: { file: string; limit: number }): void {
   if (stats.isDirectory()) throw new HubError('NO_FILE', `${file} is a directory; specify a file`);
   if (!stats.isFile())
     throw new HubError('NO_FILE', `${file} is a pipe, socket or device; use a regular file`);

@@ -1,7 +1,7 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { raw, sqltag as sql } from '@prisma/client/runtime/client';
 import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
-import type { Clock } from '../lib/clock.ts';
+import { sleepUnlessAborted, type Clock } from '../lib/clock.ts';
 import { chunk } from './chunk.ts';
 import type { Database } from './database.ts';
 import type { Store } from './store.ts';
@@ -43,8 +43,7 @@ export function createHistoryPruner({
       await pruneHistory(store.prisma, { ...retention, now: clock.now(), signal }).catch((error: unknown) => {
         if (!signal.aborted) logger.warn({ err: error }, 'Failed to prune history; retrying in an hour');
       });
-      // Sleeping rejects only when the pruner is stopped.
-      await clock.sleep(intervalMs, signal).catch(() => undefined);
+      await sleepUnlessAborted(clock, intervalMs, signal);
     }
   };
   return {

@@ -24,17 +24,13 @@ export function readLegacyTables(file: string): LegacyTables {
   try {
     const copy = join(folder, 'legacy.db');
     for (const part of parts) copyFileSync(part, `${copy}${part.slice(file.length)}`);
-    return readCopy(copy, file);
+    const tables = readDatabase(copy, file);
+    if (tables.has('templates')) return tables;
+    const found = [...tables.keys()].join(', ') || 'no tables';
+    throw new LegacyFileError('LEGACY_FILE_UNKNOWN', `${file} has no table "templates" (it has ${found})`);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
-}
-
-function readCopy(copy: string, file: string): LegacyTables {
-  const tables = readDatabase(copy, file);
-  if (tables.has('templates')) return tables;
-  const found = [...tables.keys()].join(', ') || 'no tables';
-  throw new LegacyFileError('LEGACY_FILE_UNKNOWN', `${file} has no table "templates" (it has ${found})`);
 }
 
 function readDatabase(copy: string, file: string): LegacyTables {

@@ -9,15 +9,8 @@ import type { HubServerOptions } from '../options.ts';
 import { isPublicPath, livePath, readyPath } from '../paths.ts';
 import { replyError, sendReply, type Reply } from '../response/reply.ts';
 import { createAuthenticator, type Authenticator, type AuthResult } from './authenticator.ts';
-import { createOidc, type Oidc } from './oidc.ts';
-import { createSessionService, type SessionService } from './sessions.ts';
-
-export interface Authentication {
-  readonly authenticate: Authenticator;
-  readonly audit: AuditLog;
-  readonly sessions: SessionService;
-  readonly oidc: Oidc | undefined;
-}
+import { createOidc } from './oidc.ts';
+import { createSessionService } from './sessions.ts';
 
 /**
  * Installs token, session and OIDC authentication. Pending audit and token writes are flushed on shutdown.
@@ -26,7 +19,7 @@ export function installAuthentication(
   app: FastifyInstance,
   { settings, store, logger, clock }: HubServerOptions,
   requests: RateLimiter,
-): Authentication {
+) {
   const tokenCache = createTokenCache({ store, clock, logger });
   app.addHook('onClose', () => tokenCache.flush());
   const sessions = createSessionService({ store, clock });
@@ -58,7 +51,7 @@ declare module 'fastify' {
 /** Adds hooks that authenticate and rate-limit each request, set `request.caller`, and audit denials. */
 function addAuthenticationHooks(
   app: FastifyInstance,
-  { authenticate, audit }: Pick<Authentication, 'authenticate' | 'audit'>,
+  { authenticate, audit }: { authenticate: Authenticator; audit: AuditLog },
   requests: RateLimiter,
   logger: Logger,
 ): void {

@@ -100,15 +100,12 @@ function createKeyResolver(url: URL, outages: OutageLog): JWTVerifyGetKey {
   };
 }
 
-interface OutageLog {
-  recordFailure(error: unknown): IssuerError;
-  recordSuccess(): void;
-}
+type OutageLog = ReturnType<typeof createOutageLog>;
 
-function createOutageLog(issuer: string, logger: IssuerOptions['logger']): OutageLog {
+function createOutageLog(issuer: string, logger: IssuerOptions['logger']) {
   let isDown = false;
   return {
-    recordFailure: (error) => {
+    recordFailure: (error: unknown) => {
       const reason = describeIssuerError(error);
       if (!isDown) logger.warn({ issuer, reason }, 'The OIDC issuer is unavailable');
       isDown = true;

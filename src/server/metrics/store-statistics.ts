@@ -1,4 +1,3 @@
-import type { ClusterStatus } from '../../../prisma/generated/sqlite/enums.ts';
 import { countPlacements, listProblems } from '../../features/status/index.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { Store } from '../../store/store.ts';
@@ -8,15 +7,7 @@ export interface MetricSample {
   readonly value: number;
 }
 
-export interface ClusterScanState {
-  readonly id: string;
-  readonly lastScanStartedAt: Date | null;
-  readonly lastScanAt: Date | null;
-  readonly lastErrorCode: string | null;
-  readonly status: ClusterStatus;
-  readonly statusSince: Date | null;
-  readonly paused: boolean;
-}
+export type ClusterScanState = Awaited<ReturnType<typeof readClusterScanStates>>[number];
 
 const failureOutcomes = ['FAILED', 'PARTIAL'] as const;
 const failureWindowMs = 3_600_000;
@@ -66,7 +57,7 @@ export async function readReplicaLags(
 }
 
 /** Reads the latest scan state of each configured cluster. */
-export function readClusterScanStates(prisma: Store['prisma']): Promise<ClusterScanState[]> {
+export async function readClusterScanStates(prisma: Store['prisma']) {
   return prisma.cluster.findMany({
     where: { configured: true },
     select: {

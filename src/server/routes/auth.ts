@@ -1,38 +1,29 @@
 import cookie from '@fastify/cookie';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { buildEndSessionUrl } from 'openid-client';
-import type { AuditLog } from '../../access/audit-log.ts';
 import { bootstrapAdmin, type Caller } from '../../access/caller.ts';
 import { hashSecret, parseToken } from '../../access/token.ts';
-import type { Clock } from '../../lib/clock.ts';
 import type { Vault } from '../../lib/vault.ts';
-import type { Logger } from '../../telemetry/logger.ts';
 import { parseAuthorizationHeader } from '../auth/authenticator.ts';
 import { IssuerError } from '../auth/issuer.ts';
 import type { Oidc } from '../auth/oidc.ts';
 import { isSameOriginRequest } from '../auth/origin.ts';
-import {
-  createCookie,
-  createCookieCipher,
-  type Session,
-  type SessionCredential,
-  type SessionService,
-} from '../auth/sessions.ts';
-import { rateLimitKey, tooManyRequests, type RateLimiter } from '../limits.ts';
+import { createCookie, createCookieCipher, type Session, type SessionCredential } from '../auth/sessions.ts';
+import { rateLimitKey, tooManyRequests } from '../limits.ts';
 import { toPublicPath } from '../public-url.ts';
 import { noStore, replyError, replyJson, sendReply, type Reply } from '../response/reply.ts';
 import { rejectOtherMethods } from './methods.ts';
-import { callbackRoute, loginRoute, pendingLoginSchema, replyRedirect } from './oidc-login.ts';
+import {
+  callbackRoute,
+  loginRoute,
+  pendingLoginSchema,
+  replyRedirect,
+  type LoginOptions,
+} from './oidc-login.ts';
 
-export interface AuthRouteOptions {
-  readonly sessions: SessionService;
+export interface AuthRouteOptions extends Omit<LoginOptions, 'oidc' | 'logins' | 'scope'> {
   readonly oidc: Oidc | undefined;
   readonly vault: Vault;
-  readonly audit: AuditLog;
-  /** Mutation rate limiter. A login counts as one mutation. */
-  readonly mutations: RateLimiter;
-  readonly clock: Clock;
-  readonly logger: Pick<Logger, 'warn'>;
 }
 
 /** Registers the session routes under /auth and, if OIDC login is configured, the login routes. */
@@ -45,7 +36,7 @@ export async function authRoutes(app: FastifyInstance, options: AuthRouteOptions
   const { scope } = oidc.config.client;
   const logins = createCookieCipher(vault.forPurpose('logins'), pendingLoginSchema);
   await app.register(loginRoute, { ...options, oidc, logins, scope });
-  await app.register(callbackRoute, { ...options, oidc, logins });
+  await app.register(callbackRoute, { ...options, oidc, logins, scope });
 }
 
 /** Registers /auth/session. GET returns the caller; POST exchanges an API token for a session cookie. */

@@ -44,7 +44,12 @@ export interface LoginOptions {
   readonly logins: CookieCipher<PendingLogin>;
   /** Space-separated OAuth scopes to request. */
   readonly scope: string;
+  readonly sessions: SessionService;
+  readonly audit: AuditLog;
+  /** Mutation rate limiter. A login counts as one mutation. */
+  readonly mutations: RateLimiter;
   readonly clock: Clock;
+  readonly logger: Pick<Logger, 'warn'>;
 }
 
 /** Registers /auth/login, which redirects to the OIDC issuer. `to` is the path to open after login. */
@@ -89,22 +94,11 @@ const issuerUnavailableReply: Reply = replyError(
   { 'cache-control': 'no-store', 'retry-after': '5' },
 );
 
-export interface CallbackOptions {
-  readonly oidc: Oidc;
-  readonly sessions: SessionService;
-  readonly logins: CookieCipher<PendingLogin>;
-  readonly audit: AuditLog;
-  /** Mutation rate limiter. A login counts as one mutation. */
-  readonly mutations: RateLimiter;
-  readonly clock: Clock;
-  readonly logger: Pick<Logger, 'warn'>;
-}
-
 /** Maximum cookie length that browsers accept. */
 const maxCookieLength = 4000;
 
 /** Registers /auth/callback, which completes an OIDC login and creates the user's session. */
-export async function callbackRoute(app: FastifyInstance, options: CallbackOptions): Promise<void> {
+export async function callbackRoute(app: FastifyInstance, options: LoginOptions): Promise<void> {
   const { oidc, sessions, audit, mutations } = options;
   addReadOnlyRoute(app, '/auth/callback', async (request, reply) => {
     const pending = readPendingLogin(request, options);
@@ -149,7 +143,7 @@ const invalidLoginReply = replyError(
  */
 function readPendingLogin(
   request: FastifyRequest,
-  { logins, clock }: CallbackOptions,
+  { logins, clock }: LoginOptions,
 ): PendingLogin | undefined {
   const text = readCookie(request, 'login');
   const pending = text === undefined ? undefined : logins.decrypt(text);
@@ -165,7 +159,7 @@ function requestUrl(request: FastifyRequest): URL {
 async function exchangeCode(
   request: FastifyRequest,
   { state, nonce, verifier }: PendingLogin,
-  { oidc, logger }: CallbackOptions,
+  { oidc, logger }: LoginOptions,
 ): Promise<{ claims: OidcClaims } | Reply> {
   try {
     const { client } = await oidc.issuer.discover();

@@ -138,22 +138,11 @@ async function copySqlite(from: string, to: string): Promise<number> {
   closeSync(openSync(to, 'wx', privateFileMode));
   try {
     await copyPages(from, to);
-    checkIntegrity(from, to);
-    markAsCopy(to);
+    checkAndMarkCopy(from, to);
     return statSync(to).size;
   } catch (error) {
     for (const suffix of ['', '-journal', '-wal', '-shm']) rmSync(to + suffix, { force: true });
     throw explainSqliteError(from, error);
-  }
-}
-
-/** Increments `user_version`, so that a restore is detected even if the backup is copied into place manually. */
-function markAsCopy(file: string): void {
-  const database = new Database(file);
-  try {
-    database.pragma(`user_version = ${z.int().parse(database.pragma('user_version', { simple: true })) + 1}`);
-  } finally {
-    database.close();
   }
 }
 
@@ -169,14 +158,15 @@ async function copyPages(from: string, to: string): Promise<void> {
   }
 }
 
-function checkIntegrity(from: string, copy: string): void {
+function checkAndMarkCopy(from: string, copy: string): void {
   const database = new Database(copy, { timeout: lockTimeoutMs });
   try {
     database.pragma('journal_mode = DELETE');
     const found = integrityResultSchema.parse(database.prepare('PRAGMA integrity_check(3)').pluck().all());
-    if (found.length === 1 && found[0] === 'ok') return;
-    const message = `The database ${from} is damaged: ${found.join('; ')}.`;
-    throw new DatabaseError('DATABASE_DAMAGED', message);
+    if (found.length !== 1 || found[0] !== 'ok')
+      throw new DatabaseError('DATABASE_DAMAGED', `The database ${from} is damaged: ${found.join('; ')}.`);
+    // A new `user_version` reveals a restore even if the backup is copied into place manually.
+    database.pragma(`user_version = ${z.int().parse(database.pragma('user_version', { simple: true })) + 1}`);
   } finally {
     database.close();
   }

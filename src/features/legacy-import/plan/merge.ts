@@ -48,7 +48,7 @@ export function mergeLegacy(content: LegacyContent, stored: StoredContent, notes
       id,
       data: data.classId === undefined ? data : { ...data, classId: translateClass(data.classId) },
     })),
-    machines: machines,
+    machines,
     highestIds: { templates: templates.highestId, classes: classes.highestId },
     created: {
       clusters: clusters.length,
@@ -78,25 +78,18 @@ function createIdTranslator(ids: ReadonlyMap<number, number>, stored: readonly {
   };
 }
 
-export interface ClassMerge {
-  readonly creates: Prisma.ClassCreateManyInput[];
-  readonly unchanged: number;
-  /** Maps each legacy class ID to the ID of the class after the import. */
-  readonly ids: ReadonlyMap<number, number>;
-  readonly highestId: number;
-}
-
 /**
  * Assigns each class its ID from an earlier import, its legacy ID or a new ID, in that order of preference.
  */
 function mergeClasses(
   drafts: readonly ClassDraft[],
   context: { stored: StoredContent['classes']; claimed: readonly (number | null)[]; notes: ImportNotes },
-): ClassMerge {
+) {
   const { stored, notes } = context;
   const oldIds = drafts.map((draft) => draft.legacyId);
   const allocator = new IdAllocator(stored, [...oldIds, ...context.claimed]);
   const tokens = new Set(stored.map((row) => row.joinToken));
+  /** Maps each legacy class ID to the ID of the class after the import. */
   const ids = new Map<number, number>();
   const creates: Prisma.ClassCreateManyInput[] = [];
   for (const draft of drafts) {
@@ -160,30 +153,21 @@ export type TemplateUpdate = Partial<
   Pick<TemplateDraft, 'isReplica' | 'sourceVmid' | 'sourceNode' | 'isClassTemplate' | 'classId' | 'clusterId'>
 >;
 
-export interface TemplateMerge {
-  readonly creates: Prisma.TemplateCreateManyInput[];
-  readonly updates: { id: number; data: TemplateUpdate }[];
-  readonly unchanged: number;
-  /** Maps each legacy template ID to the ID of the template after the import. */
-  readonly ids: ReadonlyMap<number, number>;
-  /** The highest template ID that a row uses or refers to. */
-  readonly highestId: number;
-}
-
 /** Classifies each imported template as new, unchanged or updated. */
 function mergeTemplates(
   drafts: readonly TemplateDraft[],
   stored: readonly StoredTemplate[],
   notes: ImportNotes,
-): TemplateMerge {
+) {
   const { distinct, duplicates } = dropDuplicates(drafts, notes);
   const match = createTemplateMatcher(stored);
   const builtAt = new Map(stored.map((row) => [`${row.clusterId} ${row.vmid}`, row.builtAt?.getTime()]));
   const references = drafts.flatMap((draft) => [draft.legacyId, draft.originalTemplateId]);
   const allocator = new IdAllocator(stored, references);
+  /** Maps each legacy template ID to the ID of the template after the import. */
   const ids = new Map<number, number>();
   const creates: Prisma.TemplateCreateManyInput[] = [];
-  const updates: TemplateMerge['updates'] = [];
+  const updates: ImportPlan['updates'][number][] = [];
   let unchanged = 0;
   for (const draft of distinct) {
     const row = match(draft);
