@@ -78,14 +78,11 @@ export function getListeningPort(address: AddressInfo | string | null): number {
 
 async function closeGracefully(app: FastifyInstance, clock: Clock): Promise<void> {
   const done = new AbortController();
-  const deadline = clock.sleep(shutdownTimeoutMs, done.signal).then(
+  // Sleeping rejects only once the server has closed in time.
+  clock.sleep(shutdownTimeoutMs, done.signal).then(
     () => app.server.closeAllConnections(),
-    (error: unknown) => {
-      if (!done.signal.aborted) throw error;
-    },
+    () => undefined,
   );
-  const closed = app.close();
-  await Promise.race([closed, deadline]);
-  await closed;
+  await app.close();
   done.abort();
 }

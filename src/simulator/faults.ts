@@ -147,6 +147,8 @@ function isValidPattern(pattern: string): boolean {
 
 type FaultByKind<K extends FaultKind> = Extract<Fault, { kind: K }>;
 
+type StorageFaultKind = Extract<Fault, { storage: string }>['kind'];
+
 interface Entry {
   readonly id: string;
   readonly fault: Fault;
@@ -188,6 +190,13 @@ export class FaultRegistry {
     matches: (fault: FaultByKind<K>) => boolean = () => true,
   ): FaultByKind<K> | undefined {
     return this.#findEntry(kind, matches)?.fault;
+  }
+
+  /** Returns whether a storage has a fault of the given kind on a node. */
+  affectsStorage(kind: StorageFaultKind, storage: string, node: string): boolean {
+    return (
+      this.find(kind, (fault) => fault.storage === storage && (fault.node ?? node) === node) !== undefined
+    );
   }
 
   /** Triggers and returns the first matching fault. A fault is disabled after `times` triggers. */

@@ -127,23 +127,21 @@ function readJson(response: Reply, endpoint: string): unknown {
   }
 }
 
-const authErrorSchema = z.object({ error: z.string() });
-
 /** Creates the error for HTTP 429, including the server's message about when to retry. */
 function rateLimitError(body: unknown, endpoint: string): CommandFailed {
-  const { error, errors } = rateLimitSchema.parse(body);
+  const { error, errors } = refusalSchema.parse(body);
   const reason = error ?? errors?.[0]?.message ?? 'try again later';
   return new CommandFailed('TOO_MANY_REQUESTS', `Rate limited by ${endpoint}: ${reason}`);
 }
 
-const rateLimitSchema = z.object({
+const refusalSchema = z.object({
   error: z.string().optional(),
   errors: z.array(z.object({ message: z.string() })).optional(),
 });
 
 /** Creates the error for HTTP 401 or 403, including the server's reason. */
 function authError(status: 401 | 403, body: unknown, endpoint: string): CommandFailed {
-  const reason = authErrorSchema.safeParse(body).data?.error ?? 'no reason given';
+  const reason = refusalSchema.safeParse(body).data?.error ?? 'no reason given';
   const code = status === 401 ? 'UNAUTHENTICATED' : 'FORBIDDEN';
   return new CommandFailed(code, `Access to ${endpoint} denied: ${reason}. Check API_TOKEN.`);
 }

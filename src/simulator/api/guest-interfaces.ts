@@ -2,12 +2,11 @@
 import type { Guest } from '../engine/guests.ts';
 import { parseProperties } from '../engine/property-string.ts';
 import { serverError } from '../errors.ts';
-import { requireGuest } from '../guests/guest-lock.ts';
-import type { ApiCall } from './call.ts';
+import { type ApiCall, requireCallGuest } from './call.ts';
 
 /** Handles the guest agent command `network-get-interfaces`. An enabled agent runs while its VM runs. */
-export function listAgentInterfaces({ cluster, node, parameters }: ApiCall) {
-  const guest = requireGuest(cluster, 'qemu', { node, vmid: parameters.requireInteger('vmid') });
+export function listAgentInterfaces(call: ApiCall) {
+  const guest = requireCallGuest(call, 'qemu');
   if (parseProperties(guest.config.get('agent') ?? '', 'enabled').get('enabled') !== '1')
     throw serverError('No QEMU guest agent configured');
   if (!guest.running) throw serverError(`VM ${guest.vmid} is not running`);
@@ -19,8 +18,8 @@ export function listAgentInterfaces({ cluster, node, parameters }: ApiCall) {
   };
 }
 
-export function listContainerInterfaces({ cluster, node, parameters }: ApiCall) {
-  const guest = requireGuest(cluster, 'lxc', { node, vmid: parameters.requireInteger('vmid') });
+export function listContainerInterfaces(call: ApiCall) {
+  const guest = requireCallGuest(call, 'lxc');
   if (!guest.running) return null;
   return listInterfaces(guest).map(({ name, address }) => ({ name, inet: `${address}/8` }));
 }

@@ -12,12 +12,6 @@ import { serverError } from '../errors.ts';
 import { haStateSchema } from '../world/schema.ts';
 import type { ApiCall, Handlers } from './call.ts';
 
-const haStatusHandlers: Handlers = {
-  'GET /cluster/ha/status': () => ['current', 'manager_status'].map((name) => ({ name })),
-  'GET /cluster/ha/status/current': listStatus,
-  'GET /cluster/ha/status/manager_status': getManagerStatus,
-};
-
 function listStatus({ cluster, contacted }: ApiCall): object[] {
   const isQuorate = cluster.isQuorate(contacted);
   const status = isQuorate ? 'OK' : `No quorum on node '${contacted}'!`;
@@ -140,7 +134,9 @@ export const haHandlers: Handlers = {
   },
   'PUT /cluster/ha/resources/{sid}': updateResource,
   'DELETE /cluster/ha/resources/{sid}': removeResource,
-  ...haStatusHandlers,
+  'GET /cluster/ha/status': () => ['current', 'manager_status'].map((name) => ({ name })),
+  'GET /cluster/ha/status/current': listStatus,
+  'GET /cluster/ha/status/manager_status': getManagerStatus,
 };
 
 /** Resolves the `sid` parameter, which is an HA resource ID or a VMID. */

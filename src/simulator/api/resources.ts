@@ -121,7 +121,8 @@ export function describeStorage(
   space: Space = measureSpace(cluster, storage, node),
 ): object {
   const hasMetrics =
-    hasStatistics(cluster, { node, viewer: contacted }) && !isOffline(cluster, storage.id, node);
+    hasStatistics(cluster, { node, viewer: contacted }) &&
+    !cluster.faults.affectsStorage('storage-offline', storage.id, node);
   return {
     id: `storage/${node}/${storage.id}`,
     type: 'storage',
@@ -133,14 +134,6 @@ export function describeStorage(
     content: cluster.order.shuffle(storage.content).join(','),
     ...(hasMetrics ? { maxdisk: space.total, disk: space.used } : {}),
   };
-}
-
-function isOffline(cluster: Cluster, storage: string, node: string): boolean {
-  const fault = cluster.faults.find(
-    'storage-offline',
-    (candidate) => candidate.storage === storage && (candidate.node === undefined || candidate.node === node),
-  );
-  return fault !== undefined;
 }
 
 function listSdnRows({ cluster, identity, contacted }: ApiCall): object[] {

@@ -9,7 +9,7 @@ import { ControlError } from '../errors.ts';
 import { forgetGuest, removeGuest } from '../guests/destroy.ts';
 import { setRunning } from '../guests/power.ts';
 import { recordSnapshot } from '../guests/snapshot.ts';
-import { addGuest, addTask, completeToken, expandCluster } from '../world/builder.ts';
+import { addGuest, addTask, expandCluster, setPool, setToken } from '../world/builder.ts';
 import { formatSize } from '../world/schema.ts';
 import type { ControlReport, ControlStep } from './schema.ts';
 
@@ -66,11 +66,8 @@ async function runClusterStep(
       return { fault: enableFault(cluster, step) };
     case 'remove-guest':
       return runRemoveGuest(cluster, step);
-    case 'set-token': {
-      const token = completeToken(step.token, cluster.random);
-      cluster.access.setToken(token);
-      return { secret: token.secret };
-    }
+    case 'set-token':
+      return { secret: setToken(cluster, step.token) };
     default:
       applyStep(cluster, step);
       return {};
@@ -121,11 +118,8 @@ function applyStep(cluster: Cluster, step: ClusterStep): void {
       return access.setAcl(step.acl);
     case 'remove-acl':
       return access.removeAcl(step.acl);
-    case 'set-pool': {
-      const { id, comment, guests, storages } = step.pool;
-      cluster.pools.set(id, { id, comment, guests: new Set(guests), storages: new Set(storages) });
-      return;
-    }
+    case 'set-pool':
+      return setPool(cluster, step.pool);
     case 'set-storage':
       return cluster.setStorage(step.storage);
     case 'set-options':

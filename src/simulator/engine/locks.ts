@@ -53,10 +53,6 @@ export class LockTable {
       : undefined;
   }
 
-  isHeld(name: string): boolean {
-    return (this.#entries.get(name)?.holders.size ?? 0) > 0;
-  }
-
   #entry(name: string): Entry {
     const found = this.#entries.get(name) ?? { holders: new Set<LockMode[]>(), waiters: [] };
     this.#entries.set(name, found);

@@ -12,10 +12,7 @@ export function isActive(cluster: Cluster, storage: Storage, node: string): bool
   return (
     isUsable(storage, node) &&
     cluster.isUp(node) &&
-    !cluster.faults.find(
-      'storage-offline',
-      (fault) => fault.storage === storage.id && (fault.node === undefined || fault.node === node),
-    )
+    !cluster.faults.affectsStorage('storage-offline', storage.id, node)
   );
 }
 
@@ -50,10 +47,7 @@ export function measureUsed({ type, compression = 1 }: Storage, volume: Volume):
 export function measureSpace(cluster: Cluster, storage: Storage, node: string): Space {
   const volumes = cluster.volumes.listOn(storage.id, storage.shared ? undefined : node);
   const taken = volumes.reduce((sum, volume) => sum + measureUsed(storage, volume), 0);
-  const isFull = cluster.faults.find(
-    'storage-full',
-    (fault) => fault.storage === storage.id && (fault.node === undefined || fault.node === node),
-  );
+  const isFull = cluster.faults.affectsStorage('storage-full', storage.id, node);
   if (isFull) return { total: storage.total, used: storage.total - storage.reserved, available: 0 };
   const used = Math.min(storage.total, storage.used + taken);
   return { total: storage.total, used, available: Math.max(0, storage.total - used - storage.reserved) };

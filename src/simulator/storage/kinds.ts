@@ -17,8 +17,6 @@ export interface StorageKind {
   readonly links: 'overlay' | 'nested' | 'plain' | 'none';
   /** Whether the storage can detect that a base volume has linked clones. */
   readonly reportsClones: boolean;
-  /** Whether the storage allocates a volume's full size when the volume is created (thick provisioning). */
-  readonly thick: boolean;
   /** The allocation unit in bytes. Volume sizes are rounded up to a multiple of this unit. */
   readonly granularity: number;
   readonly features: Features;
@@ -35,7 +33,6 @@ const directory: StorageKind = {
   formats: ['raw', 'qcow2', 'vmdk', 'subvol'],
   links: 'overlay',
   reportsClones: true,
-  thick: false,
   granularity: kibi,
   features: {
     snapshot: { current: ['qcow2'], snap: ['qcow2'] },
@@ -50,7 +47,6 @@ const block = {
   layout: 'block',
   formats: ['raw'],
   reportsClones: true,
-  thick: false,
   granularity: mebi,
 } as const;
 
@@ -83,7 +79,7 @@ const kinds: Readonly<Record<StorageType, StorageKind>> = {
       copy: { base: raw, current: raw, snap: raw },
     },
   },
-  lvm: { ...logicalVolumes, links: 'none', thick: true, features: { copy: { base: raw, current: raw } } },
+  lvm: { ...logicalVolumes, links: 'none', features: { copy: { base: raw, current: raw } } },
   zfspool: {
     ...block,
     formats: ['raw', 'subvol'],

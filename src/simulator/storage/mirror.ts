@@ -1,3 +1,4 @@
+import prettyMs from 'pretty-ms';
 import { describeError } from '../../lib/hub-error.ts';
 import type { Channel } from '../engine/transfers.ts';
 import { inheritContents } from '../engine/volumes.ts';
@@ -75,7 +76,8 @@ export class MirrorJobs {
         if (findCopyFault(this.#call) || share * data > available)
           throw serverError(`${job}: 'mirror' has been cancelled`);
         const seconds = Math.round((cluster.clock.now() - started) / 1000);
-        const status = `${describeProgress(mirror.source.size, share * 100)} in ${renderDuration(seconds)}`;
+        const duration = seconds > 0 ? prettyMs(seconds * 1000) : '0s';
+        const status = `${describeProgress(mirror.source.size, share * 100)} in ${duration}`;
         this.#log(`${job}: ${status}${share === 1 ? ', ready' : ''}`);
         if (share === 1) return;
         await worker.sleep(pollTime);
@@ -98,15 +100,4 @@ export class MirrorJobs {
   #log(line: string): void {
     this.#call.worker.log(line);
   }
-}
-
-/** Formats a duration such as `1m 5s`. */
-function renderDuration(seconds: number): string {
-  const parts = [
-    [Math.floor(seconds / 3600), 'h'],
-    [Math.floor(seconds / 60) % 60, 'm'],
-    [seconds % 60, 's'],
-  ] as const;
-  const nonZero = parts.filter(([count]) => count > 0).map(([count, unit]) => `${count}${unit}`);
-  return nonZero.length > 0 ? nonZero.join(' ') : '0s';
 }

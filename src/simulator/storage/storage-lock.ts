@@ -33,7 +33,7 @@ export async function withStorageLock<T>(
 async function takeFileLock({ cluster, worker, node }: StorageCall, storage: Storage): Promise<Release> {
   const path = `/var/lock/pve-manager/pve-storage-${storage.id}`;
   const failure = serverError(`can't lock file '${path}' - got timeout`);
-  if (isLockedByFault(cluster, storage, node)) {
+  if (cluster.faults.affectsStorage('storage-locked', storage.id, node)) {
     worker.log('trying to acquire lock...');
     await worker.sleep(fileLockWait);
     throw failure;
@@ -52,7 +52,7 @@ async function takeClusterLock({ cluster, worker, node }: StorageCall, storage: 
   const name = `storage-${storage.id}`;
   if (!cluster.isQuorate(node)) throw serverError(`cfs-lock '${name}' error: no quorum!`);
   for (let attempt = 1; attempt <= clusterLockTries; attempt += 1) {
-    const release = isLockedByFault(cluster, storage, node)
+    const release = cluster.faults.affectsStorage('storage-locked', storage.id, node)
       ? undefined
       : cluster.locks.tryAcquire(`cfs:${name}`);
     if (release) return release;
@@ -61,12 +61,4 @@ async function takeClusterLock({ cluster, worker, node }: StorageCall, storage: 
     await worker.sleep(clusterLockPause);
   }
   throw serverError(`cfs-lock '${name}' error: got lock request timeout`);
-}
-
-function isLockedByFault(cluster: Cluster, storage: Storage, node: string): boolean {
-  const fault = cluster.faults.find(
-    'storage-locked',
-    ({ storage: id, node: where }) => id === storage.id && (where === undefined || where === node),
-  );
-  return fault !== undefined;
 }

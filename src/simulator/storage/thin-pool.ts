@@ -20,7 +20,7 @@ export async function writeToThinPool(
   const wanted = Math.ceil(data);
   for (let waited = 0; ; waited += 1) {
     // A pool without metadata space is read-only, so nothing waits.
-    const isReadOnly = isMetadataFull(cluster, storage, node);
+    const isReadOnly = cluster.faults.affectsStorage('metadata-full', storage.id, node);
     const available = isReadOnly ? 0 : measureSpace(cluster, storage, node).available;
     volume.data = Math.min(wanted, volume.data + available);
     if (volume.data === wanted) return true;
@@ -30,15 +30,10 @@ export async function writeToThinPool(
   }
 }
 
-function isMetadataFull({ faults }: Cluster, { id }: Storage, node: string): boolean {
-  const fault = faults.find('metadata-full', (item) => item.storage === id && (item.node ?? node) === node);
-  return fault !== undefined;
-}
-
 /** Describes a storage's pool as an entry of `GET /nodes/{node}/disks/lvmthin`. */
 export function describeThinPool(cluster: Cluster, storage: Storage, node: string): object {
   const { total, used } = measureSpace(cluster, storage, node);
-  const share = isMetadataFull(cluster, storage, node) ? 1 : 0.11;
+  const share = cluster.faults.affectsStorage('metadata-full', storage.id, node) ? 1 : 0.11;
   const metadataSize = (total < 1024 ** 3 ? 4 : 8) * 1024 ** 2;
   return {
     vg: storage.options['vgname'] ?? storage.id,

@@ -26,13 +26,8 @@ export function buildCluster(
   addNodes(cluster, expanded);
   for (const storage of expanded.storages) cluster.setStorage(storage);
   addAccess(cluster, expanded);
-  for (const pool of expanded.pools) {
-    const { id, comment, guests, storages } = pool;
-    cluster.pools.set(id, { id, comment, guests: new Set(guests), storages: new Set(storages) });
-  }
-  for (const volume of expanded.volumes) {
-    cluster.volumes.add({ ...volume, node: volume.node, vmid: volume.vmid, parent: volume.parent });
-  }
+  for (const pool of expanded.pools) setPool(cluster, pool);
+  for (const volume of expanded.volumes) cluster.volumes.add({ ...volume });
   for (const guest of expanded.guests) addGuest(cluster, guest);
   for (const task of expanded.tasks) addTask(cluster, task);
   // Treat the initial guests as already reported by earlier broadcasts.
@@ -51,20 +46,27 @@ function addNodes(cluster: Cluster, world: WorldCluster): void {
   }
 }
 
-function addAccess({ access, ...cluster }: Cluster, world: WorldCluster): void {
+function addAccess(cluster: Cluster, world: WorldCluster): void {
+  const { access } = cluster;
   for (const user of world.users) access.setUser(user);
   for (const group of world.groups) access.setGroup(group.id, group.comment);
   for (const role of world.roles) access.setRole(role);
-  for (const token of world.tokens) access.setToken(completeToken(token, () => cluster.random()));
+  for (const token of world.tokens) setToken(cluster, token);
   for (const entry of world.acl) access.setAcl(entry);
 }
 
-/** Generates a secret for the token if it has none. */
-export function completeToken(token: WorldToken, random: Random): WorldToken & { readonly secret: string } {
-  const digits = (count: number): string =>
-    Array.from({ length: count }, () => Math.floor(random() * 16).toString(16)).join('');
-  const secret = token.secret ?? `${digits(8)}-${digits(4)}-4${digits(3)}-a${digits(3)}-${digits(12)}`;
-  return { ...token, secret };
+/** Adds or replaces a token. Returns its secret, which is generated if the definition has none. */
+export function setToken(cluster: Cluster, token: WorldToken): string {
+  const { secret = cluster.randomUuid() } = token;
+  cluster.access.setToken({ ...token, secret });
+  return secret;
+}
+
+export function setPool(
+  cluster: Cluster,
+  { id, comment, guests, storages }: WorldCluster['pools'][number],
+): void {
+  cluster.pools.set(id, { id, comment, guests: new Set(guests), storages: new Set(storages) });
 }
 
 /** Adds a guest to the cluster. The definition must already be expanded by `expandCluster`. */
