@@ -53,7 +53,9 @@ test('the server leaves a Proxmox task running on shutdown and resumes tracking 
 });
 
 test('the server finishes creating an incomplete replica after the database is lost', async () => {
-  const environment = await createTestEnvironment({ world: buildWorld({ nodes: 2, local: 1, shared: 0 }) });
+  const environment = await createTestEnvironment({
+    world: buildWorld({ storage: 'local-zfs', nodes: 2, local: 1, shared: 0 }),
+  });
   try {
     const first = environment.boot();
     const migrating = new Promise<void>((resolve) => {

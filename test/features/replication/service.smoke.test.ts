@@ -37,7 +37,7 @@ test('a dry run returns the plan and clones nothing', async () => {
   const line = result?.lines.find(
     ({ sourceVmid, targetNode }) => sourceVmid === 9000 && targetNode === 'pve2',
   );
-  expect(line).toMatchObject({ state: 'PLANNED', method: 'LOCAL_MIGRATE', sourceNode: 'pve1' });
+  expect(line).toMatchObject({ state: 'PLANNED', method: 'LINKED_MIGRATE', sourceNode: 'pve1' });
   expect(environment.simulator.state().clusters[0]?.counts.clones).toBe(0);
 });
 
@@ -86,7 +86,8 @@ test('cancelling a run stops its Proxmox task and removes the incomplete guest',
 test('cancelling a run stops the clone task even if the clone response is delayed', async () => {
   const fault = { kind: 'slow-answers', ms: 2000, method: 'POST', path: '/clone$' } as const;
   await environment.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
-  const run = await replicate({ vmids: [9000] });
+  // The template on shared storage needs a full clone, which lasts longer than the delay.
+  const run = await replicate({ vmids: [9500] });
   const findCopy = () => guests().find(({ vmid }) => vmid === 100);
   await environment.drive(new Promise(() => undefined), () => findCopy() !== undefined);
   await environment.drive(server.replicator.cancel(run.id));
