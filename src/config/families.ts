@@ -9,6 +9,7 @@ import { toConfigIssues, type ConfigIssue } from './errors.ts';
 import { readTextFile } from './text-file.ts';
 
 const withName = z.object({ name: z.string() });
+const withAliases = z.object({ aliases: z.record(z.string(), z.string()) });
 const withRemovalScope = z.object({
   removeOriginals: z.boolean(),
   originals: z.object({ clusters: z.array(z.string()).optional() }),
@@ -58,6 +59,7 @@ export function readFamilies({ file, schema, clusters, issues }: FamiliesContext
     }
   });
   const names = new Set<string>();
+  const aliases = new Set<string>();
   for (const [index, family] of families.entries()) {
     if (family === undefined) continue;
     const checked = schema?.safeParse(family);
@@ -74,6 +76,11 @@ export function readFamilies({ file, schema, clusters, issues }: FamiliesContext
     const { name } = withName.safeParse(family).data ?? {};
     if (name === undefined) continue;
     if (names.has(name)) issues.push({ where: locate('name'), message: `duplicate family name ${name}` });
+    for (const alias of Object.values(withAliases.safeParse(checked?.data).data?.aliases ?? {})) {
+      if (aliases.has(alias) && !names.has(name))
+        issues.push({ where: locate('aliases'), message: `another family has the alias ${alias}` });
+      aliases.add(alias);
+    }
     names.add(name);
   }
   return families;

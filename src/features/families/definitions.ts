@@ -115,6 +115,12 @@ export async function parseFamily(
   const stored = (await readFamilies(database)).map(({ spec }) => spec);
   const spec = parseSpec(restoreCloudConfig(family, stored));
   await validateClusters(database, spec);
+  for (const other of stored.filter(({ name }) => name !== spec.name)) {
+    const alias = Object.values(spec.aliases).find((name) => Object.values(other.aliases).includes(name));
+    if (alias === undefined) continue;
+    const message = `aliases: family ${other.name} already has the alias ${alias}. Choose another name.`;
+    throw new FamilyError('INVALID_INPUT', message, ['family', 'aliases']);
+  }
   return spec;
 }
 

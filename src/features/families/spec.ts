@@ -1,6 +1,7 @@
 import { RE2JS, RE2JSSyntaxException } from 're2js';
 import { z } from 'zod';
 import { vmidSchema } from '../../lib/vmid.ts';
+import { sanitizeGuestName } from '../replication/index.ts';
 import { isVersionOrder } from './plan/versions.ts';
 import { imageSourceSchema } from './source.ts';
 
@@ -51,6 +52,24 @@ export const familyName = z
   .string()
   .regex(/^[A-Za-z0-9][\w.-]{0,62}$/, 'must be 1–63 letters, digits, ".", "_" or "-"');
 
+/** Returns the name that the holder of an alias has on a node. */
+export function expandAlias(alias: string, node: string): string {
+  return alias.replaceAll('<node>', node);
+}
+
+const aliasesSchema = z
+  .record(
+    familyName,
+    z.string().refine((alias) => {
+      const name = expandAlias(alias, 'n');
+      return name !== '' && name.length <= 63 && sanitizeGuestName(name) === name;
+    }, 'must be a guest name of 1–63 letters, digits, "." and "-", and may contain "<node>"'),
+  )
+  .refine(
+    (aliases) => new Set(Object.values(aliases)).size === Object.keys(aliases).length,
+    'must give each channel a different name',
+  );
+
 const versionSources = ['NAME', 'TAG', 'CREATED'] as const;
 
 /** Defines how an original's version is derived from its name, a tag or its creation time. */
@@ -100,6 +119,11 @@ const definitionSchema = z.strictObject({
   /** Controls how channels appear in Proxmox. `tags` adds a tag to the templates of each channel. */
   channels: z.enum(['none', 'tags']).default('none'),
   /**
+   * The stable template name of each channel, which may contain `<node>`. With a `source`, defaults to the
+   * family's name for `latest`.
+   */
+  aliases: aliasesSchema.optional(),
+  /**
    * Retention limits. A version is retired when no channel points to it and it falls outside every limit that
    * is set. If no limit is set, all versions are kept.
    */
@@ -138,6 +162,7 @@ function applyDefaults({
   source,
   originals,
   version,
+  aliases,
   removeOriginals,
   graceDays,
   ...rest
@@ -148,6 +173,7 @@ function applyDefaults({
     originals: originals ?? { names: [], tags: [], pools: [], vmids: [] },
     version: version ?? { from: 'NAME' as const, pattern: '(?<version>.+)', order: 'DATE' },
     ...rest,
+    aliases: aliases ?? (source ? { latest: sanitizeGuestName(name) } : {}),
     removeOriginals: removeOriginals ?? source !== undefined,
     graceDays,
   };

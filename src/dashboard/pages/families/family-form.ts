@@ -21,6 +21,7 @@ interface FamilyRules {
   readonly version?: { from: 'NAME' | 'TAG' | 'CREATED'; pattern?: string; order: string };
   readonly latestAfterMinutes: number;
   readonly channels: 'none' | 'tags';
+  readonly aliases?: Readonly<Record<string, string>>;
   readonly keep: { versions?: number; days?: number };
   readonly removeOriginals: boolean;
   readonly graceDays: number;
@@ -76,7 +77,7 @@ export function toRulesForm(json?: string) {
 /**
  * Converts form values to the JSON for `saveFamily`. Empty fields are omitted.
  *
- * @param stored - The family's current `rules`. The keys of its `source` that the form does not show are kept.
+ * @param stored - The family's current `rules`. The aliases and `source` keys that the form does not show are kept.
  */
 export function toRulesJson(form: RulesForm, stored?: string): string {
   return JSON.stringify({
@@ -84,6 +85,7 @@ export function toRulesJson(form: RulesForm, stored?: string): string {
     ...(form.origin === 'image' ? { source: toSource(form, parseRules(stored).source) } : toSelection(form)),
     latestAfterMinutes: parseOptional(form.latestAfterMinutes),
     channels: form.channels ? 'tags' : 'none',
+    aliases: parseRules(stored).aliases,
     keep: { versions: parseOptional(form['keep.versions']), days: parseOptional(form['keep.days']) },
     removeOriginals: form.removeOriginals,
     graceDays: parseOptional(form.graceDays),
