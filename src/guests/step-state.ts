@@ -57,7 +57,7 @@ export const cloneOptionsSchema = z.object({
   bandwidthLimit: z.int().positive().optional(),
   /** CD drives to eject before the migration. */
   detach: z.array(z.string()).default([]),
-  /** Configuration options to set on the clone before it is migrated. */
+  /** Configuration options to set on the clone before it is migrated. An empty value removes the option. */
   set: z.record(z.string(), z.string()).default({}),
   remove: z.array(z.string()).default([]),
   /** Text to insert at the top of the new guest's description. */

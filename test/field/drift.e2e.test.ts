@@ -122,22 +122,6 @@ describe('a change to the original', () => {
     expect((await scenario.served('edge1')) === before).toBe(isSameGuest);
     expect(scenario.guests('edge')).toHaveLength(count);
   });
-
-  test('is reported if it affects tags that the policy does not synchronize', async () => {
-    const scenario = await openReplicated('one');
-    await scenario.set(9000, { tags: 'gold' });
-    expect(await scenario.plan()).toContain('tags: {}');
-    expect(await scenario.hubJson('replicate', 'run')).toMatchObject([reporting('tags: {}')]);
-  });
-
-  test('is reported for as long as the tags of a cross-cluster copy differ from those of the original', async () => {
-    const scenario = await openReplicated('link', { links: [labToEdge], policy: { tags: {} } });
-    await scenario.set(9000, { tags: 'gold' });
-    expect((await scenario.run()).stdout).toContain("/nodes/edge1/qemu/100/config --tags 'gold'");
-    await scenario.set(100, { tags: 'gold' }, 'edge');
-    await scenario.run();
-    expect(await scenario.hubJson('status')).toEqual([]);
-  });
 });
 
 describe('a replica', () => {

@@ -47,8 +47,8 @@ export {
 export { formatReplicaName, sanitizeGuestName } from './policy/replica-name.ts';
 export {
   channelTagPrefix,
+  computeInitialTags,
   computeReplicaTags,
-  formatOwnTags,
   normalizeTag,
   revocationTagPrefix,
   type ReplicaTags,

@@ -17,7 +17,6 @@ import {
   readDivergedOriginals,
   readDuplicates,
   readIntegrityProblems,
-  readLinkTagDifferences,
   readLostOriginals,
 } from './templates.ts';
 
@@ -32,7 +31,6 @@ const sources: readonly ProblemSource[] = [
   readSourceProblems,
   readBuildLeftovers,
   readTagFailures,
-  readLinkTagDifferences,
   readFailedRuns,
   readClassProblems,
   readLeftoverGuests,

@@ -1,7 +1,6 @@
 /** Detects problems with existing templates. */
 import { stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
-import { fromRowKind, type TemplateRow } from '../../inventory/template-rows.ts';
-import { formatOwnTags } from '../replication/index.ts';
+import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { createProblem, formatGuest, type ProblemSource } from './problem.ts';
 
 const subject = 'templates';
@@ -173,37 +172,5 @@ export const readDivergedOriginals: ProblemSource = async ({ prisma }, clusterId
       { clusterId: group[0]?.clusterId },
       { kind: 'CONFLICT', code: 'SAME_NAME_MISMATCH', subject, message },
     );
-  });
-};
-
-/**
- * Reports link copies whose tags differ from those of their original. Tags are copied only during the
- * transfer.
- */
-export const readLinkTagDifferences: ProblemSource = async ({ prisma }, clusterIds) => {
-  const usable = { state: 'PRESENT', integrity: 'VERIFIED', isReplica: false } as const;
-  const select = { ...guestColumns, tags: true, buildId: true } as const;
-  const copies = await prisma.template.findMany({
-    where: { ...usable, clusterId: { in: clusterIds }, sourceClusterId: { not: null } },
-    select: { ...select, kind: true, sourceClusterId: true, sourceVmid: true },
-  });
-  if (copies.length === 0) return [];
-  const originals = await prisma.template.findMany({ where: usable, select });
-  const originalTags = new Map(
-    originals.map(({ clusterId, vmid, buildId, tags }) => [
-      `${clusterId} ${vmid} ${buildId}`,
-      formatOwnTags(tags.split(';')),
-    ]),
-  );
-  return copies.flatMap((copy) => {
-    const wanted = originalTags.get(`${copy.sourceClusterId} ${copy.sourceVmid} ${copy.buildId}`);
-    if (wanted === undefined || wanted === formatOwnTags(copy.tags.split(';'))) return [];
-    return createProblem(copy, {
-      kind: 'DEGRADED',
-      code: 'TAGS_DIFFER',
-      subject,
-      message: `The tags of ${formatGuest(copy)} differ from those of its original in cluster ${copy.sourceClusterId}`,
-      remedy: `pvesh set /nodes/${copy.node}/${fromRowKind(copy.kind)}/${copy.vmid}/config --tags '${wanted}'`,
-    });
   });
 };

@@ -1,5 +1,6 @@
 import type { StepContext, StepPhase, StepRow } from '../../jobs/index.ts';
 import { updateGuestConfig, type GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
+import { isProxmoxError } from '../../proxmox/errors.ts';
 import { verifyClone } from '../clone-source.ts';
 import { isCopiedOnce } from '../copy-progress.ts';
 import { findOwnGuest } from '../ownership.ts';
@@ -13,11 +14,18 @@ export async function configurePhase(context: StepContext, step: StepRow): Promi
   if (guest === undefined) return step;
   await verifyClone(context, step, guest);
   const { address, config } = guest;
-  const change = config.template ? undefined : computeChange(config, readCloneState(step).recipe);
-  if (change !== undefined) {
-    const { signal } = context;
-    await updateGuestConfig(context.client, address, { ...change, digest: config.digest, signal });
-  }
+  const { recipe } = readCloneState(step);
+  const { client, logger, signal } = context;
+  const apply = async (set: CloneOptions['set']) => {
+    const change = config.template ? undefined : computeChange(config, { ...recipe, set });
+    if (change) await updateGuestConfig(client, address, { ...change, digest: config.digest, signal });
+  };
+  await apply(recipe.set).catch(async (error: unknown) => {
+    const { tags, ...others } = recipe.set;
+    if (!recipe.convert || tags === undefined || !isProxmoxError(error, 'FORBIDDEN')) throw error;
+    await apply(others);
+    logger.warn({ vmid: address.vmid }, `A copy keeps its inherited tags: ${error.message}`);
+  });
   const parameters = formatCloneState({ ...readCloneState(step), prepared: true });
   const transition = address.node === step.targetNode && isCopiedOnce(step) ? arrived(step) : moving;
   return context.journal.writeStep(step, { ...transition, parameters, upid: null, attempts: 0 });
@@ -37,10 +45,15 @@ export function computeChange(
   const attached = options.detach.filter((drive) => drive in config.options);
   const emptied = Object.fromEntries(attached.map((drive): [string, string] => [drive, emptyDrive]));
   const desired = Object.entries({ ...emptied, ...options.set });
-  const set = Object.fromEntries(desired.filter(([key, value]) => !isSet(config, key, value)));
+  const set = Object.fromEntries(
+    desired.filter(([key, value]) => value !== '' && !isSet(config, key, value)),
+  );
+  const cleared = desired.filter(([, value]) => value === '').map(([key]) => key);
   // A protection flag inherited from the source would block a rollback.
   const unprotect = config.protection ? ['protection'] : [];
-  const remove = [...options.remove, ...unprotect].filter((key) => key in config.options && !(key in set));
+  const remove = [...options.remove, ...cleared, ...unprotect].filter(
+    (key) => key in config.options && !(key in set),
+  );
   if (Object.keys(set).length === 0 && remove.length === 0) return undefined;
   return { set, remove: [...new Set(remove)] };
 }

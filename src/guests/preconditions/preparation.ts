@@ -6,7 +6,7 @@ import { checkNode } from './check.ts';
 import type { Warning } from './reasons.ts';
 import type { StorageMap } from './storage.ts';
 
-/** Changes to the copy's configuration before migration and conversion. Inherited tags are kept. */
+/** Changes to the copy's configuration before migration and conversion. */
 export interface CopyPreparation {
   /** The CD drives to eject because the target node cannot access their ISO images. */
   detach: string[];

@@ -99,7 +99,7 @@ function toCloneOptions(
     cloneStorage: full && !guest.viaLink ? storage : undefined,
     pool: pool ?? undefined,
     detach: full ? plan.detach : [],
-    set: tags === '' ? {} : { tags },
+    set: tags === '' && role !== 'BASE' ? {} : { tags },
     remove: notInherited,
     convert: role === 'BASE',
     snapshot: role === 'STUDENT' ? snapshot : undefined,

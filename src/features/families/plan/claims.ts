@@ -116,6 +116,12 @@ export function listClaims<T extends BuildOriginal>(
   );
   const covers = (family: string, { clusterId }: T) =>
     specs.get(family)?.originals.clusters?.includes(clusterId) ?? true;
+  const selectsByTag = (family: string, original: T) => {
+    const spec = specs.get(family);
+    return (
+      spec && covers(family, original) && (spec.originals.tags.length > 0 || spec.version.from === 'TAG')
+    );
+  };
   const sources = new Map(
     originals.filter(isSource).map((item) => [`${item.clusterId} ${item.buildId}`, item]),
   );
@@ -128,8 +134,11 @@ export function listClaims<T extends BuildOriginal>(
     const { name, tags } = source ?? original;
     const claim =
       inherited && covers(inherited.family, original) ? inherited : assign({ ...original, name, tags });
-    if (claim === undefined) return undefined;
     const stored = byBuild.get(buildId);
+    // A link copy may lack the tags by which its original joined the family.
+    if (!claim && !isSource(original) && !source && stored && selectsByTag(stored.family, original))
+      return { original, family: stored.family, version: stored.name, others: [] };
+    if (claim === undefined) return undefined;
     // A link copy has the name from the time of the transfer, which the original may have changed since.
     if (!isSource(original) && !source && stored?.family === claim.family)
       return { ...claim, original, version: stored.name };

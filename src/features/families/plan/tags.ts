@@ -30,12 +30,10 @@ export interface TaggedGuest {
   };
 }
 
-const copyOnlyPolicy: ReplicaTags = { copy: true, add: [], remove: [] };
-
 /**
  * Computes the desired tags of a guest. Without a record of the last sync, the tags that a replica shares
- * with its original serve as the baseline. If the policy's tag settings are removed, replicas revert to their
- * original's tags once.
+ * with its original serve as the baseline. Unless the policy sets `copy`, a replica keeps those tags and
+ * inherits no others. If the policy's tag settings are removed, replicas lose the tags that it added.
  */
 export function computeDesiredTags(
   { tags, last, originalTags, channels }: TaggedGuest,
@@ -43,8 +41,12 @@ export function computeDesiredTags(
 ): { readonly facts: Omit<TagFacts, 'current'>; readonly wanted: DesiredTags } {
   const previous = last?.byPolicy ?? null;
   const policyApplies = originalTags !== undefined && (policy !== undefined || previous !== null);
-  const byPolicy = policyApplies ? computeReplicaTags(policy ?? copyOnlyPolicy, originalTags) : previous;
-  const before = previous ?? (policyApplies ? intersect(originalTags, tags) : []);
+  const { copy, add = [], remove = [] } = policy ?? {};
+  const shared = policyApplies ? intersect(originalTags, tags) : [];
+  const byPolicy = policyApplies
+    ? computeReplicaTags({ copy: copy ?? true, add, remove }, copy ? originalTags : shared)
+    : previous;
+  const before = previous ?? shared;
   return {
     facts: {
       wanted: [...(byPolicy ?? []), ...channels.wanted],

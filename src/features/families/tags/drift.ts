@@ -139,6 +139,7 @@ const columns = {
   state: true,
   generation: true,
   machineId: true,
+  builtAt: true,
   buildId: true,
   integrity: true,
   tags: true,
@@ -174,6 +175,16 @@ export async function readTagState(
   // If two rows share a VMID, prefer the template that still exists.
   const existingLast = rows.toSorted((a, b) => Number(exists(a)) - Number(exists(b)));
   const byVmid = new Map(existingLast.map((row) => [row.vmid, row]));
+  const membersByCtime = Map.groupBy(
+    rows.filter(({ versionId }) => versionId !== null),
+    ({ builtAt }) => builtAt?.getTime(),
+  );
+  // A template that was built from a member's clone inherits the member's creation time and channel tags. Other
+  // channel tags may be the user's own, or the only record of a family that the database has lost.
+  const listInherited = ({ builtAt }: Row) =>
+    (membersByCtime.get(builtAt?.getTime()) ?? []).flatMap(
+      ({ versionId }) => findFamily(versionId ?? 0)?.own ?? [],
+    );
   const guests = rows.flatMap((row): GuestTagState[] => {
     const { node, generation } = row;
     if (!exists(row) || node === null || generation === null || row.integrity === 'UNVERIFIED') return [];
@@ -197,7 +208,7 @@ export async function readTagState(
                 [...(family?.own ?? []), ...splitNames(findRecord(original)?.channels ?? '')],
               )
             : undefined,
-        channels: computeReleaseTags(row, original, family),
+        channels: computeReleaseTags(row, original, family, listInherited),
       },
     ];
   });
@@ -210,9 +221,13 @@ function computeReleaseTags(
   row: Row,
   original: Row | undefined,
   family: FamilyTags | undefined,
+  listInherited: (row: Row) => string[],
 ): TaggedGuest['channels'] {
   const guest = { ...row, tags: splitNames(row.tags) };
-  if (!original?.versionId || !family) return computeRevocationTags(guest, undefined);
+  if (!original?.versionId || !family) {
+    const { wanted, own } = computeRevocationTags(guest, undefined);
+    return { wanted, own: original?.versionId === null ? [...own, ...listInherited(row)] : own };
+  }
   const isSameBuild = !row.isClassTemplate && row.buildId === original.buildId;
   const revocation = computeRevocationTags(guest, isSameBuild ? family.version : undefined);
   const isCurrent = row === original || (isCopyOf(row, original) && row.state === 'PRESENT');

@@ -9,8 +9,10 @@ import {
   type SpaceLedger,
   type Warning,
 } from '../../../guests/index.ts';
+import { matchesAnyGlob } from '../../../lib/glob.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import {
+  computeInitialTags,
   digest,
   digestPrivileges,
   type ClusterModel,
@@ -144,9 +146,16 @@ function toPlannedTransfer(
     storage,
     bridge,
     vmids: target.policy.vmidRange,
-    clone: planClone(copy, destination, input),
+    clone: { ...planClone(copy, destination, input), set: { tags: planTags(observed.tags, input) } },
     basis: digest([details.digest, storage, bridge, endpoints, privileges, ranges]),
   };
+}
+
+/** A link copy keeps the tags that the target cluster's policy needs in order to select it. */
+function planTags(tags: readonly string[], { target: { policy } }: LinkPlanInput): string {
+  const { include, exclude } = policy.templates;
+  const selecting = tags.filter((tag) => matchesAnyGlob([...(include?.tags ?? []), ...exclude.tags], tag));
+  return [...new Set([...computeInitialTags(policy.tags, tags), ...selecting])].join(';');
 }
 
 function planClone(

@@ -151,6 +151,7 @@ export function toReplicaStepSpec(
       bandwidthLimit,
       detach: prepare.detach,
       remove: prepare.remove,
+      set: step.tags && { tags: step.tags.join(';') },
       vmids: policy.vmidRange,
       storages,
       content: step.content,

@@ -7,7 +7,6 @@ import {
 } from '../../../guests/index.ts';
 import type { IntegrityResult } from '../../../inventory/integrity.ts';
 import type { ObservedTemplate } from '../../../inventory/observation.ts';
-import { formatOwnTags } from '../policy/replica-tags.ts';
 import { isSameBuild, type PlanContext, type PlanTemplate } from './cluster-model.ts';
 
 /** Returns whether a run must update or replace a copy. */
@@ -79,7 +78,7 @@ export function planReplicaUpdate(
 
 type ReplicaPair = Record<'replica' | 'original', ObservedTemplate>;
 
-/** Warns about replicas whose pool or tags differ. These replicas are still served. */
+/** Warns about replicas whose pool differs. These replicas are still served. */
 export function listMetadataWarnings({ input: { policy }, model }: PlanContext): string[] {
   const originals = new Map(
     model.sources.filter(({ lineage }) => lineage.role === 'original').map((source) => [source.vmid, source]),
@@ -90,18 +89,7 @@ export function listMetadataWarnings({ input: { policy }, model }: PlanContext):
     if (!observed || !original?.observed || integrity !== 'VERIFIED') return [];
     return isSameBuild(replica, original) ? [{ replica: observed, original: original.observed }] : [];
   });
-  return [...listPoolWarnings(pairs, policy.pool), ...(policy.tags ? [] : listTagWarnings(pairs))];
-}
-
-function listTagWarnings(pairs: readonly ReplicaPair[]): string[] {
-  const differing = pairs.filter(
-    ({ replica, original }) => formatOwnTags(replica.tags) !== formatOwnTags(original.tags),
-  );
-  if (differing.length === 0) return [];
-  const vmids = differing.map(({ replica }) => replica.vmid).join(', ');
-  return [
-    `The tags of some replicas (VMIDs ${vmids}) differ from those of their originals. To synchronize tags, set "tags: {}" in the policy`,
-  ];
+  return listPoolWarnings(pairs, policy.pool);
 }
 
 /**

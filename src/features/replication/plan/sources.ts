@@ -13,7 +13,6 @@ import {
 import { listDifferences } from '../../../inventory/drift.ts';
 import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
 import { isFileStorage } from '../../../proxmox/storage-types.ts';
-import { formatOwnTags } from '../policy/replica-tags.ts';
 import { findNodeExclusion } from '../policy/selection.ts';
 import {
   formatPlacementKey,
@@ -34,12 +33,7 @@ export function listCopies(source: PlanTemplate, context: PlanContext): Observed
   const { generation, settings } = source.observed.details;
   const replicas = listIntactReplicas(source, generation, context)
     // Accepted manual edits must not spread to other nodes.
-    .filter(({ observed }) => listDifferences(observed.details, settings).length === 0)
-    .filter(
-      ({ observed }) =>
-        context.input.policy.tags !== undefined ||
-        formatOwnTags(observed.tags) === formatOwnTags(source.observed.tags),
-    );
+    .filter(({ observed }) => listDifferences(observed.details, settings).length === 0);
   return [source, ...replicas];
 }
 

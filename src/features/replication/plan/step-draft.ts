@@ -14,6 +14,7 @@ import { unknownFacts } from '../../../inventory/cluster-facts.ts';
 import { unknownGeneration } from '../../../inventory/lineage/marker.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
 import { formatReplicaName } from '../policy/replica-name.ts';
+import { computeInitialTags } from '../policy/replica-tags.ts';
 import { getTargetStorage } from '../policy/selection.ts';
 import type { ClusterModel, ObservedPlanTemplate, PlanTemplate } from './cluster-model.ts';
 import { computeBasis } from './rejections.ts';
@@ -179,6 +180,8 @@ function buildStep(
     migrate: route.migrate,
     prepare,
     name: formatReplicaName(policy.namePattern, { name, node: target, vmid }),
+    // The replicas of a class base keep the tags of the class.
+    tags: lineage.classId === undefined ? computeInitialTags(policy.tags, observed.tags) : undefined,
     bytes: copy.observed.details.diskBytes,
     bandwidthLimit: policy.bandwidthLimit,
     storages: [...new Set([...listSourceStorageKeys(copy, model), ...writtenStorages])].sort(),

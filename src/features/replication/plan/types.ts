@@ -117,6 +117,8 @@ export interface PlannedStep {
   clone: CloneParameters;
   migrate?: MigrateParameters;
   prepare: CopyPreparation;
+  /** The tags that replace the inherited ones. */
+  tags?: readonly string[];
   name: string;
   bytes: number;
   /** The bytes that the copy is expected to occupy, and to send between nodes. Nominal if its data is unknown. */

@@ -62,7 +62,7 @@ export const replicationPolicySchema = z.strictObject({
   pool: poolName.optional(),
   /** Replica name, with the placeholders `<name>`, `<node>` and `<vmid>` (the source's VMID). */
   namePattern: nonEmpty.default('<name>-replica'),
-  /** Tags to maintain on replicas. By default, replicas keep the tags they were cloned with. */
+  /** Tags to maintain on replicas. By default, new replicas and link copies have no tags. */
   tags: replicaTagsSchema.optional(),
   /** VMID range for replicas. Defaults to the cluster's range. */
   vmidRange: vmidRangeSchema.optional(),

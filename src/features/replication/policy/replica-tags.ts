@@ -16,8 +16,8 @@ const tag = z
 
 export const replicaTagsSchema = z
   .strictObject({
-    /** Whether to copy the original's tags. */
-    copy: z.boolean().default(true),
+    /** Whether to copy the original's tags. If omitted, new copies inherit none and existing ones keep theirs. */
+    copy: z.boolean().optional(),
     add: z
       .array(
         tag.refine(
@@ -57,11 +57,14 @@ export function computeReplicaTags(
   return [...(copy ? originalTags.filter((name) => !removed.has(normalizeTag(name))) : []), ...add];
 }
 
-/** Formats tags for comparison, without the channel and revocation tags that Template Hub manages. */
-export function formatOwnTags(tags: readonly string[]): string {
-  return tags
-    .map(normalizeTag)
-    .filter((name) => !name.startsWith(channelTagPrefix) && !name.startsWith(revocationTagPrefix))
-    .sort()
-    .join(';');
+/** Computes the tags that a new copy gets before it becomes a template. The reconciler adds its channel tags. */
+export function computeInitialTags(
+  policy: ReplicaTags | undefined,
+  originalTags: readonly string[],
+): string[] {
+  return policy ? computeReplicaTags(policy, originalTags).filter(isOwnTag) : [];
+}
+
+function isOwnTag(name: string): boolean {
+  return ![channelTagPrefix, revocationTagPrefix].some((prefix) => normalizeTag(name).startsWith(prefix));
 }

@@ -133,7 +133,10 @@ const tagsDescription =
 const ReplicaTags = defineOptionTypes('ReplicaTags', shape.tags.unwrap(), {
   description: tagsDescription,
   fields: {
-    copy: { description: "Whether replicas inherit the original's tags." },
+    copy: {
+      description:
+        "Whether replicas inherit the original's tags. If null, new replicas inherit none, and existing replicas keep theirs.",
+    },
     add: { description: 'Additional tags to set on replicas.' },
     remove: { description: 'Tags that replicas do not inherit from the original template.' },
   },
@@ -206,8 +209,8 @@ export const policyFields = {
   tags: {
     type: ReplicaTags,
     description: tagsDescription,
-    outputNote: 'If null, replicas keep the tags they were cloned with.',
-    inputNote: 'By default, replicas keep the tags they were cloned with.',
+    outputNote: 'If null, new replicas have no tags.',
+    inputNote: 'By default, new replicas have no tags.',
   },
   vmidRange: {
     type: ReplicaVmidRange,

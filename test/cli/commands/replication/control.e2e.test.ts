@@ -90,7 +90,7 @@ describe('hub replicate policy', { timeout: 90_000 }, () => {
           overcommit: 3,
           bandwidthLimit: 1024,
           storage: { pve2: 'nvme' },
-          tags: { copy: true, add: ['copy'], remove: [] },
+          tags: { add: ['copy'], remove: [] },
         },
       },
     ]);

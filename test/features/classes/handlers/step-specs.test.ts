@@ -128,8 +128,8 @@ describe('toClassStepSpecs', () => {
     expect(student?.recipe.after).toEqual([removal?.token]);
   });
 
-  it('keeps the tags of the original template if the class defines no tags', () => {
+  it('removes the inherited tags from a base if the class defines no tags', () => {
     const [base] = findCreateSpec(toSpecs(plan, { ...row, tags: '' }), 'CLASS_BASE');
-    expect(base?.recipe.set).toEqual({});
+    expect(base?.recipe.set).toEqual({ tags: '' });
   });
 });

@@ -41,10 +41,16 @@ describe('computeDesiredTags', () => {
     ]);
   });
 
-  it("restores the original's tags on a replica when the tag policy is removed", () => {
+  it('keeps inherited tags and inherits no others if the policy does not set "copy"', () => {
+    const guest = { tags: ['linux', 'copy'], originalTags: ['linux', 'gold'] };
+    for (const last of [undefined, { byPolicy: guest.tags, channels: [] }])
+      expect(compute({ ...guest, last }, { add: ['copy'], remove: [] }).tags).toEqual(guest.tags);
+  });
+
+  it('removes the added tags from a replica when the tag policy is removed', () => {
     const last = { byPolicy: ['copy'], channels: [] };
     expect(compute({ tags: ['copy', 'mine'], last, originalTags: ['old'] })).toEqual({
-      tags: ['mine', 'old'],
+      tags: ['mine'],
       byPolicy: null,
       channels: [],
     });

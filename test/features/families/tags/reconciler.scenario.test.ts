@@ -35,6 +35,9 @@ beforeEach(async () => {
   await configure(9000, { tags: 'linux;old' });
   server = environment.boot();
   await environment.settle(server);
+  // Earlier versions let replicas inherit tags.
+  for (const { vmid } of await environment.store.prisma.template.findMany({ where: { sourceVmid: 9000 } }))
+    await configure(vmid, { tags: 'linux;old' });
   service = createFamilyService(server);
   changes = [];
 });
@@ -307,7 +310,7 @@ describe('the replica tag reconciler', { timeout: 90_000 }, () => {
       const { '9000 on pve2': first, '9000 on pve3': second, '9001 on pve1': other } = await readTags();
       return [first, second, other];
     };
-    const policy = { tags: { add: ['copy'], remove: ['old'] } };
+    const policy = { tags: { copy: true, add: ['copy'], remove: ['old'] } };
     await reconcile({ policy });
     expect(await copies()).toEqual(['copy;linux', 'copy;linux', 'copy']);
     expect(changes).toHaveLength(4);
@@ -326,7 +329,7 @@ describe('the replica tag reconciler', { timeout: 90_000 }, () => {
     await reconcile({ policy: { tags: { copy: false, add: ['other'] } } });
     expect(await copies()).toEqual(['mine;other', 'other', 'other']);
     await reconcile();
-    expect(await copies()).toEqual(['mine;old', 'old', '']);
+    expect(await copies()).toEqual(['mine', '', '']);
     expect(await environment.store.prisma.appliedTags.count()).toBe(0);
     expect(await environment.store.prisma.replicationStep.count()).toBe(4);
   });

@@ -113,7 +113,7 @@ test('a new tag policy applies to existing replicas', { timeout: 60_000 }, async
   });
   expect(await set('{ add: ["copy"] }')).toEqual({
     data: {
-      setReplicationPolicy: { policy: { tags: { copy: true, add: ['copy'], remove: [] } }, userErrors: [] },
+      setReplicationPolicy: { policy: { tags: { copy: null, add: ['copy'], remove: [] } }, userErrors: [] },
     },
   });
   await expect

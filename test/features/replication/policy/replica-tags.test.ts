@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { computeReplicaTags } from '../../../../src/features/replication/policy/replica-tags.ts';
+import {
+  computeInitialTags,
+  computeReplicaTags,
+} from '../../../../src/features/replication/policy/replica-tags.ts';
 import {
   validatePolicy,
   InvalidPolicyError,
@@ -16,9 +19,13 @@ function findIssues(tags: object): string[] {
 }
 
 describe('the replica tag policy', () => {
-  it('copies the tags of the original if set to an empty object', () => {
+  it('copies the tags of the original only on request', () => {
     expect(validatePolicy({}).tags).toBeUndefined();
-    expect(validatePolicy({ tags: {} }).tags).toEqual({ copy: true, add: [], remove: [] });
+    expect(validatePolicy({ tags: {} }).tags).toEqual({ add: [], remove: [] });
+    const tags = ['gold', 'channel-stable'];
+    expect(computeInitialTags(undefined, tags)).toEqual([]);
+    expect(computeInitialTags({ add: ['copy'], remove: [] }, tags)).toEqual(['copy']);
+    expect(computeInitialTags({ copy: true, add: [], remove: [] }, tags)).toEqual(['gold']);
   });
 
   it.each([
