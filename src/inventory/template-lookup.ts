@@ -22,6 +22,7 @@ const columns = {
   clusterId: true,
   node: true,
   isReplica: true,
+  sourceVmid: true,
   buildId: true,
   onSharedStorage: true,
   lastVerifiedAt: true,

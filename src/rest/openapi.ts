@@ -49,7 +49,7 @@ function describePaths(): OpenApiDocument['paths'] {
       summary:
         'Find the template to clone for a given family, channel and node. Returns only the VMID if text/plain is requested.',
       parameters: [
-        describePathParameter('family', 'Name of the template family.'),
+        describePathParameter('family', 'Name of a family or, with `latest`, of a template.'),
         describePathParameter('channel', 'Name of a channel, or a specific version of the template family.'),
         ...describeQuery(channelParameters),
       ],
@@ -59,6 +59,7 @@ function describePaths(): OpenApiDocument['paths'] {
           'Error',
           'The family, channel or node does not exist, or the requested template version is not available on the node.',
         ),
+        409: describeResponse('Error', 'Different templates have the requested name.'),
         410: describeResponse('Error', 'The requested template version has been revoked.'),
       },
     }),

@@ -175,7 +175,10 @@ export const byNameResult = z.object({ templatesByName: z.array(listedTemplate) 
 /** Response body of /api/families/{family}/channels/{channel}. */
 export const channelResponse = z.object({
   family: z.string(),
-  version: z.string().describe('The template version that the channel points to.'),
+  version: z
+    .string()
+    .nullable()
+    .describe('The version that the channel points to. Null for a template name.'),
   vmid: z.int().describe('VMID of the template to clone from.'),
   name: z.string(),
   node: z.string().describe('Node that hosts the template.'),
@@ -204,12 +207,16 @@ export type ChannelLookup =
   | { readonly status: number; readonly error: string; readonly code: string };
 
 /** Maps the reason for a failed channel lookup to an HTTP status. Unlisted reasons result in 404. */
-const statusByReason: Readonly<Record<string, number>> = { REVOKED: 410, NODE_AMBIGUOUS: 400 };
+const statusByReason: Readonly<Record<string, number>> = {
+  REVOKED: 410,
+  NODE_AMBIGUOUS: 400,
+  NAME_AMBIGUOUS: 409,
+};
 
 /** Converts the GraphQL result of `documents.channel`. */
 export function readChannel(data: unknown): ChannelLookup {
   const { family, version, template, reason, reasonCode } = channelResult.parse(data).resolveTemplate;
-  if (template && version !== null) return { found: { family, version, ...template } };
+  if (template) return { found: { family, version, ...template } };
   const code = reasonCode ?? 'NOT_ON_NODE';
   return {
     status: statusByReason[code] ?? 404,

@@ -1,3 +1,5 @@
+import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import { findTemplatesByName } from '../../inventory/template-lookup.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import type { ResolutionFacts, ResolutionRequest, VersionInstance } from './plan/resolution.ts';
@@ -21,6 +23,8 @@ export async function readResolutionFacts(
     version !== null ||
     (await prisma.family.count({ where: { name: request.family, versions: visible && { some: visible } } })) >
       0;
+  const clusterIds = await findClusterIds(prisma, request);
+  if (!isFamilyVisible && request.channel === 'latest') return readTemplateFacts(prisma, request, clusterIds);
   const pointer = {
     isChannel: channel !== null,
     version: version?.name ?? null,
@@ -29,8 +33,32 @@ export async function readResolutionFacts(
   };
   return {
     pointer: isFamilyVisible ? pointer : undefined,
-    clusterIds: await findClusterIds(prisma, request),
-    instances: version ? await findInstances(prisma, version.id) : [],
+    clusterIds,
+    instances: version ? await findInstances(prisma, { versionId: version.id }) : [],
+  };
+}
+
+/** Reads the data for a request that names a template instead of a family. */
+async function readTemplateFacts(
+  prisma: Database,
+  { family: name, node }: ResolutionRequest,
+  clusterIds: readonly string[],
+): Promise<ResolutionFacts> {
+  const named = await prisma.template.findMany({ where: { name, state: { not: 'MISSING' } } });
+  if (named.length === 0) return { pointer: undefined, clusterIds, instances: [] };
+  const usable = await findTemplatesByName(prisma, { name, clusterId: clusterIds[0] });
+  // A revoked build does not hide a usable build of the same name.
+  const builds = (usable.length > 0 ? usable : named).flatMap(({ buildId }) => buildId ?? []);
+  const { revokedFrom = null, revokedReason = null } =
+    (await prisma.familyVersion.findFirst({
+      where: { revokedFrom: { not: null }, templates: { some: { buildId: { in: builds } } } },
+    })) ?? {};
+  const local = usable.filter((template) => template.node === (node ?? template.node));
+  const originals = [...new Set(local.map((item) => (item.isReplica && item.sourceVmid) || item.vmid))];
+  return {
+    pointer: { isChannel: false, version: null, revokedFrom, revokedReason, originals },
+    clusterIds,
+    instances: await findInstances(prisma, { id: { in: usable.map(({ id }) => id) } }),
   };
 }
 
@@ -47,10 +75,10 @@ async function findClusterIds(prisma: Database, { node, clusterId }: ResolutionR
   return clusters.map(({ id }) => id).sort();
 }
 
-/** Lists the templates of a version that can be cloned, sorted by VMID. */
-async function findInstances(prisma: Database, versionId: number): Promise<VersionInstance[]> {
+/** Lists the matching templates and their replicas that can be cloned, sorted by VMID. */
+async function findInstances(prisma: Database, where: Prisma.TemplateWhereInput): Promise<VersionInstance[]> {
   // Besides originals, this matches the replicas of a promoted build whose original is gone.
-  const isMember = { versionId, state: { not: 'MISSING' } } as const;
+  const isMember = { ...where, state: { not: 'MISSING' } } as const;
   const members = await prisma.template.findMany({
     where: isMember,
     select: { clusterId: true, vmid: true, isReplica: true },

@@ -24,8 +24,15 @@ beforeAll(async () => {
   await prisma.template.createMany({
     data: [
       { ...place, vmid: 7001, name: 'alpine-1.0', node: 'pve1' },
-      { ...place, vmid: 7002, name: 'alpine-1.1', node: 'pve1' },
-      { ...place, vmid: 7102, name: 'copy', node: 'pve2', isReplica: true, sourceVmid: 7002 },
+      { ...place, vmid: 7002, name: 'alpine-1.1', node: 'pve1', buildId: 'b' },
+      { ...place, vmid: 7102, name: 'copy', node: 'pve2', isReplica: true, sourceVmid: 7002, buildId: 'b' },
+      { ...place, vmid: 7003, name: 'kali', node: 'pve1' },
+      { ...place, vmid: 7103, name: 'kali-replica', node: 'pve2', isReplica: true, sourceVmid: 7003 },
+      { ...place, vmid: 7004, name: 'alpine', node: 'pve2' },
+      { ...place, vmid: 7005, name: 'twin', node: 'pve1' },
+      { ...place, vmid: 7006, name: 'twin', node: 'pve2' },
+      { ...place, vmid: 7105, name: 'twin-replica', node: 'pve2', isReplica: true, sourceVmid: 7005 },
+      { ...place, vmid: 7007, name: 'edited', node: 'pve2', integrity: 'MODIFIED' },
     ],
   });
 });
@@ -86,6 +93,14 @@ test.each([
   ['family: "alpine", clusterId: "nowhere"', { reasonCode: 'CLUSTER_NOT_FOUND' }],
   ['family: "alpine", channel: "stable", node: "pve2"', { reasonCode: 'CHANNEL_NOT_FOUND' }],
   ['family: "arch", node: "pve2"', { reasonCode: 'FAMILY_NOT_FOUND' }],
+  ['family: "kali", node: "pve2"', { vmid: 7103, node: 'pve2', reasonCode: null }],
+  ['family: "kali", clusterId: "cluster1"', { vmid: 7003, node: 'pve1', reasonCode: null }],
+  ['family: "kali", clusterId: "cluster2"', { reasonCode: 'NOT_IN_CLUSTER' }],
+  ['family: "kali", node: "pve1"', { reasonCode: 'NODE_AMBIGUOUS' }],
+  ['family: "kali", node: "pve9"', { reasonCode: 'NODE_NOT_FOUND' }],
+  ['family: "kali", channel: "stable", node: "pve2"', { reasonCode: 'FAMILY_NOT_FOUND' }],
+  ['family: "twin", clusterId: "cluster1", node: "pve1"', { vmid: 7005, node: 'pve1', reasonCode: null }],
+  ['family: "edited", node: "pve2"', { reasonCode: 'NOT_ON_NODE' }],
 ])(
   'resolveTemplate(%s) returns the matching template or the reason why none matches',
   async (args, expected) => {
@@ -136,6 +151,18 @@ test("the REST endpoint for a channel returns the channel's current template", a
     status: 410,
     text: 'Version 1.1 of alpine was revoked: a key leaked\n',
   });
+});
+
+test.each([
+  ['kali', 200, { vmid: 7103, version: null }],
+  ['arch', 404, { code: 'FAMILY_NOT_FOUND' }],
+  ['alpine-1.0', 404, { code: 'NOT_ON_NODE' }],
+  ['twin', 409, { code: 'NAME_AMBIGUOUS' }],
+  ['alpine-1.1', 410, { code: 'REVOKED' }],
+  ['copy', 410, { code: 'REVOKED' }],
+])('the REST lookup of the template name %s returns status %i', async (name, status, body) => {
+  const response = await get(`${name}/channels/latest?node=pve2`);
+  expect([response.status, JSON.parse(response.text)]).toMatchObject([status, body]);
 });
 
 test('a channel lookup does not return a template from a cluster that was removed from the configuration', async () => {

@@ -1,5 +1,6 @@
 /** A request to find the template to clone for a given family, channel and location. */
 export interface ResolutionRequest {
+  /** A family name or, if no family has that name and the channel is `latest`, a template name. */
   readonly family: string;
   /** A channel name or a version name. If both exist with this name, the channel is used. */
   readonly channel: string;
@@ -16,6 +17,7 @@ export type ResolutionReason =
   | 'CLUSTER_NOT_FOUND'
   | 'NODE_NOT_FOUND'
   | 'NODE_AMBIGUOUS'
+  | 'NAME_AMBIGUOUS'
   | 'NOT_IN_CLUSTER'
   | 'NOT_ON_NODE';
 
@@ -38,6 +40,8 @@ export interface ResolutionFacts {
         readonly version: string | null;
         readonly revokedFrom: Date | null;
         readonly revokedReason: string | null;
+        /** Only for a template name: the VMIDs of the originals that it matches at the requested location. */
+        readonly originals?: readonly number[];
       }
     | undefined;
   /** IDs of the clusters that match the requested node and cluster. */
@@ -62,18 +66,20 @@ export interface Resolution {
 export function resolveTemplate(request: ResolutionRequest, facts: ResolutionFacts, now: number): Resolution {
   const { family } = request;
   const version = facts.pointer?.version ?? null;
-  const rejection = checkPointer(request, facts, now) ?? checkLocation(request, facts);
+  const rejection =
+    checkPointer(request, facts, now) ?? checkLocation(request, facts) ?? checkName(family, facts);
   if (rejection) return { family, version, instance: null, reasonCode: rejection[0], reason: rejection[1] };
   const instance = findVersionInstance(facts.instances, request);
   if (instance) return { family, version, instance, reasonCode: null, reason: null };
   const others = facts.instances.filter(({ clusterId }) => facts.clusterIds.includes(clusterId));
   const where = others.map(({ node, vmid }) => `${node} (${vmid})`).join(', ');
-  const elsewhere = where === '' ? 'no node in that cluster has this version' : `it is available on ${where}`;
+  const elsewhere =
+    where === '' ? 'no node in that cluster has a usable copy' : `it is available on ${where}`;
   const [reasonCode, location] =
     typeof request.node === 'string'
       ? (['NOT_ON_NODE', `node ${request.node}`] as const)
       : (['NOT_IN_CLUSTER', `cluster ${request.clusterId}`] as const);
-  const reason = `Version ${version} of ${family} is not on ${location}: ${elsewhere}.`;
+  const reason = `${describe(family, version)} is not on ${location}: ${elsewhere}.`;
   return { family, version, instance: null, reasonCode, reason };
 }
 
@@ -98,14 +104,25 @@ function checkPointer(
   { pointer }: ResolutionFacts,
   now: number,
 ): ResolutionFailure | undefined {
-  if (!pointer) return ['FAMILY_NOT_FOUND', `Family ${family} does not exist.`];
+  const kind = channel === 'latest' ? 'family or template' : 'family';
+  if (!pointer) return ['FAMILY_NOT_FOUND', `No ${kind} is named ${family}.`];
   const { version, isChannel, revokedFrom, revokedReason } = pointer;
   if (version === null && isChannel)
     return ['CHANNEL_EMPTY', `Channel ${family}@${channel} does not point to a version yet.`];
-  if (version === null)
+  if (version === null && !pointer.originals)
     return ['CHANNEL_NOT_FOUND', `Family ${family} has no channel or version named ${channel}.`];
   if (revokedFrom === null || revokedFrom.getTime() > now) return undefined;
-  return ['REVOKED', `Version ${version} of ${family} was revoked: ${revokedReason}`];
+  return ['REVOKED', `${describe(family, version)} was revoked: ${revokedReason}`];
+}
+
+function describe(name: string, version: string | null): string {
+  return version === null ? `Template ${name}` : `Version ${version} of ${name}`;
+}
+
+function checkName(name: string, { pointer }: ResolutionFacts): ResolutionFailure | undefined {
+  if (!pointer?.originals || pointer.originals.length <= 1) return undefined;
+  const vmids = pointer.originals.join(', ');
+  return ['NAME_AMBIGUOUS', `Several templates are named ${name} (${vmids}). Rename all but one.`];
 }
 
 function checkLocation(

@@ -5,13 +5,14 @@ import { builder } from '../builder.ts';
 const ResolutionReason = builder.enumType('ResolutionReason', {
   description: 'Reason why `resolveTemplate` found no template to clone.',
   values: {
-    FAMILY_NOT_FOUND: { description: 'The family does not exist.' },
+    FAMILY_NOT_FOUND: { description: 'No family or template has the requested name.' },
     CHANNEL_NOT_FOUND: { description: 'The family has no channel or version with the requested name.' },
     CHANNEL_EMPTY: { description: 'The channel does not point to a version yet.' },
     REVOKED: { description: 'The version was revoked.' },
     CLUSTER_NOT_FOUND: { description: 'The cluster does not exist.' },
     NODE_NOT_FOUND: { description: 'The node does not exist.' },
     NODE_AMBIGUOUS: { description: 'Several clusters have a node with the requested name.' },
+    NAME_AMBIGUOUS: { description: 'Different templates at the requested location have the name.' },
     NOT_IN_CLUSTER: { description: 'The cluster has no template of the requested version.' },
     NOT_ON_NODE: { description: 'The requested node has no up-to-date template of the requested version.' },
   } as const,
@@ -20,10 +21,10 @@ const ResolutionReason = builder.enumType('ResolutionReason', {
 const TemplateResolution = builder.objectRef<Resolution>('TemplateResolution').implement({
   description: 'The template to clone, or the reason why none is available.',
   fields: (t) => ({
-    family: t.exposeString('family', { description: 'Name of the requested family.' }),
+    family: t.exposeString('family', { description: 'Name of the requested family or template.' }),
     version: t.exposeString('version', {
       nullable: true,
-      description: 'The version that the channel points to, if any.',
+      description: 'The version that the channel points to, if any. Null for a template name.',
     }),
     vmid: t.int({
       nullable: true,
@@ -65,7 +66,10 @@ builder.queryField('resolveTemplate', (t) =>
   t.field({
     type: TemplateResolution,
     args: {
-      family: t.arg.string({ required: true, description: 'Name of the family.' }),
+      family: t.arg.string({
+        required: true,
+        description: 'Name of a family or, with `latest`, of a template. A family takes precedence.',
+      }),
       channel: t.arg.string({
         defaultValue: 'latest',
         required: true,
@@ -78,7 +82,7 @@ builder.queryField('resolveTemplate', (t) =>
       }),
     },
     description:
-      'Returns the template to clone on a node for the given family and channel. If that node has no copy and cannot use the template on shared storage, the result gives the reason.',
+      'Returns the template to clone on a node for the given family and channel, or for a template name. If that node has no copy and cannot use the template on shared storage, the result gives the reason.',
     resolve: (_parent, args, { store, clock }) => {
       if (typeof args.node !== 'string' && typeof args.clusterId !== 'string')
         throw new RequestError('BAD_USER_INPUT', 'Specify the clone\'s location with "node" or "clusterId".');

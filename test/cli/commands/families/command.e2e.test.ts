@@ -54,6 +54,7 @@ test('`hub template resolve` returns the version that the requested channel poin
   expect((await hub('scan')).code).toBe(0);
   const resolve = (name: string) => hub('template', 'resolve', name, '--node', 'pve1');
   expect(await resolve('debian')).toMatchObject({ code: 0, stdout: '9002\n' });
+  expect(await resolve('alpine-3')).toMatchObject({ code: 0, stdout: '9003\n' });
   expect(await resolve('debian@stable')).toMatchObject({ code: 1, stdout: '' });
   const moved = await hub('family', 'promote', 'debian', '12.1', 'stable', '--reason', 'tested');
   expect(moved).toMatchObject({ code: 0, stdout: 'debian@stable now points to 12.1.\n' });
