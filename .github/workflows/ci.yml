@@ -25,9 +25,6 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      - uses: opentofu/setup-opentofu@v1
-        with:
-          tofu_wrapper: false
       # The runner image includes the other prerequisites.
       - run: sudo apt-get update && sudo apt-get install --yes pgbouncer nginx prometheus
       - run: .ci/run
