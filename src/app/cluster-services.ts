@@ -2,7 +2,11 @@ import { revealConnection, type ClusterConfig, type Config, type LinkConfig } fr
 import type { BuildService, Downloader } from '../features/builds/index.ts';
 import { createClassService, type ClassService } from '../features/classes/index.ts';
 import { createDoctor, type Doctor } from '../features/doctor/index.ts';
-import { createFamilyReconciler, createTagReconciler } from '../features/families/index.ts';
+import {
+  createAliasFollower,
+  createFamilyReconciler,
+  createTagReconciler,
+} from '../features/families/index.ts';
 import {
   diagnoseLinks,
   linkRulesSchema,
@@ -79,11 +83,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
         ...dependencies,
         policies: parseFilePolicies(config),
         families: listFamilyNames(config),
-        intervals: {
-          runMs: config.replicationInterval,
-          scanMs: config.scanInterval,
-          ...(options.leaseMs !== undefined && { leaseMs: options.leaseMs }),
-        },
+        intervals: toIntervals(options),
         createClient: options.createClient,
         download: options.download,
         runAtStart: config.replicateAtStart,
@@ -96,9 +96,12 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
   const families = createFamilyReconciler(dependencies);
   const tags = replicator && createTagReconciler({ ...dependencies, replicator });
   let isStarted = false;
+  const followAliases = replicator && createAliasFollower(dependencies, replicator);
+  let following: Promise<unknown> = Promise.resolve();
   const reconcile = () => {
     families.trigger();
     if (tags) void families.settled().then(tags.trigger);
+    if (isStarted) following = following.then(families.settled).then(followAliases);
   };
   // Commands that only compute a plan also scan clusters, but must not modify Proxmox. Tags are therefore
   // reconciled only after `start` is called.
@@ -145,11 +148,19 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
     stop: async () => {
       stopping.abort();
       await Promise.all([configSync, replicator?.stop()]);
-      await families.settled();
+      await Promise.all([families.settled(), following]);
       await tags?.stop();
       duplicates.close();
       for (const client of clients.values()) client.close();
     },
+  };
+}
+
+function toIntervals({ config, leaseMs }: ClusterServicesOptions) {
+  return {
+    runMs: config.replicationInterval,
+    scanMs: config.scanInterval,
+    ...(leaseMs !== undefined && { leaseMs }),
   };
 }
 

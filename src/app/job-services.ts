@@ -25,6 +25,7 @@ import {
   createRevokedCloneTracker,
   listOriginalRemovals,
   loadFamilyLookup,
+  readAliasDemands,
   recoverRevocations,
 } from '../features/families/index.ts';
 import {
@@ -128,6 +129,7 @@ function createPlanningHooks(options: JobServicesOptions, links: LinkContext): R
     ],
     // 3. Copies, updates and removals are planned.
     recoverRevocations: (clusterId) => recoverRevocations(options, clusterId),
+    readAliasDemands: (clusterId) => readAliasDemands(store.prisma, clusterId),
     listOriginalRemovals: (clusterId) => listOriginalRemovals(options, clusterId),
     // 4. The removal gate defers some of the planned removals.
     gateRemovals: (clusterId, removals) => gateRemovals(options, clusterId, removals),

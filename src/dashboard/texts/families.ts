@@ -56,6 +56,7 @@ export const familyTexts = {
     removeOriginals ? `Deleted after ${pluralize(Number(graceDays), 'day')}` : 'Kept',
   latestHint: 'This channel automatically points to the newest version that is ready.',
   browse: 'Browse templates',
+  nameToClone: 'Name to clone',
   noVersion: 'None yet',
   versions: 'Versions',
   noVersions: 'No original templates match this family yet',

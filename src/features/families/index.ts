@@ -6,6 +6,7 @@
  * with channels and policies, and `handlers/` connects retention and revocation to replication runs.
  */
 
+export { createAliasFollower, readAliasDemands } from './alias-demands.ts';
 export { readVersionBlockers, type VersionBlocker } from './coverage.ts';
 export { parseFamily, recordConfiguredFamilies, type FamilyMember, type SavedFamily } from './definitions.ts';
 export { FamilyError } from './errors.ts';

@@ -12,6 +12,7 @@ export interface ChannelView {
   readonly name: string;
   /** The version that the channel points to. Null if it is unset or not visible to the caller. */
   readonly version: string | null;
+  readonly alias: string | null;
   readonly movedAt: Date;
 }
 
@@ -57,16 +58,18 @@ export async function listVisibleFamilies(
   });
   const nameOf = new Map(versions.map((version) => [version.id, version.name]));
   const tagErrors = await readTagErrors(store, name);
-  return rows.map(({ id, name: familyName, fromFile, spec, warnings, channels }) => ({
+  const parsed = rows.map((row) => ({ ...row, spec: parseStoredFamily(row.spec) }));
+  return parsed.map(({ id, name: familyName, fromFile, spec, warnings, channels }) => ({
     id,
     name: familyName,
     fromFile,
-    spec: parseStoredFamily(spec),
+    spec,
     // Warnings can mention any cluster, so they are hidden from callers with restricted access.
     warnings: clusters === null ? [...parseStringList(warnings), ...(tagErrors.get(familyName) ?? [])] : [],
     channels: channels.map(({ name: channel, versionId, movedAt }) => ({
       name: channel,
       version: (versionId === null ? undefined : nameOf.get(versionId)) ?? null,
+      alias: new Map(Object.entries(spec.aliases)).get(channel) ?? null,
       movedAt,
     })),
   }));

@@ -26,6 +26,7 @@ export { findIntegrityExclusion, findSourceBlocker, isRequested } from './plan/p
 export { digest, digestPrivileges } from './plan/rejections.ts';
 export { planReplication } from './plan/planner.ts';
 export type {
+  AliasDemand,
   DeferralReason,
   PendingOriginalRemoval,
   Plan,

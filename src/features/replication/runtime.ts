@@ -16,7 +16,13 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import type { PlanFinding } from './findings.ts';
-import type { PendingOriginalRemoval, DeferralReason, PlanRequest, SelectedRemoval } from './plan/types.ts';
+import type {
+  PendingOriginalRemoval,
+  DeferralReason,
+  PlanInput,
+  PlanRequest,
+  SelectedRemoval,
+} from './plan/types.ts';
 
 export interface ReplicationIntervals extends JobIntervals {
   /** Interval between automatic runs if the policy has no schedule; 0 disables them. Default 15 minutes. */
@@ -44,6 +50,8 @@ export interface ReplicationHooks {
   readonly scanListeners: readonly ((scan: RecordedScan) => Promise<void>)[];
   /** Restores revocations that are recorded in template tags but missing from the database. */
   recoverRevocations(clusterId: string): Promise<void>;
+  /** Returns the replicas that the aliases of families need. */
+  readAliasDemands(clusterId: string): Promise<PlanInput['aliases']>;
   /** Lists the original templates scheduled for removal, with any reasons why they must be kept for now. */
   listOriginalRemovals(
     clusterId: string,

@@ -225,6 +225,7 @@ export async function readPlanInput(
     rejectedUpdates: await readRejectedUpdates(prisma, cluster.id),
     retired,
     revoked: await readRevoked(prisma, cluster.id),
+    aliases: await engine.hooks.readAliasDemands(cluster.id),
     pendingRemovals,
     findFamily,
     request,

@@ -136,6 +136,7 @@ const familyFields = graphql(
       channels {
         name
         version
+        alias
         movedAt
       }
       source {
@@ -244,6 +245,7 @@ function describeVersions({ channels, versions, warnings }: FamilyView): Block[]
   ]);
   return [
     createTable(['version', 'state', 'ready since', 'channels', 'originals'], rows),
+    ...channels.flatMap(({ name, alias }) => (alias === null ? [] : `Name to clone for ${name}: ${alias}`)),
     ...versions.flatMap(({ name, blockers }) =>
       blockers.map(
         ({ clusterId, node, reason }) =>

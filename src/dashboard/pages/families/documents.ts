@@ -83,6 +83,7 @@ export const familyDocument = graphql(
         channels {
           name
           version
+          alias
         }
         versions {
           name

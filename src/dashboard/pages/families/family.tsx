@@ -154,6 +154,11 @@ function ChannelCard({ family, channel, start }: ChannelCardProps) {
     >
       <strong class="channel-version">{channel.version ?? texts.noVersion}</strong>
       <span>{version && describeCoverage(version)}</span>
+      {channel.alias !== null && (
+        <span>
+          {texts.nameToClone}: <code>{channel.alias}</code>
+        </span>
+      )}
       <ul class="lines">
         {recent.map(({ at, fromVersion, toVersion, actor }) => (
           <li key={`${at} ${toVersion}`}>

@@ -60,7 +60,8 @@ export function listOfflineNodes({ nodes }: ClusterObservation): ReadonlySet<str
 /**
  * Selects the planned copies whose attempts in this run all failed on source nodes that are now offline. Each
  * copy needs a new step, because the failed step tracks its incomplete clone until the node returns. A clone
- * that is still reachable is left for the next run to resume or roll back.
+ * that is still reachable is left for the next run to resume or roll back. Also selects the copies for further
+ * aliases, because a plan has only one step per placement.
  */
 export async function findInterruptedCopies(
   context: ReplicationRunContext,
@@ -68,7 +69,8 @@ export async function findInterruptedCopies(
   { plan, observation }: { plan: Plan; observation: ClusterObservation },
 ): Promise<PlannedStep[]> {
   const offline = listOfflineNodes(observation);
-  if (offline.size === 0 || plan.steps.length === 0) return [];
+  const additional = plan.placements.filter(({ isAdditional }) => isAdditional);
+  if (offline.size + additional.length === 0 || plan.steps.length === 0) return [];
   const hasLostSource = (step: StepRow) => step.phase === 'FAILED' && offline.has(step.cloneSourceNode);
   const steps = await context.engine.store.prisma.replicationStep.findMany({ where: { runId } });
   const reachable = (await findLeftoverSteps(context)).filter(
@@ -77,7 +79,12 @@ export async function findInterruptedCopies(
   return plan.steps.filter((planned) => {
     const attempts = steps.filter((step) => isSamePlacement(planned, step));
     const hasClone = reachable.some(({ step }) => isSamePlacement(planned, step));
-    return attempts.length > 0 && attempts.every(hasLostSource) && !hasClone;
+    const isNext =
+      attempts.every(({ phase }) => phase === 'DONE') &&
+      additional.some(
+        ({ sourceVmid, node }) => sourceVmid === planned.sourceVmid && node === planned.targetNode,
+      );
+    return attempts.length > 0 && (isNext || attempts.every(hasLostSource)) && !hasClone;
   });
 }
 

@@ -39,20 +39,28 @@ export function evaluatePlacement(
   { source, node }: { source: PlanTemplate; node: ClusterModel['nodes'][number] },
   { input, model }: PlanContext,
 ): PlacementEvaluation {
-  const base = {
+  const isOwnNode = source.node === node.name;
+  const { count = 1, ownNode = 0 } = input.aliases?.get(source.vmid) ?? {};
+  const all = model.replicas.get(formatPlacementKey(source.vmid, node.name)) ?? [];
+  const current = all.filter(
+    (replica) => isCurrentReplica(replica, source) && replica.integrity !== 'MODIFIED',
+  );
+  const present = isOwnNode ? source : current[0];
+  const isComplete =
+    current.length >= (isOwnNode ? ownNode : count) ||
+    findPlacementReasons({ source, node }, { input, model }).exclusion !== undefined;
+  const common = {
     sourceVmid: source.vmid,
     sourceName: source.name,
     node: node.name,
-    original: source.node === node.name,
     classId: source.lineage.classId,
   };
-  if (base.original) return { placement: { ...base, status: 'PRESENT', vmid: source.vmid } };
+  if (present && isComplete)
+    return { placement: { ...common, original: isOwnNode, status: 'PRESENT', vmid: present.vmid } };
 
-  const replicas = model.replicas.get(formatPlacementKey(source.vmid, node.name)) ?? [];
+  const base = { ...common, original: false, ...(current.length > 0 && { isAdditional: true }) };
+  const replicas = all.filter((replica) => !current.includes(replica));
   const sameBuild = replicas.filter((replica) => isSameBuild(replica, source));
-  const current = sameBuild.find((replica) => !needsRepair(replica) && replica.integrity !== 'MODIFIED');
-  if (current) return { placement: { ...base, status: 'PRESENT', vmid: current.vmid } };
-
   const modified = sameBuild.find(({ integrity }) => integrity === 'MODIFIED');
   if (modified)
     return {
@@ -252,12 +260,15 @@ function findSharedStorageBlocker(pair: CopyCandidate, context: PlanContext): Re
 
 /**
  * Returns the template's storages if all of them are shared with the node and the policy sets `sharedStorage:
- * skip`.
+ * skip`, unless an alias needs a replica there.
  */
 function findSharedStorages(
   { source, node }: CopyCandidate,
-  { input: { policy }, model }: PlanContext,
+  { input: { policy, aliases }, model }: PlanContext,
 ): readonly ObservedStorage[] | undefined {
+  const { ownNode, everyNode } = aliases?.get(source.vmid) ?? {};
+  const isHolder = node === source.node || findNodeExclusion(policy, source.node ?? node) !== undefined;
+  if (everyNode || (ownNode && isHolder)) return undefined;
   const disks = source.observed?.details.disks ?? [];
   const names = disks.flatMap(({ storage, cdrom, unused }) => (cdrom || unused ? [] : (storage ?? [])));
   const storages = names.flatMap((name) => model.storages.find(node, name) ?? []);

@@ -80,14 +80,31 @@ function decideRemoval(
     return isBusy ? undefined : { removal: { ...removal, cause: 'RETIRED' }, when: 'NOW' };
   }
   if (lineage.renewed && isReferencedByMarker(vmid, model)) return undefined;
+  if (source && isSpareAliasHolder(replica, source, { input, model }))
+    return { removal: { ...removal, cause: 'REPLACED' }, when: 'NOW' };
   if (source && policy.outdated === 'replace') {
-    const when = decideOutdatedRemoval({ ...replica, observed }, { source, model, planned });
+    const when = decideOutdatedRemoval({ ...replica, observed }, { source, input, model, planned });
     return when && { removal: { ...removal, cause: 'REPLACED' }, when };
   }
   const orphaned = !source && model.gone.has(sourceVmid) && lineage.classId === undefined;
   if (!orphaned || policy.orphans !== 'remove' || maySourceReappear(sourceVmid, guestKind, input))
     return undefined;
   return { removal: { ...removal, cause: 'ORPHANED' }, when: 'NOW' };
+}
+
+/** Returns whether a replica is next to its intact original although no alias needs it there. */
+function isSpareAliasHolder(
+  replica: PlanTemplate,
+  source: PlanTemplate,
+  { input, model }: PlanContext,
+): boolean {
+  return (
+    input.aliases?.get(source.vmid)?.ownNode === 0 &&
+    source.observed?.node === replica.node &&
+    source.integrity === 'VERIFIED' &&
+    isCurrentReplica(replica, source) &&
+    !model.running.has(formatPlacementKey(source.vmid, replica.node))
+  );
 }
 
 /** Selects a link copy for removal if its version is retired. */
@@ -135,14 +152,14 @@ function isReferencedByMarker(vmid: number, { replicas }: ClusterModel): boolean
  */
 function decideOutdatedRemoval(
   replica: ObservedPlanTemplate,
-  { source, model, planned }: { source: PlanTemplate; model: ClusterModel; planned: ReadonlySet<string> },
+  { source, input, model, planned }: PlanContext & { source: PlanTemplate; planned: ReadonlySet<string> },
 ): RemovalDecision['when'] | undefined {
   const { node } = replica.observed;
   const pair = formatPlacementKey(source.vmid, node);
   if (isCurrentReplica(replica, source) || model.running.has(pair)) return undefined;
   const current = model.replicas.get(pair)?.filter((other) => isCurrentReplica(other, source)) ?? [];
-  if ([source, ...current].some((other) => other.node === node && other.integrity === 'VERIFIED'))
-    return 'NOW';
+  const successors = input.aliases?.get(source.vmid)?.ownNode ? current : [source, ...current];
+  if (successors.some((other) => other.node === node && other.integrity === 'VERIFIED')) return 'NOW';
   return planned.has(pair) ? 'LATER' : undefined;
 }
 

@@ -38,9 +38,11 @@ export interface RouteRequest {
   fullCloneOnly: boolean;
 }
 
-/** Finds the cheapest way to copy a guest to another node, or returns the reason why it is impossible. */
+/** Finds the cheapest way to copy a guest to a node, or returns the reason why it is impossible. */
 export function findRoute(request: RouteRequest): RouteResult {
   const { policyStorage, source, nodes = [] } = request;
+  const staying = source.node === request.target ? routeInPlace(request) : undefined;
+  if (staying) return staying;
   const result =
     policyStorage === undefined
       ? findRouteByNames(request)
@@ -50,6 +52,17 @@ export function findRoute(request: RouteRequest): RouteResult {
   const canLink =
     route.migrate && route.clone.storage === undefined && isLinkedCloneIndependent(source, nodes);
   return canLink ? { route: { ...route, method: 'LINKED_MIGRATE', temporary: [] } } : result;
+}
+
+/** Finds a route to the source's own node that keeps each disk on its storage, if the policy allows that. */
+function routeInPlace(request: RouteRequest): RouteResult | undefined {
+  const { source, target, policyStorage, nodes = [] } = request;
+  const names = source.disks.map(({ storage }) => storage.name);
+  if (names.some((name) => name !== (policyStorage ?? name)) || checkStorages(request, names))
+    return undefined;
+  const isLinked = isLinkedCloneIndependent(source, nodes);
+  const permanent = isLinked ? [] : listSpaceUses(source.disks, { target });
+  return { route: { method: isLinked ? 'LINKED_COPY' : 'FULL_CLONE', clone: {}, permanent, temporary: [] } };
 }
 
 /**
@@ -97,6 +110,10 @@ function routeToAnyStorage(request: RouteRequest): RouteResult {
 function routeToStorage(request: RouteRequest, storage: ObservedStorage): RouteResult {
   const { source, target } = request;
   const permanent = listSpaceUses(source.disks, { target: request.target, storage });
+  if (source.node === target) {
+    const clone = { storage: storage.name };
+    return { route: { method: 'FULL_CLONE', clone, targetStorage: storage.name, permanent, temporary: [] } };
+  }
   const onSource = request.storages.find(source.node, storage.name);
   if (storage.shared && onSource?.active && canCloneToTarget(request)) {
     const clone = { target, storage: storage.name };

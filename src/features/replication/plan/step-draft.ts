@@ -46,6 +46,8 @@ export interface StepDraft {
 
 /** The copy methods, ordered from cheapest to most expensive. */
 const methodsByCost: readonly CopyMethod[] = [
+  'LINKED_COPY',
+  'FULL_CLONE',
   'SHARED_TARGET',
   'LINKED_MIGRATE',
   'LOCAL_MIGRATE',

@@ -17,6 +17,7 @@ import type { ReplicationPolicy } from '../policy/policy.ts';
 
 /**
  * How a replica reaches its node:
+ * - LINKED_COPY, FULL_CLONE: a clone that stays on the original's node, where it carries an alias.
  * - SHARED_TARGET: a full clone directly to the target node, on shared storage.
  * - LINKED_MIGRATE: a linked clone on LVM-thin, which an offline migration turns into a complete copy.
  * - LOCAL_MIGRATE: a local full clone, then an offline migration to storages with the same names.
@@ -24,6 +25,8 @@ import type { ReplicationPolicy } from '../policy/policy.ts';
  * - CONVERTING_CLONE: a full clone to an intermediate storage from which the disks can be migrated.
  */
 export type CopyMethod =
+  | 'LINKED_COPY'
+  | 'FULL_CLONE'
   | 'SHARED_TARGET'
   | 'LINKED_MIGRATE'
   | 'LOCAL_MIGRATE'
@@ -48,8 +51,10 @@ export interface PlannedPlacement {
   sourceName: string;
   node: string;
   status: PlannedPlacementStatus;
-  /** Whether the original itself is on this node. */
+  /** Whether the original itself is on this node, and no alias needs a replica next to it. */
   original: boolean;
+  /** Whether the node has a current replica, but needs another for a further alias. */
+  isAdditional?: boolean;
   /** VMID of the original or replica on the node. */
   vmid?: number;
   /** The copy method, if the plan has a step for this placement. */
@@ -244,6 +249,16 @@ export interface PastRejection {
   basis: string;
 }
 
+/** The replicas of one original that the aliases of its family need. */
+export interface AliasDemand {
+  /** The number of aliases. Each needs a template of its own. */
+  count: number;
+  /** The number of replicas on the original's node, where a user's original carries none. If 0, they are removed. */
+  ownNode: number;
+  /** Whether each node needs replicas even on shared storage, because an alias contains `<node>`. */
+  everyNode: boolean;
+}
+
 export interface PlanInput {
   findFamily?: FamilyLookup;
   observation: ClusterObservation;
@@ -255,6 +270,8 @@ export interface PlanInput {
   retired?: ReadonlySet<number>;
   /** VMIDs of originals that get no new copies because their version is revoked. */
   revoked?: ReadonlySet<number>;
+  /** Keyed by the VMID of the original. */
+  aliases?: ReadonlyMap<number, AliasDemand>;
   /** Original templates that are scheduled for removal, with any reasons why they cannot be removed yet. */
   pendingRemovals?: readonly (PendingOriginalRemoval & { readonly blocker?: DeferralReason })[];
   /** The account's privileges and each node's resources. If omitted, the related checks are skipped. */

@@ -133,6 +133,11 @@ const FamilyChannelRef = builder.objectRef<ChannelView>('FamilyChannel').impleme
       nullable: true,
       description: 'The version that the channel points to, if any.',
     }),
+    alias: t.exposeString('alias', {
+      nullable: true,
+      description:
+        "The template name to clone in Proxmox, from `aliases` in the family's rules. `<node>` stands for the name of the node. Null if the channel has no alias.",
+    }),
     movedAt: t.expose('movedAt', {
       type: 'DateTime',
       description: 'When the channel was last moved to a different version.',

@@ -11,7 +11,7 @@ import { GuestKind } from '../enums.ts';
 export const RemovalCause = builder.enumType('RemovalCause', {
   description: 'Reason for removing a template.',
   values: {
-    REPLACED: { description: 'A newer replica exists or is planned on the same node.' },
+    REPLACED: { description: 'The same node has the original, or has or will get a newer replica.' },
     ORPHANED: { description: 'The original no longer exists, and the policy removes orphaned replicas.' },
     RETIRED: {
       description:

@@ -7,6 +7,7 @@ const rules = familySchema.parse({
   originals: { names: ['a-*', 'b-*'], tags: ['gold'], pools: ['images'], vmids: [9000], clusters: ['lab'] },
   version: { from: 'TAG', pattern: 'v(?<version>.{1,10})', order: 'MM-DD-YYYY' },
   latestAfterMinutes: 5,
+  aliases: { stable: 'debian' },
   channels: 'tags',
   keep: { versions: 3, days: 90 },
   removeOriginals: true,
@@ -16,7 +17,7 @@ const form = toRulesForm(JSON.stringify(rules));
 
 describe('family form', () => {
   it('preserves every rule of an unchanged family', () => {
-    expect(JSON.parse(toRulesJson(form))).toEqual(rules);
+    expect(JSON.parse(toRulesJson(form, JSON.stringify(rules)))).toEqual(rules);
   });
 
   it.each([
