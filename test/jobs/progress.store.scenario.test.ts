@@ -17,7 +17,9 @@ const bytes = 4 * 2 ** 30;
 
 /** Replicates two local templates and one shared template, and collects every emitted row. */
 async function watch() {
-  environment = await createTestEnvironment({ world: buildWorld({ nodes: 2, local: 2, shared: 1, bytes }) });
+  environment = await createTestEnvironment({
+    world: buildWorld({ storage: 'local-zfs', nodes: 2, local: 2, shared: 1, bytes }),
+  });
   const server = environment.boot();
   const [plan] = (await environment.drive(server.replicator.plan({ clusterId }))) ?? [];
   const planned = new Map(
@@ -84,7 +86,9 @@ test('the reported progress stays consistent throughout a run', async () => {
 });
 
 test('the totals of a run equal the sums over its steps after every database commit', async () => {
-  environment = await createTestEnvironment({ world: buildWorld({ nodes: 2, local: 2, shared: 1, bytes }) });
+  environment = await createTestEnvironment({
+    world: buildWorld({ storage: 'local-zfs', nodes: 2, local: 2, shared: 1, bytes }),
+  });
   const { store } = environment;
   const server = environment.boot();
   const differences: unknown[] = [];

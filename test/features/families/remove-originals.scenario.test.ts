@@ -25,7 +25,7 @@ let service: FamilyService;
 /** Originals template-9000, -9001 and -9002 on two nodes; the last is the newest version. */
 beforeEach(async () => {
   environment = await createTestEnvironment({
-    world: buildWorld({ nodes: 2, local: 3, shared: 0, bytes: 2 ** 20 }),
+    world: buildWorld({ storage: 'local-zfs', nodes: 2, local: 3, shared: 0, bytes: 2 ** 20 }),
   });
   await runOnce();
   service = createFamilyService(environment);

@@ -117,7 +117,9 @@ test('replication is postponed to a later run while the cluster has no quorum', 
 });
 
 test('a running migration is not mistaken for a stale lock after database loss', async () => {
-  const lab = await open(buildWorld({ nodes: 2, local: 1, shared: 0, bytes: 8 * 2 ** 30 }));
+  const lab = await open(
+    buildWorld({ storage: 'local-zfs', nodes: 2, local: 1, shared: 0, bytes: 8 * 2 ** 30 }),
+  );
   const first = lab.boot();
   const migrating = new Promise<void>((resolve) => {
     first.replicator.events.on('step', ({ phase, upid }) => {

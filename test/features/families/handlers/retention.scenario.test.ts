@@ -8,7 +8,9 @@ import { buildWorld } from '../../replication/support/small-world.ts';
 
 test('retiring a version removes only its unused replicas', async () => {
   // Originals template-9000, -9001 and -9002, one on each of three nodes.
-  const environment = await createTestEnvironment({ world: buildWorld({ nodes: 3, local: 3, shared: 0 }) });
+  const environment = await createTestEnvironment({
+    world: buildWorld({ storage: 'local-zfs', nodes: 3, local: 3, shared: 0 }),
+  });
   try {
     const first = environment.boot();
     await environment.settle(first);
