@@ -22,6 +22,7 @@ export {
 export {
   findLeftoverReplicas,
   findLeftoverTransfers,
+  publishLeftoverNames,
   toCloneRemoval,
   type LeftoverTransfer,
   type MarkedClone,

@@ -27,6 +27,8 @@ export const requiredTo = {
   takeSnapshots: 'VM.Snapshot',
   setMacAddresses: 'VM.Config.Network',
   clearProtection: 'VM.Config.Options',
+  renameVms: 'VM.Config.Options',
+  renameContainers: 'VM.Config.Network',
   setCdDrives: 'VM.Config.CDROM',
   listGuestVolumes: 'VM.Config.Disk',
   assignAnyRole: 'Permissions.Modify',

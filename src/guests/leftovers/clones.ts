@@ -1,4 +1,5 @@
 /** Finds incomplete clones that no step tracks, so that a run can resume or remove them. */
+import { isIncompleteName, toRegularName } from '../../inventory/lineage/incomplete-name.ts';
 import type { Marker } from '../../inventory/lineage/marker.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
 import { createToken, finalPhases } from '../../jobs/index.ts';
@@ -9,6 +10,7 @@ import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { hasOwnBase } from '../../proxmox/guests/disks.ts';
 import type { Store } from '../../store/store.ts';
 import { inspectProvenVmid, type GuestInspection, type PresentGuest } from '../inspection.ts';
+import { publishName } from '../phases/convert.ts';
 import { toRemoveStepSpec, type RemoveStepSpec } from '../step-spec.ts';
 import { readTaskHistory } from '../tasks.ts';
 
@@ -37,7 +39,7 @@ export interface LeftoverTransfer extends TransferClone {
 
 /**
  * Finds incomplete replicas. They appear if the database was lost, or if Proxmox executed a request after it
- * had timed out. Inspects only guests that are unnamed or have one of the `names`.
+ * had timed out. Inspects only guests that are unnamed, are named as incomplete or have one of the `names`.
  */
 export async function findLeftoverReplicas(
   scan: LeftoverScan,
@@ -65,6 +67,20 @@ export async function findLeftoverTransfers(
   );
 }
 
+/** Renames the copies that became templates just before their step failed or the database was lost. */
+export async function publishLeftoverNames(scan: LeftoverScan): Promise<void> {
+  for (const { vmid, name, template } of scan.observation.guests) {
+    if (!template || !isIncompleteName(name)) continue;
+    const guest = await ignoreProxmoxError(inspectProvenVmid(scan, vmid));
+    if (guest?.state !== 'present' || !guest.marker || !guest.config.template) continue;
+    const step = await scan.store.prisma.replicationStep.findUnique({ where: { token: guest.marker.token } });
+    if (step && !finalPhases.some((phase) => phase === step.phase)) continue;
+    await ignoreProxmoxError(
+      publishName(scan, guest, step?.name ?? toRegularName(guest.config.name ?? '', vmid)),
+    );
+  }
+}
+
 /** Builds the step that removes a leftover clone. */
 export function toCloneRemoval({ address, config, marker }: MarkedClone, random: Random): RemoveStepSpec {
   const { vmid, node, kind: guestKind } = address;
@@ -81,7 +97,8 @@ async function findAbandonedClones(
   const inspections = await Promise.all(
     scan.observation.guests
       .filter(
-        ({ template, running, name, node }) => !template && !running && online.has(node) && isCandidate(name),
+        ({ template, running, name, node }) =>
+          !template && !running && online.has(node) && (isIncompleteName(name) || isCandidate(name)),
       )
       .map(({ vmid }) => ignoreProxmoxError(inspectProvenVmid(scan, vmid))),
   );

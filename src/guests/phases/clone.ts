@@ -1,4 +1,6 @@
 import { fingerprintIdentity, fingerprintMachine } from '../../inventory/lineage/generation.ts';
+import { toIncompleteName } from '../../inventory/lineage/incomplete-name.ts';
+import { fromRowKind } from '../../inventory/template-rows.ts';
 import {
   StepFailure,
   toFailure,
@@ -7,8 +9,10 @@ import {
   type StepRow,
 } from '../../jobs/index.ts';
 import type { Vault } from '../../lib/vault.ts';
+import { readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { cloneGuest, type CloneParameters } from '../../proxmox/endpoints/guest-tasks.ts';
 import { ProxmoxError } from '../../proxmox/errors.ts';
+import { requiredTo } from '../../proxmox/privileges.ts';
 import type { TaskResult } from '../../proxmox/tasks/polling.ts';
 import { describeCopy, readSource, readSourceIfSame, type CopySource } from '../clone-source.ts';
 import { countCloned } from '../copy-progress.ts';
@@ -30,8 +34,14 @@ import { listTargetStorages, PoolWatch } from '../thin-pools.ts';
 /**
  * Handles the CLONING phase: waits for the clone task, if any, then inspects the claimed VMID. The state of
  * the guest determines the next action, regardless of what the request or task reported.
+ *
+ * @param finisher - The client that will convert and rename the copy.
  */
-export async function clonePhase(context: StepContext, step: StepRow): Promise<StepRow> {
+export async function clonePhase(
+  context: StepContext,
+  step: StepRow,
+  finisher = context.client,
+): Promise<StepRow> {
   const watch = new PoolWatch(context, step);
   const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid, watch.poll);
   const inspection = await inspectVmid(context.client, requireVmid(step), context.signal);
@@ -40,7 +50,7 @@ export async function clonePhase(context: StepContext, step: StepRow): Promise<S
     succeeded && inspection.state === 'present' ? await acknowledge(context, step, inspection) : step;
   const ownership = classifyOwnership(inspection, updated);
   if (ownership === 'ABSENT')
-    return result === undefined ? startClone(context, step, watch) : failAbsent(result);
+    return result === undefined ? startClone(context, step, { watch, finisher }) : failAbsent(result);
   if (ownership === 'OURS' && inspection.state === 'present') {
     const checked = readCloneState(step).recipe.full ? await watch.confirm(updated, inspection) : updated;
     return finishClone(context, checked, { inspection, result });
@@ -73,13 +83,18 @@ function withFingerprint(step: StepRow, guest: PresentGuest): string {
 }
 
 /** Sends the clone request. Repeating it is safe, because only one clone to a given VMID can succeed. */
-async function startClone(context: StepContext, step: StepRow, watch: PoolWatch): Promise<StepRow> {
+async function startClone(
+  context: StepContext,
+  step: StepRow,
+  { watch, finisher }: { watch: PoolWatch; finisher: StepContext['client'] },
+): Promise<StepRow> {
   const { client, journal, signal } = context;
   const source = await readSource(context, step).catch((error: unknown) => {
     if (!(error instanceof ProxmoxError) || !canReplaceSource(step)) throw error;
     throw new StepFailure('restart', { code: error.code, message: error.message }, error);
   });
-  const request = { ...describeClone(step, source, context.store.vault), signal };
+  const name = await chooseName({ client: finisher, signal }, step);
+  const request = { ...describeClone(step, source, context.store.vault), name, signal };
   const storages = listTargetStorages(source.config, request.storage);
   // A linked clone needs no space, but Proxmox copies its TPM state, which a full pool would damage.
   const bytes = request.full ? undefined : 0;
@@ -91,6 +106,21 @@ async function startClone(context: StepContext, step: StepRow, watch: PoolWatch)
   const cloneSourceNode = source.address.node;
   const change = { upid, cloneSourceNode, sourceGeneration: source.generation, bytesDone: 0n };
   return journal.writeStep(step, change);
+}
+
+/** A future template gets its regular name at once only if the account could not rename it later. */
+async function chooseName(
+  { client, signal }: Pick<StepContext, 'client' | 'signal'>,
+  step: StepRow,
+): Promise<string> {
+  const { convert, pool } = readCloneState(step).recipe;
+  if (!convert) return step.name;
+  const vmid = step.remoteVmid ?? requireVmid(step);
+  const pools = pool === undefined || step.remoteVmid !== null ? [] : [`/pool/${pool}`];
+  const held = await readPrivileges(client, [`/vms/${vmid}`, ...pools], signal);
+  return held.has(fromRowKind(step.guestKind) === 'qemu' ? requiredTo.renameVms : requiredTo.renameContainers)
+    ? toIncompleteName(step.name, vmid)
+    : step.name;
 }
 
 export function describeClone(step: StepRow, source: CopySource, vault: Vault): CloneParameters {

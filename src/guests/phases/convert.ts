@@ -1,11 +1,12 @@
 import { readCopiedBuildId } from '../../inventory/lineage/builds.ts';
 import { fingerprintIdentity, isCopiedDisk } from '../../inventory/lineage/generation.ts';
+import { isIncompleteName } from '../../inventory/lineage/incomplete-name.ts';
 import { formatMarker, markDescription } from '../../inventory/lineage/marker.ts';
 import { signMarker } from '../../inventory/proof/signature.ts';
 import { StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
 import { getGuestConfig, hasCloneFeature, updateGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { convertToTemplate } from '../../proxmox/endpoints/guest-tasks.ts';
-import { isProxmoxError } from '../../proxmox/errors.ts';
+import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import type { TaskResult } from '../../proxmox/tasks/polling.ts';
 import { withResult } from '../clone-source.ts';
 import type { PresentGuest } from '../inspection.ts';
@@ -32,7 +33,24 @@ export async function convertPhase(context: StepContext, step: StepRow): Promise
   if (!guest.config.template) await bindMarker(context, step, guest);
   const drive = guest.config.template ? await findPlainDrive(context, guest, result) : undefined;
   if (!guest.config.template || drive !== undefined) return startConversion(context, step, { guest, drive });
-  return context.journal.writeStep(step, { ...done, parameters: withResult(step, guest) });
+  const finished = await publishName(context, guest, step.name);
+  return context.journal.writeStep(step, { ...done, parameters: withResult(step, finished) });
+}
+
+/** Gives a finished template its regular name. If that is forbidden, a later run tries again. */
+export async function publishName(
+  { client, signal }: { client: StepContext['client']; signal?: AbortSignal },
+  guest: PresentGuest,
+  name: string,
+): Promise<PresentGuest> {
+  const { address, config } = guest;
+  if (!isIncompleteName(config.name)) return guest;
+  const set = { [address.kind === 'qemu' ? 'name' : 'hostname']: name };
+  await ignoreProxmoxError(
+    updateGuestConfig(client, address, { set, digest: config.digest, signal }),
+    'FORBIDDEN',
+  );
+  return { ...guest, config: await getGuestConfig(client, address, { signal }) };
 }
 
 /**

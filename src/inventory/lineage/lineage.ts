@@ -157,7 +157,7 @@ function isSourceReused(vmid: number, lineage: Lineage, index: LineageIndex): bo
     if (!sourceRow?.generation || sourceRow.generation === generation) return false;
     if (isSuccessor(identifyRow(sourceRow), current, findFamily)) return false;
   }
-  // A replica inherits the tags of its source and, by default, the name. Both survive the loss of the database.
+  // By default, a replica is named after its source, which survives the loss of the database.
   const copy = identify(vmid, index);
   const name = copy.name.replace(/^(.*)-replica(?:-.+)?$/, '$1');
   return !isSuccessor({ ...copy, vmid: source.vmid, name }, current, findFamily);

@@ -13,6 +13,7 @@ import {
   listEquivalentGenerations,
   readBuildTime,
 } from '../lineage/generation.ts';
+import { toRegularName } from '../lineage/incomplete-name.ts';
 import { parseMarker } from '../lineage/marker.ts';
 import { toScanFailure, type ScanFailure, type TemplateDetails } from '../observation.ts';
 import { digestSettings, readSettings } from '../settings.ts';
@@ -92,7 +93,8 @@ export async function readGuest(
   return {
     fingerprint: fingerprintRow(row),
     readAt,
-    name: config.name ?? `VM ${row.vmid}`,
+    // A copy is renamed just after its conversion, and the lagging guest list would keep the old name cached.
+    name: toRegularName(config.name ?? `VM ${row.vmid}`, row.vmid),
     tags: config.tags,
     builtAt: readBuildTime(config.options),
     details: config.template ? toTemplateDetails(config, { ...row, readAt }) : undefined,

@@ -4,6 +4,7 @@ import type { TrustRule } from '../../lib/trust.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { ClusterResources, GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
+import { toRegularName } from '../lineage/incomplete-name.ts';
 import type {
   ClusterObservation,
   ObservedGuest,
@@ -230,14 +231,24 @@ function toObservedTemplate(
   const isTemplate = row.template === true || (row.template === undefined && known.has(vmid));
   if (!failure || !isTemplate) return [];
   return [
-    { vmid, kind, node, name: row.name ?? `VM ${vmid}`, tags: row.tags, pool, lock, isRead: false, failure },
+    {
+      vmid,
+      kind,
+      node,
+      name: toRegularName(row.name ?? `VM ${vmid}`, vmid),
+      tags: row.tags,
+      pool,
+      lock,
+      isRead: false,
+      failure,
+    },
   ];
 }
 
 function toOfflineTemplate(row: GuestResource, cache: TemplateCache): ObservedTemplate {
   const { vmid, kind, node, tags, pool, lock } = row;
   const cached = cache.guests.get(vmid);
-  const name = row.name ?? cached?.name ?? `VM ${vmid}`;
+  const name = toRegularName(row.name ?? cached?.name ?? `VM ${vmid}`, vmid);
   return { vmid, kind, node, name, tags, pool, lock, isRead: false, details: cached?.details };
 }
 

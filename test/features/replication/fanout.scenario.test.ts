@@ -45,6 +45,33 @@ const isCloningReplica = ({ phase, cloneSourceVmid, upid }: StepRow) =>
   phase === 'CLONING' && cloneSourceVmid === 100 && upid !== null;
 const withoutLastNode = { nodes: { exclude: ['pve3'] } };
 
+test('a copy has no tags as a template, and gets its regular name last, even if its step is lost', async () => {
+  const seen = new Set<string>();
+  const findCopy = () =>
+    lab.simulator
+      .snapshot()
+      .clusters[0]?.guests.find(({ config }) => config?.['name']?.startsWith('debian-replica'));
+  const lab = await open(2, {
+    onRequest: () => {
+      const { name, template, tags } = findCopy()?.config ?? {};
+      if (name) seen.add(`${name.replace(/\d+$/, 'N')}${template ? ` template ${tags ?? 'untagged'}` : ''}`);
+    },
+  });
+  await lab.control({ do: 'set-guest', vmid: 9000, config: { name: 'debian', tags: 'gold' } });
+  await lab.run();
+  expect([...seen]).toEqual([
+    'debian-replica-incomplete-N',
+    'debian-replica-incomplete-N template untagged',
+    'debian-replica template untagged',
+  ]);
+
+  const vmid = findCopy()?.vmid ?? 0;
+  await lab.control({ do: 'set-guest', vmid, config: { name: `debian-replica-incomplete-${vmid}` } });
+  await lab.store.prisma.replicationStep.deleteMany();
+  expect(await lab.run()).toEqual([]);
+  expect(findCopy()?.config?.['name']).toBe('debian-replica');
+});
+
 test('completed replicas are used as sources for further clones', async () => {
   const lab = await open(4);
   const tree = ['pve1>pve2 DONE', 'pve1>pve3 DONE', 'pve2>pve4 DONE'];

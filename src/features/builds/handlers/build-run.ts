@@ -1,10 +1,11 @@
-/** Plans and finishes BUILD runs. A run checks one family's source, and has a step only if a build is needed. */
 import {
   cloneOptionsSchema,
   formatInitialState,
   getStorageKey,
   readFailureCode,
 } from '../../../guests/index.ts';
+/** Plans and finishes BUILD runs. A run checks one family's source, and has a step only if a build is needed. */
+import { toRegularName } from '../../../inventory/lineage/incomplete-name.ts';
 import {
   createToken,
   recount,
@@ -72,7 +73,9 @@ async function planBuild(
       const used = [...builds.map(({ version }) => version), ...stored.versions.map(({ name }) => name)];
       const now = new Date(engine.clock.now());
       const version = nameVersion(now, used, (candidate) =>
-        check.observation.guests.some(({ name }) => name === nameTemplate(family, candidate)),
+        check.observation.guests.some(
+          ({ name = '', vmid }) => toRegularName(name, vmid) === nameTemplate(family, candidate),
+        ),
       );
       await createBuild(database, run, { check, source, version, now, token: createToken(engine.random) });
     });

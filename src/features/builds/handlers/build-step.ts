@@ -1,4 +1,3 @@
-/** The phases of a BUILD step. The guest becomes a template only after its boot test, so nothing untested is served. */
 import {
   abortTask,
   addAdvice,
@@ -21,6 +20,8 @@ import {
   type PresentGuest,
 } from '../../../guests/index.ts';
 import { fingerprintGeneration } from '../../../inventory/lineage/generation.ts';
+/** The phases of a BUILD step. The guest becomes a template only after its boot test, so nothing untested is served. */
+import { toIncompleteName } from '../../../inventory/lineage/incomplete-name.ts';
 import { StepFailure, type PhaseHandler, type StepHandler, type StepRow } from '../../../jobs/index.ts';
 import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import {
@@ -125,7 +126,7 @@ async function createEmptyVm(job: BuildJob): Promise<PresentGuest> {
     });
   await saveState(job, { vm: { vmid } });
   const set = {
-    name: step.name,
+    name: toIncompleteName(step.name, vmid),
     description: describeUnfinished(job, vmid),
     pool: readCloneState(step).recipe.pool,
   };
@@ -292,7 +293,11 @@ async function convert(job: BuildJob): Promise<StepRow> {
   const provenance = formatProvenance(store.vault, { ...job.build, ...describeResult(job, template) });
   const description = `${provenance}\n${formatOwnerLine(job, address.vmid)}`;
   // The digest ensures that the signed configuration is the one that was checked.
-  await updateGuestConfig(client, address, { set: { description }, digest: template.config.digest, signal });
+  await updateGuestConfig(client, address, {
+    set: { description, name: job.step.name },
+    digest: template.config.digest,
+    signal,
+  });
   return advanceTo(job, 'REGISTERING');
 }
 

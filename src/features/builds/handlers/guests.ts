@@ -1,4 +1,3 @@
-/** Identifies, boots and deletes the two guests of a build: the VM that becomes the template, and its test clone. */
 import {
   beginDeletion,
   inspectVmid,
@@ -8,6 +7,8 @@ import {
   type PresentGuest,
 } from '../../../guests/index.ts';
 import { fingerprintIdentity } from '../../../inventory/lineage/generation.ts';
+/** Identifies, boots and deletes the two guests of a build: the VM that becomes the template, and its test clone. */
+import { toIncompleteName } from '../../../inventory/lineage/incomplete-name.ts';
 import { StepFailure, type FailureReason } from '../../../jobs/index.ts';
 import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { startGuest } from '../../../proxmox/endpoints/guest-tasks.ts';
@@ -78,7 +79,8 @@ function describeConfigChange(job: BuildJob, role: GuestRole, { address, config 
   const { step, plan, state } = job;
   if (address.node !== step.targetNode) return `it was moved to node ${address.node}`;
   const isConfigured = step.phase !== 'IMPORTING' && step.phase !== 'PREPARING';
-  const name = role === 'vm' ? step.name : nameTestClone(job);
+  const ownName = config.name === step.name ? step.name : toIncompleteName(step.name, address.vmid);
+  const name = role === 'vm' ? ownName : nameTestClone(job);
   const changed = findChangedOptions(config, {
     options: isConfigured ? { ...plan.recipe.options, name } : undefined,
     diskStorage: plan.diskStorage,

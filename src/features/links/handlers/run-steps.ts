@@ -1,9 +1,11 @@
 import {
   findLeftoverTransfers,
+  publishLeftoverNames,
   toCloneRemoval,
   type CloneStepSpec,
   type LeftoverTransfer,
 } from '../../../guests/index.ts';
+import { toRegularName } from '../../../inventory/lineage/incomplete-name.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { findChangedColumns } from '../../../inventory/record/columns.ts';
 import { toRowKind } from '../../../inventory/template-rows.ts';
@@ -99,7 +101,9 @@ async function planStepsForLink(
     await updateCopyStates(store, plan);
     await recordComparisons(store, plan);
     const client = getClient(context, link.to);
-    const received = await findLeftoverTransfers({ client, store, observation: target, signal }, names);
+    const targetScan = { client, store, observation: target, signal };
+    await publishLeftoverNames(targetScan);
+    const received = await findLeftoverTransfers(targetScan, names);
     const targetCopies = received.filter(
       ({ marker }) => marker.kind === 'link-copy' && marker.transfer.from === link.from,
     );
@@ -255,7 +259,7 @@ function toConversionSpec(
     // No work remains in the source cluster.
     targetNode: address.node,
     method: 'REMOTE_MIGRATE',
-    name: config.name ?? `VM ${address.vmid}`,
+    name: toRegularName(config.name ?? `VM ${address.vmid}`, address.vmid),
     remote: { clusterId: link.to, node: address.node, vmid: address.vmid },
     recipe: {},
     adoptedIn: 'CONVERTING',

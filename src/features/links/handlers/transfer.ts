@@ -194,7 +194,9 @@ async function cloneForTransfer(
   target: TransferTarget,
 ): Promise<StepRow> {
   const hasMigrated = step.upid === null && (await isMigrationStarted(context, step, target));
-  return hasMigrated ? context.journal.writeStep(step, { phase: 'MIGRATING' }) : clonePhase(context, step);
+  return hasMigrated
+    ? context.journal.writeStep(step, { phase: 'MIGRATING' })
+    : clonePhase(context, step, target.context.client);
 }
 
 async function isMigrationStarted(

@@ -1,5 +1,11 @@
 import { filesize } from 'filesize';
-import { findLeftoverReplicas, toCloneRemoval, toNewStep, toRemoveStepSpec } from '../../../guests/index.ts';
+import {
+  findLeftoverReplicas,
+  publishLeftoverNames,
+  toCloneRemoval,
+  toNewStep,
+  toRemoveStepSpec,
+} from '../../../guests/index.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { signProvenMarkers } from '../../../inventory/proof/verification.ts';
 import {
@@ -177,6 +183,7 @@ async function buildStepSpecs(
   const steps = scan.plan.steps.filter(
     (planned) => !active.some(({ step }) => isSamePlacement(planned, step)),
   );
+  await publishLeftoverNames({ store, client, observation, signal });
   const names = listReplicaNames(observation, policy);
   const clones = await findLeftoverReplicas({ store, client, observation, signal }, names);
   const { adopted, surplus, rest } = assignUntrackedClones(steps, clones);
