@@ -98,7 +98,9 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
   let isStarted = false;
   const followAliases = replicator && createAliasFollower(dependencies, replicator);
   let following: Promise<unknown> = Promise.resolve();
+  let isReconciling = false;
   const reconcile = () => {
+    isReconciling = true;
     families.trigger();
     if (tags) void families.settled().then(tags.trigger);
     if (isStarted) following = following.then(families.settled).then(followAliases);
@@ -118,10 +120,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
       await replicator?.scan();
       await families.settled();
     },
-    reconcileFamilies: async () => {
-      if (isStarted) reconcile();
-      else await tags?.flush();
-    },
+    reconcileFamilies: async () => (isStarted ? reconcile() : tags?.flush()),
     links: jobs?.links,
     builds: jobs?.builds,
     classes: createClassService({ ...dependencies, replicator }),
@@ -147,6 +146,8 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
     },
     stop: async () => {
       stopping.abort();
+      // A command that ran a job leaves the names and tags in Proxmox up to date.
+      if (isReconciling && !isStarted) await families.settled().then(() => tags?.flush());
       await Promise.all([configSync, replicator?.stop()]);
       await Promise.all([families.settled(), following]);
       await tags?.stop();

@@ -1,3 +1,4 @@
+import { readRegularName } from '../inventory/assigned-name.ts';
 import { fingerprintGeneration, fingerprintIdentity, isCopiedDisk } from '../inventory/lineage/generation.ts';
 import { markDescription, registeredToken, unknownGeneration } from '../inventory/lineage/marker.ts';
 import { signMarker } from '../inventory/proof/signature.ts';
@@ -100,7 +101,7 @@ function isRepurposed({ address: { kind, vmid }, config }: PresentGuest, step: O
 
 /** Identifies a guest by generation and name, to distinguish it from a later guest with the same VMID. */
 export function fingerprintGuest({ address, config }: Pick<PresentGuest, 'address' | 'config'>): string {
-  return `${fingerprintGeneration(address.kind, config)} ${config.name ?? ''}`;
+  return `${fingerprintGeneration(address.kind, config)} ${readRegularName(address.vmid, config) ?? ''}`;
 }
 
 /** Compares a guest with a stored result of `fingerprintGuest`. */
@@ -109,7 +110,7 @@ export function hasFingerprint(
   fingerprint = '',
 ): boolean {
   const generation = fingerprintGeneration(address.kind, config, fingerprint.split(' ')[0]);
-  return fingerprint === `${generation} ${config.name ?? ''}`;
+  return fingerprint === `${generation} ${readRegularName(address.vmid, config) ?? ''}`;
 }
 
 /**

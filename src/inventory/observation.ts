@@ -88,6 +88,8 @@ export interface TemplateDetails {
   identity?: string;
   /** The template's full description in Proxmox, including any lineage markers. */
   description: string;
+  /** The name in Proxmox, if Template Hub has replaced the template's regular name. */
+  assignedName?: string;
   /** The lineage marker written for this guest. `proveObservation` removes it unless it is proven. */
   marker?: Marker;
   /** All of the template's drives, including EFI, TPM, cloud-init, CD-ROM and unused drives. */

@@ -1,3 +1,4 @@
+import { readRegularName } from '../../inventory/assigned-name.ts';
 import { fingerprintGeneration } from '../../inventory/lineage/generation.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { readPrivileges } from '../../proxmox/endpoints/access.ts';
@@ -120,7 +121,7 @@ export function checkOriginalIdentity(
   const isSame =
     config.template &&
     marker === undefined &&
-    config.name === name &&
+    readRegularName(address.vmid, config) === name &&
     fingerprintGeneration(address.kind, config, generation) === generation;
   if (isSame) return undefined;
   const message = `Cannot remove guest ${address.vmid}: its VMID no longer belongs to the original template ${name} that was scheduled for removal.`;

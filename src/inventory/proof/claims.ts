@@ -1,5 +1,6 @@
 import type { GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
+import { readRegularName } from '../assigned-name.ts';
 import { fingerprintGeneration, fingerprintIdentity } from '../lineage/generation.ts';
 import { findLegacyReplicas } from '../lineage/legacy.ts';
 import { findMarkers, parseMarker, parseTransitMarker } from '../lineage/marker.ts';
@@ -32,10 +33,10 @@ export function listClaims({ templates, nodes }: ClusterObservation): Claim[] {
 
 /** Reads the lineage claim in the notes of a single guest, which need not be a template. */
 export function readClaim(clusterId: string, { kind, vmid }: GuestAddress, config: GuestConfig): Claim {
-  const { description, name = '', template, options } = config;
+  const { description, template, options } = config;
   return {
     vmid,
-    name,
+    name: readRegularName(vmid, config) ?? '',
     template,
     identity: fingerprintIdentity(options),
     generation: fingerprintGeneration(kind, config),

@@ -6,6 +6,7 @@ import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
+import { keepRegularNames } from '../assigned-name.ts';
 import { followAdoptedOriginals } from '../lineage/adoption.ts';
 import { fingerprintGeneration } from '../lineage/generation.ts';
 import { markDescription } from '../lineage/marker.ts';
@@ -44,11 +45,14 @@ export async function proveObservation(
   return applyEvidence(observation, loaded, pins);
 }
 
-function keepGenerations({ prisma, vault }: Pick<Store, 'prisma' | 'vault'>, scanned: ClusterObservation) {
+async function keepGenerations(
+  { prisma, vault }: Pick<Store, 'prisma' | 'vault'>,
+  scanned: ClusterObservation,
+) {
   const signer = createMarkerSigner(vault);
   return keepRecordedGenerations(
     prisma,
-    scanned,
+    await keepRegularNames(prisma, scanned),
     (marker) => verifyMarker(signer, scanned.clusterId, marker) !== undefined,
   );
 }

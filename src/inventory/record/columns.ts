@@ -8,6 +8,7 @@ import { toRowKind, type TemplateRow } from '../template-rows.ts';
 export type ScannedColumns = Pick<
   TemplateRow,
   | 'name'
+  | 'assignedName'
   | 'clusterIp'
   | 'clusterId'
   | 'node'
@@ -130,6 +131,7 @@ function toDetailColumns(
     ...(details.diskCreatedAt !== undefined && { diskCreatedAt: new Date(details.diskCreatedAt) }),
     machineId: details.machineId ?? null,
     configDigest: digest,
+    assignedName: details.assignedName ?? null,
     diskBytes: BigInt(diskBytes),
     storageNames: storages.join(','),
     onSharedStorage: isShared(storages, node, observation),

@@ -5,6 +5,7 @@ import { getGuestConfig, type GuestConfig } from '../../proxmox/endpoints/guest-
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import { parseHostRequirements } from '../../proxmox/guests/host-requirements.ts';
+import { readRegularName } from '../assigned-name.ts';
 import {
   fingerprintGeneration,
   fingerprintIdentity,
@@ -94,7 +95,7 @@ export async function readGuest(
     fingerprint: fingerprintRow(row),
     readAt,
     // A copy is renamed just after its conversion, and the lagging guest list would keep the old name cached.
-    name: toRegularName(config.name ?? `VM ${row.vmid}`, row.vmid),
+    name: toRegularName(readRegularName(row.vmid, config) ?? `VM ${row.vmid}`, row.vmid),
     tags: config.tags,
     builtAt: readBuildTime(config.options),
     details: config.template ? toTemplateDetails(config, { ...row, readAt }) : undefined,
@@ -114,6 +115,7 @@ export function toTemplateDetails(
     equivalentGenerations: listEquivalentGenerations(kind, config),
     identity: fingerprintIdentity(config.options),
     description: config.description ?? '',
+    assignedName: readRegularName(vmid, config) === config.name ? undefined : config.name,
     marker: parseMarker(config.description, vmid),
     disks: config.disks,
     settings: readSettings(config.options),

@@ -248,7 +248,8 @@ function toObservedTemplate(
 function toOfflineTemplate(row: GuestResource, cache: TemplateCache): ObservedTemplate {
   const { vmid, kind, node, tags, pool, lock } = row;
   const cached = cache.guests.get(vmid);
-  const name = toRegularName(row.name ?? cached?.name ?? `VM ${vmid}`, vmid);
+  const known = cached?.details?.assignedName ? cached.name : (row.name ?? cached?.name);
+  const name = toRegularName(known ?? `VM ${vmid}`, vmid);
   return { vmid, kind, node, name, tags, pool, lock, isRead: false, details: cached?.details };
 }
 

@@ -41,6 +41,7 @@ export function templateRow(overrides: Partial<TemplateRow> = {}): TemplateRow {
     cores: null,
     memoryBytes: null,
     osType: null,
+    assignedName: null,
     createdAt: at,
     updatedAt: at,
     lastVerifiedAt: null,

@@ -1,15 +1,17 @@
 import { channelTagPrefix, normalizeTag } from '../../replication/index.ts';
 import type { StoredFamily } from '../repository.ts';
-import { familyName } from '../spec.ts';
+import { expandAlias, familyName } from '../spec.ts';
 import type { VersionDecision } from './builds.ts';
 import { latestChannel } from './channels.ts';
 import { isSource, type BuildOriginal, type VersionBuilds } from './claims.ts';
 import { createAssigner, type Original } from './membership.ts';
 import { readLostRevocation, type RevocableGuest } from './tags.ts';
 
-/** An original, replica or link copy that has a channel tag or a revocation tag. */
+/** An original, replica or link copy that has an alias, a channel tag or a revocation tag. */
 export interface TaggedTemplate extends Original, Omit<RevocableGuest, 'tags'> {
   readonly id: number;
+  readonly assignedName?: string | null;
+  readonly node?: string | null;
   readonly buildId: string | null;
   readonly sourceClusterId: string | null;
   readonly sourceVmid: number | null;
@@ -50,10 +52,10 @@ export function findRecoveries(
       const assign = createAssigner(families.map(({ spec }) => spec));
       const copies = tagged.filter((item) => own.some((source) => isLinkCopyOf(item, source)));
       const ownBuilds = new Set([...builds.accepted, ...copies.flatMap(({ buildId }) => buildId ?? [])]);
-      const rivals = tagged.filter(
-        (item) => !ownBuilds.has(item.buildId ?? '') && listChannels(item).includes(channel),
-      );
-      return rivals.every((rival) => assign(rival)?.family !== family.name);
+      const isRival = (item: TaggedTemplate) =>
+        listAliasChannels(family, item).includes(channel) ||
+        (listChannels(item).includes(channel) && assign(item)?.family === family.name);
+      return !tagged.some((item) => !ownBuilds.has(item.buildId ?? '') && isRival(item));
     });
     return revokedFrom || channels.length > 0 ? { family, version, builds, revokedFrom, channels } : [];
   });
@@ -70,24 +72,32 @@ function isLinkCopyOf(copy: TaggedTemplate, { clusterId, vmid, ctime }: TaggedTe
 }
 
 /**
- * Lists the unknown channels in the tags of a version's originals. A tag counts only when the database first
+ * Lists the unknown channels in a version's aliases and its originals' tags. They count only when the database first
  * discovers the family or the cluster. Otherwise, anyone who can create a template could create a channel.
  */
 function listLostChannels(
-  { spec, channels, versions }: StoredFamily,
+  family: StoredFamily,
   { members }: Decision,
   tagged: readonly TaggedTemplate[],
 ): string[] {
-  if (spec.channels !== 'tags') return [];
+  const { spec, channels, versions } = family;
   const joining = members
     .map(({ original }) => original)
     .filter((item) => isSource(item) && item.versionId === null);
   const known = new Set([latestChannel, ...channels.map(({ name }) => normalizeTag(name))]);
   const names = tagged
     .filter(({ isFromFirstScan }) => isFromFirstScan || versions.length === 0)
-    .filter(({ id }) => joining.some((original) => original.id === id))
-    .flatMap(listChannels);
+    .flatMap((item) => [
+      ...(spec.channels === 'tags' && joining.some(({ id }) => id === item.id) ? listChannels(item) : []),
+      ...(joining.length > 0 ? listAliasChannels(family, item) : []),
+    ]);
   return [...new Set(names).difference(known)].filter((name) => familyName.safeParse(name).success);
+}
+
+function listAliasChannels({ spec }: StoredFamily, { assignedName, node }: TaggedTemplate): string[] {
+  return Object.entries(spec.aliases).flatMap(([channel, alias]) =>
+    expandAlias(alias, node ?? '') === assignedName ? channel : [],
+  );
 }
 
 function listChannels({ tags }: TaggedTemplate): string[] {

@@ -60,6 +60,17 @@ export function computeDesiredTags(
   };
 }
 
+/** Removes the inherited and policy tags from the desired tags of a copy that must not be cloned. */
+export function withdrawTags(
+  { originalTags = [], channels }: TaggedGuest,
+  { facts, wanted }: ReturnType<typeof computeDesiredTags>,
+): ReturnType<typeof computeDesiredTags> {
+  return {
+    facts: { ...facts, wanted: channels.wanted, own: [...facts.own, ...facts.wanted, ...originalTags] },
+    wanted: { ...wanted, byPolicy: wanted.byPolicy && [] },
+  };
+}
+
 function intersect(tags: readonly string[], others: readonly string[]): string[] {
   const otherTags = toSet(others);
   return tags.filter((tag) => otherTags.has(normalizeTag(tag)));

@@ -2,10 +2,12 @@ import type { AppliedTags, Template } from '../../../../prisma/generated/sqlite/
 import { finalPhases } from '../../../jobs/index.ts';
 import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../../store/database.ts';
-import { normalizeTag, type ReplicaTags } from '../../replication/index.ts';
+import { formatReplicaName, normalizeTag, type ReplicaTags } from '../../replication/index.ts';
+import { computeNames, toShown, type DesiredName, type NamedGuest } from '../plan/names.ts';
 import {
   computeDesiredTags,
   computeRevocationTags,
+  withdrawTags,
   isRevocationTag,
   isSameTags,
   mergeTags,
@@ -20,7 +22,8 @@ import {
 export interface TaggedCluster {
   readonly clusterId: string;
   readonly policy: ReplicaTags | undefined;
-  /** Returns the tags of a version's family, if the family has channel tags or revocations. */
+  readonly namePattern: string | undefined;
+  /** Returns the tags of a version's family, if the family has channel tags, aliases or revocations. */
   readonly findFamily: (versionId: number) => FamilyTags | undefined;
 }
 
@@ -28,7 +31,8 @@ export interface GuestTagPlan {
   readonly guest: GuestTagState;
   readonly facts: Omit<TagFacts, 'current'>;
   readonly wanted: DesiredTags;
-  /** The desired tag count minus the tag count in the last scan. Undefined if the tags are in sync. */
+  readonly name: DesiredName;
+  /** The desired tag count minus the tag count in the last scan. Undefined if the name and tags are in sync. */
   readonly tagCountChange: number | undefined;
 }
 
@@ -44,11 +48,16 @@ export interface TagDrift {
   readonly gone: readonly number[];
   /** Templates whose tags are correct in Proxmox but out of date in the database. */
   readonly unrecorded: readonly GuestTagPlan[];
-  /** Templates whose tags must be updated. Templates that gain tags are listed first. */
+  /** Templates whose name or tags must be updated. Revoked ones come first, then those that gain tags. */
   readonly drifted: readonly DriftedGuest[];
+  /** VMIDs of the templates that Template Hub may rename. */
+  readonly managed: ReadonlySet<number>;
 }
 
-type TagTables = Pick<Database, 'template' | 'appliedTags' | 'replicationStep' | 'node'>;
+type TagTables = Pick<
+  Database,
+  'template' | 'appliedTags' | 'replicationStep' | 'replicationRun' | 'imageBuild' | 'node'
+>;
 
 /**
  * Returns the pending tag updates of a cluster, or undefined if there are none. `now` is in epoch
@@ -56,23 +65,68 @@ type TagTables = Pick<Database, 'template' | 'appliedTags' | 'replicationStep' |
  */
 export async function findTagDrift(
   database: TagTables,
-  { clusterId, policy, findFamily }: TaggedCluster,
+  { clusterId, policy, namePattern, findFamily }: TaggedCluster,
   now: number,
 ): Promise<TagDrift | undefined> {
   const { gone, guests } = await readTagState(database, clusterId, findFamily);
-  const desired = guests.map((guest) => planGuestTags(guest, policy));
+  const builds = await database.imageBuild.findMany({ where: { clusterId }, select: { buildId: true } });
+  const built = new Set(builds.flatMap(({ buildId }) => buildId ?? []));
+  const runs = await database.replicationRun.count({
+    where: { clusterId, kind: 'REPLICATION', status: 'RUNNING' },
+  });
+  const named = guests.map((guest) => toNamedGuest(guest, namePattern, built));
+  const names = computeNames(named, runs > 0);
+  const managed = new Set(named.filter(({ creator }) => creator !== 'other').map(({ vmid }) => vmid));
+  const foreign = new Set(named.filter(({ vmid }) => !managed.has(vmid)).map(({ name }) => name));
+  const desired = guests.flatMap((guest) => {
+    const name = names.get(guest.row.vmid);
+    return name ? planGuestTags(guest, policy, name, foreign) : [];
+  });
   const unrecorded = desired.filter((plan) => plan.tagCountChange === undefined && !isRecorded(plan));
   const others = desired.filter(({ tagCountChange }) => tagCountChange !== undefined);
   const drifted = others.length > 0 ? await selectActionable(database, clusterId, { others, now }) : [];
-  return gone.length + unrecorded.length + drifted.length > 0 ? { gone, unrecorded, drifted } : undefined;
+  return gone.length + unrecorded.length + drifted.length > 0
+    ? { gone, unrecorded, drifted, managed }
+    : undefined;
 }
 
-function planGuestTags(guest: GuestTagState, policy: ReplicaTags | undefined): GuestTagPlan {
-  const { tags } = guest;
-  const { facts, wanted } = computeDesiredTags(guest, policy);
+/** @param built - The build IDs of the cloud images that Template Hub built in the cluster. */
+function toNamedGuest(
+  { row, original, note, release }: GuestTagState,
+  namePattern: string | undefined,
+  built: ReadonlySet<string>,
+): NamedGuest {
+  const isClass = row.isClassTemplate || row.classId !== null;
+  const isOwn = row.isReplica || row.sourceClusterId !== null || built.has(row.buildId ?? '');
+  const isLegacy = row.isReplica && row.sourceGeneration === null;
+  const source = original && isCopyOf(row, original) && row.state === 'PRESENT' ? original : undefined;
+  const isMember = source !== undefined || row.versionId !== null;
+  const ownCreator = isLegacy ? 'legacy' : 'hub';
+  return {
+    ...row,
+    creator: isOwn && !isClass ? ownCreator : 'other',
+    policyName: source && namePattern && formatReplicaName(namePattern, { ...source, node: row.node }),
+    isRevoked: release?.isRevoked === true && row.buildId === original?.buildId,
+    aliases: (isMember ? release?.aliases : undefined) ?? [],
+    isRecorded: note !== undefined,
+  };
+}
+
+/** @param foreign - The names of unmanaged templates. A clash with an alias counts as drift, so that it is reported. */
+function planGuestTags(
+  guest: GuestTagState,
+  policy: ReplicaTags | undefined,
+  name: DesiredName,
+  foreign: ReadonlySet<string>,
+): GuestTagPlan {
+  const { tags, row } = guest;
+  const desired = computeDesiredTags(guest, policy);
+  const { facts, wanted } = name.role === 'withdrawn' ? withdrawTags(guest, desired) : desired;
+  const isContested = name.role === 'alias' && foreign.has(toShown(name));
+  const isNamed = name.regular === row.name && name.assigned === row.assignedName && !isContested;
   const next = mergeTags({ ...facts, current: tags });
-  const tagCountChange = isSameTags(next, tags) ? undefined : next.length - tags.length;
-  return { guest, facts, wanted, tagCountChange };
+  const tagCountChange = isNamed && isSameTags(next, tags) ? undefined : next.length - tags.length;
+  return { guest, facts, wanted, name, tagCountChange };
 }
 
 /** Selects the templates to update now, skipping those that are busy or waiting for a retry. */
@@ -84,10 +138,11 @@ async function selectActionable(
   const busy = await findBusyVmids(database, clusterId);
   const nodes = await database.node.findMany({ where: { clusterId, state: 'ONLINE' } });
   const online = new Set(nodes.map(({ name }) => name));
+  const rank = ({ guest }: GuestTagPlan) => Number(guest.release?.isRevoked === true);
   return others
     .map((plan) => ({ ...plan, isReachable: online.has(plan.guest.row.node) }))
     .filter((plan) => !busy.has(plan.guest.row.vmid) && !isWaiting(plan, now))
-    .sort((a, b) => (b.tagCountChange ?? 0) - (a.tagCountChange ?? 0));
+    .sort((a, b) => rank(b) - rank(a) || (b.tagCountChange ?? 0) - (a.tagCountChange ?? 0));
 }
 
 /** Returns whether a failed tag update must wait for its node to come online or for its retry time. */
@@ -97,9 +152,10 @@ function isWaiting({ guest: { note }, isReachable }: DriftedGuest, now: number):
 }
 
 /** Returns whether the database records the desired tags as applied without an error. */
-function isRecorded({ guest: { last, note }, wanted }: GuestTagPlan): boolean {
+function isRecorded({ guest: { last, note }, wanted, name }: GuestTagPlan): boolean {
   const { byPolicy, channels } = last ?? { byPolicy: null, channels: [] };
   return (
+    (name.role !== 'alias' || note !== undefined) &&
     (byPolicy === null) === (wanted.byPolicy === null) &&
     isSameTags(byPolicy ?? [], wanted.byPolicy ?? []) &&
     isSameTags(channels, wanted.channels) &&
@@ -128,12 +184,16 @@ export interface FamilyTags extends ChannelTags {
   readonly family: string;
   /** The revocation state of the version that was looked up. */
   readonly version?: RevocationTimes;
+  readonly isRevoked?: boolean;
+  /** The aliases of the channels that point to that version. */
+  readonly aliases?: readonly string[];
 }
 
 const columns = {
   id: true,
   vmid: true,
   name: true,
+  assignedName: true,
   node: true,
   kind: true,
   state: true,
@@ -145,7 +205,10 @@ const columns = {
   tags: true,
   isReplica: true,
   isClassTemplate: true,
+  classId: true,
   sourceVmid: true,
+  sourceClusterId: true,
+  sourceGeneration: true,
   versionId: true,
 } as const;
 type Row = Pick<Template, keyof typeof columns>;
@@ -154,8 +217,9 @@ export interface GuestTagState extends TaggedGuest {
   readonly row: Row & { readonly node: string; readonly generation: string };
   /** The database record of the tags last applied to this template, if any. */
   readonly note: AppliedTags | undefined;
-  /** The template's family, if that family has channel tags or revocations. */
-  readonly family: string | undefined;
+  readonly original: Row | undefined;
+  /** The template's family, if that family has channel tags, aliases or revocations. */
+  readonly release: FamilyTags | undefined;
 }
 
 /**
@@ -195,7 +259,8 @@ export async function readTagState(
       {
         row: { ...row, node, generation },
         note,
-        family: family?.family,
+        original,
+        release: family,
         tags: splitNames(row.tags),
         last: note && {
           byPolicy: note.wanted === null ? null : splitNames(note.wanted),

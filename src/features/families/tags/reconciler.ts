@@ -2,11 +2,12 @@ import { createWakeSignal } from '../../../lib/concurrency.ts';
 import type { Store } from '../../../store/store.ts';
 import type { Replicator } from '../../replication/index.ts';
 import { computeChannelTags } from '../plan/tags.ts';
+import { isRevoked } from '../plan/versions.ts';
 import { readFamilies } from '../repository.ts';
 import { findTagDrift, type FamilyTags, type TaggedCluster } from './drift.ts';
 import { syncClusterTags, type TagSyncContext } from './sync.ts';
 
-/** Keeps the Proxmox tags of templates in sync with policies and family channels. */
+/** Keeps the Proxmox names and tags of templates in sync with policies and family channels. */
 export interface TagReconciler {
   /** Requests a reconciliation. If one is already running, another starts when it finishes. */
   trigger(): void;
@@ -119,9 +120,7 @@ async function reconcileCluster(options: ReconcileContext, cluster: TaggedCluste
   );
 }
 
-/**
- * Returns the clusters to reconcile, skipping paused clusters and those without tag settings or tag records.
- */
+/** Returns the clusters to reconcile, which are those that are not paused. */
 async function readClusters(
   options: ReconcileContext,
   clusterIds: readonly string[],
@@ -129,32 +128,32 @@ async function readClusters(
   const { store, replicator } = options;
   const findFamily = await readChannelTags(options);
   const policies = await replicator.readPolicies(clusterIds);
-  const recorded = await store.prisma.appliedTags.groupBy({ by: ['clusterId'] });
   const paused = await store.prisma.cluster.findMany({ where: { paused: true }, select: { id: true } });
   return clusterIds.flatMap((clusterId): TaggedCluster[] => {
-    const { paused: isPaused = false, tags: policy } = policies.get(clusterId)?.policy ?? {};
-    const isManaged = findFamily ?? policy ?? recorded.find((candidate) => candidate.clusterId === clusterId);
-    if (isPaused || paused.some(({ id }) => id === clusterId) || !isManaged) return [];
-    return [{ clusterId, policy, findFamily: findFamily ?? (() => undefined) }];
+    const { paused: isPaused = false, tags: policy, namePattern } = policies.get(clusterId)?.policy ?? {};
+    if (isPaused || paused.some(({ id }) => id === clusterId)) return [];
+    return [{ clusterId, policy, namePattern, findFamily }];
   });
 }
 
-/** Returns a function that finds a version's tags, or undefined if there are no channel tags or revocations. */
+/** Returns a function that finds a version's tags and aliases. */
 async function readChannelTags({
   store,
   clock,
-}: ReconcileContext): Promise<((versionId: number) => FamilyTags | undefined) | undefined> {
+}: ReconcileContext): Promise<(versionId: number) => FamilyTags | undefined> {
   // Few families need tags. Filtering first avoids loading every version after each scan.
   const likely = await store.prisma.family.findMany({
     where: {
       OR: [
         { spec: { contains: '"channels":"tags"' } },
+        { spec: { contains: '"aliases":{"' } },
+        { spec: { contains: '"source":{' } },
         { versions: { some: { OR: [{ revokedFrom: { not: null } }, { unrevokedAt: { not: null } }] } } },
       ],
     },
     select: { name: true },
   });
-  if (likely.length === 0) return undefined;
+  if (likely.length === 0) return () => undefined;
   const families = await readFamilies(
     store.prisma,
     likely.map(({ name }) => name),
@@ -163,7 +162,17 @@ async function readChannelTags({
     families.flatMap((family) => {
       const channels = family.spec.channels === 'tags' ? family.channels : [];
       const tags = { family: family.name, ...computeChannelTags({ ...family, channels }, clock.now()) };
-      return family.versions.map((version) => [version.id, { ...tags, version }] as const);
+      return family.versions.map((version) => {
+        const aliases = Object.entries(family.spec.aliases)
+          .filter(([channel]) =>
+            family.channels.some(({ name, versionId }) => name === channel && versionId === version.id),
+          )
+          .map(([, alias]) => alias);
+        return [
+          version.id,
+          { ...tags, version, aliases, isRevoked: isRevoked(version, clock.now()) },
+        ] as const;
+      });
     }),
   );
   return (versionId) => tagsByVersion.get(versionId);

@@ -4,13 +4,16 @@ import { channelTagPrefix, revocationTagPrefix } from '../../replication/index.t
 import type { Recovery, TaggedTemplate } from '../plan/recovery.ts';
 import { readLostRevocation } from '../plan/tags.ts';
 
-/** Reads the templates that may have channel or revocation tags. Omits templates of doubtful origin. */
+/** Reads the templates that may have an alias, channel tags or revocation tags. Omits templates of doubtful origin. */
 export async function readTaggedTemplates({
   template,
 }: Pick<Database, 'template'>): Promise<TaggedTemplate[]> {
   const rows = await template.findMany({
     where: {
-      OR: [channelTagPrefix, revocationTagPrefix].map((prefix) => ({ tags: { contains: prefix } })),
+      OR: [
+        ...[channelTagPrefix, revocationTagPrefix].map((prefix) => ({ tags: { contains: prefix } })),
+        { assignedName: { not: null } },
+      ],
       isClassTemplate: false,
       state: { not: 'MISSING' },
       integrity: { notIn: ['UNVERIFIED', 'UNTRUSTED'] },
@@ -20,6 +23,8 @@ export async function readTaggedTemplates({
       id: true,
       vmid: true,
       name: true,
+      assignedName: true,
+      node: true,
       tags: true,
       pool: true,
       clusterId: true,

@@ -1,22 +1,25 @@
 import type { AppliedTags } from '../../../../prisma/generated/sqlite/client.ts';
 import { findGuestConfig } from '../../../guests/index.ts';
+import { readRegularName, writeNameNote } from '../../../inventory/assigned-name.ts';
 import { fingerprintGeneration } from '../../../inventory/lineage/generation.ts';
 import { fromRowKind } from '../../../inventory/template-rows.ts';
 import { computeBackoff } from '../../../lib/backoff.ts';
 import type { Clock, Random } from '../../../lib/clock.ts';
 import { describeError } from '../../../lib/hub-error.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
-import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
+import { listClusterResources, type ClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
+import { updateGuestConfig, type GuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError, type ProxmoxErrorCode } from '../../../proxmox/errors.ts';
 import type { GuestAddress } from '../../../proxmox/guests/address.ts';
 import type { Database } from '../../../store/database.ts';
 import type { Store } from '../../../store/store.ts';
-import { isSameTags, mergeTags, type DesiredTags, type TagFacts } from '../plan/tags.ts';
+import { toShown, type DesiredName } from '../plan/names.ts';
+import { isSameTags, mergeTags } from '../plan/tags.ts';
 import type { DriftedGuest, GuestTagPlan, GuestTagState, TagDrift } from './drift.ts';
 
 /**
- * Updates the tags of a cluster's templates sequentially. Additions come first, so that a channel's tag is
- * always on some template. A failure on one template does not stop the others.
+ * Updates the names and tags of a cluster's templates sequentially. Additions come first, so that a channel's tag
+ * is always on some template. A failure on one template does not stop the others.
  *
  * @param findWork - Computes the current drift.
  */
@@ -26,16 +29,35 @@ export async function syncClusterTags(
 ): Promise<void> {
   const { store, client, signal } = context;
   const { clusterId } = client;
-  const { gone, unrecorded, drifted } = (await findWork()) ?? { gone: [], unrecorded: [], drifted: [] };
-  if (gone.length > 0) await store.transaction((database) => deleteTagRecords({ database, clusterId }, gone));
-  for (const { guest, wanted } of unrecorded)
-    await store.transaction((database) => recordAppliedTags({ database, clusterId }, guest, wanted));
-  for (const plan of drifted) {
-    signal.throwIfAborted();
-    const { vmid } = plan.guest.row;
-    const replan = async () => (await findWork())?.drifted.find(({ guest }) => guest.row.vmid === vmid);
-    if (!(await syncGuestTags(context, plan, replan))) return;
+  const attempted = new Set<string>();
+  const toKey = ({ guest, name }: GuestTagPlan) => `${guest.row.vmid} ${toShown(name)}`;
+  // A template gives up its name only after its successor has it, which takes another pass.
+  for (let work = await findWork(); work; work = await findWork()) {
+    const { gone, unrecorded, managed } = work;
+    if (gone.length > 0)
+      await store.transaction((database) => deleteTagRecords({ database, clusterId }, gone));
+    for (const plan of unrecorded)
+      await store.transaction((database) => recordAppliedTags({ database, clusterId }, plan));
+    const drifted = work.drifted.filter((plan) => !attempted.has(toKey(plan)));
+    if (drifted.length === 0) return;
+    let listing: Promise<ClusterResources> | undefined;
+    const findRival = async (alias: string) => {
+      const { guests } = await (listing ??= listClusterResources(client, { type: 'vm', signal }));
+      return guests.find(({ vmid, name }) => name === alias && !managed.has(vmid))?.vmid;
+    };
+    for (const plan of drifted) {
+      signal.throwIfAborted();
+      attempted.add(toKey(plan));
+      const { vmid } = plan.guest.row;
+      const replan = async () => (await findWork())?.drifted.find(({ guest }) => guest.row.vmid === vmid);
+      if (!(await syncGuestTags({ ...context, findRival }, plan, replan))) return;
+    }
   }
+}
+
+interface PassContext extends TagSyncContext {
+  /** Returns the VMID of a guest that has the alias and is not managed by Template Hub. */
+  readonly findRival: (alias: string) => Promise<number | undefined>;
 }
 
 /** Dependencies for updating tags. Valid only while this server holds the cluster's tag lease. */
@@ -70,7 +92,7 @@ const backOff = { firstMs: 60_000, maxMs: 3_600_000 };
  * @returns False after a cluster-wide error, which would make the remaining updates fail too.
  */
 async function syncGuestTags(
-  context: TagSyncContext,
+  context: PassContext,
   { isReachable, ...drifted }: DriftedGuest,
   replan: () => Promise<GuestTagPlan | undefined>,
 ): Promise<boolean> {
@@ -97,21 +119,36 @@ async function syncGuestTags(
   return true;
 }
 
-async function applyTags(
-  { store, client, logger, signal }: TagSyncContext,
-  { guest, facts, wanted }: GuestTagPlan,
-): Promise<void> {
+/** Updates a template. If it cannot be renamed, its tags are still updated, because they record revocations. */
+async function applyTags(context: PassContext, plan: GuestTagPlan): Promise<void> {
+  const { store, client, logger, signal } = context;
   const { clusterId } = client;
-  const { id, vmid } = guest.row;
+  const { guest, name } = plan;
+  const { id, vmid, kind } = guest.row;
+  const rival = name.role === 'alias' ? await context.findRival(toShown(name)) : undefined;
+  let refusal =
+    rival === undefined
+      ? undefined
+      : {
+          code: 'ALIAS_TAKEN',
+          message: `guest ${rival}, which Template Hub does not manage, has the name ${toShown(name)}. Rename that guest or change the alias`,
+        };
   await store.transaction((database) => recordIntent({ database, clusterId }, guest));
-  const tags = await writeTags(client, guest, facts, signal);
-  if (tags === undefined) return;
-  await store.transaction(async (database) => {
-    await recordAppliedTags({ database, clusterId }, guest, wanted);
-    // Use the same format as a scan.
-    await database.template.updateMany({ where: { id }, data: { tags: tags.toSorted().join(';') } });
+  const data = await writeTags(client, plan, !refusal, signal).catch((error: unknown) => {
+    if (kind !== 'LXC' || !isProxmoxError(error, 'FORBIDDEN')) throw error;
+    refusal = {
+      code: error.code,
+      message: `renaming a container to ${toShown(name)} requires VM.Config.Network`,
+    };
+    return writeTags(client, plan, false, signal);
   });
-  logger.info({ clusterId, vmid, before: guest.tags, tags }, 'Updated template tags');
+  if (data === undefined) return;
+  const note = await store.transaction(async (database) => {
+    await database.template.updateMany({ where: { id }, data });
+    return recordAppliedTags({ database, clusterId }, plan);
+  });
+  if (refusal) await reportFailure(context, { ...guest, note }, { ...refusal, retryAt: null });
+  else logger.info({ clusterId, vmid, before: guest.tags, ...data }, 'Updated template name and tags');
 }
 
 async function reportFailure(
@@ -120,34 +157,62 @@ async function reportFailure(
   { code, message: cause, retryAt }: TagFailure,
 ): Promise<void> {
   const { vmid, name } = guest.row;
-  const message = `Failed to update the tags of ${name} (${vmid} in ${clusterId}); the update will be retried: ${cause}`;
+  const message = `Failed to update the name or tags of ${name} (${vmid} in ${clusterId}); the update will be retried: ${cause}`;
   logger.warn({ clusterId, vmid, code }, message);
   const failures = (guest.note?.failures ?? 0) + 1;
-  const failure = { failures, errorCode: code, errorMessage: message, retryAt, family: guest.family ?? null };
+  const failure = {
+    failures,
+    errorCode: code,
+    errorMessage: message,
+    retryAt,
+    family: guest.release?.family ?? null,
+  };
   await store.transaction((database) => upsertTagRecord({ database, clusterId }, guest, failure));
 }
 
 /**
- * Merges the desired tags with the template's current tags and writes the result to Proxmox.
+ * Merges the desired tags with the template's current tags and writes them and the name in one request.
  *
- * @returns The resulting tags, or undefined if the template is gone or another guest has its VMID.
+ * @returns The resulting columns, or undefined if the template is gone or another guest has its VMID.
  * @throws {ProxmoxError} `DIGEST_MISMATCH` if the configuration was modified concurrently.
  */
 async function writeTags(
   client: ProxmoxClient,
-  { row: { vmid, node, kind, generation } }: GuestTagState,
-  facts: Omit<TagFacts, 'current'>,
+  { guest: { row }, facts, name }: GuestTagPlan,
+  mayRename: boolean,
   signal: AbortSignal,
-): Promise<readonly string[] | undefined> {
+): Promise<{ tags: string; name?: string; assignedName?: string | null } | undefined> {
+  const { vmid, node, kind, generation } = row;
   const guest: GuestAddress = { vmid, node, kind: fromRowKind(kind) };
   const config = await findGuestConfig(client, guest, signal);
   if (!config?.template || fingerprintGeneration(guest.kind, config, generation) !== generation)
     return undefined;
   const tags = mergeTags({ ...facts, current: config.tags });
-  if (isSameTags(tags, config.tags)) return tags;
-  const change = tags.length > 0 ? { set: { tags: tags.join(';') } } : { remove: ['tags'] };
-  await updateGuestConfig(client, guest, { ...change, digest: config.digest, signal });
-  return tags;
+  const isRenamed = mayRename && (name.regular !== row.name || name.assigned !== row.assignedName);
+  const changes = Object.entries({
+    ...(!isSameTags(tags, config.tags) && { tags: tags.join(';') }),
+    ...(isRenamed && computeRename(guest, config, name)),
+  });
+  const set = Object.fromEntries(changes.filter(([, value]) => value !== ''));
+  const remove = changes.filter(([, value]) => value === '').map(([key]) => key);
+  if (changes.length > 0)
+    await updateGuestConfig(client, guest, { set, remove, digest: config.digest, signal });
+  // Use the same format as a scan.
+  return {
+    tags: tags.toSorted().join(';'),
+    ...(isRenamed && { name: name.regular, assignedName: name.assigned }),
+  };
+}
+
+/** Returns the options that give a guest the desired name. They keep the regular name in the notes. */
+function computeRename(
+  { vmid, kind }: GuestAddress,
+  config: GuestConfig,
+  name: DesiredName,
+): Record<string, string> {
+  if (config.name === toShown(name) && readRegularName(vmid, config) === name.regular) return {};
+  const description = writeNameNote(config.description ?? '', { vmid, ...name });
+  return { [kind === 'lxc' ? 'hostname' : 'name']: toShown(name), description };
 }
 
 export interface TagFailure {
@@ -179,30 +244,29 @@ async function recordIntent(context: RecordContext, guest: GuestTagState): Promi
     await upsertTagRecord(context, guest, { channels: channels.join(';') });
 }
 
-/** Records the desired tags after a successful sync, or deletes the record if no tags are managed. */
+/** Records the desired tags after a successful sync, or deletes the record if no tag or alias is managed. */
 async function recordAppliedTags(
   context: RecordContext,
-  guest: GuestTagState,
-  { byPolicy, channels }: DesiredTags,
-): Promise<void> {
+  { guest, name, wanted: { byPolicy, channels } }: GuestTagPlan,
+): Promise<AppliedTags | undefined> {
   const { database, clusterId } = context;
   const { vmid } = guest.row;
-  if (byPolicy === null && channels.length === 0)
-    await database.appliedTags.deleteMany({ where: { clusterId, vmid } });
-  else {
-    const wanted = byPolicy?.join(';') ?? null;
-    await upsertTagRecord(context, guest, { wanted, channels: channels.join(';'), ...noFailure });
-  }
+  const hasAlias = name.role === 'alias' || (name.role === 'kept' && guest.note !== undefined);
+  const wanted = byPolicy?.join(';') ?? null;
+  if (wanted !== null || channels.length > 0 || hasAlias)
+    return upsertTagRecord(context, guest, { wanted, channels: channels.join(';'), ...noFailure });
+  await database.appliedTags.deleteMany({ where: { clusterId, vmid } });
+  return undefined;
 }
 
-async function upsertTagRecord(
+function upsertTagRecord(
   { database, clusterId }: RecordContext,
   { row: { vmid, generation }, note }: GuestTagState,
   change: Partial<AppliedTags>,
-): Promise<void> {
+): Promise<AppliedTags> {
   // Discard any values recorded for a previous guest with this VMID.
   const fresh = { wanted: null, channels: '', ...noFailure };
-  await database.appliedTags.upsert({
+  return database.appliedTags.upsert({
     where: { clusterId_vmid: { clusterId, vmid } },
     create: { clusterId, vmid, generation, ...change },
     update: { generation, ...(note ? {} : fresh), ...change },

@@ -5,6 +5,7 @@ import {
   type CloneStepSpec,
   type LeftoverTransfer,
 } from '../../../guests/index.ts';
+import { readRegularName } from '../../../inventory/assigned-name.ts';
 import { toRegularName } from '../../../inventory/lineage/incomplete-name.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { findChangedColumns } from '../../../inventory/record/columns.ts';
@@ -259,7 +260,7 @@ function toConversionSpec(
     // No work remains in the source cluster.
     targetNode: address.node,
     method: 'REMOTE_MIGRATE',
-    name: toRegularName(config.name ?? `VM ${address.vmid}`, address.vmid),
+    name: toRegularName(readRegularName(address.vmid, config) ?? `VM ${address.vmid}`, address.vmid),
     remote: { clusterId: link.to, node: address.node, vmid: address.vmid },
     recipe: {},
     adoptedIn: 'CONVERTING',

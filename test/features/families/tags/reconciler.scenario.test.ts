@@ -119,6 +119,45 @@ const readTagErrors = () =>
     orderBy: { vmid: 'asc' },
   });
 
+it('moves an alias without changing the versioned names', { timeout: 90_000 }, async () => {
+  const listGuests = () => environment.simulator.snapshot().clusters[0]?.guests ?? [];
+  const readRows = () =>
+    environment.store.prisma.template.findMany({
+      select: { vmid: true, name: true, sourceVmid: true, versionId: true, state: true, integrity: true },
+      orderBy: { vmid: 'asc' },
+    });
+  await service.save({ family: { ...family, channels: undefined, aliases: { stable: 'linux' } } });
+  const before = await readRows();
+  const listSources = (name: RegExp) =>
+    listGuests()
+      .filter(({ config }) => name.test(config?.['name'] ?? ''))
+      .map(({ vmid }) => before.find((row) => row.vmid === vmid)?.sourceVmid);
+  await promote('9000');
+  await reconcile();
+  expect(listSources(/^linux$/)).toEqual([9000, 9000]);
+
+  await promote('9001');
+  await reconcile();
+  expect(listSources(/^linux$/)).toEqual([9001, 9001]);
+  await sleep(20_000);
+  changes = [];
+  await reconcile();
+  expect(changes).toEqual([]);
+  expect(await readRows()).toEqual(before);
+
+  await service.revoke({ family: 'template', version: '9001', reason: 'a key', actor: 'anna' });
+  await reconcile();
+  expect(listSources(/^linux$/)).toEqual([]);
+  expect(listSources(/^template-9001-replica-revoked-\d+$/)).toEqual([9001, 9001]);
+
+  await configure(9001, { name: 'linux' });
+  await sleep(20_000);
+  await service.rollback({ family: 'template', channel: 'stable', actor: 'anna' });
+  await reconcile();
+  expect(listSources(/^linux$/)).toEqual([null]);
+  expect((await readTagErrors()).map(({ errorCode }) => errorCode)).toEqual(['ALIAS_TAKEN', 'ALIAS_TAKEN']);
+});
+
 describe('the channel tag reconciler', { timeout: 90_000 }, () => {
   beforeEach(async () => {
     await service.save({ family });
@@ -194,7 +233,7 @@ describe('the channel tag reconciler', { timeout: 90_000 }, () => {
     const [failure] = await readTagErrors();
     expect(failure).toMatchObject({ vmid: 9000, errorCode: 'LOCKED', failures: 1, family: 'template' });
     expect(failure?.errorMessage).toMatch(
-      /^Failed to update the tags of template-9000 \(9000 in lab\); the update will be retried.*locked/,
+      /^Failed to update the name or tags of template-9000 \(9000 in lab\); the update will be retried.*locked/,
     );
 
     const tries = () => changes.filter((vmid) => vmid === '9000').length;

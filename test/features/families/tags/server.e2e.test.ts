@@ -129,7 +129,9 @@ test('a failed tag update appears in the family warnings', { timeout: 60_000 }, 
   const warnings = () => query('{ family(name: "template") { warnings } }');
   await expect.poll(warnings, { timeout: 20_000 }).toEqual({
     data: {
-      family: { warnings: [expect.stringMatching(/^Failed to update the tags of template-9000 .*locked/)] },
+      family: {
+        warnings: [expect.stringMatching(/^Failed to update the name or tags of template-9000 .*locked/)],
+      },
     },
   });
 });

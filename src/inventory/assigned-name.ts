@@ -1,0 +1,47 @@
+/**
+ * While a template has an alias or is withdrawn, its notes keep its regular name, which is the name that Template
+ * Hub works with. The note names the VMID and the assigned name, so it applies neither to a clone nor after a manual
+ * rename.
+ */
+import type { Database } from '../store/database.ts';
+import type { ClusterObservation } from './observation.ts';
+
+const nameLine = /\n*^template-hub-name: vmid=(\d+) regular=(\S+) assigned=(\S+)$/m;
+
+/** Returns the name that a guest has when Template Hub assigns it no other. */
+export function readRegularName(
+  vmid: number,
+  { name, description = '' }: { name?: string; description?: string },
+): string | undefined {
+  const [, owner, regular, assigned] = nameLine.exec(description) ?? [];
+  return Number(owner) === vmid && assigned === name ? regular : name;
+}
+
+/** Records the regular name in a guest's notes, or removes the record if no other name is assigned. */
+export function writeNameNote(
+  description: string,
+  { vmid, regular, assigned }: { vmid: number; regular: string; assigned: string | null },
+): string {
+  const line =
+    assigned === null ? '' : `template-hub-name: vmid=${vmid} regular=${regular} assigned=${assigned}`;
+  return `${description.replace(nameLine, '').trimEnd()}\n\n${line}`.trim();
+}
+
+/** Restores the regular names of the templates whose notes a scan could not read, such as those on offline nodes. */
+export async function keepRegularNames(
+  database: Pick<Database, 'template'>,
+  observation: ClusterObservation,
+): Promise<ClusterObservation> {
+  if (observation.templates.every(({ isRead }) => isRead)) return observation;
+  const rows = await database.template.findMany({
+    where: { clusterId: observation.clusterId, assignedName: { not: null }, state: { not: 'MISSING' } },
+    select: { vmid: true, name: true, assignedName: true },
+  });
+  const names = new Map(rows.map(({ vmid, assignedName, name }) => [`${vmid} ${assignedName}`, name]));
+  const templates = observation.templates.map((template) =>
+    template.isRead
+      ? template
+      : { ...template, name: names.get(`${template.vmid} ${template.name}`) ?? template.name },
+  );
+  return { ...observation, templates };
+}

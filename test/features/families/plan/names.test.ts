@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest';
+import { computeNames, toShown, type NamedGuest } from '../../../../src/features/families/plan/names.ts';
+
+const replica: Omit<NamedGuest, 'vmid'> = {
+  name: 'v1',
+  assignedName: null,
+  node: 'pve1',
+  isReplica: true,
+  state: 'PRESENT',
+  integrity: 'VERIFIED',
+  creator: 'hub',
+  isRevoked: false,
+  aliases: [],
+  isRecorded: true,
+};
+const holder = { assignedName: 'os' };
+const next = { name: 'v2', aliases: ['os'] };
+const outdated = { state: 'OUTDATED' } as const;
+const unrecorded = { ...holder, isRecorded: false };
+
+test.each<[string, Partial<NamedGuest>[], string[], boolean?]>([
+  ['a changed pattern renames', [{ policyName: 'v1-copy' }], ['v1-copy']],
+  [
+    'a legacy replica keeps its name',
+    [
+      { creator: 'legacy', policyName: 'x' },
+      { creator: 'legacy', ...outdated },
+    ],
+    ['v1', 'v1'],
+  ],
+  ["a user's original is never renamed", [{ creator: 'other', ...next, isRevoked: true }], ['v2']],
+  ['an alias may contain the node', [{ aliases: ['os-<node>'] }], ['os-pve1']],
+  [
+    'each node has one holder',
+    [next, { ...next, isReplica: false }, { ...next, node: 'pve2' }],
+    ['v2', 'os', 'os'],
+  ],
+  ['the new holder comes first', [holder, next], ['os', 'os']],
+  ['the old holder follows', [holder, { ...next, ...holder }], ['v1', 'os'], true],
+  ['a revoked holder does not wait', [{ ...holder, isRevoked: true }, next], ['v1-revoked-100', 'os'], true],
+  ['a modified copy does not wait', [{ ...next, integrity: 'MODIFIED' }], ['v2-modified-100'], true],
+  ['an outdated copy waits for the run', [outdated], ['v1'], true],
+  ['an outdated copy is withdrawn after the run', [outdated], ['v1-outdated-100']],
+  ['an outdated copy is withdrawn once it is replaced', [outdated, {}], ['v1-outdated-100', 'v1'], true],
+  ['an outdated link copy is served until it is replaced', [{ ...outdated, isReplica: false }], ['v1']],
+  [
+    'a repaired copy gets its name back',
+    [{ assignedName: 'v1-modified-100', isRecorded: false }],
+    ['v1'],
+    true,
+  ],
+  [
+    'a second alias goes to another replica',
+    [{ ...holder, aliases: ['new', 'os'] }, { aliases: ['new', 'os'] }],
+    ['os', 'new'],
+  ],
+  [
+    'the old holder waits for that replica',
+    [holder, { assignedName: 'new', aliases: ['os', 'new'] }],
+    ['os', 'new'],
+  ],
+  ['a removed alias is withdrawn', [holder], ['v1']],
+  ['one holder remains after a lost database', [unrecorded, unrecorded], ['v1', 'os']],
+])('%s', (_title, changes, expected, isReplicating = false) => {
+  const guests = changes.map((change, index) => ({ ...replica, vmid: 100 + index, ...change }));
+  const names = computeNames(guests, isReplicating);
+  expect(guests.map(({ vmid }) => names.get(vmid)).map((name) => name && toShown(name))).toEqual(expected);
+});

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { readRegularName, writeNameNote } from '../../src/inventory/assigned-name.ts';
+
+const names = { vmid: 100, regular: 'debian-1', assigned: 'debian' };
+const description = writeNameNote('Notes', names);
+
+test.each([
+  ['the guest itself', 100, 'debian', 'debian-1'],
+  ['a clone', 101, 'debian', 'debian'],
+  ['a manually renamed guest', 100, 'mine', 'mine'],
+])('reads the regular name of %s', (_title, vmid, name, expected) => {
+  expect(readRegularName(vmid, { name, description })).toBe(expected);
+});
+
+test('removing the note restores the description', () => {
+  expect(writeNameNote(description, { ...names, assigned: null })).toBe('Notes');
+});
