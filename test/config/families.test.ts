@@ -29,6 +29,7 @@ test.each([
     /families\[0\]\.version\.pattern: must contain the named group/,
   ],
   [[family, family], /families\[1\]\.name: duplicate family name x/],
+  [['x', 'y'].map((name) => ({ ...family, name, aliases: { stable: 'base' } })), /families\[1\]\.aliases: /],
 ])('the configuration loader rejects the invalid family configuration %j', (families, message) => {
   const output = (() => {
     try {

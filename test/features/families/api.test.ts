@@ -64,6 +64,17 @@ test('a saveFamily dry run lists the matching templates without saving the famil
   expect(wrong.data).toEqual({ saveFamily: { members: null, userErrors } });
 });
 
+test('the API reports the alias of a channel, and rejects it for another family', async () => {
+  const aliased = { ...JSON.parse(rules), aliases: { latest: 'base' } };
+  await hub.query(saveDocument, { input: { rules: JSON.stringify(aliased) } });
+  const { data } = await hub.query('{ families { channels { alias } } }');
+  expect(data).toEqual({ families: [{ channels: [{ alias: 'base' }] }] });
+  const other = await hub.query(saveDocument, {
+    input: { rules: JSON.stringify({ ...aliased, name: 'other' }) },
+  });
+  expect(other.data).toMatchObject({ saveFamily: { userErrors: [{ code: 'INVALID_INPUT' }] } });
+});
+
 test('the API reports the newest fully replicated version of a family as "latest"', async () => {
   await hub.query(saveDocument, { input: { rules } });
   const { data } = await hub.query(

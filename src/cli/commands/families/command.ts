@@ -219,10 +219,11 @@ function isCopying({ placements }: FamilyView['versions'][number]['originals'][n
 }
 
 function describeFamily(family: FamilyView, now: number): Block[] {
-  const { source, builds, versions } = family;
+  const { source, builds, versions, channels } = family;
   return [
     ...(source ? [...describeSource(source, now), ''] : []),
     ...describeVersions(family),
+    ...channels.flatMap(({ name, alias }) => (alias === null ? [] : `Name to clone for ${name}: ${alias}`)),
     ...describeBuilds(builds),
     // Retired versions accumulate. The JSON output has their provenance.
     ...versions.flatMap(({ provenance, originals }) =>
@@ -245,7 +246,6 @@ function describeVersions({ channels, versions, warnings }: FamilyView): Block[]
   ]);
   return [
     createTable(['version', 'state', 'ready since', 'channels', 'originals'], rows),
-    ...channels.flatMap(({ name, alias }) => (alias === null ? [] : `Name to clone for ${name}: ${alias}`)),
     ...versions.flatMap(({ name, blockers }) =>
       blockers.map(
         ({ clusterId, node, reason }) =>
