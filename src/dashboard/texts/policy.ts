@@ -96,7 +96,7 @@ export const policyChoices = {
   >,
   orphans: { KEEP: 'Keep', REMOVE: 'Remove' } satisfies Choices<Policy['orphans']>,
   tags: {
-    AS_COPIED: 'Give new replicas no tags',
+    AS_COPIED: 'New replicas inherit no tags',
     FOLLOW: 'Sync tags with the original template',
     OWN: 'Use only the tags added by this policy',
   } satisfies Record<TagRule, string>,

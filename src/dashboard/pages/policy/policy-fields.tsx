@@ -58,8 +58,8 @@ export function PolicyFields({ cluster, isPausedByPolicy, form, change }: Policy
         </div>
         <div class="columns">
           <SelectField {...bind('tags')} labels={choices.tags} />
-          {form.tags !== 'AS_COPIED' && <TextField {...bind('tags.add')} />}
-          {form.tags === 'FOLLOW' && <TextField {...bind('tags.remove')} />}
+          <TextField {...bind('tags.add')} />
+          {form.tags !== 'OWN' && <TextField {...bind('tags.remove')} />}
         </div>
       </details>
       <details class="card">

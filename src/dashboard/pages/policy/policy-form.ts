@@ -113,7 +113,7 @@ type Selector = Policy['templates']['exclude'];
  */
 export type IncludeMode = 'ALL' | 'LISTED';
 
-/** How replicas are tagged: keep the cloned tags, sync with the original, or use only the added tags. */
+/** How replicas are tagged: inherit nothing new, sync with the original, or use only the added tags. */
 export type TagRule = 'AS_COPIED' | 'FOLLOW' | 'OWN';
 
 /** Form values, keyed by their path in the mutation input. Lists and numbers are raw strings. */
@@ -132,7 +132,7 @@ export function toForm(policy: Policy) {
     storage: [...policy.storage],
     pool: policy.pool ?? '',
     namePattern: policy.namePattern,
-    tags: tags === null ? 'AS_COPIED' : tags.copy ? 'FOLLOW' : 'OWN',
+    tags: typeof tags?.copy !== 'boolean' ? 'AS_COPIED' : tags.copy ? 'FOLLOW' : 'OWN',
     'tags.add': formatList(tags?.add),
     'tags.remove': formatList(tags?.remove),
     'vmidRange.first': formatNumber(vmidRange?.first),
@@ -170,10 +170,10 @@ export function toInput(form: PolicyForm): PolicyInput {
     pool: form.pool.trim() || null,
     namePattern: form.namePattern,
     tags:
-      form.tags === 'AS_COPIED'
+      form.tags === 'AS_COPIED' && `${form['tags.add']}${form['tags.remove']}`.trim() === ''
         ? null
         : {
-            copy: form.tags === 'FOLLOW',
+            copy: form.tags === 'AS_COPIED' ? undefined : form.tags === 'FOLLOW',
             add: parseList(form['tags.add']),
             remove: parseList(form['tags.remove']),
           },

@@ -66,6 +66,8 @@ describe('policy form', () => {
     expect(toInput(toForm(defaults))).toEqual(withoutOrigin(defaults));
     const tags = { copy: false, add: ['replica'], remove: [] };
     expect(toInput(toForm({ ...policy, tags })).tags).toEqual(tags);
+    const unset = toInput(toForm({ ...policy, tags: { ...tags, copy: null } }));
+    expect(unset.tags).toEqual({ add: ['replica'], remove: [] });
   });
 
   it('provides a value for every field of ReplicationPolicyInput', () => {
