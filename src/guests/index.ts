@@ -54,7 +54,7 @@ export {
 export {
   allocatePhase,
   assertPredecessorsDone,
-  pickVmid,
+  takeVmid,
   readClaimedVmids,
   readReservedVmids,
 } from './phases/allocate.ts';
@@ -162,3 +162,4 @@ export {
 export { describePoolShortage, findPoolShortage, listTargetStorages, PoolWatch } from './thin-pools.ts';
 export { createUpdateStepHandler, readRejectedUpdates, type RemoteCopyAccess } from './update-step.ts';
 export { addAdvice, addVolumeAdvice, findLeftoverVolumes, findUnreferencedVolumes } from './volumes.ts';
+export { chooseDefaultRange, listVmidsAfter, readDefaultRange, readLastVmid, recordVmid } from './vmids.ts';

@@ -1,9 +1,3 @@
-/**
- * Upgrades a database that version 0.1.0 (commit a03b730) wrote while six runs were in progress, each on its own cluster.
- *
- * `database.sql` is an unedited dump, taken while that version held its leases and waited for a Proxmox task in every
- * run. `world.json` is the simulator's snapshot 30 seconds later, when those tasks had finished.
- */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,6 +8,13 @@ import { startSimulator } from '../../src/simulator/simulator.ts';
 import { readWorld } from '../../src/simulator/world/schema.ts';
 import { createTestConfig } from '../support/config.ts';
 import { startIdleClock } from '../support/idle-clock.ts';
+/**
+ * Upgrades a database that version 0.1.0 (commit a03b730) wrote while six runs were in progress, each on its own cluster.
+ *
+ * `database.sql` is an unedited dump, taken while that version held its leases and waited for a Proxmox task in every
+ * run. `world.json` is the simulator's snapshot 30 seconds later, when those tasks had finished.
+ */
+import { withLowVmids } from '../support/low-vmids.ts';
 
 const fixtures = join(import.meta.dirname, '..', 'data', 'upgrade-0.1.0');
 const upgradeTime = Date.parse('2026-12-25T03:20:00Z');
@@ -81,7 +82,7 @@ async function openUpgradedHub() {
   const { clock, stop } = startIdleClock(upgradeTime);
   onTestFinished(stop);
   const world = await readWorld(join(fixtures, 'world.json'));
-  const { simulator, addresses } = await startSimulator({ world, clock });
+  const { simulator, addresses } = await startSimulator({ world: withLowVmids(world), clock });
   onTestFinished(() => simulator.close());
 
   const clustersFile = {

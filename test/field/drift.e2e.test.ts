@@ -24,8 +24,6 @@ async function openReplicated(world: string, options: Parameters<typeof openScen
   };
 }
 
-const reporting = (text: string) => ({ problems: [{ message: expect.stringContaining(text) }] });
-
 const edits = { sshkeys: null, ciuser: 'private-user', net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0,tag=30' };
 
 describe('a change to the original', () => {
@@ -151,15 +149,12 @@ describe('a replica', () => {
     expect(scenario.config(100)).toBeUndefined();
   });
 
-  test('is reported if it is in a different pool than its original', async () => {
+  test('joins the pool of its original', async () => {
     const scenario = await openScenario('pool');
-    expect(await scenario.hubJson('replicate', 'run')).toMatchObject([
-      reporting('pveum pool modify Templates'),
-    ]);
-    scenario.configure({ replication: { pool: 'Templates' } });
-    expect(await scenario.hubJson('replicate', 'run')).toMatchObject([
-      reporting('pveum pool modify Templates --vms 100'),
-    ]);
+    await scenario.run();
+    expect(await scenario.admin('GET', '/cluster/resources')).toContainEqual(
+      expect.objectContaining({ vmid: 100, pool: 'Templates' }),
+    );
   });
 });
 

@@ -116,17 +116,7 @@ describe('lineage recovery', () => {
     await lab.run();
     expect(await lab.unverified()).toEqual([500, 501]);
     expect(await lab.resolve('debian@latest', 'pve2')).toBe(9050);
-    expect(await lab.resolve('debian@latest', 'pve1')).toBe(100);
-  });
-
-  it('lets the doctor give advice about proven replicas only', async () => {
-    const lab = await open('pool');
-    lab.configure({ trust: { pools: ['Templates'] } });
-    await lab.add(500, 'debian-1-0-0-replica-pve2', { node: 'pve2' });
-    const advise = async () => (await lab.hub('doctor', '--json')).stdout.match(/(?<=--vms )[\d,]+/g);
-    expect(await advise()).toBeNull();
-    await lab.run();
-    expect(new Set(await advise())).toEqual(new Set(['100']));
+    expect(await lab.resolve('debian@latest', 'pve1')).toBe(9051);
   });
 
   it('trusts a replica whose node was offline during the first scan', async () => {
@@ -157,6 +147,6 @@ describe('lineage recovery', () => {
     await lab.add(500, 'student', { node: 'pve2', config: forge(500) });
     await lab.run();
     expect(await lab.unverified()).toEqual([500]);
-    expect(lab.vmids()).toEqual([100, 300, 500, 9000, 9001]);
+    expect(lab.vmids()).toEqual([300, 301, 500, 9000, 9001]);
   });
 });

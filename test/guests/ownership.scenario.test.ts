@@ -180,8 +180,9 @@ test('restoring an old database does not undo the manual conversion of a replica
 });
 
 test('a removal step from a restored database does not remove a newer copy with the same VMID', async () => {
-  const { lab, server } = await open(buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 }));
-  // Replica 100 is replaced by 101, which is then replaced by a new 100.
+  const world = buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 });
+  const { lab, server } = await open(world, { vmidRange: { first: 100, last: 101 } });
+  // Replica 100 is replaced by 101. The range then wraps around, so 101 is replaced by a new 100.
   for (const [round, ctime] of [1_720_000_001, 1_720_000_002].entries()) {
     await change(lab, 9500, { meta: `creation-qemu=9.0.2,ctime=${ctime}` });
     await waitUntil(lab, 20 * (round + 1));

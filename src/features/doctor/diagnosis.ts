@@ -1,4 +1,5 @@
 import type { ClusterConfig } from '../../config/config.ts';
+import { chooseDefaultRange, readDefaultRange } from '../../guests/index.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { previewProof, type StoreReader } from '../../inventory/proof/verification.ts';
 import { describeError } from '../../lib/hub-error.ts';
@@ -8,7 +9,7 @@ import { findMissingGuestPrivileges } from '../../proxmox/endpoints/access.ts';
 import { getClusterStatus, type ClusterStatus } from '../../proxmox/endpoints/cluster.ts';
 import { getVersion } from '../../proxmox/endpoints/nodes.ts';
 import { listStorageDefinitions, type StorageDefinition } from '../../proxmox/endpoints/storages.ts';
-import { isProxmoxError } from '../../proxmox/errors.ts';
+import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import { requiredTo, studentRole } from '../../proxmox/privileges.ts';
 import {
   listOverrideWarnings,
@@ -22,13 +23,7 @@ import {
   listTemplateRequirements,
 } from './checks/privilege-requirements.ts';
 import { checkPrivileges, readAccount, readAccountPrivileges } from './checks/privileges.ts';
-import {
-  checkReplicaNames,
-  checkVmids,
-  diagnosePlan,
-  readVmidRange,
-  scanForDoctor,
-} from './checks/replicas.ts';
+import { checkReplicaNames, checkVmids, diagnosePlan, scanForDoctor } from './checks/replicas.ts';
 import {
   checkStorages,
   checkThinPools,
@@ -153,7 +148,8 @@ async function diagnosePrivileges(context: DiagnosisContext): Promise<DoctorChec
 }
 
 async function diagnoseVmids({ client, policy, observation }: DiagnosisContext): Promise<DoctorCheck[]> {
-  const range = policy.vmidRange ?? (await readVmidRange(client));
+  const range =
+    policy.vmidRange ?? (await ignoreProxmoxError(readDefaultRange(client))) ?? chooseDefaultRange();
   const taken = observation.guests.map((guest) => guest.vmid);
   return [checkVmids(range, taken)];
 }

@@ -1,5 +1,8 @@
 import {
+  chooseDefaultRange,
   readCloneState,
+  readDefaultRange,
+  readLastVmid,
   readFailureCode,
   readRejectedUpdates,
   readReservedVmids,
@@ -14,7 +17,7 @@ import type { NodeEndpoint } from '../../lib/endpoint.ts';
 import { describeError } from '../../lib/hub-error.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getPermissions, type Permissions } from '../../proxmox/endpoints/access.ts';
-import { getClusterStatus, getNextId } from '../../proxmox/endpoints/cluster.ts';
+import { getClusterStatus } from '../../proxmox/endpoints/cluster.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import { readRetired, readRevoked, type PlanRequest } from '../replication/index.ts';
 import {
@@ -96,22 +99,26 @@ async function loadPlanInput(
   );
   const cluster = await prisma.cluster.findUnique({ where: { id: link.to }, select: { paused: true } });
   const leftovers = await prisma.leftoverGuest.findMany({ where: { clusterId: link.to, role: 'TRANSFER' } });
-  const [source, targetSide, endpoints, facts, firstVmid, claimed, running, rejections, retired] =
-    await Promise.all([
-      loadLinkSide(context, observation),
-      loadLinkSide(context, target),
-      probeEndpoints(context, { link, paths, signal }),
-      readFacts(context, { link, target, options }),
-      readFirstVmid(context, link, signal),
-      readReservedVmids(prisma, link.to),
-      readRunning(context, link),
-      readRejectedTransfers(context, link),
-      readRetired(prisma, link.from),
-    ]);
+  const [source, targetSide, endpoints, facts, claimed, running, rejections, retired] = await Promise.all([
+    loadLinkSide(context, observation),
+    loadLinkSide(context, target),
+    probeEndpoints(context, { link, paths, signal }),
+    readFacts(context, { link, target, options }),
+    readReservedVmids(prisma, link.to),
+    readRunning(context, link),
+    readRejectedTransfers(context, link),
+    readRetired(prisma, link.from),
+  ]);
+  // The transfer checks its VMID again when it starts.
+  const range =
+    targetSide.policy.vmidRange ??
+    (await ignoreProxmoxError(readDefaultRange(getClient(context, link.to), signal))) ??
+    chooseDefaultRange();
+  const vmids = { range, lastUsed: await readLastVmid(prisma, link.to, range) };
   return {
     link,
     source: { ...source, facts: facts.source },
-    target: { ...targetSide, endpoints, facts: facts.target, firstVmid, claimed, paused: cluster?.paused },
+    target: { ...targetSide, endpoints, facts: facts.target, vmids, claimed, paused: cluster?.paused },
     leftovers: leftovers.flatMap(({ reason }) => reason ?? []),
     running,
     rejections,
@@ -148,13 +155,6 @@ async function readFacts(
   const read = ({ clusterId, storages }: ClusterObservation, nodes: readonly string[]) =>
     readClusterFacts({ client: getClient(context, clusterId), guests, nodes, storages, signal });
   return { source: await read(observation, []), target: await read(target, listOnlineNodes(target)) };
-}
-
-/**
- * Returns the target's next free VMID, or 100 if the request fails. Each VMID is checked again before use.
- */
-async function readFirstVmid(context: LinkContext, { to }: Link, signal?: AbortSignal): Promise<number> {
-  return (await ignoreProxmoxError(getNextId(getClient(context, to), { signal }))) ?? 100;
 }
 
 async function readRunning({ store }: LinkContext, { from, to }: Link): Promise<ReadonlySet<number>> {

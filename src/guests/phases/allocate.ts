@@ -7,12 +7,13 @@ import {
   type StepPhase,
   type StepRow,
 } from '../../jobs/index.ts';
+import type { VmidRange } from '../../lib/vmid.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';
-import { getNextId } from '../../proxmox/endpoints/cluster.ts';
 import type { Database } from '../../store/database.ts';
 import { isVmidFree } from '../inspection.ts';
 import { formatCloneState, readCloneState, type CloneState } from '../step-state.ts';
+import { listVmidsAfter, readDefaultRange, readLastVmid, recordVmid } from '../vmids.ts';
 import {
   findConflictingVolumes,
   addVolumeAdvice,
@@ -59,11 +60,15 @@ export async function assertPredecessorsDone(context: StepContext, step: StepRow
  * have leftover volumes.
  */
 async function claimVmid(context: StepContext, step: StepRow): Promise<{ vmid: number; parameters: string }> {
-  const { journal } = context;
+  const { journal, client, store, signal } = context;
   let state = readCloneState(step);
+  const range = state.recipe.vmids ?? (await readDefaultRange(client, signal));
+  // Nothing is cloned from these guests, and the class plan counts on them taking the lowest free VMIDs.
+  const isMachine = step.kind === 'CLASS_STUDENT' || step.kind === 'CLASS_TEACHER';
   for (;;) {
     const own = await findOwnVmid(context, step, state);
-    const vmid = own ?? (await pickUnreservedVmid(context, step, state));
+    const vmid =
+      own ?? (await pickVmid(store.prisma, client, { range, avoid: state.avoid, isMachine, signal }));
     const conflicts = await findConflictingVolumes(context, step, vmid);
     if (conflicts.length > 0) {
       state = addVolumeAdvice(
@@ -78,19 +83,11 @@ async function claimVmid(context: StepContext, step: StepRow): Promise<{ vmid: n
         where: { id: step.id },
         data: { vmid, parameters: formatCloneState(state) },
       });
+      if (!isMachine) await recordVmid(database, step.clusterId, range, vmid);
       return true;
     });
     if (isClaimed) return { vmid, parameters: formatCloneState(state) };
   }
-}
-
-async function pickUnreservedVmid(
-  { client, store, signal }: StepContext,
-  { clusterId }: StepRow,
-  { recipe, avoid }: CloneState,
-): Promise<number> {
-  const claimed = new Set([...(await readReservedVmids(store.prisma, clusterId)), ...avoid]);
-  return pickVmid(client, { range: recipe.vmids, claimed, signal });
 }
 
 /**
@@ -151,32 +148,39 @@ async function resolveSource(context: StepContext, step: StepRow): Promise<Parti
   throw new StepFailure('leave', { code: 'SOURCE_STEP_FAILED', message });
 }
 
-const maxVmid = 999_999_999;
-
-export interface VmidChoice {
-  /** The inclusive range to choose a VMID from. The default range starts at Proxmox's next free VMID. */
-  range?: { first: number; last: number };
-  /** VMIDs claimed by other steps. */
-  claimed: ReadonlySet<number>;
+interface VmidChoice {
+  range: VmidRange;
+  /** VMIDs to skip, in addition to the reserved ones. */
+  avoid?: readonly number[];
+  /** Whether the VMID is for a student or teacher guest, which gets the lowest free one. */
+  isMachine?: boolean;
   signal?: AbortSignal;
 }
 
+/** Picks a VMID and records its use, for a guest that is not the step's own. */
+export async function takeVmid(database: Database, client: ProxmoxClient, choice: Partial<VmidChoice>) {
+  const range = choice.range ?? (await readDefaultRange(client, choice.signal));
+  const vmid = await pickVmid(database, client, { ...choice, range });
+  await recordVmid(database, client.clusterId, range, vmid);
+  return vmid;
+}
+
 /**
- * Returns the lowest VMID that is neither used nor claimed. Proxmox does not reserve the VMID until it
- * receives the clone request.
+ * Returns the next VMID after the last one used that is free and unreserved. Proxmox does not reserve the VMID
+ * until it receives the clone request.
  *
  * @throws {StepFailure} `NO_FREE_VMID`
  */
-export async function pickVmid(client: ProxmoxClient, choice: VmidChoice): Promise<number> {
-  const { range, claimed, signal } = choice;
+async function pickVmid(database: Database, client: ProxmoxClient, choice: VmidChoice): Promise<number> {
+  const { range, avoid = [], isMachine, signal } = choice;
+  const reserved = await readReservedVmids(database, client.clusterId);
+  const lastUsed = isMachine ? undefined : await readLastVmid(database, client.clusterId, range);
   const { guests } = await listClusterResources(client, { type: 'vm', signal });
-  const taken = new Set([...guests.map(({ vmid }) => vmid), ...claimed]);
-  const first = range?.first ?? (await getNextId(client, { signal }));
-  const last = range?.last ?? maxVmid;
-  for (let vmid = first; vmid <= last; vmid += 1) {
+  const taken = new Set([...guests.map(({ vmid }) => vmid), ...reserved, ...avoid]);
+  for (const vmid of listVmidsAfter(range, lastUsed)) {
     if (!taken.has(vmid) && (await isVmidFree(client, vmid, signal))) return vmid;
   }
-  const message = `No VMID is free between ${first} and ${last}. Widen the configured vmidRange.`;
+  const message = `No VMID is free between ${range.first} and ${range.last}. Configure a wider vmidRange.`;
   throw new StepFailure('give-up', { code: 'NO_FREE_VMID', message });
 }
 

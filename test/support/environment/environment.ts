@@ -19,6 +19,7 @@ import { createRandom } from '../../features/replication/support/random.ts';
 import { password, user } from '../../features/replication/support/small-world.ts';
 import { createSimulatorTransport } from '../../proxmox/support/simulator-transport.ts';
 import { createTestDatabase, openTestStore, secretKeys } from '../database.ts';
+import { withLowVmids } from '../low-vmids.ts';
 import { ManualClock } from '../manual-clock.ts';
 import { driveUntil } from './drive-until.ts';
 import { ServerLifetime, type KillPoint, type Stall } from './server-lifetime.ts';
@@ -98,7 +99,13 @@ export async function createTestEnvironment(options: EnvironmentOptions): Promis
   const clock = options.clock ?? new ManualClock();
   const { onRequest } = options;
   const clusterIds = world.clusters.map(({ id }) => id);
-  const simulator = createSimulator({ world, clock, random, onRequest, download: options.mirror?.fetch });
+  const simulator = createSimulator({
+    world: withLowVmids(world),
+    clock,
+    random,
+    onRequest,
+    download: options.mirror?.fetch,
+  });
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-lab-'));
   const lifetimes: ServerLifetime[] = [];
   let previous: TestServer | undefined;

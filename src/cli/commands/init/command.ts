@@ -22,7 +22,10 @@ export function registerInit(program: Command, context: CliContext): void {
     .option('--id <id>', 'ID for the cluster (default: cluster1, cluster2, ...)')
     .option('--template <name...>', 'names or patterns of the templates to replicate (default: all)')
     .option('--trusted-pool <pool...>', 'use only originals in these pools (default: any original)')
-    .option('--vmid-range <first-last>', 'VMIDs for replicas (default: an unused range from 90000)')
+    .option(
+      '--vmid-range <first-last>',
+      'VMIDs for replicas (default: 90000-99999, if the datacenter allows it)',
+    )
     .addOption(
       new Option(
         '--shared-storage <mode>',

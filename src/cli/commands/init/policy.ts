@@ -6,14 +6,12 @@ import type { ClusterObservation, ObservedTemplate } from '../../../inventory/ob
 import { listClaims } from '../../../inventory/proof/claims.ts';
 import type { Pins } from '../../../inventory/proof/first-use.ts';
 import { hashClaim } from '../../../inventory/proof/rules.ts';
-import { vmidRangeSchema } from '../../../lib/vmid.ts';
+import { vmidRangeSchema, type VmidRange } from '../../../lib/vmid.ts';
 import { formatBytes, pluralize } from '../../output/format.ts';
 import { createTable } from '../../output/table.ts';
 import { styled } from '../../output/text.ts';
 import { writeBlocks, type Block } from '../../output/writer.ts';
 import { promptChoice, promptList, promptText, type SetupContext } from './prompts.ts';
-
-type VmidRange = z.output<typeof vmidRangeSchema>;
 
 /** The policy keys of an entry in the clusters file. */
 export interface PolicyEntry {
@@ -38,6 +36,7 @@ const rangeSchema = z
 export async function choosePolicy(
   context: SetupContext,
   observation: ClusterObservation,
+  defaultRange: VmidRange,
 ): Promise<PolicyEntry> {
   const { options } = context;
   const { sources } = buildClusterModel({ observation, rows: [], running: [] });
@@ -49,7 +48,7 @@ export async function choosePolicy(
     message: 'VMID range for replicas',
     option: '--vmid-range',
     provided: options.vmidRange,
-    defaultValue: suggestVmidRange(observation),
+    defaultValue: `${defaultRange.first}-${defaultRange.last}`,
     schema: rangeSchema,
   });
   const sharedStorage =
@@ -134,14 +133,6 @@ export async function chooseTrustedCopies(
   if (isAccepted) return Object.fromEntries(claims.map((claim) => [claim.vmid, hashClaim(claim)]));
   writeBlocks(context, ['They are not trusted, so they will not be served, copied or deleted.']);
   return {};
-}
-
-/** Suggests an unused block of VMIDs, far above those that Proxmox offers for new guests. */
-function suggestVmidRange(observation: ClusterObservation): string {
-  const size = 10_000;
-  let first = 90_000;
-  while (countFreeVmids({ first, last: first + size - 1 }, observation) < size) first += size;
-  return `${first}-${first + size - 1}`;
 }
 
 function countFreeVmids({ first, last }: VmidRange, { guests }: ClusterObservation): number {

@@ -1,4 +1,3 @@
-/** Runs `hub init`. Nothing is written before the last step, so an interrupted setup leaves nothing behind. */
 import { accessSync, constants, existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { chooseClustersFile } from '../../../config/clusters-file.ts';
@@ -8,6 +7,8 @@ import { appendCluster } from '../../../config/file-editor.ts';
 import { loadDatabaseUrl } from '../../../config/loader.ts';
 import { planInitialRun, scanForDoctor, withDiagnosticClient } from '../../../features/doctor/index.ts';
 import { listOverrideWarnings, validatePolicy } from '../../../features/replication/index.ts';
+/** Runs `hub init`. Nothing is written before the last step, so an interrupted setup leaves nothing behind. */
+import { readDefaultRange } from '../../../guests/index.ts';
 import { previewProof } from '../../../inventory/proof/verification.ts';
 import { abortable } from '../../../lib/concurrency.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
@@ -86,7 +87,7 @@ async function reviewPolicy(
       'UNREACHABLE',
       `Cannot list the templates, so nothing was saved: ${scan.failure?.message ?? 'Proxmox returned no data'}`,
     );
-  const entry = await choosePolicy(context, scan);
+  const entry = await choosePolicy(context, scan, await readDefaultRange(client, context.signal));
   const cluster = toClusterConfig(context, { ...connection, ...entry });
   const readStore = createStoreReader({ databaseUrl: loadDatabaseUrl(context) }, context.folder);
   // The database keeps the stored policy of a cluster that was configured before with the same ID.

@@ -11,10 +11,9 @@ import {
   hasCloned,
   inspectVmid,
   isVmidFree,
-  pickVmid,
+  takeVmid,
   readCloneState,
   readFailureCode,
-  readReservedVmids,
   recordCreatedOriginal,
   requireVmid,
   type PresentGuest,
@@ -225,11 +224,7 @@ async function createTestClone(job: BuildJob): Promise<PresentGuest> {
   const newid =
     state.clone && (await isVmidFree(client, state.clone.vmid, signal))
       ? state.clone.vmid
-      : await pickVmid(client, {
-          range,
-          claimed: await readReservedVmids(store.prisma, step.clusterId),
-          signal,
-        });
+      : await takeVmid(store.prisma, client, { range, signal });
   await saveState(job, { ...job.state, clone: { vmid: newid } });
   const request = {
     newid,

@@ -1,12 +1,11 @@
-import { z } from 'zod';
 import type { ReasonCode } from '../../../guests/index.ts';
 import { readClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { createTemplateCache } from '../../../inventory/scan/cache.ts';
 import { observeCluster } from '../../../inventory/scan/scanner.ts';
 import { readSizes } from '../../../inventory/storage-sizes.ts';
+import type { VmidRange } from '../../../lib/vmid.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
-import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
 import {
   formatReplicaName,
   planReplication,
@@ -121,12 +120,6 @@ export function checkReplicaNames(
   };
 }
 
-/** An inclusive range of VMIDs. */
-export interface VmidRange {
-  readonly first: number;
-  readonly last: number;
-}
-
 /** Checks that the replica VMID range has enough free VMIDs. */
 export function checkVmids(range: VmidRange, taken: readonly number[]): DoctorCheck {
   const used = taken.filter((vmid) => vmid >= range.first && vmid <= range.last).length;
@@ -139,17 +132,4 @@ export function checkVmids(range: VmidRange, taken: readonly number[]): DoctorCh
   if (size - used < 50)
     return { level: 'warn', subject: 'vmids', message: `only ${size - used} VMIDs in ${label} are free` };
   return { level: 'ok', subject: 'vmids', message: `${size - used} VMIDs in ${label} are free` };
-}
-
-const clusterOptionsSchema = z.looseObject({ 'next-id': z.unknown() });
-
-/** Reads the datacenter's `next-id` range, falling back to the Proxmox defaults. */
-export async function readVmidRange(client: ProxmoxClient): Promise<VmidRange> {
-  const options = await ignoreProxmoxError(
-    client.call({ method: 'GET', path: '/cluster/options', schema: clusterOptionsSchema }),
-  );
-  const text = JSON.stringify(options?.['next-id'] ?? '');
-  const read = (key: string, fallback: number) =>
-    Number(new RegExp(`${key}"?[=:]"?(\\d+)`).exec(text)?.[1] ?? fallback);
-  return { first: read('lower', 100), last: read('upper', 1_000_000) - 1 };
 }

@@ -3,9 +3,10 @@ import {
   classifyOwnership,
   formatCloneState,
   inspectVmid,
-  pickVmid,
+  readDefaultRange,
   readCloneState,
-  readReservedVmids,
+  recordVmid,
+  takeVmid,
   isVmidFree,
   type GuestInspection,
   type Ownership,
@@ -77,10 +78,13 @@ export async function startTransfer(
     const notBefore = new Date(opensAt);
     return context.journal.writeStep(step, { notBefore, errorCode: 'QUIET_HOURS', errorMessage });
   }
-  const remoteVmid = (await isVmidFree(target.context.client, target.vmid, target.context.signal))
-    ? target.vmid
-    : await allocateTargetVmid(context, target);
+  const { client, signal } = target.context;
   const state = readCloneState(step);
+  const range = state.recipe.crossing?.vmids ?? (await readDefaultRange(client, signal));
+  const isInRange = range.first <= target.vmid && target.vmid <= range.last;
+  const isUsable = isInRange && (await isVmidFree(client, target.vmid, signal));
+  const remoteVmid = isUsable ? target.vmid : await allocateTargetVmid(context, target);
+  await recordVmid(context.store.prisma, client.clusterId, range, remoteVmid);
   const parameters = formatCloneState({ ...state, avoid: [...new Set([...state.avoid, remoteVmid])] });
   return allocatePhase(context, await context.journal.writeStep(step, { remoteVmid, parameters }));
 }
@@ -94,13 +98,10 @@ export async function allocateTargetVmid(
   { context, step, vmid }: TransferTarget,
 ): Promise<number> {
   const { client, signal } = context;
-  const [claimed, { guests }] = await Promise.all([
-    readReservedVmids(store.prisma, client.clusterId),
-    listClusterResources(source, { type: 'vm', signal }),
-  ]);
-  return pickVmid(client, {
+  const { guests } = await listClusterResources(source, { type: 'vm', signal });
+  return takeVmid(store.prisma, client, {
     range: readCloneState(step).recipe.crossing?.vmids,
-    claimed: new Set([...claimed, vmid, ...guests.map((guest) => guest.vmid)]),
+    avoid: [vmid, ...guests.map((guest) => guest.vmid)],
     signal,
   });
 }

@@ -3,6 +3,7 @@ import {
   getStorageKey,
   lacksGuestPrivilege,
   listSpaceUses,
+  listVmidsAfter,
   resolveCopySource,
   type CloneOptionsInput,
   type CopySource,
@@ -96,15 +97,14 @@ export function listPoolWarnings({ link, target }: LinkPlanInput, copy?: PlanTem
 }
 
 /**
- * Picks the lowest VMID that is free in both clusters. The clone's lineage marker names this VMID and must
+ * Picks the next VMID that is free in both clusters. The clone's lineage marker names this VMID and must
  * not match a guest in the source cluster.
  */
 function pickVmid({ input: { source, target }, taken }: TransferContext): number | undefined {
   const guests = [...source.observation.guests, ...target.observation.guests];
   const used = new Set([...guests.map(({ vmid }) => vmid), ...target.claimed, ...taken]);
-  const { first = target.firstVmid, last = first + used.size } = target.policy.vmidRange ?? {};
-  for (let vmid = first; vmid <= last; vmid += 1) if (!used.has(vmid)) return vmid;
-  return undefined;
+  const { range, lastUsed } = target.vmids;
+  return listVmidsAfter(target.policy.vmidRange ?? range, lastUsed).find((vmid) => !used.has(vmid));
 }
 
 interface TransferDetails {

@@ -4,6 +4,7 @@ import type { IntegrityResult } from '../../../inventory/integrity.ts';
 import type { FamilyLookup } from '../../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { NodeEndpoint } from '../../../lib/endpoint.ts';
+import type { VmidRange } from '../../../lib/vmid.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type {
@@ -64,8 +65,8 @@ export interface LinkPlanInput {
     endpoints: readonly EndpointFacts[];
     paused?: boolean;
     facts: ClusterFacts;
-    /** The next free VMID in the target cluster. */
-    firstVmid: number;
+    /** The range that applies if the policy has none, and the last VMID used in the range that applies. */
+    vmids: { range: VmidRange; lastUsed?: number };
     /** VMIDs reserved by other steps. */
     claimed: ReadonlySet<number>;
   };

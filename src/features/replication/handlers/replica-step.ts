@@ -146,7 +146,7 @@ export function toReplicaStepSpec(
       cloneTarget: clone.target !== undefined,
       cloneStorage: clone.storage,
       cloneFormat: clone.format,
-      pool: policy.pool,
+      pool: step.pool,
       migrateStorage: migrate?.targetStorage,
       bandwidthLimit,
       detach: prepare.detach,

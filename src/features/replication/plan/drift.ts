@@ -6,8 +6,7 @@ import {
   type Warning,
 } from '../../../guests/index.ts';
 import type { IntegrityResult } from '../../../inventory/integrity.ts';
-import type { ObservedTemplate } from '../../../inventory/observation.ts';
-import { isSameBuild, type PlanContext, type PlanTemplate } from './cluster-model.ts';
+import type { PlanContext, PlanTemplate } from './cluster-model.ts';
 
 /** Returns whether a run must update or replace a copy. */
 export function needsRepair({ integrity }: Pick<IntegrityResult, 'integrity'>): boolean {
@@ -73,37 +72,5 @@ export function planReplicaUpdate(
     expected: source.observed.details.settings,
     permissions: input.facts?.permissions,
     rejected: input.rejectedUpdates,
-  });
-}
-
-type ReplicaPair = Record<'replica' | 'original', ObservedTemplate>;
-
-/** Warns about replicas whose pool differs. These replicas are still served. */
-export function listMetadataWarnings({ input: { policy }, model }: PlanContext): string[] {
-  const originals = new Map(
-    model.sources.filter(({ lineage }) => lineage.role === 'original').map((source) => [source.vmid, source]),
-  );
-  const pairs = [...model.replicas.values()].flat().flatMap((replica) => {
-    const { observed, lineage, integrity } = replica;
-    const original = lineage.sourceReused ? undefined : originals.get(lineage.sourceVmid ?? 0);
-    if (!observed || !original?.observed || integrity !== 'VERIFIED') return [];
-    return isSameBuild(replica, original) ? [{ replica: observed, original: original.observed }] : [];
-  });
-  return listPoolWarnings(pairs, policy.pool);
-}
-
-/**
- * Warns about replicas outside the policy's pool or, by default, their original's pool. Pool membership grants
- * access to a guest, so an administrator must change it.
- */
-function listPoolWarnings(pairs: readonly ReplicaPair[], policyPool: string | undefined): string[] {
-  const misplaced = pairs.flatMap(({ replica: { vmid, pool: current }, original }) => {
-    const pool = policyPool ?? original.pool;
-    return pool === undefined || pool === current ? [] : [{ vmid, pool, current }];
-  });
-  return [...Map.groupBy(misplaced, ({ pool }) => pool)].map(([pool, replicas]) => {
-    const vmids = replicas.map(({ vmid }) => vmid);
-    const move = replicas.some(({ current }) => current !== undefined) ? ' --allow-move 1' : '';
-    return `Users of pool ${pool} may be unable to clone replicas outside that pool (${vmids.join(', ')}). To add the replicas, run: pveum pool modify ${pool} --vms ${vmids.join(',')}${move}`;
   });
 }

@@ -2,7 +2,7 @@ import { createSpaceLedger, type Reason, type SpaceLedger } from '../../../guest
 import { compareStrings } from '../../../lib/compare.ts';
 import { findUnknownPolicyNames } from '../policy/validation.ts';
 import { buildClusterModel, type PlanContext } from './cluster-model.ts';
-import { listMetadataWarnings, listRepairWarnings } from './drift.ts';
+import { listRepairWarnings } from './drift.ts';
 import {
   evaluatePlacement,
   isRequested,
@@ -43,7 +43,7 @@ export function planReplication(input: PlanInput): Plan {
       nodes: observation.nodes.map(({ name }) => name),
       storages: [...new Set(observation.storages.map(({ name }) => name))],
       templates: model.sources,
-    }).concat(listMetadataWarnings({ input, model })),
+    }),
     removals: [...removals.now, ...originals.ready],
     deferredRemovals: originals.deferred,
     laterRemovals: removals.later,

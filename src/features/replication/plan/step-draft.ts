@@ -12,6 +12,7 @@ import {
 } from '../../../guests/index.ts';
 import { unknownFacts } from '../../../inventory/cluster-facts.ts';
 import { unknownGeneration } from '../../../inventory/lineage/marker.ts';
+import { requiredTo } from '../../../proxmox/privileges.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
 import { formatReplicaName } from '../policy/replica-name.ts';
 import { computeInitialTags } from '../policy/replica-tags.ts';
@@ -129,8 +130,16 @@ function buildDraft(
     step: { ...step, basis },
     route,
     layout,
-    warnings,
+    warnings: step.pool === undefined ? [...warnings, ...listPoolWarnings(model)] : warnings,
   };
+}
+
+/** An account that may create a guest may also create it in a pool, but it must be able to see the original's. */
+function listPoolWarnings({ facts }: ClusterModel): Warning[] {
+  if (!facts?.permissions || facts.isRoot) return [];
+  if (Object.values(facts.permissions).some((granted) => requiredTo.readPools in granted)) return [];
+  const message = `If the original is in a pool, the replica cannot join it. Grant ${requiredTo.readPools} on /pool to the Proxmox account`;
+  return [{ code: 'POOL_NOT_ASSIGNED', message }];
 }
 
 /** A migration from ZFS sends only the data. Other storage sends the whole disk, including its zeros. */
@@ -184,6 +193,7 @@ function buildStep(
     name: formatReplicaName(policy.namePattern, { name, node: target, vmid }),
     // The replicas of a class base keep the tags of the class.
     tags: lineage.classId === undefined ? computeInitialTags(policy.tags, observed.tags) : undefined,
+    pool: policy.pool ?? (source.observed ?? source.row)?.pool ?? undefined,
     bytes: copy.observed.details.diskBytes,
     bandwidthLimit: policy.bandwidthLimit,
     storages: [...new Set([...listSourceStorageKeys(copy, model), ...writtenStorages])].sort(),

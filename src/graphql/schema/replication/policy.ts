@@ -199,8 +199,8 @@ export const policyFields = {
   pool: {
     description:
       'Resource pool for new replicas. Required if the Proxmox account has privileges only on a pool.',
-    outputNote: 'If null, replicas are not added to a pool.',
-    inputNote: 'By default, replicas are not added to a pool.',
+    outputNote: 'If null, replicas join the pool of their original.',
+    inputNote: 'By default, replicas join the pool of their original.',
   },
   namePattern: {
     description: 'Name pattern for replicas. Supports the placeholders `<name>`, `<node>` and `<vmid>`.',

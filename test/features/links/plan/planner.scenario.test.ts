@@ -46,7 +46,7 @@ function plan(
       endpoints: endpoints,
       facts: unknownFacts,
       policy: defaultPolicy,
-      firstVmid: 100,
+      vmids: { range: { first: 100, last: 999 } },
       claimed: new Set(),
       ...target,
     },

@@ -29,6 +29,16 @@ function plan({ config, facts = {}, storages = local, kind }: Scenario) {
 
 const grant = (path: string, ...names: string[]) => ({ privileges: new Map([[path, new Set(names)]]) });
 
+it.each([
+  [{ '/pool': { 'Pool.Audit': true } }, []],
+  [{}, ['POOL_NOT_ASSIGNED']],
+])('an account with %j plans the copy with the warnings %j', (granted, expected) => {
+  const permissions = { '/vms': { 'VM.Allocate': true, 'VM.Clone': true, 'VM.Migrate': true }, ...granted };
+  const { step, warnings } = plan({ config: onLocal, facts: { permissions } });
+  expect(step).toBeDefined();
+  expect(warnings).toEqual(expected);
+});
+
 describe('a host device', () => {
   it.each([
     ['usb0', 'host=046d:c52b,usb3=1'],
