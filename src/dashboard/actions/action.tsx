@@ -1,9 +1,11 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { showToast } from '../components/toasts.tsx';
-import { RequestError } from '../live/client.ts';
-import { graphql, type ResultOf } from '../live/graphql.ts';
+import { RequestError, type FieldError } from '../live/client.ts';
+import { graphql } from '../live/graphql.ts';
 import { queryTexts as texts } from '../texts/common.ts';
+
+export type { FieldError };
 
 /** A function that calls the server and resolves to a list of errors, which is empty on success. */
 export type Action = () => Promise<readonly FieldError[]>;
@@ -70,11 +72,6 @@ export const userErrorFields = graphql(`
     message
   }
 `);
-
-export type UserError = ResultOf<typeof userErrorFields>;
-
-/** An error message and the path of the input field it refers to. */
-export type FieldError = Pick<UserError, 'field' | 'message'>;
 
 /** Scrolls to the errors in a long dialog, whose submit button is visible at any scroll position. */
 function revealInDialog(element: HTMLElement | null): void {

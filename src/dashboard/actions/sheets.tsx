@@ -5,12 +5,12 @@ import { Sheet } from '../components/sheet.tsx';
 import { showToast } from '../components/toasts.tsx';
 import { RequestError } from '../live/client.ts';
 import { sheetTexts as texts } from '../texts/common.ts';
-import { useAction, UserErrors, type Action, type UserError } from './action.tsx';
+import { useAction, UserErrors, type Action, type FieldError } from './action.tsx';
 import { FieldErrorsContext } from './fields.tsx';
 
 /** The result of a mutation or its dry run. */
 export interface ActionResult<Plan> {
-  readonly userErrors: readonly UserError[];
+  readonly userErrors: readonly FieldError[];
   readonly plan: Plan;
   /** Database ID of the run that the mutation started. */
   readonly runNumber?: number;

@@ -1,3 +1,4 @@
+import { parse, print } from '@0no-co/graphql.web';
 import { Client, createRequest, fetchExchange, type AnyVariables, type CombinedError } from '@urql/core';
 import type { TadaDocumentNode } from 'gql.tada';
 
@@ -34,6 +35,30 @@ export async function send<Data, Variables extends AnyVariables>(
   if (error) throw toRequestError(error);
   if (!data) throw new RequestError('UNKNOWN', 'The server returned no data.');
   return data;
+}
+
+/** An error that the user can correct, and the path of the input field it refers to. */
+export interface FieldError {
+  readonly field: readonly string[] | null;
+  readonly message: string;
+}
+
+type WithErrors<Payload> = Payload & { readonly userErrors: readonly FieldError[] };
+
+/**
+ * Sends a mutation whose root field has the alias `payload`, and returns that field with its `userErrors`, which
+ * the document need not select.
+ *
+ * @throws {RequestError} If the request fails or the response contains errors.
+ */
+export async function mutate<Payload, Input>(
+  document: TadaDocumentNode<{ payload: Payload }, { input: Input }>,
+  input: NoInfer<Input>,
+): Promise<WithErrors<Payload>> {
+  const withErrors: TadaDocumentNode<{ payload: WithErrors<Payload> }, { input: Input }> = parse(
+    print(document).replace(/payload:[^{]*\{/, '$& userErrors { field message }'),
+  );
+  return (await send(withErrors, { input })).payload;
 }
 
 /** A failed GraphQL request. */

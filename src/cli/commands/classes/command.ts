@@ -1,6 +1,6 @@
 import { InvalidArgumentError, type Command } from 'commander';
 import { toPrintable } from '../../../telemetry/printable.ts';
-import { throwOnUserErrors } from '../../api/client.ts';
+import { mutate } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql } from '../../api/graphql.ts';
 import { parsePositiveInt, parseVmidArgument } from '../../arguments.ts';
@@ -117,16 +117,12 @@ function parseRange(text: string): CreateOptions['vmids'] {
 const createDocument = graphql(
   `
     mutation ($input: CreateClassInput!) {
-      createClass(input: $input) {
+      payload: createClass(input: $input) {
         class {
           databaseId
         }
         plan {
           ...ClassPlanFields
-        }
-        userErrors {
-          code
-          message
         }
       }
     }
@@ -142,8 +138,7 @@ async function createClass(name: string, options: CreateOptions, context: CliCon
   const roster = await readRosterFile(options.roster, context);
   const input = { name, description, clusterId: cluster, roster, dryRun, ...source, ...settings, ...cloning };
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
-    const { class: created, plan, userErrors } = (await api.request(createDocument, { input })).createClass;
-    throwOnUserErrors(userErrors);
+    const { class: created, plan } = await mutate(api, createDocument, input);
     if (created) await printClass(api, created.databaseId, options, context);
     else if (options.json) writeJson(context.stdout, { plan });
     else if (plan) writeBlocks(context, describeClassPlan(plan));

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { throwOnUserErrors } from '../../api/client.ts';
+import { mutate } from '../../api/client.ts';
 import type { ApiOptions } from '../../api/connection.ts';
 import { graphql } from '../../api/graphql.ts';
 import { parsePositiveInt, parseVmidArgument } from '../../arguments.ts';
@@ -36,10 +36,7 @@ interface TemplateOptions extends ApiOptions {
 const classDocument = graphql(`
   mutation ($input: UpdateClassInput!) {
     payload: updateClass(input: $input) {
-      userErrors {
-        code
-        message
-      }
+      __typename
     }
   }
 `);
@@ -47,10 +44,7 @@ const classDocument = graphql(`
 const studentDocument = graphql(`
   mutation ($input: UpdateStudentInput!) {
     payload: updateStudent(input: $input) {
-      userErrors {
-        code
-        message
-      }
+      __typename
     }
   }
 `);
@@ -58,10 +52,7 @@ const studentDocument = graphql(`
 const attachDocument = graphql(`
   mutation ($input: AttachClassMachineInput!) {
     payload: attachClassMachine(input: $input) {
-      userErrors {
-        code
-        message
-      }
+      __typename
     }
   }
 `);
@@ -73,10 +64,6 @@ const templateDocument = graphql(`
         vmid
         name
         node
-      }
-      userErrors {
-        code
-        message
       }
     }
   }
@@ -100,7 +87,7 @@ export function registerClassEditing(group: Command, context: CliContext): void 
         const { name, teacher, description, start, fullClones: allowFullClones, owner: ownerId } = options;
         const nodes = options.allNodes ? [] : options.node;
         const input = { classId, name, teacher, description, nodes, start, allowFullClones, ownerId };
-        throwOnUserErrors((await api.request(classDocument, { input })).payload.userErrors);
+        await mutate(api, classDocument, input);
         await printClass(api, classId, options, context);
       }),
     );
@@ -111,7 +98,7 @@ export function registerClassEditing(group: Command, context: CliContext): void 
     .action((reference: string, number: number, options: StudentOptions) =>
       withClass(reference, options, context, async (api, classId) => {
         const input = { classId, number, name: options.name, proxmoxUser: options.user };
-        throwOnUserErrors((await api.request(studentDocument, { input })).payload.userErrors);
+        await mutate(api, studentDocument, input);
         await printClass(api, classId, options, context);
       }),
     );
@@ -127,7 +114,7 @@ export function registerClassAttachments(group: Command, context: CliContext): v
       withClass(reference, options, context, async (api, classId) => {
         const role = options.teacher ? 'TEACHER' : 'STUDENT';
         const input = { classId, vmid, role, assignedTo: options.name } as const;
-        throwOnUserErrors((await api.request(attachDocument, { input })).payload.userErrors);
+        await mutate(api, attachDocument, input);
         await printClass(api, classId, options, context);
       }),
     );
@@ -142,8 +129,7 @@ export function registerClassAttachments(group: Command, context: CliContext): v
       withClass(reference, options, context, async (api, classId) => {
         const { cluster: clusterId, node, source: sourceVmid, writeMarker, dryRun } = options;
         const input = { classId, vmid, clusterId, node, sourceVmid, writeMarker, dryRun };
-        const { payload } = await api.request(templateDocument, { input });
-        throwOnUserErrors(payload.userErrors);
+        const payload = await mutate(api, templateDocument, input);
         if (options.json) return writeJson(context.stdout, payload.template);
         writeBlocks(context, [
           `Template ${vmid} ${dryRun ? 'can be' : 'is'} registered for class ${reference}.`,

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
+import { mutate, type ApiClient } from '../../api/client.ts';
 import type { ApiOptions } from '../../api/connection.ts';
 import { graphql, type ResultOf } from '../../api/graphql.ts';
 import { parsePositiveInt } from '../../arguments.ts';
@@ -32,10 +32,6 @@ const classRunFields = graphql(
       }
       run {
         ...RunFields
-      }
-      userErrors {
-        code
-        message
       }
     }
   `,
@@ -105,7 +101,7 @@ interface ClassOperation {
   readonly send: (
     api: ApiClient,
     flags: { classId: number; confirm?: string; dryRun: boolean },
-  ) => Promise<{ payload: OperationPayload }>;
+  ) => Promise<OperationPayload>;
   /** Student numbers identifying the VMs to delete. An empty list deletes every VM in the class. */
   readonly removes?: readonly number[];
 }
@@ -118,7 +114,7 @@ export function registerClassOperations(group: Command, context: CliContext): vo
     .action((reference: string, options: OperationOptions) => {
       const input = { students: options.students, allowFullClones: options.fullClones };
       const send: ClassOperation['send'] = (api, flags) =>
-        api.request(deployDocument, { input: { ...input, ...flags } });
+        mutate(api, deployDocument, { ...input, ...flags });
       return runOperation({ reference, send }, options, context);
     });
   addOperation(group, 'add-students', 'add student VMs to a class')
@@ -127,15 +123,14 @@ export function registerClassOperations(group: Command, context: CliContext): vo
     .action(async (reference: string, count: number | undefined, options: OperationOptions) => {
       const roster = await readRosterFile(options.roster, context);
       const send: ClassOperation['send'] = (api, flags) =>
-        api.request(addDocument, { input: { count, roster, ...flags } });
+        mutate(api, addDocument, { count, roster, ...flags });
       return runOperation({ reference, send }, options, context);
     });
   addOperation(group, 'remove-students', 'remove students and delete their VMs')
     .argument('<number...>', 'student numbers', collectNumbers)
     .option(...yesOption)
     .action((reference: string, numbers: number[], options: OperationOptions) => {
-      const send: ClassOperation['send'] = (api, flags) =>
-        api.request(removeDocument, { input: { numbers, ...flags } });
+      const send: ClassOperation['send'] = (api, flags) => mutate(api, removeDocument, { numbers, ...flags });
       return runOperation({ reference, send, removes: numbers }, options, context);
     });
   addOperation(group, 'reset', 'replace student VMs with fresh clones')
@@ -144,14 +139,13 @@ export function registerClassOperations(group: Command, context: CliContext): vo
     .option(...yesOption)
     .action((reference: string, numbers: number[], options: OperationOptions) => {
       const input = { numbers, refreshBase: options.refreshBase ?? false };
-      const send: ClassOperation['send'] = (api, flags) =>
-        api.request(resetDocument, { input: { ...input, ...flags } });
+      const send: ClassOperation['send'] = (api, flags) => mutate(api, resetDocument, { ...input, ...flags });
       return runOperation({ reference, send, removes: numbers }, options, context);
     });
   addOperation(group, 'delete', 'delete a class and the guests created for it')
     .option(...yesOption)
     .action((reference: string, options: OperationOptions) => {
-      const send: ClassOperation['send'] = (api, flags) => api.request(deleteDocument, { input: flags });
+      const send: ClassOperation['send'] = (api, flags) => mutate(api, deleteDocument, flags);
       return runOperation({ reference, send, removes: [] }, options, context);
     });
 }
@@ -173,8 +167,7 @@ async function runOperation(
   await withClass(operation.reference, options, { ...context, runsJobs: true }, async (api, classId) => {
     const confirm = await confirmOperation(api, classId, operation, { options, context });
     const flags = { classId, dryRun: options.dryRun ?? false, ...(confirm !== undefined && { confirm }) };
-    const { payload } = await operation.send(api, flags);
-    throwOnUserErrors(payload.userErrors);
+    const payload = await operation.send(api, flags);
     await printOutcome(api, payload, { options, context });
   });
 }

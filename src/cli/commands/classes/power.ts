@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { throwOnUserErrors } from '../../api/client.ts';
+import { mutate } from '../../api/client.ts';
 import type { ApiOptions } from '../../api/connection.ts';
 import { graphql, type ResultOf } from '../../api/graphql.ts';
 import type { CliContext } from '../../context.ts';
@@ -21,10 +21,6 @@ const powerDocument = graphql(`
         outcome
         message
       }
-      userErrors {
-        code
-        message
-      }
     }
   }
 `);
@@ -44,10 +40,9 @@ export function registerClassPower(group: Command, context: CliContext): void {
       .option('--no-teacher', 'exclude the teacher VM')
       .action(async (reference: string, selected: number[], options: ApiOptions & { teacher?: boolean }) => {
         const numbers = selected.length > 0 ? selected : undefined;
-        const { payload } = await withClass(reference, options, context, (api, classId) =>
-          api.request(powerDocument, { input: { classId, action, numbers, teacher: options.teacher } }),
+        const payload = await withClass(reference, options, context, (api, classId) =>
+          mutate(api, powerDocument, { classId, action, numbers, teacher: options.teacher }),
         );
-        throwOnUserErrors(payload.userErrors);
         if (options.json) writeJson(context.stdout, payload.results);
         else writeBlocks(context, [describeResults(payload)]);
         const failed = payload.results.filter(({ outcome }) => outcome === 'FAILED').length;

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import { CheckField } from '../../actions/fields.tsx';
 import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
 import { Lines } from '../../components/plan-lines.tsx';
-import { send } from '../../live/client.ts';
+import { mutate } from '../../live/client.ts';
 import { classDialogTexts, classPlanTexts, classTexts as texts } from '../../texts/classes.ts';
 import { formatBytes } from '../../texts/format.ts';
 import { planTexts } from '../../texts/plan.ts';
@@ -50,7 +50,7 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
       confirm,
       idempotencyKey: dryRun ? null : idempotencyKey,
     };
-    const { plan, run, userErrors } = (await request(action, input, options)).result;
+    const { plan, run, userErrors } = await request(action, input, options);
     return { plan, userErrors, runNumber: run?.databaseId };
   };
   const renderOption = (name: 'refreshBase' | 'allowFullClones') => (
@@ -101,13 +101,11 @@ function request(
   { students, refreshBase, allowFullClones }: Options,
 ) {
   if (kind === 'deploy')
-    return send(deployDocument, { input: { ...base, allowFullClones: allowFullClones || undefined } });
-  if (kind === 'add') return send(addDocument, { input: { ...base, ...parseStudents(students) } });
-  if (kind === 'delete') return send(deleteDocument, { input: { ...base, confirm } });
+    return mutate(deployDocument, { ...base, allowFullClones: allowFullClones || undefined });
+  if (kind === 'add') return mutate(addDocument, { ...base, ...parseStudents(students) });
+  if (kind === 'delete') return mutate(deleteDocument, { ...base, confirm });
   const input = { ...base, confirm, numbers: [...numbers] };
-  return kind === 'remove'
-    ? send(removeDocument, { input })
-    : send(resetDocument, { input: { ...input, refreshBase } });
+  return kind === 'remove' ? mutate(removeDocument, input) : mutate(resetDocument, { ...input, refreshBase });
 }
 
 /** Lists the guests that a class operation would reset, create, remove or keep. */

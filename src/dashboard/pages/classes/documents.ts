@@ -1,4 +1,3 @@
-import { userErrorFields } from '../../actions/action.tsx';
 import { runFields } from '../../live/fragments.ts';
 import { graphql, type FragmentOf, type ResultOf } from '../../live/graphql.ts';
 
@@ -124,18 +123,15 @@ const classRunFields = graphql(
       run {
         databaseId
       }
-      userErrors {
-        ...UserErrors
-      }
     }
   `,
-  [classPlanFields, userErrorFields],
+  [classPlanFields],
 );
 
 export const deployDocument = graphql(
   `
     mutation Deploy($input: DeployClassInput!) {
-      result: deployClass(input: $input) {
+      payload: deployClass(input: $input) {
         ...ClassRunFields
       }
     }
@@ -146,7 +142,7 @@ export const deployDocument = graphql(
 export const addDocument = graphql(
   `
     mutation AddStudents($input: AddStudentsInput!) {
-      result: addStudents(input: $input) {
+      payload: addStudents(input: $input) {
         ...ClassRunFields
       }
     }
@@ -157,7 +153,7 @@ export const addDocument = graphql(
 export const resetDocument = graphql(
   `
     mutation ResetStudents($input: ResetStudentInput!) {
-      result: resetStudent(input: $input) {
+      payload: resetStudent(input: $input) {
         ...ClassRunFields
       }
     }
@@ -168,7 +164,7 @@ export const resetDocument = graphql(
 export const deleteDocument = graphql(
   `
     mutation DeleteClass($input: DeleteClassInput!) {
-      result: deleteClass(input: $input) {
+      payload: deleteClass(input: $input) {
         ...ClassRunFields
       }
     }
@@ -179,26 +175,23 @@ export const deleteDocument = graphql(
 export const createClassDocument = graphql(
   `
     mutation CreateClass($input: CreateClassInput!) {
-      createClass(input: $input) {
+      payload: createClass(input: $input) {
         class {
           databaseId
         }
         plan {
           ...ClassPlan
         }
-        userErrors {
-          ...UserErrors
-        }
       }
     }
   `,
-  [classPlanFields, userErrorFields],
+  [classPlanFields],
 );
 
 export const removeDocument = graphql(
   `
     mutation RemoveStudents($input: RemoveStudentsInput!) {
-      result: removeStudents(input: $input) {
+      payload: removeStudents(input: $input) {
         ...ClassRunFields
       }
     }
@@ -206,36 +199,26 @@ export const removeDocument = graphql(
   [classRunFields],
 );
 
-export const updateClassDocument = graphql(
-  `
-    mutation UpdateClass($input: UpdateClassInput!) {
-      result: updateClass(input: $input) {
-        userErrors {
-          ...UserErrors
-        }
-      }
+export const updateClassDocument = graphql(`
+  mutation UpdateClass($input: UpdateClassInput!) {
+    payload: updateClass(input: $input) {
+      __typename
     }
-  `,
-  [userErrorFields],
-);
+  }
+`);
 
-export const updateStudentDocument = graphql(
-  `
-    mutation UpdateStudent($input: UpdateStudentInput!) {
-      result: updateStudent(input: $input) {
-        userErrors {
-          ...UserErrors
-        }
-      }
+export const updateStudentDocument = graphql(`
+  mutation UpdateStudent($input: UpdateStudentInput!) {
+    payload: updateStudent(input: $input) {
+      __typename
     }
-  `,
-  [userErrorFields],
-);
+  }
+`);
 
 export const powerDocument = graphql(
   `
     mutation SetPower($input: SetClassPowerInput!) {
-      result: setClassPower(input: $input) {
+      payload: setClassPower(input: $input) {
         results {
           outcome
           message
@@ -243,13 +226,10 @@ export const powerDocument = graphql(
             ...Machine
           }
         }
-        userErrors {
-          ...UserErrors
-        }
       }
     }
   `,
-  [machineFields, userErrorFields],
+  [machineFields],
 );
 
 export const statusDocument = graphql(`

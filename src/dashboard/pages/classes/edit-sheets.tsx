@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import { bindForm, CheckField, TextField } from '../../actions/fields.tsx';
 import { parseList } from '../../actions/input-parsers.ts';
 import { FormSheet } from '../../actions/sheets.tsx';
-import { send } from '../../live/client.ts';
+import { mutate } from '../../live/client.ts';
 import { classFieldTexts, editTexts as texts } from '../../texts/classes.ts';
 import { updateClassDocument, updateStudentDocument, type ClassView, type Machine } from './documents.ts';
 
@@ -19,7 +19,7 @@ export function EditClassSheet({ classView, onClose }: { classView: ClassView; o
   const bind = bindForm(form, setForm, classFieldTexts);
   const save = async () => {
     const input = { ...form, classId, nodes: parseList(form.nodes) };
-    return (await send(updateClassDocument, { input })).result.userErrors;
+    return (await mutate(updateClassDocument, input)).userErrors;
   };
   return (
     <FormSheet {...texts.class} action={save} onClose={onClose}>
@@ -52,7 +52,7 @@ export function EditStudentSheet({ classId, student, onClose }: EditStudentProps
       name: ifChanged('name'),
       proxmoxUser: ifChanged('proxmoxUser'),
     };
-    return (await send(updateStudentDocument, { input })).result.userErrors;
+    return (await mutate(updateStudentDocument, input)).userErrors;
   };
   return (
     <FormSheet {...texts.student} action={save} onClose={onClose}>

@@ -12,7 +12,7 @@ import {
 import { usePreview, type Preview } from '../../actions/use-preview.ts';
 import { PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
-import { send } from '../../live/client.ts';
+import { mutate } from '../../live/client.ts';
 import type { TemplateRow } from '../../live/fragments.ts';
 import { useLiveQuery } from '../../live/queries.ts';
 import { withBasePath } from '../../live/urls.ts';
@@ -78,10 +78,10 @@ function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
 
   const create = async () => {
     if (!input) return [];
-    const { createClass } = await send(createClassDocument, { input });
+    const payload = await mutate(createClassDocument, input);
     // Open the deploy dialog on the page of the new class.
-    if (createClass.class) route(withBasePath(`/classes/${createClass.class.databaseId}?deploy=yes`));
-    return createClass.userErrors;
+    if (payload.class) route(withBasePath(`/classes/${payload.class.databaseId}?deploy=yes`));
+    return payload.userErrors;
   };
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
@@ -145,6 +145,6 @@ function ClassPreview({ plan, isLoading }: Preview<ClassPlan>) {
 
 async function fetchPlan(baseInput: ClassInput) {
   const input = { ...baseInput, name: baseInput.name || texts.title, dryRun: true };
-  const { plan, userErrors } = (await send(createClassDocument, { input })).createClass;
+  const { plan, userErrors } = await mutate(createClassDocument, input);
   return { plan, errors: userErrors };
 }

@@ -4,7 +4,7 @@ import { Checkbox } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { Lines } from '../../components/plan-lines.tsx';
 import { showToast } from '../../components/toasts.tsx';
-import { send } from '../../live/client.ts';
+import { mutate } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
 import { classTexts, powerTexts as texts } from '../../texts/classes.ts';
 import { powerDocument, statusDocument, type ClassView, type Machine } from './documents.ts';
@@ -31,7 +31,7 @@ export function usePower({ databaseId: classId, runs }: ClassView) {
     const numbers = machines.filter(isStudent).map(({ number }) => number);
     const teacher = machines.some(({ role }) => role === 'TEACHER');
     const input = { classId, action, teacher, numbers: numbers.length > 0 ? numbers : null };
-    const { results, userErrors } = (await send(powerDocument, { input })).result;
+    const { results, userErrors } = await mutate(powerDocument, input);
     void refetch();
     const failed = results.filter(({ outcome }) => outcome === 'FAILED');
     const errors = [

@@ -1,31 +1,25 @@
 import { useState } from 'preact/hooks';
-import { ActionButton, userErrorFields } from '../../actions/action.tsx';
+import { ActionButton } from '../../actions/action.tsx';
 import { Card } from '../../components/page.tsx';
 import { Snippet } from '../../components/snippet.tsx';
-import { send } from '../../live/client.ts';
+import { mutate } from '../../live/client.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { findingsTexts as texts } from '../../texts/clusters.ts';
 
-const diagnoseDocument = graphql(
-  `
-    mutation Diagnose($input: DiagnoseClusterInput!) {
-      diagnoseCluster(input: $input) {
-        findings {
-          level
-          subject
-          message
-          commands
-        }
-        userErrors {
-          ...UserErrors
-        }
+const diagnoseDocument = graphql(`
+  mutation Diagnose($input: DiagnoseClusterInput!) {
+    payload: diagnoseCluster(input: $input) {
+      findings {
+        level
+        subject
+        message
+        commands
       }
     }
-  `,
-  [userErrorFields],
-);
+  }
+`);
 
-type Finding = ResultOf<typeof diagnoseDocument>['diagnoseCluster']['findings'][number];
+type Finding = ResultOf<typeof diagnoseDocument>['payload']['findings'][number];
 
 const levelClasses = { OK: 'good', WARNING: 'warn', FAILURE: 'bad' };
 
@@ -33,9 +27,9 @@ const levelClasses = { OK: 'good', WARNING: 'warn', FAILURE: 'bad' };
 export function Findings({ clusterId }: { clusterId: string }) {
   const [findings, setFindings] = useState<readonly Finding[]>();
   const diagnose = async () => {
-    const { diagnoseCluster } = await send(diagnoseDocument, { input: { clusterId } });
-    if (diagnoseCluster.userErrors.length === 0) setFindings(diagnoseCluster.findings);
-    return diagnoseCluster.userErrors;
+    const payload = await mutate(diagnoseDocument, { clusterId });
+    if (payload.userErrors.length === 0) setFindings(payload.findings);
+    return payload.userErrors;
   };
   const bad = findings?.filter(({ level }) => level !== 'OK') ?? [];
   const good = findings?.filter(({ level }) => level === 'OK') ?? [];

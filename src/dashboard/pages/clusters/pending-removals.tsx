@@ -1,9 +1,8 @@
 import { useState } from 'preact/hooks';
-import { userErrorFields } from '../../actions/action.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { DataTable } from '../../components/data-table.tsx';
 import { Card } from '../../components/page.tsx';
-import { send } from '../../live/client.ts';
+import { mutate } from '../../live/client.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
@@ -22,18 +21,13 @@ const removalsDocument = graphql(`
   }
 `);
 
-const approveDocument = graphql(
-  `
-    mutation ApproveRemovals($input: ApproveRemovalsInput!) {
-      approveRemovals(input: $input) {
-        userErrors {
-          ...UserErrors
-        }
-      }
+const approveDocument = graphql(`
+  mutation ApproveRemovals($input: ApproveRemovalsInput!) {
+    payload: approveRemovals(input: $input) {
+      __typename
     }
-  `,
-  [userErrorFields],
-);
+  }
+`);
 
 type Removals = ResultOf<typeof removalsDocument>['pendingRemovals'];
 
@@ -46,11 +40,9 @@ export function PendingRemovals({ clusterId }: { clusterId: string }) {
   if (removals.length === 0) return null;
   const waiting = removals.filter(({ needsApproval }) => needsApproval);
   const approve = async (vmids: number[]) => {
-    const { approveRemovals } = await send(approveDocument, {
-      input: { clusterId, vmids, confirm: clusterId },
-    });
+    const payload = await mutate(approveDocument, { clusterId, vmids, confirm: clusterId });
     await refetch();
-    return approveRemovals.userErrors;
+    return payload.userErrors;
   };
   return (
     <Card title={texts.title}>

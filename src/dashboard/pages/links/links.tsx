@@ -1,6 +1,6 @@
 import { ArrowLeftRight } from 'lucide-preact';
 import { useState } from 'preact/hooks';
-import { userErrorFields, UserErrors } from '../../actions/action.tsx';
+import { UserErrors } from '../../actions/action.tsx';
 import { usePreview } from '../../actions/use-preview.ts';
 import { DataTable } from '../../components/data-table.tsx';
 import { Card, EmptyState, PageHeader } from '../../components/page.tsx';
@@ -8,7 +8,7 @@ import { Lines } from '../../components/plan-lines.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { Advice } from '../../components/snippet.tsx';
-import { send } from '../../live/client.ts';
+import { mutate } from '../../live/client.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
@@ -171,26 +171,20 @@ function renderTransfers({ transfers }: Link) {
   );
 }
 
-const planLinksDocument = graphql(
-  `
-    mutation PlanLinks($input: PlanLinksInput!) {
-      planLinks(input: $input) {
-        plans {
-          errorMessage
-          lines {
-            sourceName
-            bytes
-            reason
-          }
-        }
-        userErrors {
-          ...UserErrors
+const planLinksDocument = graphql(`
+  mutation PlanLinks($input: PlanLinksInput!) {
+    payload: planLinks(input: $input) {
+      plans {
+        errorMessage
+        lines {
+          sourceName
+          bytes
+          reason
         }
       }
     }
-  `,
-  [userErrorFields],
-);
+  }
+`);
 
 type LinkClusters = Pick<Link, 'fromClusterId' | 'toClusterId'>;
 
@@ -232,6 +226,6 @@ function PlanSheet({ link, title, onClose }: LinkSheetProps) {
 }
 
 async function fetchPlan(input: LinkClusters) {
-  const { plans, userErrors } = (await send(planLinksDocument, { input })).planLinks;
+  const { plans, userErrors } = await mutate(planLinksDocument, input);
   return { plan: plans[0] ?? null, errors: userErrors };
 }

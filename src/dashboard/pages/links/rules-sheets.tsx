@@ -1,8 +1,7 @@
 import { useState } from 'preact/hooks';
-import { userErrorFields } from '../../actions/action.tsx';
 import { bindForm, CheckField, SelectField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
-import { send } from '../../live/client.ts';
+import { mutate } from '../../live/client.ts';
 import { graphql } from '../../live/graphql.ts';
 import { refetchAll } from '../../live/queries.ts';
 import { linksTexts as texts } from '../../texts/clusters.ts';
@@ -10,31 +9,21 @@ import { policyChoices, policyFieldTexts } from '../../texts/policy.ts';
 import { ScheduleFields, SelectionFields } from '../policy/policy-fields.tsx';
 import { toRulesForm, toRulesInput, type Rules } from './rules-form.ts';
 
-const setDocument = graphql(
-  `
-    mutation SetLinkRules($input: SetLinkRulesInput!) {
-      setLinkRules(input: $input) {
-        userErrors {
-          ...UserErrors
-        }
-      }
+const setDocument = graphql(`
+  mutation SetLinkRules($input: SetLinkRulesInput!) {
+    payload: setLinkRules(input: $input) {
+      __typename
     }
-  `,
-  [userErrorFields],
-);
+  }
+`);
 
-const resetDocument = graphql(
-  `
-    mutation ResetLinkRules($input: ResetLinkRulesInput!) {
-      resetLinkRules(input: $input) {
-        userErrors {
-          ...UserErrors
-        }
-      }
+const resetDocument = graphql(`
+  mutation ResetLinkRules($input: ResetLinkRulesInput!) {
+    payload: resetLinkRules(input: $input) {
+      __typename
     }
-  `,
-  [userErrorFields],
-);
+  }
+`);
 
 export interface LinkSheetProps {
   readonly link: Rules & { readonly fromClusterId: string; readonly toClusterId: string };
@@ -48,9 +37,9 @@ export function EditRulesSheet({ link, title, onClose }: LinkSheetProps) {
   const bind = bindForm(form, setForm, { ...policyFieldTexts, ...texts.fields });
   const save = async () => {
     const input = { fromClusterId, toClusterId, rules: toRulesInput(form) };
-    const { setLinkRules } = await send(setDocument, { input });
+    const payload = await mutate(setDocument, input);
     refetchAll();
-    return setLinkRules.userErrors;
+    return payload.userErrors;
   };
   return (
     <FormSheet title={title} start={texts.save} success={texts.saved} action={save} onClose={onClose}>
@@ -72,9 +61,9 @@ export function EditRulesSheet({ link, title, onClose }: LinkSheetProps) {
 
 export function ResetRulesSheet({ link: { fromClusterId, toClusterId }, title, onClose }: LinkSheetProps) {
   const reset = async () => {
-    const { resetLinkRules } = await send(resetDocument, { input: { fromClusterId, toClusterId } });
+    const payload = await mutate(resetDocument, { fromClusterId, toClusterId });
     refetchAll();
-    return resetLinkRules.userErrors;
+    return payload.userErrors;
   };
   return (
     <FormSheet

@@ -5,7 +5,7 @@ import { FormSheet } from '../../actions/sheets.tsx';
 import { usePreview, type Preview } from '../../actions/use-preview.ts';
 import { Lines, PlanLines } from '../../components/plan-lines.tsx';
 import { Snippet } from '../../components/snippet.tsx';
-import { send } from '../../live/client.ts';
+import { mutate } from '../../live/client.ts';
 import { canActAs } from '../../live/session.ts';
 import { planTexts } from '../../texts/plan.ts';
 import { policyFieldTexts, policyTexts as texts } from '../../texts/policy.ts';
@@ -52,14 +52,12 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
     setEdited(undefined);
   };
   const save = async () => {
-    const { userErrors } = (await send(setPolicyDocument, { input: { clusterId, policy: input } }))
-      .setReplicationPolicy;
+    const { userErrors } = await mutate(setPolicyDocument, { clusterId, policy: input });
     if (userErrors.length === 0) await finish();
     return userErrors;
   };
   const reset = async () => {
-    const result = await send(resetPolicyDocument, { input: { clusterId } });
-    const { userErrors } = result.resetReplicationPolicy;
+    const { userErrors } = await mutate(resetPolicyDocument, { clusterId });
     if (userErrors.length === 0) await finish();
     return userErrors;
   };
@@ -116,7 +114,7 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
 
 async function fetchPlan(clusterId: string, policy: PolicyInput) {
   const input = { clusterId, policy, dryRun: true };
-  const { plan, userErrors } = (await send(setPolicyDocument, { input })).setReplicationPolicy;
+  const { plan, userErrors } = await mutate(setPolicyDocument, input);
   return { plan, errors: userErrors };
 }
 

@@ -1,4 +1,3 @@
-import { userErrorFields } from '../../actions/action.tsx';
 import { parseList, parseVmidRange, parseInteger } from '../../actions/input-parsers.ts';
 import { planFields } from '../../components/plan-lines.tsx';
 import { graphql, type FragmentOf, type VariablesOf } from '../../live/graphql.ts';
@@ -72,32 +71,24 @@ export const policyFields = graphql(`
 export const setPolicyDocument = graphql(
   `
     mutation SetPolicy($input: SetReplicationPolicyInput!) {
-      setReplicationPolicy(input: $input) {
+      payload: setReplicationPolicy(input: $input) {
         plan {
           ...Plan
         }
         warnings
-        userErrors {
-          ...UserErrors
-        }
       }
     }
   `,
-  [planFields, userErrorFields],
+  [planFields],
 );
 
-export const resetPolicyDocument = graphql(
-  `
-    mutation ResetPolicy($input: ResetReplicationPolicyInput!) {
-      resetReplicationPolicy(input: $input) {
-        userErrors {
-          ...UserErrors
-        }
-      }
+export const resetPolicyDocument = graphql(`
+  mutation ResetPolicy($input: ResetReplicationPolicyInput!) {
+    payload: resetReplicationPolicy(input: $input) {
+      __typename
     }
-  `,
-  [userErrorFields],
-);
+  }
+`);
 
 /** The effective policy, including defaults. */
 export type Policy = FragmentOf<typeof policyFields>;

@@ -1,6 +1,5 @@
 import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
-import { userErrorFields } from '../../actions/action.tsx';
 import { parseInteger } from '../../actions/input-parsers.ts';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { Fact } from '../../components/fact.tsx';
@@ -11,7 +10,7 @@ import { NotFound, QueryResult } from '../../components/query-result.tsx';
 import { Advice } from '../../components/snippet.tsx';
 import { Age, Duration } from '../../components/time.tsx';
 import { showToast } from '../../components/toasts.tsx';
-import { send } from '../../live/client.ts';
+import { mutate } from '../../live/client.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { session, canActAs } from '../../live/session.ts';
@@ -197,34 +196,23 @@ function Requester({ runId }: { runId: number }) {
   return <Fact name={texts.requester}>{entry.actor}</Fact>;
 }
 
-const cancelDocument = graphql(
-  `
-    mutation CancelRun($id: ID!) {
-      cancelReplicationRun(input: { runId: $id }) {
-        userErrors {
-          ...UserErrors
-        }
-      }
+const cancelDocument = graphql(`
+  mutation CancelRun($input: CancelReplicationRunInput!) {
+    payload: cancelReplicationRun(input: $input) {
+      __typename
     }
-  `,
-  [userErrorFields],
-);
+  }
+`);
 
-const retryDocument = graphql(
-  `
-    mutation RetryRun($id: ID!) {
-      retryReplicationRun(input: { runId: $id }) {
-        run {
-          databaseId
-        }
-        userErrors {
-          ...UserErrors
-        }
+const retryDocument = graphql(`
+  mutation RetryRun($input: RetryReplicationRunInput!) {
+    payload: retryReplicationRun(input: $input) {
+      run {
+        databaseId
       }
     }
-  `,
-  [userErrorFields],
-);
+  }
+`);
 
 function RunActions({ run }: { run: RunView }) {
   const [dialog, setDialog] = useState<'cancel' | 'retry'>();
@@ -254,7 +242,7 @@ interface RunSheetProps {
 }
 
 function CancelSheet({ run, onClose }: RunSheetProps) {
-  const cancel = async () => (await send(cancelDocument, { id: run.id })).cancelReplicationRun.userErrors;
+  const cancel = async () => (await mutate(cancelDocument, { runId: run.id })).userErrors;
   return (
     <FormSheet
       {...cancelTexts}
@@ -267,7 +255,7 @@ function CancelSheet({ run, onClose }: RunSheetProps) {
 
 function RetrySheet({ run, onClose }: RunSheetProps) {
   const retry = async () => {
-    const { userErrors, run: next } = (await send(retryDocument, { id: run.id })).retryReplicationRun;
+    const { userErrors, run: next } = await mutate(retryDocument, { runId: run.id });
     if (next) showToast(retryTexts.started, next.databaseId);
     return userErrors;
   };

@@ -1,4 +1,3 @@
-import { userErrorFields } from '../../actions/action.tsx';
 import { graphql, type FragmentOf, type ResultOf } from '../../live/graphql.ts';
 
 export const webhooksDocument = graphql(`
@@ -49,62 +48,41 @@ export const deliveriesDocument = graphql(`
   }
 `);
 
-export const createWebhookDocument = graphql(
-  `
-    mutation CreateWebhook($input: CreateWebhookInput!) {
-      createWebhook(input: $input) {
-        userErrors {
-          ...UserErrors
-        }
-      }
+export const createWebhookDocument = graphql(`
+  mutation CreateWebhook($input: CreateWebhookInput!) {
+    payload: createWebhook(input: $input) {
+      __typename
     }
-  `,
-  [userErrorFields],
-);
+  }
+`);
 
-export const updateWebhookDocument = graphql(
-  `
-    mutation UpdateWebhook($input: UpdateWebhookInput!) {
-      updateWebhook(input: $input) {
-        userErrors {
-          ...UserErrors
-        }
-      }
+export const updateWebhookDocument = graphql(`
+  mutation UpdateWebhook($input: UpdateWebhookInput!) {
+    payload: updateWebhook(input: $input) {
+      __typename
     }
-  `,
-  [userErrorFields],
-);
+  }
+`);
 
-export const deleteWebhookDocument = graphql(
-  `
-    mutation DeleteWebhook($input: DeleteWebhookInput!) {
-      deleteWebhook(input: $input) {
-        userErrors {
-          ...UserErrors
-        }
-      }
+export const deleteWebhookDocument = graphql(`
+  mutation DeleteWebhook($input: DeleteWebhookInput!) {
+    payload: deleteWebhook(input: $input) {
+      __typename
     }
-  `,
-  [userErrorFields],
-);
+  }
+`);
 
-export const testWebhookDocument = graphql(
-  `
-    mutation TestWebhook($input: TestWebhookInput!) {
-      testWebhook(input: $input) {
-        test {
-          delivered
-          status
-          error
-        }
-        userErrors {
-          ...UserErrors
-        }
+export const testWebhookDocument = graphql(`
+  mutation TestWebhook($input: TestWebhookInput!) {
+    payload: testWebhook(input: $input) {
+      test {
+        delivered
+        status
+        error
       }
     }
-  `,
-  [userErrorFields],
-);
+  }
+`);
 
 const tokenFields = graphql(`
   fragment TokenRow on ApiToken {
@@ -136,46 +114,29 @@ export const tokensDocument = graphql(
   [tokenFields],
 );
 
-export const createTokenDocument = graphql(
-  `
-    mutation CreateToken($input: CreateTokenInput!) {
-      createToken(input: $input) {
-        token
-        userErrors {
-          ...UserErrors
-        }
-      }
+export const createTokenDocument = graphql(`
+  mutation CreateToken($input: CreateTokenInput!) {
+    payload: createToken(input: $input) {
+      token
     }
-  `,
-  [userErrorFields],
-);
+  }
+`);
 
-export const rotateTokenDocument = graphql(
-  `
-    mutation RotateToken($input: RotateTokenInput!) {
-      rotateToken(input: $input) {
-        token
-        userErrors {
-          ...UserErrors
-        }
-      }
+export const rotateTokenDocument = graphql(`
+  mutation RotateToken($input: RotateTokenInput!) {
+    payload: rotateToken(input: $input) {
+      token
     }
-  `,
-  [userErrorFields],
-);
+  }
+`);
 
-export const revokeTokenDocument = graphql(
-  `
-    mutation RevokeToken($input: RevokeTokenInput!) {
-      revokeToken(input: $input) {
-        userErrors {
-          ...UserErrors
-        }
-      }
+export const revokeTokenDocument = graphql(`
+  mutation RevokeToken($input: RevokeTokenInput!) {
+    payload: revokeToken(input: $input) {
+      __typename
     }
-  `,
-  [userErrorFields],
-);
+  }
+`);
 
 export const auditDocument = graphql(`
   query Audit($after: String, $actor: String, $outcome: AuditOutcome, $includeDryRuns: Boolean) {

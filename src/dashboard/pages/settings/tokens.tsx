@@ -9,7 +9,7 @@ import { QueryResult } from '../../components/query-result.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { Snippet } from '../../components/snippet.tsx';
 import { Age } from '../../components/time.tsx';
-import { send } from '../../live/client.ts';
+import { mutate } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs, ensureSession } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
@@ -45,8 +45,8 @@ export function Tokens({ isCreating, setCreating }: CreationProps) {
     setSecret(token);
   };
   const change = async ({ kind, token: { id } }: OpenDialog) => {
-    if (kind === 'revoke') return (await send(revokeTokenDocument, { input: { id } })).revokeToken.userErrors;
-    const { token, userErrors } = (await send(rotateTokenDocument, { input: { id } })).rotateToken;
+    if (kind === 'revoke') return (await mutate(revokeTokenDocument, { id })).userErrors;
+    const { token, userErrors } = await mutate(rotateTokenDocument, { id });
     if (token !== null) await show(token);
     return userErrors;
   };
@@ -177,7 +177,7 @@ function NewToken({ isFirst, onCreated, onClose }: NewTokenProps) {
       expiresAt: `${expiresAt}T23:59:59Z`,
       clusterIds: clusterIds.length > 0 ? [...clusterIds] : null,
     };
-    const { token, userErrors } = (await send(createTokenDocument, { input })).createToken;
+    const { token, userErrors } = await mutate(createTokenDocument, input);
     if (token !== null) await onCreated(token);
     return userErrors;
   };

@@ -10,7 +10,7 @@ import { QueryResult } from '../../components/query-result.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { Age } from '../../components/time.tsx';
 import { showToast } from '../../components/toasts.tsx';
-import { send } from '../../live/client.ts';
+import { mutate } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
@@ -42,8 +42,7 @@ export function Webhooks({ isCreating, setCreating }: CreationProps) {
     setCreating(false);
     void result.refetch();
   };
-  const remove = async (id: string) =>
-    (await send(deleteWebhookDocument, { input: { id } })).deleteWebhook.userErrors;
+  const remove = async (id: string) => (await mutate(deleteWebhookDocument, { id })).userErrors;
   return (
     <QueryResult result={result}>
       {({ webhooks }) => (
@@ -153,15 +152,15 @@ function WebhookTable({ webhooks, open, onDone }: WebhookTableProps) {
 function WebhookButtons({ webhook, onDone }: { webhook: Webhook; onDone: () => Promise<void> }) {
   const { id, active } = webhook;
   const test = async () => {
-    const { test: result, userErrors } = (await send(testWebhookDocument, { input: { id } })).testWebhook;
+    const { test: result, userErrors } = await mutate(testWebhookDocument, { id });
     if (result?.delivered) showToast(texts.tested(result.status));
     const hasFailed = result && !result.delivered;
     return hasFailed ? [{ message: result.error ?? texts.notDelivered, field: null }] : userErrors;
   };
   const toggle = async () => {
-    const result = await send(updateWebhookDocument, { input: { id, active: !active } });
+    const { userErrors } = await mutate(updateWebhookDocument, { id, active: !active });
     await onDone();
-    return result.updateWebhook.userErrors;
+    return userErrors;
   };
   return (
     <>
@@ -183,14 +182,14 @@ function WebhookSheet({ webhook, onClose }: { webhook?: Webhook; onClose: () => 
   const bind = bindForm(form, setForm, texts.fields);
   const save = async () => {
     const input = { ...form, url: form.url.trim(), clusterId: form.clusterId || null };
-    if (!webhook) return (await send(createWebhookDocument, { input })).createWebhook.userErrors;
+    if (!webhook) return (await mutate(createWebhookDocument, input)).userErrors;
     const changes = {
       ...input,
       id: webhook.id,
       url: input.url === webhook.url ? undefined : input.url,
       secret: input.secret || undefined,
     };
-    return (await send(updateWebhookDocument, { input: changes })).updateWebhook.userErrors;
+    return (await mutate(updateWebhookDocument, changes)).userErrors;
   };
   return (
     <FormSheet

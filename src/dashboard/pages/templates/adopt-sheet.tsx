@@ -1,25 +1,19 @@
 import { useState } from 'preact/hooks';
-import { userErrorFields } from '../../actions/action.tsx';
 import { SelectField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
-import { send } from '../../live/client.ts';
+import { mutate } from '../../live/client.ts';
 import { graphql } from '../../live/graphql.ts';
 import { sheetTexts } from '../../texts/common.ts';
 import { adoptTexts as texts } from '../../texts/templates.ts';
 import type { LineageRow } from './lineage-tree.ts';
 
-const adoptDocument = graphql(
-  `
-    mutation Adopt($input: AdoptTemplateInput!) {
-      adoptTemplate(input: $input) {
-        userErrors {
-          ...UserErrors
-        }
-      }
+const adoptDocument = graphql(`
+  mutation Adopt($input: AdoptTemplateInput!) {
+    payload: adoptTemplate(input: $input) {
+      __typename
     }
-  `,
-  [userErrorFields],
-);
+  }
+`);
 
 /** Returns the problem that adopting the template would resolve, if any. */
 export function findAdoptionCause({ state, integrity, isReplica, isClassTemplate }: LineageRow) {
@@ -36,7 +30,7 @@ export function AdoptSheet({ template, onClose }: { template: LineageRow; onClos
   const [asOriginal, asCopy] = [role === 'original', role === 'copy'];
   const adopt = async () => {
     const input = { clusterId: clusterId ?? '', vmid, asOriginal, asCopy, confirm };
-    return (await send(adoptDocument, { input })).adoptTemplate.userErrors;
+    return (await mutate(adoptDocument, input)).userErrors;
   };
   return (
     <FormSheet

@@ -1,9 +1,8 @@
 import { useState } from 'preact/hooks';
-import { userErrorFields } from '../../actions/action.tsx';
 import { CheckField } from '../../actions/fields.tsx';
 import { ActionSheet, type ActionRequest, type ActionResult } from '../../actions/sheets.tsx';
 import { Lines, planFields, PlanLines } from '../../components/plan-lines.tsx';
-import { send } from '../../live/client.ts';
+import { mutate } from '../../live/client.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { planTexts } from '../../texts/plan.ts';
 import { removeTexts, replicateTexts as texts } from '../../texts/templates.ts';
@@ -11,23 +10,20 @@ import { removeTexts, replicateTexts as texts } from '../../texts/templates.ts';
 const replicateDocument = graphql(
   `
     mutation Replicate($input: ReplicateInput!) {
-      replicate(input: $input) {
+      payload: replicate(input: $input) {
         run {
           databaseId
         }
         plans {
           ...Plan
         }
-        userErrors {
-          ...UserErrors
-        }
       }
     }
   `,
-  [planFields, userErrorFields],
+  [planFields],
 );
 
-type Plans = NonNullable<ResultOf<typeof replicateDocument>['replicate']['plans']>;
+type Plans = NonNullable<ResultOf<typeof replicateDocument>['payload']['plans']>;
 
 interface ReplicateSheetProps {
   /**
@@ -53,13 +49,13 @@ export function ReplicateSheet({ templates, node, onClose }: ReplicateSheetProps
             : { placements: vmids.map((vmid) => ({ vmid, node })) };
         const key = `${idempotencyKey} ${clusterId}`;
         const input = { clusterId, ...selection, retry: true, dryRun, idempotencyKey: dryRun ? null : key };
-        return send(replicateDocument, { input });
+        return mutate(replicateDocument, input);
       }),
     );
     return {
-      plan: results.flatMap(({ replicate }) => replicate.plans ?? []),
-      userErrors: results.flatMap(({ replicate }) => replicate.userErrors),
-      runNumber: results.find(({ replicate }) => replicate.run)?.replicate.run?.databaseId,
+      plan: results.flatMap(({ plans }) => plans ?? []),
+      userErrors: results.flatMap(({ userErrors }) => userErrors),
+      runNumber: results.find(({ run }) => run)?.run?.databaseId,
     };
   };
   return (
@@ -73,32 +69,26 @@ export function ReplicateSheet({ templates, node, onClose }: ReplicateSheetProps
   );
 }
 
-const removeDocument = graphql(
-  `
-    mutation RemoveReplicas($input: RemoveReplicasInput!) {
-      removeReplicas(input: $input) {
-        run {
-          databaseId
-        }
-        remove {
-          vmid
-          name
-          node
-        }
-        keep {
-          vmid
-          name
-          node
-          reason
-        }
-        userErrors {
-          ...UserErrors
-        }
+const removeDocument = graphql(`
+  mutation RemoveReplicas($input: RemoveReplicasInput!) {
+    payload: removeReplicas(input: $input) {
+      run {
+        databaseId
+      }
+      remove {
+        vmid
+        name
+        node
+      }
+      keep {
+        vmid
+        name
+        node
+        reason
       }
     }
-  `,
-  [userErrorFields],
-);
+  }
+`);
 
 /** Maximum number of replicas that a user can remove without typing the cluster ID to confirm. */
 const confirmationThreshold = 5;
@@ -121,9 +111,9 @@ export function RemoveSheet({ clusterId, selection, onClose }: RemoveSheetProps)
       confirm,
       idempotencyKey: dryRun ? null : idempotencyKey,
     };
-    const { removeReplicas } = await send(removeDocument, { input });
-    const { userErrors, run } = removeReplicas;
-    return { plan: removeReplicas, userErrors, runNumber: run?.databaseId };
+    const payload = await mutate(removeDocument, input);
+    const { userErrors, run } = payload;
+    return { plan: payload, userErrors, runNumber: run?.databaseId };
   };
   return (
     <ActionSheet
