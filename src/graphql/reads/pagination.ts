@@ -143,9 +143,3 @@ export function pageComplexity(page: DefaultConnectionArguments): { field: numbe
   const size = page.first ?? page.last ?? pageSize.default;
   return { field: 1, multiplier: Math.max(1, size) };
 }
-
-/** Options of the `totalCount` field. The count query runs only if the field is selected. */
-export const totalCountField = {
-  description: 'Total number of matching items across all pages.',
-  resolve: (page: { totalCount?: () => number | Promise<number> }) => page.totalCount?.() ?? 0,
-};

@@ -110,3 +110,11 @@ builder.subscriptionType({
   description:
     'Subscriptions deliver live updates as server-sent events. The current state is sent first, followed by changes.',
 });
+
+// The count query runs only if the field is selected.
+builder.globalConnectionField('totalCount', (t) =>
+  t.int({
+    description: 'Total number of matching items across all pages.',
+    resolve: (page) => page.totalCount?.() ?? 0,
+  }),
+);

@@ -1,6 +1,17 @@
-import type { InputRef } from '@pothos/core';
+import type { InputFieldBuilder, InputFieldMap, InputRef } from '@pothos/core';
 import { maxUnconfirmedRemovals } from '../../guests/index.ts';
 import { builder } from './builder.ts';
+
+export type InputFields = InputFieldBuilder<typeof builder.$inferSchemaTypes, 'InputObject'>;
+
+/** Defines the input type of a mutation, such as `CreateTokenInput` for `createToken`. */
+export function defineInput<Fields extends InputFieldMap>(
+  mutation: string,
+  fields: (t: InputFields) => Fields,
+) {
+  const name = `${mutation.charAt(0).toUpperCase()}${mutation.slice(1)}Input`;
+  return builder.inputType(name, { description: `Input for \`${mutation}\`.`, fields });
+}
 
 /** Defines the required `input` argument of a mutation. */
 export function inputArgument<Type extends InputRef>(type: Type, description: string) {

@@ -1,4 +1,10 @@
-import type { InterfaceRef, ObjectFieldsShape } from '@pothos/core';
+import type {
+  InputFieldMap,
+  InputShapeFromFields,
+  InterfaceRef,
+  ObjectFieldsShape,
+  OutputRef,
+} from '@pothos/core';
 import { AccessError } from '../../access/errors.ts';
 import { ClassError, RosterError } from '../../features/classes/index.ts';
 import { FamilyError } from '../../features/families/index.ts';
@@ -125,10 +131,7 @@ interface PayloadOptions<Result> {
   readonly errorsDescription?: string;
 }
 
-/**
- * Defines a mutation payload type that has the given fields plus `userErrors`. The mutation's resolver should
- * return the result of `runMutation`.
- */
+/** Defines a mutation payload type that has the given fields plus `userErrors`. */
 export function definePayload<Result>(
   name: string,
   { description, fields, interfaces = [], errorsDescription }: PayloadOptions<Result>,
@@ -144,6 +147,45 @@ export function definePayload<Result>(
     }),
   );
   return ref;
+}
+
+/** Returns the fields of a payload that exposes the whole result as one nullable field. */
+export function exposeResult<Shape, Result extends Shape | null>(
+  name: string,
+  type: OutputRef<Shape>,
+  description: string,
+): ObjectFieldsShape<typeof builder.$inferSchemaTypes, MutationResult<Result>> {
+  return (t) => ({
+    [name]: t.field<OutputRef, unknown, unknown, true>({
+      type,
+      nullable: true,
+      description,
+      resolve: ({ result }) => result,
+    }),
+  });
+}
+
+interface MutationOptions<Args extends InputFieldMap, Result> {
+  /** The required permission. Defaults to the operator role. */
+  readonly authScopes?: Partial<typeof builder.$inferSchemaTypes.AuthScopes>;
+  /** A type created with `definePayload`. */
+  readonly type: OutputRef<MutationResult<Result>>;
+  readonly args: Args;
+  readonly description: string;
+  run(args: InputShapeFromFields<Args>, context: GraphqlContext): Promise<NoInfer<Result>>;
+}
+
+/** Adds a mutation to the schema. Errors with a `UserErrorCode` are returned in `userErrors`. */
+export function defineMutation<Args extends InputFieldMap, Result>(
+  name: string,
+  { run, ...options }: MutationOptions<Args, Result>,
+): void {
+  builder.mutationField(name, (t) =>
+    t.field<OutputRef, unknown, unknown, false, Args>({
+      ...options,
+      resolve: (_parent, args, context) => runMutation(() => run(args, context)),
+    }),
+  );
 }
 
 /** The input field to report for each error code if the error itself does not specify a field. */

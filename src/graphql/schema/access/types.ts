@@ -3,7 +3,7 @@ import * as stored from '../../../../prisma/generated/sqlite/enums.ts';
 import { localAdmin, type Caller } from '../../../access/caller.ts';
 import { getTokenState, parseTokenClusters } from '../../../access/token.ts';
 import { validateFilterValues } from '../../reads/filters.ts';
-import { newestFirst, pageComplexity, resolvePage, totalCountField } from '../../reads/pagination.ts';
+import { newestFirst, pageComplexity, resolvePage } from '../../reads/pagination.ts';
 import { builder } from '../builder.ts';
 import { nodeOptions } from '../fields.ts';
 
@@ -85,11 +85,7 @@ builder.queryField('apiTokens', (t) =>
       description: 'Lists API tokens, including revoked tokens, oldest first.',
       resolve: (_parent, args, context, info) => resolvePage({ model: 'ApiToken' }, { args, context, info }),
     },
-    {
-      name: 'ApiTokenConnection',
-      description: 'A page of tokens.',
-      fields: (c) => ({ totalCount: c.int(totalCountField) }),
-    },
+    { name: 'ApiTokenConnection', description: 'A page of tokens.' },
     { name: 'ApiTokenEdge', description: 'A token and its cursor.' },
   ),
 );
@@ -219,11 +215,7 @@ builder.queryField('auditEvents', (t) =>
         return resolvePage({ model: 'AuditEvent', where, orders: newestFirst }, { args, context, info });
       },
     },
-    {
-      name: 'AuditEventConnection',
-      description: 'A page of audit log entries.',
-      fields: (c) => ({ totalCount: c.int(totalCountField) }),
-    },
+    { name: 'AuditEventConnection', description: 'A page of audit log entries.' },
     { name: 'AuditEventEdge', description: 'An audit log entry and its cursor.' },
   ),
 );

@@ -3,8 +3,8 @@ import { getCallerId } from '../../../access/caller.ts';
 import type { ClassPlan } from '../../../features/classes/index.ts';
 import { builder } from '../builder.ts';
 import { MachineRole } from '../enums.ts';
-import { confirmDescription, dropNulls, inputArgument } from '../inputs.ts';
-import { definePayload, requireService, runMutation } from '../payloads.ts';
+import { confirmDescription, dropNulls, defineInput, inputArgument } from '../inputs.ts';
+import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
 import { TemplateRef } from '../templates/types.ts';
 import { ClassPlanRef } from './plan.ts';
 import {
@@ -27,54 +27,51 @@ const VmidRangeInput = builder.inputType('VmidRangeInput', {
   }),
 });
 
-const CreateClassInput = builder.inputType('CreateClassInput', {
-  description: 'Input for `createClass`.',
-  fields: (t) => ({
-    name: t.string({ required: true, description: 'Name of the class.' }),
-    teacher: t.string({ description: 'Name of the teacher.' }),
-    description: t.string({ description: 'Description of the class.' }),
-    clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
-    sourceVmid: t.int({
-      description: 'VMID of the original template to clone. Specify either this field or `source`.',
-    }),
-    source: t.string({
-      description:
-        'The template to clone, as `family@channel`. The channel is resolved once, when the class is created.',
-    }),
-    roster: t.string({ description: rosterDescription }),
-    nodes: t.stringList({ description: 'Nodes that may host student VMs. Defaults to all nodes.' }),
-    pool: t.string({ description: 'Existing Proxmox resource pool for the class VMs.' }),
-    tags: t.stringList({ description: 'Proxmox tags for the class VMs.' }),
-    namePattern: t.string({
-      description:
-        'Name pattern for student VMs. Use `<class>` for the class name, `<teacher>` for the teacher name, `<student>` for the student name, and `<n>`, `<nn>` or `<nnn>` for the student number.',
-    }),
-    vmids: t.field({
-      type: VmidRangeInput,
-      description:
-        'VMID range to reserve for the class. Defaults to the first free range at or above VMID 10000. The size of the default range is a multiple of 100.',
-    }),
-    students: t.int({
-      description: 'Number of students. Defaults to the length of the roster, or 30 without a roster.',
-    }),
-    teacherMachine: t.boolean({ description: 'Whether to create a teacher VM. Default true.' }),
-    storage: t.string({
-      description:
-        'Storage for the teacher VM and base templates. Defaults to the storage of the original template.',
-    }),
-    snapshot: t.string({
-      description: 'Name of the snapshot to take of each student VM after the VM is created.',
-    }),
-    start: t.boolean({ description: 'Whether to start student VMs after creation. Default false.' }),
-    allowFullClones: t.boolean({
-      description: 'Whether to allow full clones if the storage does not support linked clones.',
-    }),
-    dryRun: t.boolean({
-      defaultValue: false,
-      description: 'Whether to return the deployment plan without creating the class.',
-    }),
+const CreateClassInput = defineInput('createClass', (t) => ({
+  name: t.string({ required: true, description: 'Name of the class.' }),
+  teacher: t.string({ description: 'Name of the teacher.' }),
+  description: t.string({ description: 'Description of the class.' }),
+  clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
+  sourceVmid: t.int({
+    description: 'VMID of the original template to clone. Specify either this field or `source`.',
   }),
-});
+  source: t.string({
+    description:
+      'The template to clone, as `family@channel`. The channel is resolved once, when the class is created.',
+  }),
+  roster: t.string({ description: rosterDescription }),
+  nodes: t.stringList({ description: 'Nodes that may host student VMs. Defaults to all nodes.' }),
+  pool: t.string({ description: 'Existing Proxmox resource pool for the class VMs.' }),
+  tags: t.stringList({ description: 'Proxmox tags for the class VMs.' }),
+  namePattern: t.string({
+    description:
+      'Name pattern for student VMs. Use `<class>` for the class name, `<teacher>` for the teacher name, `<student>` for the student name, and `<n>`, `<nn>` or `<nnn>` for the student number.',
+  }),
+  vmids: t.field({
+    type: VmidRangeInput,
+    description:
+      'VMID range to reserve for the class. Defaults to the first free range at or above VMID 10000. The size of the default range is a multiple of 100.',
+  }),
+  students: t.int({
+    description: 'Number of students. Defaults to the length of the roster, or 30 without a roster.',
+  }),
+  teacherMachine: t.boolean({ description: 'Whether to create a teacher VM. Default true.' }),
+  storage: t.string({
+    description:
+      'Storage for the teacher VM and base templates. Defaults to the storage of the original template.',
+  }),
+  snapshot: t.string({
+    description: 'Name of the snapshot to take of each student VM after the VM is created.',
+  }),
+  start: t.boolean({ description: 'Whether to start student VMs after creation. Default false.' }),
+  allowFullClones: t.boolean({
+    description: 'Whether to allow full clones if the storage does not support linked clones.',
+  }),
+  dryRun: t.boolean({
+    defaultValue: false,
+    description: 'Whether to return the deployment plan without creating the class.',
+  }),
+}));
 
 /** The result of `createClass`: the new class or, for a dry run, the deployment plan. */
 type CreateClassResult =
@@ -99,23 +96,20 @@ const CreateClassPayload = definePayload<CreateClassResult>('CreateClassPayload'
   }),
 });
 
-builder.mutationField('createClass', (t) =>
-  t.field({
-    type: CreateClassPayload,
-    args: inputArgument(CreateClassInput, 'The class to create.'),
-    description:
-      'Creates a class and reserves its VMID range. Call `deployClass` to create its guests in Proxmox.',
-    resolve: (_parent, { input }, context) =>
-      runMutation<CreateClassResult>(async () => {
-        const classes = requireService(context, 'classes');
-        const { dryRun, ...spec } = dropNulls(input);
-        if (dryRun) return { plan: await classes.previewClass(spec) };
-        const ownerId = getCallerId(context.caller);
-        const owner = ownerId === undefined ? {} : { ownerId, owner: context.caller.name };
-        return { class: await classes.createClass({ ...spec, ...owner }) };
-      }),
-  }),
-);
+defineMutation('createClass', {
+  type: CreateClassPayload,
+  args: inputArgument(CreateClassInput, 'The class to create.'),
+  description:
+    'Creates a class and reserves its VMID range. Call `deployClass` to create its guests in Proxmox.',
+  run: async ({ input }, context) => {
+    const classes = requireService(context, 'classes');
+    const { dryRun, ...spec } = dropNulls(input);
+    if (dryRun) return { plan: await classes.previewClass(spec) };
+    const ownerId = getCallerId(context.caller);
+    const owner = ownerId === undefined ? {} : { ownerId, owner: context.caller.name };
+    return { class: await classes.createClass({ ...spec, ...owner }) };
+  },
+});
 
 const UpdateClassInput = builder.inputType('UpdateClassInput', {
   description: 'Input for `updateClass`. Omitted fields keep their values.',
@@ -138,159 +132,120 @@ const UpdateClassInput = builder.inputType('UpdateClassInput', {
 });
 
 const UpdateClassPayload = definePayload<Class>('UpdateClassPayload', {
-  fields: (t) => ({
-    class: t.expose('result', {
-      type: ClassRef,
-      nullable: true,
-      description: 'The updated class. Null on error.',
-    }),
-  }),
+  fields: exposeResult('class', ClassRef, 'The updated class. Null on error.'),
 });
 
-builder.mutationField('updateClass', (t) =>
-  t.field({
-    type: UpdateClassPayload,
-    args: inputArgument(UpdateClassInput, 'The class to update and its new settings.'),
-    description: 'Changes the settings or the owner of a class. Existing VMs are not modified.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(async () => requireService(context, 'classes').updateClass(readClassInput(input))),
-  }),
-);
-
-const DeployClassInput = builder.inputType('DeployClassInput', {
-  description: 'Input for `deployClass`.',
-  fields: (t) => ({
-    ...classKeyFields(t),
-    students: t.int({
-      description: 'Total number of students. Omit this field to keep the current number.',
-    }),
-    allowFullClones: t.boolean({
-      description: 'Whether to allow full clones. Omit this field to keep the current setting.',
-    }),
-    ...classRunFields(t),
-  }),
+defineMutation('updateClass', {
+  type: UpdateClassPayload,
+  args: inputArgument(UpdateClassInput, 'The class to update and its new settings.'),
+  description: 'Changes the settings or the owner of a class. Existing VMs are not modified.',
+  run: ({ input }, context) => requireService(context, 'classes').updateClass(readClassInput(input)),
 });
 
-const AddStudentsInput = builder.inputType('AddStudentsInput', {
-  description: 'Input for `addStudents`.',
-  fields: (t) => ({
-    ...classKeyFields(t),
-    count: t.int({
-      description: 'Number of unnamed students to add. Specify either this field or `roster`.',
-    }),
-    roster: t.string({ description: rosterDescription }),
-    ...classRunFields(t),
+const DeployClassInput = defineInput('deployClass', (t) => ({
+  ...classKeyFields(t),
+  students: t.int({
+    description: 'Total number of students. Omit this field to keep the current number.',
   }),
-});
+  allowFullClones: t.boolean({
+    description: 'Whether to allow full clones. Omit this field to keep the current setting.',
+  }),
+  ...classRunFields(t),
+}));
+
+const AddStudentsInput = defineInput('addStudents', (t) => ({
+  ...classKeyFields(t),
+  count: t.int({
+    description: 'Number of unnamed students to add. Specify either this field or `roster`.',
+  }),
+  roster: t.string({ description: rosterDescription }),
+  ...classRunFields(t),
+}));
 
 const DeployClassPayload = defineClassPayload('DeployClassPayload');
 const AddStudentsPayload = defineClassPayload('AddStudentsPayload');
 
-builder.mutationFields((t) => ({
-  deployClass: t.field({
-    type: DeployClassPayload,
-    args: inputArgument(DeployClassInput, 'The class to deploy.'),
+defineMutation('deployClass', {
+  type: DeployClassPayload,
+  args: inputArgument(DeployClassInput, 'The class to deploy.'),
+  description:
+    'Creates the missing guests of a class: base templates, the teacher VM and student VMs. Student VMs are linked clones by default. Call this mutation again to repair a degraded class.',
+  run: ({ input }, context) => requireService(context, 'classes').deployClass(readRunInput(input, context)),
+});
+
+defineMutation('addStudents', {
+  type: AddStudentsPayload,
+  args: inputArgument(AddStudentsInput, 'The class and the students to add.'),
+  description: 'Creates VMs for additional students.',
+  run: ({ input }, context) => requireService(context, 'classes').addStudents(readRunInput(input, context)),
+});
+
+const ResetStudentInput = defineInput('resetStudent', (t) => ({
+  ...classKeyFields(t),
+  numbers: t.intList({
+    required: true,
+    description: 'The student numbers that identify which VMs to reset.',
+  }),
+  refreshBase: t.boolean({
+    defaultValue: false,
     description:
-      'Creates the missing guests of a class: base templates, the teacher VM and student VMs. Student VMs are linked clones by default. Call this mutation again to repair a degraded class.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(async () => requireService(context, 'classes').deployClass(readRunInput(input, context))),
+      'Whether to create the new VMs from the current contents of the original template. A new base template is created if needed.',
   }),
-  addStudents: t.field({
-    type: AddStudentsPayload,
-    args: inputArgument(AddStudentsInput, 'The class and the students to add.'),
-    description: 'Creates VMs for additional students.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(async () => requireService(context, 'classes').addStudents(readRunInput(input, context))),
-  }),
+  confirm: t.string({ description: confirmDescription('the class') }),
+  ...classRunFields(t),
 }));
 
-const ResetStudentInput = builder.inputType('ResetStudentInput', {
-  description: 'Input for `resetStudent`.',
-  fields: (t) => ({
-    ...classKeyFields(t),
-    numbers: t.intList({
-      required: true,
-      description: 'The student numbers that identify which VMs to reset.',
-    }),
-    refreshBase: t.boolean({
-      defaultValue: false,
-      description:
-        'Whether to create the new VMs from the current contents of the original template. A new base template is created if needed.',
-    }),
-    confirm: t.string({ description: confirmDescription('the class') }),
-    ...classRunFields(t),
-  }),
-});
-
-const DeleteClassInput = builder.inputType('DeleteClassInput', {
-  description: 'Input for `deleteClass`.',
-  fields: (t) => ({
-    ...classKeyFields(t),
-    confirm: t.string({ description: confirmDescription('the class') }),
-    ...classRunFields(t),
-  }),
-});
+const DeleteClassInput = defineInput('deleteClass', (t) => ({
+  ...classKeyFields(t),
+  confirm: t.string({ description: confirmDescription('the class') }),
+  ...classRunFields(t),
+}));
 
 const ResetStudentPayload = defineClassPayload('ResetStudentPayload');
 const DeleteClassPayload = defineClassPayload('DeleteClassPayload');
 
-builder.mutationFields((t) => ({
-  resetStudent: t.field({
-    type: ResetStudentPayload,
-    args: inputArgument(ResetStudentInput, 'The student VMs to reset.'),
-    description:
-      'Replaces the selected student VMs with fresh clones. Each old VM is deleted first, with all its data, so that the new VM can keep the VMID.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(async () => requireService(context, 'classes').resetStudent(readRunInput(input, context))),
+defineMutation('resetStudent', {
+  type: ResetStudentPayload,
+  args: inputArgument(ResetStudentInput, 'The student VMs to reset.'),
+  description:
+    'Replaces the selected student VMs with fresh clones. Each old VM is deleted first, with all its data, so that the new VM can keep the VMID.',
+  run: ({ input }, context) => requireService(context, 'classes').resetStudent(readRunInput(input, context)),
+});
+
+defineMutation('deleteClass', {
+  type: DeleteClassPayload,
+  args: inputArgument(DeleteClassInput, 'The class to delete.'),
+  description:
+    'Removes the guests that were created for a class. Clones are removed before their base templates. The original template is kept, as are VMs added with `attachClassMachine`.',
+  run: ({ input }, context) => requireService(context, 'classes').deleteClass(readRunInput(input, context)),
+});
+
+const AttachClassMachineInput = defineInput('attachClassMachine', (t) => ({
+  ...classKeyFields(t),
+  vmid: t.int({
+    required: true,
+    description: 'VMID of the VM to attach. The VM must be in the same cluster as the class.',
   }),
-  deleteClass: t.field({
-    type: DeleteClassPayload,
-    args: inputArgument(DeleteClassInput, 'The class to delete.'),
-    description:
-      'Removes the guests that were created for a class. Clones are removed before their base templates. The original template is kept, as are VMs added with `attachClassMachine`.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(async () => requireService(context, 'classes').deleteClass(readRunInput(input, context))),
+  role: t.field({
+    type: MachineRole,
+    defaultValue: 'STUDENT',
+    description: 'Whether the VM belongs to the teacher or a student.',
   }),
+  assignedTo: t.string({ description: 'Person the VM is assigned to.' }),
 }));
 
-const AttachClassMachineInput = builder.inputType('AttachClassMachineInput', {
-  description: 'Input for `attachClassMachine`.',
-  fields: (t) => ({
-    ...classKeyFields(t),
-    vmid: t.int({
-      required: true,
-      description: 'VMID of the VM to attach. The VM must be in the same cluster as the class.',
-    }),
-    role: t.field({
-      type: MachineRole,
-      defaultValue: 'STUDENT',
-      description: 'Whether the VM belongs to the teacher or a student.',
-    }),
-    assignedTo: t.string({ description: 'Person the VM is assigned to.' }),
-  }),
-});
-
 const AttachClassMachinePayload = definePayload<ClassMachine>('AttachClassMachinePayload', {
-  fields: (t) => ({
-    machine: t.expose('result', {
-      type: ClassMachineRef,
-      nullable: true,
-      description: 'The attached VM. Null on error.',
-    }),
-  }),
+  fields: exposeResult('machine', ClassMachineRef, 'The attached VM. Null on error.'),
 });
 
-builder.mutationField('attachClassMachine', (t) =>
-  t.field({
-    type: AttachClassMachinePayload,
-    // Attaching reveals the status and IP address of any guest, and cancels its pending removal.
-    authScopes: { admin: true },
-    args: inputArgument(AttachClassMachineInput, 'The VM to attach.'),
-    description: 'Adds an externally created VM to a class. `deleteClass` does not remove such VMs.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(async () => requireService(context, 'classes').attachMachine(readClassInput(input))),
-  }),
-);
+defineMutation('attachClassMachine', {
+  type: AttachClassMachinePayload,
+  // Attaching reveals the status and IP address of any guest, and cancels its pending removal.
+  authScopes: { admin: true },
+  args: inputArgument(AttachClassMachineInput, 'The VM to attach.'),
+  description: 'Adds an externally created VM to a class. `deleteClass` does not remove such VMs.',
+  run: ({ input }, context) => requireService(context, 'classes').attachMachine(readClassInput(input)),
+});
 
 const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput', {
   description: 'Input for `registerClassTemplate`. The mutation is idempotent.',
@@ -320,24 +275,16 @@ const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput
 });
 
 const RegisterClassTemplatePayload = definePayload<Template | null>('RegisterClassTemplatePayload', {
-  fields: (t) => ({
-    template: t.expose('result', {
-      type: TemplateRef,
-      nullable: true,
-      description: 'The registered template. Null in a dry run or on error.',
-    }),
-  }),
+  fields: exposeResult('template', TemplateRef, 'The registered template. Null in a dry run or on error.'),
 });
 
-builder.mutationField('registerClassTemplate', (t) =>
-  t.field({
-    type: RegisterClassTemplatePayload,
-    // Registering hides the template from lookups and gives the class's students clones of it.
-    authScopes: { admin: true },
-    args: inputArgument(RegisterClassTemplateInput, 'The template to register and its class.'),
-    description:
-      'Registers an existing, verified template as the base template of a class. Proxmox is modified only if `writeMarker` is true. To undo a registration, delete the class or call `adoptTemplate` with `asOriginal`.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(() => requireService(context, 'classes').registerClassTemplate(readClassInput(input))),
-  }),
-);
+defineMutation('registerClassTemplate', {
+  type: RegisterClassTemplatePayload,
+  // Registering hides the template from lookups and gives the class's students clones of it.
+  authScopes: { admin: true },
+  args: inputArgument(RegisterClassTemplateInput, 'The template to register and its class.'),
+  description:
+    'Registers an existing, verified template as the base template of a class. Proxmox is modified only if `writeMarker` is true. To undo a registration, delete the class or call `adoptTemplate` with `asOriginal`.',
+  run: ({ input }, context) =>
+    requireService(context, 'classes').registerClassTemplate(readClassInput(input)),
+});

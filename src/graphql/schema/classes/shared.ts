@@ -1,15 +1,12 @@
-import type { InputFieldBuilder } from '@pothos/core';
 import type { ClassResult } from '../../../features/classes/index.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { parseIdArguments } from '../../ids.ts';
 import { builder } from '../builder.ts';
-import { dropNulls, idempotencyKeyDescription } from '../inputs.ts';
+import { dropNulls, idempotencyKeyDescription, type InputFields } from '../inputs.ts';
 import { definePayload, MutationError, UserError, type MutationResult } from '../payloads.ts';
 import { ReplicationRunRef } from '../runs/types.ts';
 import { ClassPlanRef } from './plan.ts';
 import { ClassRef } from './types.ts';
-
-type InputFields = InputFieldBuilder<typeof builder.$inferSchemaTypes, 'InputObject'>;
 
 export function classKeyFields(t: InputFields) {
   return {

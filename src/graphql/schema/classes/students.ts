@@ -1,8 +1,8 @@
 import type { ClassMachine } from '../../../../prisma/generated/sqlite/client.ts';
 import type { PowerResult } from '../../../features/classes/index.ts';
 import { builder } from '../builder.ts';
-import { confirmDescription, inputArgument } from '../inputs.ts';
-import { definePayload, requireService, runMutation } from '../payloads.ts';
+import { confirmDescription, defineInput, inputArgument } from '../inputs.ts';
+import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
 import {
   classKeyFields,
   classRunFields,
@@ -26,27 +26,18 @@ const UpdateStudentInput = builder.inputType('UpdateStudentInput', {
 });
 
 const UpdateStudentPayload = definePayload<ClassMachine>('UpdateStudentPayload', {
-  fields: (t) => ({
-    machine: t.expose('result', {
-      type: ClassMachineRef,
-      nullable: true,
-      description: "The student's VM. Null on error.",
-    }),
-  }),
+  fields: exposeResult('machine', ClassMachineRef, "The student's VM. Null on error."),
 });
 
-const RemoveStudentsInput = builder.inputType('RemoveStudentsInput', {
-  description: 'Input for `removeStudents`.',
-  fields: (t) => ({
-    ...classKeyFields(t),
-    numbers: t.intList({
-      required: true,
-      description: 'The students to remove, identified by their student numbers.',
-    }),
-    confirm: t.string({ description: confirmDescription('the class') }),
-    ...classRunFields(t),
+const RemoveStudentsInput = defineInput('removeStudents', (t) => ({
+  ...classKeyFields(t),
+  numbers: t.intList({
+    required: true,
+    description: 'The students to remove, identified by their student numbers.',
   }),
-});
+  confirm: t.string({ description: confirmDescription('the class') }),
+  ...classRunFields(t),
+}));
 
 const RemoveStudentsPayload = defineClassPayload('RemoveStudentsPayload');
 
@@ -101,29 +92,25 @@ const SetClassPowerPayload = definePayload<PowerResult[]>('SetClassPowerPayload'
   }),
 });
 
-builder.mutationFields((t) => ({
-  updateStudent: t.field({
-    type: UpdateStudentPayload,
-    args: inputArgument(UpdateStudentInput, 'The student to update and the new name or Proxmox user.'),
-    description: "Changes a student's name or Proxmox user.",
-    resolve: (_parent, { input }, context) =>
-      runMutation(async () => requireService(context, 'classes').updateStudent(readClassInput(input))),
-  }),
-  removeStudents: t.field({
-    type: RemoveStudentsPayload,
-    args: inputArgument(RemoveStudentsInput, 'The students to remove.'),
-    description:
-      'Removes students from a class and deletes their VMs with all data. VMs that were attached to the class rather than created for it are kept. Student numbers are not reused.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(async () =>
-        requireService(context, 'classes').removeStudents(readRunInput(input, context)),
-      ),
-  }),
-  setClassPower: t.field({
-    type: SetClassPowerPayload,
-    args: inputArgument(SetClassPowerInput, 'The power action and the VMs to apply it to.'),
-    description: 'Starts, shuts down or stops VMs of a class. Waits up to 15 seconds for the Proxmox tasks.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(async () => requireService(context, 'classes').setPower(readClassInput(input))),
-  }),
-}));
+defineMutation('updateStudent', {
+  type: UpdateStudentPayload,
+  args: inputArgument(UpdateStudentInput, 'The student to update and the new name or Proxmox user.'),
+  description: "Changes a student's name or Proxmox user.",
+  run: ({ input }, context) => requireService(context, 'classes').updateStudent(readClassInput(input)),
+});
+
+defineMutation('removeStudents', {
+  type: RemoveStudentsPayload,
+  args: inputArgument(RemoveStudentsInput, 'The students to remove.'),
+  description:
+    'Removes students from a class and deletes their VMs with all data. VMs that were attached to the class rather than created for it are kept. Student numbers are not reused.',
+  run: ({ input }, context) =>
+    requireService(context, 'classes').removeStudents(readRunInput(input, context)),
+});
+
+defineMutation('setClassPower', {
+  type: SetClassPowerPayload,
+  args: inputArgument(SetClassPowerInput, 'The power action and the VMs to apply it to.'),
+  description: 'Starts, shuts down or stops VMs of a class. Waits up to 15 seconds for the Proxmox tasks.',
+  run: ({ input }, context) => requireService(context, 'classes').setPower(readClassInput(input)),
+});

@@ -4,6 +4,7 @@ import { explainUnknownCluster } from '../../../store/clusters.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { RequestError } from '../../errors.ts';
 import { builder } from '../builder.ts';
+import { defineInput } from '../inputs.ts';
 import { MutationError } from '../payloads.ts';
 
 /**
@@ -57,13 +58,10 @@ export const clusterArguments = builder.args((t) => ({
 }));
 
 /** Defines a mutation input that contains only a cluster ID. */
-export function defineClusterInput(name: string, description: string) {
-  return builder.inputType(name, {
-    description,
-    fields: (t) => ({
-      clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
-    }),
-  });
+export function defineClusterInput(mutation: string) {
+  return defineInput(mutation, (t) => ({
+    clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
+  }));
 }
 
 /** Loads a cluster by ID. @throws {MutationError} `CLUSTER_NOT_FOUND` */

@@ -3,63 +3,54 @@ import { getActorName } from '../../../access/caller.ts';
 import type { DoctorCheck } from '../../../features/doctor/index.ts';
 import { builder } from '../builder.ts';
 import { inputArgument } from '../inputs.ts';
-import { definePayload, requireService, runMutation } from '../payloads.ts';
+import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
 import { defineClusterInput, readCluster } from './arguments.ts';
 import { ClusterRef } from './types.ts';
 
 function defineClusterPayload(name: string) {
   return definePayload<Cluster>(name, {
-    fields: (t) => ({
-      cluster: t.expose('result', {
-        type: ClusterRef,
-        nullable: true,
-        description: 'The cluster. Null on error.',
-      }),
-    }),
+    fields: exposeResult('cluster', ClusterRef, 'The cluster. Null on error.'),
   });
 }
 
 const PausePayload = defineClusterPayload('PauseReplicationPayload');
 const ResumePayload = defineClusterPayload('ResumeReplicationPayload');
 const ScanPayload = defineClusterPayload('ScanClusterPayload');
-const PauseInput = defineClusterInput('PauseReplicationInput', 'Input for `pauseReplication`.');
-const ResumeInput = defineClusterInput('ResumeReplicationInput', 'Input for `resumeReplication`.');
-const ScanInput = defineClusterInput('ScanClusterInput', 'Input for `scanCluster`.');
+const PauseInput = defineClusterInput('pauseReplication');
+const ResumeInput = defineClusterInput('resumeReplication');
+const ScanInput = defineClusterInput('scanCluster');
 
-builder.mutationFields((t) => ({
-  pauseReplication: t.field({
-    type: PausePayload,
-    args: inputArgument(PauseInput, 'The cluster on which to pause replication.'),
-    description:
-      'Pauses replication on a cluster. Running steps finish, but no new steps start. The pause persists across restarts.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(async () => {
-        await requireService(context, 'replicator').pause(input.clusterId, getActorName(context.caller));
-        return readCluster(input.clusterId, context);
-      }),
-  }),
-  resumeReplication: t.field({
-    type: ResumePayload,
-    args: inputArgument(ResumeInput, 'The cluster on which to resume replication.'),
-    description: 'Resumes replication on a paused cluster.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(async () => {
-        await requireService(context, 'replicator').resume(input.clusterId);
-        return readCluster(input.clusterId, context);
-      }),
-  }),
-  scanCluster: t.field({
-    type: ScanPayload,
-    args: inputArgument(ScanInput, 'The cluster to scan.'),
-    description:
-      "Scans a cluster and updates the inventory without starting replication. Scan failures are reported in the cluster's error fields.",
-    resolve: (_parent, { input }, context) =>
-      runMutation(async () => {
-        await requireService(context, 'replicator').scan(input.clusterId);
-        return readCluster(input.clusterId, context);
-      }),
-  }),
-}));
+defineMutation('pauseReplication', {
+  type: PausePayload,
+  args: inputArgument(PauseInput, 'The cluster on which to pause replication.'),
+  description:
+    'Pauses replication on a cluster. Running steps finish, but no new steps start. The pause persists across restarts.',
+  run: async ({ input }, context) => {
+    await requireService(context, 'replicator').pause(input.clusterId, getActorName(context.caller));
+    return readCluster(input.clusterId, context);
+  },
+});
+
+defineMutation('resumeReplication', {
+  type: ResumePayload,
+  args: inputArgument(ResumeInput, 'The cluster on which to resume replication.'),
+  description: 'Resumes replication on a paused cluster.',
+  run: async ({ input }, context) => {
+    await requireService(context, 'replicator').resume(input.clusterId);
+    return readCluster(input.clusterId, context);
+  },
+});
+
+defineMutation('scanCluster', {
+  type: ScanPayload,
+  args: inputArgument(ScanInput, 'The cluster to scan.'),
+  description:
+    "Scans a cluster and updates the inventory without starting replication. Scan failures are reported in the cluster's error fields.",
+  run: async ({ input }, context) => {
+    await requireService(context, 'replicator').scan(input.clusterId);
+    return readCluster(input.clusterId, context);
+  },
+});
 
 const FindingLevel = builder.enumType('FindingLevel', {
   description: 'Severity of a diagnostic finding.',
@@ -103,15 +94,12 @@ const DiagnosePayload = definePayload<readonly DoctorCheck[]>('DiagnoseClusterPa
   }),
 });
 
-const DiagnoseInput = defineClusterInput('DiagnoseClusterInput', 'Input for `diagnoseCluster`.');
+const DiagnoseInput = defineClusterInput('diagnoseCluster');
 
-builder.mutationField('diagnoseCluster', (t) =>
-  t.field({
-    type: DiagnosePayload,
-    args: inputArgument(DiagnoseInput, 'The cluster to diagnose.'),
-    description:
-      'Runs the read-only checks of `hub doctor` and returns problems that affect replication, with commands to fix them. An unreachable cluster is reported as a finding.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(() => requireService(context, 'doctor').diagnose(input.clusterId)),
-  }),
-);
+defineMutation('diagnoseCluster', {
+  type: DiagnosePayload,
+  args: inputArgument(DiagnoseInput, 'The cluster to diagnose.'),
+  description:
+    'Runs the read-only checks of `hub doctor` and returns problems that affect replication, with commands to fix them. An unreachable cluster is reported as a finding.',
+  run: ({ input }, context) => requireService(context, 'doctor').diagnose(input.clusterId),
+});

@@ -17,8 +17,8 @@ import {
 import type { RunRow } from '../../../jobs/index.ts';
 import { builder } from '../builder.ts';
 import { StepPhase } from '../enums.ts';
-import { inputArgument } from '../inputs.ts';
-import { definePayload, MutationError, requireService, runMutation } from '../payloads.ts';
+import { defineInput, inputArgument } from '../inputs.ts';
+import { defineMutation, definePayload, exposeResult, MutationError, requireService } from '../payloads.ts';
 import { readJson } from './mutations.ts';
 import { FamilyRef, FamilyVersionRef } from './types.ts';
 
@@ -281,16 +281,13 @@ const SourceCheckRef = builder.objectRef<SourceCheck>('FamilySourceCheck').imple
   }),
 });
 
-const BuildFamilyInput = builder.inputType('BuildFamilyInput', {
-  description: 'Input for `buildFamily`.',
-  fields: (t) => ({
-    family: t.string({ required: true, description: 'Name of the family.' }),
-    force: t.boolean({
-      description:
-        'Whether to build even if the image and settings are unchanged or have failed before. An older image is never built, and the image of a revoked version only for an administrator. Default false.',
-    }),
+const BuildFamilyInput = defineInput('buildFamily', (t) => ({
+  family: t.string({ required: true, description: 'Name of the family.' }),
+  force: t.boolean({
+    description:
+      'Whether to build even if the image and settings are unchanged or have failed before. An older image is never built, and the image of a revoked version only for an administrator. Default false.',
   }),
-});
+}));
 
 const BuildFamilyPayload = definePayload<RunRow>('BuildFamilyPayload', {
   fields: (t) => ({
@@ -315,44 +312,34 @@ const CheckSourceInput = builder.inputType('CheckFamilySourceInput', {
 });
 
 const CheckSourcePayload = definePayload<SourceCheck>('CheckFamilySourcePayload', {
-  fields: (t) => ({
-    check: t.expose('result', {
-      type: SourceCheckRef,
-      nullable: true,
-      description: 'Result of the check. Null on error.',
-    }),
-  }),
+  fields: exposeResult('check', SourceCheckRef, 'Result of the check. Null on error.'),
 });
 
-builder.mutationFields((t) => ({
-  buildFamily: t.field({
-    authScopes: { hubOperator: true },
-    type: BuildFamilyPayload,
-    args: inputArgument(BuildFamilyInput, 'The family to build.'),
-    description:
-      "Queues a run that checks the family's source and builds a new version if the image or the settings have changed.",
-    resolve: (_parent, { input: { family, force } }, context) =>
-      runMutation(async () =>
-        requireService(context, 'builds').build({
-          family,
-          force: force ?? false,
-          isAdmin: hasRole(context.caller, 'ADMIN'),
-          trigger: context.trigger,
-        }),
-      ),
-  }),
-  checkFamilySource: t.field({
-    authScopes: { hubAdmin: true },
-    type: CheckSourcePayload,
-    args: inputArgument(CheckSourceInput, 'The source to check.'),
-    description:
-      'Finds and verifies the newest image of a source, and checks that the cluster can build it. Builds nothing.',
-    resolve: (_parent, { input: { family, rules } }, context) =>
-      runMutation(async () => {
-        const builds = requireService(context, 'builds');
-        if (family && !rules) return builds.check({ family });
-        if (rules && !family) return builds.check({ definition: readJson(rules) });
-        throw new MutationError('INVALID_INPUT', 'Specify either "family" or "rules".', ['input']);
-      }),
-  }),
-}));
+defineMutation('buildFamily', {
+  authScopes: { hubOperator: true },
+  type: BuildFamilyPayload,
+  args: inputArgument(BuildFamilyInput, 'The family to build.'),
+  description:
+    "Queues a run that checks the family's source and builds a new version if the image or the settings have changed.",
+  run: ({ input: { family, force } }, context) =>
+    requireService(context, 'builds').build({
+      family,
+      force: force ?? false,
+      isAdmin: hasRole(context.caller, 'ADMIN'),
+      trigger: context.trigger,
+    }),
+});
+
+defineMutation('checkFamilySource', {
+  authScopes: { hubAdmin: true },
+  type: CheckSourcePayload,
+  args: inputArgument(CheckSourceInput, 'The source to check.'),
+  description:
+    'Finds and verifies the newest image of a source, and checks that the cluster can build it. Builds nothing.',
+  run: ({ input: { family, rules } }, context) => {
+    const builds = requireService(context, 'builds');
+    if (family && !rules) return builds.check({ family });
+    if (rules && !family) return builds.check({ definition: readJson(rules) });
+    throw new MutationError('INVALID_INPUT', 'Specify either "family" or "rules".', ['input']);
+  },
+});

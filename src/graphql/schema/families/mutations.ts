@@ -8,8 +8,8 @@ import type {
 } from '../../../features/families/index.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
-import { inputArgument } from '../inputs.ts';
-import { definePayload, MutationError, runMutation } from '../payloads.ts';
+import { defineInput, inputArgument } from '../inputs.ts';
+import { defineMutation, definePayload, exposeResult, MutationError } from '../payloads.ts';
 
 function requireFamilies({ services }: GraphqlContext): FamilyService {
   if (services.families) return services.families;
@@ -37,65 +37,50 @@ const ChannelMovedRef = builder.objectRef<ChannelMoveResult>('ChannelTarget').im
 function defineMovePayload(name: string) {
   return definePayload<ChannelMoveResult>(name, {
     description: 'Result of pointing a channel to a different version.',
-    fields: (t) => ({
-      moved: t.expose('result', {
-        type: ChannelMovedRef,
-        nullable: true,
-        description: 'The channel move. Null on error.',
-      }),
-    }),
+    fields: exposeResult('moved', ChannelMovedRef, 'The channel move. Null on error.'),
   });
 }
 
 const PromotePayload = defineMovePayload('PromoteVersionPayload');
 const RollbackPayload = defineMovePayload('RollbackChannelPayload');
 
-const PromoteInput = builder.inputType('PromoteVersionInput', {
-  description: 'Input for `promoteVersion`.',
-  fields: (t) => ({
-    family: t.string({ required: true, description: descriptions.family }),
-    version: t.string({ required: true, description: 'Name of the version.' }),
-    channel: t.string({
-      required: true,
-      description: 'Name of the channel, which is created if it does not exist.',
-    }),
-    reason: t.string({
-      description: 'Reason for promoting the version. The reason is recorded in the channel history.',
-    }),
-    force: t.boolean({
-      description:
-        'Whether to allow promoting a version that is not READY. Revoked versions are always rejected.',
-    }),
-    dryRun: t.boolean({ description: descriptions.dryRun }),
+const PromoteInput = defineInput('promoteVersion', (t) => ({
+  family: t.string({ required: true, description: descriptions.family }),
+  version: t.string({ required: true, description: 'Name of the version.' }),
+  channel: t.string({
+    required: true,
+    description: 'Name of the channel, which is created if it does not exist.',
   }),
-});
+  reason: t.string({
+    description: 'Reason for promoting the version. The reason is recorded in the channel history.',
+  }),
+  force: t.boolean({
+    description:
+      'Whether to allow promoting a version that is not READY. Revoked versions are always rejected.',
+  }),
+  dryRun: t.boolean({ description: descriptions.dryRun }),
+}));
 
-const RollbackInput = builder.inputType('RollbackChannelInput', {
-  description: 'Input for `rollbackChannel`.',
-  fields: (t) => ({
-    family: t.string({ required: true, description: descriptions.family }),
-    channel: t.string({ required: true, description: 'Name of the channel.' }),
-    reason: t.string({
-      description: 'Reason for rolling back the channel. The reason is recorded in the channel history.',
-    }),
-    dryRun: t.boolean({ description: descriptions.dryRun }),
+const RollbackInput = defineInput('rollbackChannel', (t) => ({
+  family: t.string({ required: true, description: descriptions.family }),
+  channel: t.string({ required: true, description: 'Name of the channel.' }),
+  reason: t.string({
+    description: 'Reason for rolling back the channel. The reason is recorded in the channel history.',
   }),
-});
+  dryRun: t.boolean({ description: descriptions.dryRun }),
+}));
 
-const RevokeInput = builder.inputType('RevokeVersionInput', {
-  description: 'Input for `revokeVersion`.',
-  fields: (t) => ({
-    family: t.string({ required: true, description: descriptions.family }),
-    version: t.string({ required: true, description: 'Name of the version.' }),
-    reason: t.string({
-      required: true,
-      description:
-        'Reason for revoking the version. The reason is shown to clients that request the revoked version.',
-    }),
-    from: t.field({ type: 'DateTime', description: 'When the revocation takes effect. Defaults to now.' }),
-    dryRun: t.boolean({ description: descriptions.dryRun }),
+const RevokeInput = defineInput('revokeVersion', (t) => ({
+  family: t.string({ required: true, description: descriptions.family }),
+  version: t.string({ required: true, description: 'Name of the version.' }),
+  reason: t.string({
+    required: true,
+    description:
+      'Reason for revoking the version. The reason is shown to clients that request the revoked version.',
   }),
-});
+  from: t.field({ type: 'DateTime', description: 'When the revocation takes effect. Defaults to now.' }),
+  dryRun: t.boolean({ description: descriptions.dryRun }),
+}));
 
 const RevocationRef = builder.objectRef<RevocationResult>('VersionRevocation').implement({
   description: 'The effects of revoking a version.',
@@ -113,13 +98,7 @@ const RevocationRef = builder.objectRef<RevocationResult>('VersionRevocation').i
 });
 
 const RevokePayload = definePayload<RevocationResult>('RevokeVersionPayload', {
-  fields: (t) => ({
-    revocation: t.expose('result', {
-      type: RevocationRef,
-      nullable: true,
-      description: 'The effects of the revocation. Null on error.',
-    }),
-  }),
+  fields: exposeResult('revocation', RevocationRef, 'The effects of the revocation. Null on error.'),
 });
 
 function defineNamePayload(name: string, subject: string) {
@@ -137,92 +116,78 @@ function defineNamePayload(name: string, subject: string) {
 const UnrevokePayload = defineNamePayload('UnrevokeVersionPayload', 'version');
 const RemoveChannelPayload = defineNamePayload('RemoveChannelPayload', 'removed channel');
 
-const UnrevokeInput = builder.inputType('UnrevokeVersionInput', {
-  description: 'Input for `unrevokeVersion`.',
-  fields: (t) => ({
-    family: t.string({ required: true, description: descriptions.family }),
-    version: t.string({ required: true, description: 'Name of the version.' }),
-    dryRun: t.boolean({ description: descriptions.dryRun }),
+const UnrevokeInput = defineInput('unrevokeVersion', (t) => ({
+  family: t.string({ required: true, description: descriptions.family }),
+  version: t.string({ required: true, description: 'Name of the version.' }),
+  dryRun: t.boolean({ description: descriptions.dryRun }),
+}));
+
+const RemoveChannelInput = defineInput('removeChannel', (t) => ({
+  family: t.string({ required: true, description: descriptions.family }),
+  channel: t.string({ required: true, description: 'Name of the channel.' }),
+  reason: t.string({
+    description: 'Reason for removing the channel. The reason is recorded in the channel history.',
   }),
+  dryRun: t.boolean({ description: descriptions.dryRun }),
+}));
+
+defineMutation('unrevokeVersion', {
+  authScopes: { hubAdmin: true },
+  type: UnrevokePayload,
+  args: inputArgument(UnrevokeInput, 'The revoked version.'),
+  description:
+    'Undoes the revocation of a version, or cancels a scheduled revocation. The version is replicated and served again, and can become `latest`.',
+  run: ({ input }, context) => requireFamilies(context).unrevoke({ ...input, dryRun: input.dryRun ?? false }),
 });
 
-const RemoveChannelInput = builder.inputType('RemoveChannelInput', {
-  description: 'Input for `removeChannel`.',
-  fields: (t) => ({
-    family: t.string({ required: true, description: descriptions.family }),
-    channel: t.string({ required: true, description: 'Name of the channel.' }),
-    reason: t.string({
-      description: 'Reason for removing the channel. The reason is recorded in the channel history.',
+defineMutation('removeChannel', {
+  authScopes: { hubOperator: true },
+  type: RemoveChannelPayload,
+  args: inputArgument(RemoveChannelInput, 'The channel to remove.'),
+  description:
+    'Removes a channel other than `latest`. Retention rules can then retire the version that the channel pointed to.',
+  run: ({ input }, context) => requireFamilies(context).removeChannel(readMove(input, context)),
+});
+
+defineMutation('promoteVersion', {
+  authScopes: { hubOperator: true },
+  type: PromotePayload,
+  args: inputArgument(PromoteInput, 'The version to promote and the channel that will point to it.'),
+  description:
+    'Points a channel to a version. The `latest` channel is managed automatically and cannot be changed with this mutation.',
+  run: ({ input }, context) =>
+    requireFamilies(context).promote({
+      ...readMove(input, context),
+      version: input.version,
+      force: input.force ?? false,
     }),
-    dryRun: t.boolean({ description: descriptions.dryRun }),
-  }),
 });
 
-builder.mutationFields((t) => ({
-  unrevokeVersion: t.field({
-    authScopes: { hubAdmin: true },
-    type: UnrevokePayload,
-    args: inputArgument(UnrevokeInput, 'The revoked version.'),
-    description:
-      'Undoes the revocation of a version, or cancels a scheduled revocation. The version is replicated and served again, and can become `latest`.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(() => requireFamilies(context).unrevoke({ ...input, dryRun: input.dryRun ?? false })),
-  }),
-  removeChannel: t.field({
-    authScopes: { hubOperator: true },
-    type: RemoveChannelPayload,
-    args: inputArgument(RemoveChannelInput, 'The channel to remove.'),
-    description:
-      'Removes a channel other than `latest`. Retention rules can then retire the version that the channel pointed to.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(() => requireFamilies(context).removeChannel(readMove(input, context))),
-  }),
-}));
+defineMutation('rollbackChannel', {
+  authScopes: { hubOperator: true },
+  type: RollbackPayload,
+  args: inputArgument(RollbackInput, 'The channel to roll back.'),
+  description: 'Points a channel to its previous version, skipping revoked versions.',
+  run: ({ input }, context) => requireFamilies(context).rollback(readMove(input, context)),
+});
 
-builder.mutationFields((t) => ({
-  promoteVersion: t.field({
-    authScopes: { hubOperator: true },
-    type: PromotePayload,
-    args: inputArgument(PromoteInput, 'The version to promote and the channel that will point to it.'),
-    description:
-      'Points a channel to a version. The `latest` channel is managed automatically and cannot be changed with this mutation.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(() =>
-        requireFamilies(context).promote({
-          ...readMove(input, context),
-          version: input.version,
-          force: input.force ?? false,
-        }),
-      ),
-  }),
-  rollbackChannel: t.field({
-    authScopes: { hubOperator: true },
-    type: RollbackPayload,
-    args: inputArgument(RollbackInput, 'The channel to roll back.'),
-    description: 'Points a channel to its previous version, skipping revoked versions.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(() => requireFamilies(context).rollback(readMove(input, context))),
-  }),
-  revokeVersion: t.field({
-    authScopes: { hubOperator: true },
-    type: RevokePayload,
-    args: inputArgument(RevokeInput, 'The version to revoke.'),
-    description:
-      'Revokes a version so that `resolveTemplate` no longer returns it. The `latest` channel moves to another version. Only an administrator can postpone an existing revocation or replace its reason.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(() =>
-        requireFamilies(context).revoke({
-          family: input.family,
-          version: input.version,
-          reason: input.reason,
-          from: input.from ?? undefined,
-          isAdmin: hasRole(context.caller, 'ADMIN'),
-          dryRun: input.dryRun ?? false,
-          actor: context.caller.name,
-        }),
-      ),
-  }),
-}));
+defineMutation('revokeVersion', {
+  authScopes: { hubOperator: true },
+  type: RevokePayload,
+  args: inputArgument(RevokeInput, 'The version to revoke.'),
+  description:
+    'Revokes a version so that `resolveTemplate` no longer returns it. The `latest` channel moves to another version. Only an administrator can postpone an existing revocation or replace its reason.',
+  run: ({ input }, context) =>
+    requireFamilies(context).revoke({
+      family: input.family,
+      version: input.version,
+      reason: input.reason,
+      from: input.from ?? undefined,
+      isAdmin: hasRole(context.caller, 'ADMIN'),
+      dryRun: input.dryRun ?? false,
+      actor: context.caller.name,
+    }),
+});
 
 function readMove(input: typeof RollbackInput.$inferInput, { caller }: GraphqlContext) {
   const { family, channel, reason, dryRun } = input;
@@ -230,30 +195,24 @@ function readMove(input: typeof RollbackInput.$inferInput, { caller }: GraphqlCo
   return { family, channel, reason: reason ?? undefined, dryRun: dryRun ?? false, ...author };
 }
 
-const SaveFamilyInput = builder.inputType('SaveFamilyInput', {
-  description: 'Input for `saveFamily`.',
-  fields: (t) => ({
-    rules: t.string({
-      required: true,
-      description:
-        'The family definition as JSON, in the format of the clusters file. The definition must include the family name.',
-    }),
-    dryRun: t.boolean({
-      description:
-        'If true, the family is not saved, and the mutation only returns the original templates that match its rules. Default false.',
-    }),
+const SaveFamilyInput = defineInput('saveFamily', (t) => ({
+  rules: t.string({
+    required: true,
+    description:
+      'The family definition as JSON, in the format of the clusters file. The definition must include the family name.',
   }),
-});
+  dryRun: t.boolean({
+    description:
+      'If true, the family is not saved, and the mutation only returns the original templates that match its rules. Default false.',
+  }),
+}));
 
-const RemoveFamilyInput = builder.inputType('RemoveFamilyInput', {
-  description: 'Input for `removeFamily`.',
-  fields: (t) => ({
-    name: t.string({ required: true, description: 'Name of the family.' }),
-    dryRun: t.boolean({
-      description: 'Whether to validate the request without removing the family. Default false.',
-    }),
+const RemoveFamilyInput = defineInput('removeFamily', (t) => ({
+  name: t.string({ required: true, description: 'Name of the family.' }),
+  dryRun: t.boolean({
+    description: 'Whether to validate the request without removing the family. Default false.',
   }),
-});
+}));
 
 const FamilyMemberRef = builder.objectRef<FamilyMember>('FamilyMember').implement({
   description: 'An original template that belongs to a family.',
@@ -287,30 +246,25 @@ const SaveFamilyPayload = definePayload<SavedFamily>('SaveFamilyPayload', {
 
 const RemoveFamilyPayload = defineNamePayload('RemoveFamilyPayload', 'removed family');
 
-builder.mutationFields((t) => ({
-  saveFamily: t.field({
-    authScopes: { hubAdmin: true },
-    type: SaveFamilyPayload,
-    args: inputArgument(SaveFamilyInput, 'The family to save.'),
-    description:
-      'Creates a family, or replaces an existing family with the same name. A dry run lists the templates that would belong to the family.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(async () =>
-        requireFamilies(context).save({ family: readJson(input.rules), dryRun: input.dryRun ?? false }),
-      ),
-  }),
-  removeFamily: t.field({
-    authScopes: { hubAdmin: true },
-    type: RemoveFamilyPayload,
-    args: inputArgument(RemoveFamilyInput, 'The family to remove.'),
-    description:
-      'Removes a family, including its versions, channels and history. The templates in the family are not deleted.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(async () =>
-        requireFamilies(context).remove({ name: input.name, dryRun: input.dryRun ?? false }),
-      ),
-  }),
-}));
+defineMutation('saveFamily', {
+  authScopes: { hubAdmin: true },
+  type: SaveFamilyPayload,
+  args: inputArgument(SaveFamilyInput, 'The family to save.'),
+  description:
+    'Creates a family, or replaces an existing family with the same name. A dry run lists the templates that would belong to the family.',
+  run: ({ input }, context) =>
+    requireFamilies(context).save({ family: readJson(input.rules), dryRun: input.dryRun ?? false }),
+});
+
+defineMutation('removeFamily', {
+  authScopes: { hubAdmin: true },
+  type: RemoveFamilyPayload,
+  args: inputArgument(RemoveFamilyInput, 'The family to remove.'),
+  description:
+    'Removes a family, including its versions, channels and history. The templates in the family are not deleted.',
+  run: ({ input }, context) =>
+    requireFamilies(context).remove({ name: input.name, dryRun: input.dryRun ?? false }),
+});
 
 /** Parses the `rules` input field. @throws {MutationError} `INVALID_INPUT` */
 export function readJson(text: string): unknown {

@@ -2,9 +2,10 @@ import type { Link, LinkPlanResult } from '../../../features/links/index.ts';
 import { InvalidPolicyError, type PolicyIssue } from '../../../features/replication/index.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
-import { dropAllNulls, inputArgument } from '../inputs.ts';
+import { dropAllNulls, defineInput, inputArgument } from '../inputs.ts';
 import {
   definePayload,
+  exposeResult,
   MutationError,
   requireService,
   runMutation,
@@ -107,30 +108,24 @@ function toRuleErrors(issues: readonly PolicyIssue[]): UserErrorShape[] {
   });
 }
 
-const SetLinkRulesInput = builder.inputType('SetLinkRulesInput', {
-  description: 'Input for `setLinkRules`.',
-  fields: (t) => ({
-    fromClusterId: t.string({ required: true, description: 'ID of the source cluster.' }),
-    toClusterId: t.string({ required: true, description: 'ID of the target cluster.' }),
-    rules: t.field({
-      type: LinkRulesInput,
-      required: true,
-      description: 'The complete set of transfer rules for the link.',
-    }),
-    dryRun: t.boolean({
-      defaultValue: false,
-      description: 'Whether to preview the transfers under the new rules without saving those rules.',
-    }),
+const SetLinkRulesInput = defineInput('setLinkRules', (t) => ({
+  fromClusterId: t.string({ required: true, description: 'ID of the source cluster.' }),
+  toClusterId: t.string({ required: true, description: 'ID of the target cluster.' }),
+  rules: t.field({
+    type: LinkRulesInput,
+    required: true,
+    description: 'The complete set of transfer rules for the link.',
   }),
-});
+  dryRun: t.boolean({
+    defaultValue: false,
+    description: 'Whether to preview the transfers under the new rules without saving those rules.',
+  }),
+}));
 
-const ResetLinkRulesInput = builder.inputType('ResetLinkRulesInput', {
-  description: 'Input for `resetLinkRules`.',
-  fields: (t) => ({
-    fromClusterId: t.string({ required: true, description: 'ID of the source cluster.' }),
-    toClusterId: t.string({ required: true, description: 'ID of the target cluster.' }),
-  }),
-});
+const ResetLinkRulesInput = defineInput('resetLinkRules', (t) => ({
+  fromClusterId: t.string({ required: true, description: 'ID of the source cluster.' }),
+  toClusterId: t.string({ required: true, description: 'ID of the target cluster.' }),
+}));
 
 /** The updated link and, in a dry run, the resulting plan. */
 interface SetRulesResult {
@@ -158,9 +153,7 @@ const SetLinkRulesPayload = definePayload<SetRulesResult>('SetLinkRulesPayload',
 });
 
 const ResetLinkRulesPayload = definePayload<Link>('ResetLinkRulesPayload', {
-  fields: (t) => ({
-    link: t.expose('result', { type: LinkRef, nullable: true, description: 'The link. Null on error.' }),
-  }),
+  fields: exposeResult('link', LinkRef, 'The link. Null on error.'),
 });
 
 builder.mutationFields((t) => ({

@@ -6,7 +6,7 @@ import {
 } from '../../../features/links/index.ts';
 import { builder } from '../builder.ts';
 import { inputArgument } from '../inputs.ts';
-import { runMutation, requireService, definePayload } from '../payloads.ts';
+import { requireService, defineMutation, definePayload } from '../payloads.ts';
 import { PlanState, ReplicationPlanWarning } from '../replication/plan.ts';
 
 const LinkPlanLine = builder.objectRef<LinkPlacement>('LinkPlanLine').implement({
@@ -119,18 +119,14 @@ const PlanLinksInput = builder.inputType('PlanLinksInput', {
   }),
 });
 
-builder.mutationField('planLinks', (t) =>
-  t.field({
-    type: PlanLinksPayload,
-    args: inputArgument(PlanLinksInput, 'The links for which to preview transfers.'),
-    description:
-      'Previews the transfers of the next run and reports anything that blocks them. Checks privileges, storages, bridges and free space in both clusters without copying anything.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(() =>
-        requireService(context, 'links').plan({
-          from: input.fromClusterId ?? undefined,
-          to: input.toClusterId ?? undefined,
-        }),
-      ),
-  }),
-);
+defineMutation('planLinks', {
+  type: PlanLinksPayload,
+  args: inputArgument(PlanLinksInput, 'The links for which to preview transfers.'),
+  description:
+    'Previews the transfers of the next run and reports anything that blocks them. Checks privileges, storages, bridges and free space in both clusters without copying anything.',
+  run: ({ input }, context) =>
+    requireService(context, 'links').plan({
+      from: input.fromClusterId ?? undefined,
+      to: input.toClusterId ?? undefined,
+    }),
+});

@@ -3,7 +3,7 @@ import type { PlanPreview, RemovalResult } from '../../../features/replication/i
 import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
 import { confirmDescription, dropNulls, idempotencyKeyDescription, inputArgument } from '../inputs.ts';
-import { definePayload, MutationError, requireService, runMutation } from '../payloads.ts';
+import { defineMutation, definePayload, MutationError, requireService } from '../payloads.ts';
 import { ReplicationRunRef } from '../runs/types.ts';
 import { DeferredRemovalRef, ReplicaRemovalRef, ReplicationPlan } from './plan.ts';
 
@@ -71,15 +71,13 @@ const ReplicateInput = builder.inputType('ReplicateInput', {
   }),
 });
 
-builder.mutationField('replicate', (t) =>
-  t.field({
-    type: ReplicatePayload,
-    args: inputArgument(ReplicateInput, 'The original templates to replicate and the nodes to copy them to.'),
-    description:
-      'Creates missing replicas in the background and returns immediately. Subscribe to `replicationRun` for progress.',
-    resolve: (_parent, { input }, context) => runMutation(() => replicate(input, context)),
-  }),
-);
+defineMutation('replicate', {
+  type: ReplicatePayload,
+  args: inputArgument(ReplicateInput, 'The original templates to replicate and the nodes to copy them to.'),
+  description:
+    'Creates missing replicas in the background and returns immediately. Subscribe to `replicationRun` for progress.',
+  run: ({ input }, context) => replicate(input, context),
+});
 
 async function replicate(
   input: typeof ReplicateInput.$inferInput,
@@ -175,19 +173,15 @@ const RemoveReplicasPayload = definePayload<RemovalResult>('RemoveReplicasPayloa
   }),
 });
 
-builder.mutationField('removeReplicas', (t) =>
-  t.field({
-    authScopes: { admin: true },
-    type: RemoveReplicasPayload,
-    args: inputArgument(RemoveReplicasInput, 'The replicas to remove.'),
-    description:
-      'Removes replicas created by Template Hub. Replicas that are protected or have linked clones are kept.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(async () =>
-        requireService(context, 'replicator').removeReplicas({
-          ...dropNulls(input),
-          trigger: context.trigger,
-        }),
-      ),
-  }),
-);
+defineMutation('removeReplicas', {
+  authScopes: { admin: true },
+  type: RemoveReplicasPayload,
+  args: inputArgument(RemoveReplicasInput, 'The replicas to remove.'),
+  description:
+    'Removes replicas created by Template Hub. Replicas that are protected or have linked clones are kept.',
+  run: ({ input }, context) =>
+    requireService(context, 'replicator').removeReplicas({
+      ...dropNulls(input),
+      trigger: context.trigger,
+    }),
+});

@@ -2,8 +2,8 @@ import type { PendingRemoval } from '../../../../prisma/generated/sqlite/client.
 import { listPendingRemovals } from '../../../features/removals/index.ts';
 import { removalCauseSchema } from '../../../guests/index.ts';
 import { builder } from '../builder.ts';
-import { confirmDescription, inputArgument } from '../inputs.ts';
-import { definePayload, requireService, runMutation } from '../payloads.ts';
+import { confirmDescription, defineInput, inputArgument } from '../inputs.ts';
+import { defineMutation, definePayload, requireService } from '../payloads.ts';
 import { RemovalCause } from './plan.ts';
 
 const PendingRemovalRef = builder.objectRef<PendingRemoval>('PendingRemoval').implement({
@@ -39,20 +39,17 @@ builder.queryField('pendingRemovals', (t) =>
   }),
 );
 
-const ApproveRemovalsInput = builder.inputType('ApproveRemovalsInput', {
-  description: 'Input for `approveRemovals`.',
-  fields: (t) => ({
-    clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
-    vmids: t.intList({
-      description: 'VMIDs of the templates. Defaults to all templates whose removal needs approval.',
-    }),
-    confirm: t.string({ description: confirmDescription('the cluster') }),
-    dryRun: t.boolean({
-      defaultValue: false,
-      description: 'Whether to list the removals without approving them.',
-    }),
+const ApproveRemovalsInput = defineInput('approveRemovals', (t) => ({
+  clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
+  vmids: t.intList({
+    description: 'VMIDs of the templates. Defaults to all templates whose removal needs approval.',
   }),
-});
+  confirm: t.string({ description: confirmDescription('the cluster') }),
+  dryRun: t.boolean({
+    defaultValue: false,
+    description: 'Whether to list the removals without approving them.',
+  }),
+}));
 
 const ApproveRemovalsPayload = definePayload<PendingRemoval[]>('ApproveRemovalsPayload', {
   fields: (t) => ({
@@ -64,21 +61,17 @@ const ApproveRemovalsPayload = definePayload<PendingRemoval[]>('ApproveRemovalsP
   }),
 });
 
-builder.mutationField('approveRemovals', (t) =>
-  t.field({
-    authScopes: { admin: true },
-    type: ApproveRemovalsPayload,
-    args: inputArgument(ApproveRemovalsInput, 'The removals to approve.'),
-    description:
-      'Approves pending removals, which later replication runs carry out. Grace periods and deletion checks still apply.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(async () =>
-        requireService(context, 'replicator').approveRemovals({
-          clusterId: input.clusterId,
-          vmids: input.vmids ?? undefined,
-          confirm: input.confirm ?? undefined,
-          dryRun: input.dryRun ?? false,
-        }),
-      ),
-  }),
-);
+defineMutation('approveRemovals', {
+  authScopes: { admin: true },
+  type: ApproveRemovalsPayload,
+  args: inputArgument(ApproveRemovalsInput, 'The removals to approve.'),
+  description:
+    'Approves pending removals, which later replication runs carry out. Grace periods and deletion checks still apply.',
+  run: ({ input }, context) =>
+    requireService(context, 'replicator').approveRemovals({
+      clusterId: input.clusterId,
+      vmids: input.vmids ?? undefined,
+      confirm: input.confirm ?? undefined,
+      dryRun: input.dryRun ?? false,
+    }),
+});

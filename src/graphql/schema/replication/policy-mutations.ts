@@ -7,7 +7,7 @@ import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
 import { defineClusterInput, readCluster } from '../clusters/arguments.ts';
 import { ClusterRef } from '../clusters/types.ts';
-import { dropAllNulls, idempotencyKeyDescription, inputArgument } from '../inputs.ts';
+import { dropAllNulls, idempotencyKeyDescription, defineInput, inputArgument } from '../inputs.ts';
 import {
   definePayload,
   MutationError,
@@ -56,18 +56,15 @@ function toUserErrors(issues: readonly PolicyIssue[], { storage }: PolicyInput):
   });
 }
 
-const SetReplicationPolicyInput = builder.inputType('SetReplicationPolicyInput', {
-  description: 'Input for `setReplicationPolicy`.',
-  fields: (t) => ({
-    clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
-    policy: t.field({ type: ReplicationPolicyInput, required: true, description: 'The complete policy.' }),
-    dryRun: t.boolean({
-      defaultValue: false,
-      description: 'Whether to preview the replication plan under the new policy without saving that policy.',
-    }),
-    idempotencyKey: t.string({ description: idempotencyKeyDescription }),
+const SetReplicationPolicyInput = defineInput('setReplicationPolicy', (t) => ({
+  clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
+  policy: t.field({ type: ReplicationPolicyInput, required: true, description: 'The complete policy.' }),
+  dryRun: t.boolean({
+    defaultValue: false,
+    description: 'Whether to preview the replication plan under the new policy without saving that policy.',
   }),
-});
+  idempotencyKey: t.string({ description: idempotencyKeyDescription }),
+}));
 
 const SetReplicationPolicyPayload = definePayload<PolicyChangeResult>('SetReplicationPolicyPayload', {
   fields: (t) => ({
@@ -114,7 +111,7 @@ const ResetReplicationPolicyPayload = definePayload<PolicyChangeResult>('ResetRe
   }),
 });
 
-const ResetInput = defineClusterInput('ResetReplicationPolicyInput', 'Input for `resetReplicationPolicy`.');
+const ResetInput = defineClusterInput('resetReplicationPolicy');
 
 builder.mutationFields((t) => ({
   setReplicationPolicy: t.field({

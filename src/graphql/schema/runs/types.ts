@@ -1,6 +1,6 @@
 import { readRemoveOptions } from '../../../guests/index.ts';
 import { parseRowId, requireIdArgument } from '../../ids.ts';
-import { newestFirst, pageComplexity, resolvePage, totalCountField } from '../../reads/pagination.ts';
+import { newestFirst, pageComplexity, resolvePage } from '../../reads/pagination.ts';
 import { builder } from '../builder.ts';
 import { GuestKind, RunKind, RunOutcome, RunStatus, RunTrigger, StepKind, StepPhase } from '../enums.ts';
 import { crossClusterField, nodeOptions } from '../fields.ts';
@@ -109,11 +109,7 @@ builder.queryFields((t) => ({
         return resolvePage({ model: 'ReplicationRun', where, orders: newestFirst }, { args, context, info });
       },
     },
-    {
-      name: 'ReplicationRunConnection',
-      description: 'A page of runs.',
-      fields: (c) => ({ totalCount: c.int(totalCountField) }),
-    },
+    { name: 'ReplicationRunConnection', description: 'A page of runs.' },
     { name: 'ReplicationRunEdge', description: 'A run and its cursor.' },
   ),
 }));

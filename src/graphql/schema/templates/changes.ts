@@ -2,7 +2,7 @@ import type { Prisma, TemplateChange } from '../../../../prisma/generated/sqlite
 import { isUnchanged, type TableVersions } from '../../../store/revision.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { validateFilterValues } from '../../reads/filters.ts';
-import { newestFirst, pageComplexity, resolvePage, totalCountField } from '../../reads/pagination.ts';
+import { newestFirst, pageComplexity, resolvePage } from '../../reads/pagination.ts';
 import { watch } from '../../subscriptions/watch.ts';
 import { builder } from '../builder.ts';
 import { ChangeKind } from '../enums.ts';
@@ -68,11 +68,7 @@ builder.queryField('templateChanges', (t) =>
         return resolvePage({ model: 'TemplateChange', where, orders: newestFirst }, { args, context, info });
       },
     },
-    {
-      name: 'TemplateChangeConnection',
-      description: 'A page of changes.',
-      fields: (c) => ({ totalCount: c.int(totalCountField) }),
-    },
+    { name: 'TemplateChangeConnection', description: 'A page of changes.' },
     { name: 'TemplateChangeEdge', description: 'A template change and its cursor.' },
   ),
 );

@@ -1,52 +1,38 @@
 import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
-import { builder } from '../builder.ts';
-import { inputArgument } from '../inputs.ts';
-import { definePayload, requireService, runMutation } from '../payloads.ts';
+import { defineInput, inputArgument } from '../inputs.ts';
+import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
 import { TemplateRef } from './types.ts';
 
-const AdoptInput = builder.inputType('AdoptTemplateInput', {
-  description: 'Input for `adoptTemplate`.',
-  fields: (t) => ({
-    clusterId: t.string({ required: true, description: 'ID of the cluster that hosts the template.' }),
-    vmid: t.int({ required: true, description: 'VMID of the template.' }),
-    asOriginal: t.boolean({
-      description:
-        'Makes the template an original. A replica takes the place of its lost original; an unverified template becomes an independent build. Defaults to false.',
-    }),
-    asCopy: t.boolean({
-      description:
-        'Makes an unverified template the replica that it claims to be. It is then served in place of its original and deleted like any replica. Requires `confirm`, and is rejected while the replica that its marker names exists. Defaults to false.',
-    }),
-    confirm: t.string({ description: 'The VMID of the template. Required with `asCopy`.' }),
+const AdoptInput = defineInput('adoptTemplate', (t) => ({
+  clusterId: t.string({ required: true, description: 'ID of the cluster that hosts the template.' }),
+  vmid: t.int({ required: true, description: 'VMID of the template.' }),
+  asOriginal: t.boolean({
+    description:
+      'Makes the template an original. A replica takes the place of its lost original; an unverified template becomes an independent build. Defaults to false.',
   }),
-});
+  asCopy: t.boolean({
+    description:
+      'Makes an unverified template the replica that it claims to be. It is then served in place of its original and deleted like any replica. Requires `confirm`, and is rejected while the replica that its marker names exists. Defaults to false.',
+  }),
+  confirm: t.string({ description: 'The VMID of the template. Required with `asCopy`.' }),
+}));
 
 const AdoptPayload = definePayload<Template>('AdoptTemplatePayload', {
-  fields: (t) => ({
-    template: t.expose('result', {
-      type: TemplateRef,
-      nullable: true,
-      description: 'The adopted template. Null on error.',
-    }),
-  }),
+  fields: exposeResult('template', TemplateRef, 'The adopted template. Null on error.'),
 });
 
-builder.mutationField('adoptTemplate', (t) =>
-  t.field({
-    type: AdoptPayload,
-    authScopes: { admin: true },
-    args: inputArgument(AdoptInput, 'The template to adopt.'),
-    description:
-      'Accepts an unverified template as a replica, accepts the manual changes to a modified replica, or turns the template into an original. Disk contents are not checked.',
-    resolve: (_parent, { input: { clusterId, vmid, asOriginal, asCopy, confirm } }, context) =>
-      runMutation(() =>
-        requireService(context, 'replicator').adoptTemplate({
-          clusterId,
-          vmid,
-          asOriginal: asOriginal ?? false,
-          asCopy: asCopy ?? false,
-          confirm: confirm ?? undefined,
-        }),
-      ),
-  }),
-);
+defineMutation('adoptTemplate', {
+  type: AdoptPayload,
+  authScopes: { admin: true },
+  args: inputArgument(AdoptInput, 'The template to adopt.'),
+  description:
+    'Accepts an unverified template as a replica, accepts the manual changes to a modified replica, or turns the template into an original. Disk contents are not checked.',
+  run: ({ input: { clusterId, vmid, asOriginal, asCopy, confirm } }, context) =>
+    requireService(context, 'replicator').adoptTemplate({
+      clusterId,
+      vmid,
+      asOriginal: asOriginal ?? false,
+      asCopy: asCopy ?? false,
+      confirm: confirm ?? undefined,
+    }),
+});

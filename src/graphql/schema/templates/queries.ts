@@ -2,7 +2,7 @@ import { Kind, type FieldNode, type GraphQLResolveInfo } from 'graphql';
 import { RequestError } from '../../errors.ts';
 import { parseIdArguments } from '../../ids.ts';
 import { isDefined, translateFilter } from '../../reads/filters.ts';
-import { pageComplexity, resolvePage, totalCountField } from '../../reads/pagination.ts';
+import { pageComplexity, resolvePage } from '../../reads/pagination.ts';
 import { builder } from '../builder.ts';
 import { readOrder, templateFilter, TemplateOrder, TemplateWhere } from './filters.ts';
 import { TemplateRef } from './types.ts';
@@ -109,11 +109,7 @@ builder.queryFields((t) => ({
         return resolvePage({ model, where, orders, select }, { args, context, info });
       },
     },
-    {
-      name: 'TemplateConnection',
-      description: 'A page of templates.',
-      fields: (c) => ({ totalCount: c.int(totalCountField) }),
-    },
+    { name: 'TemplateConnection', description: 'A page of templates.' },
     { name: 'TemplateEdge', description: 'A template and its cursor.' },
   ),
 }));

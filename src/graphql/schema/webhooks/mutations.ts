@@ -6,8 +6,8 @@ import { RequestError } from '../../errors.ts';
 import { parseId } from '../../ids.ts';
 import { builder } from '../builder.ts';
 import { ChangeKind, HubEventKind } from '../enums.ts';
-import { dropNulls, idempotencyKeyDescription, inputArgument } from '../inputs.ts';
-import { definePayload, runMutation } from '../payloads.ts';
+import { dropNulls, idempotencyKeyDescription, defineInput, inputArgument } from '../inputs.ts';
+import { defineMutation, definePayload, exposeResult } from '../payloads.ts';
 import { WebhookFormat, WebhookRef } from './types.ts';
 
 const webhookFields = {
@@ -29,18 +29,15 @@ function requireWebhooks({ services }: GraphqlContext): WebhookService {
   throw new RequestError('NOT_AVAILABLE', 'Webhooks are not available on this server.');
 }
 
-const CreateWebhookInput = builder.inputType('CreateWebhookInput', {
-  description: 'Input for `createWebhook`.',
-  fields: (t) => ({
-    url: t.string({ required: true, description: webhookFields.url }),
-    format: t.field({ type: WebhookFormat, description: webhookFields.format }),
-    secret: t.string({ required: true, description: webhookFields.secret }),
-    kinds: t.field({ type: [ChangeKind], description: webhookFields.kinds }),
-    events: t.field({ type: [HubEventKind], description: webhookFields.events }),
-    clusterId: t.string({ description: webhookFields.clusterId }),
-    idempotencyKey: t.string({ description: idempotencyKeyDescription }),
-  }),
-});
+const CreateWebhookInput = defineInput('createWebhook', (t) => ({
+  url: t.string({ required: true, description: webhookFields.url }),
+  format: t.field({ type: WebhookFormat, description: webhookFields.format }),
+  secret: t.string({ required: true, description: webhookFields.secret }),
+  kinds: t.field({ type: [ChangeKind], description: webhookFields.kinds }),
+  events: t.field({ type: [HubEventKind], description: webhookFields.events }),
+  clusterId: t.string({ description: webhookFields.clusterId }),
+  idempotencyKey: t.string({ description: idempotencyKeyDescription }),
+}));
 
 const UpdateWebhookInput = builder.inputType('UpdateWebhookInput', {
   description: 'Input for `updateWebhook`. Omitted fields are unchanged.',
@@ -62,46 +59,33 @@ const UpdateWebhookInput = builder.inputType('UpdateWebhookInput', {
 function defineWebhookPayload(name: string, description: string) {
   return definePayload<Webhook>(name, {
     description,
-    fields: (t) => ({
-      webhook: t.expose('result', {
-        type: WebhookRef,
-        nullable: true,
-        description: 'The webhook. Null on error.',
-      }),
-    }),
+    fields: exposeResult('webhook', WebhookRef, 'The webhook. Null on error.'),
   });
 }
 
 const CreatePayload = defineWebhookPayload('CreateWebhookPayload', 'The new webhook.');
 const UpdatePayload = defineWebhookPayload('UpdateWebhookPayload', 'The updated webhook.');
 
-builder.mutationFields((t) => ({
-  createWebhook: t.field({
-    authScopes: { hubAdmin: true },
-    type: CreatePayload,
-    args: inputArgument(CreateWebhookInput, 'The webhook to create.'),
-    description: 'Creates a webhook. The webhook receives only events that occur after its creation.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(async () => requireWebhooks(context).create(dropNulls(input))),
-  }),
-  updateWebhook: t.field({
-    authScopes: { hubAdmin: true },
-    type: UpdatePayload,
-    args: inputArgument(UpdateWebhookInput, 'The webhook to update and the new values of its fields.'),
-    description: 'Updates a webhook. Pending deliveries use the new URL, format and secret.',
-    resolve: (_parent, { input: { id, clusterId, ...changes } }, context) =>
-      runMutation(async () =>
-        requireWebhooks(context).update(parseId('Webhook', id), { ...dropNulls(changes), clusterId }),
-      ),
-  }),
-}));
-
-const DeleteWebhookInput = builder.inputType('DeleteWebhookInput', {
-  description: 'Input for `deleteWebhook`.',
-  fields: (t) => ({
-    id: t.id({ required: true, description: webhookFields.id }),
-  }),
+defineMutation('createWebhook', {
+  authScopes: { hubAdmin: true },
+  type: CreatePayload,
+  args: inputArgument(CreateWebhookInput, 'The webhook to create.'),
+  description: 'Creates a webhook. The webhook receives only events that occur after its creation.',
+  run: ({ input }, context) => requireWebhooks(context).create(dropNulls(input)),
 });
+
+defineMutation('updateWebhook', {
+  authScopes: { hubAdmin: true },
+  type: UpdatePayload,
+  args: inputArgument(UpdateWebhookInput, 'The webhook to update and the new values of its fields.'),
+  description: 'Updates a webhook. Pending deliveries use the new URL, format and secret.',
+  run: ({ input: { id, clusterId, ...changes } }, context) =>
+    requireWebhooks(context).update(parseId('Webhook', id), { ...dropNulls(changes), clusterId }),
+});
+
+const DeleteWebhookInput = defineInput('deleteWebhook', (t) => ({
+  id: t.id({ required: true, description: webhookFields.id }),
+}));
 
 const DeleteWebhookPayload = definePayload<number>('DeleteWebhookPayload', {
   fields: (t) => ({
@@ -113,27 +97,21 @@ const DeleteWebhookPayload = definePayload<number>('DeleteWebhookPayload', {
   }),
 });
 
-builder.mutationField('deleteWebhook', (t) =>
-  t.field({
-    authScopes: { hubAdmin: true },
-    type: DeleteWebhookPayload,
-    args: inputArgument(DeleteWebhookInput, 'The webhook to delete.'),
-    description: 'Deletes a webhook and its delivery history. Pending deliveries are discarded.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(async () => {
-        const id = parseId('Webhook', input.id);
-        await requireWebhooks(context).remove(id);
-        return id;
-      }),
-  }),
-);
-
-const TestWebhookInput = builder.inputType('TestWebhookInput', {
-  description: 'Input for `testWebhook`.',
-  fields: (t) => ({
-    id: t.id({ required: true, description: webhookFields.id }),
-  }),
+defineMutation('deleteWebhook', {
+  authScopes: { hubAdmin: true },
+  type: DeleteWebhookPayload,
+  args: inputArgument(DeleteWebhookInput, 'The webhook to delete.'),
+  description: 'Deletes a webhook and its delivery history. Pending deliveries are discarded.',
+  run: async ({ input }, context) => {
+    const id = parseId('Webhook', input.id);
+    await requireWebhooks(context).remove(id);
+    return id;
+  },
 });
+
+const TestWebhookInput = defineInput('testWebhook', (t) => ({
+  id: t.id({ required: true, description: webhookFields.id }),
+}));
 
 const WebhookTest = builder.objectRef<DeliveryOutcome>('WebhookTest').implement({
   description: 'Outcome of a test delivery.',
@@ -153,24 +131,15 @@ const WebhookTest = builder.objectRef<DeliveryOutcome>('WebhookTest').implement(
 });
 
 const TestWebhookPayload = definePayload<DeliveryOutcome>('TestWebhookPayload', {
-  fields: (t) => ({
-    test: t.expose('result', {
-      type: WebhookTest,
-      nullable: true,
-      description: 'Outcome of the test delivery. Null if no test event was sent.',
-    }),
-  }),
+  fields: exposeResult('test', WebhookTest, 'Outcome of the test delivery. Null if no test event was sent.'),
   errorsDescription: 'Errors the client can correct. Empty if the test event was sent.',
 });
 
-builder.mutationField('testWebhook', (t) =>
-  t.field({
-    authScopes: { hubAdmin: true },
-    type: TestWebhookPayload,
-    args: inputArgument(TestWebhookInput, 'The webhook to test.'),
-    description:
-      'Sends a signed TEST event, even if the webhook is disabled, and waits up to 5 seconds for the response.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(async () => requireWebhooks(context).test(parseId('Webhook', input.id), context.signal)),
-  }),
-);
+defineMutation('testWebhook', {
+  authScopes: { hubAdmin: true },
+  type: TestWebhookPayload,
+  args: inputArgument(TestWebhookInput, 'The webhook to test.'),
+  description:
+    'Sends a signed TEST event, even if the webhook is disabled, and waits up to 5 seconds for the response.',
+  run: ({ input }, context) => requireWebhooks(context).test(parseId('Webhook', input.id), context.signal),
+});

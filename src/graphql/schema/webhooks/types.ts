@@ -1,7 +1,7 @@
 import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
 import * as stored from '../../../../prisma/generated/sqlite/enums.ts';
 import { displayWebhookUrl } from '../../../webhooks/input.ts';
-import { newestFirst, pageComplexity, resolvePage, totalCountField } from '../../reads/pagination.ts';
+import { newestFirst, pageComplexity, resolvePage } from '../../reads/pagination.ts';
 import { builder } from '../builder.ts';
 import { splitList } from '../conversions.ts';
 import { ChangeKind, HubEventKind, RunOutcome } from '../enums.ts';
@@ -197,11 +197,7 @@ export const WebhookRef = builder.prismaNode('Webhook', {
           );
         },
       },
-      {
-        name: 'WebhookDeliveryConnection',
-        description: 'A page of deliveries.',
-        fields: (c) => ({ totalCount: c.int(totalCountField) }),
-      },
+      { name: 'WebhookDeliveryConnection', description: 'A page of deliveries.' },
       { name: 'WebhookDeliveryEdge', description: 'A delivery and its cursor.' },
     ),
   }),
