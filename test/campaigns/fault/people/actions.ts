@@ -7,7 +7,15 @@ import { findBuild, listNamesakes, rank, readVersion, recordApproval, type Build
 import { runRemedies } from './remedies.ts';
 import type { Session } from './session.ts';
 import { poolFills, runWithFullPool } from './thin-pools.ts';
-import { dayMs, firstVmids, intendedRules, labLocations, type Guest, type Rules } from './world.ts';
+import {
+  administratorToken,
+  dayMs,
+  firstVmids,
+  intendedRules,
+  labLocations,
+  type Guest,
+  type Rules,
+} from './world.ts';
 
 /** `choice` selects the action's target. An action without a target does nothing, so every sequence is valid. */
 type Action = (session: Session, choice: number) => Promise<void>;
@@ -75,10 +83,12 @@ const proxmoxActions = {
   }),
   'delete-copy': choose(listCopies, (session, guest) => session.remove(guest)),
   'detach-disk': choose(listCopies, (session, guest) => {
+    session.oracle.damaged.add(guest.id);
     session.detached.add(guest.config['scsi0']?.split(',')[0]);
     return session.edit(guest, { scsi0: null });
   }),
-  'lose-disk': choose(listCopies, (session, { clusterId, node, config }) => {
+  'lose-disk': choose(listCopies, (session, { id, clusterId, node, config }) => {
+    session.oracle.damaged.add(id);
     const name = config['scsi0']?.split(/[:,]/)[1] ?? '';
     session.log?.(`  delete the volume ${name} on ${node}`);
     return session.change(clusterId, { do: 'remove-volume', storage: session.storage, node, name });
@@ -244,13 +254,10 @@ function otherNode({ clusterId, node }: Guest) {
 async function migrate(session: Session, guest: Guest): Promise<void> {
   const { clusterId: cluster, node, vmid } = guest;
   const target = otherNode(guest).node;
-  const authorization = 'PVEAPIToken=root@pam!admin=00000000-0000-4000-8000-000000000002';
+  const headers = { authorization: administratorToken };
   const path = `/api2/json/nodes/${node}/qemu/${vmid}/migrate?target=${target}`;
   session.log?.(`  migrate ${vmid} to ${target}`);
-  await drive(
-    session.clock,
-    session.simulator.handle({ cluster, node, method: 'POST', path, headers: { authorization } }),
-  );
+  await drive(session.clock, session.simulator.handle({ cluster, node, method: 'POST', path, headers }));
   await session.change(cluster, { do: 'wait-all-tasks' });
 }
 

@@ -48,6 +48,7 @@ interface HubOptions {
   readonly proxmox: RequestHandler;
   readonly clock: ManualClock;
   readonly random: Random;
+  readonly aliasedChannel: string;
   /** Defaults to an empty database without a backup. */
   readonly files?: DatabaseFiles;
 }
@@ -85,6 +86,15 @@ export class Hub {
     if (this.#server && !this.#lifetime.killed) await this.#drive(this.#server.clusters.stop());
     this.#lifetime.kill();
     this.#server = undefined;
+  }
+
+  kill(): void {
+    this.#lifetime.kill();
+  }
+
+  /** Lets the server work for `ms` simulated milliseconds. */
+  async wait(ms: number): Promise<void> {
+    await this.#drive(this.#options.clock.sleep(ms));
   }
 
   /** Executes an operation whose only field has the alias `result`. Throws on GraphQL errors. */
@@ -150,10 +160,13 @@ export class Hub {
 
   async #boot(store: Store): Promise<void> {
     const lifetime = this.#lifetime;
-    const { proxmox, random } = this.#options;
+    const { proxmox, random, aliasedChannel } = this.#options;
     const clock = lifetime.watchClock(this.#options.clock);
     const folder = this.#folder;
-    writeFileSync(join(folder, 'clusters.json'), JSON.stringify(buildClustersFile(this.rules)));
+    writeFileSync(
+      join(folder, 'clusters.json'),
+      JSON.stringify(buildClustersFile(this.rules, aliasedChannel)),
+    );
     const schemas = {
       replication: replicationPolicySchema,
       family: familySchema,

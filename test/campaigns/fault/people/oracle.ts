@@ -1,12 +1,36 @@
 import { z } from 'zod';
+import { broadcastInterval } from '../../../../src/simulator/engine/statistics.ts';
 import type { Simulator } from '../../../../src/simulator/simulator.ts';
 import { tampered } from '../sources/disruption.ts';
 import type { Hub } from './hub.ts';
 import { findBuild, listNamesakes, rank, readVersion, type Build, type Model } from './model.ts';
-import { describeGuest, labLocations, listGuests, locations, type Guest, type Location } from './world.ts';
+import {
+  checkAlias,
+  checkFinished,
+  checkTags,
+  parseResources,
+  readResources,
+  type ClusterView,
+} from './selectors.ts';
+import {
+  alias,
+  describeGuest,
+  labLocations,
+  listGuests,
+  listTags,
+  locations,
+  type Guest,
+  type Location,
+} from './world.ts';
 
 export interface Violation {
-  readonly kind: 'wrong_image' | 'revoked_served' | 'unsafe_removals' | 'false_success' | 'not_converged';
+  readonly kind:
+    | 'wrong_image'
+    | 'revoked_served'
+    | 'unsafe_removals'
+    | 'false_success'
+    | 'selector_wrong'
+    | 'not_converged';
   readonly message: string;
 }
 
@@ -30,6 +54,10 @@ const versionsSchema = z.object({ versions: z.array(z.object({ name: z.string(),
 /** Compares the API's responses with the model and with the disks in the simulator. */
 export class Oracle {
   readonly violations: Violation[] = [];
+  /** IDs of finished copies whose disk people have removed. */
+  readonly damaged = new Set<string>();
+  /** The last resource list of each cluster that the selectors were checked against. */
+  readonly #checkedLists = new Map<string, string>();
   readonly #hub: Hub;
   readonly #simulator: Simulator;
   readonly #model: Model;
@@ -107,6 +135,48 @@ export class Oracle {
       for (const location of labLocations) await this.#findNearest(guest, location);
   }
 
+  /** Checks what tools would select in a cluster at this moment, unless its resource list is unchanged. */
+  async checkSelectors(clusterId: string): Promise<void> {
+    const body = await readResources(this.#simulator, clusterId);
+    if (this.#checkedLists.get(clusterId) === body) return;
+    this.#checkedLists.set(clusterId, body);
+    const view = this.#toView(clusterId, body);
+    const { builds } = this.#model;
+    const names = builds.flatMap((build) => build.names).flatMap((name) => [name, `${name}-replica`]);
+    const defects = [
+      ...checkFinished(view, [alias, ...names], this.damaged),
+      ...builds.flatMap(({ image, originalId }) => checkTags(view, listTags(image), originalId)),
+    ];
+    for (const defect of defects) this.report('selector_wrong', `${defect} in ${clusterId}`);
+  }
+
+  /** Checks that the alias agrees with the channel's lookups, at the latest one statistics interval after a run. */
+  async checkAliases(channel: string): Promise<void> {
+    if ((await this.#listAliasDefects(channel)).length === 0) return;
+    await this.#hub.wait(broadcastInterval);
+    for (const defect of await this.#listAliasDefects(channel)) this.report('selector_wrong', defect);
+  }
+
+  async #listAliasDefects(channel: string): Promise<string[]> {
+    const { builds, foreign } = this.#model;
+    const defects: string[] = [];
+    for (const cluster of ['lab', 'edge']) {
+      await this.#simulator.control({ do: 'broadcast', cluster });
+      const view = this.#toView(cluster, await readResources(this.#simulator, cluster));
+      for (const location of locations.filter(({ clusterId }) => clusterId === cluster)) {
+        const { guest: served } = await this.resolve(channel, location);
+        const isOriginal = builds.some(({ originalId }) => originalId === served?.id);
+        defects.push(...checkAlias(view, { alias, node: location.node, served, isOriginal, foreign }));
+      }
+    }
+    return defects;
+  }
+
+  #toView(cluster: string, body: string): ClusterView {
+    const guests = listGuests(this.#simulator).filter(({ clusterId }) => clusterId === cluster);
+    return { resources: parseResources(body), guests };
+  }
+
   async listVersions() {
     const { family } = this.#hub.rules;
     return (await this.#hub.query(versionsQuery, { family }, versionsSchema)).versions;
@@ -181,7 +251,7 @@ export class Oracle {
   #hasCopy(build: Build, location: Location): boolean {
     return listGuests(this.#simulator).some(
       (guest) =>
-        guest.name.startsWith('debian-') && !this.#isTampered(guest) && isCurrent(guest, build, location),
+        guest.name.startsWith('debian') && !this.#isTampered(guest) && isCurrent(guest, build, location),
     );
   }
 

@@ -73,11 +73,15 @@ export async function shrinkSequence(
 
 const initialStates: Partial<Record<StockStorage, Promise<Snapshot>>> = {};
 
+/** Opens a session in the initial state. The caller starts and closes its `hub`. */
+export async function openSession(storage: StockStorage, log?: Log): Promise<Session> {
+  return new Session(await (initialStates[storage] ??= createInitialState(storage)), log);
+}
+
 /** Executes a sequence up to its first violation. If there is none, checks that the installation converges. */
 export async function executeSequence(sequence: Sequence, log?: Log): Promise<SequenceReport> {
   const isZfs = sequence[0] === 'zfs';
-  const storage = isZfs ? 'local-zfs' : 'local-lvm';
-  const session = new Session(await (initialStates[storage] ??= createInitialState(storage)), log);
+  const session = await openSession(isZfs ? 'local-zfs' : 'local-lvm', log);
   const { violations } = session.oracle;
   try {
     await session.hub.start();

@@ -8,7 +8,15 @@ import { outageMs, SourceDisruptor, type Disruption } from '../sources/disruptio
 import { Hub, type DatabaseFiles } from './hub.ts';
 import { checkRemoval, type Model } from './model.ts';
 import { Oracle } from './oracle.ts';
-import { describeGuest, firstVmids, listGuests, type Guest, type Location } from './world.ts';
+import {
+  aliasedChannels,
+  describeGuest,
+  firstVmids,
+  listGuests,
+  listTags,
+  type Guest,
+  type Location,
+} from './world.ts';
 
 /** The state from which a session starts. */
 export interface Snapshot {
@@ -54,7 +62,18 @@ export class Session {
     this.clock = clock;
     this.model = structuredClone(model);
     this.simulator = createSimulator({ world, clock, random });
-    this.hub = new Hub({ proxmox: { handle: (request) => this.#handle(request) }, clock, random, files });
+    const handle = async (request: RawRequest) => {
+      const response = await this.#handle(request);
+      await this.oracle.checkSelectors(request.cluster ?? 'lab');
+      return response;
+    };
+    this.hub = new Hub({
+      proxmox: { handle },
+      clock,
+      random,
+      files,
+      aliasedChannel: aliasedChannels[storage],
+    });
     this.oracle = new Oracle(this.hub, this.simulator, this.model);
   }
 
@@ -133,13 +152,21 @@ export class Session {
     const { vmid = this.findFreeVmid('lab', firstVmids.administrator) } = spec;
     const image = `image-${this.model.builds.length + 1}`;
     const user = 'admin';
+    // The administrator replaces the tags that a clone inherits, but overlooks those of Template Hub.
+    const inherited = spec.config?.['tags']?.split(';').filter((tag) => !/^(?:linux|image-)/.test(tag)) ?? [];
+    const tags = [...inherited, ...listTags(image)].toSorted().join(';');
     const originalId = await this.add({
       ...spec,
       vmid,
       name,
       image,
       // Every second build uses UEFI.
-      config: { ...(this.model.builds.length % 2 === 0 && { bios: 'ovmf' }), ...spec.config, ciuser: user },
+      config: {
+        ...(this.model.builds.length % 2 === 0 && { bios: 'ovmf' }),
+        ...spec.config,
+        ciuser: user,
+        tags,
+      },
     });
     const graceFrom = this.clock.now();
     this.model.builds.push({
@@ -186,6 +213,7 @@ export class Session {
     this.#hasUnscannedChanges = false;
     await this.oracle.checkLookups();
     await this.oracle.checkStatus();
+    await this.oracle.checkAliases(aliasedChannels[this.storage]);
   }
 
   /** Replicates, and disrupts the first replica or link copy in the cluster that is cloned. */

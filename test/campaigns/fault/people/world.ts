@@ -36,6 +36,19 @@ export interface Rules {
 
 export const intendedRules: Rules = { family: 'debian', keep: 2 };
 
+export const administratorToken = 'PVEAPIToken=root@pam!admin=00000000-0000-4000-8000-000000000002';
+
+/** The name under which tools clone a channel. */
+export const alias = 'debian';
+
+/** People move `stable`, while every new build moves `latest`. */
+export const aliasedChannels = { 'local-lvm': 'stable', 'local-zfs': 'latest' } as const;
+
+/** Returns the tags by which tools select the original of a build. */
+export function listTags(image: string): string[] {
+  return ['linux', image];
+}
+
 const fingerprint = Array.from({ length: 32 }, () => 'AB').join(':');
 
 /** Builds two empty stock clusters with the documented roles. */
@@ -54,7 +67,7 @@ export async function buildWorld(storage: StockStorage): Promise<WorldInput> {
   };
 }
 
-export function buildClustersFile({ family, keep }: Rules): object {
+export function buildClustersFile({ family, keep }: Rules, aliasedChannel: string): object {
   return {
     clusters: [locations[0], locations[4]].map(({ clusterId, ip }) => ({
       id: clusterId,
@@ -79,6 +92,7 @@ export function buildClustersFile({ family, keep }: Rules): object {
         originals: { names: ['debian-*'] },
         version: { pattern: 'debian-(?<version>.+)' },
         channels: 'tags',
+        aliases: { [aliasedChannel]: alias },
         keep: { versions: keep },
         removeOriginals: true,
         graceDays: 1,
