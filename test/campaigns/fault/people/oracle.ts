@@ -69,7 +69,8 @@ export class Oracle {
   }
 
   report(kind: Violation['kind'], message: string): void {
-    this.violations.push({ kind, message });
+    if (!this.violations.some((violation) => violation.message === message))
+      this.violations.push({ kind, message });
   }
 
   /** Lists the builds whose original exists. */

@@ -48,10 +48,10 @@ async function paste(session: Session, command: string) {
     const first = await run();
     return first.stderr.includes('--yes') ? run('--yes') : first;
   });
-  for (const { id, name, config } of session.guests) {
-    const before = guests.find((guest) => guest.id === id) ?? { name, config };
-    const hasNewNotes = model.foreign.has(id) && before.config['description'] !== config['description'];
-    if (hasNewNotes || before.name !== name) model.adopted.add(id);
+  for (const { id, config } of session.guests) {
+    const before = guests.find((guest) => guest.id === id) ?? { config };
+    if (model.foreign.has(id) && before.config['description'] !== config['description'])
+      model.adopted.add(id);
   }
   return outcome;
 }
