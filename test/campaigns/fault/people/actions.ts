@@ -289,10 +289,13 @@ export async function promote(session: Session, build: Build): Promise<void> {
   if (session.hub.rules.family !== intendedRules.family) return;
   const target = await findVersion(session, build);
   const tested = await testVersion(session, target.version);
-  if (!tested || !(await session.mutate('promoteVersion', { ...target, channel: 'stable' }))) return;
-  session.model.stable = tested.image;
-  session.model.recoveredStable = undefined;
-  await session.oracle.checkLookups();
+  if (!tested) return;
+  const onAccepted = () => {
+    session.model.stable = tested.image;
+    session.model.recoveredStable = undefined;
+  };
+  if (await session.mutate('promoteVersion', { ...target, channel: 'stable' }, { onAccepted }))
+    await session.oracle.checkLookups();
 }
 
 /** Repeats the promotion of a restored original, as the status advises. Its UUID alone is not proof of its content. */
@@ -315,10 +318,12 @@ async function revoke(session: Session, build: Build, role: Role): Promise<void>
   const target = await findVersion(session, build);
   const tested = await testVersion(session, target.version);
   const input = { ...target, reason: 'The image is broken' };
-  if (!tested || !(await session.mutate('revokeVersion', input, role))) return;
-  tested.revoked = true;
-  tested.discarded = role === 'ADMIN';
-  await session.oracle.checkLookups();
+  if (!tested) return;
+  const onAccepted = () => {
+    tested.revoked = true;
+    tested.discarded = role === 'ADMIN';
+  };
+  if (await session.mutate('revokeVersion', input, { role, onAccepted })) await session.oracle.checkLookups();
 }
 
 async function setRules(session: Session, rules: Rules): Promise<void> {

@@ -106,12 +106,21 @@ export class Hub {
     return shape.parse(await this.#drive(this.#execute(source, variables, 'ADMIN')));
   }
 
-  /** Executes a mutation and waits for the work that it causes. Returns the code of its user error, if any. */
-  async mutate(name: string, input: object, role: Role = 'ADMIN'): Promise<string | undefined> {
+  /**
+   * Executes a mutation and waits for the work that it causes. Returns the code of its user error, if any.
+   *
+   * @param options.onAccepted - Records the decision before that work starts to act on it.
+   */
+  async mutate(
+    name: string,
+    input: object,
+    { role = 'ADMIN', onAccepted }: { role?: Role; onAccepted?: () => void } = {},
+  ): Promise<string | undefined> {
     const type = `${name.charAt(0).toUpperCase()}${name.slice(1)}Input`;
     const source = `mutation ($input: ${type}!) { result: ${name}(input: $input) { userErrors { code } } }`;
     const work = async () => {
       const { userErrors } = payloadSchema.parse(await this.#execute(source, { input }, role));
+      if (userErrors.length === 0) onAccepted?.();
       await this.#settle();
       return userErrors[0]?.code;
     };
