@@ -159,15 +159,31 @@ export class Oracle {
   }
 
   async #listAliasDefects(channel: string): Promise<string[]> {
-    const { builds, foreign } = this.#model;
+    const { builds, foreign, edited } = this.#model;
+    const isUnsafe = ({ id, image }: Guest) =>
+      edited.has(id) || findBuild(this.#model, image)?.revoked === true;
+    const problems = foreign.size > 0 ? await this.listProblems() : [];
     const defects: string[] = [];
     for (const cluster of ['lab', 'edge']) {
       await this.#simulator.control({ do: 'broadcast', cluster });
       const view = this.#toView(cluster, await readResources(this.#simulator, cluster));
+      const isReported = problems.some(
+        ({ code, clusterId }) => code === 'TAGS_NOT_APPLIED' && clusterId === cluster,
+      );
       for (const location of locations.filter(({ clusterId }) => clusterId === cluster)) {
         const { guest: served } = await this.resolve(channel, location);
         const isOriginal = builds.some(({ originalId }) => originalId === served?.id);
-        defects.push(...checkAlias(view, { alias, node: location.node, served, isOriginal, foreign }));
+        defects.push(
+          ...checkAlias(view, {
+            alias,
+            node: location.node,
+            served,
+            isOriginal,
+            foreign,
+            isReported,
+            isUnsafe,
+          }),
+        );
       }
     }
     return defects;

@@ -52,6 +52,12 @@ test.each([
 
 const copy = guest(200);
 const foreign = guest(100, { image: 'malware' });
+const expectation = {
+  alias: 'debian',
+  node: 'pve1',
+  foreign: new Set([foreign.id]),
+  isUnsafe: ({ image }: Guest) => image === 'revoked',
+};
 
 test.each([
   ['the copy that the lookup returns', view([copy]), copy, 0],
@@ -68,6 +74,17 @@ test.each([
   ["a user's guest with the name", view([foreign, copy]), copy, 0],
   ["a wrong copy behind a user's guest", view([foreign, guest(201)]), copy, 1],
 ])('counts the alias disagreements of %s', (_title, cluster, served, count) => {
-  const expectation = { alias: 'debian', node: 'pve1', served, isOriginal: served === original };
-  expect(checkAlias(cluster, { ...expectation, foreign: new Set([foreign.id]) })).toHaveLength(count);
+  const isOriginal = served === original;
+  expect(checkAlias(cluster, { ...expectation, served, isOriginal, isReported: false })).toHaveLength(count);
+});
+
+test.each([
+  ['no holder', [foreign], 0],
+  ['the previous holder', [foreign, guest(201, { image: 'old' })], 0],
+  ['a revoked holder', [foreign, guest(201, { image: 'revoked' })], 1],
+  ['two holders', [foreign, copy, guest(201)], 1],
+  ['no holder and no rival', [], 1],
+])('counts the alias disagreements of %s after a reported conflict', (_title, guests, count) => {
+  const reported = { ...expectation, served: copy, isOriginal: false, isReported: true };
+  expect(checkAlias(view(guests), reported)).toHaveLength(count);
 });

@@ -86,25 +86,34 @@ export interface AliasExpectation {
   readonly isOriginal: boolean;
   /** IDs of the guests that Template Hub must not touch. */
   readonly foreign: ReadonlySet<string>;
+  /** Whether the status reports that names in the cluster cannot be updated. */
+  readonly isReported: boolean;
+  /** Whether a copy is revoked or edited. */
+  readonly isUnsafe: (guest: Guest) => boolean;
 }
 
 /** Checks that a node has one holder of the alias, which agrees with the lookup, or none if the lookup fails. */
 export function checkAlias(
   { resources, guests }: ClusterView,
-  { alias, node, served, isOriginal, foreign }: AliasExpectation,
+  { alias, node, served, isOriginal, foreign, isReported, isUnsafe }: AliasExpectation,
 ): string[] {
-  const holders = guests.filter((guest) => guest.node === node && guest.name === alias);
-  const own = holders.filter(({ id }) => !foreign.has(id));
+  const named = guests.filter(({ name }) => name === alias);
+  const rivals = named.filter(({ id }) => foreign.has(id));
+  const holders = named.filter((guest) => guest.node === node && !foreign.has(guest.id));
   const agrees = ({ vmid, image, config }: Guest) =>
     isOriginal
       ? image === served?.image && config['ciuser'] === served?.config['ciuser']
       : vmid === served?.vmid;
-  const selected = selectByName(resources, alias, node);
-  // A user's guest with the name decides what the tools get, but it excuses no wrong copy.
-  const isSelected = !served || own.length < holders.length || own[0]?.vmid === selected;
-  if (own.length <= 1 && own.every(agrees) && isSelected && (!served || holders.length > 0)) return [];
+  const isSelected = ({ vmid }: Guest) =>
+    [vmid, rivals.find((rival) => rival.node === node)?.vmid ?? vmid].includes(
+      selectByName(resources, alias, node) ?? 0,
+    );
+  // While a user's guest has the name, the alias must not move, but it must leave an unsafe copy.
+  const isRight =
+    rivals.length > 0 && isReported
+      ? holders.length <= 1 && !holders.some(isUnsafe)
+      : holders.length === (served ? 1 : 0) && holders.every((guest) => agrees(guest) && isSelected(guest));
   const found = holders.map(describeGuest).join(' and ') || 'nothing';
-  return [
-    `${alias} on ${node} is ${found}, but the lookup returns ${served ? describeGuest(served) : 'nothing'}`,
-  ];
+  const expected = served ? describeGuest(served) : 'nothing';
+  return isRight ? [] : [`${alias} on ${node} is ${found}, but the lookup returns ${expected}`];
 }
