@@ -74,6 +74,9 @@ export function createAliasFollower(
     const before = known.get(clusterId) ?? needs;
     known.set(clusterId, needs);
     if (needs.every((need) => before.includes(need))) return;
+    // After the loss of the database, retired versions look current until every cluster has been scanned.
+    const unscanned = { id: { in: [...clients.keys()] }, status: 'NEVER_SCANNED' as const };
+    if ((await store.prisma.cluster.count({ where: unscanned })) > 0) return;
     const effective = (await readPolicies([clusterId])).get(clusterId);
     if (effective?.policy.schedule === undefined) await request({ clusterId, trigger: 'TIMER' });
   };
