@@ -1,22 +1,27 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { actions } from './actions.ts';
 import { openSession } from './sequence.ts';
+import type { Session } from './session.ts';
 import { alias, locations } from './world.ts';
 
-test('a crash during a rename and a lost database cause no new copy and leave one holder per node', async () => {
-  const session = await openSession('local-lvm');
-  const { hub, oracle } = session;
-  onTestFinished(() => hub.close());
-  const listHolders = () =>
-    session.guests
-      .filter(({ name }) => name === alias)
-      .map(({ node, image }) => `${node} ${image}`)
-      .toSorted();
-  const everywhere = (image: string) => locations.map(({ node }) => `${node} ${image}`).toSorted();
-  await hub.start();
-  expect(listHolders()).toEqual(everywhere('image-1'));
+function listHolders({ guests }: Session): string[] {
+  return guests
+    .filter(({ name }) => name === alias)
+    .map(({ node, image }) => `${node} ${image}`)
+    .toSorted();
+}
 
-  // The server dies while Proxmox handles the second rename, so it never learns the result.
+function everywhere(image: string): string[] {
+  return locations.map(({ node }) => `${node} ${image}`).toSorted();
+}
+
+/** Promotes another version, and kills the server while Proxmox handles the second rename. */
+async function crashDuringRename() {
+  const session = await openSession('local-lvm');
+  const { hub } = session;
+  onTestFinished(() => hub.close());
+  await hub.start();
+  expect(listHolders(session)).toEqual(everywhere('image-1'));
   let renames = 0;
   session.beforeRequest = ({ method, body }) => {
     const isRename = method === 'PUT' && new URLSearchParams(body?.toString()).has('name');
@@ -25,20 +30,23 @@ test('a crash during a rename and a lost database cause no new copy and leave on
   };
   await hub.mutate('promoteVersion', { family: 'debian', version: '3.0.0', channel: 'stable' });
   session.model.stable = 'image-3';
-  expect(renames).toBeGreaterThanOrEqual(2);
-  expect(listHolders()).not.toEqual(everywhere('image-1'));
-  expect(listHolders()).not.toEqual(everywhere('image-3'));
+  expect(listHolders(session).length).toBeGreaterThan(locations.length);
 
   const copies: string[] = [];
   session.beforeRequest = ({ path }) => {
     if (/\/(?:clone|remote_migrate)$/.test(path)) copies.push(path);
     return Promise.resolve();
   };
+  return { session, hub, copies };
+}
+
+test('a crash during a rename, and later a lost database, cause no new copy and leave one holder per node', async () => {
+  const { session, hub, copies } = await crashDuringRename();
   const before = session.guests;
   await hub.stop();
   await hub.start();
   await session.run();
-  expect(listHolders()).toEqual(everywhere('image-3'));
+  expect(listHolders(session)).toEqual(everywhere('image-3'));
   // The promotion itself needs one copy: the replica that carries the alias next to the user's original.
   const added = session.guests.filter(({ id }) => !before.some((guest) => guest.id === id));
   expect(added.map(({ node, name }) => `${node} ${name}`)).toEqual([`pve1 ${alias}`]);
@@ -46,7 +54,19 @@ test('a crash during a rename and a lost database cause no new copy and leave on
 
   await actions['lose-database'](session);
   await session.run();
-  expect(listHolders()).toEqual(everywhere('image-3'));
+  expect(listHolders(session)).toEqual(everywhere('image-3'));
   expect(copies).toEqual([]);
-  expect(oracle.violations).toEqual([]);
+  expect(session.oracle.violations).toEqual([]);
+});
+
+test('a database that is lost in the middle of a rename causes no new copy and leaves one holder per node', async () => {
+  const { session, hub, copies } = await crashDuringRename();
+  await actions['lose-database'](session);
+  await hub.mutate('replicate', {});
+  await hub.wait(10_000);
+  // Proxmox has no record of which version was promoted last, so either may hold the alias.
+  const nodes = listHolders(session).map((holder) => holder.split(' ')[0]);
+  expect(nodes).toEqual(locations.map(({ node }) => node).toSorted());
+  expect(copies).toEqual([]);
+  expect(session.oracle.violations).toEqual([]);
 });
