@@ -82,7 +82,9 @@ export async function findTagDrift(
     const name = names.get(guest.row.vmid);
     return name ? planGuestTags(guest, policy, name, foreign) : [];
   });
-  const unrecorded = desired.filter((plan) => plan.tagCountChange === undefined && !isRecorded(plan));
+  const unrecorded = desired.filter(
+    (plan) => plan.tagCountChange === undefined && !isRecorded(plan) && !hasUnknownAlias(plan),
+  );
   const others = desired.filter(({ tagCountChange }) => tagCountChange !== undefined);
   const drifted = others.length > 0 ? await selectActionable(database, clusterId, { others, now }) : [];
   return gone.length + unrecorded.length + drifted.length > 0
@@ -149,6 +151,11 @@ async function selectActionable(
 function isWaiting({ guest: { note }, isReachable }: DriftedGuest, now: number): boolean {
   if (!isReachable) return note?.errorCode === 'NODE_OFFLINE';
   return (note?.retryAt?.getTime() ?? 0) > now;
+}
+
+/** Returns whether a template holds the alias of a lost channel. It must get no record, which would release the alias. */
+export function hasUnknownAlias({ guest: { note }, name }: GuestTagPlan): boolean {
+  return name.role === 'kept' && name.assigned !== null && note === undefined;
 }
 
 /** Returns whether the database records the desired tags as applied without an error. */

@@ -15,7 +15,13 @@ import type { Database } from '../../../store/database.ts';
 import type { Store } from '../../../store/store.ts';
 import { toShown, type DesiredName } from '../plan/names.ts';
 import { isSameTags, mergeTags } from '../plan/tags.ts';
-import type { DriftedGuest, GuestTagPlan, GuestTagState, TagDrift } from './drift.ts';
+import {
+  hasUnknownAlias,
+  type DriftedGuest,
+  type GuestTagPlan,
+  type GuestTagState,
+  type TagDrift,
+} from './drift.ts';
 
 /**
  * Updates the names and tags of a cluster's templates sequentially. Additions come first, so that a channel's tag
@@ -133,7 +139,8 @@ async function applyTags(context: PassContext, plan: GuestTagPlan): Promise<void
           code: 'ALIAS_TAKEN',
           message: `guest ${rival}, which Template Hub does not manage, has the name ${toShown(name)}. Rename that guest or change the alias`,
         };
-  await store.transaction((database) => recordIntent({ database, clusterId }, guest));
+  if (!hasUnknownAlias(plan))
+    await store.transaction((database) => recordIntent({ database, clusterId }, guest));
   const data = await writeTags(client, plan, !refusal, signal).catch((error: unknown) => {
     if (kind !== 'LXC' || !isProxmoxError(error, 'FORBIDDEN')) throw error;
     refusal = {
@@ -145,7 +152,7 @@ async function applyTags(context: PassContext, plan: GuestTagPlan): Promise<void
   if (data === undefined) return;
   const note = await store.transaction(async (database) => {
     await database.template.updateMany({ where: { id }, data });
-    return recordAppliedTags({ database, clusterId }, plan);
+    return hasUnknownAlias(plan) ? undefined : recordAppliedTags({ database, clusterId }, plan);
   });
   if (refusal) await reportFailure(context, { ...guest, note }, { ...refusal, retryAt: null });
   else logger.info({ clusterId, vmid, before: guest.tags, ...data }, 'Updated template name and tags');
