@@ -58,6 +58,8 @@ test('a retried removal does not delete a newer replica that has the same source
   await lab.drive(replicator.settled());
   expect(findGuest()).toBeUndefined();
   await lab.drive(lab.clock.sleep(60_000));
+  // The VMID is used again only after the range has wrapped around.
+  await lab.drive(lab.store.prisma.cluster.updateMany({ data: { lastVmids: `{"${vmid}":999999999}` } }));
   await lab.drive(replicator.request({ trigger: 'COMMAND' }));
   await lab.drive(replicator.settled());
   expect(await retry()).toMatchObject({ outcome: 'FAILED', errorCode: 'NOT_MANAGED' });

@@ -298,7 +298,10 @@ function computeReleaseTags(
   const guest = { ...row, tags: splitNames(row.tags) };
   if (!original?.versionId || !family) {
     const { wanted, own } = computeRevocationTags(guest, undefined);
-    return { wanted, own: original?.versionId === null ? [...own, ...listInherited(row)] : own };
+    return {
+      wanted,
+      own: original?.versionId === null ? [...new Set([...own, ...listInherited(row)])] : own,
+    };
   }
   const isSameBuild = !row.isClassTemplate && row.buildId === original.buildId;
   const revocation = computeRevocationTags(guest, isSameBuild ? family.version : undefined);

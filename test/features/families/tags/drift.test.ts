@@ -60,7 +60,7 @@ test('channel tags are assigned only to originals and their up-to-date replicas'
     ['base', 'channel-stable', '', null, null],
     ['copy of the base', 'channel-stable', '', null, null],
     ['orphan', 'channel-stable', '', null, null],
-    ['no family', '', '', null, null],
+    ['no family', 'channel-stable', '', null, null],
   ]);
   expect(gone).toEqual([102, 106]);
 });

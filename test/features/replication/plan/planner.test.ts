@@ -33,6 +33,7 @@ describe('planReplication', () => {
     const [step] = planReplication(input(cluster(source), { policy: { bandwidthLimit: 5000 } })).steps;
     expect(step).toEqual({
       expected: { space: 10 * 1024 ** 3, traffic: 10 * 1024 ** 3 },
+      tags: [],
       kind: 'REPLICA',
       guestKind: 'qemu',
       method: 'LOCAL_MIGRATE',
