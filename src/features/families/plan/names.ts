@@ -5,7 +5,7 @@ import { expandAlias } from '../spec.ts';
 
 export interface NamedGuest extends Pick<
   Template,
-  'vmid' | 'name' | 'assignedName' | 'isReplica' | 'state' | 'integrity'
+  'vmid' | 'name' | 'assignedName' | 'isReplica' | 'state' | 'integrity' | 'versionId'
 > {
   readonly node: string;
   /** Who created the template. Users' originals and class templates are `other`. */
@@ -101,8 +101,12 @@ function findWithdrawalReason(guest: NamedGuest, onNode: readonly NamedGuest[]):
   if (integrity === 'DISK_MISSING') return 'damaged';
   if (integrity === 'DRIFTED') return 'outdated';
   if (integrity !== 'VERIFIED') return integrity.toLowerCase();
-  // The lookups return an outdated link copy until its replacement has arrived.
-  const isReplaced = isReplica || onNode.some((other) => other.name === name && other.state === 'PRESENT');
+  // The lookups return a replica that carries a version in place of its rebuilt original, whatever its state.
+  const isCarrier = isReplica && guest.versionId !== null;
+  if (isCarrier && guest.aliases.length > 0) return undefined;
+  // Without an alias it keeps its name, like an outdated link copy, until a replacement needs that name.
+  const isReplaced =
+    (isReplica && !isCarrier) || onNode.some((other) => other.name === name && other.state === 'PRESENT');
   return state === 'OUTDATED' && isReplaced ? 'outdated' : undefined;
 }
 

@@ -8,6 +8,7 @@ const replica: Omit<NamedGuest, 'vmid'> = {
   isReplica: true,
   state: 'PRESENT',
   integrity: 'VERIFIED',
+  versionId: null,
   creator: 'hub',
   isRevoked: false,
   aliases: [],
@@ -16,6 +17,7 @@ const replica: Omit<NamedGuest, 'vmid'> = {
 const holder = { assignedName: 'os' };
 const next = { name: 'v2', aliases: ['os'] };
 const outdated = { state: 'OUTDATED' } as const;
+const carrier = { ...outdated, versionId: 1 };
 const unrecorded = { ...holder, isRecorded: false };
 
 test.each<[string, Partial<NamedGuest>[], string[], boolean?]>([
@@ -59,6 +61,14 @@ test.each<[string, Partial<NamedGuest>[], string[], boolean?]>([
     [holder, { assignedName: 'new', aliases: ['os', 'new'] }],
     ['os', 'new'],
   ],
+  [
+    'a replica that carries a version keeps its alias',
+    [{ ...carrier, ...holder, aliases: ['os'] }, {}],
+    ['os', 'v1'],
+  ],
+  ['it takes the alias back', [{ ...carrier, assignedName: 'v1-outdated-100', aliases: ['os'] }], ['os']],
+  ['without an alias, it keeps its name', [carrier], ['v1']],
+  ['it leaves that name to a replacement', [carrier, {}], ['v1-outdated-100', 'v1']],
   ['a removed alias is withdrawn', [holder], ['v1']],
   ['one holder remains after a lost database', [unrecorded, unrecorded], ['v1', 'os']],
 ])('%s', (_title, changes, expected, isReplicating = false) => {
