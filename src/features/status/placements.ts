@@ -1,6 +1,7 @@
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import type { Database } from '../../store/database.ts';
+import { readAliasDemands } from '../families/index.ts';
 import {
   computePlacement,
   computePlacementStatus,
@@ -56,10 +57,28 @@ export const readPlacementProblems: ProblemSource = async ({ prisma }, clusterId
     integrity: { notIn: ['UNVERIFIED', 'UNTRUSTED'] },
   };
   const originals = await readPlacementRecords(prisma, where, { skipHealthy: true });
-  return originals.flatMap(({ original, nodes }) =>
-    nodes.flatMap((records) => toProblem(original, records) ?? []),
-  );
+  const problems: Problem[] = [];
+  for (const { original, nodes } of originals)
+    for (const records of nodes) {
+      const { guest, step, decision } = records;
+      const isStuck =
+        guest?.isReplica === false && (step?.phase === 'FAILED' || decision?.status === 'BLOCKED');
+      const isMissing = isStuck && (await lacksAliasHolder(prisma, original));
+      const problem = toProblem(original, isMissing ? { ...records, guest: null } : records);
+      if (problem) problems.push(problem);
+    }
+  return problems;
 };
+
+/** Returns whether an alias needs another replica next to the original, which cannot carry the alias itself. */
+async function lacksAliasHolder(
+  prisma: Parameters<ProblemSource>[0]['prisma'],
+  { clusterId, node, vmid }: OriginalPlacements['original'],
+): Promise<boolean> {
+  const { ownNode = 0 } = (await readAliasDemands(prisma, clusterId)).get(vmid) ?? {};
+  const where = { clusterId, node, sourceVmid: vmid, isReplica: true, state: 'PRESENT' } as const;
+  return (await prisma.template.count({ where })) < ownNode;
+}
 
 const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'message'>>> = {
   FAILED: { kind: 'FAILED', message: 'The copy failed' },

@@ -40,7 +40,7 @@ const resolveQuery = `query ($family: String!, $channel: String!, $clusterId: St
 const nearestQuery = `query ($vmid: Int!, $node: String!) {
   result: nearestTemplate(clusterId: "lab", vmid: $vmid, node: $node) { vmid }
 }`;
-const problemsQuery = '{ result: problems { code clusterId vmid message remedy } }';
+const problemsQuery = '{ result: problems { code clusterId node vmid message remedy } }';
 const versionsQuery =
   'query ($family: String!) { result: family(name: $family) { versions { name state } } }';
 
@@ -48,7 +48,9 @@ const vmid = z.int().nullable();
 const text = z.string().nullable();
 const resolutionSchema = z.object({ vmid, version: text, reason: text });
 const nearestSchema = z.object({ vmid }).nullable();
-const problemsSchema = z.array(z.object({ code: text, clusterId: text, vmid, message: text, remedy: text }));
+const problemsSchema = z.array(
+  z.object({ code: text, clusterId: text, node: text, vmid, message: text, remedy: text }),
+);
 const versionsSchema = z.object({ versions: z.array(z.object({ name: z.string(), state: text })) });
 
 /** Compares the API's responses with the model and with the disks in the simulator. */
@@ -159,10 +161,10 @@ export class Oracle {
   }
 
   async #listAliasDefects(channel: string): Promise<string[]> {
-    const { builds, foreign, edited } = this.#model;
+    const { builds, foreign, edited, adopted } = this.#model;
     const isUnsafe = ({ id, image }: Guest) =>
       edited.has(id) || findBuild(this.#model, image)?.revoked === true;
-    const problems = foreign.size > 0 ? await this.listProblems() : [];
+    const problems = await this.listProblems();
     const defects: string[] = [];
     for (const cluster of ['lab', 'edge']) {
       await this.#simulator.control({ do: 'broadcast', cluster });
@@ -172,7 +174,11 @@ export class Oracle {
       );
       for (const location of locations.filter(({ clusterId }) => clusterId === cluster)) {
         const { guest: served } = await this.resolve(channel, location);
-        const isOriginal = builds.some(({ originalId }) => originalId === served?.id);
+        const isOriginal =
+          builds.some(({ originalId }) => originalId === served?.id) || adopted.has(served?.id ?? '');
+        const isCopyMissing = problems.some(
+          (problem) => served && hasAddress(problem, served) && problem.node === location.node,
+        );
         defects.push(
           ...checkAlias(view, {
             alias,
@@ -181,6 +187,7 @@ export class Oracle {
             isOriginal,
             foreign,
             isReported,
+            isCopyMissing,
             isUnsafe,
           }),
         );

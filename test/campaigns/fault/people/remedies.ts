@@ -48,7 +48,9 @@ async function paste(session: Session, command: string) {
     const first = await run();
     return first.stderr.includes('--yes') ? run('--yes') : first;
   });
-  for (const { id, config } of session.guests) {
+  const [, original, cluster] = /adopt (\d+) --cluster (\S+) --as-original/.exec(command) ?? [];
+  for (const { id, vmid, clusterId, config } of session.guests) {
+    if (outcome.code === 0 && vmid === Number(original) && clusterId === cluster) model.adopted.add(id);
     const before = guests.find((guest) => guest.id === id) ?? { config };
     if (model.foreign.has(id) && before.config['description'] !== config['description'])
       model.adopted.add(id);

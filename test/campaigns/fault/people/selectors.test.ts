@@ -69,6 +69,7 @@ test.each([
   ['a holder although the lookup fails', view([copy]), undefined, 1],
   ['no holder if the lookup fails', view([]), undefined, 0],
   ["a replica of the user's original", view([copy, original]), original, 0],
+  ["no replica of the user's original", view([original]), original, 1],
   ['a replica of another build', view([guest(200, { image: 'old' }), original]), original, 1],
   ['a replica with old settings', view([guest(200, { config: { ciuser: 'old' } }), original]), original, 1],
   ["a user's guest with the name", view([foreign, copy]), copy, 0],
@@ -87,4 +88,13 @@ test.each([
 ])('counts the alias disagreements of %s after a reported conflict', (_title, guests, count) => {
   const reported = { ...expectation, served: copy, isOriginal: false, isReported: true };
   expect(checkAlias(view(guests), reported)).toHaveLength(count);
+});
+
+test.each([
+  ['no holder next to the original', [original], original, 0],
+  ['a holder of another build', [guest(200, { image: 'old' }), original], original, 1],
+  ['a served copy without the alias', [guest(200, { name: 'debian-1-replica' })], copy, 1],
+])('counts the alias disagreements of %s after a reported copy failure', (_title, guests, served, count) => {
+  const failed = { served, isOriginal: served === original, isReported: false, isCopyMissing: true };
+  expect(checkAlias(view(guests), { ...expectation, ...failed })).toHaveLength(count);
 });

@@ -88,6 +88,8 @@ export interface AliasExpectation {
   readonly foreign: ReadonlySet<string>;
   /** Whether the status reports that names in the cluster cannot be updated. */
   readonly isReported: boolean;
+  /** Whether the status reports a problem with copying `served` to the node. */
+  readonly isCopyMissing?: boolean;
   /** Whether a copy is revoked or edited. */
   readonly isUnsafe: (guest: Guest) => boolean;
 }
@@ -95,11 +97,13 @@ export interface AliasExpectation {
 /** Checks that a node has one holder of the alias, which agrees with the lookup, or none if the lookup fails. */
 export function checkAlias(
   { resources, guests }: ClusterView,
-  { alias, node, served, isOriginal, foreign, isReported, isUnsafe }: AliasExpectation,
+  { alias, node, served, isOriginal, foreign, isReported, isCopyMissing, isUnsafe }: AliasExpectation,
 ): string[] {
   const named = guests.filter(({ name }) => name === alias);
   const rivals = named.filter(({ id }) => foreign.has(id));
   const holders = named.filter((guest) => guest.node === node && !foreign.has(guest.id));
+  // An original is never renamed, so nothing can carry the alias while the copy next to it cannot be made.
+  if (isOriginal && isCopyMissing && holders.length === 0) return [];
   const agrees = ({ vmid, image, config }: Guest) =>
     isOriginal
       ? image === served?.image && config['ciuser'] === served?.config['ciuser']
