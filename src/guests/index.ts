@@ -97,6 +97,7 @@ export {
 } from './preconditions/source-disks.ts';
 export {
   createSpaceLedger,
+  getReserveBytes,
   type SpaceDemand,
   type SpaceLedger,
   type SpacePolicy,

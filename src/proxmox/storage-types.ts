@@ -12,6 +12,11 @@ export function getLinkedCloneSupport(type: string, kind: GuestKind): boolean | 
   return snapshotTypes.has(type) ? true : undefined;
 }
 
+/** Returns whether a storage with the given content types accepts the disks of VMs or containers. */
+export function holdsDisks(content: readonly string[]): boolean {
+  return content.includes('images') || content.includes('rootdir');
+}
+
 /** Returns whether a storage type stores images as files and therefore supports every image format. */
 export function isFileStorage(type: string): boolean {
   return fileTypes.has(type);

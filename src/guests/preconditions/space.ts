@@ -175,11 +175,16 @@ function createBalances(
     const { available, total = 0 } = storage;
     const key = getStorageKey(storage);
     if (available === undefined) continue;
-    const usable = Math.max(0, available - Math.ceil((total * reservePercent) / 100));
+    const usable = Math.max(0, available - getReserveBytes(total, reservePercent));
     const free = Math.min(usable, balances.get(key)?.free ?? usable);
     balances.set(key, { free, thin: isThinStorage(storage), reserved: new Map() });
   }
   return balances;
+}
+
+/** Returns the bytes that copies must leave free on a storage with a capacity of `total` bytes. */
+export function getReserveBytes(total: number, reservePercent: number): number {
+  return Math.ceil((total * reservePercent) / 100);
 }
 
 /** Storage types that commonly compress, so that their usage is no upper bound for a copy of their data. */

@@ -1,5 +1,7 @@
 import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
+import { getReserveBytes } from '../../../guests/index.ts';
 import { findMeasurement, type MeasuredResource } from '../../../inventory/measurements.ts';
+import { holdsDisks } from '../../../proxmox/storage-types.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
 import { ClusterStatus, GuestKind, LeftoverGuestRole, LeftoverGuestState, NodeState } from '../enums.ts';
@@ -233,6 +235,22 @@ builder.prismaObject('Storage', {
       description:
         'Free space in bytes. The value is an estimate for thin-provisioned storage. Null if Proxmox does not report free space.',
       resolve: async (row, _args, context) => toBytes((await readMeasurement(row, context)).available),
+    }),
+    holdsDisks: t.boolean({
+      select: { content: true },
+      description: 'Whether the storage accepts the disks of VMs or containers.',
+      resolve: ({ content }) => holdsDisks(content.split(',')),
+    }),
+    reserveBytes: t.field({
+      type: 'BigInt',
+      nullable: true,
+      select: { node: true, name: true, clusterId: true },
+      description: 'Bytes that copies must leave free. Null if the capacity or the policy is unknown.',
+      resolve: async (row, _args, context) => {
+        const policy = (await context.loaders.policy.load(row.clusterId))?.policy;
+        const { total } = await readMeasurement(row, context);
+        return policy && total ? toBytes(getReserveBytes(total, policy.reservePercent)) : null;
+      },
     }),
     lastSeenAt: t.field({
       type: 'DateTime',
