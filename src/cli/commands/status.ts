@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
-import type { Problem } from '../../features/status/index.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
-import { graphql } from '../api/graphql.ts';
+import { graphql, type ResultOf } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
 import { formatEnum, pluralize } from '../output/format.ts';
@@ -29,24 +28,30 @@ export function registerStatus(program: Command, context: CliContext): void {
 const problemsDocument = graphql(`
   query ($clusterId: String) {
     problems(clusterId: $clusterId) {
+      key
       kind
       code
       severity
       subject
       clusterId
-      node
+      nodes
       vmid
+      title
       message
-      remedy
+      commands
+      since
+      acknowledged
     }
   }
 `);
+
+export type ProblemView = ResultOf<typeof problemsDocument>['problems'][number];
 
 /**
  * Fetches the status summary. Call this after closing the API client that did the work, because closing it waits
  * until families and tags are reconciled.
  */
-export async function fetchProblems(options: StatusOptions, context: CliContext): Promise<Problem[]> {
+export async function fetchProblems(options: StatusOptions, context: CliContext): Promise<ProblemView[]> {
   const { problems } = await withApi(options, context, (api) =>
     api.request(problemsDocument, { clusterId: options.cluster }),
   );
@@ -54,19 +59,19 @@ export async function fetchProblems(options: StatusOptions, context: CliContext)
 }
 
 /** Selects a cluster's problems, including those that are not specific to any cluster. */
-export function selectProblems(problems: readonly Problem[], id: string): Problem[] {
+export function selectProblems(problems: readonly ProblemView[], id: string): ProblemView[] {
   return problems.filter(({ clusterId }) => clusterId === null || clusterId === id);
 }
 
 /** Formats problems with one heading for each cluster or family. */
-export function describeStatus(problems: readonly Problem[]): Block[] {
+export function describeStatus(problems: readonly ProblemView[]): Block[] {
   return [...Map.groupBy(problems, ({ clusterId, subject }) => clusterId ?? subject)].flatMap(
     ([name, group]) => [[styled('bold', name), `: ${summarizeProblems(group)}`], ...describeProblems(group)],
   );
 }
 
 /** Counts problems by kind, as in `2 blocked; 1 drifted`. */
-export function summarizeProblems(problems: readonly Problem[]): string {
+export function summarizeProblems(problems: readonly ProblemView[]): string {
   const kinds = [...Map.groupBy(problems, ({ kind }) => kind)];
   return kinds.map(([kind, { length }]) => `${length} ${formatEnum(kind)}`).join('; ');
 }
@@ -74,8 +79,8 @@ export function summarizeProblems(problems: readonly Problem[]): string {
 const marks = { ERROR: styled('red', '✗'), WARNING: styled('yellow', '!'), INFO: styled('yellow', '–') };
 
 /** Formats one note for each problem. Problems that share a remedy are listed together, followed by the remedy. */
-export function describeProblems(problems: readonly Problem[]): Block[] {
-  return [...Map.groupBy(problems, ({ remedy }) => remedy)].flatMap(([remedy, group]) => [
+export function describeProblems(problems: readonly ProblemView[]): Block[] {
+  return [...Map.groupBy(problems, ({ commands }) => commands[0] ?? null)].flatMap(([remedy, group]) => [
     ...group.map(({ severity, kind, message }) =>
       createNote(marks[severity], `${formatEnum(kind)}: ${message}`),
     ),

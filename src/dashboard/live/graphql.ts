@@ -9,5 +9,5 @@ export const graphql = initGraphQLTada<{
   /** Makes fragment fields directly accessible on results. */
   disableMasking: true;
   /** JSON types of the custom scalars. A BigInt is a string if it is not a safe integer. */
-  scalars: { DateTime: string; BigInt: number | string };
+  scalars: { DateTime: string; BigInt: number | string; JSON: Record<string, unknown> };
 }>();

@@ -1,9 +1,10 @@
 /** Detects problems of the families that Template Hub builds from cloud images. */
 import type { RunRow } from '../../jobs/index.ts';
 import type { Clock } from '../../lib/clock.ts';
+import { createProblem, type Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
 import { parseStoredFamily, readSourceStatus } from '../families/index.ts';
-import { createProblem, formatGuest, type Problem, type ProblemSource } from './problem.ts';
+import { formatGuest, type ProblemSource } from './problem.ts';
 
 export interface SourceHealth {
   readonly family: string;
@@ -71,7 +72,7 @@ function describeFailure({ family, clusterId, failedRun }: SourceHealth): Proble
         subject: `family ${family}`,
         message: `Build run ${id} of family ${family} failed${errorMessage === null ? '' : `: ${errorMessage}`}`,
         // `hub family check` records no run, so it would not clear the problem.
-        remedy: `hub family build ${family}${needsBuild ? ' --force' : ''}`,
+        remedy: { commands: [`hub family build ${family}${needsBuild ? ' --force' : ''}`] },
       },
     ),
   ];
@@ -90,7 +91,7 @@ function describeStaleness({ family, clusterId, image }: SourceHealth): Problem[
         code: 'IMAGE_STALE',
         subject: `family ${family}`,
         message: `The image of ${family}@latest is ${days} ${days === 1 ? 'day' : 'days'} old and may lack security updates. Check whether the source still gets new images, or raise source.staleAfterDays`,
-        remedy: `hub family check ${family}`,
+        remedy: { commands: [`hub family check ${family}`] },
       },
     ),
   ];
@@ -111,7 +112,7 @@ export const readBuildLeftovers: ProblemSource = async ({ prisma }, clusterIds) 
         code: 'LEFTOVER_GUEST',
         subject: 'leftovers',
         message: `A failed build could not remove ${formatGuest({ name, vmid, node })} or its test clone${errorMessage === null ? '' : `: ${errorMessage}`}`,
-        remedy: `hub replicate retry ${runId}`,
+        remedy: { commands: [`hub replicate retry ${runId}`] },
       },
     );
   });

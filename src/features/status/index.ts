@@ -6,6 +6,5 @@
 export { readSourceHealth, type SourceHealth } from './builds.ts';
 export { readClassFailures, type ClassFailure } from './class-failures.ts';
 export { countPlacements, type PlacementCount } from './placements.ts';
-export type { Problem } from './problem.ts';
 export { listProblems } from './summary.ts';
 export { readRunHistory, readStorageUsage, type RunTotals, type StorageUsage } from './usage.ts';

@@ -1,9 +1,10 @@
 /** Problems that scans, runs and reconcilers have recorded. */
 import { z } from 'zod';
 import type { Cluster, LeftoverGuest, Node } from '../../../prisma/generated/sqlite/client.ts';
+import { createProblem, type Problem } from '../../lib/problem.ts';
 import { parsePlanFindings } from '../replication/index.ts';
 import { readClassFailures } from './class-failures.ts';
-import { createProblem, formatGuest, type Problem, type ProblemSource } from './problem.ts';
+import { formatGuest, type ProblemSource } from './problem.ts';
 
 /** Reports unavailable clusters and nodes, and the findings of each cluster's last run, including its links. */
 export const readClusterProblems: ProblemSource = async ({ prisma, scope }, clusterIds) => {
@@ -21,7 +22,10 @@ export const readClusterProblems: ProblemSource = async ({ prisma, scope }, clus
           {
             ...finding,
             subject: linkTo === undefined ? 'plan' : 'link',
-            remedy: linkTo === undefined ? null : `hub link plan --from ${cluster.id} --to ${linkTo}`,
+            remedy:
+              linkTo === undefined
+                ? null
+                : { commands: [`hub link plan --from ${cluster.id} --to ${linkTo}`] },
           },
         ),
       ),
@@ -32,13 +36,15 @@ function describeAvailability(cluster: Cluster & { nodes: Node[] }): Problem[] {
   const { id: clusterId, status, lastErrorCode, lastErrorMessage } = cluster;
   const report = (code: string, message: string, details: Partial<Problem> = {}) =>
     createProblem(
-      { clusterId, node: details.node },
+      { clusterId, nodes: details.nodes },
       { kind: 'UNAVAILABLE', code, subject: 'cluster', message, ...details },
     );
   if (status === 'NEVER_SCANNED')
-    return [report(status, `Cluster ${clusterId} has not been scanned yet`, { remedy: 'hub scan' })];
+    return [
+      report(status, `Cluster ${clusterId} has not been scanned yet`, { remedy: { commands: ['hub scan'] } }),
+    ];
   const scanError = `The last scan of cluster ${clusterId} failed: ${lastErrorMessage ?? status}`;
-  const remedy = `hub doctor --cluster ${clusterId}`;
+  const remedy = { commands: [`hub doctor --cluster ${clusterId}`] };
   if (status === 'UNREACHABLE')
     return [report(lastErrorCode ?? status, scanError, { severity: 'ERROR', remedy })];
 
@@ -46,7 +52,7 @@ function describeAvailability(cluster: Cluster & { nodes: Node[] }): Problem[] {
     .filter(({ state }) => state !== 'ONLINE')
     .map(({ name: node, state }) =>
       report(`NODE_${state}`, `Node ${node} is ${state === 'OFFLINE' ? 'offline' : 'in an unknown state'}`, {
-        node,
+        nodes: [node],
       }),
     );
   if (lastErrorCode !== null) problems.push(report(lastErrorCode, scanError, { remedy }));
@@ -60,7 +66,7 @@ function describeAvailability(cluster: Cluster & { nodes: Node[] }): Problem[] {
     problems.push(
       report('PAUSED', `Replication of cluster ${clusterId} is paused`, {
         kind: 'BLOCKED',
-        remedy: `hub replicate resume ${clusterId}`,
+        remedy: { commands: [`hub replicate resume ${clusterId}`] },
       }),
     );
   return problems;
@@ -94,7 +100,7 @@ export const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds)
       code,
       subject: 'removals',
       message: `${formatGuest(guest)} has not been removed yet: ${reason ?? code}`,
-      remedy: needsApproval ? `hub removal approve --cluster ${guest.clusterId}` : null,
+      remedy: needsApproval ? { commands: [`hub removal approve --cluster ${guest.clusterId}`] } : null,
     });
   });
 };
@@ -135,7 +141,7 @@ export const readFailedRuns: ProblemSource = async ({ prisma }, clusterIds) => {
         severity: 'WARNING',
         subject: 'runs',
         message: `Run ${id} did not complete its work${errorMessage === null ? '' : `: ${errorMessage}`}`,
-        remedy: `hub replicate status ${id}`,
+        remedy: { commands: [`hub replicate status ${id}`] },
       },
     ),
   );
@@ -159,7 +165,7 @@ export const readClassProblems: ProblemSource = async ({ prisma }, clusterIds) =
         code: 'CLASS_DEGRADED',
         subject: 'classes',
         message: `Class ${name} (${id}) has guests that are missing or could not be removed${cause}`,
-        remedy: `hub class show ${id}`,
+        remedy: { commands: [`hub class show ${id}`] },
       },
     );
   });
@@ -179,7 +185,7 @@ export const readLeftoverGuests: ProblemSource = async ({ prisma }, clusterIds) 
       });
     const detail = reason === null ? 'in progress' : `${reasonCode ?? 'FAILED'}: ${reason}`;
     // A replication run removes the guest once its blocker has cleared.
-    const remedy = `hub replicate run --cluster ${clusterId}`;
+    const remedy = { commands: [`hub replicate run --cluster ${clusterId}`] };
     return createProblem(guest, { ...common, message: `${label} is pending removal: ${detail}`, remedy });
   });
 };

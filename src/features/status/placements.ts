@@ -1,5 +1,6 @@
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { compareStrings } from '../../lib/compare.ts';
+import { createProblem, type Problem } from '../../lib/problem.ts';
 import type { Database } from '../../store/database.ts';
 import { readAliasDemands } from '../families/index.ts';
 import {
@@ -9,7 +10,7 @@ import {
   type OriginalPlacements,
   type PlacementStatus,
 } from '../replication/index.ts';
-import { createProblem, formatGuest, type Problem, type ProblemSource } from './problem.ts';
+import { formatGuest, type ProblemSource } from './problem.ts';
 
 /** The number of placements in a cluster that have a particular status. */
 export interface PlacementCount {
@@ -124,7 +125,11 @@ function toProblem(
       code: code ?? `REPLICA_${status}`,
       subject: 'replicas',
       message: `${formatGuest({ name, vmid, node })}: ${message ?? problem.message}`,
-      remedy: `hub replicate ${command} --cluster ${clusterId}${only}${status === 'FAILED' ? ' --retry' : ''}`,
+      remedy: {
+        commands: [
+          `hub replicate ${command} --cluster ${clusterId}${only}${status === 'FAILED' ? ' --retry' : ''}`,
+        ],
+      },
     },
   );
 }

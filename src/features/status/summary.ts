@@ -1,5 +1,6 @@
 import type { Clock } from '../../lib/clock.ts';
 import { compareStrings } from '../../lib/compare.ts';
+import type { Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
 import { readBuildLeftovers, readSourceProblems } from './builds.ts';
 import {
@@ -12,7 +13,7 @@ import {
   readTagFailures,
 } from './operations.ts';
 import { readPlacementProblems } from './placements.ts';
-import type { Problem, ProblemSource } from './problem.ts';
+import type { ProblemSource } from './problem.ts';
 import {
   readDivergedOriginals,
   readDuplicates,

@@ -1,7 +1,8 @@
 /** Detects problems with existing templates. */
 import { stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
-import { createProblem, formatGuest, type ProblemSource } from './problem.ts';
+import { createProblem } from '../../lib/problem.ts';
+import { formatGuest, type ProblemSource } from './problem.ts';
 
 const subject = 'templates';
 const guestColumns = { clusterId: true, node: true, vmid: true, name: true } as const;
@@ -36,7 +37,7 @@ export const readIntegrityProblems: ProblemSource = async ({ prisma }, clusterId
       code,
       subject,
       message: `${formatGuest(guest)} is excluded from lookups: ${integrityDetail ?? code}${advice && `. ${advice}`}`,
-      remedy,
+      remedy: remedy === null ? null : { commands: [remedy] },
     });
   });
 };
@@ -86,7 +87,7 @@ export const readDuplicates: ProblemSource = async ({ prisma }, clusterIds) => {
         code: 'DUPLICATE_REPLICA',
         subject,
         message: `Node ${node} has ${count} replicas of template ${sourceVmid}, so replica ${vmid} is not needed`,
-        remedy: `hub replicate remove ${vmid} --cluster ${clusterId}`,
+        remedy: { commands: [`hub replicate remove ${vmid} --cluster ${clusterId}`] },
       },
     ),
   );
@@ -132,7 +133,7 @@ export const readLostOriginals: ProblemSource = async ({ prisma }, clusterIds) =
       subject,
       message: `${original} no longer exists, so no more copies can be created. Remaining replicas: ${replicas.map(formatGuest).join(', ')}`,
       remedy: successor
-        ? `hub template adopt ${successor.vmid} --cluster ${first.clusterId} --as-original`
+        ? { commands: [`hub template adopt ${successor.vmid} --cluster ${first.clusterId} --as-original`] }
         : null,
     });
   });

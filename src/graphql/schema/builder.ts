@@ -3,7 +3,7 @@ import ComplexityPlugin from '@pothos/plugin-complexity';
 import PrismaPlugin from '@pothos/plugin-prisma';
 import RelayPlugin from '@pothos/plugin-relay';
 import ScopeAuthPlugin from '@pothos/plugin-scope-auth';
-import { GraphQLBigInt, GraphQLDateTime } from 'graphql-scalars';
+import { GraphQLBigInt, GraphQLDateTime, GraphQLJSON } from 'graphql-scalars';
 import type PrismaTypes from '../../../prisma/generated/pothos/types.ts';
 import { getDatamodel } from '../../../prisma/generated/pothos/types.ts';
 import { describeCaller, hasRole, isHubAdmin } from '../../access/caller.ts';
@@ -37,6 +37,7 @@ export const builder = new SchemaBuilder<{
   Scalars: {
     BigInt: { Input: bigint; Output: bigint };
     DateTime: { Input: Date; Output: Date };
+    JSON: { Input: unknown; Output: unknown };
     ID: { Input: string; Output: string | number };
   };
 }>({
@@ -100,6 +101,7 @@ export const builder = new SchemaBuilder<{
 
 builder.addScalarType('BigInt', GraphQLBigInt);
 builder.addScalarType('DateTime', GraphQLDateTime);
+builder.addScalarType('JSON', GraphQLJSON);
 builder.queryType({ description: 'Read operations.' });
 builder.mutationType({
   authScopes: { operator: true },

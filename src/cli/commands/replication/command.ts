@@ -1,10 +1,9 @@
 import type { Command } from 'commander';
-import type { Problem } from '../../../features/status/index.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { addRequestOptions, parsePositiveInt } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
-import { describeStatus, fetchProblems, selectProblems } from '../status.ts';
+import { describeStatus, fetchProblems, selectProblems, type ProblemView } from '../status.ts';
 import { registerPause, registerRunControl } from './control.ts';
 import { describePlan, fetchPlans, registerPlan, type PlanView } from './plan.ts';
 import { registerPolicy } from './policy.ts';
@@ -94,7 +93,7 @@ async function startRun(options: RunOptions, context: CliContext): Promise<void>
 function describeResults(
   runs: readonly RunView[],
   plans: readonly PlanView[],
-  problems: readonly Problem[],
+  problems: readonly ProblemView[],
 ): Block[] {
   const busy = runs.filter((run) => !isIdle(run));
   const idle = runs

@@ -1,5 +1,4 @@
 import type { Command } from 'commander';
-import type { Problem } from '../../../features/status/index.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql, type ResultOf } from '../../api/graphql.ts';
@@ -10,7 +9,13 @@ import { formatBytes, getPlacementLabel, formatPlacementState } from '../../outp
 import { createTable, type Cell } from '../../output/table.ts';
 import { createNote, styled } from '../../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
-import { describeProblems, fetchProblems, selectProblems, summarizeProblems } from '../status.ts';
+import {
+  describeProblems,
+  fetchProblems,
+  selectProblems,
+  summarizeProblems,
+  type ProblemView,
+} from '../status.ts';
 import { describeRemovals, deferredRemovalFields, removalFields } from './removal.ts';
 import type { RunRequest } from './run-watcher.ts';
 
@@ -105,7 +110,7 @@ type PlanLine = PlanView['lines'][number];
  * Formats the copies, removals and blocked placements in a plan, followed by the cluster's other problems.
  * If `all` is set, also lists synced and excluded placements.
  */
-export function describePlan(plan: PlanView, recorded: readonly Problem[], all = false): Block[] {
+export function describePlan(plan: PlanView, recorded: readonly ProblemView[], all = false): Block[] {
   if (plan.errorCode !== null && plan.lines.length === 0) return [];
   const problems = recorded.filter((problem) => !isExcluded(problem, plan));
   const requested = plan.lines.filter((line) => line.reasonCode !== 'NOT_REQUESTED');
@@ -129,21 +134,20 @@ export function describePlan(plan: PlanView, recorded: readonly Problem[], all =
 }
 
 /** Until a run has recorded that the policy excludes a new template, its replicas count as missing. */
-function isExcluded({ code, clusterId, vmid, node }: Problem, plan: PlanView): boolean {
+function isExcluded({ code, clusterId, vmid, nodes }: ProblemView, plan: PlanView): boolean {
   if (code !== 'REPLICA_MISSING' || clusterId !== plan.clusterId) return false;
-  return plan.lines.some(
-    (line) => line.state === 'EXCLUDED' && line.sourceVmid === vmid && line.targetNode === node,
-  );
+  const excluded = plan.lines.filter((line) => line.state === 'EXCLUDED' && line.sourceVmid === vmid);
+  return nodes.every((node) => excluded.some(({ targetNode }) => targetNode === node));
 }
 
 /** Omits the problems that the plan's own output already explains. */
-function omitPlanned(problems: readonly Problem[], { lines, keep, warnings }: PlanView): Problem[] {
+function omitPlanned(problems: readonly ProblemView[], { lines, keep, warnings }: PlanView): ProblemView[] {
   const open = lines.filter((line) => !needsNoAction(line));
   const placements = new Set(open.map(({ sourceVmid, targetNode }) => `${sourceVmid} ${targetNode}`));
   const reasons = [...new Set([...warnings, ...[...open, ...keep].flatMap(({ reason }) => reason ?? [])])];
-  return problems.filter(({ subject, vmid, node, message }) =>
+  return problems.filter(({ subject, vmid, nodes, message }) =>
     subject === 'replicas'
-      ? !placements.has(`${vmid} ${node}`)
+      ? !nodes.every((node) => placements.has(`${vmid} ${node}`))
       : !reasons.some((reason) => message.endsWith(reason)),
   );
 }

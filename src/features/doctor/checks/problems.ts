@@ -1,4 +1,4 @@
-import type { Problem } from '../../status/index.ts';
+import type { Problem } from '../../../lib/problem.ts';
 import type { DoctorCheck } from '../types.ts';
 
 /**
@@ -14,6 +14,6 @@ export function checkProblems(problems: readonly Problem[]): DoctorCheck[] {
       level: severity === 'ERROR' && kind !== 'FAILED' ? 'fail' : 'warn',
       subject,
       message,
-      ...(remedy !== null && { commands: [remedy] }),
+      ...(remedy !== null && { commands: [...remedy.commands] }),
     }));
 }

@@ -1,4 +1,5 @@
-import { listProblems, type Problem } from '../../../features/status/index.ts';
+import { listProblems } from '../../../features/status/index.ts';
+import type { Problem, Remedy } from '../../../lib/problem.ts';
 import { builder } from '../builder.ts';
 import { requireCluster } from '../clusters/arguments.ts';
 
@@ -35,9 +36,20 @@ const ProblemSeverity = builder.enumType('ProblemSeverity', {
   } as const,
 });
 
+const ProblemAction = builder.objectRef<NonNullable<Remedy['action']>>('ProblemAction').implement({
+  description: 'A mutation that resolves a problem.',
+  fields: (t) => ({
+    label: t.exposeString('label', { description: 'Text for a button, such as `Retry`.' }),
+    mutation: t.exposeString('mutation', { description: 'Name of the mutation.' }),
+    input: t.expose('input', { type: 'JSON', description: "Value of the mutation's `input` argument." }),
+  }),
+});
+
 const ProblemRef = builder.objectRef<Problem>('Problem').implement({
   description: 'A difference between the actual and the desired state.',
   fields: (t) => ({
+    key: t.exposeString('key', { description: 'Identifies the problem for as long as its cause lasts.' }),
+    title: t.exposeString('title', { description: 'Summary in a few words.' }),
     kind: t.expose('kind', { type: ProblemKind, description: 'Category of the problem.' }),
     code: t.exposeString('code', { description: 'Machine-readable cause, such as NO_SPACE.' }),
     severity: t.expose('severity', { type: ProblemSeverity, description: 'Urgency of the problem.' }),
@@ -49,15 +61,41 @@ const ProblemRef = builder.objectRef<Problem>('Problem').implement({
       description:
         'ID of the affected cluster. If the problem affects a link, this is the source cluster. Null if the problem affects a template family rather than a cluster.',
     }),
-    node: t.exposeString('node', { nullable: true, description: 'Name of the affected node.' }),
+    nodes: t.exposeStringList('nodes', { description: 'Names of the affected nodes.' }),
+    node: t.string({
+      nullable: true,
+      description: 'Name of the first affected node.',
+      deprecationReason: 'Use `nodes`.',
+      resolve: ({ nodes }) => nodes[0],
+    }),
     vmid: t.exposeInt('vmid', {
       nullable: true,
       description: 'VMID of the affected guest, or of the original if a copy is missing.',
     }),
     message: t.exposeString('message', { description: 'Human-readable explanation.' }),
-    remedy: t.exposeString('remedy', {
+    remedy: t.string({
       nullable: true,
       description: 'A command that resolves the problem or shows its details.',
+      deprecationReason: 'Use `commands` or `action`.',
+      resolve: ({ remedy }) => remedy?.commands.join(' && ') || null,
+    }),
+    commands: t.stringList({
+      description: 'Commands that resolve the problem or show its details, to be run in order.',
+      resolve: ({ remedy }) => remedy?.commands ?? [],
+    }),
+    action: t.field({
+      type: ProblemAction,
+      nullable: true,
+      description: 'The mutation that resolves the problem. Null if there is none.',
+      resolve: ({ remedy }) => remedy?.action,
+    }),
+    since: t.expose('since', {
+      type: 'DateTime',
+      nullable: true,
+      description: 'When the problem was first recorded. Null if it has not been recorded yet.',
+    }),
+    acknowledged: t.exposeBoolean('acknowledged', {
+      description: 'Whether the problem is acknowledged, and so does not affect the overall state.',
     }),
   }),
 });

@@ -1,0 +1,86 @@
+/** The one description of something that is wrong, and the rules for combining such descriptions. */
+
+/** The default severity and title of each kind of problem. */
+const kinds = {
+  UNAVAILABLE: ['WARNING', 'Unavailable'],
+  FAILED: ['ERROR', 'Operation failed'],
+  BLOCKED: ['WARNING', 'Operation blocked'],
+  DAMAGED: ['ERROR', 'Disk missing'],
+  DRIFTED: ['WARNING', 'Original changed'],
+  MODIFIED: ['WARNING', 'Copy edited'],
+  UNVERIFIED: ['WARNING', 'Template not verified'],
+  DUPLICATED: ['WARNING', 'Duplicate replica'],
+  CONFLICT: ['WARNING', 'Conflicting templates'],
+  ORPHANED: ['WARNING', 'Original missing'],
+  DEGRADED: ['WARNING', 'Needs attention'],
+  PENDING_APPROVAL: ['WARNING', 'Removal needs approval'],
+  PENDING: ['INFO', 'Pending'],
+} as const;
+
+/** What resolves a problem or shows its details. */
+export interface Remedy {
+  /** Shell commands, to be run in order. */
+  readonly commands: readonly string[];
+  /** A GraphQL mutation that can be executed as `mutation(input: …)`. */
+  readonly action?: {
+    readonly label: string;
+    readonly mutation: string;
+    readonly input: Record<string, unknown>;
+  };
+}
+
+/** A difference between the actual and the desired state. */
+export interface Problem {
+  /** Identifies the cause for as long as it lasts, such as `lab/templates/DRIFTED/9000`. */
+  readonly key: string;
+  readonly kind: keyof typeof kinds;
+  /** The specific cause, such as `NO_SPACE`. */
+  readonly code: string;
+  readonly severity: 'ERROR' | 'WARNING' | 'INFO';
+  /** The affected area, such as `replicas`, `link` or `family debian`. */
+  readonly subject: string;
+  /** A few words. */
+  readonly title: string;
+  /** One sentence without commands. */
+  readonly message: string;
+  /** Null if the problem is not specific to a cluster. */
+  readonly clusterId: string | null;
+  readonly nodes: readonly string[];
+  readonly vmid: number | null;
+  readonly remedy: Remedy | null;
+  /** When the problem was first recorded. Null if it has not been recorded. */
+  readonly since: Date | null;
+  readonly acknowledged: boolean;
+}
+
+/**
+ * Creates a problem at the cluster, nodes and VMID of `location`, which is usually a database row.
+ *
+ * @param details - `discriminator` tells apart the causes that share a cluster, subject and code, and defaults to
+ * the VMID. It must not change while the cause lasts.
+ */
+export function createProblem(
+  location: Partial<Pick<Problem, 'clusterId' | 'nodes' | 'vmid'>> & { readonly node?: string | null },
+  details: Pick<Problem, 'kind' | 'code' | 'subject' | 'message'> &
+    Partial<Pick<Problem, 'severity' | 'title' | 'remedy'>> & {
+      readonly discriminator?: string | number | null;
+    },
+): Problem {
+  const { clusterId = null, node, nodes = node ? [node] : [], vmid = null } = location;
+  const { kind, code, subject, message, remedy = null, discriminator = vmid } = details;
+  const { severity = kinds[kind][0], title = kinds[kind][1] } = details;
+  const parts = [clusterId, subject, code, discriminator].filter((part) => part !== null);
+  // A key is typed as a command argument.
+  const key = parts.join('/').replaceAll(/\s+/g, '-');
+  const state = { since: null, acknowledged: false };
+  return { key, kind, code, severity, subject, title, message, clusterId, nodes, vmid, remedy, ...state };
+}
+
+/** Returns the highest severity among the problems that need action, or `OK` if there are none. */
+export function computeOverallState(
+  problems: readonly Pick<Problem, 'severity' | 'acknowledged'>[],
+): 'OK' | 'WARNING' | 'ERROR' {
+  const open = new Set(problems.flatMap(({ severity, acknowledged }) => (acknowledged ? [] : severity)));
+  if (open.has('ERROR')) return 'ERROR';
+  return open.has('WARNING') ? 'WARNING' : 'OK';
+}
