@@ -143,7 +143,10 @@ async function checkDatabaseState(
   try {
     // The selected cluster may not be in the database yet.
     const problems = await fetchProblems({ ...options, cluster: undefined }, context);
-    return (clusterId) => checkProblems(selectProblems(problems, clusterId));
+    return (clusterId) =>
+      checkProblems(
+        selectProblems(problems, clusterId).map((view) => ({ ...view, since: null, remedy: view })),
+      );
   } catch (error) {
     if (!(error instanceof DatabaseError)) throw error;
     const [reason = ''] = error.message.split('\n');
