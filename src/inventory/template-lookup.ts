@@ -1,6 +1,7 @@
 /** Lookups that tell clients which template to clone. They return only templates that are safe to clone. */
 import type { Prisma, Template } from '../../prisma/generated/sqlite/client.ts';
 import type { Database } from '../store/database.ts';
+import { findCloneRefusal, readRevocations } from './cloneable.ts';
 import { isSameCluster, listCopyConditions } from './lineage/relatives.ts';
 
 /** Identifies a cluster. As in the REST API, `clusterId` takes precedence over `clusterIp`. */
@@ -31,30 +32,12 @@ const columns = {
 /** An original or a replica that a lookup may return. */
 export type ServableTemplate = Pick<Template, keyof typeof columns>;
 
-const servable: Prisma.TemplateWhereInput = {
-  integrity: 'VERIFIED',
-  state: { not: 'MISSING' },
-  NOT: { isReplica: true, state: 'OUTDATED' },
-};
-
-/**
- * Lists the matching templates that exist, are verified, and are neither outdated replicas nor revoked builds.
- * The result is sorted by ID.
- */
+/** Lists the matching templates that may be cloned, sorted by ID. */
 async function findServable(prisma: Database, where: Prisma.TemplateWhereInput): Promise<ServableTemplate[]> {
-  const rows = await prisma.template.findMany({
-    where: { AND: [where, servable] },
-    select: columns,
-    orderBy: { id: 'asc' },
-  });
-  // A replica shares only its build ID with the member of a version, so no relation leads to the revocation.
-  const buildIds = new Set(rows.flatMap(({ buildId }) => buildId ?? []));
-  if (buildIds.size === 0) return rows;
-  const revoked = await prisma.template.findMany({
-    where: { buildId: { in: [...buildIds] }, version: { revokedFrom: { not: null }, revokesLater: false } },
-    select: { buildId: true },
-  });
-  return rows.filter((row) => !revoked.some(({ buildId }) => buildId === row.buildId));
+  const select = { ...columns, state: true, integrity: true } as const;
+  const rows = await prisma.template.findMany({ where, select, orderBy: { id: 'asc' } });
+  const isRevoked = await readRevocations(prisma, rows);
+  return rows.filter((row) => !findCloneRefusal({ ...row, isRevoked: isRevoked(row) }));
 }
 
 /** An orphaned replica has lost its original, so an original that now has the same VMID is unrelated. */

@@ -1,4 +1,5 @@
 import { selectSubstitutes } from '../../guests/index.ts';
+import { findCloneRefusal, readRevocations } from '../../inventory/cloneable.ts';
 import { fingerprintGeneration, isCopiedDisk, isReopenedSince } from '../../inventory/lineage/generation.ts';
 import { readSettings } from '../../inventory/settings.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
@@ -74,13 +75,12 @@ export async function assertSameSource(
 
 async function findSourceProblem(
   database: Pick<Database, 'template'>,
-  { id, buildId, integrity, integrityDetail, isReplica, state }: TemplateRow,
+  row: TemplateRow,
 ): Promise<string | undefined> {
-  if (integrity !== 'VERIFIED') return integrityDetail ?? 'The template is not verified';
-  if (isReplica && state === 'OUTDATED') return 'The template is an outdated replica';
-  const version = { revokedFrom: { not: null }, revokesLater: false };
-  const revoked = await database.template.count({ where: { ...(buildId ? { buildId } : { id }), version } });
-  return revoked > 0 ? 'The template version was revoked' : undefined;
+  const isRevoked = await readRevocations(database, [row]);
+  const refusal = findCloneRefusal({ ...row, isRevoked: isRevoked(row) });
+  if (refusal === 'REVOKED') return 'The template version was revoked';
+  return refusal && (row.integrityDetail ?? `The template is ${refusal.toLowerCase()}`);
 }
 
 /**

@@ -4,7 +4,7 @@ import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import {
-  computePlacementStatus,
+  computePlacement,
   matchesSelector,
   readPlacementRecords,
   replicationPolicySchema,
@@ -113,40 +113,29 @@ const notCopied = {
 } as const;
 
 function findNodeGap(
-  { node, guest, decision }: OriginalPlacements['nodes'][number],
+  records: OriginalPlacements['nodes'][number],
   isRetired: boolean,
 ): Pick<Gap, 'kind' | 'reason'> | undefined {
+  const { node, guest, decision } = records;
   const decisionCode = decision?.reasonCode ?? null;
-  const status = computePlacementStatus({
-    nodeState: node.state,
-    nodeErrorCode: node.lastErrorCode,
-    guest: guest?.state ?? null,
-    phase: null,
-    decision: decision?.status ?? null,
-    decisionCode,
-  });
+  // Revocation is a state of its own, and must not restart the time for which a version has been ready.
+  const source = { ...records.source, isRevoked: false };
+  const { status, cloneable } = computePlacement(node, { ...records, source, step: null });
   if (status === 'UNKNOWN')
     return { kind: 'UNKNOWN', reason: 'The last scan could not list the templates on the node' };
   if (node.state !== 'ONLINE') return { kind: 'UNAVAILABLE', reason: 'The node is not online' };
   if (decisionCode === 'NODE_IN_MAINTENANCE')
     return { kind: 'UNAVAILABLE', reason: 'The node is in HA maintenance mode' };
-  switch (status) {
-    case 'PRESENT':
-      if (guest?.integrity === 'VERIFIED') return undefined;
-      return {
-        kind: 'LACKING',
-        reason: `Lookups do not return the template because its integrity status is ${guest?.integrity}`,
-      };
-    case 'SHARED':
-      return undefined;
-    case 'EXCLUDED':
-      // These exclusions are stored until the next plan, even if the version is back in use.
-      return !isRetired && (decisionCode === 'VERSION_RETIRED' || decisionCode === 'VERSION_REVOKED')
-        ? notCopied
-        : undefined;
-    default:
-      return decision ? { kind: 'LACKING', reason: decision.reason } : notCopied;
+  // The original's own node accounts for an original on shared storage.
+  if (cloneable || status === 'SHARED') return undefined;
+  if (guest && guest.state !== 'OUTDATED') {
+    const reason = `Lookups do not return the template because its integrity status is ${guest.integrity}`;
+    return { kind: 'LACKING', reason };
   }
+  if (status !== 'EXCLUDED') return decision ? { kind: 'LACKING', reason: decision.reason } : notCopied;
+  // These exclusions are stored until the next plan, even if the version is back in use.
+  const isStale = !isRetired && (decisionCode === 'VERSION_RETIRED' || decisionCode === 'VERSION_REVOKED');
+  return isStale ? notCopied : undefined;
 }
 
 const { paused, templates } = replicationPolicySchema.shape;

@@ -1,4 +1,5 @@
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import { findCloneRefusal } from '../../inventory/cloneable.ts';
 import { findTemplatesByName } from '../../inventory/template-lookup.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
@@ -98,11 +99,22 @@ async function findInstances(prisma: Database, where: Prisma.TemplateWhereInput)
       state: 'PRESENT' as const,
     }));
   const templates = await prisma.template.findMany({
-    where: { integrity: 'VERIFIED', OR: [isMember, ...replicas] },
-    select: { id: true, vmid: true, name: true, clusterId: true, node: true, isReplica: true },
+    where: { OR: [isMember, ...replicas] },
+    select: {
+      id: true,
+      vmid: true,
+      name: true,
+      clusterId: true,
+      node: true,
+      isReplica: true,
+      state: true,
+      integrity: true,
+    },
     orderBy: [{ vmid: 'asc' }, { id: 'asc' }],
   });
-  return templates.flatMap(({ clusterId, node, ...template }) => {
+  return templates.flatMap(({ clusterId, node, state, integrity, ...template }) => {
+    // `resolveTemplate` checks the revocation, to the millisecond.
+    if (findCloneRefusal({ ...template, state, integrity, isCarrier: true })) return [];
     const isBeingRemoved = removals.some(
       (step) => step.clusterId === clusterId && step.vmid === template.vmid,
     );

@@ -11,6 +11,7 @@ import type {
   StepPhase,
   TemplateState,
 } from '../../../prisma/generated/sqlite/enums.ts';
+import { findCloneRefusal } from '../../inventory/cloneable.ts';
 
 /** The replication status of one original on one node. */
 export type PlacementStatus =
@@ -65,6 +66,10 @@ const finishedPhases: ReadonlySet<StepPhase> = new Set(['DONE', 'FAILED', 'CANCE
 export interface Placement {
   readonly node: string;
   readonly status: PlacementStatus;
+  /** Whether the node is online and a lookup for it returns the template. */
+  readonly cloneable: boolean;
+  /** Whether the node should be able to clone the template. */
+  readonly required: boolean;
   /** Whether the original template is on this node. */
   readonly original: boolean;
   /** VMID of the template that exists or is being created on the node. */
@@ -83,6 +88,13 @@ type PlacementGuest = Pick<Template, 'id' | 'vmid' | 'state' | 'integrity' | 'is
 
 /** The database records that determine the replication status of a template on one node. */
 export interface PlacementRecords {
+  readonly source: {
+    readonly isRevoked: boolean;
+    /** False if the original is withheld on purpose, because it is revoked, unverified or untrusted. */
+    readonly isOffered: boolean;
+    /** Whether other nodes can clone the original through shared storage. */
+    readonly isShared: boolean;
+  };
   /** The original or replica on the node, if any. */
   readonly guest: PlacementGuest | null;
   /** The latest step that copies the original to the node, if any. */
@@ -94,7 +106,7 @@ export interface PlacementRecords {
 /** Computes the replication status of an original template on one node, and the reason for that status. */
 export function computePlacement(
   node: PlacementNode,
-  { guest, step: last, decision }: PlacementRecords,
+  { source, guest, step: last, decision }: PlacementRecords,
 ): Placement {
   const step = last?.phase === 'DONE' || last?.phase === 'CANCELLED' ? null : last;
   const status = computePlacementStatus({
@@ -105,9 +117,13 @@ export function computePlacement(
     decision: decision?.status ?? null,
     decisionCode: decision?.reasonCode ?? null,
   });
+  const isLocal = guest !== null && !findCloneRefusal({ ...guest, isRevoked: source.isRevoked });
+  const isServed = isLocal || (decision?.status === 'SHARED' && source.isShared);
   return {
     node: node.name,
     status,
+    cloneable: isServed && node.state === 'ONLINE' && status !== 'UNKNOWN',
+    required: source.isOffered && status !== 'EXCLUDED',
     original: guest?.isReplica === false,
     vmid: guest?.vmid ?? step?.vmid ?? null,
     templateId: guest?.id ?? null,

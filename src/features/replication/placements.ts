@@ -6,6 +6,7 @@ import type {
   StepPhase,
   TemplateState,
 } from '../../../prisma/generated/sqlite/enums.ts';
+import { findCloneRefusal, readRevocations } from '../../inventory/cloneable.ts';
 import type { Database } from '../../store/database.ts';
 import {
   computePlacement,
@@ -24,11 +25,14 @@ const originalColumns = {
   integrity: true,
   isReplica: true,
   versionId: true,
+  buildId: true,
+  onSharedStorage: true,
 } as const;
 
 /** An original or class base template, and what is recorded about it on the nodes of its cluster. */
 export interface OriginalPlacements {
   readonly original: Pick<Template, keyof typeof originalColumns> & { readonly clusterId: string };
+  readonly source: PlacementRecords['source'];
   /** Sorted by node name. */
   readonly nodes: readonly (PlacementRecords & { readonly node: PlacementNode })[];
   /** The number of nodes that `skipHealthy` left out. The status of each is PRESENT. */
@@ -36,7 +40,7 @@ export interface OriginalPlacements {
 }
 
 /**
- * Reads the placement records of the existing originals that match `where`, in three statements.
+ * Reads the placement records of the existing originals that match `where`, in four statements.
  *
  * @param options.skipHealthy - Leaves out the online nodes that have a verified, up-to-date replica. This makes
  * reading a whole inventory several times faster.
@@ -71,17 +75,26 @@ export async function readPlacementRecords(
     originals.map(({ id }) => id),
     skipHealthy,
   );
+  const isRevokedBuild = await readRevocations(prisma);
   const nodesByCluster = Map.groupBy(nodes, ({ clusterId }) => clusterId);
   const rowsByOriginal = Map.groupBy(rows, ({ originalId }) => originalId);
   return originals.map((original) => {
     const clusterNodes = nodesByCluster.get(original.clusterId) ?? [];
+    const isRevoked = isRevokedBuild(original);
+    const refusal = findCloneRefusal({ ...original, isRevoked });
+    const isOnline = clusterNodes.some(({ name, state }) => name === original.node && state === 'ONLINE');
+    const source = {
+      isRevoked,
+      isOffered: refusal !== 'REVOKED' && refusal !== 'UNVERIFIED' && refusal !== 'UNTRUSTED',
+      isShared: !refusal && isOnline && original.onSharedStorage === true,
+    };
     const records = clusterNodes.flatMap((node) => {
       const row = rowsByOriginal.get(original.id)?.find(({ nodeId }) => nodeId === node.id);
       if (!row) return [];
       const guest = node.name === original.node ? original : toReplica(row);
-      return { node, guest, step: toStep(row), decision: toDecision(row) };
+      return { node, source, guest, step: toStep(row), decision: toDecision(row) };
     });
-    return { original, nodes: records, skipped: clusterNodes.length - records.length };
+    return { original, source, nodes: records, skipped: clusterNodes.length - records.length };
   });
 }
 
@@ -115,8 +128,11 @@ const replicasOnNode = sql`FROM templates candidate
     AND candidate.node = node.name AND candidate.state NOT IN ('MISSING', 'ORPHANED')
     AND candidate.is_replica AND NOT (candidate.is_class_template <> original.is_class_template)`;
 
+/** Mirrors `findCloneRefusal` for `replicasOnNode`, apart from revocation. A test compares the two. */
+const isCloneable = sql`(candidate.state = 'PRESENT' AND candidate.integrity = 'VERIFIED')`;
+
 const isNotHealthy = sql`AND (node.state <> 'ONLINE' OR node.last_error_code IS NOT NULL OR node.name = original.node
-  OR NOT EXISTS (SELECT 1 ${replicasOnNode} AND candidate.state = 'PRESENT' AND candidate.integrity = 'VERIFIED'))`;
+  OR NOT EXISTS (SELECT 1 ${replicasOnNode} AND ${isCloneable}))`;
 
 /**
  * Joins originals to each node of their cluster, with the best replica, the latest copy step and the placement
@@ -134,7 +150,7 @@ function selectPlacementRows(prisma: Database, originalIds: readonly number[], s
     CROSS JOIN nodes node
     LEFT JOIN templates replica ON replica.id = (
       SELECT candidate.id ${replicasOnNode}
-      ORDER BY candidate.state = 'OUTDATED', candidate.integrity IN ('DRIFTED', 'MODIFIED', 'DISK_MISSING'), candidate.id
+      ORDER BY NOT ${isCloneable}, candidate.state = 'OUTDATED', candidate.id
       LIMIT 1)
     LEFT JOIN replication_steps step ON step.id = (
       SELECT max(id) FROM replication_steps
@@ -176,7 +192,14 @@ export async function readPlacements(
     where: { AND: where, state: 'ORPHANED' },
     select: { id: true, vmid: true, node: true },
   });
-  const unset = { original: false, stepId: null, reasonCode: null, reason: null };
+  const unset = {
+    original: false,
+    cloneable: false,
+    required: false,
+    stepId: null,
+    reasonCode: null,
+    reason: null,
+  };
   for (const { id, vmid, node } of orphans)
     placements.set(id, node === null ? [] : [{ ...unset, node, status: 'ORPHANED', vmid, templateId: id }]);
   return placements;

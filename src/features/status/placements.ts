@@ -8,6 +8,7 @@ import {
   computePlacementStatus,
   readPlacementRecords,
   type OriginalPlacements,
+  type Placement,
   type PlacementStatus,
 } from '../replication/index.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
@@ -17,6 +18,9 @@ export interface PlacementCount {
   readonly clusterId: string;
   readonly status: PlacementStatus;
   readonly count: number;
+  readonly required: number;
+  /** The number of required placements that can be cloned. */
+  readonly cloneable: number;
 }
 
 /**
@@ -25,24 +29,35 @@ export interface PlacementCount {
  */
 export async function countPlacements(prisma: Database, onlyClusterId?: string): Promise<PlacementCount[]> {
   const counts = new Map<string, PlacementCount>();
-  const add = (clusterId: string | null, status: PlacementStatus, count: number) => {
-    if (clusterId === null || count === 0) return;
-    const key = `${clusterId} ${status}`;
-    counts.set(key, { clusterId, status, count: count + (counts.get(key)?.count ?? 0) });
+  const add = (
+    clusterId: string | null,
+    placement: Pick<Placement, 'status' | 'required' | 'cloneable'>,
+    added: number,
+  ) => {
+    if (clusterId === null || added === 0) return;
+    const key = `${clusterId} ${placement.status}`;
+    const { count = 0, required = 0, cloneable = 0 } = counts.get(key) ?? {};
+    counts.set(key, {
+      clusterId,
+      status: placement.status,
+      count: count + added,
+      required: required + (placement.required ? added : 0),
+      cloneable: cloneable + (placement.required && placement.cloneable ? added : 0),
+    });
   };
   const where = { clusterId: onlyClusterId, isClassTemplate: false };
-  for (const { original, nodes, skipped } of await readPlacementRecords(prisma, where, {
-    skipHealthy: true,
-  })) {
-    add(original.clusterId, 'PRESENT', skipped);
-    for (const records of nodes) add(original.clusterId, computePlacement(records.node, records).status, 1);
+  const originals = await readPlacementRecords(prisma, where, { skipHealthy: true });
+  for (const { original, source, nodes, skipped } of originals) {
+    add(original.clusterId, { status: 'PRESENT', required: source.isOffered, cloneable: true }, skipped);
+    for (const records of nodes) add(original.clusterId, computePlacement(records.node, records), 1);
   }
   const orphans = await prisma.template.groupBy({
     by: ['clusterId'],
     where: { ...where, state: 'ORPHANED', node: { not: null } },
     _count: true,
   });
-  for (const { clusterId, _count } of orphans) add(clusterId, 'ORPHANED', _count);
+  for (const { clusterId, _count } of orphans)
+    add(clusterId, { status: 'ORPHANED', required: false, cloneable: false }, _count);
   return [...counts].sort(([a], [b]) => compareStrings(a, b)).map(([, count]) => count);
 }
 

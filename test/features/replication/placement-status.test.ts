@@ -204,7 +204,8 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
     ['MISSING', null, null, null],
   ],
 ])('the placement status and reason code are correct for %s', (_name, node, records, expected) => {
-  const placed = computePlacement(node, { guest: null, step: null, decision: null, ...records });
+  const source = { isRevoked: false, isOffered: true, isShared: false };
+  const placed = computePlacement(node, { source, guest: null, step: null, decision: null, ...records });
   expect([placed.status, placed.vmid, placed.stepId, placed.reasonCode]).toEqual(expected);
   expect(placed.original).toBe(records.guest === original);
   expect(placed.templateId).toBe(records.guest?.id ?? null);

@@ -1,5 +1,6 @@
 /** Decides the names of templates in Proxmox, so that tools which select by name agree with the lookups. */
 import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
+import { findCloneRefusal } from '../../../inventory/cloneable.ts';
 import { formatReplicaName } from '../../replication/index.ts';
 import { expandAlias } from '../spec.ts';
 
@@ -93,20 +94,18 @@ function chooseName(guest: NamedGuest, reason: string | undefined, taken: Readon
 
 /** Returns the word that tells why a copy must not be cloned, if it must not. */
 function findWithdrawalReason(guest: NamedGuest, onNode: readonly NamedGuest[]): string | undefined {
-  const { creator, integrity, state, isReplica, name } = guest;
+  const { creator, state, name } = guest;
   if (creator === 'other') return undefined;
-  if (guest.isRevoked) return 'revoked';
+  const isCarrier = guest.isReplica && guest.versionId !== null;
+  const refusal = findCloneRefusal({ ...guest, isCarrier });
   // Scripts may depend on a legacy replica's name, so it changes only to give up an alias.
-  if (creator === 'legacy' && guest.assignedName === null && guest.aliases.length === 0) return undefined;
-  if (integrity === 'DISK_MISSING') return 'damaged';
-  if (integrity === 'DRIFTED') return 'outdated';
-  if (integrity !== 'VERIFIED') return integrity.toLowerCase();
-  // The lookups return a replica that carries a version in place of its rebuilt original, whatever its state.
-  const isCarrier = isReplica && guest.versionId !== null;
+  const keepsName = creator === 'legacy' && guest.assignedName === null && guest.aliases.length === 0;
+  if (keepsName && refusal !== 'REVOKED') return undefined;
+  if (refusal === 'DISK_MISSING') return 'damaged';
+  if (refusal) return refusal === 'DRIFTED' ? 'outdated' : refusal.toLowerCase();
   if (isCarrier && guest.aliases.length > 0) return undefined;
-  // Without an alias it keeps its name, like an outdated link copy, until a replacement needs that name.
-  const isReplaced =
-    (isReplica && !isCarrier) || onNode.some((other) => other.name === name && other.state === 'PRESENT');
+  // Without an alias a carrier keeps its name, like an outdated link copy, until a replacement needs that name.
+  const isReplaced = onNode.some((other) => other.name === name && other.state === 'PRESENT');
   return state === 'OUTDATED' && isReplaced ? 'outdated' : undefined;
 }
 

@@ -48,6 +48,14 @@ const PlacementRef = builder.objectRef<Placement>('Placement').implement({
   fields: (t) => ({
     node: t.exposeString('node', { description: 'Name of the node.' }),
     status: t.expose('status', { type: PlacementStatus, description: 'Placement status.' }),
+    cloneable: t.exposeBoolean('cloneable', {
+      description:
+        'Whether the node is online and a lookup for it returns this template or a replica. False for edited, outdated, unverified and revoked templates.',
+    }),
+    required: t.exposeBoolean('required', {
+      description:
+        'Whether the node should be able to clone the template. False if the status is `EXCLUDED` or `ORPHANED`, or if the original is revoked, unverified or untrusted.',
+    }),
     original: t.exposeBoolean('original', {
       description: 'Whether this is the node that hosts the original template.',
     }),
@@ -105,6 +113,10 @@ const PlacementCountRef = builder.objectRef<PlacementCount>('PlacementCount').im
     status: t.expose('status', { type: PlacementStatus, description: 'Placement status.' }),
     count: t.exposeInt('count', {
       description: 'Number of template and node combinations that have this status. Always at least 1.',
+    }),
+    required: t.exposeInt('required', { description: 'How many of these placements are required.' }),
+    cloneable: t.exposeInt('cloneable', {
+      description: 'How many of the required placements can be cloned. Coverage is this share.',
     }),
   }),
 });
