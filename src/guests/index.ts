@@ -39,7 +39,6 @@ export {
   type LeftoverGuestRow,
   type LeftoverIdentity,
   type PendingGuestRemoval,
-  type RemovalBlocker,
 } from './leftovers/records.ts';
 export { tunnelTaskTypes, updateLeftoverReports } from './leftovers/reports.ts';
 export {
@@ -84,7 +83,7 @@ export {
   type DependentCode,
 } from './preconditions/dependents.ts';
 export { planPreparation, type CopyPreparation } from './preconditions/preparation.ts';
-export { blockedBy, type Reason, type ReasonCode, type Warning } from './preconditions/reasons.ts';
+export { blockedBy, type ReasonCode, type WarningCode } from './preconditions/reasons.ts';
 export {
   canCloneInPlace,
   isLinkedCloneIndependent,
@@ -116,9 +115,8 @@ export {
   checkOriginalIdentity,
   checkOriginalRemoval,
   checkRemoval,
-  type DeletionBlocker,
   type DeletionBlockerCode,
-  type OriginalBlocker,
+  type OriginalBlockerCode,
 } from './removal/blockers.ts';
 export { findConfirmationError, maxUnconfirmedRemovals } from './removal/confirmation.ts';
 export { beginDeletion } from './removal/deletion.ts';

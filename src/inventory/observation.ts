@@ -1,16 +1,11 @@
 import { HubError, describeError } from '../lib/hub-error.ts';
+import type { Reason } from '../lib/reason.ts';
 import type { TrustRule } from '../lib/trust.ts';
 import type { GuestKind } from '../proxmox/guests/address.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
 import type { HostRequirements } from '../proxmox/guests/host-requirements.ts';
 import type { Marker } from './lineage/marker.ts';
 import type { Settings } from './settings.ts';
-
-/** The reason why a resource could not be scanned: a stable code and a human-readable message. */
-export interface ScanFailure {
-  code: string;
-  message: string;
-}
 
 export type ObservedNodeState = 'ONLINE' | 'OFFLINE' | 'UNKNOWN';
 
@@ -31,7 +26,7 @@ export interface ObservedNode {
   /** Whether the scan is certain to have found every template on the node. */
   listed: boolean;
   /** The reason the node's templates could not all be listed. */
-  failure?: ScanFailure;
+  failure?: Reason;
 }
 
 /** A storage's status on one node. */
@@ -146,7 +141,7 @@ export interface ObservedTemplate {
   details?: TemplateDetails;
   /** The result of verifying the template's lineage. Set by `proveObservation`. */
   proof?: LineageProof;
-  failure?: ScanFailure;
+  failure?: Reason;
 }
 
 /** The result of one cluster scan, including its failures. Lists are sorted by name or VMID. */
@@ -156,12 +151,12 @@ export interface ClusterObservation {
   at: number;
   /** Whether the cluster responded. If it did not, only `failure` is meaningful. */
   reachable: boolean;
-  failure?: ScanFailure;
+  failure?: Reason;
   /**
    * Set if Proxmox returned no guests and missing account privileges may be the cause. No work starts on the
    * cluster while this failure is present.
    */
-  guestsHidden?: ScanFailure;
+  guestsHidden?: Reason;
   /** Whether the cluster has quorum; undefined if the cluster status could not be read. */
   quorate?: boolean;
   /** Proxmox VE version of the responding node. */
@@ -186,7 +181,7 @@ export interface ClusterObservation {
 }
 
 /** Converts an error to a scan failure. Throws the abort reason if the signal has aborted. */
-export function toScanFailure(error: unknown, signal?: AbortSignal): ScanFailure {
+export function toScanFailure(error: unknown, signal?: AbortSignal): Reason {
   signal?.throwIfAborted();
   return { code: error instanceof HubError ? error.code : 'UNEXPECTED', message: describeError(error) };
 }

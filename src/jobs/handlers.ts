@@ -1,4 +1,5 @@
 import type { Clock, Random } from '../lib/clock.ts';
+import type { Reason } from '../lib/reason.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import type { Database } from '../store/database.ts';
 import type { Store } from '../store/store.ts';
@@ -117,9 +118,7 @@ export interface RunContext {
 }
 
 /** The reason a run could not be planned completely. Any steps that were stored are still executed. */
-export interface PlanFailure {
-  code: string;
-  message: string;
+export interface PlanFailure extends Reason {
   /** Whether planning must not be retried, for example because an administrator must intervene. */
   final?: boolean;
 }

@@ -1,4 +1,5 @@
 import { HubError } from '../lib/hub-error.ts';
+import type { Reason } from '../lib/reason.ts';
 import { ProxmoxError, type FailureClass, type ProxmoxErrorCode } from '../proxmox/errors.ts';
 import type { StepRow } from './rows.ts';
 
@@ -16,10 +17,7 @@ export type FailureAction = 'retry' | 'restart' | 'new-vmid' | 'roll-back' | 'gi
 /** A `ProxmoxErrorCode`, or a code that a step handler defines, such as `STALE_LOCK`. */
 export type StepFailureCode = Uppercase<string>;
 
-export interface FailureReason<Code = StepFailureCode> {
-  code: Code;
-  /** A one-sentence summary of the failure. */
-  message: string;
+export interface FailureReason<Code = StepFailureCode> extends Reason<Code> {
   /** Diagnostic output, such as the end of the task log. */
   detail?: string;
 }

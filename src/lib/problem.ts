@@ -1,4 +1,5 @@
 /** The one description of something that is wrong, and the rules for combining such descriptions. */
+import type { Reason } from './reason.ts';
 
 /** The default severity and title of each kind of problem. */
 const kinds = {
@@ -29,20 +30,16 @@ export interface Remedy {
   };
 }
 
-/** A difference between the actual and the desired state. */
-export interface Problem {
+/** A difference between the actual and the desired state. The message is one sentence without commands. */
+export interface Problem extends Reason {
   /** Identifies the cause for as long as it lasts, such as `lab/templates/DRIFTED/9000`. */
   readonly key: string;
   readonly kind: keyof typeof kinds;
-  /** The specific cause, such as `NO_SPACE`. */
-  readonly code: string;
   readonly severity: 'ERROR' | 'WARNING' | 'INFO';
   /** The affected area, such as `replicas`, `link` or `family debian`. */
   readonly subject: string;
   /** A few words. */
   readonly title: string;
-  /** One sentence without commands. */
-  readonly message: string;
   /** Null if the problem is not specific to a cluster. */
   readonly clusterId: string | null;
   readonly nodes: readonly string[];

@@ -4,9 +4,10 @@ import {
   describeHidden,
   findLinkedClones,
   inspectVmid,
-  type DeletionBlocker,
+  type DeletionBlockerCode,
   type PresentGuest,
 } from '../../guests/index.ts';
+import type { Reason } from '../../lib/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 
@@ -29,7 +30,7 @@ export interface ClassGuestInspection {
    */
   fingerprint?: string;
   /** A condition that prevents removal. Linked clones are reported in `children` instead. */
-  blocker?: DeletionBlocker;
+  blocker?: Reason<DeletionBlockerCode>;
   /** VMIDs of the template's linked clones, including those outside the class. */
   children?: readonly number[];
 }

@@ -1,8 +1,8 @@
 import { HubError } from '../../lib/hub-error.ts';
-import type { MoveRejection } from './plan/channels.ts';
+import type { MoveRejectionCode } from './plan/channels.ts';
 
 export type FamilyErrorCode =
-  | MoveRejection['code']
+  | MoveRejectionCode
   | 'CHANNEL_NOT_FOUND'
   | 'FAMILY_HAS_NO_SOURCE'
   | 'FAMILY_READ_ONLY'

@@ -48,7 +48,7 @@ export interface ChannelMoveResult {
 /**
  * Points a channel to a version, creating the channel if necessary.
  *
- * @throws {FamilyError} `FAMILY_NOT_FOUND`, `VERSION_NOT_FOUND`, `INVALID_INPUT` or a `MoveRejection` code.
+ * @throws {FamilyError} `FAMILY_NOT_FOUND`, `VERSION_NOT_FOUND`, `INVALID_INPUT` or a `MoveRejectionCode`.
  */
 export async function promoteVersion(
   { store, clock }: FamilyContext,

@@ -2,7 +2,7 @@ import type { Database } from '../../store/database.ts';
 import { findNextRunTime } from '../replication/index.ts';
 import type { LinksOptions } from './context.ts';
 import type { Link } from './link.ts';
-import type { LinkPlan, LinkReasonCode } from './plan/types.ts';
+import type { LinkPlan, LinkCode } from './plan/types.ts';
 import { toLinkStateKey } from './repository.ts';
 
 /** A period during which a link may start transfers. */
@@ -12,7 +12,7 @@ export interface ScheduleSlot {
 }
 
 /** Temporary reasons for a blocked transfer, which usually end when a backup or reboot finishes. */
-const transientReasons: ReadonlySet<LinkReasonCode> = new Set([
+const transientReasons: ReadonlySet<LinkCode> = new Set([
   'SOURCE_LOCKED',
   'SOURCE_UNAVAILABLE',
   'NODE_OFFLINE',

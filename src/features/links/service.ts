@@ -1,4 +1,5 @@
-import type { Warning } from '../../guests/index.ts';
+import type { WarningCode } from '../../guests/index.ts';
+import type { Reason } from '../../lib/reason.ts';
 import { confirmLinkedCluster, observeLinkedCluster, type LinkContext } from './context.ts';
 import type { Link } from './link.ts';
 import { loadLinkPlan, type LinkPlanResult } from './plan-loader.ts';
@@ -57,7 +58,7 @@ export interface LinkDiagnosis {
   readonly lines: readonly {
     readonly state: string;
     readonly reason: string | null;
-    readonly warnings: readonly Warning[];
+    readonly warnings: readonly Reason<WarningCode>[];
   }[];
 }
 

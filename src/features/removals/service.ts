@@ -8,9 +8,10 @@ import {
   type PresentGuest,
 } from '../../guests/index.ts';
 import { JobError, StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
+import type { Reason } from '../../lib/reason.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
-import type { ApprovalRequest, DeferralReason, GateDecision, SelectedRemoval } from '../replication/index.ts';
+import type { ApprovalRequest, DeferralCode, GateDecision, SelectedRemoval } from '../replication/index.ts';
 import { readCandidates, type RemovalContext } from './candidates.ts';
 import { findHolds } from './plan/gate.ts';
 
@@ -48,7 +49,7 @@ export async function gateRemovals(
   return { reasons, save: (store) => saveDecisions(store, clusterId, rows) };
 }
 
-function describeUnrecorded(vmid: number): DeferralReason {
+function describeUnrecorded(vmid: number): Reason<DeferralCode> {
   return {
     code: 'UNVERIFIED',
     message: `Template ${vmid} is kept because no cluster scan has recorded the template yet.`,
@@ -59,7 +60,7 @@ function describeUnrecorded(vmid: number): DeferralReason {
 async function findDependent(
   { store: { prisma } }: RemovalContext,
   { cause, ...key }: Pick<PendingRemoval, 'clusterId' | 'vmid' | 'cause'>,
-): Promise<DeferralReason | undefined> {
+): Promise<Reason<DeferralCode> | undefined> {
   if (cause !== 'RETIRED') return undefined;
   const linkCopies = await prisma.template.count({ where: { ...key, sourceClusterId: { not: null } } });
   return linkCopies === 0 ? undefined : findDependentBlocker(prisma, key);

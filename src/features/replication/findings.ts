@@ -1,5 +1,6 @@
 /** Stores the problems that only planning can detect, so that the status summary does not have to call Proxmox. */
 import { z } from 'zod';
+import type { Reason } from '../../lib/reason.ts';
 import type { Database } from '../../store/database.ts';
 import type { Plan, PlannedRemoval, PlanRequest } from './plan/types.ts';
 
@@ -45,7 +46,7 @@ export function toRemovalFinding({
   node,
   name,
   reason: { code, message },
-}: PlannedRemoval & { reason: { code: string; message: string } }): PlanFinding {
+}: PlannedRemoval & { reason: Reason }): PlanFinding {
   return {
     kind: 'BLOCKED',
     code,

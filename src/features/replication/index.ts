@@ -27,7 +27,7 @@ export { digest, digestPrivileges } from './plan/rejections.ts';
 export { planReplication } from './plan/planner.ts';
 export type {
   AliasDemand,
-  DeferralReason,
+  DeferralCode,
   PendingOriginalRemoval,
   Plan,
   PlanInput,

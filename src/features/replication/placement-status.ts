@@ -142,13 +142,13 @@ function toPlacementState({ isReplica, state, integrity }: PlacementGuest): Temp
 /** Statuses in which a placement is in its desired state, so earlier failures no longer matter. */
 const settledStatuses: ReadonlySet<PlacementStatus> = new Set(['PRESENT', 'SHARED', 'EXCLUDED']);
 
-type Reason = Pick<Placement, 'reasonCode' | 'reason'>;
+type ReasonColumns = Pick<Placement, 'reasonCode' | 'reason'>;
 
 function findReason(
   status: PlacementStatus,
   node: PlacementNode,
   { step, decision }: Pick<PlacementRecords, 'step' | 'decision'>,
-): Reason {
+): ReasonColumns {
   const planned = { reasonCode: decision?.reasonCode ?? null, reason: decision?.reason ?? null };
   const stepError = { reasonCode: step?.errorCode ?? null, reason: step?.errorMessage ?? null };
   switch (status) {
@@ -177,7 +177,7 @@ function findReason(
  */
 const currentNodeErrorCodes: ReadonlySet<string> = new Set(['NODE_UNKNOWN', noGuestsVisibleCode]);
 
-function explainNode({ name, state, lastErrorCode, lastErrorMessage }: PlacementNode): Reason {
+function explainNode({ name, state, lastErrorCode, lastErrorMessage }: PlacementNode): ReasonColumns {
   if (state === 'OFFLINE') return { reasonCode: 'NODE_OFFLINE', reason: `Node ${name} is offline` };
   if (lastErrorCode !== null && currentNodeErrorCodes.has(lastErrorCode))
     return { reasonCode: lastErrorCode, reason: lastErrorMessage };

@@ -6,9 +6,10 @@ import {
   inspectVmid,
   type RetiredOriginal,
 } from '../../guests/index.ts';
+import type { Reason } from '../../lib/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
-import type { DeferredRemoval, KeepReason, ReplicaRemoval } from './types.ts';
+import type { DeferredRemoval, KeepCode, ReplicaRemoval } from './types.ts';
 
 export interface RemovalCandidate {
   vmid: number;
@@ -20,7 +21,7 @@ export interface RemovalCandidate {
 
 export interface PartitionedRemovals<Candidate> {
   remove: Candidate[];
-  keep: (Candidate & { reason: KeepReason })[];
+  keep: (Candidate & { reason: Reason<KeepCode> })[];
 }
 
 /**
@@ -68,7 +69,7 @@ export async function partitionPlannedRemovals<Candidate extends RemovalCandidat
 async function checkCandidate(
   { client, signal }: { client: ProxmoxClient; signal?: AbortSignal },
   { vmid, sourceVmid, original }: RemovalCandidate,
-): Promise<'REMOVABLE' | 'GONE' | KeepReason> {
+): Promise<'REMOVABLE' | 'GONE' | Reason<KeepCode>> {
   try {
     const guest = await inspectVmid(client, vmid, signal);
     if (guest.state === 'absent') return 'GONE';

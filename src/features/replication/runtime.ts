@@ -12,13 +12,14 @@ import {
 } from '../../jobs/index.ts';
 import type { Random } from '../../lib/clock.ts';
 import { type Limiter, createLimiter } from '../../lib/concurrency.ts';
+import type { Reason } from '../../lib/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import type { PlanFinding } from './findings.ts';
 import type {
   PendingOriginalRemoval,
-  DeferralReason,
+  DeferralCode,
   PlanInput,
   PlanRequest,
   SelectedRemoval,
@@ -55,7 +56,7 @@ export interface ReplicationHooks {
   /** Lists the original templates scheduled for removal, with any reasons why they must be kept for now. */
   listOriginalRemovals(
     clusterId: string,
-  ): Promise<readonly (PendingOriginalRemoval & { blocker?: DeferralReason })[]>;
+  ): Promise<readonly (PendingOriginalRemoval & { blocker?: Reason<DeferralCode> })[]>;
   /** Decides which of the removals that a cluster's plan has selected must wait. */
   gateRemovals(clusterId: string, removals: readonly SelectedRemoval[]): Promise<GateDecision>;
   /** Functions that add extra steps to each replication run. They run concurrently. */
@@ -64,7 +65,7 @@ export interface ReplicationHooks {
 
 export interface GateDecision {
   /** The reasons to keep templates, by VMID. */
-  readonly reasons: ReadonlyMap<number, DeferralReason>;
+  readonly reasons: ReadonlyMap<number, Reason<DeferralCode>>;
   /** Stores the decision as the cluster's list of pending removals. */
   save(store: Store): Promise<void>;
 }

@@ -1,5 +1,5 @@
 import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
-import type { OriginalBlocker, StepSpec } from '../../guests/index.ts';
+import type { OriginalBlockerCode, StepSpec } from '../../guests/index.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type {
   GuestKind,
@@ -13,7 +13,8 @@ import type {
   RunTrigger,
   StepRow,
 } from '../../jobs/index.ts';
-import type { DeferralReason, PlannedPlacementStatus, PlanRequest } from './plan/types.ts';
+import type { Reason } from '../../lib/reason.ts';
+import type { DeferralCode, PlannedPlacementStatus, PlanRequest } from './plan/types.ts';
 import type { EffectivePolicy } from './policy/policy.ts';
 import type { RunWait } from './run-waits.ts';
 
@@ -53,7 +54,7 @@ export interface PlanLine {
   reasonCode?: string;
   reason?: string;
   /** Problems that do not prevent the copy. */
-  warnings: readonly { code: string; message: string }[];
+  warnings: readonly Reason[];
 }
 
 /** A guest to remove: either a replica or an original template whose version is retired. */
@@ -86,7 +87,7 @@ export interface ApprovalRequest {
 
 /** A removal that is currently blocked. */
 export interface DeferredRemoval extends ReplicaRemoval {
-  reasonCode: KeepReason['code'];
+  reasonCode: KeepCode;
   reason: string;
 }
 
@@ -242,10 +243,7 @@ export interface Replicator {
 }
 
 /** The reason a removal is deferred. */
-export interface KeepReason {
-  code: OriginalBlocker['code'] | DeferralReason['code'] | 'NODE_UNREACHABLE' | 'CHECK_FAILED';
-  message: string;
-}
+export type KeepCode = OriginalBlockerCode | DeferralCode | 'NODE_UNREACHABLE' | 'CHECK_FAILED';
 
 /** The schedule of automatic scans and runs. Times are in epoch milliseconds. */
 export interface Schedule {

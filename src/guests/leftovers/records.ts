@@ -3,6 +3,7 @@
  * attempts, or reported, which leaves the decision to an administrator.
  */
 import type { LeftoverGuest } from '../../../prisma/generated/sqlite/client.ts';
+import type { Reason } from '../../lib/reason.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 
@@ -12,16 +13,10 @@ export type GuestKey = Pick<LeftoverGuest, 'clusterId' | 'vmid'>;
 
 export type LeftoverIdentity = GuestKey & Pick<LeftoverGuest, 'kind' | 'node' | 'name' | 'role'>;
 
-/** The reason why a guest could not be removed. */
-export interface RemovalBlocker {
-  code: string;
-  message: string;
-}
-
 interface LeftoverRecord extends LeftoverIdentity {
   /** Whether the guest was only partially created. */
   halfMade?: boolean;
-  reason?: RemovalBlocker;
+  reason?: Reason;
 }
 
 export interface PendingGuestRemoval extends LeftoverRecord, Pick<LeftoverGuest, 'number' | 'baseVmid'> {
@@ -30,7 +25,7 @@ export interface PendingGuestRemoval extends LeftoverRecord, Pick<LeftoverGuest,
 
 type LeftoverGuestTable = Pick<Database, 'leftoverGuest'>;
 
-function toBlockerColumns(reason: RemovalBlocker | undefined, now: Date) {
+function toBlockerColumns(reason: Reason | undefined, now: Date) {
   return { reasonCode: reason?.code ?? null, reason: reason?.message ?? null, lastCheckedAt: now };
 }
 
@@ -52,7 +47,7 @@ export async function markForRemoval(
  */
 export async function reportLeftover(
   database: LeftoverGuestTable,
-  { reason, ...guest }: LeftoverRecord & { reason: RemovalBlocker },
+  { reason, ...guest }: LeftoverRecord & { reason: Reason },
   now: Date,
 ): Promise<boolean> {
   const where = { clusterId_vmid: { clusterId: guest.clusterId, vmid: guest.vmid } };
@@ -97,7 +92,7 @@ export function readPendingRemovals(
 export async function recordRemovalBlocker(
   database: LeftoverGuestTable,
   { clusterId, vmid }: GuestKey,
-  { reason, now }: { reason: RemovalBlocker | undefined; now: Date },
+  { reason, now }: { reason: Reason | undefined; now: Date },
 ): Promise<number> {
   const data = toBlockerColumns(reason, now);
   const { count } = await database.leftoverGuest.updateMany({ where: { clusterId, vmid }, data });

@@ -2,6 +2,7 @@ import { freshCopyColumns } from '../../inventory/drift.ts';
 import { readCopiedBuildId } from '../../inventory/lineage/builds.ts';
 import { readClusterAddress, type TemplateRow } from '../../inventory/template-rows.ts';
 import type { PhaseHandler, StepContext, StepRow } from '../../jobs/index.ts';
+import type { Reason } from '../../lib/reason.ts';
 import type { Database } from '../../store/database.ts';
 import { clonesCopy } from '../clone-source.ts';
 import { readCloneState, requireVmid } from '../step-state.ts';
@@ -18,7 +19,7 @@ interface Completion {
   /** A warning about unreferenced volumes. */
   advice?: string;
   startError?: string;
-  warnings?: readonly { code: string; message: string }[];
+  warnings?: readonly Reason[];
   write: ResultWriter;
 }
 

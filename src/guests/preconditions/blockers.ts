@@ -7,9 +7,10 @@ import {
 } from '../../inventory/cluster-facts.ts';
 import type { ObservedNode } from '../../inventory/observation.ts';
 import { isOlderVersion } from '../../lib/compare.ts';
+import type { Reason } from '../../lib/reason.ts';
 import type { RequiredFile } from '../../proxmox/guests/host-requirements.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
-import type { Reason } from './reasons.ts';
+import type { ReasonCode } from './reasons.ts';
 import type { DiskRequest, StorageMap } from './storage.ts';
 
 /**
@@ -53,7 +54,7 @@ interface RuleInput extends NodeRequest {
   facts: ClusterFacts;
 }
 
-export type Rule = (input: RuleInput) => Reason[];
+export type Rule = (input: RuleInput) => Reason<ReasonCode>[];
 
 export const findUnreachableNode: Rule = ({ node, status }) => {
   if (!status) return [{ code: 'NODE_UNKNOWN', message: `Node ${node} does not exist in the cluster` }];
@@ -130,7 +131,7 @@ export const findLostIso: Rule = ({ guest, source, facts }) => {
 export function findPrivilegeBlocker(
   facts: Pick<ClusterFacts, 'permissions' | 'isRoot'>,
   { pool, vmidRange }: NewGuestLocation,
-): Reason | undefined {
+): Reason<ReasonCode> | undefined {
   if (!lacksGuestPrivilege(facts, requiredTo.createGuests, { pool, vmidRange })) return undefined;
   const where = pool === undefined ? '/vms' : `/pool/${pool} and on /vms`;
   const otherwise =

@@ -1,5 +1,6 @@
 /** The entry point through which every planner asks whether a node can be used. */
 import { unknownFacts } from '../../inventory/cluster-facts.ts';
+import type { Reason } from '../../lib/reason.ts';
 import {
   findLocalDevice,
   findLostIso,
@@ -18,7 +19,7 @@ import {
   type Rule,
   type TargetCluster,
 } from './blockers.ts';
-import type { Reason } from './reasons.ts';
+import type { ReasonCode } from './reasons.ts';
 import { findStorageBlockers } from './storage.ts';
 
 /** A rule and its effect on each purpose. */
@@ -51,9 +52,9 @@ const preconditions: readonly Precondition[] = [
 
 export interface NodeCheck {
   /** The reasons why the node cannot be used, the most fundamental first. Empty if it can be used. */
-  blockers: Reason[];
+  blockers: Reason<ReasonCode>[];
   /** The missing resources that do not prevent the operation, but will keep guests from starting. */
-  warnings: Reason[];
+  warnings: Reason<ReasonCode>[];
 }
 
 /**
@@ -74,8 +75,8 @@ export function checkNode(cluster: TargetCluster, request: NodeRequest): NodeChe
 export function findBlocker(
   cluster: TargetCluster,
   request: NodeRequest,
-  advice: Partial<Record<Reason['code'], string>> = {},
-): Reason | undefined {
+  advice: Partial<Record<ReasonCode, string>> = {},
+): Reason<ReasonCode> | undefined {
   const [blocker] = checkNode(cluster, request).blockers;
   const hint = blocker && advice[blocker.code];
   return blocker && hint ? { ...blocker, message: `${blocker.message}. ${hint}` } : blocker;

@@ -1,19 +1,15 @@
 import { finalPhases } from '../../jobs/index.ts';
+import type { Reason } from '../../lib/reason.ts';
 import type { Database } from '../../store/database.ts';
 
-export type DependentCode = 'HAS_REPLICAS' | 'USED_BY_CLASS' | 'BEING_COPIED';
-
 /** A dependency recorded in the database that prevents the removal of an original. */
-export interface DependentBlocker {
-  code: DependentCode;
-  message: string;
-}
+export type DependentCode = 'HAS_REPLICAS' | 'USED_BY_CLASS' | 'BEING_COPIED';
 
 /** Checks the database for copies, classes and unfinished steps that depend on an original. */
 export async function findDependentBlocker(
   database: Pick<Database, 'template' | 'class' | 'replicationStep'>,
   { clusterId, vmid }: { clusterId: string; vmid: number },
-): Promise<DependentBlocker | undefined> {
+): Promise<Reason<DependentCode> | undefined> {
   const copies = await database.template.findMany({
     where: { clusterId, sourceClusterId: null, sourceVmid: vmid, state: { not: 'MISSING' } },
     select: { vmid: true },
@@ -43,7 +39,7 @@ export async function findDependentBlocker(
 export function describeDependentCopies(
   vmid: number,
   copies: readonly { readonly vmid: number }[],
-): DependentBlocker {
+): Reason<DependentCode> {
   const list = copies.map((copy) => copy.vmid).join(', ');
   return {
     code: 'HAS_REPLICAS',

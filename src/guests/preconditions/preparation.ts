@@ -1,9 +1,10 @@
 import type { ClusterFacts } from '../../inventory/cluster-facts.ts';
 import { isCopiedDisk } from '../../inventory/lineage/generation.ts';
 import type { TemplateDetails } from '../../inventory/observation.ts';
+import type { Reason } from '../../lib/reason.ts';
 import { getFileAvailability, type TargetCluster } from './blockers.ts';
 import { checkNode } from './check.ts';
-import type { Warning } from './reasons.ts';
+import type { WarningCode } from './reasons.ts';
 import type { StorageMap } from './storage.ts';
 
 /** Changes to the copy's configuration before migration and conversion. */
@@ -34,7 +35,10 @@ interface PreparationInput extends TargetCluster {
  * Determines what to remove from a copy. Warns about the removed items and about resources missing on the
  * target.
  */
-export function planPreparation(input: PreparationInput): { prepare: CopyPreparation; warnings: Warning[] } {
+export function planPreparation(input: PreparationInput): {
+  prepare: CopyPreparation;
+  warnings: Reason<WarningCode>[];
+} {
   const { vmid, guest, node, migration, storages } = input;
   const isShared = (storage: string) => {
     const onTarget = storages.find(node, storage);
@@ -52,7 +56,7 @@ export function planPreparation(input: PreparationInput): { prepare: CopyPrepara
   return {
     prepare: { detach: detached.map(({ drive }) => drive), remove },
     warnings: [
-      ...detached.map(({ drive, volume }): Warning => ({
+      ...detached.map(({ drive, volume }): Reason<WarningCode> => ({
         code: 'ISO_EJECTED',
         message: `CD drive ${drive} of the copy will be empty: ${volume ?? 'the host drive'} of template ${vmid} cannot be moved to node ${node}`,
       })),
@@ -64,7 +68,7 @@ export function planPreparation(input: PreparationInput): { prepare: CopyPrepara
 }
 
 /** Returns a warning if the hook script is removed from the copy, which only root@pam may do. */
-function listScriptWarnings(input: PreparationInput): Warning[] {
+function listScriptWarnings(input: PreparationInput): Reason<WarningCode>[] {
   const { guest, node, migration, facts } = input;
   const script = guest.needs.files.find(({ key }) => key === 'hookscript');
   if (!script || !facts.isRoot) return [];
@@ -75,7 +79,7 @@ function listScriptWarnings(input: PreparationInput): Warning[] {
 }
 
 /** Lists warnings about host resources that are missing or different on the target node. */
-function listHostWarnings(input: PreparationInput, removed: readonly string[]): Warning[] {
+function listHostWarnings(input: PreparationInput, removed: readonly string[]): Reason<WarningCode>[] {
   const { needs, disks } = input.guest;
   const files = needs.files.filter(({ key }) => !removed.includes(key));
   const { warnings: missing } = checkNode(input, {
@@ -89,14 +93,14 @@ function listHostWarnings(input: PreparationInput, removed: readonly string[]): 
       code,
       message: `${message}, so clones of template ${input.vmid} will not start on that node`,
     })),
-    ...local.map(({ key }): Warning => ({
+    ...local.map(({ key }): Reason<WarningCode> => ({
       code: 'HOST_DEVICE',
       message: `${key} is a host device, so the replica will use the corresponding device on the target node`,
     })),
   ];
 }
 
-function listDiskWarnings({ guest, vmid }: PreparationInput): Warning[] {
+function listDiskWarnings({ guest, vmid }: PreparationInput): Reason<WarningCode>[] {
   if (guest.disks.some(isCopiedDisk)) return [];
   return [{ code: 'NO_DISK', message: `Template ${vmid} has no disks, so its clones will be empty` }];
 }

@@ -1,3 +1,5 @@
+import type { Reason } from '../../lib/reason.ts';
+
 /** Machine-readable reasons for not creating a replica. */
 export type ReasonCode =
   // Cluster
@@ -49,11 +51,6 @@ export type ReasonCode =
   | 'VERSION_REVOKED'
   | 'OUTDATED_KEPT';
 
-export interface Reason {
-  code: ReasonCode;
-  message: string;
-}
-
 /** Machine-readable codes for problems that do not prevent a copy. What blocks one purpose can warn another. */
 export type WarningCode =
   | ReasonCode
@@ -66,11 +63,6 @@ export type WarningCode =
   | 'HOOK_SCRIPT_REMOVED'
   | 'OVERCOMMITTED';
 
-export interface Warning {
-  code: WarningCode;
-  message: string;
-}
-
-export function blockedBy(code: ReasonCode, message: string): { reason: Reason } {
+export function blockedBy(code: ReasonCode, message: string): { reason: Reason<ReasonCode> } {
   return { reason: { code, message } };
 }

@@ -1,10 +1,11 @@
 import { isCopiedDisk } from '../../inventory/lineage/generation.ts';
 import type { ObservedNode, ObservedStorage } from '../../inventory/observation.ts';
+import type { Reason } from '../../lib/reason.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import { isFileStorage } from '../../proxmox/storage-types.ts';
-import { blockedBy, type Reason } from './reasons.ts';
+import { blockedBy, type ReasonCode } from './reasons.ts';
 import type { SpaceUse } from './space.ts';
 import {
   acceptsDisks,
@@ -44,7 +45,7 @@ export interface CopySource {
 export function resolveCopySource(
   { kind, node, disks }: { kind: GuestKind; node: string; disks: readonly Disk[] },
   storages: StorageMap,
-): { source: CopySource } | { reason: Reason } {
+): { source: CopySource } | { reason: Reason<ReasonCode> } {
   const copied: CopiedDisk[] = [];
   for (const disk of disks.filter(
     (candidate) => isCopiedDisk(candidate) || candidate.cloudinit || isHostDisk(candidate),
@@ -131,7 +132,7 @@ export function findConversion(
   source: CopySource,
   candidates: readonly ObservedStorage[],
   destination: ObservedStorage,
-): DiskConversion | { reason: Reason } {
+): DiskConversion | { reason: Reason<ReasonCode> } {
   const { name, type, node } = destination;
   const suitable = candidates.filter((via) => canMigrateVolume({ from: via.type, format: 'raw', to: type }));
   const via = suitable.find((candidate) => candidate.name === name) ?? suitable[0];
@@ -149,12 +150,12 @@ function isHostDisk(disk: Disk): boolean {
   return disk.storage === undefined && !disk.cdrom && !disk.cloudinit && !disk.unused;
 }
 
-function describeHostDisk({ drive }: Disk, node: string): Reason {
+function describeHostDisk({ drive }: Disk, node: string): Reason<ReasonCode> {
   const message = `Drive ${drive} is a local device or directory on node ${node} and cannot be copied. Detach it from the template`;
   return { code: 'SOURCE_USES_HOST_DEVICES', message };
 }
 
-function describeUnavailableStorage(storage: string, node: string): Reason {
+function describeUnavailableStorage(storage: string, node: string): Reason<ReasonCode> {
   const message = `Source storage ${storage} is unavailable on node ${node}, or the Proxmox account does not have ${requiredTo.readStorages} on that storage`;
   return { code: 'STORAGE_UNAVAILABLE', message };
 }

@@ -1,6 +1,7 @@
 import { filesize } from 'filesize';
 import type { ObservedStorage } from '../../inventory/observation.ts';
-import { blockedBy, type Reason, type Warning } from './reasons.ts';
+import type { Reason } from '../../lib/reason.ts';
+import { blockedBy, type ReasonCode, type WarningCode } from './reasons.ts';
 import { getStorageKey, isThinStorage } from './storage.ts';
 
 /** The space that a step needs on one storage. Storages are identified by `getStorageKey`. */
@@ -36,7 +37,7 @@ type StorageSpace = Omit<ObservedStorage, 'content' | 'active'>;
 /** Tracks the free space of each storage as a plan adds copies. */
 export interface SpaceLedger {
   /** Reserves storage space for a copy. Returns any overcommit warnings, or the reason it does not fit. */
-  reserve(demand: SpaceDemand): { reason: Reason } | { warnings: Warning[] };
+  reserve(demand: SpaceDemand): { reason: Reason<ReasonCode> } | { warnings: Reason<WarningCode>[] };
   /** Returns the usable bytes minus the reservations. Negative if the storage is overcommitted. */
   getUnreservedBytes(key: string): number | undefined;
 }
@@ -52,7 +53,9 @@ interface StorageBalance {
   reserved: ReadonlyMap<string, { bytes: number; data: number; unknown: number; from: string }>;
 }
 
-type SpaceCheckResult = { reason: Reason } | { warnings: Warning[]; balance: StorageBalance };
+type SpaceCheckResult =
+  | { reason: Reason<ReasonCode> }
+  | { warnings: Reason<WarningCode>[]; balance: StorageBalance };
 
 /**
  * Creates a ledger from the free space that each storage reports. A storage that reports no value is treated

@@ -1,5 +1,6 @@
 import { readRegularName } from '../../inventory/assigned-name.ts';
 import { fingerprintGeneration } from '../../inventory/lineage/generation.ts';
+import type { Reason } from '../../lib/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { listReplicationJobs } from '../../proxmox/endpoints/cluster.ts';
@@ -27,7 +28,7 @@ export interface RemovalCheck {
 }
 
 /** Returns the first reason why a guest cannot be removed now, if any. Modifies nothing. */
-export async function checkRemoval(search: RemovalCheck): Promise<DeletionBlocker | undefined> {
+export async function checkRemoval(search: RemovalCheck): Promise<Reason<DeletionBlockerCode> | undefined> {
   return findDeletionBlocker(await readFacts(search));
 }
 
@@ -90,10 +91,7 @@ function ignoreUnsupported<Result>(request: Promise<Result>): Promise<Result | u
 }
 
 /** The reason why an original template cannot be removed. */
-export interface OriginalBlocker {
-  code: DeletionBlocker['code'] | 'NOT_MANAGED' | 'CLONES_UNKNOWN';
-  message: string;
-}
+export type OriginalBlockerCode = DeletionBlockerCode | 'NOT_MANAGED' | 'CLONES_UNKNOWN';
 
 interface OriginalSearch {
   client: ProxmoxClient;
@@ -103,7 +101,9 @@ interface OriginalSearch {
 }
 
 /** Returns the first reason why an original cannot be removed now, if any. Modifies nothing. */
-export async function checkOriginalRemoval(search: OriginalSearch): Promise<OriginalBlocker | undefined> {
+export async function checkOriginalRemoval(
+  search: OriginalSearch,
+): Promise<Reason<OriginalBlockerCode> | undefined> {
   const { client, guest, original, signal } = search;
   const mismatch = checkOriginalIdentity(guest, original);
   if (mismatch) return mismatch;
@@ -117,7 +117,7 @@ export async function checkOriginalRemoval(search: OriginalSearch): Promise<Orig
 export function checkOriginalIdentity(
   { address, config, marker }: Pick<PresentGuest, 'address' | 'config' | 'marker'>,
   { name, generation }: OriginalSearch['original'],
-): (OriginalBlocker & { code: 'NOT_MANAGED' }) | undefined {
+): Reason<'NOT_MANAGED'> | undefined {
   const isSame =
     config.template &&
     marker === undefined &&
@@ -128,6 +128,7 @@ export function checkOriginalIdentity(
   return { code: 'NOT_MANAGED', message };
 }
 
+/** The reason why a guest cannot be removed now. */
 export type DeletionBlockerCode =
   | 'PROTECTED'
   | 'HA_MANAGED'
@@ -136,12 +137,6 @@ export type DeletionBlockerCode =
   | 'RUNNING'
   | 'FORBIDDEN'
   | 'LOCKED';
-
-/** The reason a guest cannot be removed now, and how to resolve it. */
-export interface DeletionBlocker {
-  code: DeletionBlockerCode;
-  message: string;
-}
 
 /** The observed state that determines whether a guest can be removed. */
 export interface RemovalFacts {
@@ -171,7 +166,7 @@ export interface LockFacts {
  * Returns the first reason why a guest cannot be removed. The protection flag, HA and replication jobs are
  * checked first and never overridden, because they show that an administrator wants to keep the guest.
  */
-export function findDeletionBlocker(facts: RemovalFacts): DeletionBlocker | undefined {
+export function findDeletionBlocker(facts: RemovalFacts): Reason<DeletionBlockerCode> | undefined {
   return findProtection(facts) ?? findUse(facts) ?? findPrivilegeBlocker(facts) ?? findLock(facts);
 }
 
@@ -180,7 +175,7 @@ function findProtection({
   isProtected,
   haManaged,
   jobs,
-}: RemovalFacts): DeletionBlocker | undefined {
+}: RemovalFacts): Reason<DeletionBlockerCode> | undefined {
   const { vmid, kind, node } = address;
   const [tool, type] = kind === 'qemu' ? ['qm', 'vm'] : ['pct', 'ct'];
   if (isProtected) {
@@ -197,7 +192,7 @@ function findProtection({
   return { code: 'REPLICATION_JOB', message };
 }
 
-function findUse({ address, clones, running, stop }: RemovalFacts): DeletionBlocker | undefined {
+function findUse({ address, clones, running, stop }: RemovalFacts): Reason<DeletionBlockerCode> | undefined {
   const { vmid } = address;
   if (clones.length > 0) {
     const message = `Cannot remove template ${vmid} while linked clones depend on it: ${clones.join(', ')}.`;
@@ -211,7 +206,7 @@ function findPrivilegeBlocker({
   address,
   missingPrivileges,
   running,
-}: RemovalFacts): DeletionBlocker | undefined {
+}: RemovalFacts): Reason<DeletionBlockerCode> | undefined {
   if (missingPrivileges.length === 0) return undefined;
   const { vmid, node } = address;
   const privileges = missingPrivileges.join(' and ');
@@ -221,7 +216,7 @@ function findPrivilegeBlocker({
 }
 
 /** Reports a lock that prevents the guest's removal. Only root can clear a stale lock. */
-function findLock({ address, lock }: RemovalFacts): DeletionBlocker | undefined {
+function findLock({ address, lock }: RemovalFacts): Reason<DeletionBlockerCode> | undefined {
   if (lock === undefined) return undefined;
   const { vmid, node, kind } = address;
   const command = `${kind === 'qemu' ? 'qm' : 'pct'} unlock ${vmid}`;

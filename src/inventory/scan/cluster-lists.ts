@@ -1,3 +1,4 @@
+import type { Reason } from '../../lib/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getPermissions, type Permissions } from '../../proxmox/endpoints/access.ts';
 import { listClusterResources, type ClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';
@@ -5,7 +6,7 @@ import { getClusterStatus, type ClusterStatus } from '../../proxmox/endpoints/cl
 import { getVersion } from '../../proxmox/endpoints/nodes.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
-import { toScanFailure, type ScanFailure } from '../observation.ts';
+import { toScanFailure } from '../observation.ts';
 
 /** Results of a scan's status, resource and version requests. */
 export interface ClusterLists {
@@ -16,7 +17,7 @@ export interface ClusterLists {
   version?: string;
   /** When the TLS certificate of the Proxmox API expires, in epoch milliseconds. */
   certificateEnd?: number;
-  failure?: ScanFailure;
+  failure?: Reason;
   visibility?: Visibility;
 }
 
@@ -40,7 +41,7 @@ export async function requestStatus(
  * Returns the connection failure that ends the scan. Returns undefined if the cluster sent any response,
  * including an error response.
  */
-export function findConnectionFailure(status: PromiseSettledResult<ClusterStatus>): ScanFailure | undefined {
+export function findConnectionFailure(status: PromiseSettledResult<ClusterStatus>): Reason | undefined {
   const isUnreachable =
     status.status === 'rejected' && isProxmoxError(status.reason, ...connectionErrorCodes);
   return isUnreachable ? toScanFailure(status.reason) : undefined;
@@ -83,8 +84,8 @@ const clusterAudit: AuditPrivilege = { path: '/', privilege: requiredTo.readClus
 
 /** Indicates whether missing privileges may be hiding the cluster's guests or storages. */
 export interface Visibility {
-  guestsHidden?: ScanFailure;
-  storagesHidden?: ScanFailure;
+  guestsHidden?: Reason;
+  storagesHidden?: Reason;
 }
 
 /**

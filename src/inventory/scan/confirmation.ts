@@ -1,3 +1,4 @@
+import type { Reason } from '../../lib/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listGuests, type GuestRow } from '../../proxmox/endpoints/guests.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
@@ -6,7 +7,6 @@ import {
   type ClusterObservation,
   type ObservedGuest,
   type ObservedTemplate,
-  type ScanFailure,
 } from '../observation.ts';
 import { fingerprintRow, type TemplateCache } from './cache.ts';
 import { readGuest } from './guests.ts';
@@ -41,7 +41,7 @@ interface LiveNode {
   node: string;
   guests: ObservedGuest[];
   templates: ObservedTemplate[];
-  failure?: ScanFailure;
+  failure?: Reason;
 }
 
 async function confirmNode(node: string, options: ConfirmOptions): Promise<LiveNode> {

@@ -1,3 +1,4 @@
+import type { Reason } from '../../lib/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import { getNextId } from '../../proxmox/endpoints/cluster.ts';
@@ -16,7 +17,7 @@ import {
 } from '../lineage/generation.ts';
 import { toRegularName } from '../lineage/incomplete-name.ts';
 import { parseMarker } from '../lineage/marker.ts';
-import { toScanFailure, type ScanFailure, type TemplateDetails } from '../observation.ts';
+import { toScanFailure, type TemplateDetails } from '../observation.ts';
 import { digestSettings, readSettings } from '../settings.ts';
 import { fingerprintRow, type CachedGuest, type ListedGuest, type TemplateCache } from './cache.ts';
 
@@ -25,7 +26,7 @@ export interface GuestReadResult {
   row: GuestResource;
   /** The data read from the guest; undefined if the read failed or the node is not online. */
   read?: CachedGuest;
-  failure?: ScanFailure;
+  failure?: Reason;
 }
 
 export interface GuestReadOptions {

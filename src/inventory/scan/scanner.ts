@@ -1,17 +1,12 @@
 import type { Clock } from '../../lib/clock.ts';
 import type { Limiter } from '../../lib/concurrency.ts';
+import type { Reason } from '../../lib/reason.ts';
 import type { TrustRule } from '../../lib/trust.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { ClusterResources, GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import { toRegularName } from '../lineage/incomplete-name.ts';
-import type {
-  ClusterObservation,
-  ObservedGuest,
-  ObservedNode,
-  ObservedTemplate,
-  ScanFailure,
-} from '../observation.ts';
+import type { ClusterObservation, ObservedGuest, ObservedNode, ObservedTemplate } from '../observation.ts';
 import type { TemplateCache } from './cache.ts';
 import { findConnectionFailure, listCluster, requestStatus, type ClusterLists } from './cluster-lists.ts';
 import { findFreeVmids, readGuests, type GuestReadResult } from './guests.ts';
@@ -147,7 +142,7 @@ function pruneCache(cache: TemplateCache, guests: readonly GuestResource[]): voi
   for (const vmid of listed) cache.free.delete(vmid);
 }
 
-function describeUnreachable(clusterId: string, at: number, failure?: ScanFailure): ClusterObservation {
+function describeUnreachable(clusterId: string, at: number, failure?: Reason): ClusterObservation {
   const emptyLists = { nodes: [], storages: [], guests: [], templates: [], gone: [] };
   return { clusterId, at, reachable: false, failure, complete: false, ...emptyLists };
 }
@@ -268,7 +263,7 @@ function toObservedGuests(
   });
 }
 
-function describeIncompleteList(unconfirmed: readonly number[]): ScanFailure | undefined {
+function describeIncompleteList(unconfirmed: readonly number[]): Reason | undefined {
   if (unconfirmed.length === 0) return undefined;
   return {
     code: 'GUEST_LIST_INCOMPLETE',

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { LinkPlacement, LinkReasonCode } from '../../../src/features/links/plan/types.ts';
+import type { LinkPlacement, LinkCode } from '../../../src/features/links/plan/types.ts';
 import { isSlotComplete } from '../../../src/features/links/schedule.ts';
 
 const hour = 60 * 60_000;
 
-function createBlockedPlacement(code: LinkReasonCode): LinkPlacement {
+function createBlockedPlacement(code: LinkCode): LinkPlacement {
   const reason = { code, message: 'blocked' };
   return { sourceVmid: 9000, sourceName: 'debian-12', status: 'BLOCKED', reason, warnings: [] };
 }

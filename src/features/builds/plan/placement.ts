@@ -7,11 +7,12 @@ import {
   getStorageKey,
   isThinStorage,
   supportsLinkedClones,
-  type Reason,
+  type ReasonCode,
   type TargetCluster,
 } from '../../../guests/index.ts';
 import type { ClusterFacts, GuestRequirements } from '../../../inventory/cluster-facts.ts';
 import type { ClusterObservation, ObservedStorage } from '../../../inventory/observation.ts';
+import type { Reason } from '../../../lib/reason.ts';
 import { isTrusted, type TrustRule } from '../../../lib/trust.ts';
 import { parseHostRequirements } from '../../../proxmox/guests/host-requirements.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
@@ -132,13 +133,13 @@ function placeOnNode(node: string, cluster: TargetCluster, input: PlacementInput
   return checkSpace(placement, input) ?? { placement, checks };
 }
 
-const advice: Partial<Record<Reason['code'], string>> = {
+const advice: Partial<Record<ReasonCode, string>> = {
   BRIDGE_MISSING: `, or the account lacks ${requiredTo.useBridges} on it. Grant that privilege, or set source.options.net0 to "virtio,bridge=<name>"`,
   CPU_UNSUPPORTED:
     ', so the VM cannot start there. Set source.options.cpu to an older type if the image supports one',
 };
 
-function toCheck(level: BuildCheck['level'], { code, message }: Reason): BuildCheck {
+function toCheck(level: BuildCheck['level'], { code, message }: Reason<ReasonCode>): BuildCheck {
   return { level, code, message: message + (advice[code] ?? '') };
 }
 

@@ -4,10 +4,10 @@ import {
   readPendingRemovals,
   recordRemovalBlocker,
   recordRemovalBlockers,
-  type RemovalBlocker,
   type RemoveStepSpec,
 } from '../../../guests/index.ts';
 import { createToken, type RunRow, type StepRow } from '../../../jobs/index.ts';
+import type { Reason } from '../../../lib/reason.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Database } from '../../../store/database.ts';
 import type { PlannerContext } from '../../replication/index.ts';
@@ -122,7 +122,7 @@ interface FailedRemoval extends StepRow {
 async function markForRemovalUnlessNeeded(
   database: Database,
   step: FailedRemoval,
-  { run, reason, now }: { run: RunRow; reason: RemovalBlocker; now: Date },
+  { run, reason, now }: { run: RunRow; reason: Reason; now: Date },
 ): Promise<void> {
   const { clusterId, vmid, classId, guestKind: kind, targetNode: node, name } = step;
   const machine = await database.classMachine.findFirst({

@@ -3,9 +3,10 @@ import {
   createStorageMap,
   type NodeCheck,
   type NodeRequest,
-  type Reason,
+  type ReasonCode,
 } from '../../../guests/index.ts';
 import { compareStrings } from '../../../lib/compare.ts';
+import type { Reason } from '../../../lib/reason.ts';
 import { ClassError } from '../errors.ts';
 import type { ClassFacts, NodeFacts } from './facts.ts';
 import { listNodeStorages, type StorageCapabilities } from './storage.ts';
@@ -120,7 +121,7 @@ function findClassBlocker(
   facts: ClassFacts,
   capabilities: StorageCapabilities,
   node: string,
-): Reason | undefined {
+): Reason<ReasonCode> | undefined {
   const { spec, source, bases } = facts;
   const hasLocalTemplate = [source, ...source.replicas, ...bases].some((template) => template.node === node);
   const migrates = !hasLocalTemplate && !capabilities.copyToTarget && !capabilities.linkToTarget;

@@ -9,10 +9,11 @@ import {
 } from '../../../guests/index.ts';
 import { StepFailure, type StepContext, type StepRow } from '../../../jobs/index.ts';
 import type { Clock } from '../../../lib/clock.ts';
+import type { Reason } from '../../../lib/reason.ts';
 import type { GuestAddress } from '../../../proxmox/guests/address.ts';
 import type { Database } from '../../../store/database.ts';
 import type { Store } from '../../../store/store.ts';
-import type { DeferralReason, PendingOriginalRemoval, PlanInput } from '../../replication/index.ts';
+import type { DeferralCode, PendingOriginalRemoval, PlanInput } from '../../replication/index.ts';
 import { computeRemovalDate } from '../plan/retention.ts';
 import { reconcileFamilies } from '../reconciler.ts';
 import { lockFamilies } from '../repository.ts';
@@ -137,7 +138,7 @@ export async function listOriginalRemovals(
 function findGracePeriodBlocker(
   { vmid, family, version, removeAfter }: PendingOriginalRemoval,
   now: number,
-): DeferralReason | undefined {
+): Reason<DeferralCode> | undefined {
   if (removeAfter.getTime() <= now) return undefined;
   const day = removeAfter.toISOString().slice(0, 10);
   const message = `Original template ${vmid} will be removed on ${day} because family ${family} has retired version ${version}. To keep the template, point a channel to ${version}.`;

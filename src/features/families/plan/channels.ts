@@ -1,3 +1,4 @@
+import type { Reason } from '../../../lib/reason.ts';
 import type { FamilySpec } from '../spec.ts';
 import { compareVersions, computeVersionState, isValidVersion, type VersionFacts } from './versions.ts';
 
@@ -39,10 +40,11 @@ function isBefore(at: Date | null, time: number): boolean {
   return at !== null && at.getTime() <= time;
 }
 
-export interface MoveRejection {
-  readonly code: 'CHANNEL_READ_ONLY' | 'VERSION_REVOKED' | 'VERSION_GONE' | 'VERSION_NOT_READY';
-  readonly message: string;
-}
+export type MoveRejectionCode =
+  | 'CHANNEL_READ_ONLY'
+  | 'VERSION_REVOKED'
+  | 'VERSION_GONE'
+  | 'VERSION_NOT_READY';
 
 interface Move {
   readonly channel: string;
@@ -57,7 +59,12 @@ interface Move {
  * Returns the reason why a channel cannot move to a version, or undefined if it can. `force` does not apply
  * to REVOKED or GONE versions.
  */
-export function validateChannelMove({ channel, version, force, now }: Move): MoveRejection | undefined {
+export function validateChannelMove({
+  channel,
+  version,
+  force,
+  now,
+}: Move): Reason<MoveRejectionCode> | undefined {
   const { name } = version;
   if (channel.toLowerCase() === latestChannel) {
     const message = `Channel ${latestChannel} follows the newest version automatically and cannot be moved. Use another channel.`;

@@ -6,6 +6,7 @@ import { fromRowKind } from '../../../inventory/template-rows.ts';
 import { computeBackoff } from '../../../lib/backoff.ts';
 import type { Clock, Random } from '../../../lib/clock.ts';
 import { describeError } from '../../../lib/hub-error.ts';
+import type { Reason } from '../../../lib/reason.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { listClusterResources, type ClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
 import { updateGuestConfig, type GuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
@@ -222,9 +223,7 @@ function computeRename(
   return { [kind === 'lxc' ? 'hostname' : 'name']: toShown(name), description };
 }
 
-export interface TagFailure {
-  readonly code: string;
-  readonly message: string;
+export interface TagFailure extends Reason {
   /** The earliest time to retry, or null to retry as soon as the node is back online. */
   readonly retryAt: Date | null;
 }

@@ -20,7 +20,7 @@ import { getClient, type LinkContext } from '../context.ts';
 import type { Link } from '../link.ts';
 import { loadLinkPlan } from '../plan-loader.ts';
 import { listLinkFindings, toLinkFinding } from '../plan/findings.ts';
-import type { LinkPlan, LinkReasonCode, PlannedTransfer } from '../plan/types.ts';
+import type { LinkPlan, LinkCode, PlannedTransfer } from '../plan/types.ts';
 import { readLinks } from '../repository.ts';
 import { isSlotComplete, findDueSlot, recordSlot } from '../schedule.ts';
 
@@ -135,7 +135,7 @@ async function planStepsForLink(
 }
 
 /** The reasons for which a transfer is not planned because the target cluster could not be read. */
-const unreadTargetReasons: ReadonlySet<LinkReasonCode> = new Set([
+const unreadTargetReasons: ReadonlySet<LinkCode> = new Set([
   'CLUSTER_UNREACHABLE',
   'NO_GUESTS_VISIBLE',
   'TARGET_NOT_LISTED',

@@ -12,14 +12,15 @@ import {
   type CopySource,
   type DiskConversion,
   type SpaceLedger,
-  type Warning,
+  type WarningCode,
 } from '../../../guests/index.ts';
 import type { ObservedNode, ObservedStorage } from '../../../inventory/observation.ts';
+import type { Reason } from '../../../lib/reason.ts';
 import type { ClusterModel, ObservedPlanTemplate } from '../../replication/index.ts';
 import { mapName, mapNetworkDevices } from '../link.ts';
 import { findOptionBlocker } from './options.ts';
 import { describeMissingPrivileges, findMissingPrivileges, listRequiredPrivileges } from './privileges.ts';
-import type { EndpointFacts, LinkPlanInput, LinkReason } from './types.ts';
+import type { EndpointFacts, LinkPlanInput, LinkCode } from './types.ts';
 
 interface DiskPlacement {
   /** The target storage of each disk. */
@@ -33,7 +34,7 @@ export interface TransferDestination extends DiskPlacement {
   node: string;
   facts: EndpointFacts;
   prepare: CopyPreparation;
-  warnings: Warning[];
+  warnings: Reason<WarningCode>[];
 }
 
 interface DestinationQuery {
@@ -45,7 +46,7 @@ interface DestinationQuery {
   ledgers: { target: SpaceLedger };
 }
 
-type DestinationResult = { destination: TransferDestination } | { reason: LinkReason };
+type DestinationResult = { destination: TransferDestination } | { reason: Reason<LinkCode> };
 
 /** Chooses the eligible target node with the most free space, or explains why no node is eligible. */
 export function chooseDestination(query: DestinationQuery): DestinationResult {
@@ -85,7 +86,7 @@ function evaluateEndpoint(facts: EndpointFacts, query: DestinationQuery): Destin
 function prepareForNode(
   node: string,
   { original: { vmid, observed }, copy, input: { link, source, target } }: DestinationQuery,
-): Pick<TransferDestination, 'prepare' | 'warnings'> | { reason: LinkReason } {
+): Pick<TransferDestination, 'prepare' | 'warnings'> | { reason: Reason<LinkCode> } {
   const { needs } = observed.details;
   const guest = {
     ...observed.details,
@@ -124,7 +125,7 @@ function findTokenBlocker(
   { disks, facts: { permissions }, prepare }: TransferDestination,
   node: ObservedNode,
   { original: { observed }, input: { link, target } }: DestinationQuery,
-): LinkReason | undefined {
+): Reason<LinkCode> | undefined {
   const version = node.version ?? target.observation.version;
   const guest = {
     storages: [...new Set(disks.map(({ storage }) => storage.name))],
@@ -146,7 +147,7 @@ function findTokenBlocker(
 function placeDisks(
   node: string,
   { input, source, target, copy }: DestinationQuery,
-): DiskPlacement | { reason: LinkReason } {
+): DiskPlacement | { reason: Reason<LinkCode> } {
   const disks = copy.disks.flatMap((disk) => {
     const storage = target.storages.find(node, mapName(input.link.storage, disk.storage.name));
     return storage ? [{ disk, storage }] : [];

@@ -1,3 +1,4 @@
+import type { Reason } from '../../../lib/reason.ts';
 import type { PlanFinding } from '../../replication/index.ts';
 import type { LinkPlan } from './types.ts';
 
@@ -12,7 +13,7 @@ export function listLinkFindings(
 ): PlanFinding[] {
   if (blocker) return [toLinkFinding(linkTo, blocker)];
   return lines.flatMap(({ sourceVmid: vmid, sourceName, status, reason, warnings, bytes }) => {
-    const report = (kind: PlanFinding['kind'], { code, message }: Pick<PlanFinding, 'code' | 'message'>) => ({
+    const report = (kind: PlanFinding['kind'], { code, message }: Reason) => ({
       kind,
       code,
       message: `${sourceName} (${vmid}) to ${linkTo}: ${message}`,
@@ -34,9 +35,6 @@ export function listLinkFindings(
 }
 
 /** Reports an error that blocks a whole link. */
-export function toLinkFinding(
-  linkTo: string,
-  { code, message }: Pick<PlanFinding, 'code' | 'message'>,
-): PlanFinding {
+export function toLinkFinding(linkTo: string, { code, message }: Reason): PlanFinding {
   return { kind: 'BLOCKED', code, message: `Link to ${linkTo}: ${message}`, linkTo };
 }

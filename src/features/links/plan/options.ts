@@ -4,11 +4,12 @@
  */
 import { isEnforced, listClonePrivileges } from '../../../inventory/cluster-facts.ts';
 import { isOlderVersion } from '../../../lib/compare.ts';
+import type { Reason } from '../../../lib/reason.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import type { ObservedPlanTemplate } from '../../replication/index.ts';
 import { findMissingPrivileges, type RequiredPrivilege } from './privileges.ts';
-import type { EndpointFacts, LinkReason } from './types.ts';
+import type { EndpointFacts, LinkCode } from './types.ts';
 
 /** Options that only root@pam may set. An API token never qualifies, even if it belongs to root@pam. */
 const rootOnlyOptions: Readonly<Record<GuestKind, RegExp>> = {
@@ -34,13 +35,13 @@ interface OptionTarget extends Pick<EndpointFacts, 'permissions'> {
 }
 
 /** Returns a blocker listing the options that the target is known to reject, if any. */
-export function findOptionBlocker(template: Template, target: OptionTarget): LinkReason | undefined {
+export function findOptionBlocker(template: Template, target: OptionTarget): Reason<LinkCode> | undefined {
   const { clusterId, version, permissions, removed } = target;
   const keys = Object.keys(template.details.settings).filter((key) => !removed.includes(key));
   const missing = findMissingPrivileges(listOptionPrivileges(template, version), permissions);
   const reasons = [
     ...keys.flatMap((key) => checkOption(key, template, version) ?? []),
-    ...missing.map(({ key, path, privilege }): LinkReason => ({
+    ...missing.map(({ key, path, privilege }): Reason<LinkCode> => ({
       code: 'PRIVILEGE_MISSING',
       message: `The link's token needs ${privilege} on ${path} to set ${key}; grant the privilege or change the template`,
     })),
@@ -50,7 +51,11 @@ export function findOptionBlocker(template: Template, target: OptionTarget): Lin
   return reasons[0] && { code: reasons[0].code, message };
 }
 
-function checkOption(key: string, template: Template, version: string | undefined): LinkReason | undefined {
+function checkOption(
+  key: string,
+  template: Template,
+  version: string | undefined,
+): Reason<LinkCode> | undefined {
   const { kind, vmid } = template;
   const advice = `remove the option (${kind === 'qemu' ? 'qm' : 'pct'} set ${vmid} --delete ${key})`;
   const rootOnly = key === 'features' ? describeRootFeatures(template) : rootOnlyOptions[kind].exec(key)?.[0];

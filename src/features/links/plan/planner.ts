@@ -2,6 +2,7 @@ import { createSpaceLedger, type PlannedUpdate } from '../../../guests/index.ts'
 import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
 import { isSuccessor } from '../../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
+import type { Reason } from '../../../lib/reason.ts';
 import {
   buildClusterModel,
   describeModifiedCopy,
@@ -17,7 +18,7 @@ import {
 } from '../../replication/index.ts';
 import { compareWithOriginal, planCopyUpdate, type ComparedCopy } from './drift.ts';
 import { listPoolWarnings, planTransfer, type TransferContext } from './transfer.ts';
-import type { LinkPlacement, LinkPlan, LinkPlanInput, LinkReason, PlannedTransfer } from './types.ts';
+import type { LinkPlacement, LinkPlan, LinkPlanInput, LinkCode, PlannedTransfer } from './types.ts';
 
 /**
  * Decides which originals to transfer over a link and gives a reason for each one skipped. Class bases and
@@ -62,7 +63,11 @@ interface OriginalPlan {
   compared?: ComparedCopy & { buildId?: string | null };
 }
 
-function planOriginal(original: PlanTemplate, context: TransferContext, blocker?: LinkReason): OriginalPlan {
+function planOriginal(
+  original: PlanTemplate,
+  context: TransferContext,
+  blocker?: Reason<LinkCode>,
+): OriginalPlan {
   const { input } = context;
   const copy = findCopy(original, context);
   if (!copy || !isCurrent(copy, original)) return planNewCopy({ original, copy }, context, blocker);
@@ -102,7 +107,7 @@ function planOriginal(original: PlanTemplate, context: TransferContext, blocker?
 function planNewCopy(
   { original, copy }: { original: PlanTemplate; copy: PlanTemplate | undefined },
   context: TransferContext,
-  blocker?: LinkReason,
+  blocker?: Reason<LinkCode>,
 ): OriginalPlan {
   const { input } = context;
   const { vmid: sourceVmid, name: sourceName } = original;
@@ -113,7 +118,7 @@ function planNewCopy(
     findIntegrityExclusion(original) ?? findExclusion(original, { input, hasCopy: copy !== undefined });
   if (exclusion)
     return { line: { ...base, ...existing, status: copy ? 'OUTDATED' : 'EXCLUDED', reason: exclusion } };
-  const block = (reason: LinkReason): OriginalPlan => {
+  const block = (reason: Reason<LinkCode>): OriginalPlan => {
     const status = reason.code === 'PREVIOUSLY_REJECTED' ? 'FAILED' : 'BLOCKED';
     return { line: { ...base, ...existing, status: copy ? 'OUTDATED' : status, reason } };
   };
@@ -189,7 +194,7 @@ function hasGeneration({ observed }: PlanTemplate, generation: string | undefine
 function findExclusion(
   { vmid, name, observed }: PlanTemplate,
   { input, hasCopy }: { input: LinkPlanInput; hasCopy: boolean },
-): LinkReason | undefined {
+): Reason<LinkCode> | undefined {
   const { link, request } = input;
   const template = { vmid, name, tags: observed?.tags ?? [], pool: observed?.pool };
   const { include, exclude } = link.templates;
@@ -217,7 +222,10 @@ function findExclusion(
   };
 }
 
-function findVersionExclusion(vmid: number, { retired, revoked }: LinkPlanInput): LinkReason | undefined {
+function findVersionExclusion(
+  vmid: number,
+  { retired, revoked }: LinkPlanInput,
+): Reason<LinkCode> | undefined {
   const describe = (state: string) => `Template ${vmid} is not transferred because its version was ${state}`;
   if (retired?.has(vmid)) return { code: 'VERSION_RETIRED', message: describe('retired') };
   return revoked?.has(vmid) ? { code: 'VERSION_REVOKED', message: describe('revoked') } : undefined;
@@ -233,7 +241,7 @@ const maxLeftovers = 2;
  * Returns the reason why the whole link is blocked, if any. The link is blocked if part of the target cluster
  * cannot be read, because a copy may already exist there.
  */
-function findLinkBlocker(input: LinkPlanInput, existing: ClusterModel): LinkReason | undefined {
+function findLinkBlocker(input: LinkPlanInput, existing: ClusterModel): Reason<LinkCode> | undefined {
   const { source, target, link, leftovers = [] } = input;
   const clusterBlocker = findClusterBlocker(source.observation) ?? findClusterBlocker(target.observation);
   if (clusterBlocker) return clusterBlocker;
@@ -272,7 +280,7 @@ function findClusterBlocker({
   failure,
   guestsHidden,
   quorate,
-}: ClusterObservation): LinkReason | undefined {
+}: ClusterObservation): Reason<LinkCode> | undefined {
   if (!reachable) {
     const message = failure?.message ?? 'no response';
     return { code: 'CLUSTER_UNREACHABLE', message: `Cluster ${clusterId} is unreachable: ${message}` };

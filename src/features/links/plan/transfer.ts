@@ -8,9 +8,10 @@ import {
   type CloneOptionsInput,
   type CopySource,
   type SpaceLedger,
-  type Warning,
+  type WarningCode,
 } from '../../../guests/index.ts';
 import { matchesAnyGlob } from '../../../lib/glob.ts';
+import type { Reason } from '../../../lib/reason.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import {
   computeInitialTags,
@@ -22,7 +23,7 @@ import {
 } from '../../replication/index.ts';
 import { mapName } from '../link.ts';
 import { chooseDestination, type TransferDestination } from './destination.ts';
-import type { LinkPlanInput, LinkReason, PlannedTransfer } from './types.ts';
+import type { LinkPlanInput, LinkCode, PlannedTransfer } from './types.ts';
 
 export interface TransferContext {
   input: LinkPlanInput;
@@ -34,7 +35,9 @@ export interface TransferContext {
   taken: Set<number>;
 }
 
-type TransferResult = { step: PlannedTransfer; warnings: Warning[] } | { reason: LinkReason };
+type TransferResult =
+  | { step: PlannedTransfer; warnings: Reason<WarningCode>[] }
+  | { reason: Reason<LinkCode> };
 
 /** Plans the transfer of one original, or returns the reason why the transfer would fail. */
 export function planTransfer(original: ObservedPlanTemplate, context: TransferContext): TransferResult {
@@ -66,7 +69,7 @@ export function planTransfer(original: ObservedPlanTemplate, context: TransferCo
  * Checks that the source cluster's account may create the clone, and that the target cluster's account may
  * convert the copy to a template. The copy does not belong to a pool at that point.
  */
-function findAccountBlocker({ link, source, target }: LinkPlanInput): LinkReason | undefined {
+function findAccountBlocker({ link, source, target }: LinkPlanInput): Reason<LinkCode> | undefined {
   if (!lacksGuestPrivilege(target.facts, requiredTo.createGuests, { vmidRange: target.policy.vmidRange }))
     return findPrivilegeBlocker(source.facts, source.policy);
   const message = `The Proxmox account of cluster ${link.to} cannot convert the copy to a template. Grant the account its role, including ${requiredTo.createGuests}, on /vms, because a newly transferred guest does not belong to any pool`;
@@ -74,7 +77,10 @@ function findAccountBlocker({ link, source, target }: LinkPlanInput): LinkReason
 }
 
 /** Warns if an existing copy is in no pool despite the target's policy, or if a new copy cannot join the pool. */
-export function listPoolWarnings({ link, target }: LinkPlanInput, copy?: PlanTemplate): Warning[] {
+export function listPoolWarnings(
+  { link, target }: LinkPlanInput,
+  copy?: PlanTemplate,
+): Reason<WarningCode>[] {
   const { pool } = target.policy;
   const { permissions } = target.facts;
   if (pool === undefined || permissions === undefined) return [];
@@ -82,7 +88,7 @@ export function listPoolWarnings({ link, target }: LinkPlanInput, copy?: PlanTem
     (path) => path === '/' || `/pool/${pool}/`.startsWith(`${path}/`),
   );
   const has = (privilege: string) => paths.some((path) => permissions[path]?.[privilege] !== undefined);
-  const warn = (message: string): Warning[] => [{ code: 'POOL_NOT_ASSIGNED', message }];
+  const warn = (message: string): Reason<WarningCode>[] => [{ code: 'POOL_NOT_ASSIGNED', message }];
   if (copy) {
     // Proxmox reports a guest's pool only to accounts with Pool.Audit.
     if (!copy.observed || copy.observed.pool !== undefined || !has(requiredTo.readPools)) return [];
@@ -193,7 +199,7 @@ function reserveSpace(
   copy: CopySource,
   destination: TransferDestination,
   { ledgers, input }: TransferContext,
-): { warnings: Warning[] } | { reason: LinkReason } {
+): { warnings: Reason<WarningCode>[] } | { reason: Reason<LinkCode> } {
   const sourceSpace = ledgers.source.reserve({
     permanent: [],
     temporary: listSpaceUses(copy.disks, { target: copy.node, storage: destination.conversion?.via }),

@@ -1,9 +1,10 @@
-import type { CloneOptionsInput, PlannedUpdate, ReasonCode, Warning } from '../../../guests/index.ts';
+import type { CloneOptionsInput, PlannedUpdate, ReasonCode, WarningCode } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { IntegrityResult } from '../../../inventory/integrity.ts';
 import type { FamilyLookup } from '../../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { NodeEndpoint } from '../../../lib/endpoint.ts';
+import type { Reason } from '../../../lib/reason.ts';
 import type { VmidRange } from '../../../lib/vmid.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
@@ -16,7 +17,7 @@ import type {
 import type { Link } from '../link.ts';
 
 /** Machine-readable reasons why a template is not transferred. */
-export type LinkReasonCode =
+export type LinkCode =
   | ReasonCode
   | 'NO_ENDPOINT'
   | 'TARGET_NOT_LISTED'
@@ -24,11 +25,6 @@ export type LinkReasonCode =
   | 'LEFTOVERS'
   | 'OPTION_REJECTED'
   | 'HOOK_SCRIPT';
-
-export interface LinkReason {
-  code: LinkReasonCode;
-  message: string;
-}
 
 /** The current state of the source or target cluster. */
 export interface LinkSide {
@@ -94,8 +90,8 @@ export interface LinkPlacement {
   /** VMID of the existing or planned copy. */
   vmid?: number;
   node?: string;
-  reason?: LinkReason;
-  warnings: Warning[];
+  reason?: Reason<LinkCode>;
+  warnings: Reason<WarningCode>[];
   /** Bytes to transfer. Set only if a transfer is planned. */
   bytes?: number;
 }
@@ -124,7 +120,7 @@ export interface LinkPlan {
   from: string;
   to: string;
   /** The problem that blocks the whole link, if any. */
-  blocker?: LinkReason;
+  blocker?: Reason<LinkCode>;
   /** The transfer status of each original template, sorted by source VMID. */
   lines: LinkPlacement[];
   steps: PlannedTransfer[];

@@ -1,4 +1,5 @@
-import type { DeferralReason, PlannedRemoval } from '../../replication/index.ts';
+import type { Reason } from '../../../lib/reason.ts';
+import type { DeferralCode, PlannedRemoval } from '../../replication/index.ts';
 
 /**
  * Maximum number of builds per family that can be removed at once without approval. Builds without a family
@@ -49,7 +50,7 @@ export interface Candidate extends Pick<PlannedRemoval, 'vmid' | 'node' | 'cause
 }
 
 /** The reason why the removal gate defers a template's removal. */
-export interface Hold extends DeferralReason {
+export interface Hold extends Reason<DeferralCode> {
   /** Whether the removal can proceed once an administrator approves it. */
   readonly needsApproval: boolean;
 }
@@ -67,9 +68,9 @@ export function findHolds(candidates: readonly Candidate[]): ReadonlyMap<number,
 }
 
 /** Returns the reason why a template must be kept even if its removal is approved, if any. */
-function findProtection(candidate: Candidate): DeferralReason | undefined {
+function findProtection(candidate: Candidate): Reason<DeferralCode> | undefined {
   const { vmid, node, cause, version, channels, unknownTags } = candidate;
-  const keep = (code: DeferralReason['code'], reason: string) => ({
+  const keep = (code: DeferralCode, reason: string) => ({
     code,
     message: `Template ${vmid} is kept because ${reason}.`,
   });
@@ -98,10 +99,10 @@ function findProtection(candidate: Candidate): DeferralReason | undefined {
 }
 
 /** Returns the reason why a removal needs approval, or undefined if it is routine or already approved. */
-function findApprovalReason(candidate: Candidate, isBulk: boolean): DeferralReason | undefined {
+function findApprovalReason(candidate: Candidate, isBulk: boolean): Reason<DeferralCode> | undefined {
   const { vmid, cause, version, previous, formerChannels } = candidate;
   if (previous === 'APPROVED' || candidate.isReplacedBySameBuild) return undefined;
-  const wait = (code: DeferralReason['code'], reason: string) => ({
+  const wait = (code: DeferralCode, reason: string) => ({
     code,
     message: `The removal of template ${vmid} needs approval because ${reason}.`,
   });

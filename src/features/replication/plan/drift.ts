@@ -1,11 +1,6 @@
-import {
-  planUpdate,
-  type PlannedUpdate,
-  type Reason,
-  type ReasonCode,
-  type Warning,
-} from '../../../guests/index.ts';
+import { planUpdate, type PlannedUpdate, type ReasonCode, type WarningCode } from '../../../guests/index.ts';
 import type { IntegrityResult } from '../../../inventory/integrity.ts';
+import type { Reason } from '../../../lib/reason.ts';
 import type { PlanContext, PlanTemplate } from './cluster-model.ts';
 
 /** Returns whether a run must update or replace a copy. */
@@ -14,7 +9,7 @@ export function needsRepair({ integrity }: Pick<IntegrityResult, 'integrity'>): 
 }
 
 /** Explains why a copy is repaired. Returns an empty list if the copy needs no repair. */
-export function listRepairWarnings(copy: PlanTemplate | undefined): Warning[] {
+export function listRepairWarnings(copy: PlanTemplate | undefined): Reason<WarningCode>[] {
   if (!copy || !needsRepair(copy)) return [];
   const code = copy.integrity === 'DRIFTED' ? 'SETTINGS_DRIFTED' : 'DISK_MISSING';
   return [
@@ -26,7 +21,7 @@ export function listRepairWarnings(copy: PlanTemplate | undefined): Warning[] {
 }
 
 /** Explains why a copy that was edited by hand is left alone. */
-export function describeModifiedCopy({ vmid, integrityDetail }: PlanTemplate): Reason {
+export function describeModifiedCopy({ vmid, integrityDetail }: PlanTemplate): Reason<ReasonCode> {
   return {
     code: 'COPY_MODIFIED',
     message: `Template copy ${vmid} is excluded from lookups and will not be overwritten. ${integrityDetail}. Undo the edits, accept them with "hub template adopt", or remove the copy to get a new one`,
@@ -34,7 +29,7 @@ export function describeModifiedCopy({ vmid, integrityDetail }: PlanTemplate): R
 }
 
 /** Stops further copies to a node if a replacement has lost its disks too, so that copies do not accumulate. */
-export function findRepeatedDiskLoss(replicas: readonly PlanTemplate[]): Reason | undefined {
+export function findRepeatedDiskLoss(replicas: readonly PlanTemplate[]): Reason<ReasonCode> | undefined {
   const damaged = replicas.filter(({ integrity }) => integrity === 'DISK_MISSING').map(({ vmid }) => vmid);
   if (damaged.length < 2) return undefined;
   const message = `No new replica will be created because several replicas on this node have missing disks. Check the storage, then run: hub replicate remove ${damaged.join(' ')}`;
@@ -45,7 +40,7 @@ export function findRepeatedDiskLoss(replicas: readonly PlanTemplate[]): Reason 
  * Returns whether a replica may be updated in place, given the reason (if any) why no new copy can be
  * created.
  */
-export function permitsUpdate(reason: Reason | undefined): boolean {
+export function permitsUpdate(reason: Reason<ReasonCode> | undefined): boolean {
   const copyOnly: readonly ReasonCode[] = ['OUTDATED_KEPT', 'ON_DEMAND', 'SHARED_STORAGE'];
   return reason === undefined || copyOnly.includes(reason.code);
 }

@@ -1,5 +1,6 @@
-import { findBlocker, type PlannedUpdate, type Reason, type Warning } from '../../../guests/index.ts';
+import { findBlocker, type PlannedUpdate, type ReasonCode, type WarningCode } from '../../../guests/index.ts';
 import type { ObservedStorage } from '../../../inventory/observation.ts';
+import type { Reason } from '../../../lib/reason.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
 import { type SelectableTemplate, findNodeExclusion, findTemplateExclusion } from '../policy/selection.ts';
 import {
@@ -88,7 +89,7 @@ export function evaluatePlacement(
 /** Decides whether a replica that is not current is updated in place, replaced or kept. */
 function evaluateOutdated(
   candidate: Required<CopyCandidate>,
-  { placement, reason }: { placement: PlannedPlacement; reason: Reason | undefined },
+  { placement, reason }: { placement: PlannedPlacement; reason: Reason<ReasonCode> | undefined },
   { input, model }: PlanContext,
 ): PlacementEvaluation {
   const { source, outdated } = candidate;
@@ -107,8 +108,8 @@ function evaluateOutdated(
 
 /** Reasons why a template is not copied: an exclusion in the policy or a problem in the cluster. */
 interface PlacementReasons {
-  exclusion?: Reason;
-  blocker?: Reason;
+  exclusion?: Reason<ReasonCode>;
+  blocker?: Reason<ReasonCode>;
 }
 
 function findPlacementReasons(
@@ -143,7 +144,7 @@ export function isCurrentReplica(replica: PlanTemplate, source: PlanTemplate): b
 function findExclusion(
   { source, node }: CopyCandidate,
   { policy, classes = [], request, retired, revoked }: PlanInput,
-): Reason | undefined {
+): Reason<ReasonCode> | undefined {
   const nodeExclusion = findNodeExclusion(policy, node);
   if (nodeExclusion) return nodeExclusion;
   if (source.lineage.role !== 'class-base') {
@@ -199,7 +200,7 @@ export function findIntegrityExclusion({
   vmid,
   integrity,
   integrityDetail,
-}: PlanTemplate): Reason | undefined {
+}: PlanTemplate): Reason<ReasonCode> | undefined {
   if (integrity !== 'UNTRUSTED' && integrity !== 'UNVERIFIED') return undefined;
   const code = integrity === 'UNTRUSTED' ? 'SOURCE_UNTRUSTED' : 'SOURCE_NOT_VERIFIED';
   return { code, message: `Template ${vmid} is not copied. ${integrityDetail}` };
@@ -220,7 +221,7 @@ export function isRequested(
 }
 
 /** Returns the reason a source cannot currently be copied to any node, if there is one. */
-export function findSourceBlocker(source: PlanTemplate, model: ClusterModel): Reason | undefined {
+export function findSourceBlocker(source: PlanTemplate, model: ClusterModel): Reason<ReasonCode> | undefined {
   const online = model.nodes.some(({ name, state }) => name === source.node && state === 'ONLINE');
   if (!source.observed || !online) {
     const message = `The scan could not read template ${source.vmid} on node ${source.node ?? 'unknown'}`;
@@ -239,7 +240,10 @@ export function findSourceBlocker(source: PlanTemplate, model: ClusterModel): Re
 }
 
 /** Returns a reason to skip a node that can already reach the template on shared storage. */
-function findSharedStorageExclusion(pair: CopyCandidate, context: PlanContext): Reason | undefined {
+function findSharedStorageExclusion(
+  pair: CopyCandidate,
+  context: PlanContext,
+): Reason<ReasonCode> | undefined {
   const storages = findSharedStorages(pair, context);
   if (storages === undefined || storages.some(({ active }) => !active)) return undefined;
   const { source, node } = pair;
@@ -251,7 +255,7 @@ function findSharedStorageExclusion(pair: CopyCandidate, context: PlanContext): 
  * Blocks a copy while shared storage is inactive, for example after a reboot, so that a temporary outage does
  * not create an unnecessary replica.
  */
-function findSharedStorageBlocker(pair: CopyCandidate, context: PlanContext): Reason | undefined {
+function findSharedStorageBlocker(pair: CopyCandidate, context: PlanContext): Reason<ReasonCode> | undefined {
   const inactive = findSharedStorages(pair, context)?.find(({ active }) => !active);
   if (inactive === undefined) return undefined;
   const message = `Shared storage ${inactive.name} is currently inactive on node ${pair.node}`;
@@ -284,7 +288,12 @@ interface SameNameInput {
 }
 
 /** Returns a reason to skip a replica if `sameName: merge` treats its original as a duplicate. */
-function findSameNameExclusion({ source, node, others, policy }: SameNameInput): Reason | undefined {
+function findSameNameExclusion({
+  source,
+  node,
+  others,
+  policy,
+}: SameNameInput): Reason<ReasonCode> | undefined {
   if (policy.sameName !== 'merge') return undefined;
   const onNode = others.find((other) => other.node === node);
   if (onNode) {
@@ -301,7 +310,7 @@ function findSameNameExclusion({ source, node, others, policy }: SameNameInput):
 export function listSameNameWarnings({
   source,
   others,
-}: Pick<SameNameInput, 'source' | 'others'>): Warning[] {
+}: Pick<SameNameInput, 'source' | 'others'>): Reason<WarningCode>[] {
   if (others.length === 0) return [];
   const named = others.map(({ vmid, node }) => `${vmid} on ${node}`).join(', ');
   const message = `Several templates are named ${source.name} (${source.vmid} on ${source.node}, ${named}), and each is replicated separately. If they are copies of the same template, set sameName: merge in the policy`;

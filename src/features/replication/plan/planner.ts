@@ -1,5 +1,6 @@
-import { createSpaceLedger, type Reason, type SpaceLedger } from '../../../guests/index.ts';
+import { createSpaceLedger, type ReasonCode, type SpaceLedger } from '../../../guests/index.ts';
 import { compareStrings } from '../../../lib/compare.ts';
+import type { Reason } from '../../../lib/reason.ts';
 import { findUnknownPolicyNames } from '../policy/validation.ts';
 import { buildClusterModel, type PlanContext } from './cluster-model.ts';
 import { listRepairWarnings } from './drift.ts';
@@ -51,7 +52,7 @@ export function planReplication(input: PlanInput): Plan {
 }
 
 /** Returns the reason no work can start on the cluster, if any. */
-function findClusterBlocker({ observation, policy }: PlanInput): Reason | undefined {
+function findClusterBlocker({ observation, policy }: PlanInput): Reason<ReasonCode> | undefined {
   const { reachable, quorate, clusterId, failure, guestsHidden } = observation;
   if (!reachable) {
     return {
@@ -109,7 +110,7 @@ function planPlacement(
 function admitDraft(
   draft: StepDraft,
   { input, model, ledger }: PlanningContext,
-): StepDraft | { reason: Reason } {
+): StepDraft | { reason: Reason<ReasonCode> } {
   const { step } = draft;
   const past = input.rejections?.find(
     ({ sourceVmid, targetNode }) => sourceVmid === step.sourceVmid && targetNode === step.targetNode,
@@ -126,7 +127,7 @@ function admitDraft(
   return { ...draft, warnings: [...draft.warnings, ...reservation.warnings, ...nameWarnings] };
 }
 
-function blockPlacement(placement: PlannedPlacement, reason: Reason): PlannedPlacement {
+function blockPlacement(placement: PlannedPlacement, reason: Reason<ReasonCode>): PlannedPlacement {
   // FAILED means that a copy was attempted; BLOCKED means that none can be attempted.
   const status = reason.code === 'PREVIOUSLY_REJECTED' ? 'FAILED' : 'BLOCKED';
   return { ...placement, status: placement.status === 'OUTDATED' ? 'OUTDATED' : status, reason };

@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
-import { getStorageKey, type Reason, type StorageMap } from '../../../guests/index.ts';
+import { getStorageKey, type ReasonCode, type StorageMap } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { ObservedStorage } from '../../../inventory/observation.ts';
 import { compareStrings } from '../../../lib/compare.ts';
+import type { Reason } from '../../../lib/reason.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
 import type { ObservedPlanTemplate } from './cluster-model.ts';
@@ -33,7 +34,7 @@ const significantFreedBytes = 2 ** 30;
 export function findRejectionBlocker(
   rejection: PastRejection | undefined,
   { basis, bytes }: { basis: PlanBasis; bytes: number },
-): Reason | undefined {
+): Reason<ReasonCode> | undefined {
   if (rejection === undefined) return undefined;
   const before = parseBasis(rejection.basis);
   if (hasBasisChanged(before, basis)) return undefined;

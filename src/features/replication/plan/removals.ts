@@ -1,4 +1,5 @@
 import { describeDependentCopies } from '../../../guests/index.ts';
+import type { Reason } from '../../../lib/reason.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import {
   formatPlacementKey,
@@ -9,7 +10,7 @@ import {
 } from './cluster-model.ts';
 import { isCurrentReplica, isRequested } from './placement-rules.ts';
 import type {
-  DeferralReason,
+  DeferralCode,
   DeferredPlannedRemoval,
   Plan,
   SelectedRemoval,
@@ -208,7 +209,7 @@ export function listSelectedRemovals({ removals, laterRemovals, deferredRemovals
 }
 
 /** Defers the removals for which `reasons`, keyed by VMID, has an entry. */
-export function deferRemovals(plan: Plan, reasons: ReadonlyMap<number, DeferralReason>): Plan {
+export function deferRemovals(plan: Plan, reasons: ReadonlyMap<number, Reason<DeferralCode>>): Plan {
   return {
     ...plan,
     removals: plan.removals.filter(({ vmid }) => !reasons.has(vmid)),

@@ -8,11 +8,12 @@ import {
   listSpaceUses,
   type CopiedDisk,
   type CopySource,
-  type Reason,
+  type ReasonCode,
   type SpaceDemand,
   type StorageMap,
 } from '../../../guests/index.ts';
 import type { ObservedNode, ObservedStorage } from '../../../inventory/observation.ts';
+import type { Reason } from '../../../lib/reason.ts';
 import type { CloneParameters, MigrateParameters, CopyMethod } from './types.ts';
 
 /** The clone and migration operations that copy a guest to a node, and the space that they need. */
@@ -24,7 +25,7 @@ export interface CopyRoute extends SpaceDemand {
   targetStorage?: string;
 }
 
-export type RouteResult = { route: CopyRoute } | { reason: Reason };
+export type RouteResult = { route: CopyRoute } | { reason: Reason<ReasonCode> };
 
 export interface RouteRequest {
   source: CopySource;
@@ -180,7 +181,7 @@ function canMove({ storage, format }: CopiedDisk, to: ObservedStorage | undefine
 function checkStorages(
   { storages, target, source: { kind }, fullCloneOnly }: RouteRequest,
   names: readonly string[],
-): { reason: Reason } | undefined {
+): { reason: Reason<ReasonCode> } | undefined {
   const [blocker] = findStorageBlockers(storages, target, {
     kind,
     storages: names,

@@ -7,11 +7,12 @@ import {
   planPreparation,
   resolveCopySource,
   type CopyPreparation,
-  type Reason,
-  type Warning,
+  type ReasonCode,
+  type WarningCode,
 } from '../../../guests/index.ts';
 import { unknownFacts } from '../../../inventory/cluster-facts.ts';
 import { unknownGeneration } from '../../../inventory/lineage/marker.ts';
+import type { Reason } from '../../../lib/reason.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
 import { formatReplicaName } from '../policy/replica-name.ts';
@@ -38,7 +39,7 @@ export interface DraftRequest {
 export interface StepDraft {
   step: PlannedStep;
   route: CopyRoute;
-  warnings: Warning[];
+  warnings: Reason<WarningCode>[];
   /** The drives of the guest that the step prefers to clone. */
   layout: CopySource;
   /** The existing templates that would produce an identical copy if cloned. */
@@ -57,7 +58,7 @@ const methodsByCost: readonly CopyMethod[] = [
 ];
 
 /** Plans the cheapest step that copies a template to a node, or returns the reason why it is impossible. */
-export function draftStep(request: DraftRequest): StepDraft | { reason: Reason } {
+export function draftStep(request: DraftRequest): StepDraft | { reason: Reason<ReasonCode> } {
   const results = request.copies.map((copy) => ({ copy, result: routeFrom(copy, request) }));
   const routes = results.flatMap(({ copy, result }) =>
     'route' in result && givesSameResult(request, { copy, ...result }) ? [{ copy, ...result }] : [],
@@ -91,7 +92,7 @@ function getRouteCost(route: CopyRoute): number {
 function routeFrom(
   copy: ObservedPlanTemplate,
   { target, policy, model }: DraftRequest,
-): { route: CopyRoute; layout: CopySource } | { reason: Reason } {
+): { route: CopyRoute; layout: CopySource } | { reason: Reason<ReasonCode> } {
   const { kind, node, details } = copy.observed;
   const described = resolveCopySource({ kind, node, disks: details.disks }, model.storages);
   if ('reason' in described) return described;
@@ -135,7 +136,7 @@ function buildDraft(
 }
 
 /** An account that may create a guest may also create it in a pool, but it must be able to see the original's. */
-function listPoolWarnings({ facts }: ClusterModel): Warning[] {
+function listPoolWarnings({ facts }: ClusterModel): Reason<WarningCode>[] {
   if (!facts?.permissions || facts.isRoot) return [];
   if (Object.values(facts.permissions).some((granted) => requiredTo.readPools in granted)) return [];
   const message = `If the original is in a pool, the replica cannot join it. Grant ${requiredTo.readPools} on /pool to the Proxmox account`;

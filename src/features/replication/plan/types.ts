@@ -2,16 +2,17 @@ import type {
   CopyPreparation,
   DependentCode,
   PlannedUpdate,
-  Reason,
+  ReasonCode,
   RetiredOriginal,
   SourceRoute,
-  Warning,
+  WarningCode,
 } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { IntegrityRow } from '../../../inventory/integrity.ts';
 import type { CopyTimes } from '../../../inventory/lineage/generation.ts';
 import type { FamilyLookup, LineageRow } from '../../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
+import type { Reason } from '../../../lib/reason.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
 
@@ -60,9 +61,9 @@ export interface PlannedPlacement {
   /** The copy method, if the plan has a step for this placement. */
   method?: CopyMethod | 'UPDATE';
   /** The reason no copy is planned. */
-  reason?: Reason;
+  reason?: Reason<ReasonCode>;
   /** Problems that do not prevent the planned copy. */
-  warnings?: Warning[];
+  warnings?: Reason<WarningCode>[];
   /** The ID of the owning class, for class bases and their replicas. */
   classId?: number;
 }
@@ -158,29 +159,26 @@ export interface PlannedRemoval {
 }
 
 /** A removal that a plan has selected, with the reason if the plan itself defers it. */
-export type SelectedRemoval = PlannedRemoval & { reason?: DeferralReason };
+export type SelectedRemoval = PlannedRemoval & { reason?: Reason<DeferralCode> };
 
 export interface DeferredPlannedRemoval extends PlannedRemoval {
-  reason: DeferralReason;
+  reason: Reason<DeferralCode>;
 }
 
 /** The reason why a template cannot be removed yet, such as a dependent guest or the grace period. */
-export interface DeferralReason {
-  code:
-    | DependentCode
-    | 'IN_GRACE_PERIOD'
-    | 'UNVERIFIED'
-    | 'STILL_WANTED'
-    | 'UNKNOWN_CHANNEL_TAG'
-    | 'SUCCESSOR_NOT_READY'
-    | 'LAST_COPY'
-    | 'DATABASE_RECOVERED'
-    | 'RULES_CHANGED'
-    | 'REVOKED_BY_OPERATOR'
-    | 'RETIRED_BY_OPERATOR'
-    | 'MANY_BUILDS';
-  message: string;
-}
+export type DeferralCode =
+  | DependentCode
+  | 'IN_GRACE_PERIOD'
+  | 'UNVERIFIED'
+  | 'STILL_WANTED'
+  | 'UNKNOWN_CHANNEL_TAG'
+  | 'SUCCESSOR_NOT_READY'
+  | 'LAST_COPY'
+  | 'DATABASE_RECOVERED'
+  | 'RULES_CHANGED'
+  | 'REVOKED_BY_OPERATOR'
+  | 'RETIRED_BY_OPERATOR'
+  | 'MANY_BUILDS';
 
 export interface Plan {
   clusterId: string;
@@ -188,7 +186,7 @@ export interface Plan {
    * The reason that no work can start, if any: the cluster is unreachable, is paused, has no quorum or lists
    * no guests.
    */
-  blocker?: Reason;
+  blocker?: Reason<ReasonCode>;
   /** All placements, sorted by source and node. */
   placements: PlannedPlacement[];
   /** The copies to make, ordered from largest to smallest. */
@@ -275,7 +273,7 @@ export interface PlanInput {
   /** Keyed by the VMID of the original. */
   aliases?: ReadonlyMap<number, AliasDemand>;
   /** Original templates that are scheduled for removal, with any reasons why they cannot be removed yet. */
-  pendingRemovals?: readonly (PendingOriginalRemoval & { readonly blocker?: DeferralReason })[];
+  pendingRemovals?: readonly (PendingOriginalRemoval & { readonly blocker?: Reason<DeferralCode> })[];
   /** The account's privileges and each node's resources. If omitted, the related checks are skipped. */
   facts?: ClusterFacts;
   /** For each placement, the latest copy that Proxmox rejected with a permanent error. */

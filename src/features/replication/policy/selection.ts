@@ -1,5 +1,6 @@
-import type { Reason } from '../../../guests/index.ts';
+import type { ReasonCode } from '../../../guests/index.ts';
 import { matchesAnyGlob } from '../../../lib/glob.ts';
+import type { Reason } from '../../../lib/reason.ts';
 import type { ReplicationPolicy, TemplateSelector } from './policy.ts';
 
 export interface SelectableTemplate {
@@ -30,7 +31,7 @@ export function findTemplateExclusion(
   policy: ReplicationPolicy,
   template: SelectableTemplate,
   isRequested: boolean,
-): Reason | undefined {
+): Reason<ReasonCode> | undefined {
   const { include, exclude } = policy.templates;
   if (matchesSelector(exclude, template)) {
     return { code: 'EXCLUDED_TEMPLATE', message: `The policy excludes template ${template.vmid}` };
@@ -50,7 +51,7 @@ export function findTemplateExclusion(
 }
 
 /** Returns the reason the policy excludes a node, if any. */
-export function findNodeExclusion(policy: ReplicationPolicy, node: string): Reason | undefined {
+export function findNodeExclusion(policy: ReplicationPolicy, node: string): Reason<ReasonCode> | undefined {
   const { include, exclude } = policy.nodes;
   if (matchesAnyGlob(exclude, node)) {
     return { code: 'EXCLUDED_NODE', message: `The policy excludes node ${node}` };

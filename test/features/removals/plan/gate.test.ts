@@ -4,7 +4,7 @@ import {
   type Candidate,
   type CandidateVersion,
 } from '../../../../src/features/removals/plan/gate.ts';
-import type { DeferralReason } from '../../../../src/features/replication/index.ts';
+import type { DeferralCode } from '../../../../src/features/replication/index.ts';
 import type { DependentCode } from '../../../../src/guests/index.ts';
 
 type Change = Partial<Omit<Candidate, 'version'>> & { version?: Partial<CandidateVersion> | null };
@@ -42,7 +42,7 @@ function buildCandidate({ version, ...change }: Change = {}): Candidate {
 const findHold = (change: Change) => findHolds([buildCandidate(change)]).get(100);
 
 /** The reasons that the gate gives. A new reason fails to compile until it has a row in `holds`. */
-type HoldCode = Exclude<DeferralReason['code'], DependentCode | 'IN_GRACE_PERIOD'>;
+type HoldCode = Exclude<DeferralCode, DependentCode | 'IN_GRACE_PERIOD'>;
 
 const holds: Record<HoldCode, { needsApproval: boolean; cases: [Change, ...Change[]] }> = {
   UNVERIFIED: {

@@ -5,12 +5,13 @@ import {
 } from '../../../../src/features/replication/plan/decisions.ts';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
 import type { PlannedPlacement, Plan, PlannedStep } from '../../../../src/features/replication/plan/types.ts';
-import type { Reason, ReasonCode } from '../../../../src/guests/preconditions/reasons.ts';
+import type { ReasonCode } from '../../../../src/guests/preconditions/reasons.ts';
+import type { Reason } from '../../../../src/lib/reason.ts';
 import { cluster, input, template } from './support/observed.ts';
 
 const place = { sourceVmid: 100, node: 'pve2' };
 
-function withReason(code: ReasonCode, message = `since ${code}`): { reason: Reason } {
+function withReason(code: ReasonCode, message = `since ${code}`): { reason: Reason<ReasonCode> } {
   return { reason: { code, message } };
 }
 
