@@ -16,7 +16,7 @@ const fields = 'vmid name node clusterId';
 const byName = `query Named($family: String!, $node: String!) {
   resolveTemplate(family: $family, clusterId: "cluster1", node: $node) { version reasonCode template { ${fields} } }
 }`;
-const byId = `query One($id: Int!) { template(databaseId: $id) { ${fields} } }`;
+const byId = `query One($id: ID!) { template(id: $id) { ${fields} } }`;
 
 const folder = mkdtempSync(join(tmpdir(), 'template-hub-families-'));
 let server: PinnedServer | undefined;

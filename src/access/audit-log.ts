@@ -61,7 +61,7 @@ export function createAuditLog(options: AuditLogOptions): AuditLog {
       const { id } = await auditEvent.create({
         data: {
           ...event,
-          target: describeAuditTarget(input),
+          target: describeAuditTarget(action, input),
           dryRun: isDryRun(action, input),
           at: new Date(clock.now()),
         },

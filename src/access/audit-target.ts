@@ -28,10 +28,12 @@ const valuesSchema = z.array(z.union([z.string(), z.number()])).catch([]);
  * Describes the resources in a mutation input, such as `cluster lab, VMID 9000`. Returns null if there are
  * none.
  */
-export function describeAuditTarget(input: unknown): string | null {
+export function describeAuditTarget(action: string, input: unknown): string | null {
   const fields = inputSchema.parse(input);
   const named: Record<string, unknown> = { family: readFamilyName(fields['rules']), ...fields };
-  const parts = Object.entries(labels).flatMap(([key, label]) => {
+  // A database ID does not reveal its type, but the action does.
+  const id = /Class|Student/.test(action) ? 'class' : action.endsWith('Run') ? 'run' : '';
+  const parts = Object.entries({ ...labels, id }).flatMap(([key, label]) => {
     const values = valuesSchema.parse([named[key]].flat());
     if (values.length === 0) return [];
     const more = values.length > maxListed ? ` and ${values.length - maxListed} more` : '';

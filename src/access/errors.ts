@@ -15,9 +15,5 @@ export class AccessError extends HubError {
 }
 
 export function tokenNotFoundError(id: number): AccessError {
-  return new AccessError(
-    'TOKEN_NOT_FOUND',
-    `Token ${id} does not exist. Run "hub token list" to see the token IDs.`,
-    ['id'],
-  );
+  return new AccessError('TOKEN_NOT_FOUND', `Token ${id} does not exist.`, ['id']).suggest('hub token list');
 }

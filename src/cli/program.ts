@@ -105,7 +105,12 @@ const fileErrorHints = new Map([
   ['ENOSPC', 'The disk is full. Free some space or choose another path.'],
 ]);
 
-function printError({ code, message }: HubError, asJson: boolean, { stderr }: CliContext): void {
+function printError(
+  { code, message: reason, command }: HubError,
+  asJson: boolean,
+  { stderr }: CliContext,
+): void {
+  const message = command ? `${reason.replace(/\.$/, '')}. See: ${command}` : reason;
   if (asJson) writeJson(stderr, { error: { code, message: rewriteCommandHints(message, stderr) } });
   else writeText(stderr, message);
 }

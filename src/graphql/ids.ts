@@ -36,31 +36,31 @@ export function parseId(type: string, id: string): number {
   );
 }
 
-interface IdArguments {
-  readonly id?: string | null;
-  readonly databaseId?: number | null;
-}
+/** Options for an argument or input field that `id` has replaced. */
+export const replacedById = { description: 'An alternative to `id`.', deprecationReason: 'Use `id`.' };
+
+/** `id` and its deprecated alternatives. */
+const idNames = ['id', 'databaseId', 'classId', 'runId'] as const;
+
+type IdArguments = Partial<Record<(typeof idNames)[number], string | number | null>>;
 
 /**
- * Returns the row ID given by `id` or `databaseId`, or undefined if neither is set.
- * @throws {RequestError} `BAD_USER_INPUT` if both are set or `id` is invalid.
+ * Returns the row ID given by `id` or a deprecated alternative, or undefined if none is set.
+ * @throws {RequestError} `BAD_USER_INPUT` if both are set or the ID is invalid.
  */
-export function parseIdArguments(type: string, { id, databaseId }: IdArguments): number | undefined {
-  if (typeof databaseId !== 'number') return isNullish(id) ? undefined : parseId(type, id);
-  if (isNullish(id)) return databaseId;
-  throw new RequestError('BAD_USER_INPUT', 'Specify either "id" or "databaseId", not both.');
+export function parseIdArguments(type: string, args: IdArguments): number | undefined {
+  const [name, other] = idNames.filter((key) => args[key] !== undefined && args[key] !== null);
+  if (other) throw new RequestError('BAD_USER_INPUT', `Specify either "${name}" or "${other}", not both.`);
+  const id = name && args[name];
+  return typeof id === 'string' ? parseId(type, id) : (id ?? undefined);
 }
 
 /**
- * Returns the row ID given by `id` or `databaseId`. `label` names the type in error messages.
- * @throws {RequestError} `BAD_USER_INPUT` unless exactly one of them is set and valid.
+ * Like `parseIdArguments`, but the ID is required. `label` names the type in error messages.
+ * @throws {RequestError} `BAD_USER_INPUT` unless exactly one ID is set and valid.
  */
 export function requireIdArgument(type: string, label: string, args: IdArguments): number {
   const id = parseIdArguments(type, args);
   if (id !== undefined) return id;
-  throw new RequestError('BAD_USER_INPUT', `Specify the ${label} by "id" or "databaseId".`);
-}
-
-function isNullish(value: unknown): value is null | undefined {
-  return value === null || value === undefined;
+  throw new RequestError('BAD_USER_INPUT', `Specify the ${label} by "id".`);
 }

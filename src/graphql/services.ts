@@ -164,7 +164,7 @@ function guardClasses(inner: ClassService, caller: Caller, guard: AccessGuard): 
     registerClassTemplate: async (input) =>
       inner.registerClassTemplate({
         ...(await requireClass(input)),
-        clusterId: guard.requireCluster(input.clusterId),
+        clusterId: input.clusterId && guard.requireCluster(input.clusterId),
       }),
     attachMachine: async (input) => inner.attachMachine(await requireClass(input)),
   };

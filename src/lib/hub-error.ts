@@ -4,11 +4,19 @@
  */
 export class HubError extends Error {
   readonly code: string;
+  /** A `hub` command that helps. It is not part of the message, which API clients also receive. */
+  declare command?: string;
 
   constructor(code: string, message: string, options?: { cause?: unknown }) {
     super(message, options);
     this.name = new.target.name;
     this.code = code;
+  }
+
+  /** Sets `command` and returns the error. */
+  suggest(command: string | undefined): this {
+    this.command = command;
+    return this;
   }
 }
 

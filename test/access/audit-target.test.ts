@@ -11,5 +11,13 @@ test.each([
   [{ rules: '{' }, null],
   [{ name: 'https://user:hunter2@example.org' }, 'https://***@example.org'],
 ])('the audit log describes the target of the input %j as %j', (input, target) => {
-  expect(describeAuditTarget(input)).toBe(target);
+  expect(describeAuditTarget('replicate', input)).toBe(target);
+});
+
+test.each([
+  ['deployClass', 'class 3'],
+  ['resetStudent', 'class 3'],
+  ['cancelReplicationRun', 'run 3'],
+])('the audit log describes the database ID that %s receives as %j', (action, target) => {
+  expect(describeAuditTarget(action, { id: '3' })).toBe(target);
 });

@@ -1,13 +1,15 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { LoneAnonymousOperationRule, parse, specifiedRules, validate } from 'graphql';
+import { LoneAnonymousOperationRule, NoDeprecatedCustomRule, parse, specifiedRules, validate } from 'graphql';
 import { expect, test } from 'vitest';
 import { createSchema } from '../../src/graphql/schema/index.ts';
 import { createGraphiqlTabs } from '../../src/server/graphql/graphiql-examples.ts';
 
 const schema = createSchema();
 /** A page may show several operations in one block. */
-const rules = specifiedRules.filter((rule) => rule !== LoneAnonymousOperationRule);
+const rules = [...specifiedRules, NoDeprecatedCustomRule].filter(
+  (rule) => rule !== LoneAnonymousOperationRule,
+);
 const root = join(import.meta.dirname, '..', '..');
 
 function readExamples(file: string): string[] {
@@ -24,4 +26,21 @@ const tabs = createGraphiqlTabs({ vmid: 9000, node: 'pve1' }).map(
 
 test.each([...examples, ...tabs])('the example %s is valid against the schema', (_name, document) => {
   expect(validate(schema, parse(document), rules).map(({ message }) => message)).toEqual([]);
+});
+
+test('the documents of the CLI, the dashboard and the examples use nothing that is deprecated', () => {
+  const files = globSync(['src/{cli,dashboard}/**/*.{ts,tsx}', 'examples/typed-client/*.ts'], { cwd: root });
+  const documents = files.flatMap((file) =>
+    [...readFileSync(join(root, file), 'utf8').matchAll(/\bgraphql\(\s*`([^`]+)`/g)].map(([, text = '']) => ({
+      file,
+      text,
+    })),
+  );
+  expect(documents.length).toBeGreaterThan(100);
+  const uses = documents.flatMap(({ file, text }) =>
+    validate(schema, parse(text.replaceAll(/\$\{\w+\}/g, '__typename')), [NoDeprecatedCustomRule]).map(
+      ({ message }) => `${file}: ${message}`,
+    ),
+  );
+  expect(uses).toEqual([]);
 });

@@ -88,16 +88,35 @@ export async function mutate<Payload, Input>(
   input: NoInfer<Input>,
 ): Promise<Payload> {
   const withErrors: TadaDocumentNode<{ payload: Payload & { userErrors: UserError[] } }, { input: Input }> =
-    parse(print(document).replace(/payload:[^{]*\{/, '$& userErrors { code message }'));
+    parse(print(document).replace(/payload:[^{]*\{/, '$& userErrors { code message command }'));
   const { payload } = await api.request(withErrors, { input });
   throwOnUserErrors(payload.userErrors);
   return payload;
 }
 
-type UserError = Readonly<Record<'code' | 'message', string>>;
+type UserError = Readonly<Record<'code' | 'message', string>> & { readonly command?: string | null };
 
 /** Throws `CommandFailed` if a mutation returned user errors. The code is taken from the first error. */
 export function throwOnUserErrors(errors: readonly UserError[]): void {
   const [first] = errors;
-  if (first) throw new CommandFailed(first.code, errors.map((error) => error.message).join('\n'));
+  const message = errors.map((error) => error.message).join('\n');
+  if (first) throw new CommandFailed(first.code, message).suggest(first.command ?? undefined);
+}
+
+interface Page<Row> {
+  readonly nodes: readonly Row[];
+  readonly pageInfo: { readonly hasNextPage: boolean; readonly endCursor: string | null };
+}
+
+/** Fetches every page of a connection. */
+export async function collectPages<Row>(
+  fetchPage: (after: string | null) => Promise<Page<Row>>,
+): Promise<Row[]> {
+  const rows: Row[] = [];
+  for (let after: string | null = null; ;) {
+    const { nodes, pageInfo }: Page<Row> = await fetchPage(after);
+    rows.push(...nodes);
+    if (!pageInfo.hasNextPage) return rows;
+    after = pageInfo.endCursor;
+  }
 }

@@ -1,6 +1,6 @@
 import { InvalidArgumentError, type Command } from 'commander';
 import { compareStrings } from '../../lib/compare.ts';
-import type { ApiClient } from '../api/client.ts';
+import { collectPages, type ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql, type ResultOf, type VariablesOf } from '../api/graphql.ts';
 import { parseVmidArgument } from '../arguments.ts';
@@ -247,25 +247,19 @@ const pageDocument = graphql(`
 export type TemplateFilter = VariablesOf<typeof pageDocument>['where'];
 
 /** Fetches all templates that match a filter, following pagination. */
-async function listTemplates(api: ApiClient, where: TemplateFilter): Promise<TemplateView[]> {
-  const templates: TemplateView[] = [];
-  let after: string | null = null;
-  do {
-    const page: ResultOf<typeof pageDocument> = await api.request(pageDocument, { where, after });
-    templates.push(...page.templates.nodes);
-    after = page.templates.pageInfo.hasNextPage ? page.templates.pageInfo.endCursor : null;
-  } while (after !== null);
-  return templates;
+function listTemplates(api: ApiClient, where: TemplateFilter): Promise<TemplateView[]> {
+  return collectPages(async (after) => (await api.request(pageDocument, { where, after })).templates);
 }
 
 /** Formats templates as a table with totals by role. */
 function describeTemplates(templates: readonly TemplateView[]): Block[] {
   if (templates.length === 0) return ['No templates found.'];
+  const hasClusters = new Set(templates.map(({ clusterId, clusterIp }) => clusterId ?? clusterIp)).size > 1;
   return [
     createTable(
       ['vmid', 'name', 'cluster', 'node', 'role', 'state', 'size', 'seen'],
-      templates.toSorted(byClusterAndVmid).map(templateRow),
-      ['seen'],
+      templates.toSorted(byClusterAndVmid).map((template) => templateRow(template, hasClusters)),
+      ['seen', 'size'],
     ),
     summarizeTemplates(templates),
   ];
@@ -275,11 +269,11 @@ function byClusterAndVmid(a: TemplateView, b: TemplateView): number {
   return compareStrings(a.clusterId ?? '', b.clusterId ?? '') || a.vmid - b.vmid;
 }
 
-function templateRow(template: TemplateView): Cell[] {
+function templateRow(template: TemplateView, hasClusters: boolean): Cell[] {
   return [
     template.vmid,
     template.name,
-    template.clusterId ?? template.clusterIp,
+    hasClusters ? (template.clusterId ?? template.clusterIp) : null,
     template.node ?? 'unknown',
     formatRole(template),
     formatProblem(template),

@@ -111,7 +111,7 @@ export function renderTable(table: Table, options: RenderOptions): string[] {
   if (columns.length === 0 || table.rows.length === 0) return [];
   const width = options.width ?? Number.POSITIVE_INFINITY;
   const shown = omitMinorColumns(columns, table.minor, width);
-  const widths = fitColumns(shown.map(measure), width);
+  const widths = fitColumns(shown.map(measureWholeWords), width) ?? fitColumns(shown.map(measure), width);
   return widths ? renderColumns(shown, widths, options) : renderRecords(columns, options);
 }
 
@@ -148,6 +148,13 @@ function measure({ heading, cells, alignRight }: Column): ColumnWidths {
     natural,
     least: alignRight ? natural : Math.min(natural, Math.max(minColumnWidth, heading.length)),
   };
+}
+
+/** Measures a column so that wrapping splits no word, such as a name. */
+function measureWholeWords(column: Column): ColumnWidths {
+  const { natural, least } = measure(column);
+  const words = column.cells.flatMap((cell) => plainText(cell).split(' '));
+  return { natural, least: words.reduce((longest, word) => Math.max(longest, stringWidth(word)), least) };
 }
 
 function renderColumns(

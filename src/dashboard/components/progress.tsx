@@ -80,8 +80,8 @@ function StepProgress({ run }: { run: RunRow }) {
 }
 
 const phaseDocument = graphql(`
-  query RunPhase($number: Int!) {
-    replicationRun(databaseId: $number) {
+  query RunPhase($id: ID!) {
+    replicationRun(id: $id) {
       steps {
         phase
       }
@@ -91,7 +91,7 @@ const phaseDocument = graphql(`
 
 /** Shows the phase instead of a percentage, because a build is one step that mostly waits for a guest to boot. */
 function BuildProgress({ run: { databaseId, status, stepsTotal } }: { run: RunRow }) {
-  const { data } = useQuery(phaseDocument, { number: databaseId }, { kinds: ['runs'] });
+  const { data } = useQuery(phaseDocument, { id: String(databaseId) }, { kinds: ['runs'] });
   const phase = data?.replicationRun?.steps[0]?.phase;
   if (phase === undefined) return status === 'RUNNING' && stepsTotal === 0 ? <p>{texts.checking}</p> : null;
   return (

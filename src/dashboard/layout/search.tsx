@@ -2,14 +2,14 @@ import { useLocation } from 'preact-iso/router';
 import { useRef, useState } from 'preact/hooks';
 import { Sheet } from '../components/sheet.tsx';
 import { graphql, type ResultOf } from '../live/graphql.ts';
-import { useQuery } from '../live/queries.ts';
+import { useAllPages, useQuery } from '../live/queries.ts';
 import { withBasePath } from '../live/urls.ts';
 import { searchTexts as texts } from '../texts/layout.ts';
 import { nameRun } from '../texts/runs.ts';
 import { pages } from './pages.ts';
 
 const searchDocument = graphql(`
-  query Find($text: String!, $number: Int!) {
+  query Find($text: String!, $number: Int!, $id: ID!) {
     templates(
       first: 8
       orderBy: [{ field: NAME, direction: ASC }]
@@ -25,7 +25,7 @@ const searchDocument = graphql(`
         clusterId
       }
     }
-    replicationRun(databaseId: $number) {
+    replicationRun(id: $id) {
       databaseId
       kind
       family
@@ -45,13 +45,24 @@ const indexDocument = graphql(`
     families {
       name
     }
-    classes {
-      databaseId
-      name
-      students {
+  }
+`);
+
+const classesDocument = graphql(`
+  query SearchClasses($after: String) {
+    page: classesConnection(first: 100, after: $after) {
+      nodes {
+        databaseId
         name
-        assignedTo
-        vmid
+        students {
+          name
+          assignedTo
+          vmid
+        }
+      }
+      pageInfo {
+        hasNextPage
+        endCursor
       }
     }
   }
@@ -71,8 +82,9 @@ export function SearchDialog({ onClose }: { onClose: () => void }) {
   const [input, setInput] = useState('');
   const text = input.trim();
   const index = useQuery(indexDocument, {}, { kinds: [] }).data;
+  const classes = useAllPages(classesDocument, []).data ?? [];
   const number = /^\d{1,9}$/.test(text) ? Number(text) : 0;
-  const { data } = useQuery(searchDocument, { text, number }, { kinds: [] });
+  const { data } = useQuery(searchDocument, { text, number, id: String(number) }, { kinds: [] });
   /** The previous search results, which stay visible while the next query loads. */
   const lastData = useRef(data);
   lastData.current = data ?? lastData.current;
@@ -81,7 +93,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }) {
   const candidates: SearchResult[] = [
     ...pages,
     ...(lastData.current && text ? toSearchResults(lastData.current) : []),
-    ...(index && text ? listIndexedItems(index) : []),
+    ...(index && text ? listIndexedItems(index, classes) : []),
   ];
   const results = candidates.filter((result) => matchesText(result) || result.id?.toString() === text);
   const goToFirst = (event: SubmitEvent) => {
@@ -135,7 +147,10 @@ function toSearchResults({ templates, replicationRun }: ResultOf<typeof searchDo
   ];
 }
 
-function listIndexedItems({ clusters, families, classes }: ResultOf<typeof indexDocument>): SearchResult[] {
+function listIndexedItems(
+  { clusters, families }: ResultOf<typeof indexDocument>,
+  classes: ResultOf<typeof classesDocument>['page']['nodes'],
+): SearchResult[] {
   return [
     ...clusters.map(({ clusterId, name }) => ({
       path: `/clusters/${encodeURIComponent(clusterId)}`,

@@ -3,7 +3,7 @@ import { batch, signal, type ReadonlySignal } from '@preact/signals';
 import type { TadaDocumentNode } from 'gql.tada';
 import { useEffect, useMemo } from 'preact/hooks';
 import type { Activity, ActivityKind } from './activity.ts';
-import { RequestError, send } from './client.ts';
+import { collectPages, RequestError, send, type ConnectionPage } from './client.ts';
 import { lastResponseAt, isSignedOut } from './connection.ts';
 
 /** The state of a live query. The previous data is retained during a refetch and after an error. */
@@ -164,6 +164,17 @@ export function useQuery<Data, Variables extends object>(
     printDocument: () => printQuery(document, variables),
   };
   const { state, refetch } = useLiveQuery(options, [document, JSON.stringify(variables)]);
+  return { ...state.value, refetch };
+}
+
+/** Like `useQuery`, but loads every page of a connection that has the alias `page`. */
+export function useAllPages<Row>(
+  document: TadaDocumentNode<{ page: ConnectionPage<Row> }, { after?: string | null }>,
+  kinds: readonly ActivityKind[],
+): QueryState<Row[]> & Pick<LiveQuery<Row[]>, 'refetch'> {
+  const fetchPage = async (after: string | null) => (await send(document, { after })).page;
+  const fetch = async () => (await collectPages(fetchPage, Infinity)).rows;
+  const { state, refetch } = useLiveQuery({ kinds, fetch, printDocument: () => print(document) }, [document]);
   return { ...state.value, refetch };
 }
 

@@ -166,11 +166,11 @@ export const setPowerSchema = z.strictObject({
 
 export const registerClassTemplateSchema = z.strictObject({
   classId,
-  clusterId: nonEmpty,
+  clusterId: nonEmpty.optional(),
   vmid: vmidSchema,
   /** VMID of the original template from which the base template was cloned. */
   sourceVmid: vmidSchema,
-  node,
+  node: node.optional(),
   /** Whether to write a lineage marker to the template's description, for recovery after database loss. */
   writeMarker: z.boolean().default(false),
   /** The template name to record in offline mode, when the name cannot be read from Proxmox. */

@@ -144,8 +144,8 @@ export async function approveRemovals(
   if (unknown !== undefined)
     throw new JobError(
       'TEMPLATE_NOT_FOUND',
-      `Template ${unknown} in cluster ${clusterId} has no pending removal that needs approval. To list pending removals, run: hub removal list`,
-    );
+      `Template ${unknown} in cluster ${clusterId} has no pending removal that needs approval.`,
+    ).suggest('hub removal list');
   if (dryRun) return waiting;
   const unconfirmed = findConfirmationError({ count: waiting.length, name: clusterId, confirm });
   if (unconfirmed !== undefined) throw new JobError('CONFIRMATION_NEEDED', unconfirmed);

@@ -147,8 +147,10 @@ async function findMatchingReplicas(
     const unknown = sourceVmids.find((vmid) => !known.has(vmid));
     if (unknown === undefined)
       return replicas.filter((row) => sourceVmids.some((vmid) => vmid === row.sourceVmid));
-    const message = `Cluster ${clusterId} has no original template with VMID ${unknown}. See: hub template list --role original`;
-    throw new JobError('TEMPLATE_NOT_FOUND', message, { field: ['sourceVmids'] });
+    const message = `Cluster ${clusterId} has no original template with VMID ${unknown}.`;
+    throw new JobError('TEMPLATE_NOT_FOUND', message, { field: ['sourceVmids'] }).suggest(
+      'hub template list --role original',
+    );
   }
   if (!excluded) return replicas;
   const input = await readPlanInput(
@@ -195,8 +197,8 @@ function toRequestedRemoval(
     const owner = row.classId === null ? 'a class' : `class ${row.classId}`;
     throw new JobError(
       'NOT_A_REPLICA',
-      `Template ${vmid} is a base template of ${owner}, whose VMs depend on it. To remove both the class and the template, run: hub class delete`,
-    );
+      `Template ${vmid} is a base template of ${owner}, whose VMs depend on it. To remove the template, delete the class.`,
+    ).suggest('hub class delete');
   }
   const { node, name, kind, sourceVmid } = row;
   return { vmid, node, name, sourceVmid, guestKind: fromRowKind(kind), cause: 'REQUESTED' };

@@ -243,7 +243,9 @@ function findUnknownName(clusterNames: readonly ClusterNames[], scope: RequestSc
   const where = clusterNames.map(({ clusterId }) => clusterId).join(' or ');
   const { vmid, node = '', field } = unknown;
   if (vmid !== undefined)
-    return new JobError('TEMPLATE_NOT_FOUND', describeVmid(vmid, { clusterNames, where }), { field });
+    return new JobError('TEMPLATE_NOT_FOUND', describeVmid(vmid, { clusterNames, where }), { field }).suggest(
+      'hub template list',
+    );
   const names = [...nodes].sort();
   const message = `Node "${node}" does not exist in ${where}${didYouMean(node, names) || `; available nodes: ${names.join(', ')}`}`;
   return new JobError('NODE_NOT_FOUND', message, { field });
@@ -259,5 +261,5 @@ function describeVmid(
     return `Template ${vmid} in ${copies.clusterId} is a replica${source ? ` of ${source}; request the original instead` : ''}`;
   const guest = clusterNames.find(({ guests }) => guests.has(vmid));
   if (guest) return `Guest ${vmid} in ${guest.clusterId} is not a template`;
-  return `Template ${vmid} does not exist in ${where}. To see the available templates, run: hub template list`;
+  return `Template ${vmid} does not exist in ${where}.`;
 }

@@ -5,6 +5,7 @@ import type {
   ObjectFieldsShape,
   OutputRef,
 } from '@pothos/core';
+import { z } from 'zod';
 import { AccessError } from '../../access/errors.ts';
 import { ClassError, RosterError } from '../../features/classes/index.ts';
 import { FamilyError } from '../../features/families/index.ts';
@@ -86,6 +87,7 @@ export interface UserErrorShape {
   /** Path to the invalid argument, such as `['input', 'clusterId']`. Null for a general error. */
   readonly field: readonly string[] | null;
   readonly message: string;
+  readonly command?: string;
 }
 
 const UserErrorCodeRef = builder.enumType('UserErrorCode', {
@@ -102,6 +104,7 @@ export const UserError = builder.objectRef<UserErrorShape>('UserError').implemen
       description: 'Path to the invalid argument. Null if the error is not specific to one argument.',
     }),
     message: t.exposeString('message', { description: 'Description of the error and how to fix it.' }),
+    command: t.exposeString('command', { nullable: true, description: 'A related CLI command, if any.' }),
   }),
 });
 
@@ -183,7 +186,7 @@ export function defineMutation<Args extends InputFieldMap, Result>(
   builder.mutationField(name, (t) =>
     t.field<OutputRef, unknown, unknown, false, Args>({
       ...options,
-      resolve: (_parent, args, context) => runMutation(() => run(args, context)),
+      resolve: (_parent, args, context) => runMutation(() => run(args, context), args),
     }),
   );
 }
@@ -205,16 +208,24 @@ const inputPathsByCode: Partial<Record<UserErrorCode, readonly string[]>> = {
   TEMPLATE_NOT_FOUND: ['input', 'vmids'],
 };
 
+/** Arguments that use `id`, so that errors must not point to its deprecated alternatives. */
+const withId = z.object({ input: z.object({ id: z.string() }) });
+
 /** Runs a mutation and converts errors with a `UserErrorCode` to `userErrors`. Other errors are rethrown. */
-export async function runMutation<Result>(work: () => Promise<Result>): Promise<MutationResult<Result>> {
+export async function runMutation<Result>(
+  work: () => Promise<Result>,
+  args?: unknown,
+): Promise<MutationResult<Result>> {
   try {
     return { result: await work(), userErrors: [] };
   } catch (error) {
     if (!(error instanceof HubError) || !isUserErrorCode(error.code)) throw error;
-    const field = findField(error, error.code);
-    const { code } = error;
+    const { code, command } = error;
+    const path = findField(error, code);
+    const isId = (path?.[1] === 'classId' || path?.[1] === 'runId') && withId.safeParse(args).success;
+    const field = isId ? ['input', 'id'] : path;
     const messages = error instanceof RosterError ? error.issues : [error.message];
-    return { result: null, userErrors: messages.map((message) => ({ code, field, message })) };
+    return { result: null, userErrors: messages.map((message) => ({ code, field, message, command })) };
   }
 }
 

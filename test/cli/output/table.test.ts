@@ -37,6 +37,14 @@ describe('renderTable', () => {
     ]);
   });
 
+  it('wraps at spaces before it splits a name', () => {
+    expect(render(['name', 'role'], [['ubuntu-24.04-20261101', 'replica of 90000']], 35)).toEqual([
+      'NAME                   ROLE',
+      'ubuntu-24.04-20261101  replica of',
+      '                       90000',
+    ]);
+  });
+
   it('renders nothing if there are no rows', () => {
     expect(render(['vmid'], [])).toEqual([]);
   });

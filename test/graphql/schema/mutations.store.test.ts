@@ -123,6 +123,8 @@ test('registerClassTemplate registers the base template of a class and is idempo
 
 test.each([
   [{ classId: 99 }, 'CLASS_NOT_FOUND', 'classId'],
+  [{ classId: null, id: 99 }, 'CLASS_NOT_FOUND', 'id'],
+  [{ node: null }, 'GUEST_NOT_FOUND', 'vmid'],
   [{ clusterId: 'nowhere' }, 'CLUSTER_NOT_FOUND', 'clusterId'],
   [{ sourceVmid: 9999 }, 'SOURCE_NOT_FOUND', 'sourceVmid'],
   [{ sourceVmid: 501 }, 'INVALID_INPUT', 'sourceVmid'],

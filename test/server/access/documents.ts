@@ -23,6 +23,7 @@ export const queries: Readonly<Record<string, RequestBuilder<string>>> = {
   class: ({ classId }) =>
     `{ class(databaseId: ${classId}) { name cluster { clusterId } baseTemplates { name } } }`,
   classes: () => '{ classes { name cluster { clusterId } } }',
+  classesConnection: () => '{ classesConnection { totalCount nodes { name cluster { clusterId } } } }',
   cluster: ({ clusterId }) =>
     `{ cluster(clusterId: "${clusterId}") { clusterId nodes { name } storages { name } } }`,
   clusters: () => '{ clusters(includeRemoved: true) { clusterId nodes { name } storages { name } } }',

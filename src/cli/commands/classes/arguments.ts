@@ -3,7 +3,7 @@ import { text as readStream } from 'node:stream/consumers';
 import type { Command } from 'commander';
 import { readTextFile } from '../../../config/text-file.ts';
 import { didYouMean } from '../../../lib/suggestions.ts';
-import type { ApiClient } from '../../api/client.ts';
+import { collectPages, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql } from '../../api/graphql.ts';
 import { parsePositiveInt } from '../../arguments.ts';
@@ -39,11 +39,17 @@ export async function readRosterFile(
 }
 
 const classNames = graphql(`
-  query {
-    classes {
-      databaseId
-      name
-      state
+  query ($after: String) {
+    classesConnection(first: 100, after: $after) {
+      nodes {
+        databaseId
+        name
+        state
+      }
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
     }
   }
 `);
@@ -53,7 +59,7 @@ export function withClass<Result>(
   reference: string,
   options: ApiOptions,
   context: Parameters<typeof withApi>[1],
-  work: (api: ApiClient, classId: number) => Promise<Result>,
+  work: (api: ApiClient, id: string) => Promise<Result>,
 ): Promise<Result> {
   return withApi(options, { ...context, needsClusters: true }, async (api) =>
     work(api, await findClassId(api, reference)),
@@ -61,9 +67,11 @@ export function withClass<Result>(
 }
 
 /** Resolves a class ID or name. IDs take precedence over names, and existing classes over deleted classes. */
-async function findClassId(api: ApiClient, reference: string): Promise<number> {
-  const { classes } = await api.request(classNames, {});
-  if (classes.some(({ databaseId }) => String(databaseId) === reference)) return Number(reference);
+async function findClassId(api: ApiClient, reference: string): Promise<string> {
+  const classes = await collectPages(
+    async (after) => (await api.request(classNames, { after })).classesConnection,
+  );
+  if (classes.some(({ databaseId }) => String(databaseId) === reference)) return reference;
   const named = classes.filter(({ name }) => name === reference);
   const live = named.filter(({ state }) => state !== 'DELETED');
   if (live.length > 1) {
@@ -71,7 +79,7 @@ async function findClassId(api: ApiClient, reference: string): Promise<number> {
     throw new UsageError(`Several classes are named ${reference}. Specify one of these IDs: ${ids}.`);
   }
   const found = live[0] ?? named.at(-1);
-  if (found) return found.databaseId;
+  if (found) return String(found.databaseId);
   const hint = didYouMean(
     reference,
     classes.map(({ name }) => name),

@@ -45,7 +45,7 @@ export function registerClass(program: Command, context: CliContext): void {
   );
   addClassCommand(group, 'show', 'show a class and its VMs').action(
     (reference: string, options: ApiOptions) =>
-      withClass(reference, options, context, (api, classId) => printClass(api, classId, options, context)),
+      withClass(reference, options, context, (api, id) => printClass(api, id, options, context)),
   );
   addClassCommand(group, 'export', 'print the students and their VMs as CSV').action(
     (reference: string, options: ApiOptions) => exportClass(reference, options, context),
@@ -86,16 +86,16 @@ async function printClasses(options: ApiOptions, context: CliContext): Promise<v
 }
 
 const exportDocument = graphql(`
-  query ($classId: Int) {
-    class(databaseId: $classId) {
+  query ($id: ID!) {
+    class(id: $id) {
       csv
     }
   }
 `);
 
 async function exportClass(reference: string, options: ApiOptions, context: CliContext): Promise<void> {
-  const result = await withClass(reference, options, context, (api, classId) =>
-    api.request(exportDocument, { classId }),
+  const result = await withClass(reference, options, context, (api, id) =>
+    api.request(exportDocument, { id }),
   );
   if (options.json) return writeJson(context.stdout, result.class);
   for (const line of result.class?.csv.trimEnd().split('\n') ?? [])
@@ -139,7 +139,7 @@ async function createClass(name: string, options: CreateOptions, context: CliCon
   const input = { name, description, clusterId: cluster, roster, dryRun, ...source, ...settings, ...cloning };
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
     const { class: created, plan } = await mutate(api, createDocument, input);
-    if (created) await printClass(api, created.databaseId, options, context);
+    if (created) await printClass(api, String(created.databaseId), options, context);
     else if (options.json) writeJson(context.stdout, { plan });
     else if (plan) writeBlocks(context, describeClassPlan(plan));
   });

@@ -26,8 +26,8 @@ interface StudentOptions extends ApiOptions {
 }
 
 interface TemplateOptions extends ApiOptions {
-  readonly cluster: string;
-  readonly node: string;
+  readonly cluster?: string;
+  readonly node?: string;
   readonly source: number;
   readonly writeMarker?: boolean;
   readonly dryRun?: boolean;
@@ -83,12 +83,12 @@ export function registerClassEditing(group: Command, context: CliContext): void 
     .option('--no-full-clones', 'require linked clones')
     .option('--owner <id>', 'new owner, as token:<ID> or oidc:<subject>')
     .action((reference: string, options: EditOptions) =>
-      withClass(reference, options, context, async (api, classId) => {
+      withClass(reference, options, context, async (api, id) => {
         const { name, teacher, description, start, fullClones: allowFullClones, owner: ownerId } = options;
         const nodes = options.allNodes ? [] : options.node;
-        const input = { classId, name, teacher, description, nodes, start, allowFullClones, ownerId };
+        const input = { id, name, teacher, description, nodes, start, allowFullClones, ownerId };
         await mutate(api, classDocument, input);
-        await printClass(api, classId, options, context);
+        await printClass(api, id, options, context);
       }),
     );
   addClassCommand(group, 'edit-student', "change a student's name or Proxmox user")
@@ -96,10 +96,10 @@ export function registerClassEditing(group: Command, context: CliContext): void 
     .option('--name <name>', 'student name')
     .option('--user <name@realm>', 'Proxmox user with access to the VM; "" for none')
     .action((reference: string, number: number, options: StudentOptions) =>
-      withClass(reference, options, context, async (api, classId) => {
-        const input = { classId, number, name: options.name, proxmoxUser: options.user };
+      withClass(reference, options, context, async (api, id) => {
+        const input = { id, number, name: options.name, proxmoxUser: options.user };
         await mutate(api, studentDocument, input);
-        await printClass(api, classId, options, context);
+        await printClass(api, id, options, context);
       }),
     );
 }
@@ -111,24 +111,24 @@ export function registerClassAttachments(group: Command, context: CliContext): v
     .option('--name <name>', 'person the VM is assigned to')
     .option('--teacher', 'attach the VM as the teacher VM')
     .action((reference: string, vmid: number, options: StudentOptions) =>
-      withClass(reference, options, context, async (api, classId) => {
+      withClass(reference, options, context, async (api, id) => {
         const role = options.teacher ? 'TEACHER' : 'STUDENT';
-        const input = { classId, vmid, role, assignedTo: options.name } as const;
+        const input = { id, vmid, role, assignedTo: options.name } as const;
         await mutate(api, attachDocument, input);
-        await printClass(api, classId, options, context);
+        await printClass(api, id, options, context);
       }),
     );
   addClassCommand(group, 'register-template', 'use an existing template as a base template')
     .argument('<vmid>', 'VMID of the template', parseVmidArgument)
-    .requiredOption('--cluster <id>', 'cluster of the template')
-    .requiredOption('--node <name>', 'node of the template')
+    .option('--cluster <id>', "cluster of the template (default: the class's)")
+    .option('--node <name>', 'node of the template (default: look it up)')
     .requiredOption('--source <vmid>', 'original that the template was cloned from', parseVmidArgument)
     .option('--write-marker', "write the lineage marker to the template's notes")
     .option('--dry-run', 'validate without making changes')
     .action((reference: string, vmid: number, options: TemplateOptions) =>
-      withClass(reference, options, context, async (api, classId) => {
+      withClass(reference, options, context, async (api, id) => {
         const { cluster: clusterId, node, source: sourceVmid, writeMarker, dryRun } = options;
-        const input = { classId, vmid, clusterId, node, sourceVmid, writeMarker, dryRun };
+        const input = { id, vmid, clusterId, node, sourceVmid, writeMarker, dryRun };
         const payload = await mutate(api, templateDocument, input);
         if (options.json) return writeJson(context.stdout, payload.template);
         writeBlocks(context, [

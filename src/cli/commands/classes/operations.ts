@@ -100,7 +100,7 @@ interface ClassOperation {
   readonly reference: string;
   readonly send: (
     api: ApiClient,
-    flags: { classId: number; confirm?: string; dryRun: boolean },
+    flags: { id: string; confirm?: string; dryRun: boolean },
   ) => Promise<OperationPayload>;
   /** Student numbers identifying the VMs to delete. An empty list deletes every VM in the class. */
   readonly removes?: readonly number[];
@@ -164,9 +164,9 @@ async function runOperation(
   options: OperationOptions,
   context: CliContext,
 ): Promise<void> {
-  await withClass(operation.reference, options, { ...context, runsJobs: true }, async (api, classId) => {
-    const confirm = await confirmOperation(api, classId, operation, { options, context });
-    const flags = { classId, dryRun: options.dryRun ?? false, ...(confirm !== undefined && { confirm }) };
+  await withClass(operation.reference, options, { ...context, runsJobs: true }, async (api, id) => {
+    const confirm = await confirmOperation(api, id, operation, { options, context });
+    const flags = { id, dryRun: options.dryRun ?? false, ...(confirm !== undefined && { confirm }) };
     const payload = await operation.send(api, flags);
     await printOutcome(api, payload, { options, context });
   });
@@ -180,13 +180,13 @@ interface Invocation {
 /** Asks the user to confirm a destructive operation. Returns the class name for the `confirm` input. */
 async function confirmOperation(
   api: ApiClient,
-  classId: number,
+  id: string,
   operation: ClassOperation,
   { options, context }: Invocation,
 ): Promise<string | undefined> {
   const { removes } = operation;
   if (removes === undefined || options.dryRun) return undefined;
-  const { name, machines } = await findClass(api, classId);
+  const { name, machines } = await findClass(api, id);
   const students = removes.map((number) => machines.find((machine) => machine.number === number)?.name);
   const [only, ...others] = students.flatMap((student) => student ?? []);
   const guests = removes.length === 0 ? 'all guests created for' : `${students.length} of the student VMs in`;
@@ -204,7 +204,7 @@ async function printOutcome(
   const { stdout } = context;
   if (!options.json && payload.plan) writeBlocks(context, describeClassPlan(payload.plan));
   const runs = payload.run ? await followRuns(api, [payload.run], { options, context }) : [];
-  const found = payload.class ? await findClass(api, payload.class.databaseId) : null;
+  const found = payload.class ? await findClass(api, String(payload.class.databaseId)) : null;
   if (options.json) writeJson(stdout, { class: found, plan: payload.plan, run: runs[0] ?? null });
   else if (found && !options.dryRun) writeBlocks(context, describeClassDetails(found));
   assertRunsSucceeded(runs);

@@ -1,4 +1,4 @@
-import type { ApiClient } from '../../api/client.ts';
+import { collectPages, type ApiClient } from '../../api/client.ts';
 import type { ApiOptions } from '../../api/connection.ts';
 import { graphql, type ResultOf } from '../../api/graphql.ts';
 import type { CliContext } from '../../context.ts';
@@ -144,24 +144,30 @@ export const classPlanFields = graphql(`
 
 export type ClassPlanView = ResultOf<typeof classPlanFields>;
 
-export async function listClasses(api: ApiClient): Promise<ClassView[]> {
+export function listClasses(api: ApiClient): Promise<ClassView[]> {
   const document = graphql(
     `
-      query {
-        classes {
-          ...ClassFields
+      query ($after: String) {
+        classesConnection(first: 20, after: $after) {
+          nodes {
+            ...ClassFields
+          }
+          pageInfo {
+            hasNextPage
+            endCursor
+          }
         }
       }
     `,
     [classFields],
   );
-  return (await api.request(document, {})).classes;
+  return collectPages(async (after) => (await api.request(document, { after })).classesConnection);
 }
 
 const detailsDocument = graphql(
   `
-    query ($databaseId: Int) {
-      class(databaseId: $databaseId) {
+    query ($id: ID!) {
+      class(id: $id) {
         ...ClassFields
         status: machines {
           databaseId
@@ -183,10 +189,9 @@ const detailsDocument = graphql(
 );
 
 /** Loads a class with its failures and the live status of its VMs. */
-export async function findClass(api: ApiClient, databaseId: number) {
-  const { class: found } = await api.request(detailsDocument, { databaseId });
-  if (!found)
-    throw new CommandFailed('CLASS_NOT_FOUND', `Class ${databaseId} not found. See: hub class list`);
+export async function findClass(api: ApiClient, id: string) {
+  const { class: found } = await api.request(detailsDocument, { id });
+  if (!found) throw new CommandFailed('CLASS_NOT_FOUND', `Class ${id} not found. See: hub class list`);
   const { status, machines, ...fields } = found;
   const byId = new Map(status.map((item) => [item.databaseId, item]));
   return {
@@ -197,11 +202,11 @@ export async function findClass(api: ApiClient, databaseId: number) {
 
 export async function printClass(
   api: ApiClient,
-  classId: number,
+  id: string,
   { json }: ApiOptions,
   context: CliContext,
 ): Promise<void> {
-  const found = await findClass(api, classId);
+  const found = await findClass(api, id);
   if (json) writeJson(context.stdout, found);
   else writeBlocks(context, describeClassDetails(found));
 }

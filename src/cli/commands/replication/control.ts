@@ -4,10 +4,10 @@ import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts
 import { graphql } from '../../api/graphql.ts';
 import { parsePositiveInt } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
-import { CommandFailed } from '../../errors.ts';
+import { CommandFailed, UsageError } from '../../errors.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
 import { clusterFields, selectCluster } from '../clusters/view.ts';
-import { encodeRunId, runFields } from './run-view.ts';
+import { runFields } from './run-view.ts';
 import {
   addWatchOptions,
   followReplication,
@@ -60,7 +60,7 @@ export function registerRunControl(
   const command = group.command(verb).description(description).argument('<run>', 'run ID', parsePositiveInt);
   addApiOptions(addWatchOptions(command)).action((runId: number, options: ApiOptions & WatchOptions) =>
     withApi(options, { ...context, runsJobs: true }, async (api) => {
-      const { run } = await mutate(api, document, { runId: encodeRunId(runId) });
+      const { run } = await mutate(api, document, { id: String(runId) });
       const queued = run ? [run] : [];
       const follow = verb === 'retry' ? followReplication : followRuns;
       const runs = await follow(api, queued, { options, context });
@@ -114,17 +114,23 @@ export function registerPause(group: Command, verb: keyof typeof pauseCommands, 
   const command = group
     .command(verb)
     .description(description)
-    .argument('[cluster]', 'cluster ID (required if there are multiple clusters)');
-  addApiOptions(command).action(async (requestedId: string | undefined, options: ApiOptions) => {
-    const cluster = await withApi(options, { ...context, needsClusters: true }, async (api) => {
-      const { clusterId } = await selectCluster(api, requestedId);
-      const payload = await mutate(api, document, { clusterId });
-      if (verb === 'resume') await assertNoPolicyPause(api, clusterId);
-      return payload.cluster;
-    });
-    if (options.json) writeJson(context.stdout, cluster);
-    else if (cluster) writeBlocks(context, describeResult(cluster.clusterId));
-  });
+    .argument('[cluster]', 'cluster ID (required if there are multiple clusters)')
+    .option('--cluster <id>', 'same as the cluster argument');
+  addApiOptions(command).action(
+    async (argument: string | undefined, options: ApiOptions & { cluster?: string }) => {
+      const requestedId = options.cluster ?? argument;
+      if (argument !== undefined && argument !== requestedId)
+        throw new UsageError(`Specify one cluster: ${argument} or ${requestedId}.`);
+      const cluster = await withApi(options, { ...context, needsClusters: true }, async (api) => {
+        const { clusterId } = await selectCluster(api, requestedId);
+        const payload = await mutate(api, document, { clusterId });
+        if (verb === 'resume') await assertNoPolicyPause(api, clusterId);
+        return payload.cluster;
+      });
+      if (options.json) writeJson(context.stdout, cluster);
+      else if (cluster) writeBlocks(context, describeResult(cluster.clusterId));
+    },
+  );
 }
 
 const policyPauseDocument = graphql(`

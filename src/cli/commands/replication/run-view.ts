@@ -89,11 +89,6 @@ const runDocument = graphql(
   [runFields],
 );
 
-/** Converts a run's database ID to its global GraphQL ID. */
-export function encodeRunId(runId: number): string {
-  return Buffer.from(`ReplicationRun:${runId}`).toString('base64');
-}
-
 /** Lists recent runs, newest first. */
 export async function listRuns(
   api: ApiClient,
@@ -104,7 +99,7 @@ export async function listRuns(
 
 /** Fetches a run with its steps. @throws {CommandFailed} `RUN_NOT_FOUND` */
 export async function fetchRun(api: ApiClient, runId: number): Promise<RunDetails> {
-  const { replicationRun: run } = await api.request(runDocument, { id: encodeRunId(runId) });
+  const { replicationRun: run } = await api.request(runDocument, { id: String(runId) });
   if (!run) throw new CommandFailed('RUN_NOT_FOUND', `Run ${runId} not found. See: hub replicate status`);
   const steps = run.steps.map(({ remoteClusterId, remoteNode, targetNode, ...step }) => ({
     ...step,

@@ -45,7 +45,7 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
   const submit = async ({ dryRun, idempotencyKey, confirm }: ActionRequest) => {
     if (kind === 'add' && !options.students.trim()) return { plan: null, userErrors: [] };
     const input = {
-      classId: classView.databaseId,
+      id: classView.id,
       dryRun,
       confirm,
       idempotencyKey: dryRun ? null : idempotencyKey,
@@ -89,7 +89,7 @@ interface Options {
 }
 
 interface ClassRequest {
-  readonly classId: number;
+  readonly id: string;
   readonly dryRun: boolean;
   readonly idempotencyKey: string | null;
   readonly confirm?: string;

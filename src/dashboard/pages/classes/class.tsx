@@ -23,7 +23,7 @@ import './classes.css';
 /** Shows a class with its guests, runs and actions. */
 export function ClassPage() {
   const number = parseInteger(useRoute().params['id'] ?? '');
-  const result = useQuery(classDocument, { number }, { kinds: ['classes'] });
+  const result = useQuery(classDocument, { id: String(number) }, { kinds: ['classes'] });
   return (
     <QueryResult result={result}>
       {({ class: classView }) =>
@@ -85,7 +85,7 @@ function ClassDetails({ classView, refetch }: { classView: ClassView; refetch: (
 function renderDialog(dialog: ClassDialog, classView: ClassView, close: () => void) {
   if (dialog.kind === 'edit') return <EditClassSheet classView={classView} onClose={close} />;
   if (dialog.kind === 'editStudent')
-    return <EditStudentSheet classId={classView.databaseId} student={dialog.student} onClose={close} />;
+    return <EditStudentSheet classId={classView.id} student={dialog.student} onClose={close} />;
   return <ClassSheet classView={classView} action={dialog} onClose={close} />;
 }
 

@@ -5,41 +5,47 @@ import { EmptyState, PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Age } from '../../components/time.tsx';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
-import { useQuery } from '../../live/queries.ts';
+import { useAllPages } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { classesTexts as texts, classStateLabels } from '../../texts/classes.ts';
 import { ClassTag } from './class.tsx';
 import { NewClass } from './new-class.tsx';
 
 const classesDocument = graphql(`
-  query Classes {
-    classes {
-      id
-      databaseId
-      name
-      teacher
-      owner
-      sourceName
-      state
-      createdAt
-      cluster {
-        clusterId
-        name
-      }
-      students {
+  query Classes($after: String) {
+    page: classesConnection(first: 100, after: $after) {
+      nodes {
         id
+        databaseId
+        name
+        teacher
+        owner
+        sourceName
         state
+        createdAt
+        cluster {
+          clusterId
+          name
+        }
+        students {
+          id
+          state
+        }
+      }
+      pageInfo {
+        hasNextPage
+        endCursor
       }
     }
   }
 `);
 
-type ClassRow = ResultOf<typeof classesDocument>['classes'][number];
+type ClassRow = ResultOf<typeof classesDocument>['page']['nodes'][number];
 
 /** Renders the class list, or the form for creating a class if the URL has a `new` parameter. */
 export function ClassesPage() {
   const [query, change] = useSearchParams();
-  const result = useQuery(classesDocument, {}, { kinds: ['classes'] });
+  const result = useAllPages(classesDocument, ['classes']);
   if (query['new'] && canActAs('OPERATOR')) return <NewClass />;
   const view = query['view'] === 'deleted' ? 'deleted' : 'active';
   const create = canActAs('OPERATOR') && (
@@ -56,7 +62,7 @@ export function ClassesPage() {
         tabs={{ label: texts.viewsLabel, views: texts.views, view, change: (name) => change({ view: name }) }}
       />
       <QueryResult result={result}>
-        {({ classes }) => (
+        {(classes) => (
           <DataTable
             label={texts.title}
             rows={classes.filter(({ state }) => (state === 'DELETED') === (view === 'deleted'))}

@@ -19,8 +19,8 @@ export type Machine = FragmentOf<typeof machineFields>;
 
 export const classDocument = graphql(
   `
-    query Class($number: Int!) {
-      class(databaseId: $number) {
+    query Class($id: ID!) {
+      class(id: $id) {
         id
         databaseId
         name
@@ -233,8 +233,8 @@ export const powerDocument = graphql(
 );
 
 export const statusDocument = graphql(`
-  query ClassStatus($number: Int!) {
-    class(databaseId: $number) {
+  query ClassStatus($id: ID!) {
+    class(id: $id) {
       machines {
         id
         power
@@ -248,8 +248,8 @@ export const statusDocument = graphql(`
 export type MachineStatus = NonNullable<ResultOf<typeof statusDocument>['class']>['machines'][number];
 
 export const csvDocument = graphql(`
-  query ClassCsv($number: Int!) {
-    class(databaseId: $number) {
+  query ClassCsv($id: ID!) {
+    class(id: $id) {
       csv
     }
   }

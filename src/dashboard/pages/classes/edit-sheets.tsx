@@ -7,7 +7,7 @@ import { classFieldTexts, editTexts as texts } from '../../texts/classes.ts';
 import { updateClassDocument, updateStudentDocument, type ClassView, type Machine } from './documents.ts';
 
 export function EditClassSheet({ classView, onClose }: { classView: ClassView; onClose: () => void }) {
-  const { databaseId: classId, name, teacher, description, nodes, start, allowFullClones } = classView;
+  const { id, name, teacher, description, nodes, start, allowFullClones } = classView;
   const [form, setForm] = useState({
     name,
     teacher: teacher ?? '',
@@ -18,7 +18,7 @@ export function EditClassSheet({ classView, onClose }: { classView: ClassView; o
   });
   const bind = bindForm(form, setForm, classFieldTexts);
   const save = async () => {
-    const input = { ...form, classId, nodes: parseList(form.nodes) };
+    const input = { ...form, id, nodes: parseList(form.nodes) };
     return (await mutate(updateClassDocument, input)).userErrors;
   };
   return (
@@ -34,7 +34,7 @@ export function EditClassSheet({ classView, onClose }: { classView: ClassView; o
 }
 
 interface EditStudentProps {
-  readonly classId: number;
+  readonly classId: string;
   readonly student: Machine & { readonly number: number };
   onClose(): void;
 }
@@ -47,7 +47,7 @@ export function EditStudentSheet({ classId, student, onClose }: EditStudentProps
     form[field] === initial[field] ? null : form[field].trim();
   const save = async () => {
     const input = {
-      classId,
+      id: classId,
       number: student.number,
       name: ifChanged('name'),
       proxmoxUser: ifChanged('proxmoxUser'),

@@ -16,8 +16,8 @@ const pollIntervalMs = 10_000;
  * Returns the live status of a class's VMs by machine ID, and a function that changes their power state. The
  * status has its own query, so that a slow cluster does not delay the page.
  */
-export function usePower({ databaseId: classId, runs }: ClassView) {
-  const { data, error, refetch } = useQuery(statusDocument, { number: classId }, { kinds: [] });
+export function usePower({ id, runs }: ClassView) {
+  const { data, error, refetch } = useQuery(statusDocument, { id }, { kinds: [] });
   useEffect(() => {
     void refetch();
     const timer = setInterval(() => document.hidden || void refetch(), pollIntervalMs);
@@ -30,7 +30,7 @@ export function usePower({ databaseId: classId, runs }: ClassView) {
   ): Promise<FieldError[]> => {
     const numbers = machines.filter(isStudent).map(({ number }) => number);
     const teacher = machines.some(({ role }) => role === 'TEACHER');
-    const input = { classId, action, teacher, numbers: numbers.length > 0 ? numbers : null };
+    const input = { id, action, teacher, numbers: numbers.length > 0 ? numbers : null };
     const { results, userErrors } = await mutate(powerDocument, input);
     void refetch();
     const failed = results.filter(({ outcome }) => outcome === 'FAILED');

@@ -205,7 +205,7 @@ function listMenuItems(row: Row, { start, shutDown, open }: Controls) {
 }
 
 async function exportCsv({ databaseId, name }: ClassView) {
-  const { class: found } = await send(csvDocument, { number: databaseId });
+  const { class: found } = await send(csvDocument, { id: String(databaseId) });
   if (!found) return [{ field: null, message: classTexts.missing }];
   // Excel reads a CSV file as UTF-8 only if it starts with a byte order mark.
   downloadFile(`${name}.csv`, `\u{FEFF}${found.csv}`);

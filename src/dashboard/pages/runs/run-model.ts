@@ -4,8 +4,8 @@ import { graphql, type ResultOf } from '../../live/graphql.ts';
 
 export const runDocument = graphql(
   `
-    query Run($number: Int!) {
-      replicationRun(databaseId: $number) {
+    query Run($id: ID!) {
+      replicationRun(id: $id) {
         ...RunRow
         class {
           databaseId

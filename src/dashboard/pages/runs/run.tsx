@@ -45,7 +45,11 @@ export function RunPage() {
 }
 
 function RunLoader({ number }: { number: number }) {
-  const result = useQuery(runDocument, { number }, { kinds: ['runs', 'clusters'], patch: patchRun });
+  const result = useQuery(
+    runDocument,
+    { id: String(number) },
+    { kinds: ['runs', 'clusters'], patch: patchRun },
+  );
   return (
     <QueryResult result={result}>
       {({ replicationRun: run }) => (run === null ? <RunNotFound /> : <RunDetails run={run} />)}
@@ -242,7 +246,7 @@ interface RunSheetProps {
 }
 
 function CancelSheet({ run, onClose }: RunSheetProps) {
-  const cancel = async () => (await mutate(cancelDocument, { runId: run.id })).userErrors;
+  const cancel = async () => (await mutate(cancelDocument, { id: run.id })).userErrors;
   return (
     <FormSheet
       {...cancelTexts}
@@ -255,7 +259,7 @@ function CancelSheet({ run, onClose }: RunSheetProps) {
 
 function RetrySheet({ run, onClose }: RunSheetProps) {
   const retry = async () => {
-    const { userErrors, run: next } = await mutate(retryDocument, { runId: run.id });
+    const { userErrors, run: next } = await mutate(retryDocument, { id: run.id });
     if (next) showToast(retryTexts.started, next.databaseId);
     return userErrors;
   };

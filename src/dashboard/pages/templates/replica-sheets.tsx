@@ -11,7 +11,7 @@ const replicateDocument = graphql(
   `
     mutation Replicate($input: ReplicateInput!) {
       payload: replicate(input: $input) {
-        run {
+        runs {
           databaseId
         }
         plans {
@@ -55,7 +55,7 @@ export function ReplicateSheet({ templates, node, onClose }: ReplicateSheetProps
     return {
       plan: results.flatMap(({ plans }) => plans ?? []),
       userErrors: results.flatMap(({ userErrors }) => userErrors),
-      runNumber: results.find(({ run }) => run)?.run?.databaseId,
+      runNumber: results.flatMap(({ runs }) => runs)[0]?.databaseId,
     };
   };
   return (

@@ -53,10 +53,10 @@ async function resolveSource(
   const { instance, reasonCode } = await lookUpTemplate(store, { family, channel, clusterId }, clock.now());
   if (instance) return instance.vmid;
   // The lookup's own message is not used, because it can describe clusters that the caller may not access.
-  const message = `${source} has no usable template in cluster "${clusterId}". Check the family's channels with "hub family show ${family}".`;
+  const message = `${source} has no usable template in cluster "${clusterId}". Check the family's channels.`;
   throw new ClassError(reasonCode === 'REVOKED' ? 'SOURCE_NOT_USABLE' : 'SOURCE_NOT_FOUND', message, {
     field,
-  });
+  }).suggest(`hub family show ${family}`);
 }
 
 /** Returns a function that builds the class row. The VMID range is chosen when that function is called. */

@@ -51,8 +51,8 @@ async function findOwnerName(database: Database, ownerId: string): Promise<strin
   if (ownerId.startsWith('oidc:')) return key;
   const token = await database.apiToken.findFirst({ where: { id: Number(key), revokedAt: null } });
   if (token) return token.name;
-  const message = `Token ${key} does not exist or was revoked. Run "hub token list" to find the token ID.`;
-  throw new ClassError('INVALID_INPUT', message, { field: ['ownerId'] });
+  const message = `Token ${key} does not exist or was revoked.`;
+  throw new ClassError('INVALID_INPUT', message, { field: ['ownerId'] }).suggest('hub token list');
 }
 
 /** Changes a student's name or Proxmox user. An existing guest keeps its name. */

@@ -14,6 +14,7 @@ import { toRowKind } from '../../../inventory/template-rows.ts';
 import { isTrusted, type TrustRule } from '../../../lib/trust.ts';
 import type { Vault } from '../../../lib/vault.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
+import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
 import { updateGuestConfig, type GuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import type { GuestAddress } from '../../../proxmox/guests/address.ts';
 import { explainUnknownCluster, readTrustRule } from '../../../store/clusters.ts';
@@ -24,9 +25,11 @@ import { parseClassInput, registerClassTemplateSchema, type RegisterClassTemplat
 import type { ClassRow, TemplateRow } from '../model.ts';
 import { findOriginal } from '../source.ts';
 
-type Registration = z.output<typeof registerClassTemplateSchema>;
+type RegistrationRequest = z.output<typeof registerClassTemplateSchema>;
+type Registration = RegistrationRequest & { clusterId: string; node: string };
 
 interface RegistrationFacts {
+  registration: Registration;
   owner: ClassRow;
   original: TemplateRow;
   existingRow: TemplateRow | null;
@@ -40,9 +43,8 @@ export async function registerClassTemplate(
   context: ClassServiceOptions,
   input: RegisterClassTemplateInput,
 ): Promise<TemplateRow | null> {
-  const registration = parseClassInput(registerClassTemplateSchema, input);
-  const facts = await validateRegistration(context, registration);
-  const { confirmed, original } = facts;
+  const facts = await validateRegistration(context, parseClassInput(registerClassTemplateSchema, input));
+  const { registration, confirmed, original } = facts;
   if (registration.dryRun) return null;
   if (registration.writeMarker && confirmed !== undefined) {
     const client = getRetryingClient(context, registration.clusterId);
@@ -59,11 +61,16 @@ export async function registerClassTemplate(
 
 async function validateRegistration(
   context: ClassServiceOptions,
-  registration: Registration,
+  request: RegistrationRequest,
 ): Promise<RegistrationFacts> {
-  const { classId, clusterId, vmid, sourceVmid } = registration;
+  const { classId, vmid, sourceVmid } = request;
   const { prisma } = context.store;
   const owner = await findClass(prisma, classId);
+  const clusterId = request.clusterId ?? owner.clusterId;
+  if (clusterId === null) {
+    const message = `Class "${owner.name}" was imported without a cluster. Specify the cluster of the template.`;
+    throw new ClassError('INVALID_INPUT', message, { field: ['clusterId'] });
+  }
   const cluster = await prisma.cluster.findUnique({ where: { id: clusterId } });
   if (cluster === null) {
     const message = await explainUnknownCluster(prisma, clusterId);
@@ -76,6 +83,11 @@ async function validateRegistration(
       { field: ['sourceVmid'] },
     );
   }
+  const registration = {
+    ...request,
+    clusterId,
+    node: request.node ?? (await findNode(context, clusterId, vmid)),
+  };
   // In offline mode, the caller's input is trusted.
   const confirmed =
     context.replicator && (await confirmTemplate(getRetryingClient(context, clusterId), registration));
@@ -95,15 +107,21 @@ async function validateRegistration(
   const problem = findIntegrityProblem(vmid, { row: existingRow, confirmed, trust });
   if (problem !== undefined) {
     const message = `Cannot register template ${vmid} as a class base template. ${problem}.`;
-    throw new ClassError('SOURCE_NOT_USABLE', message, { field: ['vmid'] });
+    const command = existingRow ? `hub template show ${vmid}` : 'hub scan';
+    throw new ClassError('SOURCE_NOT_USABLE', message, { field: ['vmid'] }).suggest(command);
   }
-  return {
-    owner,
-    original,
-    existingRow,
-    host: cluster.host,
-    confirmed,
-  };
+  return { registration, owner, original, existingRow, host: cluster.host, confirmed };
+}
+
+/** Looks up the node of a guest in Proxmox or, in offline mode, in the database. */
+async function findNode(context: ClassServiceOptions, clusterId: string, vmid: number): Promise<string> {
+  const guests = context.replicator
+    ? (await listClusterResources(getRetryingClient(context, clusterId), { type: 'vm' })).guests
+    : await context.store.prisma.template.findMany({ where: { clusterId, vmid, missingSince: null } });
+  const node = guests.find((guest) => guest.vmid === vmid)?.node;
+  if (node) return node;
+  const message = `Guest ${vmid} was not found in cluster ${clusterId}. Check the VMID, or specify the node.`;
+  throw new ClassError('GUEST_NOT_FOUND', message, { field: ['vmid'] });
 }
 
 /**
@@ -118,16 +136,13 @@ function findIntegrityProblem(
     confirmed && fingerprintGeneration(confirmed.guest.kind, confirmed.config, row?.generation);
   if (row && row.state !== 'MISSING' && (generation ?? row.generation) === row.generation) {
     if (row.integrity === 'VERIFIED') return undefined;
-    const remedy =
-      row.integrity === 'UNTRUSTED'
-        ? 'Move it to a trusted pool'
-        : `See "hub template show ${vmid}", repair or adopt it,`;
+    const remedy = row.integrity === 'UNTRUSTED' ? 'Move it to a trusted pool' : 'Repair or adopt it';
     return `${row.integrityDetail}. ${remedy} and try again`;
   }
   // Proxmox lists a new template only after a delay.
   return isTrusted(trust, { vmid }) && findMarkers(confirmed?.config.description).length === 0
     ? undefined
-    : 'No scan has verified it yet. Wait until "hub scan" finds it and try again';
+    : 'No scan has verified it yet. Scan the cluster and try again';
 }
 
 /**

@@ -251,13 +251,13 @@ const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput
   description: 'Input for `registerClassTemplate`. The mutation is idempotent.',
   fields: (t) => ({
     ...classKeyFields(t),
-    clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
+    clusterId: t.string({ description: 'Cluster ID. Defaults to the cluster of the class.' }),
     vmid: t.int({ required: true, description: 'VMID of the base template.' }),
     sourceVmid: t.int({
       required: true,
       description: 'VMID of the original that the base template was cloned from.',
     }),
-    node: t.string({ required: true, description: 'Node that hosts the template.' }),
+    node: t.string({ description: 'Node that hosts the template. By default, the node is looked up.' }),
     name: t.string({
       description:
         'Name of the template in Proxmox. If omitted, a template that is already in the database keeps its name, and a new template is named after the class.',

@@ -1,6 +1,6 @@
 import type { ClassResult } from '../../../features/classes/index.ts';
 import type { GraphqlContext } from '../../context.ts';
-import { parseIdArguments } from '../../ids.ts';
+import { parseIdArguments, replacedById } from '../../ids.ts';
 import { builder } from '../builder.ts';
 import { dropNulls, idempotencyKeyDescription, type InputFields } from '../inputs.ts';
 import { definePayload, MutationError, UserError, type MutationResult } from '../payloads.ts';
@@ -11,7 +11,7 @@ import { ClassRef } from './types.ts';
 export function classKeyFields(t: InputFields) {
   return {
     id: t.id({ description: 'Global ID or database ID of the class.' }),
-    classId: t.int({ description: 'Database ID of the class, as an alternative to `id`.' }),
+    classId: t.int(replacedById),
   };
 }
 
@@ -35,9 +35,9 @@ interface ClassKey {
  * @throws {MutationError} `INVALID_INPUT` if no class is specified.
  */
 export function readClassInput<Input extends ClassKey>({ id, classId, ...input }: Input) {
-  const number = parseIdArguments('Class', { id, databaseId: classId });
+  const number = parseIdArguments('Class', { id, classId });
   if (number === undefined)
-    throw new MutationError('INVALID_INPUT', 'Specify the class by "id" or "classId".');
+    throw new MutationError('INVALID_INPUT', 'Specify the class by "id".', ['input', 'id']);
   return { ...dropNulls(input), classId: number };
 }
 

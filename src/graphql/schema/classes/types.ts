@@ -3,7 +3,8 @@ import { canManage } from '../../../access/caller.ts';
 import { formatRoster, parseClassSettings } from '../../../features/classes/index.ts';
 import type { ClassFailure } from '../../../features/status/index.ts';
 import type { GraphqlContext } from '../../context.ts';
-import { requireIdArgument } from '../../ids.ts';
+import { replacedById, requireIdArgument } from '../../ids.ts';
+import { pageComplexity, resolvePage } from '../../reads/pagination.ts';
 import { builder } from '../builder.ts';
 import { splitList } from '../conversions.ts';
 import { ClassState, MachineRole, MachineState } from '../enums.ts';
@@ -227,7 +228,7 @@ builder.queryFields((t) => ({
     nullable: true,
     args: {
       id: t.arg.id({ description: 'Global ID or database ID of the class.' }),
-      databaseId: t.arg.int({ description: 'Database ID of the class, as an alternative to `id`.' }),
+      databaseId: t.arg.int(replacedById),
     },
     description: 'Returns a class by ID, or null if not found.',
     resolve: (query, _parent, args, { prisma }) =>
@@ -236,7 +237,22 @@ builder.queryFields((t) => ({
   classes: t.prismaField({
     type: ['Class'],
     description: 'Lists all classes, sorted by name.',
+    deprecationReason: 'Use `classesConnection`, which is paginated.',
     resolve: (query, _parent, _args, { prisma }) =>
       prisma.class.findMany({ ...query, orderBy: [{ name: 'asc' }, { id: 'asc' }] }),
   }),
+  classesConnection: t.connection(
+    {
+      type: ClassRef,
+      complexity: pageComplexity,
+      description: 'Lists classes, sorted by name.',
+      resolve: (_parent, args, context, info) =>
+        resolvePage(
+          { model: 'Class', orders: [{ column: 'name', direction: 'asc' }] },
+          { args, context, info },
+        ),
+    },
+    { name: 'ClassConnection', description: 'A page of classes.' },
+    { name: 'ClassEdge', description: 'A class and its cursor.' },
+  ),
 }));

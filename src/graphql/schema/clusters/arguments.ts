@@ -47,6 +47,24 @@ export async function requireNode(
   );
 }
 
+/**
+ * Returns the ID of the cluster that has a template with this VMID, or undefined if there is none. Missing
+ * templates count only if no cluster still has one.
+ *
+ * @throws {RequestError} `BAD_USER_INPUT` if several of the caller's clusters match.
+ */
+export async function findClusterOfTemplate(
+  { template }: PrismaClient,
+  vmid: number,
+): Promise<string | undefined> {
+  const rows = await template.findMany({ where: { vmid }, select: { clusterId: true, missingSince: true } });
+  const present = rows.filter(({ missingSince }) => missingSince === null);
+  const ids = [...new Set((present.length > 0 ? present : rows).flatMap(({ clusterId }) => clusterId ?? []))];
+  if (ids.length <= 1) return ids[0];
+  const message = `Several clusters have a template ${vmid}. Set "clusterId" to one of: ${ids.toSorted().join(', ')}.`;
+  throw new RequestError('BAD_USER_INPUT', message);
+}
+
 /** Arguments shared by queries that can filter by cluster. */
 export const clusterArguments = builder.args((t) => ({
   clusterIp: t.string({

@@ -26,6 +26,7 @@ const ReplicatePayload = definePayload<ReplicateResult>('ReplicatePayload', {
       type: ReplicationRunRef,
       nullable: true,
       description: 'The first item of `runs`, if any.',
+      deprecationReason: 'Use `runs`. A request can start a run on each cluster.',
       resolve: ({ result }) => result?.runs[0] ?? null,
     }),
     plans: t.field({

@@ -1,17 +1,16 @@
 import type { ReplicationRun } from '../../../../prisma/generated/sqlite/client.ts';
-import { parseId } from '../../ids.ts';
-import { defineInput, inputArgument } from '../inputs.ts';
+import { replacedById, requireIdArgument } from '../../ids.ts';
+import { defineInput, inputArgument, type InputFields } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
 import { ReplicationRunRef } from './types.ts';
 
-const CancelReplicationRunInput = defineInput('cancelReplicationRun', (t) => ({
-  runId: t.id({ required: true, description: 'Global ID or database ID of the run.' }),
-}));
+const runKeyFields = (t: InputFields) => ({
+  id: t.id({ description: 'Global ID or database ID of the run.' }),
+  runId: t.id(replacedById),
+});
 
-const RetryReplicationRunInput = defineInput('retryReplicationRun', (t) => ({
-  runId: t.id({ required: true, description: 'Global ID or database ID of the run.' }),
-}));
-
+const CancelReplicationRunInput = defineInput('cancelReplicationRun', runKeyFields);
+const RetryReplicationRunInput = defineInput('retryReplicationRun', runKeyFields);
 const CancelPayload = defineRunPayload('CancelReplicationRunPayload', 'The run that is being cancelled.');
 const RetryPayload = defineRunPayload('RetryReplicationRunPayload', 'The new run.');
 
@@ -20,7 +19,7 @@ defineMutation('cancelReplicationRun', {
   args: inputArgument(CancelReplicationRunInput, 'The run to cancel.'),
   description: 'Cancels a run, stops its Proxmox tasks and deletes any partially created guests.',
   run: ({ input }, context) =>
-    requireService(context, 'replicator').cancel(parseId('ReplicationRun', input.runId)),
+    requireService(context, 'replicator').cancel(requireIdArgument('ReplicationRun', 'run', input)),
 });
 
 defineMutation('retryReplicationRun', {
@@ -28,7 +27,10 @@ defineMutation('retryReplicationRun', {
   args: inputArgument(RetryReplicationRunInput, 'The run to retry.'),
   description: 'Starts a new run that retries the failed and cancelled steps of a finished run.',
   run: ({ input }, context) =>
-    requireService(context, 'replicator').retry(parseId('ReplicationRun', input.runId), context.trigger),
+    requireService(context, 'replicator').retry(
+      requireIdArgument('ReplicationRun', 'run', input),
+      context.trigger,
+    ),
 });
 
 function defineRunPayload(name: string, description: string) {

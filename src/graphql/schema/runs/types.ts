@@ -1,5 +1,5 @@
 import { readRemoveOptions } from '../../../guests/index.ts';
-import { parseRowId, requireIdArgument } from '../../ids.ts';
+import { parseRowId, replacedById, requireIdArgument } from '../../ids.ts';
 import { newestFirst, pageComplexity, resolvePage } from '../../reads/pagination.ts';
 import { builder } from '../builder.ts';
 import { GuestKind, RunKind, RunOutcome, RunStatus, RunTrigger, StepKind, StepPhase } from '../enums.ts';
@@ -81,7 +81,7 @@ builder.queryFields((t) => ({
     nullable: true,
     args: {
       id: t.arg.id({ description: 'Global ID or database ID of the run.' }),
-      databaseId: t.arg.int({ description: 'Database ID of the run, as an alternative to `id`.' }),
+      databaseId: t.arg.int(replacedById),
     },
     description: 'Returns a run by ID, or null if not found.',
     resolve: (query, _parent, args, { prisma }) =>

@@ -1,9 +1,11 @@
 import { Kind, type FieldNode, type GraphQLResolveInfo } from 'graphql';
+import type { PrismaClient } from '../../../../prisma/generated/sqlite/client.ts';
 import { RequestError } from '../../errors.ts';
-import { parseIdArguments } from '../../ids.ts';
+import { parseIdArguments, replacedById } from '../../ids.ts';
 import { isDefined, translateFilter } from '../../reads/filters.ts';
 import { pageComplexity, resolvePage } from '../../reads/pagination.ts';
 import { builder } from '../builder.ts';
+import { findClusterOfTemplate } from '../clusters/arguments.ts';
 import { readOrder, templateFilter, TemplateOrder, TemplateWhere } from './filters.ts';
 import { TemplateRef } from './types.ts';
 
@@ -38,26 +40,27 @@ function selectsSummary({ fieldNodes }: GraphQLResolveInfo): boolean {
 }
 
 /**
- * Parses the arguments that identify a template.
- * @throws {RequestError} `BAD_USER_INPUT` unless exactly one form of identifier is given.
+ * Returns the condition for the template that the arguments identify.
+ * @throws {RequestError} `BAD_USER_INPUT` unless exactly one form of identifier is given and it is unambiguous.
  */
-function readTemplateKey({
-  clusterId,
-  vmid,
-  ...named
-}: {
-  id?: string | null;
-  databaseId?: number | null;
-  clusterId?: string | null;
-  vmid?: number | null;
-}): { id: number } | { clusterId: string; vmid: number } {
+async function readTemplateKey(
+  prisma: PrismaClient,
+  {
+    clusterId,
+    vmid,
+    ...named
+  }: {
+    id?: string | null;
+    databaseId?: number | null;
+    clusterId?: string | null;
+    vmid?: number | null;
+  },
+) {
   const id = parseIdArguments('Template', named);
   if (isDefined(id) && !isDefined(clusterId) && !isDefined(vmid)) return { id };
-  if (!isDefined(id) && isDefined(clusterId) && isDefined(vmid)) return { clusterId, vmid };
-  throw new RequestError(
-    'BAD_USER_INPUT',
-    'Specify the template by "id", by "databaseId", or by "clusterId" and "vmid".',
-  );
+  if (!isDefined(id) && isDefined(vmid))
+    return { vmid, clusterId: clusterId ?? (await findClusterOfTemplate(prisma, vmid)) };
+  throw new RequestError('BAD_USER_INPUT', 'Specify the template by "id" or by "vmid".');
 }
 
 builder.queryFields((t) => ({
@@ -66,17 +69,17 @@ builder.queryFields((t) => ({
     nullable: true,
     args: {
       id: t.arg.id({ description: 'Global ID or database ID of the template.' }),
-      databaseId: t.arg.int({ description: 'Database ID of the template, as an alternative to `id`.' }),
+      databaseId: t.arg.int(replacedById),
       clusterId: t.arg.string({
-        description: 'Cluster ID. Use together with `vmid`.',
+        description: 'Cluster ID. Required only if several clusters have a template with this `vmid`.',
       }),
-      vmid: t.arg.int({ description: 'VMID of the template. Use together with `clusterId`.' }),
+      vmid: t.arg.int({ description: 'VMID of the template.' }),
     },
-    description: 'Returns a template by ID or by cluster and VMID, or null if not found.',
-    resolve: (query, _parent, args, { prisma }) =>
+    description: 'Returns a template by ID or by VMID, or null if not found.',
+    resolve: async (query, _parent, args, { prisma }) =>
       prisma.template.findFirst({
         ...query,
-        where: readTemplateKey(args),
+        where: await readTemplateKey(prisma, args),
         // If several rows share a cluster and VMID, a present template takes precedence over a missing one.
         orderBy: [{ missingSince: { sort: 'asc', nulls: 'first' } }, { id: 'asc' }],
       }),

@@ -21,6 +21,20 @@ beforeAll(async () => {
 
 afterAll(() => temp.remove());
 
+it.each([
+  [['pause', '--cluster', 'lab'], 0],
+  [['resume', '--cluster', 'lab'], 0],
+  [['resume', '--cluster', 'west'], 1],
+  [['resume', 'west', '--cluster', 'lab'], 2],
+])('hub replicate %j exits with %i', async (args, code) => {
+  expect(await runHubInProcess(['replicate', ...args], temp)).toMatchObject({ code });
+});
+
+it('the CLI adds the command that an API error suggests', async () => {
+  const { stderr } = await runHubInProcess(['token', 'revoke', '99'], temp);
+  expect(stderr).toBe('Token 99 does not exist. See: hub token list\n');
+});
+
 describe('a read-only command', { timeout: 60_000 }, () => {
   it.each([
     [['template', 'list', '--cluster', 'lba'], 'Unknown cluster "lba"; did you mean "lab"?\n'],

@@ -63,6 +63,12 @@ describe('registerClassTemplate', () => {
     expect(environment.guests().find(({ vmid }) => vmid === base)?.config['description']).toBeUndefined();
   });
 
+  it('looks up the cluster and the node', async () => {
+    const { id } = await open();
+    const row = await register(id, { clusterId: undefined, node: undefined });
+    expect(row).toMatchObject({ clusterId, node: 'pve1', classId: id });
+  });
+
   it('optionally writes a lineage marker so that a scan can restore the registration', async () => {
     const { id } = await open();
     await register(id, { writeMarker: true });

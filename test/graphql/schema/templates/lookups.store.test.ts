@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { z } from 'zod';
 import { startHub, type StartedHub } from '../../../server/start-hub.ts';
 import { FakeReplicator } from '../../fake-replicator.ts';
 
@@ -13,6 +14,11 @@ beforeAll(async () => {
   const missing = { state: 'MISSING', missingSince: new Date() } as const;
   await prisma.template.create({ data: { ...gone, ...missing, name: 'gone', node: 'pve1' } });
   await prisma.template.create({ data: { ...gone, name: 'present', node: 'pve2' } });
+  for (const clusterId of ['cluster1', 'cluster2']) {
+    await prisma.template.create({ data: { ...gone, clusterId, vmid: 7001, name: 'twin' } });
+    const state = clusterId === 'cluster1' ? missing : {};
+    await prisma.template.create({ data: { ...gone, ...state, clusterId, vmid: 7002, name: clusterId } });
+  }
 });
 afterAll(() => hub.close());
 
@@ -34,16 +40,41 @@ test('the `template` query returns the current template if a deleted template ha
   expect(data).toEqual({ template: { name: 'present' } });
 });
 
-test.each(['databaseId: 4711', 'id: "4711"', 'id: "99999999999"', 'clusterId: "cluster1", vmid: 7000'])(
-  'template(%s) returns null because no template matches',
-  async (args) => {
-    expect(await hub.query(`{ template(${args}) { name } }`)).toEqual({ data: { template: null } });
-  },
-);
+test('template(vmid:) finds the only cluster that still has the template', async () => {
+  expect(await hub.query('{ template(vmid: 7002) { name } }')).toEqual({
+    data: { template: { name: 'cluster2' } },
+  });
+});
+
+test('classesConnection pages through the classes by name', async () => {
+  const names = (await hub.store.prisma.class.findMany({ orderBy: { name: 'asc' } })).map(({ name }) => ({
+    name,
+  }));
+  const document = `query ($after: String) {
+    page: classesConnection(first: 1, after: $after) { totalCount nodes { name } pageInfo { endCursor } }
+  }`;
+  const { data } = await hub.query(document);
+  expect(data).toMatchObject({ page: { totalCount: names.length, nodes: [names[0]] } });
+  const { page } = z
+    .object({ page: z.object({ pageInfo: z.object({ endCursor: z.string() }) }) })
+    .parse(data);
+  const next = await hub.query(document, { after: page.pageInfo.endCursor });
+  expect(next.data).toMatchObject({ page: { nodes: [names[1]] } });
+});
+
+test.each([
+  'vmid: 4711',
+  'databaseId: 4711',
+  'id: "4711"',
+  'id: "99999999999"',
+  'clusterId: "cluster1", vmid: 7000',
+])('template(%s) returns null because no template matches', async (args) => {
+  expect(await hub.query(`{ template(${args}) { name } }`)).toEqual({ data: { template: null } });
+});
 
 test.each([
   ['template', '', 'Specify the template'],
-  ['template', '(vmid: 111)', 'Specify the template'],
+  ['template', '(vmid: 7001)', 'one of: cluster1, cluster2'],
   ['template', '(clusterId: "cluster1")', 'Specify the template'],
   ['template', '(id: 1, vmid: 111)', 'Specify the template'],
   ['template', '(id: 1, databaseId: 1)', 'either "id" or "databaseId"'],
