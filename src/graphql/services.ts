@@ -18,6 +18,7 @@ import { RequestError } from './errors.ts';
 export type ReplicationService = Pick<
   Replicator,
   | 'adoptTemplate'
+  | 'restoreTemplate'
   | 'approveRemovals'
   | 'cancel'
   | 'events'
@@ -103,6 +104,12 @@ function guardReplicator(inner: ReplicationService, guard: AccessGuard): Replica
     plan: async (request) => inner.plan({ ...request, clusterId: guard.resolveCluster(request.clusterId) }),
     adoptTemplate: async (request) =>
       inner.adoptTemplate({ ...request, clusterId: guard.requireCluster(request.clusterId) }),
+    restoreTemplate: async (request) =>
+      inner.restoreTemplate({
+        ...request,
+        clusterId: guard.requireCluster(request.clusterId),
+        authorize: guard.requireCluster,
+      }),
     cancel: async (runId) => inner.cancel(await guard.requireManagedRun(runId)),
     retry: async (runId, trigger) => inner.retry(await guard.requireManagedRun(runId), trigger),
     pause: async (clusterId, by) => inner.pause(guard.requireCluster(clusterId), by),

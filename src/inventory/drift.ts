@@ -53,6 +53,18 @@ export type Expectation = z.output<typeof expectationSchema>;
  */
 export const acceptedBaseline = 'accepted';
 
+const restorePrefix = 'restore:';
+const discardedBaseline = 'discarded';
+
+/**
+ * Returns the `settingsBaseline` that gives up the edits to a MODIFIED copy, so that a run repairs it. Edited settings
+ * then count as DRIFTED until they change again. A copy with a replaced disk counts as DISK_MISSING.
+ */
+export function computeRestoreBaseline({ integrityDetail }: DriftRow, { settings }: TemplateDetails): string {
+  const isReplaced = integrityDetail === replacedDisk.integrityDetail;
+  return isReplaced ? discardedBaseline : `${restorePrefix}${digestSettings(settings)}`;
+}
+
 /** The drift columns of a copy that a step has just created or updated. The next scan fills them in. */
 export const freshCopyColumns = {
   integrity: 'VERIFIED',
@@ -204,6 +216,8 @@ export function compareCopy(
   row: DriftRow | undefined,
   expected: Expectation | undefined,
 ): Drift | undefined {
+  if (row?.settingsBaseline === discardedBaseline)
+    return { integrity: 'DISK_MISSING', integrityDetail: 'The copy no longer has the disks of its original' };
   const drift =
     checkVolumes(copy, row) ?? (expected ? compareSettings(copy, row, expected) : checkBaseline(copy, row));
   if (drift?.integrity === 'DISK_MISSING' || row?.settingsBaseline === acceptedBaseline) return drift;
@@ -268,6 +282,8 @@ function compareSettings(
   if (lost.length > 0) return describeMissingDisks(lost);
   const stored = row?.settingsBaseline ?? undefined;
   if (stored === acceptedBaseline || stored === formatAcceptance(copy, expected)) return undefined;
+  if (stored === `${restorePrefix}${digestSettings(copy.settings)}`)
+    return { integrity: 'DRIFTED', integrityDetail: `These settings are being restored: ${keys}` };
   const baselines = [stored, readBaselineNote(copy.description)].filter((baseline) => baseline !== undefined);
   if (baselines.includes(digestSettings(copy.settings)))
     return {
@@ -330,6 +346,7 @@ function findNewBaseline(
   row: DriftRow | undefined,
   expected: Expectation | undefined,
 ): string | undefined {
+  if (row?.settingsBaseline === discardedBaseline) return discardedBaseline;
   if (expected && listDifferences(copy, expected.settings).length === 0) return digestSettings(copy.settings);
   if (row?.settingsBaseline === acceptedBaseline) return formatAcceptance(copy, expected);
   return row?.settingsBaseline ?? readBaselineNote(copy.description);

@@ -134,6 +134,40 @@ describe('a replica', () => {
     expect(await scenario.plan()).toContain('COPY_MODIFIED');
   });
 
+  test.for([
+    { repair: 'in place', change: allowUpdates, config: { memory: '512' }, isSameGuest: true },
+    { repair: 'by a new copy', change: undefined, config: { serial0: 'socket' }, isSameGuest: false },
+  ])('is restored $repair while a linked clone depends on it', async ({ change, config, isSameGuest }) => {
+    const scenario = await openReplicated('one', { change });
+    const vmid = (await scenario.served()) ?? 0;
+    await scenario.admin('POST', `/nodes/pve2/qemu/${vmid}/clone`, { newid: '500', full: '0' });
+    await scenario.set(vmid, Object.fromEntries(Object.entries(config)));
+    await scenario.run();
+    const status = await scenario.hub('status', '--json');
+    expect(status.stdout).toContain(`hub template restore ${vmid} --cluster lab`);
+
+    expect(await scenario.hub('template', 'restore', String(vmid), '--cluster', 'lab')).toMatchObject({
+      code: 0,
+    });
+    const served = await scenario.served();
+    expect([served === vmid, served === null]).toEqual([isSameGuest, false]);
+    expect(scenario.config(served)).not.toMatchObject(config);
+    expect([scenario.config(vmid), scenario.config(500)]).not.toContain(undefined);
+    expect((await scenario.hub('status', '--json')).stdout).not.toContain('MODIFIED');
+  });
+
+  test('is restored from another cluster if it is a link copy', async () => {
+    const scenario = await openReplicated('link', { links: [labToEdge] });
+    await scenario.run();
+    const vmid = (await scenario.served('edge1')) ?? 0;
+    await scenario.set(vmid, { ciuser: 'edited' }, 'edge');
+    expect(await scenario.hub('template', 'restore', String(vmid), '--cluster', 'edge')).toMatchObject({
+      code: 0,
+    });
+    expect(await scenario.served('edge1')).toBe(vmid);
+    expect(scenario.config(vmid, 'edge')).not.toMatchObject({ ciuser: 'edited' });
+  });
+
   test('is replaced after its volume is deleted', async () => {
     const scenario = await openReplicated('one');
     await scenario.apply({

@@ -1,5 +1,5 @@
 import { assert, expect, test } from 'vitest';
-import { checkDrift, type DriftRow } from '../../src/inventory/drift.ts';
+import { checkDrift, computeRestoreBaseline, type DriftRow } from '../../src/inventory/drift.ts';
 import { digestSettings } from '../../src/inventory/settings.ts';
 import { template } from '../features/replication/plan/support/observed.ts';
 
@@ -56,6 +56,17 @@ test.each<[string, DriftRow | undefined, Scan, string | undefined]>([
   ['a plain volume on LVM-thin and no row', undefined, { volume: plain }, 'MODIFIED'],
   ['a plain volume on ZFS and no row', undefined, { volume: 'tank:vm-201-disk-0' }, 'MODIFIED'],
   ['a plain file and no row', undefined, { volume: 'files:201/vm-201-disk-0.qcow2' }, 'MODIFIED'],
+  [
+    'a discarded disk',
+    record(base, {
+      settingsBaseline: computeRestoreBaseline(
+        { integrityDetail: 'A disk of the copy was replaced or resized' },
+        observe({ volume: base }).details,
+      ),
+    }),
+    { volume: base },
+    'DISK_MISSING',
+  ],
   ['a plain volume on thick LVM', undefined, { volume: 'thick:vm-201-disk-0' }, undefined],
   ['a plain volume after a migration', record(base), { volume: plain, node: 'pve3' }, 'MODIFIED'],
   [

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { throwOnUserErrors } from '../api/client.ts';
+import { mutate, throwOnUserErrors } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql } from '../api/graphql.ts';
 import { parseVmidArgument } from '../arguments.ts';
@@ -8,6 +8,14 @@ import type { CliContext } from '../context.ts';
 import { createNote, styled } from '../output/text.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 import { selectCluster } from './clusters/view.ts';
+import { runFields } from './replication/run-view.ts';
+import {
+  addWatchOptions,
+  assertRunsSucceeded,
+  followReplication,
+  printRuns,
+  type WatchOptions,
+} from './replication/run-watcher.ts';
 
 interface AdoptOptions extends ApiOptions {
   readonly cluster?: string;
@@ -35,6 +43,37 @@ const adoptDocument = graphql(`
     }
   }
 `);
+
+const restoreDocument = graphql(
+  `
+    mutation ($input: RestoreTemplateInput!) {
+      payload: restoreTemplate(input: $input) {
+        run {
+          ...RunFields
+        }
+      }
+    }
+  `,
+  [runFields],
+);
+
+/** Registers `hub template restore`. */
+export function registerRestore(group: Command, context: CliContext): void {
+  const restore = group
+    .command('restore')
+    .description('discard the edits to a copy and restore it from its original')
+    .argument('<vmid>', 'VMID of the copy', parseVmidArgument)
+    .option('--cluster <id>', 'cluster that hosts the copy');
+  addApiOptions(addWatchOptions(restore)).action((vmid: number, options: AdoptOptions & WatchOptions) =>
+    withApi(options, { ...context, runsJobs: true }, async (api) => {
+      const { clusterId } = await selectCluster(api, options.cluster);
+      const { run } = await mutate(api, restoreDocument, { clusterId, vmid });
+      const runs = await followReplication(api, run ? [run] : [], { options, context });
+      printRuns(runs, { options, context });
+      assertRunsSucceeded(runs);
+    }),
+  );
+}
 
 /** Registers `hub template adopt`. */
 export function registerAdopt(group: Command, context: CliContext): void {

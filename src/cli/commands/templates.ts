@@ -9,7 +9,7 @@ import { CommandFailed, UsageError } from '../errors.ts';
 import { formatBytes, formatEnum, formatRelative, formatState, pluralize } from '../output/format.ts';
 import { createTable, toDateCell, type Cell } from '../output/table.ts';
 import { writeBlocks, writeJson, writeLine, type Block } from '../output/writer.ts';
-import { registerAdopt } from './adoption.ts';
+import { registerAdopt, registerRestore } from './adoption.ts';
 import { assertClusterAndNodeExist } from './clusters/view.ts';
 import { registerHistory } from './template-history.ts';
 
@@ -50,6 +50,7 @@ export function registerTemplate(program: Command, context: CliContext): void {
   registerHistory(group, context);
   registerResolve(group, context);
   registerAdopt(group, context);
+  registerRestore(group, context);
 }
 
 function parseRole(text: string): string {

@@ -19,7 +19,7 @@ export {
 export { createRevokedCloneTracker } from './handlers/revoked-clones.ts';
 export { lookUpTemplate } from './lookup.ts';
 export type { Resolution } from './plan/resolution.ts';
-export { latestChannel } from './plan/channels.ts';
+export { findPreviousVersion, latestChannel } from './plan/channels.ts';
 export { getBuildKey, parseVersionBuilds } from './plan/claims.ts';
 export { computeRemovalDate, fingerprintRules, formatUnpinnedMark } from './plan/retention.ts';
 export { compareVersions, computeVersionState, isRevoked } from './plan/versions.ts';

@@ -1,17 +1,20 @@
+import assert from 'node:assert';
+import { computeRestoreBaseline } from '../../inventory/drift.ts';
 import { markDescription, stripMarkers } from '../../inventory/lineage/marker.ts';
 import type { ClusterObservation, ObservedTemplate } from '../../inventory/observation.ts';
 import { listClaims } from '../../inventory/proof/claims.ts';
 import { signMarker } from '../../inventory/proof/signature.ts';
 import { signProvenMarkers } from '../../inventory/proof/verification.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
-import { createToken, finalPhases, getCluster, JobError } from '../../jobs/index.ts';
+import { createToken, finalPhases, getCluster, JobError, type RunRow } from '../../jobs/index.ts';
 import { updateGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import { planAdoption, rejectAdoption, type Adoption } from './plan/adoption.ts';
 import { channelTagPrefix } from './policy/replica-tags.ts';
+import { requestReplication } from './requests.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import { scanOnce, type ScanOptions } from './scan.ts';
-import type { AdoptionRequest } from './types.ts';
+import type { AdoptionRequest, RestoreRequest } from './types.ts';
 
 /**
  * Adopts a template and returns its row after a new scan. The guest is updated before the database, so after a
@@ -27,21 +30,7 @@ export async function adoptTemplate(
   const { prisma } = engine.store;
   const cluster = getCluster(engine, clusterId);
   const options = { engine, cluster };
-  const observation = await scanUncached(options);
-  if (!observation.reachable)
-    throw new JobError(
-      'CLUSTER_UNREACHABLE',
-      `Cannot query cluster "${clusterId}": ${observation.failure?.message}`,
-    );
-  const rows = await prisma.template.findMany({ where: { clusterId }, orderBy: { id: 'asc' } });
-  const row = rows.find((candidate) => candidate.vmid === vmid && candidate.state !== 'MISSING');
-  if (row === undefined)
-    throw new JobError(
-      'TEMPLATE_NOT_FOUND',
-      `Template ${vmid} was not found in cluster ${clusterId}. Check the VMID.`,
-      { field: ['vmid'] },
-    );
-  const template = observation.templates.find((candidate) => candidate.vmid === vmid);
+  const { observation, rows, row, template } = await scanTemplate(options, vmid);
   const claim = listClaims(observation).find((candidate) => candidate.vmid === vmid);
   if (!template?.isRead || !claim)
     rejectAdoption(row, `The template cannot be read. Check that node ${row.node} is online.`);
@@ -65,6 +54,59 @@ export async function adoptTemplate(
     await scanUncached(options),
   );
   return prisma.template.findUniqueOrThrow({ where: { id: row.id } });
+}
+
+/**
+ * Gives up the edits to a copy and queues the run that repairs it: in place if possible, otherwise with a new copy.
+ *
+ * @throws {JobError} `CLUSTER_NOT_FOUND`, `CLUSTER_UNREACHABLE`, `TEMPLATE_NOT_FOUND` or `INVALID_RUN_REQUEST`
+ */
+export async function restoreTemplate(
+  engine: ReplicationRuntime,
+  { clusterId, vmid, trigger, authorize }: RestoreRequest,
+): Promise<RunRow> {
+  const options = { engine, cluster: getCluster(engine, clusterId) };
+  const { row, template } = await scanTemplate(options, vmid);
+  const refuse = (reason: string) =>
+    new JobError('INVALID_RUN_REQUEST', `Cannot restore template ${vmid}. ${reason}`, { field: ['vmid'] });
+  if (row.integrity !== 'MODIFIED' || row.sourceVmid === null) throw refuse('It is not an edited copy.');
+  if (row.state !== 'PRESENT')
+    throw refuse('Its original was deleted or rebuilt. Undo the edits in Proxmox, or remove the copy.');
+  if (!template?.isRead || !template.details) throw refuse(`Check that node ${row.node} is online.`);
+  const source = row.isReplica ? clusterId : (row.sourceClusterId ?? clusterId);
+  authorize?.(source);
+  // A replaced disk shows only once edited settings no longer hide it.
+  for (let edited: TemplateRow | undefined = row, pass = 0; edited && pass < 2; pass++) {
+    const settingsBaseline = computeRestoreBaseline(edited, template.details);
+    const data = { settingsBaseline, lastVerifiedAt: new Date(engine.clock.now()) };
+    await engine.store.prisma.template.update({ where: { id: row.id }, data });
+    const { row: after } = await scanTemplate(options, vmid);
+    edited = after.integrity === 'MODIFIED' ? after : undefined;
+  }
+  const [run] = await requestReplication(engine, { clusterId: source, vmids: [row.sourceVmid], trigger });
+  assert(run);
+  return run;
+}
+
+/** Scans a cluster and finds a template in the result. */
+async function scanTemplate(options: ScanOptions, vmid: number) {
+  const clusterId = options.cluster.id;
+  const observation = await scanUncached(options);
+  if (!observation.reachable)
+    throw new JobError(
+      'CLUSTER_UNREACHABLE',
+      `Cannot query cluster "${clusterId}": ${observation.failure?.message}`,
+    );
+  const { prisma } = options.engine.store;
+  const rows = await prisma.template.findMany({ where: { clusterId }, orderBy: { id: 'asc' } });
+  const row = rows.find((candidate) => candidate.vmid === vmid && candidate.state !== 'MISSING');
+  if (row === undefined)
+    throw new JobError(
+      'TEMPLATE_NOT_FOUND',
+      `Template ${vmid} was not found in cluster ${clusterId}. Check the VMID.`,
+      { field: ['vmid'] },
+    );
+  return { observation, rows, row, template: observation.templates.find((item) => item.vmid === vmid) };
 }
 
 async function scanUncached(options: ScanOptions): Promise<ClusterObservation> {

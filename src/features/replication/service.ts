@@ -14,7 +14,7 @@ import {
   type Engine,
   type JobHandlers,
 } from '../../jobs/index.ts';
-import { adoptTemplate } from './adoption.ts';
+import { adoptTemplate, restoreTemplate } from './adoption.ts';
 import { isPausedOrQuiet, readPolicies, readPolicy } from './effective-policy.ts';
 import { previewPlan } from './plan-preview.ts';
 import { resetPolicy, setPaused, setPolicy } from './policy-changes.ts';
@@ -56,6 +56,7 @@ export function createReplicator(runtime: ReplicationRuntime, parts: ReplicatorP
     resetPolicy: (clusterId) => resetPolicy(engine, clusterId),
     removeReplicas: (request) => removeReplicas(engine, request),
     adoptTemplate: (request) => adoptTemplate(engine, request),
+    restoreTemplate: (request) => restoreTemplate(engine, request),
     approveRemovals: async (request) =>
       parts.approveRemovals({ ...request, clusterId: getCluster(engine, request.clusterId).id }),
     submit: async (run) => submitRun(engine, { ...run, steps: run.steps.map(toNewStep) }),

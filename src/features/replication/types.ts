@@ -30,6 +30,12 @@ export interface ReplicationRequest extends PlanRequest {
   idempotencyKey?: string;
 }
 
+export type RestoreRequest = Pick<AdoptionRequest, 'clusterId' | 'vmid'> & {
+  trigger: RunTrigger;
+  /** Throws if the caller may not start a run in a cluster. A link copy is repaired by its source cluster. */
+  authorize?: (clusterId: string) => unknown;
+};
+
 /** A plan preview entry that describes one template on one target node. */
 export interface PlanLine {
   clusterId: string;
@@ -226,6 +232,8 @@ export interface Replicator {
   removeReplicas(request: RemovalRequest): Promise<RemovalResult>;
   /** Accepts an unverified or modified copy, or makes it an original. @throws {JobError} */
   adoptTemplate(request: AdoptionRequest): Promise<TemplateRow>;
+  /** Gives up the edits to a copy, and returns the run that repairs it. @throws {JobError} */
+  restoreTemplate(request: RestoreRequest): Promise<RunRow>;
   /** Queues a run whose steps the caller has planned. @throws {JobError} `INVALID_RUN_REQUEST` */
   submit(spec: RunSpec<StepSpec>): Promise<RunRow>;
   /** Returns a run's progress and estimated completion time. @throws {JobError} `RUN_NOT_FOUND` */

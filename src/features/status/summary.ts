@@ -3,6 +3,7 @@ import { compareStrings } from '../../lib/compare.ts';
 import type { Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
 import { readBuildLeftovers, readSourceProblems } from './builds.ts';
+import { addChannelProblems } from './channels.ts';
 import {
   readClassProblems,
   readClusterProblems,
@@ -57,7 +58,8 @@ export async function listProblems(
   if (clusters.length === 0) return [];
   const clusterIds = clusters.map(({ id }) => id);
   const problems = await Promise.all(sources.map((read) => read(store, clusterIds, clock)));
-  return problems.flat().sort(compareProblems);
+  const all = await addChannelProblems(store, { clusterIds, now: clock.now() }, problems.flat());
+  return all.sort(compareProblems);
 }
 
 function compareProblems(a: Problem, b: Problem): number {

@@ -1,7 +1,7 @@
 /** Detects problems with existing templates. */
 import { stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
-import { createProblem } from '../../lib/problem.ts';
+import { createProblem, type Remedy } from '../../lib/problem.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
 
 const subject = 'templates';
@@ -20,7 +20,7 @@ const integrityProblems = {
 export const readIntegrityProblems: ProblemSource = async ({ prisma }, clusterIds) => {
   const rows = await prisma.template.findMany({
     where: { clusterId: { in: clusterIds }, state: { not: 'MISSING' }, integrity: { not: 'VERIFIED' } },
-    select: { ...guestColumns, integrity: true, integrityDetail: true },
+    select: { ...guestColumns, state: true, integrity: true, integrityDetail: true },
   });
   const known = rows.some(({ integrity }) => integrity === 'UNVERIFIED')
     ? await prisma.template.findMany({
@@ -31,16 +31,24 @@ export const readIntegrityProblems: ProblemSource = async ({ prisma }, clusterId
   const takenNames = new Set(known.map(({ name }) => stripReplicaSuffix(name)));
   return rows.flatMap(({ integrity: code, integrityDetail, ...guest }) => {
     if (code === 'VERIFIED') return [];
-    const { advice = '', remedy = null } = suggestRemedy(code, guest, takenNames);
+    const canRestore = code === 'MODIFIED' && guest.state === 'PRESENT';
+    const { advice = '', remedy = null } = canRestore ? {} : suggestRemedy(code, guest, takenNames);
     return createProblem(guest, {
       ...integrityProblems[code],
       code,
       subject,
       message: `${formatGuest(guest)} is excluded from lookups: ${integrityDetail ?? code}${advice && `. ${advice}`}`,
-      remedy: remedy === null ? null : { commands: [remedy] },
+      remedy: canRestore ? offerRestore(guest) : remedy === null ? null : { commands: [remedy] },
     });
   });
 };
+
+function offerRestore({ clusterId, vmid }: Pick<TemplateRow, 'clusterId' | 'vmid'>): Remedy {
+  return {
+    commands: [`hub template restore ${vmid} --cluster ${clusterId}`],
+    action: { label: 'Restore from original', mutation: 'restoreTemplate', input: { clusterId, vmid } },
+  };
+}
 
 /**
  * A remedy is run without knowledge of the disk's content, so it never makes a template pass for another one.

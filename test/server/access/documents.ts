@@ -66,6 +66,7 @@ export const queries: Readonly<Record<string, RequestBuilder<string>>> = {
 /** One input per Mutation field. */
 export const mutations: Readonly<Record<string, RequestBuilder<Record<string, unknown>>>> = {
   addStudents: ({ classId }) => ({ classId, count: 1 }),
+  restoreTemplate: ({ clusterId }) => ({ clusterId, vmid: 4712 }),
   adoptTemplate: ({ clusterId }) => ({ clusterId, vmid: 4712 }),
   approveRemovals: ({ clusterId }) => ({ clusterId }),
   attachClassMachine: ({ classId }) => ({ classId, vmid: 900 }),

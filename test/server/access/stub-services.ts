@@ -15,6 +15,7 @@ export function createStubServices(): Services {
       readPolicies: async () => new Map(),
       readSchedule: async () => ({ scanMs: 0, runMs: 0, nextScanAt: undefined, nextRunAt: undefined }),
       adoptTemplate: reach,
+      restoreTemplate: reach,
       approveRemovals: reach,
       cancel: reach,
       pause: reach,

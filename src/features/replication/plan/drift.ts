@@ -24,7 +24,7 @@ export function listRepairWarnings(copy: PlanTemplate | undefined): Reason<Warni
 export function describeModifiedCopy({ vmid, integrityDetail }: PlanTemplate): Reason<ReasonCode> {
   return {
     code: 'COPY_MODIFIED',
-    message: `Template copy ${vmid} is excluded from lookups and will not be overwritten. ${integrityDetail}. Undo the edits, accept them with "hub template adopt", or remove the copy to get a new one`,
+    message: `Template copy ${vmid} is excluded from lookups and will not be overwritten. ${integrityDetail}. Undo the edits with "hub template restore", or accept them with "hub template adopt"`,
   };
 }
 

@@ -33,6 +33,21 @@ defineMutation('retryReplicationRun', {
     ),
 });
 
+const RestoreInput = defineInput('restoreTemplate', (t) => ({
+  clusterId: t.string({ required: true, description: 'ID of the cluster that hosts the copy.' }),
+  vmid: t.int({ required: true, description: 'VMID of the replica or link copy.' }),
+}));
+
+defineMutation('restoreTemplate', {
+  type: defineRunPayload('RestoreTemplatePayload', 'The run that repairs the copy.'),
+  authScopes: { admin: true },
+  args: inputArgument(RestoreInput, 'The copy to restore.'),
+  description:
+    'Discards the manual changes to a `MODIFIED` copy. A run resets its settings or, if that is not possible, replaces it. A replaced copy is kept while linked clones depend on it.',
+  run: ({ input }, context) =>
+    requireService(context, 'replicator').restoreTemplate({ ...input, trigger: context.trigger }),
+});
+
 function defineRunPayload(name: string, description: string) {
   return definePayload<ReplicationRun>(name, {
     description,

@@ -1,0 +1,146 @@
+/** Tests that lookups, placements, counts and problems agree on whether a node can clone. */
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { Integrity, TemplateState } from '../../../prisma/generated/sqlite/enums.ts';
+import { lookUpTemplate } from '../../../src/features/families/lookup.ts';
+import { reconcileFamilies } from '../../../src/features/families/reconciler.ts';
+import { createFamilyService, type FamilyService } from '../../../src/features/families/service.ts';
+import { readPlacements } from '../../../src/features/replication/index.ts';
+import { countPlacements, listProblems } from '../../../src/features/status/index.ts';
+import { findTemplatesByName } from '../../../src/inventory/template-lookup.ts';
+import type { Store } from '../../../src/store/store.ts';
+import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
+import { ManualClock } from '../../support/manual-clock.ts';
+
+const clusterId = 'lab';
+const clock = new ManualClock(Date.parse('2026-01-01T00:00:00Z'));
+const stable = { family: 'deb', channel: 'stable', actor: 'anna' };
+let store: Store;
+let service: FamilyService;
+let remove: () => Promise<void>;
+
+beforeEach(async () => {
+  ({ store, remove } = await openTemporaryStore());
+  service = createFamilyService({ store, clock });
+  const nodes = { create: ['pve1', 'pve2'].map((name) => ({ name, state: 'ONLINE' as const })) };
+  await store.prisma.cluster.create({
+    data: { id: clusterId, name: 'Lab', host: 'lab', status: 'ONLINE', nodes },
+  });
+  await store.prisma.template.createMany({
+    data: [100, 200].flatMap((vmid) => {
+      const build = { clusterId, clusterIp: 'lab', buildId: `build-${vmid}` };
+      return [
+        { ...build, vmid, name: `deb-${vmid}`, node: 'pve1' },
+        { ...build, vmid: vmid + 1, name: 'copy', node: 'pve2', isReplica: true, sourceVmid: vmid },
+      ];
+    }),
+  });
+  const version = { pattern: 'deb-(?<version>.+)' };
+  await service.save({ family: { name: 'deb', originals: { names: ['deb-*'] }, version } });
+  for (const name of ['100', '200']) await service.promote({ ...stable, version: name });
+});
+
+afterEach(() => remove());
+
+const change = (vmid: number, data: Parameters<Store['prisma']['template']['updateMany']>[0]['data']) =>
+  store.prisma.template.updateMany({ where: { vmid }, data });
+const resolves = async (node: string) =>
+  (await lookUpTemplate(store, { ...stable, node }, clock.now())).instance !== null;
+const listErrors = async () =>
+  (await listProblems(store, clock)).filter(({ severity }) => severity === 'ERROR');
+const countCoverage = async () => {
+  const counts = await countPlacements(store.prisma);
+  return (['cloneable', 'required'] as const).map((key) =>
+    counts.reduce((sum, count) => sum + count[key], 0),
+  );
+};
+
+test('every view agrees with the lookup for each state and integrity of a replica', async () => {
+  for (const state of Object.values(TemplateState))
+    for (const integrity of Object.values(Integrity)) {
+      await change(201, { state, integrity });
+      const byName = await findTemplatesByName(store.prisma, { name: 'deb-200' });
+      const [placements] = (await readPlacements(store.prisma, { vmid: 200 })).values();
+      const views = [
+        await resolves('pve2'),
+        byName.some(({ node }) => node === 'pve2'),
+        placements?.[1]?.cloneable,
+        (await countCoverage())[0] === 4,
+        (await listErrors()).length === 0,
+      ];
+      const expected = state === 'PRESENT' && integrity === 'VERIFIED';
+      expect({ state, integrity, views }).toEqual({ state, integrity, views: views.map(() => expected) });
+    }
+});
+
+test('an edited replica of a channel is one error, which offers to restore it', async () => {
+  await change(201, { integrity: 'MODIFIED' });
+  const action = { mutation: 'restoreTemplate', input: { clusterId, vmid: 201 } };
+  expect(await listErrors()).toMatchObject([{ code: 'MODIFIED', nodes: ['pve2'], remedy: { action } }]);
+  expect(await countCoverage()).toEqual([3, 4]);
+});
+
+test('a copy in progress is not an error', async () => {
+  await change(201, { state: 'MISSING' });
+  const { id: runId } = await store.prisma.replicationRun.create({ data: { clusterId, trigger: 'TIMER' } });
+  await store.prisma.replicationStep.create({
+    data: {
+      runId,
+      clusterId,
+      sourceVmid: 200,
+      targetNode: 'pve2',
+      method: 'FULL_CLONE',
+      name: 'copy',
+      token: 't',
+    },
+  });
+  expect(await listErrors()).toEqual([]);
+});
+
+test('a revoked channel is an error until it is rolled back', async () => {
+  await service.revoke({ ...stable, version: '200', reason: 'broken' });
+  const action = { mutation: 'rollbackChannel', input: { family: 'deb', channel: 'stable' } };
+  expect(await listErrors()).toMatchObject([
+    { code: 'CHANNEL_REVOKED', nodes: ['pve1', 'pve2'], remedy: { action } },
+  ]);
+  expect(await countCoverage()).toEqual([2, 2]);
+  await service.rollback(stable);
+  expect(await listErrors()).toEqual([]);
+});
+
+test('a channel whose original was rebuilt is an error on the nodes without a replica', async () => {
+  await change(200, { buildId: 'rebuilt' });
+  await change(201, { state: 'OUTDATED' });
+  await reconcileFamilies({ store, clock });
+  expect([await resolves('pve1'), await resolves('pve2')]).toEqual([false, true]);
+  expect(await listErrors()).toMatchObject([{ code: 'CHANNEL_GONE', nodes: ['pve1'] }]);
+});
+
+test('channels without any template left are errors', async () => {
+  await store.prisma.template.updateMany({ data: { state: 'MISSING' } });
+  await reconcileFamilies({ store, clock });
+  const problems = await listErrors();
+  expect(problems.map(({ code, remedy }) => [code, remedy?.action])).toEqual([
+    ['CHANNEL_GONE', undefined],
+    ['CHANNEL_GONE', undefined],
+  ]);
+});
+
+test('a template on the shared storage of an offline node is an error on the other nodes', async () => {
+  await change(200, { onSharedStorage: true });
+  await change(201, { state: 'MISSING' });
+  await store.prisma.placementDecision.create({
+    data: {
+      clusterId,
+      sourceVmid: 200,
+      node: 'pve2',
+      status: 'SHARED',
+      reasonCode: 'SHARED_STORAGE',
+      reason: '',
+    },
+  });
+  expect([await resolves('pve2'), await listErrors()]).toEqual([true, []]);
+  await store.prisma.node.updateMany({ where: { name: 'pve1' }, data: { state: 'OFFLINE' } });
+  expect(await resolves('pve2')).toBe(false);
+  const error = { code: 'CHANNEL_UNAVAILABLE', nodes: ['pve2'] };
+  expect(await listErrors()).toMatchObject([error, error]);
+});
