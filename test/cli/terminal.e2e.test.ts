@@ -100,7 +100,7 @@ describe('the CLI', () => {
       warnings: [],
     };
     const plans = [{ ...cluster, lines: [planLine] }];
-    const server = await startStubServer({ data: { problems: [], replicate: { plans, userErrors: [] } } });
+    const server = await startStubServer({ data: { problems: [], payload: { plans, userErrors: [] } } });
     try {
       const plan = await runAgainst(server, 'replicate', 'plan');
       expect(plan).toMatchObject({ code: 0, stderr: '' });
@@ -123,7 +123,7 @@ describe('the CLI', () => {
       warnings: [],
     };
     const plans = [{ ...cluster, lines: [{ ...planLine, sourceName: 'debian' }] }];
-    const server = await startStubServer({ data: { problems: [], replicate: { plans, userErrors: [] } } });
+    const server = await startStubServer({ data: { problems: [], payload: { plans, userErrors: [] } } });
     try {
       const { stdout } = await runAgainst(server, 'replicate', 'plan');
       expect(stdout).toMatch(/^lab: 1 blocked\n! blocked: debian \(9000\) on pve2: /);
@@ -134,7 +134,7 @@ describe('the CLI', () => {
 
   it('reports which fields are missing from a server response', async () => {
     const server = await startStubServer({
-      data: { problems: [], replicate: { plans: [{ clusterId: 'lab' }], userErrors: [] } },
+      data: { problems: [], payload: { plans: [{ clusterId: 'lab' }], userErrors: [] } },
     });
     try {
       const { code, stderr } = await runAgainst(server, 'replicate', 'plan');

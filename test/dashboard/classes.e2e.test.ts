@@ -69,7 +69,8 @@ describe('a teacher', { timeout: 120_000 }, () => {
   const row = (name: string) => table().getByRole('row').filter({ hasText: name });
   const waitForState = (state: string) => page.locator('.page-header').getByText(state).waitFor(slow);
   const readCluster = () => dashboard.simulator.state().clusters[0];
-  const listGuests = () => readCluster()?.guests.filter(({ vmid }) => vmid >= 10_000) ?? [];
+  // Replicas start at VMID 90000.
+  const listGuests = () => readCluster()?.guests.filter(({ vmid }) => vmid >= 10_000 && vmid < 90_000) ?? [];
   const exportCsv = async () => {
     const [download] = await Promise.all([page.waitForEvent('download'), press('Export CSV')]);
     return parse<Record<string, string>>(await readFile(await download.path()), { bom: true, columns: true });

@@ -64,7 +64,7 @@ describe('hub replicate plan', () => {
   it('lists the replicas that would be created and the replicas that are blocked', async () => {
     const { code, stdout } = await hub('replicate', 'plan');
     expect(code).toBe(0);
-    expect(stdout).toMatch(/^ *9000 +debian-12 +alpha2 +planned +LOCAL_MIGRATE/m);
+    expect(stdout).toMatch(/^ *9000 +debian-12 +alpha2 +planned +LINKED_MIGRATE/m);
     expect(stdout).toMatch(/^! blocked: .*windows-2022 \(8001\) on beta3: .*offline/m);
     expect(stdout).toMatch(/^beta: 2 to copy, 50\.0 GiB; 2 blocked$/m);
     expect(stdout).not.toMatch(/synced/);

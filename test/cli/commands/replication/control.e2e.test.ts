@@ -186,7 +186,7 @@ describe('hub webhook', { timeout: 90_000 }, () => {
 
   it('rejects an invalid change kind, URL or webhook ID', async () => {
     expect((await hub('webhook', 'create', 'http://x', '--kind', 'cloned')).stderr).toMatch(
-      /one of discovered, /,
+      /Expected discovered, /,
     );
     expect((await hub('webhook', 'create', 'ftp://x')).stderr).toMatch(/must begin with https:\/\//);
     expect((await hub('webhook', 'show', '7')).stderr).toMatch(/Webhook 7 not found\. See: hub webhook list/);
