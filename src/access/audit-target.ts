@@ -5,6 +5,7 @@ import { redactText } from './redaction.ts';
 const labels = {
   name: '',
   id: '',
+  key: 'problem',
   classId: 'class',
   runId: 'run',
   family: 'family',

@@ -19,6 +19,7 @@ import {
   replicationPolicySchema,
   type Replicator,
 } from '../features/replication/index.ts';
+import { createProblemTracker } from '../features/status/index.ts';
 import { createDatabaseIdentityStore, DuplicateClusterGuard } from '../inventory/duplicate-clusters.ts';
 import type { Clock, Random } from '../lib/clock.ts';
 import { createLimiter } from '../lib/concurrency.ts';
@@ -81,13 +82,9 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
     ? undefined
     : createJobServices({
         ...dependencies,
-        policies: parseFilePolicies(config),
-        families: listFamilyNames(config),
-        intervals: toIntervals(options),
+        ...toJobSettings(options),
         createClient: options.createClient,
         download: options.download,
-        runAtStart: config.replicateAtStart,
-        links: (config.links ?? []).map(toLink),
       });
   const replicator = jobs?.replicator;
   replicator?.events.on('template', onTemplate);
@@ -95,6 +92,8 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
   if (replicator) replicateAfterTransfers(replicator, logger);
   const families = createFamilyReconciler(dependencies);
   const tags = replicator && createTagReconciler({ ...dependencies, replicator });
+  const problems = createProblemTracker({ ...dependencies, settled: () => families.settled() });
+  let tracking = Promise.resolve();
   let isStarted = false;
   const followAliases = replicator && createAliasFollower(dependencies, replicator);
   let following: Promise<unknown> = Promise.resolve();
@@ -102,6 +101,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
   const reconcile = () => {
     isReconciling = true;
     families.trigger();
+    problems.trigger();
     if (tags) void families.settled().then(tags.trigger);
     if (isStarted) following = following.then(families.settled).then(followAliases);
   };
@@ -139,6 +139,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
       // Families may have changed since the last shutdown.
       isStarted = true;
       reconcile();
+      tracking = problems.run(stopping.signal);
       if (!replicator) return;
       await replicator.start({ shares: true });
       configSync = runConfigSync(dependencies, config, { signal: stopping.signal, onChange: reconcile });
@@ -149,7 +150,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
       // A command that ran a job leaves the names and tags in Proxmox up to date.
       if (isReconciling && !isStarted) await families.settled().then(() => tags?.flush());
       await Promise.all([configSync, replicator?.stop()]);
-      await Promise.all([families.settled(), following]);
+      await Promise.all([families.settled(), following, tracking]);
       await tags?.stop();
       duplicates.close();
       for (const client of clients.values()) client.close();
@@ -157,11 +158,17 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
   };
 }
 
-function toIntervals({ config, leaseMs }: ClusterServicesOptions) {
+function toJobSettings({ config, leaseMs }: ClusterServicesOptions) {
   return {
-    runMs: config.replicationInterval,
-    scanMs: config.scanInterval,
-    ...(leaseMs !== undefined && { leaseMs }),
+    policies: parseFilePolicies(config),
+    families: listFamilyNames(config),
+    intervals: {
+      runMs: config.replicationInterval,
+      scanMs: config.scanInterval,
+      ...(leaseMs !== undefined && { leaseMs }),
+    },
+    runAtStart: config.replicateAtStart,
+    links: (config.links ?? []).map(toLink),
   };
 }
 

@@ -5,6 +5,7 @@ import { describeConfigChanges, describeRestartRequired, describeSettings } from
 import { isBehindProxy } from '../config/environment.ts';
 import { createFamilyService } from '../features/families/index.ts';
 import type { Replicator } from '../features/replication/index.ts';
+import { createProblemService } from '../features/status/index.ts';
 import type { Services } from '../graphql/services.ts';
 import { createAddressRule } from '../lib/address-rule.ts';
 import { systemClock, type Clock, type Random } from '../lib/clock.ts';
@@ -249,6 +250,7 @@ function createServices(
       () => current().reconcileFamilies(),
       () => current().refreshFamilies(),
     ),
+    problems: createProblemService(dependencies),
     webhooks,
     tokens: createTokenService(dependencies),
   };

@@ -19,6 +19,7 @@ import { registerInit } from './commands/init/command.ts';
 import { registerImport } from './commands/legacy-import.ts';
 import { registerLink } from './commands/links.ts';
 import { registerMigrate } from './commands/migrate.ts';
+import { registerProblem } from './commands/problems.ts';
 import { registerRemoval } from './commands/removals.ts';
 import { registerReplicate } from './commands/replication/command.ts';
 import { registerServe } from './commands/serve.ts';
@@ -125,6 +126,7 @@ const commands = [
   registerImport,
   registerScan,
   registerStatus,
+  registerProblem,
   registerTemplate,
   registerFamily,
   registerStats,

@@ -6,7 +6,9 @@ import type { Doctor } from '../features/doctor/index.ts';
 import type { FamilyService } from '../features/families/index.ts';
 import type { Link, LinkKey, LinkService } from '../features/links/index.ts';
 import type { Replicator } from '../features/replication/index.ts';
+import { requireProblem, type ProblemService } from '../features/status/index.ts';
 import { getRun, JobError } from '../jobs/index.ts';
+import type { Clock } from '../lib/clock.ts';
 import { describeUnknownCluster } from '../lib/suggestions.ts';
 import { includesTrustedLocation } from '../lib/trust.ts';
 import { readTrustRule } from '../store/clusters.ts';
@@ -45,6 +47,7 @@ export interface Services {
   readonly links?: LinkService;
   readonly families?: FamilyService;
   readonly builds?: BuildService;
+  readonly problems?: ProblemService;
   readonly webhooks?: WebhookService;
   readonly tokens?: TokenService;
 }
@@ -54,10 +57,14 @@ export interface Services {
  * without a check is a compile error. The services are exposed through getters because a configuration reload
  * can replace them.
  */
-export function guardServices(services: Services, access: { caller: Caller; store: Store }): Services {
+export function guardServices(
+  services: Services,
+  access: { caller: Caller; store: Store; clock: Clock },
+): Services {
   if (isHubAdmin(access.caller)) return services;
   const guard = createAccessGuard(access);
-  const { families, webhooks, tokens } = services;
+  const { families, problems, webhooks, tokens } = services;
+  const requireKey = async (key: string) => (await requireProblem(access.store, access.clock, key)).key;
   return {
     get replicator() {
       const { replicator } = services;
@@ -83,6 +90,10 @@ export function guardServices(services: Services, access: { caller: Caller; stor
     // Like the family mutations, the build mutations require access to all clusters.
     get builds() {
       return services.builds;
+    },
+    problems: problems && {
+      acknowledge: async (key, until) => problems.acknowledge(await requireKey(key), until),
+      unacknowledge: async (key) => problems.unacknowledge(await requireKey(key)),
     },
     families,
     webhooks,

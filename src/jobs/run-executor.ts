@@ -152,12 +152,19 @@ export function computeOutcome(steps: readonly Pick<StepRow, 'phase'>[], cancell
   return done > 0 ? 'PARTIAL' : 'FAILED';
 }
 
-type Finished = Pick<RunRow, 'trigger' | 'outcome' | 'stepsTotal'>;
+type Finished = Pick<RunRow, 'trigger' | 'outcome' | 'stepsTotal' | 'errorCode'>;
 
 /** Returns the webhook event for a finished run. Automatic runs that had nothing to do produce no event. */
-export function findRunEvent({ trigger, outcome, stepsTotal }: Finished): HubEventKind | undefined {
-  if (outcome === 'FAILED' || outcome === 'PARTIAL') return 'RUN_FAILED';
+export function findRunEvent({
+  trigger,
+  outcome,
+  stepsTotal,
+  errorCode,
+}: Finished): HubEventKind | undefined {
   const isManual = trigger === 'MUTATION' || trigger === 'COMMAND';
+  // These runs only decline to repeat work whose failure or revocation has already been reported.
+  if (!isManual && (errorCode === 'PREVIOUSLY_FAILED' || errorCode === 'IMAGE_REVOKED')) return undefined;
+  if (outcome === 'FAILED' || outcome === 'PARTIAL') return 'RUN_FAILED';
   return isManual || stepsTotal > 0 ? 'RUN_FINISHED' : undefined;
 }
 

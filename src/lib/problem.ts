@@ -48,6 +48,8 @@ export interface Problem extends Reason {
   /** When the problem was first recorded. Null if it has not been recorded. */
   readonly since: Date | null;
   readonly acknowledged: boolean;
+  /** When the acknowledgement expires, if it does. */
+  readonly acknowledgedUntil?: Date | null;
 }
 
 /**

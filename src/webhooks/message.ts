@@ -3,6 +3,7 @@ import {
   describeChange,
   describeEvent,
   formatNotification,
+  parseEventProblem,
   testNotification,
   type Notification,
 } from './notification.ts';
@@ -61,6 +62,7 @@ export function createEventMessage(delivery: DeliveryRef, event: HubEvent): Webh
     code,
     message,
     ...(family === null ? {} : { family, version, channel }),
+    ...(kind.startsWith('PROBLEM_') && { problem: parseEventProblem(event) }),
   };
   return createMessage(delivery, kind, describeEvent(event), { change: null, data });
 }

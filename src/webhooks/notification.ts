@@ -1,3 +1,4 @@
+import { z } from 'zod';
 import type { HubEvent, TemplateChange } from '../../prisma/generated/sqlite/client.ts';
 import type { ChangeKind, HubEventKind, WebhookFormat } from '../../prisma/generated/sqlite/enums.ts';
 
@@ -53,6 +54,8 @@ const eventDescriptions: Readonly<Record<HubEventKind, (event: HubEvent) => Noti
   VERSION_READY: describeFamily,
   VERSION_REVOKED: describeFamily,
   CHANNEL_MOVED: describeFamily,
+  PROBLEM_OPENED: describeProblem,
+  PROBLEM_RESOLVED: describeProblem,
 };
 
 export function describeEvent(event: HubEvent): Notification {
@@ -82,6 +85,34 @@ function describeFamily({ kind, family, message }: HubEvent): Notification {
     page: `families/${encodeURIComponent(family ?? '')}`,
     isUrgent: kind === 'VERSION_REVOKED',
   };
+}
+
+const problemSchema = z.looseObject({
+  title: z.string(),
+  severity: z.string(),
+  nodes: z.array(z.string()),
+  commands: z.array(z.string()),
+});
+
+/** Parses the `problem` column of a problem event. */
+export function parseEventProblem({ problem }: HubEvent): z.output<typeof problemSchema> {
+  return problemSchema.parse(JSON.parse(problem ?? 'null'));
+}
+
+function describeProblem(event: HubEvent): Notification {
+  const { kind, clusterId, message } = event;
+  const { title, severity, nodes, commands } = parseEventProblem(event);
+  const summary = [
+    title,
+    nodes.length > 0 && `on ${nodes.join(', ')}`,
+    clusterId && `in cluster ${clusterId}`,
+  ];
+  const sentence = toSentence(summary.filter(Boolean).join(' '), message);
+  if (kind === 'PROBLEM_RESOLVED') return { text: `Resolved: ${sentence}`, page: '' };
+  const remedy = ` Run: ${commands.join(' && ')}`.replaceAll(/[\s\p{Cc}]+/gu, ' ');
+  // A truncated command could do something else, so it is omitted instead.
+  const hasRemedy = commands.length > 0 && sentence.length + remedy.length <= maxTextLength;
+  return { text: hasRemedy ? sentence + remedy : sentence, page: '', isUrgent: severity === 'ERROR' };
 }
 
 /**

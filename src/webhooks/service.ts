@@ -67,6 +67,9 @@ async function createWebhook(
   request: CreateWebhookRequest,
 ): Promise<Webhook> {
   const { idempotencyKey, ...input } = request;
+  // People want to hear about problems, not about every replica.
+  if ((input.format ?? 'JSON') !== 'JSON' && !input.kinds)
+    input.events ??= ['PROBLEM_OPENED', 'PROBLEM_RESOLVED'];
   const { url, secret, format, kinds, events, clusterId } = parseWebhookInput(createWebhookSchema, input);
   const fields = { url, secret, kinds: serializeKinds(kinds), clusterId, ...(format && { format }) };
   // Omit empty `events`, so that the input hash matches idempotency keys stored by older versions.

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { displayWebhookUrl } from '../../src/webhooks/input.ts';
+import { displayWebhookUrl, type CreateWebhookInput } from '../../src/webhooks/input.ts';
 import { formatNotification } from '../../src/webhooks/notification.ts';
 import { openOutbox, secret, type Outbox } from './support/outbox.ts';
 import { startReceiver, type Receiver } from './support/receiver.ts';
@@ -33,7 +33,7 @@ test.each([
 ] as const)(
   'a notification in the %s format describes a failed run in one sentence',
   async (format, body, headers) => {
-    await outbox.service.create({ url: receiver.url, secret, format });
+    await outbox.service.create({ url: receiver.url, secret, format, events: ['RUN_FAILED'] });
     const run = { clusterId: 'lab', runId: 42, outcome: 'PARTIAL', message: 'The storage\nis full' } as const;
     await outbox.store.prisma.hubEvent.create({
       data: { at: new Date(outbox.clock.now()), kind: 'RUN_FAILED', ...run },
@@ -43,7 +43,7 @@ test.each([
 );
 
 test('a notification of a failed build names the family and the reason', async () => {
-  await outbox.service.create({ url: receiver.url, secret, format: 'NTFY' });
+  await outbox.service.create({ url: receiver.url, secret, format: 'NTFY', events: ['RUN_FAILED'] });
   const run = {
     clusterId: 'lab',
     runId: 42,
@@ -60,7 +60,7 @@ test('a notification of a failed build names the family and the reason', async (
 });
 
 test('a notification truncates a long description of a template change but still includes the link', async () => {
-  await outbox.service.create({ url: receiver.url, secret, format: 'NTFY' });
+  await outbox.service.create({ url: receiver.url, secret, format: 'NTFY', kinds: ['MOVED'] });
   await outbox.addChanges({ kind: 'MOVED', fromNode: 'pve2', detail: 'x'.repeat(5000) });
   expect((await deliver())?.body.split(/x{100,700}…\n/)).toEqual([
     'Template debian (VMID 100 on pve1 in cluster lab) was moved from pve2: ',
@@ -89,3 +89,15 @@ test('updating a webhook with its masked URL leaves the stored URL unchanged', a
     { path: '/hook', body: 'This is a test notification from Template Hub.' },
   ]);
 });
+
+test.each([
+  [{ format: 'SLACK' }, 'PROBLEM_OPENED,PROBLEM_RESOLVED'],
+  [{ format: 'SLACK', kinds: ['MOVED'] }, ''],
+  [{ format: 'SLACK', events: [] }, ''],
+  [{}, ''],
+] satisfies [Partial<CreateWebhookInput>, string][])(
+  'a webhook created with %o subscribes to the events "%s"',
+  async (input, events) => {
+    expect(await outbox.service.create({ url: receiver.url, secret, ...input })).toMatchObject({ events });
+  },
+);

@@ -17,12 +17,13 @@ import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 
 const createHelp = `
 Messages are signed with the secret from --secret-file or WEBHOOK_SECRET. If
-neither is set, a secret is generated and shown only once.
+neither is set, a secret is generated and shown only once. Without --kind
+or --event, a Slack, Discord or ntfy webhook reports problems and their end.
 
 Examples:
   hub webhook create https://portal.example.org/hub
   hub webhook create https://portal.example.org --kind replicated missing
-  hub webhook create https://ntfy.sh/my-topic --format ntfy --event run_failed
+  hub webhook create https://ntfy.sh/my-topic --format ntfy
 `;
 
 export function registerWebhook(program: Command, context: CliContext): void {

@@ -101,6 +101,8 @@ export const webhooksTexts = {
   } satisfies Record<keyof WebhookForm, readonly [string, string?]>,
   allClusters: 'All',
   events: {
+    PROBLEM_OPENED: 'Problem opened',
+    PROBLEM_RESOLVED: 'Problem resolved',
     CLUSTER_UNREACHABLE: 'Cluster unreachable',
     CLUSTER_RECOVERED: 'Cluster recovered',
     CLUSTER_CERTIFICATE_CHANGED: 'Certificate changed',

@@ -63,19 +63,19 @@ function describeFailure({ family, clusterId, failedRun }: SourceHealth): Proble
   if (failedRun === undefined) return [];
   const { id, stepsTotal, errorCode, errorMessage } = failedRun;
   const needsBuild = stepsTotal > 0 || errorCode === 'PREVIOUSLY_FAILED';
-  return [
-    createProblem(
-      { clusterId },
-      {
-        kind: 'FAILED',
-        code: errorCode ?? 'RUN_FAILED',
-        subject: `family ${family}`,
-        message: `Build run ${id} of family ${family} failed${errorMessage === null ? '' : `: ${errorMessage}`}`,
-        // `hub family check` records no run, so it would not clear the problem.
-        remedy: { commands: [`hub family build ${family}${needsBuild ? ' --force' : ''}`] },
-      },
-    ),
-  ];
+  const problem = createProblem(
+    { clusterId },
+    {
+      kind: 'FAILED',
+      code: errorCode ?? 'RUN_FAILED',
+      subject: `family ${family}`,
+      message: `Build run ${id} of family ${family} failed${errorMessage === null ? '' : `: ${errorMessage}`}`,
+      // `hub family check` records no run, so it would not clear the problem.
+      remedy: { commands: [`hub family build ${family}${needsBuild ? ' --force' : ''}`] },
+    },
+  );
+  // The code changes to PREVIOUSLY_FAILED at the next check, but the family has still failed only once.
+  return [{ ...problem, key: `${clusterId}/family-${family}/BUILD_FAILED` }];
 }
 
 const dayMs = 86_400_000;

@@ -3,8 +3,10 @@
  * use this summary. It is derived from the database, so it reflects the last scan and run and never calls Proxmox.
  */
 
+export { createProblemService, requireProblem, type ProblemService } from './acknowledgements.ts';
 export { readSourceHealth, type SourceHealth } from './builds.ts';
 export { readClassFailures, type ClassFailure } from './class-failures.ts';
 export { countPlacements, type PlacementCount } from './placements.ts';
 export { listProblems } from './summary.ts';
+export { createProblemTracker } from './tracker.ts';
 export { readRunHistory, readStorageUsage, type RunTotals, type StorageUsage } from './usage.ts';

@@ -1,3 +1,4 @@
+import type { ProblemRecord } from '../../../prisma/generated/sqlite/client.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import type { Problem } from '../../lib/problem.ts';
@@ -21,6 +22,7 @@ import {
   readIntegrityProblems,
   readLostOriginals,
 } from './templates.ts';
+import { isAcknowledged, severityRanks } from './transitions.ts';
 
 const sources: readonly ProblemSource[] = [
   readClusterProblems,
@@ -38,8 +40,6 @@ const sources: readonly ProblemSource[] = [
   readLeftoverGuests,
   readPendingRemovals,
 ];
-
-const severityRanks = { ERROR: 0, WARNING: 1, INFO: 2 };
 
 /**
  * Lists the problems of the configured clusters in the store's access scope, most severe first.
@@ -59,7 +59,15 @@ export async function listProblems(
   const clusterIds = clusters.map(({ id }) => id);
   const problems = await Promise.all(sources.map((read) => read(store, clusterIds, clock)));
   const all = await addChannelProblems(store, { clusterIds, now: clock.now() }, problems.flat());
-  return all.sort(compareProblems);
+  const records = new Map((await store.prisma.problemRecord.findMany()).map((row) => [row.key, row]));
+  return all.sort(compareProblems).map((problem) => addState(problem, records.get(problem.key), clock.now()));
+}
+
+function addState(problem: Problem, record: ProblemRecord | undefined, now: number): Problem {
+  if (record === undefined) return problem;
+  const { since, acknowledgedUntil } = record;
+  const acknowledged = isAcknowledged(problem, record, now);
+  return { ...problem, since, acknowledged, ...(acknowledged && { acknowledgedUntil }) };
 }
 
 function compareProblems(a: Problem, b: Problem): number {

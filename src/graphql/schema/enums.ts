@@ -211,6 +211,11 @@ export const HubEventKind = builder.enumType(stored.HubEventKind, {
     VERSION_READY: { description: 'A version of a template family became available on all required nodes.' },
     VERSION_REVOKED: { description: 'A version of a template family was revoked.' },
     CHANNEL_MOVED: { description: 'A channel of a template family now points to a different version.' },
+    PROBLEM_OPENED: {
+      description:
+        'An error or warning has lasted five minutes, has become worse, or is no longer acknowledged.',
+    },
+    PROBLEM_RESOLVED: { description: 'A problem that was announced with `PROBLEM_OPENED` has ended.' },
   },
 });
 

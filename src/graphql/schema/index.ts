@@ -26,6 +26,7 @@ import './runs/progress.ts';
 import './runs/types.ts';
 import './server/activity.ts';
 import './server/types.ts';
+import './status/mutations.ts';
 import './status/types.ts';
 import './status/usage.ts';
 import './templates/changes.ts';

@@ -55,6 +55,7 @@ const codes = {
   POOL_NOT_FOUND: 'The resource pool does not exist.',
   PRIVILEGE_MISSING:
     'The Proxmox account lacks a privilege. The error message includes the commands that grant the privilege.',
+  PROBLEM_NOT_FOUND: 'No open problem has that key.',
   PROXMOX_FAILURE: 'A Proxmox request failed or was rejected. No work was started.',
   REMOVAL_NOT_ALLOWED: 'The template cannot currently be removed.',
   RESET_BLOCKED:
@@ -200,6 +201,7 @@ const inputPathsByCode: Partial<Record<UserErrorCode, readonly string[]>> = {
   NODE_NOT_FOUND: ['input', 'nodes'],
   NOT_A_REPLICA: ['input', 'vmids'],
   NOTHING_TO_RETRY: ['input', 'runId'],
+  PROBLEM_NOT_FOUND: ['input', 'key'],
   REMOVAL_NOT_ALLOWED: ['input', 'vmids'],
   RUN_FINISHED: ['input', 'runId'],
   RUN_NOT_FINISHED: ['input', 'runId'],

@@ -274,7 +274,10 @@ describe('in a cluster with a trust rule', () => {
 
   async function createAs(role: 'OPERATOR' | 'ADMIN', change: Partial<CreateClassInput>) {
     const caller = { name: 'eve', role, clusters: [clusterId], tokenId: 7 };
-    const { classes } = guardServices({ classes: room.classes }, { caller, store: room.store });
+    const { classes } = guardServices(
+      { classes: room.classes },
+      { caller, store: room.store, clock: room.clock },
+    );
     return (
       classes && room.drive(classes.createClass({ name: 'go', clusterId, sourceVmid: original, ...change }))
     );

@@ -46,7 +46,7 @@ test('doctor shows only links to clusters that the caller may access', async () 
     const caller: Caller = { name: 'operator', role: 'OPERATOR', clusters, tokenId: null };
     const guarded = guardServices(
       { ...createStubServices(), doctor },
-      { caller, store: createScopedStore(store, { clusters, hub: false }) },
+      { caller, clock: systemClock, store: createScopedStore(store, { clusters, hub: false }) },
     );
     const checks = (await guarded.doctor?.diagnose('north')) ?? [];
     return checks.filter(({ subject }) => subject === 'link').map(({ message }) => message);

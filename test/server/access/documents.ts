@@ -65,6 +65,7 @@ export const queries: Readonly<Record<string, RequestBuilder<string>>> = {
 
 /** One input per Mutation field. */
 export const mutations: Readonly<Record<string, RequestBuilder<Record<string, unknown>>>> = {
+  acknowledgeProblem: ({ problemKey }) => ({ key: problemKey }),
   addStudents: ({ classId }) => ({ classId, count: 1 }),
   restoreTemplate: ({ clusterId }) => ({ clusterId, vmid: 4712 }),
   adoptTemplate: ({ clusterId }) => ({ clusterId, vmid: 4712 }),
@@ -111,6 +112,7 @@ export const mutations: Readonly<Record<string, RequestBuilder<Record<string, un
   setLinkRules: ({ clusterId }) => ({ fromClusterId: clusterId, toClusterId: clusterId, rules: {} }),
   setReplicationPolicy: ({ clusterId }) => ({ clusterId, policy: {} }),
   testWebhook: () => ({ id: '1' }),
+  unacknowledgeProblem: ({ problemKey }) => ({ key: problemKey }),
   updateClass: ({ classId }) => ({ classId }),
   updateStudent: ({ classId }) => ({ classId, number: 1 }),
   updateWebhook: () => ({ id: '1', active: false }),

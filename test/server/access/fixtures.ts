@@ -1,3 +1,5 @@
+import { listProblems } from '../../../src/features/status/index.ts';
+import { systemClock } from '../../../src/lib/clock.ts';
 import type { Store } from '../../../src/store/store.ts';
 
 /** IDs of the fixtures in one cluster. */
@@ -6,6 +8,7 @@ export interface AccessFixtures {
   /** The activity cursor from before the fixtures were created. */
   readonly cursor: string;
   readonly classId: number;
+  readonly problemKey: string;
   readonly runId: number;
   readonly templateId: number;
   readonly vmid: number;
@@ -19,10 +22,8 @@ function writeFamily(clusterId: string): string {
 /**
  * Adds rows of every kind to a cluster. Their names contain the cluster ID so that tests can detect leaks.
  */
-export async function addAccessFixtures(
-  { prisma, changes }: Store,
-  clusterId: string,
-): Promise<AccessFixtures> {
+export async function addAccessFixtures(store: Store, clusterId: string): Promise<AccessFixtures> {
+  const { prisma, changes } = store;
   const cursor = await changes.findEnd();
   const { host: clusterIp } = await prisma.cluster.findUniqueOrThrow({ where: { id: clusterId } });
   const node = `node-of-${clusterId}`;
@@ -111,5 +112,15 @@ export async function addAccessFixtures(
       node,
     },
   });
-  return { clusterId, cursor, classId: created.id, runId: run.id, templateId: template.id, vmid: 4711 };
+  const problems = await listProblems(store, systemClock, clusterId);
+  const problemKey = problems.find((problem) => problem.clusterId === clusterId)?.key ?? '';
+  return {
+    clusterId,
+    cursor,
+    problemKey,
+    classId: created.id,
+    runId: run.id,
+    templateId: template.id,
+    vmid: 4711,
+  };
 }

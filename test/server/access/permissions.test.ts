@@ -148,7 +148,7 @@ test.each(listRows('Mutation'))('the mutation $action enforces its documented pe
         const [error] = payload.parse(JSON.parse(data)).payload.userErrors;
         const isInScope = expected === 'all' || fixture === fixtures.cluster2;
         if (isInScope) expect(error?.code, caller.name).toBe(stubErrorCode);
-        else expect(error?.code, caller.name).toMatch(/^(CLUSTER|CLASS|RUN)_NOT_FOUND$/);
+        else expect(error?.code, caller.name).toMatch(/^(CLUSTER|CLASS|PROBLEM|RUN)_NOT_FOUND$/);
       }
     }
   }

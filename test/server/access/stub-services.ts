@@ -56,6 +56,7 @@ export function createStubServices(): Services {
       unrevoke: reach,
       removeChannel: reach,
     },
+    problems: { acknowledge: reach, unacknowledge: reach },
     webhooks: { create: reach, update: reach, remove: reach, test: reach },
     tokens: { create: reach, revoke: reach, rotate: reach },
   };

@@ -179,7 +179,12 @@ function describeSubscriptions({ events, kinds, clusterId }: Webhook): string {
 function WebhookSheet({ webhook, onClose }: { webhook?: Webhook; onClose: () => void }) {
   const clusters = useClusterNames();
   const [form, setForm] = useState(() => toWebhookForm(webhook));
-  const bind = bindForm(form, setForm, texts.fields);
+  const change = (next: WebhookForm) => {
+    const becomesChat = !webhook && form.format === 'JSON' && next.format !== 'JSON';
+    const needsDefault = becomesChat && next.events.length + next.kinds.length === 0;
+    setForm(needsDefault ? { ...next, events: ['PROBLEM_OPENED', 'PROBLEM_RESOLVED'] } : next);
+  };
+  const bind = bindForm(form, change, texts.fields);
   const save = async () => {
     const input = { ...form, url: form.url.trim(), clusterId: form.clusterId || null };
     if (!webhook) return (await mutate(createWebhookDocument, input)).userErrors;

@@ -45,7 +45,7 @@ const ProblemAction = builder.objectRef<NonNullable<Remedy['action']>>('ProblemA
   }),
 });
 
-const ProblemRef = builder.objectRef<Problem>('Problem').implement({
+export const ProblemRef = builder.objectRef<Problem>('Problem').implement({
   description: 'A difference between the actual and the desired state.',
   fields: (t) => ({
     key: t.exposeString('key', { description: 'Identifies the problem for as long as its cause lasts.' }),
@@ -96,6 +96,11 @@ const ProblemRef = builder.objectRef<Problem>('Problem').implement({
     }),
     acknowledged: t.exposeBoolean('acknowledged', {
       description: 'Whether the problem is acknowledged, and so does not affect the overall state.',
+    }),
+    acknowledgedUntil: t.expose('acknowledgedUntil', {
+      type: 'DateTime',
+      nullable: true,
+      description: 'When the acknowledgement expires. Null if there is none or it has no time limit.',
     }),
   }),
 });

@@ -34,7 +34,10 @@ const CreateWebhookInput = defineInput('createWebhook', (t) => ({
   format: t.field({ type: WebhookFormat, description: webhookFields.format }),
   secret: t.string({ required: true, description: webhookFields.secret }),
   kinds: t.field({ type: [ChangeKind], description: webhookFields.kinds }),
-  events: t.field({ type: [HubEventKind], description: webhookFields.events }),
+  events: t.field({
+    type: [HubEventKind],
+    description: `${webhookFields.events} If both are omitted, a Slack, Discord or ntfy webhook receives \`PROBLEM_OPENED\` and \`PROBLEM_RESOLVED\`.`,
+  }),
   clusterId: t.string({ description: webhookFields.clusterId }),
   idempotencyKey: t.string({ description: idempotencyKeyDescription }),
 }));

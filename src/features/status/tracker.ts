@@ -1,0 +1,158 @@
+import { isDeepStrictEqual } from 'node:util';
+import { z } from 'zod';
+import type { ProblemRecord } from '../../../prisma/generated/sqlite/client.ts';
+import type { Clock } from '../../lib/clock.ts';
+import { createWakeSignal } from '../../lib/concurrency.ts';
+import type { Log } from '../../lib/log.ts';
+import { isUnchanged, type TableVersions } from '../../store/revision.ts';
+import type { Store } from '../../store/store.ts';
+import { listProblems } from './summary.ts';
+import {
+  createRecord,
+  decideTransition,
+  listNodes,
+  type Transition,
+  type Uncertainty,
+} from './transitions.ts';
+
+/** The maximum time between updates, so that problems that depend on the time or on usage are noticed. */
+const maxIdleMs = 5 * 60_000;
+
+/** Tables that are written all the time. Only clusters affect problems, and they are compared by content. */
+const busyModels = /^(Cluster|Lease|Server|ApiToken|AuditEvent|HubEvent|Webhook.*)$/;
+
+interface TrackerOptions {
+  readonly store: Store;
+  readonly clock: Clock;
+  readonly logger: Log<'warn'>;
+  /** Resolves when the data that problems are derived from is consistent. */
+  readonly settled: () => Promise<void>;
+}
+
+/** Calls `trackProblems` after each trigger and whenever a delay ends. While no data changes, a trigger costs one query. */
+export function createProblemTracker({ store, clock, logger, settled }: TrackerOptions) {
+  const wakeSignal = createWakeSignal(clock);
+  const tables = [...store.tables.values()].flatMap(({ model, name }) =>
+    busyModels.test(model) ? [] : name,
+  );
+  let last: { versions: TableVersions; clusters: unknown } | undefined;
+  let dueAt = 0;
+  const update = async () => {
+    await settled();
+    const versions = store.revision.current();
+    const clusters = await store.prisma.cluster.findMany({
+      omit: { lastScanStartedAt: true, lastScanAt: true, lastErrorAt: true, measures: true, updatedAt: true },
+    });
+    const isSame =
+      last && isUnchanged(tables, last.versions, versions) && isDeepStrictEqual(last.clusters, clusters);
+    if (isSame && clock.now() < dueAt) return;
+    dueAt = Math.min(await trackProblems(store, clock), clock.now() + maxIdleMs);
+    last = { versions, clusters };
+  };
+  return {
+    trigger: wakeSignal.notify,
+    /** Tracks problems until `signal` aborts. */
+    run: async (signal: AbortSignal): Promise<void> => {
+      while (!signal.aborted) {
+        await update().catch((error: unknown) => {
+          logger.warn({ err: error }, 'Failed to update the state of problems; will retry');
+          [last, dueAt] = [undefined, clock.now() + maxIdleMs];
+        });
+        await wakeSignal.wait(Math.max(0, dueAt - clock.now()), signal).catch((error: unknown) => {
+          if (!signal.aborted) throw error;
+        });
+      }
+    },
+  };
+}
+
+/**
+ * Records which problems have started and ended, and creates their events. Writes nothing if nothing changed, and
+ * may run on several servers at once.
+ *
+ * @returns When the next delay or acknowledgement ends, in epoch milliseconds, or Infinity.
+ */
+export async function trackProblems(store: Store, clock: Pick<Clock, 'now'>): Promise<number> {
+  // The records are read first, so that a write based on an outdated list fails its condition.
+  const stored = new Map((await store.prisma.problemRecord.findMany()).map((row) => [row.key, row]));
+  const before = await readUncertainty(store);
+  const problems = new Map((await listProblems(store, clock)).map((problem) => [problem.key, problem]));
+  // A run that started or finished in the meantime has left the list inconsistent.
+  if (!isDeepStrictEqual(before, await readUncertainty(store))) return clock.now() + 1000;
+  const now = clock.now();
+  const added = [...problems.values()].flatMap((problem) =>
+    stored.has(problem.key) ? [] : createRecord(problem, new Date(now)),
+  );
+  const transitions = [...stored.values(), ...added].map((record) => {
+    const { isUnreachable = false, isBusy = false, offlineNodes = [] } = before.get(record.clusterId) ?? {};
+    // A run cannot hide that a cluster or node is unavailable.
+    const isRetried = isBusy && parseDetails(record).subject !== 'cluster';
+    const context = { now, isUnreachable, isBusy: isRetried, offlineNodes };
+    const next = decideTransition(record, problems.get(record.key), context);
+    return { ...next, previous: stored.get(record.key) };
+  });
+  for (const transition of transitions)
+    if (!isDeepStrictEqual(transition.record, transition.previous))
+      await write(store, transition, new Date(now));
+  return transitions
+    .flatMap(({ record }) => [record?.announceAt, record?.acknowledgedUntil])
+    .reduce((next, time) => (time && time.getTime() > now ? Math.min(next, time.getTime()) : next), Infinity);
+}
+
+async function readUncertainty({ prisma }: Store): Promise<Map<string | null, Uncertainty>> {
+  const clusters = await prisma.cluster.findMany({
+    where: { configured: true },
+    select: {
+      id: true,
+      status: true,
+      paused: true,
+      nodes: { where: { state: { not: 'ONLINE' } }, select: { name: true }, orderBy: { name: 'asc' } },
+      runs: { where: { status: { in: ['QUEUED', 'RUNNING'] } }, select: { id: true } },
+    },
+  });
+  return new Map(
+    clusters.map(({ id, status, paused, nodes, runs }) => [
+      id,
+      {
+        isUnreachable: status === 'UNREACHABLE',
+        isBusy: runs.length > 0 && !paused,
+        offlineNodes: nodes.map(({ name }) => name),
+      },
+    ]),
+  );
+}
+
+/** Applies a transition together with its event, unless another server or a user has changed the record. */
+async function write(
+  store: Store,
+  { previous, record, event }: Transition & { previous: ProblemRecord | undefined },
+  at: Date,
+): Promise<void> {
+  await store.transaction(async ({ problemRecord, hubEvent }) => {
+    if (previous === undefined) {
+      // Updating the key makes this one atomic statement that leaves an existing record unchanged.
+      if (record)
+        await problemRecord.upsert({
+          where: { key: record.key },
+          create: record,
+          update: { key: record.key },
+        });
+      return;
+    }
+    const { count } = await (record
+      ? problemRecord.updateMany({ where: previous, data: record })
+      : problemRecord.deleteMany({ where: previous }));
+    if (count === 0 || event === undefined) return;
+    const subject = event === 'PROBLEM_OPENED' && record ? record : previous;
+    const { key, clusterId, severity, since } = subject;
+    const { code, message, ...details } = parseDetails(subject);
+    const problem = JSON.stringify({ key, severity, since, nodes: listNodes(subject), ...details });
+    await hubEvent.create({ data: { at, kind: event, clusterId, code, message, problem } });
+  });
+}
+
+const detailsSchema = z.looseObject({ code: z.string(), subject: z.string(), message: z.string() });
+
+function parseDetails({ details }: ProblemRecord) {
+  return detailsSchema.parse(JSON.parse(details));
+}

@@ -1,0 +1,83 @@
+/** Rules for when a problem counts as acknowledged, and when its start and end are announced. */
+import type { ProblemRecord } from '../../../prisma/generated/sqlite/client.ts';
+import type { Problem } from '../../lib/problem.ts';
+
+/** How long a problem must last before it is announced. */
+export const announceDelayMs = 5 * 60_000;
+
+export const severityRanks = { ERROR: 0, WARNING: 1, INFO: 2 };
+
+/** Creates the record of a problem that has been neither announced nor acknowledged. */
+export function createRecord(problem: Problem, since: Date): ProblemRecord {
+  const { key, clusterId, severity, nodes, code, subject, title, message, remedy } = problem;
+  const details = JSON.stringify({ code, subject, title, message, commands: remedy?.commands ?? [] });
+  const state = { announced: false, announceAt: null, acknowledged: false, acknowledgedUntil: null };
+  return { key, clusterId, since, severity, nodes: nodes.join(','), details, ...state };
+}
+
+export function listNodes({ nodes }: ProblemRecord): string[] {
+  return nodes === '' ? [] : nodes.split(',');
+}
+
+function isWorse({ severity, nodes }: Problem, record: ProblemRecord): boolean {
+  const known = listNodes(record);
+  return (
+    severityRanks[severity] < severityRanks[record.severity] || nodes.some((node) => !known.includes(node))
+  );
+}
+
+/** Returns whether the record's acknowledgement has not expired and still covers the problem. */
+export function isAcknowledged(problem: Problem, record: ProblemRecord, now: number): boolean {
+  const until = record.acknowledgedUntil?.getTime() ?? Infinity;
+  return record.acknowledged && now < until && !isWorse(problem, record);
+}
+
+/** The conditions in a cluster that can remove a problem from the list although its cause remains. */
+export interface Uncertainty {
+  readonly isUnreachable: boolean;
+  /** Whether a run is unfinished. It may be a retry that fails again. */
+  readonly isBusy: boolean;
+  readonly offlineNodes: readonly string[];
+}
+
+export interface Transition {
+  /** The next state. Undefined if the problem is over. */
+  readonly record: ProblemRecord | undefined;
+  readonly event?: 'PROBLEM_OPENED' | 'PROBLEM_RESOLVED';
+}
+
+/**
+ * Decides the next state of one problem. It is announced after `announceDelayMs`, and again only if it gets worse
+ * or its acknowledgement ends. An announced problem is reported as resolved even if it was acknowledged since.
+ *
+ * @param problem - Undefined if the problem is no longer listed.
+ */
+export function decideTransition(
+  record: ProblemRecord,
+  problem: Problem | undefined,
+  { now, isUnreachable, isBusy, offlineNodes }: Uncertainty & { readonly now: number },
+): Transition {
+  const known = listNodes(record);
+  const isHidden = (node: string) => isUnreachable || isBusy || offlineNodes.includes(node);
+  const isUncertain = isUnreachable || isBusy || known.some(isHidden);
+  if (problem === undefined || problem.severity === 'INFO') {
+    if (isUncertain && (record.announced || record.acknowledged || record.announceAt)) return { record };
+    const isDemoted = problem && record.severity !== 'INFO';
+    const next = isDemoted
+      ? createRecord(problem, record.since)
+      : problem && { ...record, announced: false, announceAt: null };
+    return record.announced ? { record: next, event: 'PROBLEM_RESOLVED' } : { record: next };
+  }
+  const isKnown = record.acknowledged
+    ? isAcknowledged(problem, record, now)
+    : record.announced && !isWorse(problem, record);
+  if (isKnown) {
+    // Forget what has improved, so that a relapse counts as worse.
+    const nodes = known.filter((node) => problem.nodes.includes(node) || isHidden(node)).join(',');
+    const { severity } = isUncertain ? record : problem;
+    return { record: { ...record, severity, nodes, announceAt: null } };
+  }
+  const announceAt = record.announceAt ?? new Date(now + announceDelayMs);
+  if (now < announceAt.getTime()) return { record: { ...record, announceAt } };
+  return { record: { ...createRecord(problem, record.since), announced: true }, event: 'PROBLEM_OPENED' };
+}

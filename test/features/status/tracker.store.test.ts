@@ -1,0 +1,96 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import {
+  createProblemService,
+  createProblemTracker,
+  listProblems,
+} from '../../../src/features/status/index.ts';
+import { trackProblems } from '../../../src/features/status/tracker.ts';
+import { announceDelayMs } from '../../../src/features/status/transitions.ts';
+import type { Store } from '../../../src/store/store.ts';
+import { createEventMessage } from '../../../src/webhooks/message.ts';
+import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
+import { ManualClock } from '../../support/manual-clock.ts';
+
+let store: Store;
+let remove: () => Promise<void>;
+let clock: ManualClock;
+
+beforeEach(async () => {
+  ({ store, remove } = await openTemporaryStore());
+  clock = new ManualClock();
+  await store.prisma.cluster.create({
+    data: { id: 'lab', name: 'Lab', host: '127.0.0.1', status: 'ONLINE', paused: true },
+  });
+});
+afterEach(() => remove());
+
+const setPaused = (paused: boolean) => store.prisma.cluster.updateMany({ data: { paused } });
+const readEvents = () => store.prisma.hubEvent.findMany({ orderBy: { id: 'asc' } });
+
+/** Runs two trackers on the same database, and advances the clock while both are idle. */
+async function runServers(...advances: number[]): Promise<void> {
+  const stopping = new AbortController();
+  const logger = { warn: vi.fn<() => void>() };
+  const options = { store, clock, logger, settled: async () => undefined };
+  const servers = [1, 2].map(() => createProblemTracker(options).run(stopping.signal));
+  for (const ms of [...advances, 0]) {
+    await vi.waitUntil(() => clock.sleeping === 2, { timeout: 10_000 });
+    await clock.advance(ms);
+  }
+  stopping.abort();
+  await Promise.all(servers);
+  expect(logger.warn).not.toHaveBeenCalled();
+}
+
+test('two servers announce the start and the end of a problem once, also across restarts', async () => {
+  const since = new Date(clock.now());
+  await runServers(announceDelayMs - 1000);
+  expect(await readEvents()).toEqual([]);
+  await runServers(1000);
+  expect(await readEvents()).toHaveLength(1);
+  await runServers(announceDelayMs);
+  expect(await listProblems(store, clock)).toMatchObject([{ code: 'PAUSED', since }]);
+
+  const transaction = vi.spyOn(store, 'transaction');
+  await trackProblems(store, clock);
+  expect(transaction).not.toHaveBeenCalled();
+
+  await store.prisma.cluster.updateMany({ data: { status: 'UNREACHABLE' } });
+  await runServers();
+  expect(await readEvents()).toHaveLength(1);
+  await store.prisma.cluster.updateMany({ data: { status: 'ONLINE', paused: false } });
+  await runServers();
+  const events = await readEvents();
+  const problem = { since: since.toISOString(), commands: ['hub replicate resume lab'] };
+  expect(
+    events.map((event): unknown => JSON.parse(createEventMessage({ id: 1, webhookId: 1 }, event).body)),
+  ).toMatchObject(
+    ['PROBLEM_OPENED', 'PROBLEM_RESOLVED'].map((event) => ({
+      event,
+      data: { clusterId: 'lab', code: 'PAUSED', problem },
+    })),
+  );
+  expect(
+    events.map((event) => createEventMessage({ id: 1, webhookId: 1, format: 'NTFY' }, event).body),
+  ).toEqual([expect.stringMatching(/ Run: hub replicate resume lab$/), expect.stringMatching(/^Resolved: /)]);
+  expect(await store.prisma.problemRecord.count()).toBe(0);
+});
+
+test('a problem can be acknowledged before it is recorded, until it recurs', async () => {
+  const service = createProblemService({ store, clock });
+  const key = (await listProblems(store, clock))[0]?.key ?? '';
+  await expect(service.acknowledge('unknown', null)).rejects.toMatchObject({ code: 'PROBLEM_NOT_FOUND' });
+  const acknowledgedUntil = new Date(clock.now() + 10 * announceDelayMs);
+  await service.acknowledge(key, acknowledgedUntil);
+  await runServers(announceDelayMs);
+  expect(await listProblems(store, clock)).toMatchObject([{ acknowledged: true, acknowledgedUntil }]);
+  await service.unacknowledge(key);
+  expect(await listProblems(store, clock)).toMatchObject([{ acknowledged: false }]);
+
+  await service.acknowledge(key, null);
+  await setPaused(false);
+  await trackProblems(store, clock);
+  await setPaused(true);
+  expect(await listProblems(store, clock)).toMatchObject([{ acknowledged: false }]);
+  expect(await readEvents()).toEqual([]);
+});

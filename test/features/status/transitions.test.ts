@@ -1,0 +1,88 @@
+import { expect, test } from 'vitest';
+import {
+  createRecord,
+  decideTransition,
+  isAcknowledged,
+  type Uncertainty,
+} from '../../../src/features/status/transitions.ts';
+import { createProblem, type Problem } from '../../../src/lib/problem.ts';
+
+const minute = 60_000;
+const at = (severity: Problem['severity'], ...nodes: string[]) =>
+  createProblem(
+    { clusterId: 'lab', nodes },
+    { kind: 'BLOCKED', code: 'NO_SPACE', subject: 'replicas', message: 'Full', severity },
+  );
+const [a, ab, error, info] = [at('WARNING', 'a'), at('WARNING', 'a', 'b'), at('ERROR', 'a'), at('INFO', 'a')];
+const gone = undefined;
+const busy = { isBusy: true };
+
+/** The minute of an observation, the listed problem, and the state of its cluster. */
+type Observation = [number, Problem | undefined, Partial<Uncertainty>?];
+
+function listEvents(observations: Observation[], initial?: ReturnType<typeof createRecord>): string[] {
+  let record = initial;
+  return observations.flatMap(([time, problem, uncertainty]) => {
+    const now = time * minute;
+    record ??= problem && createRecord(problem, new Date(now));
+    if (!record) return [];
+    const context = { now, isUnreachable: false, isBusy: false, offlineNodes: [], ...uncertainty };
+    const next = decideTransition(record, problem, context);
+    ({ record } = next);
+    return next.event ? `${time} ${next.event.replace('PROBLEM_', '')}` : [];
+  });
+}
+
+// prettier-ignore
+test.each<[string, Observation[], string[]]>([
+  ['lasts', [[0, a], [4, a], [5, a], [60, a], [61, gone], [62, gone]], ['5 OPENED', '61 RESOLVED']],
+  ['clears quickly, twice', [[0, a], [4, gone], [5, a], [9, a], [10, gone]], []],
+  ['needs no action', [[0, info], [60, info], [61, gone]], []],
+  ['starts to need action', [[0, info], [60, a], [64, a], [65, a]], ['65 OPENED']],
+  ['stops needing action', [[0, a], [5, a], [6, info], [7, info], [8, gone]], ['5 OPENED', '6 RESOLVED']],
+  ['is retried before it is announced', [[0, a], [4, gone, busy], [6, gone, busy], [7, a]], ['7 OPENED']],
+  ['spreads', [[0, a], [5, a], [6, ab], [11, ab], [20, ab]], ['5 OPENED', '11 OPENED']],
+  ['spreads briefly', [[0, a], [5, a], [6, ab], [7, a], [20, a]], ['5 OPENED']],
+  ['is retried on one node', [[0, ab], [5, ab], [6, a, busy], [7, ab], [20, ab]], ['5 OPENED']],
+])('a problem that %s', (_, observations, events) => {
+  expect(listEvents(observations)).toEqual(events);
+});
+
+test.each([busy, { isUnreachable: true }, { offlineNodes: ['a'] }])(
+  'a problem that disappears during %o is not resolved',
+  (uncertainty) => {
+    const announced = { ...createRecord(a, new Date(0)), announced: true };
+    // prettier-ignore
+    expect(listEvents([[1, gone, uncertainty], [20, a], [30, a], [31, gone]], announced)).toEqual(['31 RESOLVED']);
+  },
+);
+
+const acknowledged = {
+  ...createRecord(a, new Date(0)),
+  acknowledged: true,
+  acknowledgedUntil: new Date(60 * minute),
+};
+
+// prettier-ignore
+test.each<[string, Observation[], string[]]>([
+  ['stays the same', [[0, a], [59, a], [59.5, gone]], []],
+  ['becomes more severe', [[1, error], [6, error], [20, error]], ['6 OPENED']],
+  ['spreads', [[1, ab], [6, ab], [20, ab]], ['6 OPENED']],
+  ['outlasts the date', [[60, a], [65, a], [90, a]], ['65 OPENED']],
+  ['recurs', [[1, gone], [2, a], [7, a]], ['7 OPENED']],
+])('an acknowledged problem that %s', (_, observations, events) => {
+  expect(listEvents(observations, acknowledged)).toEqual(events);
+});
+
+test.each([
+  [a, 59, true],
+  [info, 59, true],
+  [a, 60, false],
+  [ab, 0, false],
+  [error, 0, false],
+])(
+  'an acknowledgement covers only the same or a milder problem before its date (%#)',
+  (problem, time, expected) => {
+    expect(isAcknowledged(problem, acknowledged, time * minute)).toBe(expected);
+  },
+);
