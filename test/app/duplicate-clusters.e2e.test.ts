@@ -106,7 +106,7 @@ it('the server reports a second configuration entry for the same cluster as a du
   };
   expect(await read(first, 'b')).toMatchObject(duplicate);
   const findings = await first.services.doctor?.diagnose('b');
-  expect(findings?.[0]).toMatchObject({ level: 'fail', message: duplicate.lastErrorMessage });
+  expect(findings?.[0]).toMatchObject({ severity: 'ERROR', message: duplicate.lastErrorMessage });
 
   await first.replicator?.scan('b');
   await first.replicator?.scan('b');

@@ -77,7 +77,7 @@ test('the removeOriginals option requires a trust rule', async () => {
 });
 
 test.each([
-  [undefined, 'warn'],
+  [undefined, 'ok'],
   [{ pools: ['typo'] }, 'warn'],
   [trust, 'ok'],
 ])('`hub doctor` reports the trust rule %j with the severity "%s"', async (rule, level) => {

@@ -7,10 +7,10 @@ import {
   checkLinks,
   checkProblems,
   diagnoseCluster,
+  reportOn,
   withDiagnosticClient,
   withDuplicateClusterGuard,
-  type Diagnosis,
-  type DoctorCheck,
+  type CheckResult,
 } from '../../features/doctor/index.ts';
 import { familySchema } from '../../features/families/index.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from '../../features/replication/index.ts';
@@ -36,6 +36,12 @@ interface DoctorOptions extends SettingOptions {
   readonly cluster?: string;
 }
 
+interface Diagnosis {
+  readonly clusterId: string;
+  readonly checks: readonly CheckResult[];
+}
+
+const levels = { OK: 'ok', INFO: 'ok', WARNING: 'warn', ERROR: 'fail' } as const;
 const marks = { ok: styled('green', '✓'), warn: styled('yellow', '!'), fail: styled('red', '✗') } as const;
 
 export function registerDoctor(program: Command, context: CliContext): void {
@@ -70,7 +76,7 @@ async function runDoctor(options: DoctorOptions, context: CliContext): Promise<v
     ),
   );
   const connected = general.filter(
-    ({ checks }) => !checks.some(({ subject, level }) => subject === 'connection' && level === 'fail'),
+    ({ checks }) => !checks.some(({ subject, severity }) => subject === 'connection' && severity === 'ERROR'),
   );
   const builds = await diagnoseBuilds(
     connected.map(({ clusterId }) => clusterId),
@@ -80,10 +86,10 @@ async function runDoctor(options: DoctorOptions, context: CliContext): Promise<v
     clusterId,
     checks: [...checks, ...(builds.get(clusterId) ?? [])],
   }));
-  if (options.json) writeJson(context.stdout, diagnoses);
+  if (options.json) writeJson(context.stdout, diagnoses.map(toJson));
   else for (const diagnosis of diagnoses) printDiagnosis(diagnosis, context);
-  const failed = diagnoses.flatMap(({ checks }) => checks).filter((check) => check.level === 'fail').length;
-  if (failed > 0) throw new CommandFailed('CHECKS_FAILED', `${failed} of the checks failed`);
+  const failed = diagnoses.flatMap(({ checks }) => checks).filter(({ severity }) => severity === 'ERROR');
+  if (failed.length > 0) throw new CommandFailed('CHECKS_FAILED', `${failed.length} of the checks failed`);
 }
 
 /**
@@ -93,7 +99,7 @@ async function runDoctor(options: DoctorOptions, context: CliContext): Promise<v
 async function diagnoseBuilds(
   clusterIds: readonly string[],
   { config, options, context }: { config: Config; options: SettingOptions; context: CliContext },
-): Promise<ReadonlyMap<string, DoctorCheck[]>> {
+): Promise<ReadonlyMap<string, CheckResult[]>> {
   const stored = await withApi(options, context, listSources).catch((error: unknown) => {
     if (error instanceof DatabaseError) return undefined;
     throw error;
@@ -103,7 +109,7 @@ async function diagnoseBuilds(
     ...(config.families ?? []).map((family) => familySchema.parse(family).source?.cluster),
   ]);
   const selected = clusterIds.filter((clusterId) => builders.has(clusterId));
-  const checks = new Map<string, DoctorCheck[]>();
+  const checks = new Map<string, CheckResult[]>();
   if (selected.length === 0) return checks;
   const folder = stored ? undefined : mkdtempSync(join(tmpdir(), 'template-hub-doctor-'));
   try {
@@ -120,10 +126,19 @@ async function diagnoseBuilds(
   return checks;
 }
 
+function toJson({ clusterId, checks }: Diagnosis) {
+  return {
+    clusterId,
+    checks: checks.map(({ severity, subject, message, remedy }) => {
+      return { level: levels[severity], subject, message, commands: remedy?.commands };
+    }),
+  };
+}
+
 /** Prints a cluster's checks and the commands that fix them. */
 export function printDiagnosis({ clusterId, checks }: Diagnosis, context: CliContext): void {
-  const commands = [...new Set(checks.flatMap((check) => check.commands ?? []))];
-  const rows = checks.map(({ level, subject, message }) => [marks[level], subject, message]);
+  const commands = [...new Set(checks.flatMap((check) => check.remedy?.commands ?? []))];
+  const rows = checks.map(({ severity, subject, message }) => [marks[levels[severity]], subject, message]);
   writeBlocks(context, [
     [styled('bold', clusterId)],
     createTable(['', 'check', 'finding'], rows),
@@ -139,7 +154,7 @@ export function printDiagnosis({ clusterId, checks }: Diagnosis, context: CliCon
 async function checkDatabaseState(
   options: SettingOptions,
   context: CliContext,
-): Promise<(clusterId: string) => DoctorCheck[]> {
+): Promise<(clusterId: string) => CheckResult[]> {
   try {
     // The selected cluster may not be in the database yet.
     const problems = await fetchProblems({ ...options, cluster: undefined }, context);
@@ -152,8 +167,8 @@ async function checkDatabaseState(
     const [reason = ''] = error.message.split('\n');
     const isSqlite = loadSettings(context, options).databaseUrl.startsWith('file:');
     const isPending = error.code === 'DATABASE_MISSING' && isSqlite;
-    const message = isPending ? 'the database will be created on first use' : reason;
-    return () => [{ level: isPending ? 'ok' : 'fail', subject: 'database', message }];
+    const { pass, fail } = reportOn('database');
+    return () => [isPending ? pass('the database will be created on first use') : fail(error.code, reason)];
   }
 }
 
@@ -219,11 +234,7 @@ export async function readStoredPolicies(
 }
 
 /** Warns about world-readable files that contain secrets. */
-function checkFilePermissions(openFiles: readonly string[]): DoctorCheck[] {
-  return openFiles.map((file) => ({
-    level: 'warn',
-    subject: 'files',
-    message: describeWorldReadable(file),
-    commands: [`chmod 600 ${file}`],
-  }));
+function checkFilePermissions(openFiles: readonly string[]): CheckResult[] {
+  const { warn } = reportOn('files');
+  return openFiles.map((file) => warn('WORLD_READABLE', describeWorldReadable(file), [`chmod 600 ${file}`]));
 }

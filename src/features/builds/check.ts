@@ -68,12 +68,12 @@ export async function checkSource(context: BuildContext, request: CheckRequest):
     isKeyedRecipeHash(engine.store.vault, build.recipeHash, recipeHash) ? { ...build, recipeHash } : build,
   );
   const decision = decideBuild({ ...request, release: found, recipeHash, clusterId: cluster.id, builds });
-  const failures = preflight.checks.filter(({ level }) => level === 'fail');
+  const failures = preflight.checks.filter(({ severity }) => severity === 'ERROR');
   const [first] = failures;
   if (decision.action !== 'BUILD' || first === undefined) return { ...result, decision };
   const message = failures
-    .map(({ message: text, commands = [] }) =>
-      commands.length === 0 ? text : [`${text}. Run on a Proxmox node:`, ...commands].join('\n'),
+    .flatMap(({ message: text, remedy }) =>
+      remedy ? [`${text}. Run on a Proxmox node:`, ...remedy.commands] : text,
     )
     .join('\n');
   return { ...result, decision: { action: 'BLOCKED', code: first.code, message } };

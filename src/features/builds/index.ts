@@ -10,6 +10,5 @@ export { createDownloader, type Downloader } from './discovery/download.ts';
 export type { ImageRelease } from './discovery/release.ts';
 export { buildStepHandler } from './handlers/build-step.ts';
 export { listOperatorBuilds } from './handlers/job.ts';
-export type { BuildCheck } from './plan/placement.ts';
 export { publishRecipeHash } from './provenance.ts';
 export { createBuildJobs, restoreBuilds, type BuildService } from './service.ts';

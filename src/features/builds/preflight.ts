@@ -2,13 +2,14 @@
 import { readClusterFacts } from '../../inventory/cluster-facts.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
 import { readSizes } from '../../inventory/storage-sizes.ts';
+import type { Problem } from '../../lib/problem.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listPools, readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { getNodeVersion } from '../../proxmox/endpoints/nodes.ts';
 import { getUrlSize } from '../../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { newGuestPath, requiredTo } from '../../proxmox/privileges.ts';
-import { readGrantCommands, type PrivilegeRequirement } from '../doctor/index.ts';
+import { readGrantCommands, reportOn, type PrivilegeRequirement } from '../doctor/index.ts';
 import type { ImageSource } from '../families/index.ts';
 import type { ReplicationPolicy } from '../replication/index.ts';
 import { listStagingFiles } from './handlers/staging.ts';
@@ -19,10 +20,11 @@ import {
   listBuildRequirements,
   placeBuild,
   supportsImport,
-  type BuildCheck,
   type BuildPlacement,
   type PlacementInput,
 } from './plan/placement.ts';
+
+const { note, warn, fail } = reportOn('builds');
 
 export interface PreflightInput {
   readonly client: ProxmoxClient;
@@ -37,8 +39,8 @@ export interface PreflightInput {
 }
 
 export interface Preflight {
-  /** The problems that were found. Empty if there are none. */
-  readonly checks: readonly BuildCheck[];
+  /** The problems that were found. An error prevents the build. */
+  readonly checks: readonly Problem[];
   /** Where the build would run. Undefined if any check failed. */
   readonly placement?: BuildPlacement;
 }
@@ -50,7 +52,7 @@ export interface Preflight {
  */
 export async function checkPreconditions(input: PreflightInput): Promise<Preflight> {
   const blocker = findClusterBlocker(input.observation);
-  if (blocker) return { checks: [{ level: 'fail', ...blocker }] };
+  if (blocker) return { checks: [fail(blocker.code, blocker.message)] };
   const { client, source, observation, signal } = input;
   const facts = await readClusterFacts({
     client,
@@ -73,11 +75,11 @@ export async function checkPreconditions(input: PreflightInput): Promise<Preflig
   // The commands that fix other problems would not work on an old version.
   if (version !== undefined && !supportsImport(version)) {
     const message = `Proxmox VE ${version} cannot import cloud images. Upgrade to 8.4 or newer`;
-    return { checks: [{ level: 'fail', code: 'VERSION_UNSUPPORTED', message }] };
+    return { checks: [fail('VERSION_UNSUPPORTED', message)] };
   }
   if ('failure' in result) return { checks: [result.failure] };
   const checks = [...(await checkPlacement(input, result.placement)), ...result.checks];
-  return { checks, placement: checks.some(({ level }) => level === 'fail') ? undefined : placement };
+  return { checks, placement: checks.some(({ severity }) => severity === 'ERROR') ? undefined : placement };
 }
 
 function findClusterBlocker({ reachable, failure, guestsHidden, quorate }: ClusterObservation) {
@@ -98,8 +100,8 @@ async function readImageSize({
   return ignoreProxmoxError(getUrlSize(client, draft.placement.node, { url, signal }));
 }
 
-async function checkPlacement(input: PreflightInput, placement: BuildPlacement): Promise<BuildCheck[]> {
-  const checks: BuildCheck[] = [];
+async function checkPlacement(input: PreflightInput, placement: BuildPlacement): Promise<Problem[]> {
+  const checks: Problem[] = [];
   for (const requirement of listBuildRequirements(placement))
     checks.push(...(await checkPrivileges(input, requirement, placement)));
   return [
@@ -114,7 +116,7 @@ async function checkPrivileges(
   { client, signal }: PreflightInput,
   requirement: PrivilegeRequirement,
   { imports, seeds = imports }: BuildPlacement,
-): Promise<BuildCheck[]> {
+): Promise<Problem[]> {
   const { path, purpose, optional } = requirement;
   const held = await readHeld(client, path, signal);
   const missing = requirement.privileges.filter((privilege) => !held.has(privilege));
@@ -123,10 +125,10 @@ async function checkPrivileges(
   const storage = optional ? [imports, seeds].find(({ name }) => path === `/storage/${name}`) : undefined;
   if (storage && !isStagingOnly(storage)) {
     const advice = `That privilege would also allow deleting everything else on ${storage.name}. Delete the files manually, or set source.importStorage to a storage that holds only "import" and "iso" content`;
-    return [{ level: 'warn', code: 'PRIVILEGE_MISSING', message: `${message}. ${advice}` }];
+    return [note('PRIVILEGE_MISSING', `${message}. ${advice}`)];
   }
   const commands = await readGrantCommands(client, requirement);
-  return [{ level: optional ? 'warn' : 'fail', code: 'PRIVILEGE_MISSING', message, commands }];
+  return [(optional ? warn : fail)('PRIVILEGE_MISSING', message, commands)];
 }
 
 function readHeld(client: ProxmoxClient, path: string, signal?: AbortSignal): Promise<Set<string>> {
@@ -135,28 +137,18 @@ function readHeld(client: ProxmoxClient, path: string, signal?: AbortSignal): Pr
   return readPrivileges(client, paths, signal);
 }
 
-async function checkPool(
-  { client, signal }: PreflightInput,
-  { pool }: BuildPlacement,
-): Promise<BuildCheck[]> {
+async function checkPool({ client, signal }: PreflightInput, { pool }: BuildPlacement): Promise<Problem[]> {
   // Without Pool.Audit, the list omits existing pools.
   if (pool === undefined || !(await readHeld(client, `/pool/${pool}`, signal)).has(requiredTo.readPools))
     return [];
   if ((await listPools(client, { signal })).includes(pool)) return [];
-  return [
-    {
-      level: 'fail',
-      code: 'POOL_NOT_FOUND',
-      message: `Pool ${pool} does not exist`,
-      commands: [`pveum pool add ${pool}`],
-    },
-  ];
+  return [fail('POOL_NOT_FOUND', `Pool ${pool} does not exist`, [`pveum pool add ${pool}`])];
 }
 
 async function checkStagingFiles(
   input: PreflightInput,
   { node, imports, seeds }: BuildPlacement,
-): Promise<BuildCheck[]> {
+): Promise<Problem[]> {
   const { family } = input;
   const files = await listStagingFiles(input, {
     family,
@@ -166,23 +158,16 @@ async function checkStagingFiles(
   });
   if (files.length === 0) return [];
   const message = `Staging files of family ${family} remain on node ${node}. Unless a build is in progress, they can be deleted there`;
-  return [
-    {
-      level: 'warn',
-      code: 'STAGING_FILES_LEFT',
-      message,
-      commands: files.map(({ volume }) => `pvesm free ${volume}`),
-    },
-  ];
+  const commands = files.map(({ volume }) => `pvesm free ${volume}`);
+  return [note('STAGING_FILES_LEFT', message, commands)];
 }
 
 /** A build that was in progress when the database was lost leaves guests that no step tracks. A name is no reason to delete them. */
-function checkUnfinishedGuests({ family, observation }: PreflightInput): BuildCheck[] {
+function checkUnfinishedGuests({ family, observation }: PreflightInput): Problem[] {
   return observation.guests
     .filter(({ template, name }) => template === false && isNamedLikeBuild(family, name))
-    .map(({ vmid, name, node }) => ({
-      level: 'warn',
-      code: 'LEFTOVER_GUEST',
-      message: `VM ${name} (${vmid}) on node ${node} looks like part of an unfinished build. Unless a build is in progress, check its notes and delete it`,
-    }));
+    .map(({ vmid, name, node }) => {
+      const message = `VM ${name} (${vmid}) on node ${node} looks like part of an unfinished build. Unless a build is in progress, check its notes and delete it`;
+      return warn('LEFTOVER_GUEST', message);
+    });
 }

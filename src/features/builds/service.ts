@@ -7,7 +7,7 @@ import {
   type RunTrigger,
 } from '../../jobs/index.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
-import type { DoctorCheck } from '../doctor/index.ts';
+import { reportOn, type CheckResult } from '../doctor/index.ts';
 import {
   FamilyError,
   findFamily,
@@ -44,7 +44,7 @@ export interface BuildService {
    */
   check(request: { family: string } | { definition: unknown }): Promise<SourceCheck>;
   /** Checks the preconditions of every source that a cluster builds, without contacting the publishers. */
-  diagnose(clusterId: string): Promise<DoctorCheck[]>;
+  diagnose(clusterId: string): Promise<CheckResult[]>;
 }
 
 /** The connections between builds and the job engine. */
@@ -146,16 +146,17 @@ async function check(
   }
 }
 
-async function diagnose({ engine }: BuildContext, clusterId: string): Promise<DoctorCheck[]> {
+async function diagnose({ engine }: BuildContext, clusterId: string): Promise<CheckResult[]> {
   const sources = await listSources(engine.store.prisma, clusterId);
   if (sources.length === 0) return [];
   const cluster = getCluster(engine, clusterId);
   const { observation } = await scanOnce({ engine, cluster });
   const policy = await readPolicy(engine, clusterId);
-  const results: DoctorCheck[] = [];
+  const { pass, fail } = reportOn('builds');
+  const results: CheckResult[] = [];
   for (const { family, source } of sources) {
-    const report = ({ level, message, commands }: Omit<DoctorCheck, 'subject'>) =>
-      results.push({ level, subject: 'builds', message: `${family}: ${message}`, commands });
+    const report = (result: CheckResult) =>
+      results.push({ ...result, message: `${family}: ${result.message}` });
     try {
       const { checks, placement } = await checkPreconditions({
         client: cluster.client,
@@ -165,14 +166,11 @@ async function diagnose({ engine }: BuildContext, clusterId: string): Promise<Do
         observation,
       });
       if (placement)
-        report({
-          level: 'ok',
-          message: `can be built on node ${placement.node} and storage ${placement.disks.name}`,
-        });
+        report(pass(`can be built on node ${placement.node} and storage ${placement.disks.name}`));
       for (const item of checks) report(item);
     } catch (error) {
       if (!isProxmoxError(error)) throw error;
-      report({ level: 'fail', message: `cannot run this check: ${error.message}` });
+      report(fail(error.code, `cannot run this check: ${error.message}`));
     }
   }
   return results;

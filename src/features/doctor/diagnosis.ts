@@ -31,7 +31,7 @@ import {
   listImageStorages,
 } from './checks/storages.ts';
 import { tryRequest, type RequestResult } from './client.ts';
-import type { DoctorCheck } from './types.ts';
+import { reportOn, type CheckResult } from './results.ts';
 
 /** Data shared by several checks. A failed request fails only the checks that use its result. */
 interface DiagnosisContext {
@@ -42,6 +42,7 @@ interface DiagnosisContext {
   readonly status: RequestResult<ClusterStatus>;
   readonly definitions: RequestResult<StorageDefinition[]>;
   readonly observation: ClusterObservation;
+  readonly readStore: StoreReader | undefined;
 }
 
 /**
@@ -49,27 +50,21 @@ interface DiagnosisContext {
  * fails only the checks that depend on it.
  *
  * @param policy - The effective policy. Defaults to the policy in the cluster's configuration.
- * @param readStore - Provides the evidence for lineage claims. Unproven claims do not count as copies.
+ * @param readStore - Provides the classes and the evidence for lineage claims. Unproven claims do not count as copies.
  */
 export async function diagnoseCluster(
   cluster: ClusterConfig,
   client: ProxmoxClient,
   policy: ReplicationPolicy = replicationPolicySchema.parse(cluster.replication ?? {}),
   readStore?: StoreReader,
-): Promise<DoctorCheck[]> {
+): Promise<CheckResult[]> {
   const configChecks = [...checkTlsMode(cluster), ...checkPolicy(cluster, policy)];
   const versionResult = await tryRequest(getVersion(client));
+  const { pass, fail } = reportOn('connection');
   if ('failure' in versionResult)
-    return [
-      { level: 'fail', subject: 'connection', message: describeError(versionResult.failure) },
-      ...configChecks,
-    ];
+    return [fail(versionResult.failure.code, describeError(versionResult.failure)), ...configChecks];
   const { version } = versionResult.value;
-  const connection: DoctorCheck = {
-    level: 'ok',
-    subject: 'connection',
-    message: `connected to Proxmox VE ${version}`,
-  };
+  const connection = pass(`connected to Proxmox VE ${version}`);
   const [status, definitions, observation] = await Promise.all([
     tryRequest(getClusterStatus(client)),
     tryRequest(listStorageDefinitions(client)),
@@ -77,12 +72,12 @@ export async function diagnoseCluster(
       previewProof(scan, { readStore, trustedCopies: cluster.trustedCopies }),
     ),
   ]);
-  const context = { cluster, client, version, policy, status, definitions, observation };
+  const context = { cluster, client, version, policy, status, definitions, observation, readStore };
   const expiryChecks = checkCertificate(cluster, { end: client.certificateEnd(), now: client.clock.now() });
   return [connection, ...configChecks, ...expiryChecks, ...(await runChecks(context))];
 }
 
-async function runChecks(context: DiagnosisContext): Promise<DoctorCheck[]> {
+async function runChecks(context: DiagnosisContext): Promise<CheckResult[]> {
   const { client, policy, observation } = context;
   const { trust } = context.cluster;
   const nodes = listOnlineNodes(context);
@@ -109,26 +104,30 @@ async function runChecks(context: DiagnosisContext): Promise<DoctorCheck[]> {
 }
 
 /** Converts a Proxmox error to a failed check, so that the other checks still run. */
-async function runCheck(subject: string, check: () => Promise<DoctorCheck[]>): Promise<DoctorCheck[]> {
+async function runCheck(subject: string, check: () => Promise<CheckResult[]>): Promise<CheckResult[]> {
   try {
     return await check();
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
-    return [{ level: 'fail', subject, message: `cannot run this check: ${error.message}` }];
+    return [reportOn(subject).fail(error.code, `cannot run this check: ${error.message}`)];
   }
 }
 
-function describeScanFailure({ failure }: ClusterObservation): DoctorCheck {
+function describeScanFailure({ failure }: ClusterObservation): CheckResult {
   const message = `cannot list nodes and guests: ${failure?.message ?? 'Proxmox returned no data'}`;
-  return { level: 'fail', subject: 'templates', message };
+  return reportOn('templates').fail(failure?.code ?? 'CHECK_FAILED', message);
 }
 
-async function diagnosePrivileges(context: DiagnosisContext): Promise<DoctorCheck[]> {
+async function diagnosePrivileges(context: DiagnosisContext): Promise<CheckResult[]> {
   const { cluster, client, version, policy, definitions, observation } = context;
   const images = listImageStorages('value' in definitions ? definitions.value : []);
   const special = client.isRoot ? [] : listTemplateRequirements(observation.templates, version);
+  const classCount = await context.readStore?.(({ prisma }) =>
+    prisma.class.count({ where: { clusterId: cluster.id, state: { not: 'DELETED' } } }),
+  );
   const general = listRequirements({
     version,
+    hasClasses: Boolean(classCount),
     storages: images.map(({ storage }) => storage),
     storagesHidden:
       images.length === 0 || listNodesWithoutStorage(images, listOnlineNodes(context)).length > 0,
@@ -147,7 +146,7 @@ async function diagnosePrivileges(context: DiagnosisContext): Promise<DoctorChec
   return checkPrivileges({ requirements, held, account, rolePrivileges: listRolePrivileges(version) });
 }
 
-async function diagnoseVmids({ client, policy, observation }: DiagnosisContext): Promise<DoctorCheck[]> {
+async function diagnoseVmids({ client, policy, observation }: DiagnosisContext): Promise<CheckResult[]> {
   const range =
     policy.vmidRange ?? (await ignoreProxmoxError(readDefaultRange(client))) ?? chooseDefaultRange();
   const taken = observation.guests.map((guest) => guest.vmid);
@@ -164,54 +163,43 @@ function listOnlineNodes({ status }: DiagnosisContext): string[] {
   return members.filter((member) => member.online).map((member) => member.name);
 }
 
-function checkTrustRule(rule: TrustRule | undefined, { templates }: ClusterObservation): DoctorCheck[] {
-  const subject = 'trust';
-  if (rule === undefined) {
-    const message =
-      'templates created by any Proxmox user are replicated and can join a family; to prevent this, add a rule such as "trust": {"pools": ["templates"]} to the cluster in the clusters file';
-    return [{ level: 'warn', subject, message }];
-  }
-  if (templates.length === 0 || templates.some((template) => isTrusted(rule, template)))
+function checkTrustRule(rule: TrustRule | undefined, { templates }: ClusterObservation): CheckResult[] {
+  const { pass, warn } = reportOn('trust');
+  if (rule === undefined)
     return [
-      { level: 'ok', subject, message: 'only originals in the trusted pools and VMID ranges are used' },
+      pass(
+        'no rule is set, so the templates of any Proxmox user are used (see docs/guides/trusted-templates.md)',
+      ),
     ];
+  if (templates.length === 0 || templates.some((template) => isTrusted(rule, template)))
+    return [pass('only originals in the trusted pools and VMID ranges are used')];
   const message = `no template matches the trust rule; check its pools and VMID ranges, and that the account has ${requiredTo.readPools} on the pools`;
-  return [{ level: 'warn', subject, message }];
+  return [warn('SOURCE_UNTRUSTED', message)];
 }
 
-function checkPolicy(cluster: ClusterConfig, policy: ReplicationPolicy): DoctorCheck[] {
+function checkPolicy(cluster: ClusterConfig, policy: ReplicationPolicy): CheckResult[] {
   const messages = listOverrideWarnings(cluster, policy);
   if (replicationPolicySchema.parse(cluster.replication ?? {}).paused)
     messages.push('replication is paused; to start it, remove "paused: true" from the clusters file');
-  return messages.map((message) => ({ level: 'warn', subject: 'policy', message }));
+  return messages.map((message) => reportOn('policy').warn('POLICY_WARNING', message));
 }
 
-function checkTlsMode({ id, tls }: ClusterConfig): DoctorCheck[] {
+function checkTlsMode({ id, tls }: ClusterConfig): CheckResult[] {
   if (tls.mode !== 'insecure') return [];
   const message = 'certificate verification is disabled, so credentials can be intercepted';
-  return [{ level: 'warn', subject: 'certificate', message, commands: [`hub cluster pin ${id}`] }];
+  return [reportOn('certificate').warn('TLS_UNVERIFIED', message, [`hub cluster pin ${id}`])];
 }
 
-function checkMembers(result: RequestResult<ClusterStatus>): DoctorCheck[] {
+function checkMembers(result: RequestResult<ClusterStatus>): CheckResult[] {
+  const { pass, warn, fail } = reportOn('nodes');
   // The privilege check reports the cause and the fix.
   if ('failure' in result && isProxmoxError(result.failure, 'FORBIDDEN'))
-    return [
-      {
-        level: 'warn',
-        subject: 'nodes',
-        message: 'the Proxmox account is not allowed to read the cluster status',
-      },
-    ];
+    return [warn('FORBIDDEN', 'the Proxmox account is not allowed to read the cluster status')];
   const { members, quorate } = unwrap(result);
   const offline = members.filter((member) => !member.online).map((member) => member.name);
-  if (!quorate)
-    return [
-      { level: 'fail', subject: 'nodes', message: 'the cluster has no quorum and cannot accept changes' },
-    ];
-  if (offline.length > 0)
-    return [{ level: 'warn', subject: 'nodes', message: `offline: ${offline.join(', ')}` }];
-  const message = members.length === 1 ? 'the only node is online' : `all ${members.length} nodes are online`;
-  return [{ level: 'ok', subject: 'nodes', message }];
+  if (!quorate) return [fail('NO_QUORUM', 'the cluster has no quorum and cannot accept changes')];
+  if (offline.length > 0) return [warn('NODE_OFFLINE', `offline: ${offline.join(', ')}`)];
+  return [pass(members.length === 1 ? 'the only node is online' : `all ${members.length} nodes are online`)];
 }
 
 const expiryWarningMs = 30 * 86_400_000;
@@ -223,13 +211,13 @@ const expiryWarningMs = 30 * 86_400_000;
 export function checkCertificate(
   { id, tls }: Pick<ClusterConfig, 'id' | 'tls'>,
   { end, now }: { end: number | undefined; now: number },
-): DoctorCheck[] {
+): CheckResult[] {
   if (end === undefined) return [];
+  const { pass, warn } = reportOn('certificate');
   const day = new Date(end).toISOString().slice(0, 10);
-  if (end - now >= expiryWarningMs)
-    return [{ level: 'ok', subject: 'certificate', message: `valid until ${day}` }];
+  if (end - now >= expiryWarningMs) return [pass(`valid until ${day}`)];
   const verb = end > now ? 'expires' : 'expired';
   const message = `${verb} on ${day}: Proxmox VE automatically renews its default certificate in the two weeks before expiry, but you must renew a custom certificate yourself`;
   const commands = tls.mode === 'fingerprint' ? [`hub cluster pin ${id}   # after the renewal`] : [];
-  return [{ level: 'warn', subject: 'certificate', message, commands }];
+  return [warn('CERTIFICATE_EXPIRING', message, commands)];
 }

@@ -1,7 +1,7 @@
 /**
  * Diagnoses why replication does not work on a cluster, without changing anything in Proxmox VE. `diagnosis.ts` queries one
  * cluster and runs the checks in `checks/`: privileges, clocks, storages, VMIDs, replica names and a trial plan. Each check
- * reports `ok`, `warn` or `fail` and, if possible, the commands that fix the problem. A failed request fails only the checks
+ * passes or reports a `Problem`, if possible with the commands that fix it. A failed request fails only the checks
  * that depend on it. `service.ts` adds the checks for links and the status summary, and shares one diagnosis between concurrent callers.
  */
 
@@ -9,8 +9,7 @@ export { checkLinks } from './checks/links.ts';
 export type { PrivilegeRequirement } from './checks/privilege-requirements.ts';
 export { buildAccountCommands, readGrantCommands } from './checks/privileges.ts';
 export { planInitialRun, scanForDoctor } from './checks/replicas.ts';
-export { checkProblems } from './checks/problems.ts';
 export { withDiagnosticClient, withDuplicateClusterGuard } from './client.ts';
 export { diagnoseCluster } from './diagnosis.ts';
+export { checkProblems, reportOn, type CheckResult } from './results.ts';
 export { createDoctor, type Doctor } from './service.ts';
-export type { Diagnosis, DoctorCheck } from './types.ts';

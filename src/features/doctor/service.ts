@@ -6,10 +6,9 @@ import type { Store } from '../../store/store.ts';
 import type { ReplicationPolicy } from '../replication/index.ts';
 import { listProblems } from '../status/index.ts';
 import { checkLinks, type LinkDiagnosis } from './checks/links.ts';
-import { checkProblems } from './checks/problems.ts';
 import { withDiagnosticClient, type DiagnosticClientOptions } from './client.ts';
 import { diagnoseCluster } from './diagnosis.ts';
-import type { DoctorCheck } from './types.ts';
+import { checkProblems, type CheckResult } from './results.ts';
 
 /** Diagnoses problems that prevent replication. */
 export interface Doctor {
@@ -20,7 +19,7 @@ export interface Doctor {
    *
    * @throws {JobError} `CLUSTER_NOT_FOUND`
    */
-  diagnose(clusterId: string, store?: Store): Promise<readonly DoctorCheck[]>;
+  diagnose(clusterId: string, store?: Store): Promise<readonly CheckResult[]>;
 }
 
 export interface DoctorOptions extends DiagnosticClientOptions {
@@ -32,7 +31,7 @@ export interface DoctorOptions extends DiagnosticClientOptions {
   /** Checks the outgoing links of a cluster. */
   diagnoseLinks(clusterId: string): Promise<readonly LinkDiagnosis[]>;
   /** Checks the preconditions of the cloud image builds in a cluster. */
-  diagnoseBuilds(clusterId: string): Promise<readonly DoctorCheck[]>;
+  diagnoseBuilds(clusterId: string): Promise<readonly CheckResult[]>;
 }
 
 /** Creates the diagnostics service for the configured clusters. */
@@ -62,7 +61,7 @@ function findCluster({ clusters }: DoctorOptions, clusterId: string): ClusterCon
 }
 
 interface DiagnosisResult {
-  readonly checks: readonly DoctorCheck[];
+  readonly checks: readonly CheckResult[];
   /** Diagnostic results for all outgoing links, including links that the caller is not allowed to view. */
   readonly links: readonly LinkDiagnosis[];
 }

@@ -1,5 +1,3 @@
-import type { WarningCode } from '../../guests/index.ts';
-import type { Reason } from '../../lib/reason.ts';
 import { confirmLinkedCluster, observeLinkedCluster, type LinkContext } from './context.ts';
 import type { Link } from './link.ts';
 import { loadLinkPlan, type LinkPlanResult } from './plan-loader.ts';
@@ -49,27 +47,14 @@ export function createLinkService(context: LinkContext): LinkService {
   };
 }
 
-/** The status of a link, its endpoints and its templates. */
-export interface LinkDiagnosis {
-  readonly toClusterId: string;
-  readonly errorCode: string | null;
-  readonly errorMessage: string | null;
-  readonly endpoints: readonly { readonly address: string; readonly error: string | null }[];
-  readonly lines: readonly {
-    readonly state: string;
-    readonly reason: string | null;
-    readonly warnings: readonly Reason<WarningCode>[];
-  }[];
-}
-
 /** Checks both ends of each outgoing link of a cluster without starting any transfer. */
-export async function diagnoseLinks(service: LinkService, from: string): Promise<LinkDiagnosis[]> {
+export async function diagnoseLinks(service: LinkService, from: string) {
   const links = await service.list();
   if (!links.some((link) => link.from === from)) return [];
   return (await service.plan({ from })).map(toDiagnosis);
 }
 
-function toDiagnosis({ plan, input }: LinkPlanResult): LinkDiagnosis {
+function toDiagnosis({ plan, input }: LinkPlanResult) {
   const { to: toClusterId, blocker, lines } = plan;
   return {
     toClusterId,

@@ -45,8 +45,8 @@ test.each([
     });
     expect(lab.countTasks('download')).toBe(0);
     const [check, ...others] = await lab.drive(lab.builds().diagnose('lab'));
-    expect([check?.level, others]).toEqual(['fail', []]);
-    expect(check?.commands?.join('\n') ?? '').toContain(command);
+    expect([check?.severity, others]).toEqual(['ERROR', []]);
+    expect(check?.remedy?.commands?.join('\n') ?? '').toContain(command);
   },
 );
 

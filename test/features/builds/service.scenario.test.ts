@@ -214,7 +214,7 @@ test('a build uses a location that the trust rule covers', async () => {
   expect(await lab.served()).toEqual(['first', 'first']);
 
   await lab.save({ pool: 'students' });
-  expect((await lab.check()).checks).toMatchObject([{ level: 'fail', code: 'SOURCE_UNTRUSTED' }]);
+  expect((await lab.check()).checks).toMatchObject([{ severity: 'ERROR', code: 'SOURCE_UNTRUSTED' }]);
 });
 
 test('a build succeeds and reports its staging files if the account cannot delete them', async () => {
@@ -229,8 +229,8 @@ test('a build succeeds and reports its staging files if the account cannot delet
   expect(commands).toHaveLength(2);
   for (const command of commands) expect(build?.errorMessage).toContain(command);
   expect((await lab.check()).checks).toMatchObject([
-    { level: 'warn', code: 'PRIVILEGE_MISSING' },
-    { level: 'warn', code: 'STAGING_FILES_LEFT', commands: expect.arrayContaining(commands) },
+    { severity: 'INFO', code: 'PRIVILEGE_MISSING' },
+    { severity: 'INFO', code: 'STAGING_FILES_LEFT', remedy: { commands: expect.arrayContaining(commands) } },
   ]);
 });
 

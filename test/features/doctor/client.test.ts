@@ -26,9 +26,9 @@ it('doctor reports an error for a duplicate cluster entry', async () => {
     ),
   );
   expect(found.map(([first]) => first)).toMatchObject([
-    { level: 'ok', subject: 'connection' },
+    { severity: 'OK', subject: 'connection' },
     {
-      level: 'fail',
+      severity: 'ERROR',
       subject: 'connection',
       message: expect.stringContaining(
         'points to the same cluster as "entry-0". Put both addresses into one entry',

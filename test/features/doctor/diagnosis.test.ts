@@ -102,18 +102,24 @@ it.each(['storage-full', 'metadata-full'] as const)('reports a thin pool with th
   ];
   const lab = new Lab(buildCluster({ storages: [...storages, thin], acl }));
   const readLevels = async () =>
-    (await diagnose(lab)).filter(({ subject }) => subject === 'storages').map(({ level }) => level);
-  expect(await readLevels()).toEqual(['ok']);
+    (await diagnose(lab)).filter(({ subject }) => subject === 'storages').map(({ severity }) => severity);
+  expect(await readLevels()).toEqual(['OK']);
   await lab.fault({ kind, storage: 'thin', node: 'pve2' });
-  expect(await readLevels()).toEqual(['fail']);
+  expect(await readLevels()).toEqual(['ERROR']);
 });
 
 it('names the privileges that the student role has on the installed version', async () => {
   const acl = [grant('/', 'TemplateHub'), grantToken('/', 'TemplateHub')];
   const lab = new Lab(buildCluster({ version: '9.2.11', roles: [readmeRole], acl }));
   expect(await diagnose(lab)).toContainEqual(
-    expect.objectContaining({ message: expect.stringContaining('VM.GuestAgent.Audit'), commands: [] }),
+    expect.objectContaining({ message: expect.stringContaining('VM.GuestAgent.Audit'), remedy: null }),
   );
+});
+
+it("has no warning for a healthy cluster with the README's role and no trust rule", async () => {
+  const acl = [grant('/', 'TemplateHub'), grantToken('/', 'TemplateHub')];
+  const checks = await diagnose(new Lab(buildCluster({ roles: [readmeRole], acl })));
+  expect(checks.filter(({ severity }) => severity !== 'OK')).toEqual([]);
 });
 
 /** Runs every suggested `pveum` command verbatim. */
@@ -123,7 +129,7 @@ async function followAdvice(lab: Lab, replication?: object): Promise<number> {
     return lab.call(method, `${path}${query}`, method === 'GET' ? {} : { body: parameters });
   };
   const checks = await diagnose(lab, replication);
-  const commands = new Set(checks.flatMap((check) => check.commands ?? []));
+  const commands = new Set(checks.flatMap((check) => check.remedy?.commands ?? []));
   const pveum = [...commands].filter((command) => command.startsWith('pveum'));
   for (const command of pveum) expect(await runShell(command, send), command).toMatchObject({ code: 0 });
   return pveum.length;
@@ -132,7 +138,10 @@ async function followAdvice(lab: Lab, replication?: object): Promise<number> {
 async function listFailed(lab: Lab, replication?: object): Promise<string[]> {
   const checks = await diagnose(lab, replication);
   return checks
-    .filter(({ level, subject }) => level === 'fail' && ['privileges', 'storages', 'nodes'].includes(subject))
+    .filter(
+      ({ severity, subject }) =>
+        severity === 'ERROR' && ['privileges', 'storages', 'nodes'].includes(subject),
+    )
     .map(({ message }) => message);
 }
 

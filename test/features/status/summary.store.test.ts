@@ -66,17 +66,17 @@ test('a second replica on a node is reported as a duplicate', async () => {
 });
 
 test.each([
-  ['UNVERIFIED', 'warn'],
-  ['MODIFIED', 'warn'],
-  ['DRIFTED', 'warn'],
-  ['DISK_MISSING', 'fail'],
+  ['UNVERIFIED', 'WARNING'],
+  ['MODIFIED', 'WARNING'],
+  ['DRIFTED', 'WARNING'],
+  ['DISK_MISSING', 'ERROR'],
 ] as const)(
   '`hub doctor` reports a replica in the integrity state %s with the severity "%s"',
-  async (integrity, level) => {
+  async (integrity, severity) => {
     await store.prisma.template.updateMany({ where: { vmid: 100 }, data: { integrity } });
     const problems = await listProblems(store, clock);
     expect(problems[0]).toMatchObject({ code: integrity, vmid: 100 });
-    expect(checkProblems(problems)[0]).toMatchObject({ level });
+    expect(checkProblems(problems)[0]).toMatchObject({ severity });
   },
 );
 
@@ -100,8 +100,8 @@ test('`hub doctor` reports a failed tag update', async () => {
   await store.prisma.appliedTags.create({
     data: { clusterId, vmid: 100, generation: '', errorMessage: 'Denied' },
   });
-  expect(checkProblems(await listProblems(store, clock))).toEqual([
-    { level: 'warn', subject: 'tags', message: 'Denied' },
+  expect(checkProblems(await listProblems(store, clock))).toMatchObject([
+    { severity: 'WARNING', subject: 'tags', message: 'Denied' },
   ]);
 });
 

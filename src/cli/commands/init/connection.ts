@@ -10,7 +10,7 @@ import {
   diagnoseCluster,
   withDiagnosticClient,
   withDuplicateClusterGuard,
-  type DoctorCheck,
+  type CheckResult,
 } from '../../../features/doctor/index.ts';
 import { replicationPolicySchema } from '../../../features/replication/index.ts';
 import { formatToken } from '../../../lib/account.ts';
@@ -191,7 +191,7 @@ async function runChecks(
   context: SetupContext,
   cluster: ClusterConfig,
   existing: readonly ClusterConfig[],
-): Promise<DoctorCheck[]> {
+): Promise<CheckResult[]> {
   writeBlocks(context, ['', 'Checking the cluster...']);
   const comparable = existing.filter(({ token, password }) => token ?? password);
   const all = await withDuplicateClusterGuard([...comparable, cluster], context, (guard) =>
@@ -201,8 +201,8 @@ async function runChecks(
   );
   // These findings depend on choices that come later. The plan review reports them.
   const checks = all.filter(
-    ({ subject, level }) =>
-      subject !== 'trust' && subject !== 'vmids' && (subject !== 'templates' || level === 'fail'),
+    ({ subject, severity }) =>
+      subject !== 'trust' && subject !== 'vmids' && (subject !== 'templates' || severity === 'ERROR'),
   );
   printDiagnosis({ clusterId: cluster.id, checks }, context);
   return checks;
@@ -210,9 +210,9 @@ async function runChecks(
 
 async function chooseNextAction(
   context: SetupContext,
-  checks: readonly DoctorCheck[],
+  checks: readonly CheckResult[],
 ): Promise<'continue' | 'retry' | 'token'> {
-  const failed = checks.filter(({ level }) => level === 'fail');
+  const failed = checks.filter(({ severity }) => severity === 'ERROR');
   if (failed.length === 0) return 'continue';
   if (!context.isInteractive)
     throw new CommandFailed(

@@ -12,19 +12,16 @@ import {
 } from '../../../guests/index.ts';
 import type { ClusterFacts, GuestRequirements } from '../../../inventory/cluster-facts.ts';
 import type { ClusterObservation, ObservedStorage } from '../../../inventory/observation.ts';
-import type { Reason } from '../../../lib/reason.ts';
+import type { Problem } from '../../../lib/problem.ts';
 import { isTrusted, type TrustRule } from '../../../lib/trust.ts';
 import { parseHostRequirements } from '../../../proxmox/guests/host-requirements.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
-import type { DoctorCheck, PrivilegeRequirement } from '../../doctor/index.ts';
+import { reportOn, type PrivilegeRequirement } from '../../doctor/index.ts';
 import type { ImageSource } from '../../families/index.ts';
 import { findNodeExclusion, type ReplicationPolicy } from '../../replication/index.ts';
 import { createRecipe, needsCustomization } from './recipe.ts';
 
-/** The result of checking a precondition. A check with the level `fail` prevents the build. */
-export interface BuildCheck extends Omit<DoctorCheck, 'subject'> {
-  readonly code: string;
-}
+const report = reportOn('builds');
 
 export interface BuildPlacement {
   readonly node: string;
@@ -48,10 +45,10 @@ export interface PlacementInput {
 }
 
 /** `checks` lists the host resources that the node lacks. */
-type PlacementResult = { placement: BuildPlacement; checks: BuildCheck[] } | { failure: BuildCheck };
+type PlacementResult = { placement: BuildPlacement; checks: Problem[] } | { failure: Problem };
 
-function fail(code: string, message: string, commands?: string[]): { failure: BuildCheck } {
-  return { failure: { level: 'fail', code, message, commands } };
+function fail(code: string, message: string, commands?: string[]): { failure: Problem } {
+  return { failure: report.fail(code, message, commands) };
 }
 
 /** Returns the host resources that the built VM needs. */
@@ -77,7 +74,7 @@ export function placeBuild(input: PlacementInput): PlacementResult {
   const problem =
     blockers.map((blocker) => blocker?.message).join('; ') || 'The replication policy includes no node';
   return (
-    placed.find(({ checks }) => checks.every(({ level }) => level !== 'fail')) ??
+    placed.find(({ checks }) => checks.every(({ severity }) => severity !== 'ERROR')) ??
     placed[0] ??
     results[0] ??
     fail('NODE_UNAVAILABLE', `${problem}. Try again later, or set source.node to an available node`)
@@ -127,8 +124,10 @@ function placeOnNode(node: string, cluster: TargetCluster, input: PlacementInput
     .flatMap(({ name }) => checkNode(cluster, { node: name, purpose: 'copy', guest }).warnings)
     .filter(({ code }) => code === 'CPU_UNSUPPORTED');
   const checks = [
-    ...blockers.map((reason) => toCheck('fail', reason)),
-    ...[...warnings, ...olderCpus].map((reason) => toCheck('warn', reason)),
+    ...blockers.map(({ code, message }) => report.fail(code, message + (advice[code] ?? ''))),
+    ...[...warnings, ...olderCpus].map(({ code, message }) =>
+      report.warn(code, message + (advice[code] ?? '')),
+    ),
   ];
   return checkSpace(placement, input) ?? { placement, checks };
 }
@@ -138,10 +137,6 @@ const advice: Partial<Record<ReasonCode, string>> = {
   CPU_UNSUPPORTED:
     ', so the VM cannot start there. Set source.options.cpu to an older type if the image supports one',
 };
-
-function toCheck(level: BuildCheck['level'], { code, message }: Reason<ReasonCode>): BuildCheck {
-  return { level, code, message: message + (advice[code] ?? '') };
-}
 
 /** Returns whether a storage holds only staging files, so that Datastore.Allocate on it endangers no disk or backup. */
 export function isStagingOnly({ content }: Pick<ObservedStorage, 'content'>): boolean {

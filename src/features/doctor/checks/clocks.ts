@@ -2,7 +2,9 @@ import { z } from 'zod';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
 import { buildPath } from '../../../proxmox/http/call.ts';
-import type { DoctorCheck } from '../types.ts';
+import { reportOn, type CheckResult } from '../results.ts';
+
+const { pass, warn, fail } = reportOn('time');
 
 /** The largest clock skew at which a login is still accepted by the cluster's other nodes. */
 const maxSkewSeconds = 60;
@@ -13,25 +15,24 @@ const simulatedClockSpeed = 1.9;
  * Compares each node's clock with the local clock. An undefined entry means that the node's time could not be
  * read.
  */
-export function checkClocks(times: ReadonlyMap<string, NodeTime | undefined>): DoctorCheck[] {
+export function checkClocks(times: ReadonlyMap<string, NodeTime | undefined>): CheckResult[] {
   const checks = [...times].flatMap(([node, time]) => checkClock(node, time));
-  return checks.length > 0 ? checks : [{ level: 'ok', subject: 'time', message: 'all clocks are in sync' }];
+  return checks.length > 0 ? checks : [pass('all clocks are in sync')];
 }
 
-function checkClock(node: string, time: NodeTime | undefined): DoctorCheck[] {
-  if (time === undefined)
-    return [{ level: 'warn', subject: 'time', message: `cannot read the clock of node ${node}` }];
+function checkClock(node: string, time: NodeTime | undefined): CheckResult[] {
+  if (time === undefined) return [warn('CHECK_FAILED', `cannot read the clock of node ${node}`)];
   const { ahead, speed = 1 } = time;
   const seconds = Math.abs(Math.round(ahead));
   if (seconds <= toleratedSkewSeconds) return [];
   if (speed >= simulatedClockSpeed) {
     const message = `the clock of ${node} runs at ${Math.round(speed)} times normal speed, which indicates a simulator`;
-    return [{ level: 'ok', subject: 'time', message }];
+    return [pass(message)];
   }
   const direction = ahead > 0 ? 'ahead of' : 'behind';
   const message = `${node} is ${seconds} s ${direction} this host`;
   const commands = ['systemctl restart chrony   # on the host whose clock is wrong'];
-  return [{ level: seconds > maxSkewSeconds ? 'fail' : 'warn', subject: 'time', message, commands }];
+  return [(seconds > maxSkewSeconds ? fail : warn)('CLOCK_SKEW', message, commands)];
 }
 
 /** The offset of a node's clock from the local clock, in seconds. */

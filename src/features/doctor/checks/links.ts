@@ -1,4 +1,7 @@
-import type { DoctorCheck } from '../types.ts';
+import type { Reason } from '../../../lib/reason.ts';
+import { reportOn, type CheckResult } from '../results.ts';
+
+const { pass, warn, fail } = reportOn('link');
 
 /** The observed status of a link. Structurally compatible with the API's `LinkPlan`. */
 export interface LinkDiagnosis {
@@ -10,7 +13,7 @@ export interface LinkDiagnosis {
   readonly lines: readonly {
     readonly state: string;
     readonly reason: string | null;
-    readonly warnings?: readonly { readonly code: string; readonly message: string }[];
+    readonly warnings?: readonly Reason[];
   }[];
 }
 
@@ -26,26 +29,29 @@ const setupWarnings = new Set([
  * Reports problems with endpoints, privileges, storages, bridges or VMIDs that block transfers to other
  * clusters.
  */
-export function checkLinks(links: readonly LinkDiagnosis[]): DoctorCheck[] {
+export function checkLinks(links: readonly LinkDiagnosis[]): CheckResult[] {
   return links.flatMap(checkLink);
 }
 
-function checkLink({ toClusterId, errorCode, errorMessage, endpoints, lines }: LinkDiagnosis): DoctorCheck[] {
-  const toCheck = (level: DoctorCheck['level'], detail: string): DoctorCheck => {
-    return { level, subject: 'link', message: `to ${toClusterId}: ${detail}` };
-  };
+function checkLink({ toClusterId, errorCode, errorMessage, endpoints, lines }: LinkDiagnosis): CheckResult[] {
+  const to = `to ${toClusterId}:`;
   const endpointFailures = endpoints.flatMap(({ address, error }) =>
-    error === null ? [] : toCheck('fail', `${address}: ${error}`),
+    error === null ? [] : fail('NO_ENDPOINT', `${to} ${address}: ${error}`),
   );
   if (errorMessage !== null)
-    return [toCheck(errorCode === 'PAUSED' ? 'warn' : 'fail', errorMessage), ...endpointFailures];
+    return [
+      (errorCode === 'PAUSED' ? warn : fail)(errorCode ?? 'LINK_BLOCKED', `${to} ${errorMessage}`),
+      ...endpointFailures,
+    ];
   const blockers = lines.flatMap(({ state, reason }) =>
-    reason !== null && (state === 'BLOCKED' || state === 'FAILED') ? reason : [],
+    reason !== null && (state === 'BLOCKED' || state === 'FAILED')
+      ? warn('TRANSFER_BLOCKED', `${to} ${reason}`)
+      : [],
   );
   const warnings = lines
     .flatMap((line) => line.warnings ?? [])
-    .flatMap(({ code, message }) => (setupWarnings.has(code) ? message : []));
-  const reasons = [...new Set([...blockers, ...warnings])].map((reason) => toCheck('warn', reason));
-  const problems = [...endpointFailures, ...reasons];
-  return problems.length > 0 ? problems : [toCheck('ok', 'no problems found')];
+    .flatMap(({ code, message }) => (setupWarnings.has(code) ? warn(code, `${to} ${message}`) : []));
+  const reasons = new Map([...blockers, ...warnings].map((problem) => [problem.message, problem]));
+  const problems = [...endpointFailures, ...reasons.values()];
+  return problems.length > 0 ? problems : [pass(`${to} no problems found`)];
 }

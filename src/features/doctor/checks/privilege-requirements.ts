@@ -12,8 +12,8 @@ export interface PrivilegeRequirement {
   readonly purpose: string;
   /** Whether replication works without the privileges. */
   readonly optional?: boolean;
-  /** Whether to suggest no commands, because only a feature that may never be used needs the privileges. */
-  readonly mentionOnly?: boolean;
+  /** Whether the feature that needs the privileges is not in use, so that their absence is no problem. */
+  readonly unused?: boolean;
 }
 
 export interface RequirementInput {
@@ -29,6 +29,7 @@ export interface RequirementInput {
   readonly templates: readonly Pick<ObservedTemplate, 'vmid'>[];
   /** The privileges that the account lacks for assigning the students' role. */
   readonly studentAccess?: readonly string[];
+  readonly hasClasses?: boolean;
 }
 
 /** Lists the privileges that the account needs on a cluster, most important first. */
@@ -56,7 +57,7 @@ export function listRequirements(input: RequirementInput): PrivilegeRequirement[
       below: true,
       purpose:
         'starting, snapshotting, resetting and assigning student VMs (for classes, see docs/installation.md#additional-privileges)',
-      mentionOnly: true,
+      unused: !input.hasClasses,
       optional: true,
     },
   ];

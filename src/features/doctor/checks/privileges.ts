@@ -6,8 +6,10 @@ import { getPermissions, type Permissions } from '../../../proxmox/endpoints/acc
 import { getVersion } from '../../../proxmox/endpoints/nodes.ts';
 import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
 import { newGuestPath, requiredTo } from '../../../proxmox/privileges.ts';
-import type { DoctorCheck } from '../types.ts';
+import { reportOn, type CheckResult } from '../results.ts';
 import { listRolePrivileges, type PrivilegeRequirement } from './privilege-requirements.ts';
+
+const { pass, warn, fail } = reportOn('privileges');
 
 export interface PrivilegeCheckInput {
   readonly requirements: readonly PrivilegeRequirement[];
@@ -34,26 +36,18 @@ export function buildAccountCommands({ user, id }: TokenId, version: string): st
 }
 
 /** Checks each requirement and suggests commands that grant the missing privileges. */
-export function checkPrivileges(input: PrivilegeCheckInput): DoctorCheck[] {
-  const { requirements, held } = input;
-  const unmet = requirements.filter(
-    (requirement) => findMissingPrivileges(requirement, held.effective).length > 0,
-  );
-  const checks = unmet.map((requirement): DoctorCheck => {
-    const below = requirement.below ? ' and below' : '';
-    const missing = findMissingPrivileges(requirement, held.effective).join(', ');
-    return {
-      level: requirement.optional ? 'warn' : 'fail',
-      subject: 'privileges',
-      message: `${missing} missing on ${requirement.path}${below}: needed for ${requirement.purpose}`,
-      commands: requirement.mentionOnly ? [] : buildGrantCommands(requirement, input),
-    };
+export function checkPrivileges(input: PrivilegeCheckInput): CheckResult[] {
+  const checks = input.requirements.flatMap((requirement) => {
+    const missing = findMissingPrivileges(requirement, input.held.effective).join(', ');
+    if (missing === '') return [];
+    const { path, below, purpose, optional, unused } = requirement;
+    const where = below ? `${path} and below` : path;
+    if (unused) return pass(`${missing} on ${where} would be needed only for ${purpose}`);
+    const message = `${missing} missing on ${where}: needed for ${purpose}`;
+    return (optional ? warn : fail)('PRIVILEGE_MISSING', message, buildGrantCommands(requirement, input));
   });
-  if (checks.every((check) => check.level !== 'fail'))
-    return [
-      { level: 'ok', subject: 'privileges', message: 'all privileges required for replication are granted' },
-      ...checks,
-    ];
+  if (checks.every(({ severity }) => severity !== 'ERROR'))
+    return [pass('all privileges required for replication are granted'), ...checks];
   return [...checks, ...describeUnknownUser(input)];
 }
 
@@ -61,10 +55,10 @@ export function checkPrivileges(input: PrivilegeCheckInput): DoctorCheck[] {
  * Warns if the privileges of the token's user cannot be read. A privilege-separated token can use only the
  * privileges that both it and its user have, and Proxmox does not report which of the two lacks a privilege.
  */
-function describeUnknownUser({ held, account }: PrivilegeCheckInput): DoctorCheck[] {
+function describeUnknownUser({ held, account }: PrivilegeCheckInput): CheckResult[] {
   if (account.token === undefined || held.users !== undefined) return [];
   const message = `cannot read the privileges of user ${account.user} (requires ${requiredTo.readCluster} on /access). A token is limited to its user's privileges, so the suggested commands grant the missing privileges to both the token and the user`;
-  return [{ level: 'warn', subject: 'privileges', message }];
+  return [warn('CHECK_FAILED', message)];
 }
 
 /**

@@ -14,7 +14,7 @@ import {
   type PlannedPlacement,
   type ReplicationPolicy,
 } from '../../replication/index.ts';
-import type { DoctorCheck } from '../types.ts';
+import { reportOn, type CheckResult } from '../results.ts';
 
 const separatelyCheckedCodes: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   'NODE_OFFLINE',
@@ -60,39 +60,32 @@ export async function planInitialRun(
 export async function diagnosePlan(
   client: ProxmoxClient,
   input: { observation: ClusterObservation; policy: ReplicationPolicy },
-): Promise<DoctorCheck[]> {
+): Promise<CheckResult[]> {
   const { guestsHidden } = input.observation;
-  if (guestsHidden) return [{ level: 'fail', subject: 'templates', message: guestsHidden.message }];
+  if (guestsHidden) return [reportOn('templates').fail(guestsHidden.code, guestsHidden.message)];
   const plan = await planInitialRun(client, input);
-  const policyChecks = plan.warnings.map((message): DoctorCheck => ({
-    level: 'warn',
-    subject: 'policy',
-    message,
-  }));
+  const policyChecks = plan.warnings.map((message) => reportOn('policy').warn('POLICY_WARNING', message));
   return [...policyChecks, ...checkPlacements(plan.placements)];
 }
 
 /** Returns a diagnostic result for each distinct replication error or warning, up to `maxMessages`. */
-export function checkPlacements(placements: readonly PlannedPlacement[]): DoctorCheck[] {
-  const messages = [
+export function checkPlacements(placements: readonly PlannedPlacement[]): CheckResult[] {
+  const { pass, warn } = reportOn('templates');
+  const reasons = [
     ...placements.flatMap(({ status, reason }) =>
-      status === 'BLOCKED' && reason && !separatelyCheckedCodes.has(reason.code) ? [reason.message] : [],
+      status === 'BLOCKED' && reason && !separatelyCheckedCodes.has(reason.code) ? [reason] : [],
     ),
-    ...placements.flatMap(({ warnings = [] }) => warnings.map(({ message }) => message)),
+    ...placements.flatMap(({ warnings = [] }) => warnings),
   ];
-  const unique = [...new Set(messages)];
+  const unique = [...new Map(reasons.map(({ code, message }) => [message, warn(code, message)])).values()];
   if (unique.length === 0) {
     // Other checks report the remaining blockers.
     if (placements.some(({ status }) => status === 'BLOCKED')) return [];
-    return [{ level: 'ok', subject: 'templates', message: 'nothing prevents replicas from being created' }];
+    return [pass('nothing prevents replicas from being created')];
   }
   const more = unique.length - maxMessages;
-  const rest = more > 0 ? [`${more} more not shown; run "hub replicate plan" for the full list`] : [];
-  return [...unique.slice(0, maxMessages), ...rest].map((message) => ({
-    level: 'warn',
-    subject: 'templates',
-    message,
-  }));
+  const rest = warn('LIST_TRUNCATED', `${more} more not shown; run "hub replicate plan" for the full list`);
+  return more > 0 ? [...unique.slice(0, maxMessages), rest] : unique;
 }
 
 /** Warns about replica names that must be altered to be valid in Proxmox. */
@@ -100,7 +93,7 @@ export function checkReplicaNames(
   policy: ReplicationPolicy,
   templates: readonly { name: string; vmid: number }[],
   node: string,
-): DoctorCheck {
+): CheckResult {
   const changed = templates.flatMap(({ name, vmid }) => {
     const expanded = policy.namePattern
       .replaceAll('<name>', name)
@@ -111,25 +104,22 @@ export function checkReplicaNames(
       ? []
       : [`${expanded} (${vmid}) becomes ${sanitized}`];
   });
-  if (changed.length === 0)
-    return { level: 'ok', subject: 'names', message: 'the name pattern produces valid replica names' };
-  return {
-    level: 'warn',
-    subject: 'names',
-    message: `some replica names will be adjusted to be valid in Proxmox: ${changed.join('; ')}`,
-  };
+  const { pass, warn } = reportOn('names');
+  if (changed.length === 0) return pass('the name pattern produces valid replica names');
+  const message = `some replica names will be adjusted to be valid in Proxmox: ${changed.join('; ')}`;
+  return warn('NAME_ADJUSTED', message);
 }
 
 /** Checks that the replica VMID range has enough free VMIDs. */
-export function checkVmids(range: VmidRange, taken: readonly number[]): DoctorCheck {
+export function checkVmids(range: VmidRange, taken: readonly number[]): CheckResult {
+  const { pass, warn, fail } = reportOn('vmids');
   const used = taken.filter((vmid) => vmid >= range.first && vmid <= range.last).length;
   const size = range.last - range.first + 1;
   const label = `the range ${range.first}-${range.last}`;
   if (size < 1 || used >= size) {
     const message = `all VMIDs in ${label} are in use: widen vmidRange in the clusters file, or the datacenter's next-id range`;
-    return { level: 'fail', subject: 'vmids', message };
+    return fail('NO_FREE_VMID', message);
   }
-  if (size - used < 50)
-    return { level: 'warn', subject: 'vmids', message: `only ${size - used} VMIDs in ${label} are free` };
-  return { level: 'ok', subject: 'vmids', message: `${size - used} VMIDs in ${label} are free` };
+  if (size - used < 50) return warn('FEW_FREE_VMIDS', `only ${size - used} VMIDs in ${label} are free`);
+  return pass(`${size - used} VMIDs in ${label} are free`);
 }

@@ -4,7 +4,9 @@ import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { getThinPoolUsage, type StorageDefinition } from '../../../proxmox/endpoints/storages.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import { tryRequest } from '../client.ts';
-import type { DoctorCheck } from '../types.ts';
+import { reportOn, type CheckResult } from '../results.ts';
+
+const { pass, warn, fail } = reportOn('storages');
 
 /** Storage types that support disk images. */
 const imageTypes = new Set(['dir', 'nfs', 'cifs', 'lvm', 'lvmthin', 'zfspool', 'rbd', 'btrfs']);
@@ -27,25 +29,19 @@ export async function checkThinPools(
   client: ProxmoxClient,
   definitions: readonly StorageDefinition[],
   nodes: readonly string[],
-): Promise<DoctorCheck[]> {
+): Promise<CheckResult[]> {
   const pools = listImageStorages(definitions)
     .filter(({ type }) => type === 'lvmthin')
     .flatMap((pool) => nodes.filter((node) => isAvailableOn(pool, node)).map((node) => ({ ...pool, node })));
-  const checks = pools.map(async (pool): Promise<DoctorCheck[]> => {
+  const checks = pools.map(async (pool): Promise<CheckResult[]> => {
     const name = `${pool.storage} on ${pool.node}`;
     const result = await tryRequest(getThinPoolUsage(client, pool));
     if ('failure' in result)
-      return [
-        {
-          level: 'warn',
-          subject: 'storages',
-          message: `cannot read the usage of ${name}: ${describeError(result.failure)}`,
-        },
-      ];
+      return [warn('CHECK_FAILED', `cannot read the usage of ${name}: ${describeError(result.failure)}`)];
     const part = findPoolShortage(result.value);
     if (part === undefined) return [];
     const message = `${name} cannot receive copies: ${describePoolShortage(result.value, part)}; free some space or extend the pool`;
-    return [{ level: 'fail', subject: 'storages', message }];
+    return [fail('STORAGE_FULL', message)];
   });
   return (await Promise.all(checks)).flat();
 }
@@ -58,31 +54,28 @@ export async function checkThinPools(
 export function checkStorages(
   definitions: readonly StorageDefinition[],
   nodes: readonly string[],
-  poolChecks: readonly DoctorCheck[] = [],
-): DoctorCheck[] {
+  poolChecks: readonly CheckResult[] = [],
+): CheckResult[] {
   const usable = listImageStorages(definitions);
-  if (definitions.length === 0) {
-    // Every node has at least one storage, so an empty list means missing privileges.
-    const message = `no storage is visible: ${requiredTo.readStorages} is missing on /storage`;
-    return [{ level: 'fail', subject: 'storages', message }];
-  }
+  // Every node has at least one storage, so an empty list means missing privileges.
+  if (definitions.length === 0)
+    return [
+      fail('NO_STORAGES_VISIBLE', `no storage is visible: ${requiredTo.readStorages} is missing on /storage`),
+    ];
   const fullCloneOnly = usable.filter((storage) => !supportsLinkedClones(storage));
-  const checks: DoctorCheck[] = [
+  const checks: CheckResult[] = [
     ...poolChecks,
-    ...fullCloneOnly.map(({ storage, type }): DoctorCheck => ({
-      level: 'warn',
-      subject: 'storages',
-      message: `${storage} (${type}) does not support linked clones: templates stored there allow only full clones`,
-    })),
+    ...fullCloneOnly.map(({ storage, type }) => {
+      const message = `${storage} (${type}) does not support linked clones: templates stored there allow only full clones`;
+      return warn('STORAGE_CANNOT_HOLD_BASES', message);
+    }),
     ...listNodesWithoutStorage(usable, nodes).map((node) => reportNodeWithoutStorage(node, definitions)),
   ];
   const names = usable.map((storage) => storage.storage).join(', ');
-  return checks.length > 0
-    ? checks
-    : [{ level: 'ok', subject: 'storages', message: `available for disk images: ${names}` }];
+  return checks.length > 0 ? checks : [pass(`available for disk images: ${names}`)];
 }
 
-function reportNodeWithoutStorage(node: string, definitions: readonly StorageDefinition[]): DoctorCheck {
+function reportNodeWithoutStorage(node: string, definitions: readonly StorageDefinition[]): CheckResult {
   const candidate = definitions.find(
     (storage) => imageTypes.has(storage.type) && !storage.disabled && isAvailableOn(storage, node),
   );
@@ -91,7 +84,7 @@ function reportNodeWithoutStorage(node: string, definitions: readonly StorageDef
   const commands = candidate && [
     `pvesm set ${candidate.storage} --content ${[...candidate.content, 'images'].join(',')}`,
   ];
-  return { level: 'fail', subject: 'storages', message, ...(commands && { commands }) };
+  return fail('NO_STORAGE', message, commands);
 }
 
 function isAvailableOn({ nodes }: StorageDefinition, node: string): boolean {

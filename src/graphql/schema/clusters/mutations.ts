@@ -1,6 +1,6 @@
 import type { Cluster } from '../../../../prisma/generated/sqlite/client.ts';
 import { getActorName } from '../../../access/caller.ts';
-import type { DoctorCheck } from '../../../features/doctor/index.ts';
+import type { CheckResult } from '../../../features/doctor/index.ts';
 import { builder } from '../builder.ts';
 import { inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
@@ -61,15 +61,15 @@ const FindingLevel = builder.enumType('FindingLevel', {
   } as const,
 });
 
-const levels = { ok: 'OK', warn: 'WARNING', fail: 'FAILURE' } as const;
+const levels = { OK: 'OK', INFO: 'OK', WARNING: 'WARNING', ERROR: 'FAILURE' } as const;
 
-const ClusterFinding = builder.objectRef<DoctorCheck>('ClusterFinding').implement({
+const ClusterFinding = builder.objectRef<CheckResult>('ClusterFinding').implement({
   description: 'The result of one diagnostic check.',
   fields: (t) => ({
     level: t.field({
       type: FindingLevel,
       description: 'Severity of the finding.',
-      resolve: ({ level }) => levels[level],
+      resolve: ({ severity }) => levels[severity],
     }),
     subject: t.exposeString('subject', {
       description: 'Area that was checked, such as `connection` or `storages`.',
@@ -78,12 +78,12 @@ const ClusterFinding = builder.objectRef<DoctorCheck>('ClusterFinding').implemen
     commands: t.stringList({
       description:
         'Commands that fix the problem. Run `pveum` commands on a cluster node and `hub` commands on the Template Hub host.',
-      resolve: ({ commands }) => [...(commands ?? [])],
+      resolve: ({ remedy }) => remedy?.commands ?? [],
     }),
   }),
 });
 
-const DiagnosePayload = definePayload<readonly DoctorCheck[]>('DiagnoseClusterPayload', {
+const DiagnosePayload = definePayload<readonly CheckResult[]>('DiagnoseClusterPayload', {
   fields: (t) => ({
     findings: t.field({
       type: [ClusterFinding],

@@ -1,11 +1,6 @@
 import * as stored from '../../../../prisma/generated/sqlite/enums.ts';
 import { hasRole } from '../../../access/caller.ts';
-import {
-  publishRecipeHash,
-  type BuildCheck,
-  type ImageRelease,
-  type SourceCheck,
-} from '../../../features/builds/index.ts';
+import { publishRecipeHash, type ImageRelease, type SourceCheck } from '../../../features/builds/index.ts';
 import {
   imagePresetNames,
   imagePresets,
@@ -15,6 +10,7 @@ import {
   type SourceStatus,
 } from '../../../features/families/index.ts';
 import type { RunRow } from '../../../jobs/index.ts';
+import type { Problem } from '../../../lib/problem.ts';
 import { builder } from '../builder.ts';
 import { StepPhase } from '../enums.ts';
 import { defineInput, inputArgument } from '../inputs.ts';
@@ -206,18 +202,18 @@ builder.queryField('imagePresets', (t) =>
   }),
 );
 
-const BuildCheckRef = builder.objectRef<BuildCheck>('BuildPrecondition').implement({
+const BuildCheckRef = builder.objectRef<Problem>('BuildPrecondition').implement({
   description: 'A problem in the cluster that affects a build.',
   fields: (t) => ({
     code: t.exposeString('code', { description: 'Machine-readable cause, such as `PRIVILEGE_MISSING`.' }),
     isBlocking: t.boolean({
       description: 'Whether the problem prevents the build.',
-      resolve: ({ level }) => level === 'fail',
+      resolve: ({ severity }) => severity === 'ERROR',
     }),
     message: t.exposeString('message', { description: 'Description of the problem.' }),
     commands: t.stringList({
       description: 'Commands that fix the problem. Run them on a Proxmox node.',
-      resolve: ({ commands = [] }) => commands,
+      resolve: ({ remedy }) => remedy?.commands ?? [],
     }),
   }),
 });

@@ -23,15 +23,15 @@ test.each<[string, Partial<ClusterFacts>, string | undefined, object]>([
     'skips an old CPU and warns',
     { cpuFlags },
     undefined,
-    { placement: { node: 'pve2' }, checks: [{ level: 'warn', ...noAes }] },
+    { placement: { node: 'pve2' }, checks: [{ severity: 'WARNING', ...noAes }] },
   ],
-  ['fails if its node has an old CPU', { cpuFlags }, 'pve1', { checks: [{ level: 'fail', ...noAes }] }],
+  ['fails if its node has an old CPU', { cpuFlags }, 'pve1', { checks: [{ severity: 'ERROR', ...noAes }] }],
   ['fails if its node is in maintenance', { maintenance }, 'pve1', { failure: { code: 'NODE_UNAVAILABLE' } }],
   [
     'fails if its node lacks the bridge',
     { bridges },
     'pve1',
-    { checks: [{ level: 'fail', code: 'BRIDGE_MISSING' }] },
+    { checks: [{ severity: 'ERROR', code: 'BRIDGE_MISSING' }] },
   ],
 ])('a build %s', (_title, facts, requested, expected) => {
   const source = imageSourceSchema.parse({ cluster: 'lab', image: 'debian-13', node: requested });

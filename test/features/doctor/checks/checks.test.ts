@@ -15,12 +15,12 @@ function storage(
 
 describe('checkClocks', () => {
   it.each([
-    [0, 'ok'],
-    [-5, 'ok'],
-    [6, 'warn'],
-    [-61, 'fail'],
-  ])('gives a clock skew of %d seconds the status "%s"', (ahead, level) => {
-    expect(checkClocks(new Map([['pve1', { ahead }]]))[0]?.level).toBe(level);
+    [0, 'OK'],
+    [-5, 'OK'],
+    [6, 'WARNING'],
+    [-61, 'ERROR'],
+  ])('gives a clock skew of %d seconds the status "%s"', (ahead, severity) => {
+    expect(checkClocks(new Map([['pve1', { ahead }]]))[0]?.severity).toBe(severity);
   });
 
   it('reports the affected node and whether its clock is ahead or behind', () => {
@@ -35,14 +35,14 @@ describe('checkClocks', () => {
   });
 
   it('does not report clock skew for a simulated cluster whose clock runs faster than real time', () => {
-    expect(checkClocks(new Map([['pve1', { ahead: 5000, speed: 50 }]]))).toEqual([
+    expect(checkClocks(new Map([['pve1', { ahead: 5000, speed: 50 }]]))).toMatchObject([
       {
-        level: 'ok',
+        severity: 'OK',
         subject: 'time',
         message: 'the clock of pve1 runs at 50 times normal speed, which indicates a simulator',
       },
     ]);
-    expect(checkClocks(new Map([['pve1', { ahead: 5000, speed: 1.5 }]]))[0]?.level).toBe('fail');
+    expect(checkClocks(new Map([['pve1', { ahead: 5000, speed: 1.5 }]]))[0]?.severity).toBe('ERROR');
   });
 });
 
@@ -50,13 +50,13 @@ describe('checkCertificate', () => {
   const now = Date.parse('2026-12-21T12:00:00Z');
   const pinned = { id: 'lab', tls: { mode: 'fingerprint', sha256: 'AB' } } as const;
   it.each([
-    ['2028-12-20', 'ok', /^valid until 2028-12-20$/],
-    ['2027-01-03', 'warn', /^expires on 2027-01-03: /],
-    ['2026-12-20', 'warn', /^expired on 2026-12-20: /],
-  ])('gives a certificate that expires on %s the status "%s"', (day, level, message) => {
+    ['2028-12-20', 'OK', /^valid until 2028-12-20$/],
+    ['2027-01-03', 'WARNING', /^expires on 2027-01-03: /],
+    ['2026-12-20', 'WARNING', /^expired on 2026-12-20: /],
+  ])('gives a certificate that expires on %s the status "%s"', (day, severity, message) => {
     const [check] = checkCertificate(pinned, { end: Date.parse(day), now });
-    expect(check).toMatchObject({ level, message: expect.stringMatching(message) });
-    expect(check?.commands?.length ?? 0).toBe(level === 'ok' ? 0 : 1);
+    expect(check).toMatchObject({ severity, message: expect.stringMatching(message) });
+    expect(check?.remedy?.commands?.length ?? 0).toBe(severity === 'OK' ? 0 : 1);
   });
 
   it('skips the check if the expiry date is unknown', () => {
@@ -68,14 +68,14 @@ describe('checkStorages', () => {
   it('passes if every node has a storage for disk images', () => {
     const definitions = [storage('local', 'dir', { content: ['iso'] }), storage('tank', 'nfs')];
     expect(checkStorages(definitions, ['pve1'])).toEqual([
-      { level: 'ok', subject: 'storages', message: 'available for disk images: tank' },
+      { severity: 'OK', subject: 'storages', message: 'available for disk images: tank', remedy: null },
     ]);
   });
 
   it('reports a missing privilege if no storage is visible', () => {
-    expect(checkStorages([], ['pve1'])).toEqual([
+    expect(checkStorages([], ['pve1'])).toMatchObject([
       {
-        level: 'fail',
+        severity: 'ERROR',
         subject: 'storages',
         message: 'no storage is visible: Datastore.Audit is missing on /storage',
       },
@@ -85,7 +85,7 @@ describe('checkStorages', () => {
   it('warns about storage without linked clone support', () => {
     expect(checkStorages([storage('thick', 'lvm')], ['pve1'])).toMatchObject([
       {
-        level: 'warn',
+        severity: 'WARNING',
         message: 'thick (lvm) does not support linked clones: templates stored there allow only full clones',
       },
     ]);
@@ -99,28 +99,28 @@ describe('checkStorages', () => {
     ];
     expect(checkStorages(definitions, ['pve1', 'pve2'])).toMatchObject([
       {
-        level: 'fail',
+        severity: 'ERROR',
         message: expect.stringContaining('pve2 has no visible storage for disk images'),
-        commands: ['pvesm set local --content iso,backup,images'],
+        remedy: { commands: ['pvesm set local --content iso,backup,images'] },
       },
     ]);
   });
 
   it('does not suggest a storage that cannot hold disk images', () => {
     const definitions = [storage('backups', 'pbs', { content: ['backup'] })];
-    expect(checkStorages(definitions, ['pve1'])[0]).not.toHaveProperty('commands');
+    expect(checkStorages(definitions, ['pve1'])[0]?.remedy).toBeNull();
   });
 });
 
 describe('checkVmids', () => {
   it.each([
-    [{ first: 100, last: 199 }, [100, 101, 500], 'ok', '98 VMIDs in the range 100-199 are free'],
-    [{ first: 100, last: 149 }, [100], 'warn', 'only 49 VMIDs in the range 100-149 are free'],
-    [{ first: 100, last: 101 }, [100, 101], 'fail', /^all VMIDs in the range 100-101 are in use/],
+    [{ first: 100, last: 199 }, [100, 101, 500], 'OK', '98 VMIDs in the range 100-199 are free'],
+    [{ first: 100, last: 149 }, [100], 'WARNING', 'only 49 VMIDs in the range 100-149 are free'],
+    [{ first: 100, last: 101 }, [100, 101], 'ERROR', /^all VMIDs in the range 100-101 are in use/],
   ])(
     'checks the VMID range %j when VMIDs %j are in use (expected status: %s)',
-    (range, taken, level, message) => {
-      expect(checkVmids(range, taken)).toMatchObject({ level, message: expect.stringMatching(message) });
+    (range, taken, severity, message) => {
+      expect(checkVmids(range, taken)).toMatchObject({ severity, message: expect.stringMatching(message) });
     },
   );
 });
@@ -129,12 +129,12 @@ describe('checkReplicaNames', () => {
   const policy = replicationPolicySchema.parse({});
 
   it('passes for valid names', () => {
-    expect(checkReplicaNames(policy, [{ name: 'debian-12', vmid: 100 }], 'pve1').level).toBe('ok');
+    expect(checkReplicaNames(policy, [{ name: 'debian-12', vmid: 100 }], 'pve1').severity).toBe('OK');
   });
 
   it('shows how an invalid name will be adjusted', () => {
     const check = checkReplicaNames(policy, [{ name: 'x'.repeat(63), vmid: 100 }], 'pve1');
-    expect(check.level).toBe('warn');
+    expect(check.severity).toBe('WARNING');
     expect(check.message).toContain(`becomes ${'x'.repeat(55)}-replica`);
   });
 });

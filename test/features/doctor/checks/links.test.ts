@@ -8,7 +8,7 @@ test('the link check passes if no transfers are blocked', () => {
     { state: 'EXCLUDED', reason: "The link's templates.exclude setting excludes template 9000" },
   ];
   expect(checkLinks([{ ...open, lines: excluded }])).toEqual([
-    { level: 'ok', subject: 'link', message: 'to edge: no problems found' },
+    { severity: 'OK', subject: 'link', message: 'to edge: no problems found', remedy: null },
   ]);
 });
 
@@ -16,13 +16,13 @@ test('the link check reports each problem once', () => {
   const endpoints = [{ address: '10.0.0.1:8006', error: 'The token lacks privileges' }];
   const stuck = { state: 'BLOCKED', reason: 'There is no storage data' };
   const checks = checkLinks([{ ...open, endpoints, lines: [stuck, stuck] }]);
-  expect(checks.map(({ level, message }) => `${level} ${message}`)).toEqual([
-    'fail to edge: 10.0.0.1:8006: The token lacks privileges',
-    'warn to edge: There is no storage data',
+  expect(checks.map(({ severity, message }) => `${severity} ${message}`)).toEqual([
+    'ERROR to edge: 10.0.0.1:8006: The token lacks privileges',
+    'WARNING to edge: There is no storage data',
   ]);
   const held = { ...open, errorCode: 'NO_QUORUM', errorMessage: 'Cluster edge has no quorum' };
-  expect(checkLinks([held, { ...held, errorCode: 'PAUSED' }]).map(({ level }) => level)).toEqual([
-    'fail',
-    'warn',
+  expect(checkLinks([held, { ...held, errorCode: 'PAUSED' }]).map(({ severity }) => severity)).toEqual([
+    'ERROR',
+    'WARNING',
   ]);
 });

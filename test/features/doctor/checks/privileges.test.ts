@@ -78,7 +78,12 @@ describe('listRequirements', () => {
 describe('checkPrivileges', () => {
   it('passes if all privileges are granted', () => {
     expect(runCheck(without())).toEqual([
-      { level: 'ok', subject: 'privileges', message: 'all privileges required for replication are granted' },
+      {
+        severity: 'OK',
+        subject: 'privileges',
+        message: 'all privileges required for replication are granted',
+        remedy: null,
+      },
     ]);
   });
 
@@ -87,11 +92,11 @@ describe('checkPrivileges', () => {
     const [check, ...others] = runCheck(lacking, lacking);
     expect(others).toEqual([]);
     expect(check).toMatchObject({
-      level: 'fail',
+      severity: 'ERROR',
       message:
         'SDN.Use missing on /sdn/zones/localnetwork and below: needed for cloning guests that have a network device',
     });
-    const [role, ...grants] = check?.commands ?? [];
+    const [role, ...grants] = check?.remedy?.commands ?? [];
     expect(role).toMatch(
       /^pveum role add (\S+) -privs "(.*)" \|\| pveum role modify \1 -append 1 -privs "\2"$/,
     );
@@ -100,32 +105,32 @@ describe('checkPrivileges', () => {
     expect(grants.filter((command) => command.startsWith('pveum acl'))).toEqual([
       "pveum acl modify /sdn/zones/localnetwork -user 'hub@pve' -role TemplateHub-sdn-zones-localnetwork-more",
     ]);
-    expect(runCheck(lacking, without())[0]?.commands?.join()).not.toContain('-user');
+    expect(runCheck(lacking, without())[0]?.remedy?.commands?.join()).not.toContain('-user');
   });
 
   it('suggests the standard TemplateHub role if the user has no privileges outside that role', () => {
     const held = hold(rolePrivileges.filter((item) => item !== 'SDN.Use'));
-    expect(runCheck(held, held)[0]?.commands).toContain(
+    expect(runCheck(held, held)[0]?.remedy?.commands).toContain(
       "pveum acl modify /sdn/zones/localnetwork -user 'hub@pve' -role TemplateHub",
     );
   });
 
   it('suggests a grant on the highest ACL path where the token is missing privileges', () => {
     const effective = new Map([...without(), ['/sdn/zones', { '/sdn/zones': {} }], [zone, { [zone]: {} }]]);
-    const commands = runCheck(effective, without())[0]?.commands;
+    const commands = runCheck(effective, without())[0]?.remedy?.commands;
     expect(commands).toContain("pveum acl modify /sdn/zones -token 'hub@pve!main' -role TemplateHub");
   });
 
   it('suggests a grant only for the user if the user also lacks the privilege', () => {
     const lacking = new Map([...without(), [zone, { [zone]: {} }]]);
-    const commands = runCheck(lacking, lacking)[0]?.commands?.join();
+    const commands = runCheck(lacking, lacking)[0]?.remedy?.commands?.join();
     expect(commands).toContain('-user');
     expect(commands).not.toContain('-token');
   });
 
   it('suggests a single grant on the root ACL path if the account has no privileges', () => {
     const grants = runCheck(hold([]), hold([]))
-      .flatMap(({ level, commands = [] }) => (level === 'fail' ? commands : []))
+      .flatMap(({ severity, remedy }) => (severity === 'ERROR' ? (remedy?.commands ?? []) : []))
       .filter((command) => command.startsWith('pveum acl'));
     expect(new Set(grants)).toEqual(
       new Set([
@@ -138,10 +143,10 @@ describe('checkPrivileges', () => {
   it("warns if the user's privileges cannot be read", () => {
     const checks = runCheck(hold([]));
     expect(checks.at(-1)).toMatchObject({
-      level: 'warn',
+      severity: 'WARNING',
       message: expect.stringMatching(/^cannot read the privileges of user hub@pve/),
     });
-    const commands = checks.flatMap((check) => check.commands ?? []);
+    const commands = checks.flatMap((check) => check.remedy?.commands ?? []);
     expect(commands).toContain("pveum acl modify / -user 'hub@pve' -role TemplateHub-more");
     expect(commands).toContainEqual(
       expect.stringMatching(
@@ -151,17 +156,22 @@ describe('checkPrivileges', () => {
   });
 
   it('warns instead of failing if an optional privilege is missing', () => {
-    const checks = runCheck(without('VM.PowerMgmt', 'Pool.Audit'));
-    expect(checks.map((check) => check.level)).toEqual(['ok', 'warn', 'warn']);
+    const checks = runCheck(without('Pool.Audit'));
+    expect(checks.map((check) => check.severity)).toEqual(['OK', 'WARNING']);
   });
 
-  it('suggests no commands for the privileges that only classes need', () => {
-    const checks = runCheck(hold(rolePrivileges), hold(rolePrivileges));
-    expect(checks).toMatchObject([{ level: 'ok' }, { level: 'warn', commands: [] }]);
+  it.each([
+    [false, { severity: 'OK', remedy: null }],
+    [true, { severity: 'WARNING', code: 'PRIVILEGE_MISSING', remedy: { commands: expect.any(Array) } }],
+  ])('warns about the privileges for classes only if there are classes (%s)', (hasClasses, expected) => {
+    const held = { effective: hold(rolePrivileges), users: hold(rolePrivileges) };
+    const needed = listRequirements({ ...demand, hasClasses });
+    const checks = checkPrivileges({ requirements: needed, held, account, rolePrivileges });
+    expect(checks).toMatchObject([{ severity: 'OK' }, expected]);
   });
 
   it('grants nothing to a token that has exactly the privileges of its user', () => {
-    const commands = runCheck(without('Sys.Audit'), without('Sys.Audit'))[0]?.commands?.join();
+    const commands = runCheck(without('Sys.Audit'), without('Sys.Audit'))[0]?.remedy?.commands?.join();
     expect(commands).toContain('-user');
     expect(commands).not.toContain('-token');
   });
@@ -180,7 +190,7 @@ describe('checkPrivileges', () => {
     fc.assert(
       fc.property(fc.subarray(needed), (missing) => {
         const text = runCheck(without(...missing))
-          .filter((check) => check.level === 'fail')
+          .filter((check) => check.severity === 'ERROR')
           .map((check) => check.message.split(' missing')[0])
           .join(', ');
         expect(new Set(text.split(', ').filter(Boolean))).toEqual(new Set(missing));

@@ -28,11 +28,11 @@ it('checkPlacements reports each problem at most once', () => {
     { ...place, status: 'PLANNED', warnings: [warning] },
     { ...place, status: 'EXCLUDED', reason: { code: 'EXCLUDED_NODE', message: 'excluded' } },
   ]);
-  expect(checks.map(({ level, message }) => `${level} ${message}`)).toEqual([
-    'warn no storage',
-    'warn no bridge',
+  expect(checks.map(({ severity, message }) => `${severity} ${message}`)).toEqual([
+    'WARNING no storage',
+    'WARNING no bridge',
   ]);
-  expect(checkPlacements([place])).toMatchObject([{ level: 'ok' }]);
+  expect(checkPlacements([place])).toMatchObject([{ severity: 'OK' }]);
 });
 
 it('doctor truncates a long list of findings', () => {

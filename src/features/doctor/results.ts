@@ -1,0 +1,36 @@
+import { createProblem, type Problem } from '../../lib/problem.ts';
+
+/** A problem that a check found, or a line that says what was checked. */
+export type CheckResult = Problem | { severity: 'OK'; subject: string; message: string; remedy: null };
+
+/**
+ * Returns the functions that report the results of the checks in one area, such as `storages`. `fail` means that an
+ * operation will not work, `warn` needs attention, and `note` needs none.
+ */
+export function reportOn(subject: string) {
+  const report =
+    (kind: Problem['kind'], severity: Problem['severity']) =>
+    (code: string, message: string, commands: readonly string[] = []): Problem => {
+      const remedy = commands.length > 0 ? { commands } : null;
+      return createProblem({}, { kind, severity, code, subject, message, remedy });
+    };
+  return {
+    pass: (message: string): CheckResult => ({ severity: 'OK', subject, message, remedy: null }),
+    note: report('DEGRADED', 'INFO'),
+    warn: report('DEGRADED', 'WARNING'),
+    fail: report('BLOCKED', 'ERROR'),
+  };
+}
+
+/** Selects the recorded problems that need action. Omits availability and blocked copies, which are checked in Proxmox. */
+export function checkProblems(problems: readonly Problem[]): Problem[] {
+  return (
+    problems
+      .filter(
+        ({ kind, severity, acknowledged }) => kind !== 'UNAVAILABLE' && severity !== 'INFO' && !acknowledged,
+      )
+      .filter(({ kind, subject }) => kind !== 'BLOCKED' || (subject !== 'replicas' && subject !== 'link'))
+      // The cause of an earlier failure may have been fixed since.
+      .map((problem) => (problem.kind === 'FAILED' ? { ...problem, severity: 'WARNING' } : problem))
+  );
+}
