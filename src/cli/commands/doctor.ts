@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import type { Config } from '../../config/config.ts';
 import {
+  applyAcknowledgements,
   checkLinks,
   checkProblems,
   diagnoseCluster,
@@ -16,6 +17,7 @@ import { familySchema } from '../../features/families/index.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from '../../features/replication/index.ts';
 import type { StoreReader } from '../../inventory/proof/verification.ts';
 import { describeWorldReadable } from '../../lib/file-permissions.ts';
+import type { Problem } from '../../lib/problem.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { DatabaseError } from '../../store/errors.ts';
 import type { Store } from '../../store/store.ts';
@@ -30,7 +32,7 @@ import { addStoreOptions, loadSettings, selectConfiguredClusters, type SettingOp
 import { listSources } from './families/builds.ts';
 import type { LinkPlanView } from './link-plan.ts';
 import { fetchLinkPlans } from './links.ts';
-import { fetchProblems, selectProblems } from './status.ts';
+import { fetchProblems, selectProblems, type ProblemView } from './status.ts';
 
 interface DoctorOptions extends SettingOptions {
   readonly cluster?: string;
@@ -57,7 +59,7 @@ async function runDoctor(options: DoctorOptions, context: CliContext): Promise<v
   const config = loadSettings(context, options);
   const clusters = selectConfiguredClusters(config, options.cluster);
   const fileChecks = checkFilePermissions(config.openFiles ?? []);
-  const getDatabaseChecks = await checkDatabaseState(options, context);
+  const database = await checkDatabaseState(options, context);
   const readStore = createStoreReader(config, context.folder);
   const policies = await readStoredPolicies(readStore);
   const links = config.links?.length ? await tryFetchLinkPlans(options, context) : [];
@@ -68,9 +70,11 @@ async function runDoctor(options: DoctorOptions, context: CliContext): Promise<v
           diagnoseCluster(cluster, client, policies.get(cluster.id), readStore);
         const checks = await withDiagnosticClient(cluster, { ...context, guard }, diagnose);
         const linkChecks = checkLinks(links.filter(({ fromClusterId }) => fromClusterId === cluster.id));
+        const problems = selectProblems(database.views, cluster.id).map(toProblem);
+        const recorded = [...checkProblems(problems), ...database.checks];
         return {
           clusterId: cluster.id,
-          checks: [...checks, ...linkChecks, ...getDatabaseChecks(cluster.id), ...fileChecks],
+          checks: [...applyAcknowledgements(checks, problems), ...linkChecks, ...recorded, ...fileChecks],
         };
       }),
     ),
@@ -147,28 +151,26 @@ export function printDiagnosis({ clusterId, checks }: Diagnosis, context: CliCon
   ]);
 }
 
-/**
- * Reads the recorded problems from the database and returns them as check results for each
- * cluster. A missing SQLite database is not a failure, because the first scan creates it.
- */
+function toProblem({ commands, ...view }: ProblemView): Problem {
+  return { ...view, since: null, remedy: commands.length > 0 ? { commands } : null };
+}
+
+/** Reads the recorded problems. A missing SQLite database is not a failure, because the first scan creates it. */
 async function checkDatabaseState(
   options: SettingOptions,
   context: CliContext,
-): Promise<(clusterId: string) => CheckResult[]> {
+): Promise<{ views: ProblemView[]; checks: CheckResult[] }> {
   try {
     // The selected cluster may not be in the database yet.
-    const problems = await fetchProblems({ ...options, cluster: undefined }, context);
-    return (clusterId) =>
-      checkProblems(
-        selectProblems(problems, clusterId).map((view) => ({ ...view, since: null, remedy: view })),
-      );
+    return { views: await fetchProblems({ ...options, cluster: undefined }, context), checks: [] };
   } catch (error) {
     if (!(error instanceof DatabaseError)) throw error;
     const [reason = ''] = error.message.split('\n');
     const isSqlite = loadSettings(context, options).databaseUrl.startsWith('file:');
     const isPending = error.code === 'DATABASE_MISSING' && isSqlite;
     const { pass, fail } = reportOn('database');
-    return () => [isPending ? pass('the database will be created on first use') : fail(error.code, reason)];
+    const check = isPending ? pass('the database will be created on first use') : fail(error.code, reason);
+    return { views: [], checks: [check] };
   }
 }
 

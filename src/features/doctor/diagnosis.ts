@@ -198,7 +198,8 @@ function checkMembers(result: RequestResult<ClusterStatus>): CheckResult[] {
   const { members, quorate } = unwrap(result);
   const offline = members.filter((member) => !member.online).map((member) => member.name);
   if (!quorate) return [fail('NO_QUORUM', 'the cluster has no quorum and cannot accept changes')];
-  if (offline.length > 0) return [warn('NODE_OFFLINE', `offline: ${offline.join(', ')}`)];
+  if (offline.length > 0)
+    return [{ ...warn('NODE_OFFLINE', `offline: ${offline.join(', ')}`), nodes: offline }];
   return [pass(members.length === 1 ? 'the only node is online' : `all ${members.length} nodes are online`)];
 }
 

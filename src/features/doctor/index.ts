@@ -11,5 +11,5 @@ export { buildAccountCommands, readGrantCommands } from './checks/privileges.ts'
 export { planInitialRun, scanForDoctor } from './checks/replicas.ts';
 export { withDiagnosticClient, withDuplicateClusterGuard } from './client.ts';
 export { diagnoseCluster } from './diagnosis.ts';
-export { checkProblems, reportOn, type CheckResult } from './results.ts';
+export { applyAcknowledgements, checkProblems, reportOn, type CheckResult } from './results.ts';
 export { createDoctor, type Doctor } from './service.ts';

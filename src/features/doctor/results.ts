@@ -34,3 +34,21 @@ export function checkProblems(problems: readonly Problem[]): Problem[] {
       .map((problem) => (problem.kind === 'FAILED' ? { ...problem, severity: 'WARNING' } : problem))
   );
 }
+
+/** Turns the warnings that repeat an acknowledged problem into notes. Failed checks stay failed. */
+export function applyAcknowledgements(
+  checks: readonly CheckResult[],
+  problems: readonly Problem[],
+): CheckResult[] {
+  const known = problems.filter(({ acknowledged }) => acknowledged);
+  return checks.map((check) => {
+    if (check.severity !== 'WARNING') return check;
+    const sameCause = known.filter(({ code }) => code === check.code);
+    const nodes = new Set(sameCause.flatMap((problem) => problem.nodes));
+    const isKnown =
+      check.nodes.length > 0
+        ? check.nodes.every((node) => nodes.has(node))
+        : sameCause.some(({ message }) => message === check.message);
+    return isKnown ? { ...check, severity: 'INFO', message: `${check.message} (acknowledged)` } : check;
+  });
+}

@@ -8,7 +8,7 @@ import { listProblems } from '../status/index.ts';
 import { checkLinks, type LinkDiagnosis } from './checks/links.ts';
 import { withDiagnosticClient, type DiagnosticClientOptions } from './client.ts';
 import { diagnoseCluster } from './diagnosis.ts';
-import { checkProblems, type CheckResult } from './results.ts';
+import { applyAcknowledgements, checkProblems, type CheckResult } from './results.ts';
 
 /** Diagnoses problems that prevent replication. */
 export interface Doctor {
@@ -48,7 +48,11 @@ export function createDoctor(options: DoctorOptions): Doctor {
         ({ toClusterId }) => store.scope?.clusters?.includes(toClusterId) ?? true,
       );
       const problems = await listProblems(store, options.clock, clusterId);
-      return [...checks, ...checkLinks(visibleLinks), ...checkProblems(problems)];
+      return [
+        ...applyAcknowledgements(checks, problems),
+        ...checkLinks(visibleLinks),
+        ...checkProblems(problems),
+      ];
     },
   };
 }

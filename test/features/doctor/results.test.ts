@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkProblems } from '../../../src/features/doctor/results.ts';
+import { applyAcknowledgements, checkProblems, reportOn } from '../../../src/features/doctor/results.ts';
 import { createProblem } from '../../../src/lib/problem.ts';
 
 test.each([
@@ -12,3 +12,17 @@ test.each([
   const problem = createProblem({}, { kind, code: 'CODE', subject: 'templates', message: 'Message' });
   expect(checkProblems([{ ...problem, acknowledged }]).map(({ severity }) => severity)).toEqual(expected);
 });
+
+test.each([
+  [['pve2'], true, 'INFO'],
+  [['pve2'], false, 'WARNING'],
+  [['pve2', 'pve3'], true, 'WARNING'],
+])(
+  'offline nodes %j with a problem on pve2 (acknowledged: %s) are reported as %s',
+  (nodes, acknowledged, severity) => {
+    const { warn } = reportOn('nodes');
+    const problem = { ...warn('NODE_OFFLINE', 'Node pve2 is offline'), nodes: ['pve2'], acknowledged };
+    const check = { ...warn('NODE_OFFLINE', 'offline'), nodes };
+    expect(applyAcknowledgements([check], [problem])).toMatchObject([{ severity }]);
+  },
+);
