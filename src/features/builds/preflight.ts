@@ -128,7 +128,7 @@ async function checkPrivileges(
     return [note('PRIVILEGE_MISSING', `${message}. ${advice}`)];
   }
   const commands = await readGrantCommands(client, requirement);
-  return [(optional ? warn : fail)('PRIVILEGE_MISSING', message, commands)];
+  return [(optional ? note : fail)('PRIVILEGE_MISSING', message, commands)];
 }
 
 function readHeld(client: ProxmoxClient, path: string, signal?: AbortSignal): Promise<Set<string>> {
