@@ -33,6 +33,7 @@ const bigIntFields = new Set([
   'originalBytes',
   'plannedBytes',
   'replicaBytes',
+  'reserveBytes',
   'spaceBytes',
   'totalBytes',
   'trafficBytes',
