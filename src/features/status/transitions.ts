@@ -59,7 +59,7 @@ export function decideTransition(
 ): Transition {
   const known = listNodes(record);
   const isHidden = (node: string) => isUnreachable || isBusy || offlineNodes.includes(node);
-  const isUncertain = isUnreachable || isBusy || known.some(isHidden);
+  const isUncertain = isUnreachable || isBusy || (known.length > 0 && known.every(isHidden));
   if (problem === undefined || problem.severity === 'INFO') {
     if (isUncertain && (record.announced || record.acknowledged || record.announceAt)) return { record };
     const isDemoted = problem && record.severity !== 'INFO';

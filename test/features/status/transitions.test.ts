@@ -43,6 +43,7 @@ test.each<[string, Observation[], string[]]>([
   ['is retried before it is announced', [[0, a], [4, gone, busy], [6, gone, busy], [7, a]], ['7 OPENED']],
   ['spreads', [[0, a], [5, a], [6, ab], [11, ab], [20, ab]], ['5 OPENED', '11 OPENED']],
   ['spreads briefly', [[0, a], [5, a], [6, ab], [7, a], [20, a]], ['5 OPENED']],
+  ['ends while one of its nodes is offline', [[0, ab], [5, ab], [6, gone, { offlineNodes: ['b'] }]], ['5 OPENED', '6 RESOLVED']],
   ['is retried on one node', [[0, ab], [5, ab], [6, a, busy], [7, ab], [20, ab]], ['5 OPENED']],
 ])('a problem that %s', (_, observations, events) => {
   expect(listEvents(observations)).toEqual(events);

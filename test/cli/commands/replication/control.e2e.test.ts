@@ -197,3 +197,23 @@ function readPort(address: AddressInfo | string | null): number {
   if (address === null || typeof address === 'string') throw new Error('no port');
   return address.port;
 }
+
+describe('hub problem', { timeout: 60_000 }, () => {
+  it('acknowledges a problem until a date, and rejects an unknown key or a bad date', async () => {
+    const acknowledge = (...args: string[]) => hub('problem', 'acknowledge', ...args);
+    await hub('replicate', 'resume', 'lab');
+    const key = 'lab/cluster/NEVER_SCANNED';
+    expect(JSON.parse((await acknowledge(key, '--until', '2999-01-31', '--json')).stdout)).toEqual({
+      key,
+      acknowledged: true,
+      acknowledgedUntil: '2999-01-31T00:00:00.000Z',
+    });
+    expect(JSON.parse((await hub('problem', 'unacknowledge', key, '--json')).stdout)).toEqual({
+      key,
+      acknowledged: false,
+    });
+    expect((await acknowledge('unknown', '--json')).stderr).toContain('PROBLEM_NOT_FOUND');
+    expect((await acknowledge(key, '--until', '2000-01-01', '--json')).stderr).toContain('INVALID_INPUT');
+    expect(await acknowledge(key, '--until', 'soon')).toMatchObject({ code: 2 });
+  });
+});
