@@ -74,6 +74,7 @@ async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promi
   });
   const { openStore } = await import('../../store/store.ts');
   const { createLocalApi } = await import('./local.ts');
+  const { createProblemService } = await import('../../features/status/index.ts');
   const { createTokenService } = await import('../../access/token-service.ts');
   const { createAddressRule } = await import('../../lib/address-rule.ts');
   const { createWebhookTransport } = await import('../../webhooks/transport.ts');
@@ -89,6 +90,7 @@ async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promi
   const send = createWebhookTransport(createAddressRule(webhookAllowedHosts));
   const services = {
     webhooks: createWebhookService({ store, clock, send, getDashboardUrl: () => publicUrl }),
+    problems: createProblemService({ store, clock }),
     tokens: createTokenService({ store, clock }),
   };
   return createLocalApi({ store, services, clock, close: () => store.close() });

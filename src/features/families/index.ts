@@ -24,7 +24,12 @@ export { getBuildKey, parseVersionBuilds } from './plan/claims.ts';
 export { computeRemovalDate, fingerprintRules, formatUnpinnedMark } from './plan/retention.ts';
 export { compareVersions, computeVersionState, isRevoked } from './plan/versions.ts';
 export { imagePresetNames, imagePresets, type ImagePreset, type ImagePresetName } from './presets.ts';
-export { createFamilyReconciler, reconcileFamilies, recoverRevocations } from './reconciler.ts';
+export {
+  createChangeDetector,
+  createFamilyReconciler,
+  reconcileFamilies,
+  recoverRevocations,
+} from './reconciler.ts';
 export type { ChannelMoveResult, RevocationResult } from './releases.ts';
 export { findFamily, loadFamilyLookup, readFamilies } from './repository.ts';
 export { createFamilyService, type FamilyService } from './service.ts';

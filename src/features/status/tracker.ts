@@ -6,6 +6,7 @@ import { createWakeSignal } from '../../lib/concurrency.ts';
 import type { Log } from '../../lib/log.ts';
 import { isUnchanged, type TableVersions } from '../../store/revision.ts';
 import type { Store } from '../../store/store.ts';
+import { createChangeDetector } from '../families/index.ts';
 import { listProblems } from './summary.ts';
 import {
   createRecord,
@@ -18,8 +19,8 @@ import {
 /** The maximum time between updates, so that problems that depend on the time or on usage are noticed. */
 const maxIdleMs = 5 * 60_000;
 
-/** Tables that are written all the time. Only clusters affect problems, and they are compared by content. */
-const busyModels = /^(Cluster|Lease|Server|ApiToken|AuditEvent|HubEvent|Webhook.*)$/;
+/** Tables that are written all the time. Only clusters and templates affect problems, and they are checked separately. */
+const busyModels = /^(Cluster|Template|Lease|Server|ApiToken|AuditEvent|HubEvent|Webhook.*)$/;
 
 interface TrackerOptions {
   readonly store: Store;
@@ -29,7 +30,7 @@ interface TrackerOptions {
   readonly settled: () => Promise<void>;
 }
 
-/** Calls `trackProblems` after each trigger and whenever a delay ends. While no data changes, a trigger costs one query. */
+/** Calls `trackProblems` after each trigger and whenever a delay ends. While no data changes, a trigger costs only a few queries. */
 export function createProblemTracker({ store, clock, logger, settled }: TrackerOptions) {
   const wakeSignal = createWakeSignal(clock);
   const tables = [...store.tables.values()].flatMap(({ model, name }) =>
@@ -37,6 +38,7 @@ export function createProblemTracker({ store, clock, logger, settled }: TrackerO
   );
   let last: { versions: TableVersions; clusters: unknown } | undefined;
   let dueAt = 0;
+  const haveTemplatesChanged = createChangeDetector({ store, clock });
   const update = async () => {
     await settled();
     const versions = store.revision.current();
@@ -45,7 +47,7 @@ export function createProblemTracker({ store, clock, logger, settled }: TrackerO
     });
     const isSame =
       last && isUnchanged(tables, last.versions, versions) && isDeepStrictEqual(last.clusters, clusters);
-    if (isSame && clock.now() < dueAt) return;
+    if (!(await haveTemplatesChanged()) && isSame && clock.now() < dueAt) return;
     dueAt = Math.min(await trackProblems(store, clock), clock.now() + maxIdleMs);
     last = { versions, clusters };
   };
