@@ -138,7 +138,14 @@ describe('a replica', () => {
     { repair: 'in place', change: allowUpdates, config: { memory: '512' }, isSameGuest: true },
     { repair: 'by a new copy', change: undefined, config: { serial0: 'socket' }, isSameGuest: false },
   ])('is restored $repair while a linked clone depends on it', async ({ change, config, isSameGuest }) => {
-    const scenario = await openReplicated('one', { change });
+    // On LVM-thin, a linked clone does not depend on its base.
+    const useZfs = (cluster: WorldCluster): WorldCluster => ({
+      ...(change?.(cluster) ?? cluster),
+      storages: cluster.storages.map((storage) =>
+        storage.type === 'lvmthin' ? { ...storage, type: 'zfspool', options: { pool: 'tank' } } : storage,
+      ),
+    });
+    const scenario = await openReplicated('one', { change: useZfs });
     const vmid = (await scenario.served()) ?? 0;
     await scenario.admin('POST', `/nodes/pve2/qemu/${vmid}/clone`, { newid: '500', full: '0' });
     await scenario.set(vmid, Object.fromEntries(Object.entries(config)));

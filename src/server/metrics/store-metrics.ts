@@ -168,6 +168,12 @@ const storeGauges: readonly StoreGauge[] = [
     read: ({ placements }) => placements,
   },
   {
+    name: 'uncloneable_placements',
+    help: 'Number of required placements that cannot be cloned.',
+    labels: ['cluster', 'state'],
+    read: ({ uncloneable }) => uncloneable,
+  },
+  {
     name: 'problems',
     help: 'Number of problems in the status summary.',
     labels: ['cluster', 'kind', 'severity'],

@@ -76,7 +76,9 @@ export async function readClusterScanStates(prisma: Store['prisma']) {
 /** Time to cache placement and problem counts, which are slow to compute on large clusters. */
 const statusCacheMs = 60_000;
 
-export type StatusCounts = Readonly<Record<'placements' | 'problems', readonly MetricSample[]>>;
+export type StatusCounts = Readonly<
+  Record<'placements' | 'uncloneable' | 'problems', readonly MetricSample[]>
+>;
 
 /** Creates a function that counts placements and problems, and caches the counts. */
 export function createStatusCounter({ store, clock }: { store: Store; clock: Pick<Clock, 'now'> }) {
@@ -101,6 +103,10 @@ async function countStatus(store: Store, clock: Pick<Clock, 'now'>): Promise<Sta
     placements: placements.map(({ clusterId, status, count }) => ({
       labels: { cluster: clusterId, state: status },
       value: count,
+    })),
+    uncloneable: placements.map(({ clusterId, status, required, cloneable }) => ({
+      labels: { cluster: clusterId, state: status },
+      value: required - cloneable,
     })),
     problems: [...groups.values()].map((group) => ({ labels: group[0] ?? {}, value: group.length })),
   };

@@ -155,6 +155,7 @@ it.each([
   ['template_hub_placements{cluster="cluster3",state="PRESENT"}', 1],
   ['template_hub_placements{cluster="cluster3",state="OUTDATED"}', 1],
   ['template_hub_placements{cluster="cluster3",state="FAILED"}', 1],
+  ['template_hub_uncloneable_placements{cluster="cluster3",state="OUTDATED"}', 1],
   ['template_hub_replica_lag_seconds{cluster="cluster1"}', 0],
 ])('the server exports the metric %s with the value %i', (series, value) => {
   expect(exported.split('\n')).toContain(`${series} ${value}`);
