@@ -18,9 +18,9 @@ async function openReplicated(world: string) {
     scenario.hub('template', 'adopt', String(vmid), ...args);
   const listRemedies = async () =>
     z
-      .tuple([z.object({ problems: z.array(z.object({ remedy: z.string().nullable() })).min(1) })])
+      .tuple([z.object({ problems: z.array(z.object({ commands: z.array(z.string()) })).min(1) })])
       .parse(await scenario.hubJson('replicate', 'run'))[0]
-      .problems.flatMap(({ remedy }) => remedy ?? []);
+      .problems.flatMap(({ commands }) => commands);
   return { ...scenario, show, adopt, listRemedies };
 }
 

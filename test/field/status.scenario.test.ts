@@ -12,9 +12,12 @@ describe('status reporting', { timeout: 120_000 }, () => {
     const lab = await openScenario('sdn');
     const { code, stdout } = await lab.run();
     expect(code).toBe(0);
-    expect(stdout).toMatch(/^! blocked: .*\(9001\)/m);
+    expect(stdout).toMatch(/^! Privilege missing .*\n.*\(9001\)/m);
     expect(await lab.hubJson('status')).toEqual(
-      including({ kind: 'BLOCKED', vmid: 9001 }, { code: 'BRIDGE_MISSING', node: 'pve3' }),
+      including(
+        { kind: 'BLOCKED', vmid: 9001 },
+        { code: 'BRIDGE_MISSING', nodes: expect.arrayContaining(['pve3']) },
+      ),
     );
   });
 

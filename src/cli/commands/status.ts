@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { computeOverallState } from '../../lib/problem.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql, type ResultOf } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
@@ -19,8 +20,15 @@ export function registerStatus(program: Command, context: CliContext): void {
   addApiOptions(command).action(async (options: StatusOptions) => {
     const problems = await fetchProblems(options, context);
     if (options.json) writeJson(context.stdout, problems);
-    else writeBlocks(context, problems.length > 0 ? describeStatus(problems) : ['No problems found.']);
-    const errors = problems.filter(({ severity }) => severity === 'ERROR').length;
+    else if (problems.length === 0) writeBlocks(context, ['No problems found.']);
+    else {
+      const hint = ['', 'To stop a problem from affecting the state, run: hub problem acknowledge <key>'];
+      const isOk = computeOverallState(problems) === 'OK';
+      writeBlocks(context, [...describeStatus(problems, true), ...(isOk ? [] : hint)]);
+    }
+    const errors = problems.filter(
+      ({ severity, acknowledged }) => severity === 'ERROR' && !acknowledged,
+    ).length;
     if (errors > 0) throw new CommandFailed('CHECKS_FAILED', `Found ${pluralize(errors, 'error')}`);
   });
 }
@@ -64,9 +72,12 @@ export function selectProblems(problems: readonly ProblemView[], id: string): Pr
 }
 
 /** Formats problems with one heading for each cluster or family. */
-export function describeStatus(problems: readonly ProblemView[]): Block[] {
+export function describeStatus(problems: readonly ProblemView[], showKeys = false): Block[] {
   return [...Map.groupBy(problems, ({ clusterId, subject }) => clusterId ?? subject)].flatMap(
-    ([name, group]) => [[styled('bold', name), `: ${summarizeProblems(group)}`], ...describeProblems(group)],
+    ([name, group]) => [
+      [styled('bold', name), `: ${summarizeProblems(group)}`],
+      ...describeProblems(group, showKeys),
+    ],
   );
 }
 
@@ -78,12 +89,15 @@ export function summarizeProblems(problems: readonly ProblemView[]): string {
 
 const marks = { ERROR: styled('red', '✗'), WARNING: styled('yellow', '!'), INFO: styled('yellow', '–') };
 
-/** Formats one note for each problem. Problems that share a remedy are listed together, followed by the remedy. */
-export function describeProblems(problems: readonly ProblemView[]): Block[] {
-  return [...Map.groupBy(problems, ({ commands }) => commands[0] ?? null)].flatMap(([remedy, group]) => [
-    ...group.map(({ severity, kind, message }) =>
-      createNote(marks[severity], `${formatEnum(kind)}: ${message}`),
+/** Formats each problem as a title, a message and its commands. Commands are not wrapped, so they can be copied. */
+export function describeProblems(problems: readonly ProblemView[], showKeys = false): Block[] {
+  return problems.flatMap(({ key, severity, title, nodes, message, commands, acknowledged }) => [
+    createNote(
+      marks[acknowledged ? 'INFO' : severity],
+      `${title}${nodes.length > 0 ? ` (${nodes.join(', ')})` : ''}${acknowledged ? ', acknowledged' : ''}`,
     ),
-    ...(remedy === null ? [] : [`  → ${remedy}`]),
+    createNote(' ', message),
+    ...commands.map((command) => `    ${command}`),
+    ...(showKeys && severity !== 'INFO' ? [[styled('dim', `  Key: ${key}`)]] : []),
   ]);
 }

@@ -56,4 +56,5 @@ export {
   type ChannelView,
   type FamilyView,
   type VersionView,
+  parseFamilyWarnings,
 } from './views.ts';

@@ -15,7 +15,7 @@ export interface StoredFamily {
   readonly name: string;
   readonly spec: FamilySpec;
   readonly fromFile: boolean;
-  /** JSON array of warning messages. */
+  /** JSON array of `FamilyWarning`. */
   readonly warnings: string;
   readonly versions: readonly FamilyVersion[];
   readonly channels: readonly FamilyChannel[];

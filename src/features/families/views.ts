@@ -1,3 +1,4 @@
+import { z } from 'zod';
 import type {
   ChannelMove,
   Family,
@@ -5,6 +6,7 @@ import type {
   VersionClone,
 } from '../../../prisma/generated/sqlite/client.ts';
 import type { Store } from '../../store/store.ts';
+import type { FamilyWarning } from './plan/desired-state.ts';
 import { compareVersions, type VersionFacts } from './plan/versions.ts';
 import { parseStoredFamily, type FamilySpec } from './spec.ts';
 
@@ -65,7 +67,13 @@ export async function listVisibleFamilies(
     fromFile,
     spec,
     // Warnings can mention any cluster, so they are hidden from callers with restricted access.
-    warnings: clusters === null ? [...parseStringList(warnings), ...(tagErrors.get(familyName) ?? [])] : [],
+    warnings:
+      clusters === null
+        ? [
+            ...parseFamilyWarnings(warnings).map(({ message }) => message),
+            ...(tagErrors.get(familyName) ?? []),
+          ]
+        : [],
     channels: channels.map(({ name: channel, versionId, movedAt }) => ({
       name: channel,
       version: (versionId === null ? undefined : nameOf.get(versionId)) ?? null,
@@ -94,9 +102,15 @@ async function readTagErrors(
   );
 }
 
-function parseStringList(list: string): string[] {
-  const values: unknown = JSON.parse(list);
-  return Array.isArray(values) ? values.map(String) : [];
+const warningSchema = z.union([
+  z.object({ about: z.string(), message: z.string() }),
+  // Earlier releases stored only the message.
+  z.string().transform((message) => ({ about: null, message })),
+]);
+
+/** Parses `Family.warnings`. */
+export function parseFamilyWarnings(json: string): FamilyWarning[] {
+  return z.array(warningSchema).parse(JSON.parse(json));
 }
 
 /** Lists the versions of a family that are visible to the caller, newest first. */

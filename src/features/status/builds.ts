@@ -4,6 +4,7 @@ import type { Clock } from '../../lib/clock.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
 import { parseStoredFamily, readSourceStatus } from '../families/index.ts';
+import { createRemedy } from './causes.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
 
 export interface SourceHealth {
@@ -62,20 +63,25 @@ export const readSourceProblems: ProblemSource = async (store, clusterIds, clock
 function describeFailure({ family, clusterId, failedRun }: SourceHealth): Problem[] {
   if (failedRun === undefined) return [];
   const { id, stepsTotal, errorCode, errorMessage } = failedRun;
-  const needsBuild = stepsTotal > 0 || errorCode === 'PREVIOUSLY_FAILED';
+  const force = stepsTotal > 0 || errorCode === 'PREVIOUSLY_FAILED';
   const problem = createProblem(
     { clusterId },
     {
       kind: 'FAILED',
-      code: errorCode ?? 'RUN_FAILED',
+      code: 'BUILD_FAILED',
       subject: `family ${family}`,
+      title: 'Build failed',
       message: `Build run ${id} of family ${family} failed${errorMessage === null ? '' : `: ${errorMessage}`}`,
       // `hub family check` records no run, so it would not clear the problem.
-      remedy: { commands: [`hub family build ${family}${needsBuild ? ' --force' : ''}`] },
+      remedy: createRemedy(`hub family build ${family}${force ? ' --force' : ''}`, {
+        label: 'Build again',
+        mutation: 'buildFamily',
+        input: { family, force },
+      }),
     },
   );
-  // The code changes to PREVIOUSLY_FAILED at the next check, but the family has still failed only once.
-  return [{ ...problem, key: `${clusterId}/family-${family}/BUILD_FAILED` }];
+  // The key omits the run's code, which the next check changes to PREVIOUSLY_FAILED.
+  return [{ ...problem, code: errorCode ?? 'RUN_FAILED' }];
 }
 
 const dayMs = 86_400_000;
@@ -90,7 +96,8 @@ function describeStaleness({ family, clusterId, image }: SourceHealth): Problem[
         kind: 'DEGRADED',
         code: 'IMAGE_STALE',
         subject: `family ${family}`,
-        message: `The image of ${family}@latest is ${days} ${days === 1 ? 'day' : 'days'} old and may lack security updates. Check whether the source still gets new images, or raise source.staleAfterDays`,
+        title: 'Image is stale',
+        message: `The image of ${family}@latest is ${days} ${days === 1 ? 'day' : 'days'} old and may lack security updates; check whether the source still gets new images, or raise source.staleAfterDays`,
         remedy: { commands: [`hub family check ${family}`] },
       },
     ),
@@ -111,8 +118,13 @@ export const readBuildLeftovers: ProblemSource = async ({ prisma }, clusterIds) 
         kind: 'BLOCKED',
         code: 'LEFTOVER_GUEST',
         subject: 'leftovers',
+        title: 'Guest left behind',
         message: `A failed build could not remove ${formatGuest({ name, vmid, node })} or its test clone${errorMessage === null ? '' : `: ${errorMessage}`}`,
-        remedy: { commands: [`hub replicate retry ${runId}`] },
+        remedy: createRemedy(`hub replicate retry ${runId}`, {
+          label: 'Retry removal',
+          mutation: 'retryReplicationRun',
+          input: { id: String(runId) },
+        }),
       },
     );
   });

@@ -1,8 +1,9 @@
 /** Problems that scans, runs and reconcilers have recorded. */
-import { z } from 'zod';
 import type { Cluster, LeftoverGuest, Node } from '../../../prisma/generated/sqlite/client.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
-import { parsePlanFindings } from '../replication/index.ts';
+import { parseFamilyWarnings } from '../families/index.ts';
+import { parsePlanFindings, type PlanFinding } from '../replication/index.ts';
+import { createRemedy, createRunRemedy, identifyCause, listGrantCommands } from './causes.ts';
 import { readClassFailures } from './class-failures.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
 
@@ -16,57 +17,94 @@ export const readClusterProblems: ProblemSource = async ({ prisma, scope }, clus
     ...describeAvailability(cluster),
     ...parsePlanFindings(cluster.planFindings)
       .filter(({ linkTo }) => linkTo === undefined || (scope?.clusters?.includes(linkTo) ?? true))
-      .map(({ linkTo, ...finding }) =>
-        createProblem(
-          { ...finding, clusterId: cluster.id },
-          {
-            ...finding,
-            subject: linkTo === undefined ? 'plan' : 'link',
-            remedy:
-              linkTo === undefined
-                ? null
-                : { commands: [`hub link plan --from ${cluster.id} --to ${linkTo}`] },
-          },
-        ),
-      ),
+      .map((finding) => describeFinding(cluster.id, finding)),
   ]);
 };
 
+const findingTitles = {
+  plan: { BLOCKED: 'Removal blocked', FAILED: 'Plan failed', DEGRADED: 'Plan warning', PENDING: 'Pending' },
+  link: {
+    BLOCKED: 'Transfer blocked',
+    FAILED: 'Transfer failed',
+    DEGRADED: 'Transfer warning',
+    PENDING: 'Transfer pending',
+  },
+};
+
+function describeFinding(clusterId: string, { linkTo, ...finding }: PlanFinding): Problem {
+  const subject = linkTo === undefined ? 'plan' : 'link';
+  const { title, discriminator } = identifyCause(finding.code, finding, findingTitles[subject][finding.kind]);
+  const command =
+    linkTo === undefined
+      ? `hub replicate plan --cluster ${clusterId}`
+      : `hub link plan --from ${clusterId} --to ${linkTo}`;
+  return createProblem(
+    { ...finding, clusterId },
+    {
+      ...finding,
+      subject,
+      title,
+      discriminator: [linkTo, discriminator].filter(Boolean).join('/') || null,
+      remedy: { commands: [command] },
+    },
+  );
+}
+
 function describeAvailability(cluster: Cluster & { nodes: Node[] }): Problem[] {
   const { id: clusterId, status, lastErrorCode, lastErrorMessage } = cluster;
-  const report = (code: string, message: string, details: Partial<Problem> = {}) =>
+  const report = (code: string, details: Pick<Problem, 'title' | 'message'> & Partial<Problem>) =>
     createProblem(
       { clusterId, nodes: details.nodes },
-      { kind: 'UNAVAILABLE', code, subject: 'cluster', message, ...details },
+      // Each node is a problem of its own, so that one that is off on purpose can be acknowledged.
+      { kind: 'UNAVAILABLE', code, subject: 'cluster', discriminator: details.nodes?.[0], ...details },
     );
+  const action = { label: 'Scan now', mutation: 'scanCluster', input: { clusterId } };
+  const remedy = createRemedy('hub scan', action);
   if (status === 'NEVER_SCANNED')
     return [
-      report(status, `Cluster ${clusterId} has not been scanned yet`, { remedy: { commands: ['hub scan'] } }),
+      report(status, {
+        title: 'Not scanned yet',
+        message: `Cluster ${clusterId} has not been scanned yet`,
+        remedy,
+      }),
     ];
-  const scanError = `The last scan of cluster ${clusterId} failed: ${lastErrorMessage ?? status}`;
-  const remedy = { commands: [`hub doctor --cluster ${clusterId}`] };
-  if (status === 'UNREACHABLE')
-    return [report(lastErrorCode ?? status, scanError, { severity: 'ERROR', remedy })];
+  const scanError = {
+    title: 'Scan failed',
+    message: `The last scan of cluster ${clusterId} failed: ${lastErrorMessage ?? status}`,
+    remedy: createRemedy(`hub doctor --cluster ${clusterId}`, action),
+  };
+  if (status === 'UNREACHABLE') {
+    // One outage can show as several codes, such as a timeout and then a refused connection.
+    const problem = report(status, { ...scanError, title: 'Cluster unreachable', severity: 'ERROR' });
+    return [{ ...problem, code: lastErrorCode ?? status }];
+  }
 
   const problems = cluster.nodes
     .filter(({ state }) => state !== 'ONLINE')
-    .map(({ name: node, state }) =>
-      report(`NODE_${state}`, `Node ${node} is ${state === 'OFFLINE' ? 'offline' : 'in an unknown state'}`, {
-        nodes: [node],
+    .map(({ name, state }) =>
+      report(`NODE_${state}`, {
+        title: state === 'OFFLINE' ? 'Node offline' : 'Node state unknown',
+        message: `Node ${name} is ${state === 'OFFLINE' ? 'offline' : 'in an unknown state'}`,
+        nodes: [name],
+        remedy,
       }),
     );
-  if (lastErrorCode !== null) problems.push(report(lastErrorCode, scanError, { remedy }));
-  if (cluster.quorate === false)
-    problems.push(
-      report('NO_QUORUM', `Cluster ${clusterId} has no quorum and rejects all changes`, {
-        severity: 'ERROR',
-      }),
-    );
+  if (cluster.quorate === false) {
+    const message = `Cluster ${clusterId} has no quorum and rejects all changes`;
+    problems.push(report('NO_QUORUM', { title: 'No quorum', message, severity: 'ERROR', remedy }));
+  }
+  if (lastErrorCode !== null) problems.push(report(lastErrorCode, scanError));
   if (cluster.paused)
     problems.push(
-      report('PAUSED', `Replication of cluster ${clusterId} is paused`, {
+      report('PAUSED', {
         kind: 'BLOCKED',
-        remedy: { commands: [`hub replicate resume ${clusterId}`] },
+        title: 'Replication paused',
+        message: `Replication of cluster ${clusterId} is paused`,
+        remedy: createRemedy(`hub replicate resume ${clusterId}`, {
+          ...action,
+          label: 'Resume',
+          mutation: 'resumeReplication',
+        }),
       }),
     );
   return problems;
@@ -77,12 +115,20 @@ export const readFamilyProblems: ProblemSource = async ({ prisma, scope }) => {
   if (scope?.clusters) return [];
   const families = await prisma.family.findMany({ where: { dormant: false } });
   return families.flatMap(({ name, warnings }) =>
-    z
-      .array(z.string())
-      .parse(JSON.parse(warnings))
-      .map((message) =>
-        createProblem({}, { kind: 'CONFLICT', code: 'FAMILY_WARNING', subject: `family ${name}`, message }),
+    parseFamilyWarnings(warnings).map(({ about, message }) =>
+      createProblem(
+        {},
+        {
+          kind: 'CONFLICT',
+          code: 'FAMILY_WARNING',
+          subject: `family ${name}`,
+          discriminator: about,
+          title: 'Family needs review',
+          message,
+          remedy: { commands: [`hub family show ${name}`] },
+        },
       ),
+    ),
   );
 };
 
@@ -94,14 +140,23 @@ export const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds)
   const removals = await prisma.pendingRemoval.findMany({ where: { clusterId: { in: clusterIds } } });
   return removals.flatMap(({ reasonCode: code, reason, needsApproval, ...guest }) => {
     if (code === null) return [];
-    const kind = routineDeferrals.has(code) ? 'PENDING' : 'BLOCKED';
-    return createProblem(guest, {
-      kind: needsApproval ? 'PENDING_APPROVAL' : kind,
-      code,
-      subject: 'removals',
-      message: `${formatGuest(guest)} has not been removed yet: ${reason ?? code}`,
-      remedy: needsApproval ? { commands: [`hub removal approve --cluster ${guest.clusterId}`] } : null,
+    const { clusterId, vmid } = guest;
+    const message = `${formatGuest(guest)} has not been removed yet: ${reason ?? code}`;
+    const common = { code, subject: 'removals', message };
+    if (!needsApproval)
+      return routineDeferrals.has(code)
+        ? createProblem(guest, { ...common, kind: 'PENDING', title: 'Removal pending' })
+        : createProblem(guest, {
+            ...common,
+            kind: 'BLOCKED',
+            ...identifyCause(code, guest, 'Removal blocked'),
+          });
+    const remedy = createRemedy(`hub removal approve --cluster ${clusterId}`, {
+      label: 'Approve removal',
+      mutation: 'approveRemovals',
+      input: { clusterId, vmids: [vmid] },
     });
+    return createProblem(guest, { ...common, kind: 'PENDING_APPROVAL', discriminator: null, remedy });
   });
 };
 
@@ -110,17 +165,34 @@ export const readTagFailures: ProblemSource = async ({ prisma }, clusterIds) => 
   const rows = await prisma.appliedTags.findMany({
     where: { clusterId: { in: clusterIds }, errorMessage: { not: null } },
   });
-  return rows.map((row) =>
-    createProblem(row, {
+  return rows.map((row) => {
+    const commands = listGrantCommands(row.errorCode, row.clusterId);
+    return createProblem(row, {
+      ...identifyCause(row.errorCode ?? '', row, 'Tags not updated'),
       kind: 'BLOCKED',
       code: 'TAGS_NOT_APPLIED',
       subject: 'tags',
       message: row.errorMessage ?? '',
-    }),
-  );
+      remedy: commands.length === 0 ? null : { commands },
+    });
+  });
 };
 
-/** Reports each cluster whose most recently finished replication run did not succeed. */
+/** Errors of a run that scans report for as long as they last. */
+const availabilityCodes: ReadonlySet<string | null> = new Set([
+  'UNREACHABLE',
+  'CLUSTER_UNREACHABLE',
+  'TIMEOUT',
+  'TLS_UNTRUSTED',
+  'UNAUTHENTICATED',
+  'SAME_CLUSTER',
+  'NO_GUESTS_VISIBLE',
+  'NO_QUORUM',
+  'NODE_UNREACHABLE',
+  'PAUSED',
+]);
+
+/** Reports each cluster whose last replication run failed for a reason that no other problem describes. */
 export const readFailedRuns: ProblemSource = async ({ prisma }, clusterIds) => {
   const latest = await prisma.replicationRun.groupBy({
     by: ['clusterId'],
@@ -128,23 +200,35 @@ export const readFailedRuns: ProblemSource = async ({ prisma }, clusterIds) => {
     _max: { id: true },
   });
   const runs = await prisma.replicationRun.findMany({
-    where: { id: { in: latest.flatMap(({ _max: { id } }) => id ?? []) }, outcome: { not: 'SUCCEEDED' } },
-    select: { id: true, clusterId: true, outcome: true, errorMessage: true },
+    where: {
+      id: { in: latest.flatMap(({ _max: { id } }) => id ?? []) },
+      outcome: { in: ['FAILED', 'PARTIAL'] },
+    },
+    include: { steps: { where: { phase: 'FAILED' }, select: { kind: true, errorMessage: true } } },
   });
-  return runs.map(({ id, clusterId, outcome, errorMessage }) =>
-    createProblem(
+  return runs.flatMap(({ steps, ...run }) => {
+    // A failed replica is a problem of its placement.
+    const failure = steps.find(({ kind }) => kind !== 'REPLICA');
+    if (steps.length > 0 ? !failure : availabilityCodes.has(run.errorCode)) return [];
+    const { id, clusterId } = run;
+    const { errorMessage } = failure ?? run;
+    return createProblem(
       { clusterId },
       {
         kind: 'FAILED',
-        code: `RUN_${outcome}`,
-        // The cause is reported separately for as long as it persists.
+        code: 'RUN_FAILED',
         severity: 'WARNING',
         subject: 'runs',
+        title: 'Run failed',
         message: `Run ${id} did not complete its work${errorMessage === null ? '' : `: ${errorMessage}`}`,
-        remedy: { commands: [`hub replicate status ${id}`] },
+        remedy: createRemedy(`hub replicate retry ${id}`, {
+          label: 'Retry',
+          mutation: 'retryReplicationRun',
+          input: { id: String(id) },
+        }),
       },
-    ),
-  );
+    );
+  });
 };
 
 export const readClassProblems: ProblemSource = async ({ prisma }, clusterIds) => {
@@ -164,6 +248,8 @@ export const readClassProblems: ProblemSource = async ({ prisma }, clusterIds) =
         kind: 'DEGRADED',
         code: 'CLASS_DEGRADED',
         subject: 'classes',
+        discriminator: id,
+        title: 'Class incomplete',
         message: `Class ${name} (${id}) has guests that are missing or could not be removed${cause}`,
         remedy: { commands: [`hub class show ${id}`] },
       },
@@ -177,7 +263,12 @@ export const readLeftoverGuests: ProblemSource = async ({ prisma }, clusterIds) 
   return guests.map((guest) => {
     const { clusterId, vmid, name, node, state, reason, reasonCode } = guest;
     const label = `${vmid} ${name} on ${node}${describeOwner(guest)}`;
-    const common = { kind: 'BLOCKED', code: 'LEFTOVER_GUEST', subject: 'leftovers' } as const;
+    const common = {
+      kind: 'BLOCKED',
+      code: 'LEFTOVER_GUEST',
+      subject: 'leftovers',
+      title: 'Guest left behind',
+    } as const;
     if (state === 'UNKNOWN')
       return createProblem(guest, {
         ...common,
@@ -185,7 +276,7 @@ export const readLeftoverGuests: ProblemSource = async ({ prisma }, clusterIds) 
       });
     const detail = reason === null ? 'in progress' : `${reasonCode ?? 'FAILED'}: ${reason}`;
     // A replication run removes the guest once its blocker has cleared.
-    const remedy = { commands: [`hub replicate run --cluster ${clusterId}`] };
+    const remedy = createRunRemedy(clusterId, 'Retry removal');
     return createProblem(guest, { ...common, message: `${label} is pending removal: ${detail}`, remedy });
   });
 };

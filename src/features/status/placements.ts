@@ -11,7 +11,8 @@ import {
   type Placement,
   type PlacementStatus,
 } from '../replication/index.ts';
-import { formatGuest, type ProblemSource } from './problem.ts';
+import { identifyCause, listGrantCommands } from './causes.ts';
+import type { ProblemSource } from './problem.ts';
 
 /** The number of placements in a cluster that have a particular status. */
 export interface PlacementCount {
@@ -96,13 +97,17 @@ async function lacksAliasHolder(
   return (await prisma.template.count({ where })) < ownNode;
 }
 
-const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'message'>>> = {
-  FAILED: { kind: 'FAILED', message: 'The copy failed' },
-  BLOCKED: { kind: 'BLOCKED', message: 'The replica cannot be created' },
-  OUTDATED: { kind: 'DRIFTED', message: 'The replica is a copy of an earlier build' },
-  MISSING: { kind: 'PENDING', message: 'The replica has not been created yet' },
-  WAITING: { kind: 'PENDING', message: 'The copy is queued' },
-  IN_PROGRESS: { kind: 'PENDING', message: 'The copy is in progress' },
+const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'title' | 'message'>>> = {
+  FAILED: { kind: 'FAILED', title: 'Copy failed', message: 'The copy failed' },
+  BLOCKED: { kind: 'BLOCKED', title: 'Copy blocked', message: 'The replica cannot be created' },
+  OUTDATED: {
+    kind: 'DRIFTED',
+    title: 'Replica outdated',
+    message: 'The replica is a copy of an earlier build',
+  },
+  MISSING: { kind: 'PENDING', title: 'Copy pending', message: 'The replica has not been created yet' },
+  WAITING: { kind: 'PENDING', title: 'Copy queued', message: 'The copy is queued' },
+  IN_PROGRESS: { kind: 'PENDING', title: 'Copy in progress', message: 'The copy is in progress' },
 };
 
 function toProblem(
@@ -130,20 +135,24 @@ function toProblem(
     status === 'FAILED' && step?.phase === 'FAILED'
       ? [step.errorCode, step.errorMessage]
       : [decision?.reasonCode, decision?.reason];
-  const command = problem.kind === 'BLOCKED' ? 'plan' : 'run';
+  const cause = code ?? `REPLICA_${status}`;
+  const grant = listGrantCommands(cause, clusterId);
+  // A change of privileges lifts a rejection by itself.
+  const retry = status === 'FAILED' && grant.length === 0;
   // Under ON_DEMAND, a run that names no template would copy all of them.
-  const only = decision?.reasonCode === 'ON_DEMAND' || status === 'OUTDATED' ? ` --vmid ${vmid}` : '';
+  const run = `hub replicate run --cluster ${clusterId}${retry ? ' --retry' : ''} --vmid ${vmid}`;
+  const input = { clusterId, retry, vmids: [vmid] };
   return createProblem(
     { clusterId, node, vmid },
     {
+      ...identifyCause(cause, { node, vmid }, problem.title),
       kind: problem.kind,
-      code: code ?? `REPLICA_${status}`,
+      code: cause,
       subject: 'replicas',
-      message: `${formatGuest({ name, vmid, node })}: ${message ?? problem.message}`,
+      message: `${name} (${vmid}): ${message ?? problem.message}`,
       remedy: {
-        commands: [
-          `hub replicate ${command} --cluster ${clusterId}${only}${status === 'FAILED' ? ' --retry' : ''}`,
-        ],
+        commands: [...grant, run],
+        action: { label: retry ? 'Retry' : 'Replicate now', mutation: 'replicate', input },
       },
     },
   );

@@ -4,6 +4,7 @@ import { compareStrings } from '../../lib/compare.ts';
 import type { Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
 import { readBuildLeftovers, readSourceProblems } from './builds.ts';
+import { extractCommands, groupProblems } from './causes.ts';
 import { addChannelProblems } from './channels.ts';
 import {
   readClassProblems,
@@ -60,7 +61,9 @@ export async function listProblems(
   const problems = await Promise.all(sources.map((read) => read(store, clusterIds, clock)));
   const all = await addChannelProblems(store, { clusterIds, now: clock.now() }, problems.flat());
   const records = new Map((await store.prisma.problemRecord.findMany()).map((row) => [row.key, row]));
-  return all.sort(compareProblems).map((problem) => addState(problem, records.get(problem.key), clock.now()));
+  return groupProblems(all.map(extractCommands).sort(compareProblems)).map((problem) =>
+    addState(problem, records.get(problem.key), clock.now()),
+  );
 }
 
 function addState(problem: Problem, record: ProblemRecord | undefined, now: number): Problem {

@@ -2,6 +2,7 @@
 import { stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { createProblem, type Remedy } from '../../lib/problem.ts';
+import { createRemedy, createRunRemedy } from './causes.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
 
 const subject = 'templates';
@@ -10,7 +11,7 @@ const guestColumns = { clusterId: true, node: true, vmid: true, name: true } as 
 const integrityProblems = {
   UNVERIFIED: { kind: 'UNVERIFIED' },
   // The administrator's trust rule excludes these templates on purpose.
-  UNTRUSTED: { kind: 'UNVERIFIED', severity: 'INFO' },
+  UNTRUSTED: { kind: 'UNVERIFIED', severity: 'INFO', title: 'Template not trusted' },
   DISK_MISSING: { kind: 'DAMAGED' },
   MODIFIED: { kind: 'MODIFIED' },
   DRIFTED: { kind: 'DRIFTED' },
@@ -20,7 +21,7 @@ const integrityProblems = {
 export const readIntegrityProblems: ProblemSource = async ({ prisma }, clusterIds) => {
   const rows = await prisma.template.findMany({
     where: { clusterId: { in: clusterIds }, state: { not: 'MISSING' }, integrity: { not: 'VERIFIED' } },
-    select: { ...guestColumns, state: true, integrity: true, integrityDetail: true },
+    select: { ...guestColumns, state: true, sourceVmid: true, integrity: true, integrityDetail: true },
   });
   const known = rows.some(({ integrity }) => integrity === 'UNVERIFIED')
     ? await prisma.template.findMany({
@@ -29,7 +30,7 @@ export const readIntegrityProblems: ProblemSource = async ({ prisma }, clusterId
       })
     : [];
   const takenNames = new Set(known.map(({ name }) => stripReplicaSuffix(name)));
-  return rows.flatMap(({ integrity: code, integrityDetail, ...guest }) => {
+  return rows.flatMap(({ integrity: code, integrityDetail, sourceVmid, ...guest }) => {
     if (code === 'VERIFIED') return [];
     const canRestore = code === 'MODIFIED' && guest.state === 'PRESENT';
     const { advice = '', remedy = null } = canRestore ? {} : suggestRemedy(code, guest, takenNames);
@@ -38,7 +39,9 @@ export const readIntegrityProblems: ProblemSource = async ({ prisma }, clusterId
       code,
       subject,
       message: `${formatGuest(guest)} is excluded from lookups: ${integrityDetail ?? code}${advice && `. ${advice}`}`,
-      remedy: canRestore ? offerRestore(guest) : remedy === null ? null : { commands: [remedy] },
+      // All copies drift when their original changes.
+      discriminator: (code === 'DRIFTED' ? sourceVmid : null) ?? guest.vmid,
+      remedy: canRestore ? offerRestore(guest) : remedy,
     });
   });
 };
@@ -58,18 +61,26 @@ function suggestRemedy(
   code: keyof typeof integrityProblems,
   { clusterId, vmid, name }: Pick<TemplateRow, 'clusterId' | 'vmid' | 'name'>,
   takenNames: ReadonlySet<string>,
-): { remedy?: string; advice?: string } {
+): { remedy?: Remedy; advice?: string } {
   if (code === 'UNTRUSTED') return {};
   if (code === 'MODIFIED')
-    return { advice: 'Undo the edits, remove the copy, or accept the edits with "hub template adopt"' };
-  if (code !== 'UNVERIFIED') return { remedy: 'hub replicate run' };
+    return { advice: 'Undo the edits, remove the copy, or accept the edits by adopting it' };
+  if (code !== 'UNVERIFIED') return { remedy: createRunRemedy(clusterId, 'Repair') };
   // As an original, a template with a copy's name would compete with the real version in its family.
   if (takenNames.has(name) || stripReplicaSuffix(name) !== name)
     return {
-      advice:
-        'If it was customized, rename it and adopt it with --as-original. Otherwise delete it, or see "hub template adopt --help"',
+      advice: 'If it was customized, rename it and adopt it as an original; otherwise delete it',
+      remedy: { commands: [`hub template show ${vmid} --cluster ${clusterId}`] },
     };
-  return { remedy: `hub template adopt ${vmid} --cluster ${clusterId} --as-original` };
+  return { remedy: adoptAsOriginal({ clusterId, vmid }) };
+}
+
+function adoptAsOriginal({ clusterId, vmid }: Pick<TemplateRow, 'clusterId' | 'vmid'>): Remedy {
+  return createRemedy(`hub template adopt ${vmid} --cluster ${clusterId} --as-original`, {
+    label: 'Adopt as original',
+    mutation: 'adoptTemplate',
+    input: { clusterId, vmid, asOriginal: true },
+  });
 }
 
 /** Reports each node that has several current replicas of one original. */
@@ -95,7 +106,11 @@ export const readDuplicates: ProblemSource = async ({ prisma }, clusterIds) => {
         code: 'DUPLICATE_REPLICA',
         subject,
         message: `Node ${node} has ${count} replicas of template ${sourceVmid}, so replica ${vmid} is not needed`,
-        remedy: { commands: [`hub replicate remove ${vmid} --cluster ${clusterId}`] },
+        remedy: createRemedy(`hub replicate remove ${vmid} --cluster ${clusterId}`, {
+          label: 'Remove replica',
+          mutation: 'removeReplicas',
+          input: { clusterId, vmids: [vmid] },
+        }),
       },
     ),
   );
@@ -134,16 +149,19 @@ export const readLostOriginals: ProblemSource = async ({ prisma }, clusterIds) =
     // An edited replica would change the build, and an adopted replica of a link copy would stop following the link.
     const isLinked = remoteOriginals.some(({ buildId }) => buildId === first.buildId);
     const successor = isLinked ? undefined : replicas.find(({ integrity }) => integrity === 'VERIFIED');
-    return createProblem(first, {
-      kind: 'ORPHANED',
-      code: 'ORIGINAL_MISSING',
-      severity: released.some(({ buildId }) => buildId === first.buildId) ? 'ERROR' : 'WARNING',
-      subject,
-      message: `${original} no longer exists, so no more copies can be created. Remaining replicas: ${replicas.map(formatGuest).join(', ')}`,
-      remedy: successor
-        ? { commands: [`hub template adopt ${successor.vmid} --cluster ${first.clusterId} --as-original`] }
-        : null,
-    });
+    const nodes = [...new Set(replicas.flatMap(({ node }) => node ?? []))];
+    return createProblem(
+      { ...first, nodes },
+      {
+        discriminator: first.buildId ?? first.sourceVmid,
+        kind: 'ORPHANED',
+        code: 'ORIGINAL_MISSING',
+        severity: released.some(({ buildId }) => buildId === first.buildId) ? 'ERROR' : 'WARNING',
+        subject,
+        message: `${original} no longer exists, so no more copies can be created; what remains is ${replicas.map(formatGuest).join(', ')}`,
+        remedy: successor ? adoptAsOriginal(successor) : null,
+      },
+    );
   });
 };
 
@@ -176,10 +194,10 @@ export const readDivergedOriginals: ProblemSource = async ({ prisma }, clusterId
       new Set<unknown>(values).size > 1 ? label : [],
     );
     if (differences.length === 0) return [];
-    const message = `${group.map(formatGuest).join(', ')} are treated as one template (sameName: merge) but no longer match (${differences.join(', ')}). Rebuild them, or keep only one`;
+    const message = `${group.map(formatGuest).join(', ')} are treated as one template (sameName: merge) but no longer match (${differences.join(', ')}); rebuild them, or keep only one`;
     return createProblem(
-      { clusterId: group[0]?.clusterId },
-      { kind: 'CONFLICT', code: 'SAME_NAME_MISMATCH', subject, message },
+      { clusterId: group[0]?.clusterId, nodes: [...new Set(group.flatMap(({ node }) => node ?? []))] },
+      { kind: 'CONFLICT', code: 'SAME_NAME_MISMATCH', subject, discriminator: group[0]?.name, message },
     );
   });
 };

@@ -175,7 +175,7 @@ const storeGauges: readonly StoreGauge[] = [
   },
   {
     name: 'problems',
-    help: 'Number of problems in the status summary.',
+    help: 'Number of problems that are not acknowledged.',
     labels: ['cluster', 'kind', 'severity'],
     read: ({ problems }) => problems,
   },

@@ -93,11 +93,13 @@ export function createStatusCounter({ store, clock }: { store: Store; clock: Pic
 
 async function countStatus(store: Store, clock: Pick<Clock, 'now'>): Promise<StatusCounts> {
   const placements = await countPlacements(store.prisma);
-  const problems = (await listProblems(store, clock)).map(({ clusterId, kind, severity }) => ({
-    cluster: clusterId ?? '',
-    kind,
-    severity,
-  }));
+  const problems = (await listProblems(store, clock))
+    .filter(({ acknowledged }) => !acknowledged)
+    .map(({ clusterId, kind, severity }) => ({
+      cluster: clusterId ?? '',
+      kind,
+      severity,
+    }));
   const groups = Map.groupBy(problems, (labels) => JSON.stringify(labels));
   return {
     placements: placements.map(({ clusterId, status, count }) => ({

@@ -188,7 +188,7 @@ describe('hub replicate cancel and retry', { timeout: 60_000 }, () => {
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     expect(stdout).toMatch(/^done +100% {2}databases-replica/m);
     expect((await hub('replicate', 'plan', '--vmid', '9001')).stdout).toMatch(
-      /^classroom: 3 pending\n(– pending: networks .*\n){3}/,
+      /^classroom: 1 pending\n– Copy pending \((\S+, ){2}\S+\)\n {2}networks /,
     );
   });
 });

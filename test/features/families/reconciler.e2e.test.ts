@@ -152,7 +152,10 @@ describe.each(['sqlite', 'postgresql'])('family reconciliation on %s', (provider
     const before = await store.changes.findEnd();
     const rows = await store.prisma.family.findMany();
     expect(JSON.parse(rows[0]?.warnings ?? '')).toEqual([
-      'ubuntu- (101 in lab) has no version because version.pattern does not match the template',
+      {
+        about: 'lab/101',
+        message: 'ubuntu- (101 in lab) has no version because version.pattern does not match the template',
+      },
     ]);
     await record();
     expect(await store.prisma.family.findMany()).toEqual(rows);

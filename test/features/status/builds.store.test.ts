@@ -69,11 +69,18 @@ test('a failed check is reported until a later run of the same family succeeds',
   await addRun({ status: 'RUNNING' });
   const problems = await listProblems(store, clock);
   expect(problems).toMatchObject([
-    { code: 'KEY_MISMATCH', severity: 'ERROR', remedy: 'hub family build debian' },
+    { code: 'KEY_MISMATCH', severity: 'ERROR', remedy: { commands: ['hub family build debian'] } },
   ]);
   expect(problems[0]?.message).toMatch(/debian.*Wrong key/);
   await addRun({ outcome: 'SUCCEEDED' });
   expect(await listProblems(store, clock)).toEqual([]);
+});
+
+test('a failed build keeps its key when the next check declines to repeat it', async () => {
+  await addFailedBuild(null);
+  const [before] = await listProblems(store, clock);
+  await addRun({ outcome: 'FAILED', errorCode: 'PREVIOUSLY_FAILED' });
+  expect(await listProblems(store, clock)).toMatchObject([{ key: before?.key, code: 'PREVIOUSLY_FAILED' }]);
 });
 
 test('a successful check does not clear a failed replication run', async () => {
@@ -85,7 +92,7 @@ test('a successful check does not clear a failed replication run', async () => {
 test('a failed build that was rolled back leaves no guest to report', async () => {
   await addFailedBuild(null);
   expect(await listProblems(store, clock)).toMatchObject([
-    { code: 'BOOT_TEST_FAILED', remedy: 'hub family build debian --force' },
+    { code: 'BOOT_TEST_FAILED', remedy: { commands: ['hub family build debian --force'] } },
   ]);
 });
 
@@ -93,7 +100,12 @@ test('a guest that a rollback left behind is reported even after a later success
   const runId = await addFailedBuild(100);
   await addRun({ outcome: 'SUCCEEDED' });
   expect(await listProblems(store, clock)).toMatchObject([
-    { code: 'LEFTOVER_GUEST', node: 'pve1', vmid: 100, remedy: `hub replicate retry ${runId}` },
+    {
+      code: 'LEFTOVER_GUEST',
+      nodes: ['pve1'],
+      vmid: 100,
+      remedy: { commands: [`hub replicate retry ${runId}`] },
+    },
   ]);
 });
 

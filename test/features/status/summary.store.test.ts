@@ -57,12 +57,55 @@ test('a replica that does not exist yet is reported as pending unless the policy
       reason: 'Excluded',
     },
   });
-  expect(await listProblems(store, clock)).toMatchObject([{ kind: 'PENDING', vmid: 9000, node: 'pve2' }]);
+  expect(await listProblems(store, clock)).toMatchObject([{ kind: 'PENDING', vmid: 9000, nodes: ['pve2'] }]);
+});
+
+test('a full storage is one problem, and its remedy covers every blocked template', async () => {
+  await store.prisma.template.deleteMany({ where: { isReplica: true, node: 'pve2' } });
+  await store.prisma.template.createMany({
+    data: [
+      { clusterId, vmid: 9001, name: 'rocky', node: 'pve1' },
+      { ...replica, vmid: 102, node: 'pve3', sourceVmid: 9001 },
+    ],
+  });
+  const decision = {
+    clusterId,
+    node: 'pve2',
+    status: 'BLOCKED',
+    reasonCode: 'NO_SPACE',
+    reason: 'Full',
+  } as const;
+  await store.prisma.placementDecision.createMany({
+    data: [9000, 9001].map((sourceVmid) => ({ ...decision, sourceVmid })),
+  });
+  expect(await listProblems(store, clock)).toMatchObject([
+    {
+      key: 'lab/replicas/NO_SPACE/pve2',
+      nodes: ['pve2'],
+      remedy: {
+        commands: ['hub replicate run --cluster lab --vmid 9000 9001'],
+        action: { mutation: 'replicate', input: { clusterId, vmids: [9000, 9001] } },
+      },
+    },
+  ]);
+});
+
+test.each([
+  { outcome: 'FAILED', errorCode: 'NO_QUORUM' },
+  { outcome: 'FAILED', errorCode: 'UNREACHABLE' },
+  { outcome: 'CANCELLED' },
+] as const)('a run that ended with %j leaves no problem of its own', async (result) => {
+  await store.prisma.replicationRun.create({
+    data: { clusterId, trigger: 'TIMER', status: 'FINISHED', ...result },
+  });
+  expect(await listProblems(store, clock)).toEqual([]);
 });
 
 test('a second replica on a node is reported as a duplicate', async () => {
   await store.prisma.template.create({ data: { ...replica, vmid: 102 } });
-  expect(await listProblems(store, clock)).toMatchObject([{ kind: 'DUPLICATED', vmid: 102, node: 'pve2' }]);
+  expect(await listProblems(store, clock)).toMatchObject([
+    { kind: 'DUPLICATED', vmid: 102, nodes: ['pve2'] },
+  ]);
 });
 
 test.each([
@@ -117,7 +160,7 @@ test.each([
   [
     'PENDING_REMOVAL',
     '200 Rust-1 on pve2 is pending removal: LOCKED: Locked',
-    'hub replicate run --cluster lab',
+    { commands: ['hub replicate run --cluster lab'] },
   ],
   ['UNKNOWN', '200 Rust-1 on pve2: Locked', null],
 ] as const)(

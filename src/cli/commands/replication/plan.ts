@@ -112,7 +112,13 @@ type PlanLine = PlanView['lines'][number];
  */
 export function describePlan(plan: PlanView, recorded: readonly ProblemView[], all = false): Block[] {
   if (plan.errorCode !== null && plan.lines.length === 0) return [];
-  const problems = recorded.filter((problem) => !isExcluded(problem, plan));
+  // Until a run has recorded that the policy excludes a new template, its replicas count as missing.
+  const excluded = plan.lines.filter(({ state }) => state === 'EXCLUDED');
+  const problems = recorded.flatMap((problem) =>
+    problem.code === 'REPLICA_MISSING' && problem.clusterId === plan.clusterId
+      ? omitCovered(problem, excluded)
+      : problem,
+  );
   const requested = plan.lines.filter((line) => line.reasonCode !== 'NOT_REQUESTED');
   const visible = requested.filter((line) => (all ? !isBlockedOrFailed(line) : needsCopy(line)));
   const current = selectProblems(problems, plan.clusterId);
@@ -133,23 +139,23 @@ export function describePlan(plan: PlanView, recorded: readonly ProblemView[], a
   ];
 }
 
-/** Until a run has recorded that the policy excludes a new template, its replicas count as missing. */
-function isExcluded({ code, clusterId, vmid, nodes }: ProblemView, plan: PlanView): boolean {
-  if (code !== 'REPLICA_MISSING' || clusterId !== plan.clusterId) return false;
-  const excluded = plan.lines.filter((line) => line.state === 'EXCLUDED' && line.sourceVmid === vmid);
-  return nodes.every((node) => excluded.some(({ targetNode }) => targetNode === node));
+/** Removes the nodes that `lines` cover from a problem of replicas, and omits the problem if no node remains. */
+function omitCovered(problem: ProblemView, lines: readonly PlanLine[]): ProblemView[] {
+  const own = lines.filter(({ sourceVmid }) => sourceVmid === problem.vmid);
+  const nodes = problem.nodes.filter((node) => !own.some(({ targetNode }) => targetNode === node));
+  return nodes.length === 0 ? [] : [{ ...problem, nodes }];
 }
 
 /** Omits the problems that the plan's own output already explains. */
 function omitPlanned(problems: readonly ProblemView[], { lines, keep, warnings }: PlanView): ProblemView[] {
   const open = lines.filter((line) => !needsNoAction(line));
-  const placements = new Set(open.map(({ sourceVmid, targetNode }) => `${sourceVmid} ${targetNode}`));
   const reasons = [...new Set([...warnings, ...[...open, ...keep].flatMap(({ reason }) => reason ?? [])])];
-  return problems.filter(({ subject, vmid, nodes, message }) =>
-    subject === 'replicas'
-      ? !nodes.every((node) => placements.has(`${vmid} ${node}`))
-      : !reasons.some((reason) => message.endsWith(reason)),
-  );
+  // A problem's message lacks the commands that may follow a reason's first sentence.
+  const sentences = reasons.map((reason) => reason.replace(/\.( .*)?$/, ''));
+  return problems.flatMap((problem) => {
+    if (problem.subject === 'replicas') return omitCovered(problem, open);
+    return sentences.some((sentence) => problem.message.includes(sentence)) ? [] : problem;
+  });
 }
 
 function needsCopy({ state, method }: PlanLine): boolean {

@@ -21,7 +21,7 @@ export interface DesiredFamily {
   readonly versions: readonly DesiredVersion[];
   /** The version that `latest` points to. */
   readonly latest: string | undefined;
-  readonly warnings: readonly string[];
+  readonly warnings: readonly FamilyWarning[];
 }
 
 interface DesiredFamilyInput {
@@ -29,6 +29,12 @@ interface DesiredFamilyInput {
   readonly coverage: Coverage;
   /** The current time, in epoch milliseconds. */
   readonly now: number;
+}
+
+export interface FamilyWarning {
+  /** The rule, version or original that the warning concerns. Unlike the message, it never changes. */
+  readonly about: string | null;
+  readonly message: string;
 }
 
 /** Maximum number of warnings per family. Further warnings usually repeat the same problem. */
@@ -73,12 +79,18 @@ export function computeDesiredFamily(
       // Keep revoked versions, because their originals may reappear.
       .filter(({ name, revokedFrom }) => claimed.has(name) || revokedFrom !== null || pointedTo.has(name)),
     warnings: [
-      ...describeInvalidPattern(spec),
-      ...decisions.flatMap(({ conflicts }) => conflicts),
-      ...listRetirementWarnings({ family: spec, versions, now }, members, retired),
-      ...members.flatMap((member) => listMemberWarnings(member, spec)),
+      ...warn('pattern', describeInvalidPattern(spec)),
+      ...decisions.flatMap(({ version, conflicts }) => warn(`version/${version}`, conflicts)),
+      ...warn('order', listRetirementWarnings({ family: spec, versions, now }, members, retired)),
+      ...members.flatMap((member) =>
+        warn(`${member.original.clusterId}/${member.original.vmid}`, listMemberWarnings(member, spec)),
+      ),
     ].slice(0, maxWarnings),
   };
+}
+
+function warn(about: string, messages: readonly string[]): FamilyWarning[] {
+  return messages.map((message) => ({ about, message }));
 }
 
 function listVersions(

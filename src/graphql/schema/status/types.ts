@@ -70,14 +70,14 @@ export const ProblemRef = builder.objectRef<Problem>('Problem').implement({
     }),
     vmid: t.exposeInt('vmid', {
       nullable: true,
-      description: 'VMID of the affected guest, or of the original if a copy is missing.',
+      description: 'VMID of the first affected guest, or of the original if a copy is missing.',
     }),
     message: t.exposeString('message', { description: 'Human-readable explanation.' }),
     remedy: t.string({
       nullable: true,
       description: 'A command that resolves the problem or shows its details.',
       deprecationReason: 'Use `commands` or `action`.',
-      resolve: ({ remedy }) => remedy?.commands.join(' && ') || null,
+      resolve: ({ remedy }) => remedy?.commands.join('\n') || null,
     }),
     commands: t.stringList({
       description: 'Commands that resolve the problem or show its details, to be run in order.',

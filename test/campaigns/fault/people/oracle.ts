@@ -40,7 +40,7 @@ const resolveQuery = `query ($family: String!, $channel: String!, $clusterId: St
 const nearestQuery = `query ($vmid: Int!, $node: String!) {
   result: nearestTemplate(clusterId: "lab", vmid: $vmid, node: $node) { vmid }
 }`;
-const problemsQuery = '{ result: problems { code clusterId node vmid message remedy } }';
+const problemsQuery = '{ result: problems { code clusterId nodes vmid message commands } }';
 const versionsQuery =
   'query ($family: String!) { result: family(name: $family) { versions { name state } } }';
 
@@ -49,7 +49,14 @@ const text = z.string().nullable();
 const resolutionSchema = z.object({ vmid, version: text, reason: text });
 const nearestSchema = z.object({ vmid }).nullable();
 const problemsSchema = z.array(
-  z.object({ code: text, clusterId: text, node: text, vmid, message: text, remedy: text }),
+  z.object({
+    code: text,
+    clusterId: text,
+    nodes: z.array(z.string()),
+    vmid,
+    message: text,
+    commands: z.array(z.string()),
+  }),
 );
 const versionsSchema = z.object({ versions: z.array(z.object({ name: z.string(), state: text })) });
 
@@ -177,7 +184,7 @@ export class Oracle {
         const isOriginal =
           builds.some(({ originalId }) => originalId === served?.id) || adopted.has(served?.id ?? '');
         const isCopyMissing = problems.some(
-          (problem) => served && hasAddress(problem, served) && problem.node === location.node,
+          (problem) => served && hasAddress(problem, served) && problem.nodes.includes(location.node),
         );
         defects.push(
           ...checkAlias(view, {

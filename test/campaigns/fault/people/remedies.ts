@@ -14,6 +14,14 @@ const requestSchema = z.object({ query: z.string(), variables: z.record(z.string
 /** Matches a command in a message, up to a quotation mark, a parenthesis or the end of the sentence. */
 const commandPattern = /\bhub [a-z].*?(?=[")]|\.?$|\. )/gm;
 
+/** Lists the commands of a remedy that root must run on a node. */
+export function listRootCommands(commands: readonly string[]): { command: string; node: string }[] {
+  return commands.flatMap((text) => {
+    const [command = '', node] = text.split(' # as root on ');
+    return node === undefined ? [] : { command, node };
+  });
+}
+
 /** A remedy can cause a problem with a remedy of its own. */
 const rounds = 2;
 
@@ -22,7 +30,7 @@ export async function runRemedies(session: Session): Promise<void> {
   const done = new Set<string>();
   for (let round = 0; round < rounds; round += 1) {
     const problems = await session.oracle.listProblems();
-    const remedies = problems.flatMap(({ remedy }) => (remedy?.startsWith('hub ') ? remedy : []));
+    const remedies = problems.flatMap(({ commands }) => commands.filter((text) => text.startsWith('hub ')));
     const mentions = problems.flatMap(({ message }) => message?.match(commandPattern) ?? []);
     const commands = new Set([...remedies, ...mentions].filter((command) => !done.has(command)));
     if (commands.size === 0) return;

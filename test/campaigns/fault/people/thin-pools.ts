@@ -1,4 +1,5 @@
-import { cleanupCommandPattern, runCommand } from '../support/administrator.ts';
+import { runCommand } from '../support/administrator.ts';
+import { listRootCommands } from './remedies.ts';
 import type { Session } from './session.ts';
 import { locations } from './world.ts';
 
@@ -61,9 +62,9 @@ export async function runWithFullPool(
 /** Runs the commands that the status recommends for the locked guest of a stopped transfer. */
 async function removeStoppedTransfers(session: Session): Promise<void> {
   const cluster = 'edge';
-  for (const { code, clusterId, message } of await session.oracle.listProblems()) {
+  for (const { code, clusterId, commands } of await session.oracle.listProblems()) {
     if (code !== 'LEFTOVER_GUEST' || clusterId !== cluster) continue;
-    for (const [, command = '', node = ''] of (message ?? '').matchAll(cleanupCommandPattern)) {
+    for (const { command, node } of listRootCommands(commands)) {
       session.log?.(`  run "${command}" on ${node}`);
       await runCommand(
         { cluster, state: () => session.simulator.state(), control: (step) => session.change(cluster, step) },

@@ -1,0 +1,97 @@
+/** Turns what the sources report into one problem for each cause. */
+import type { Problem, Remedy } from '../../lib/problem.ts';
+
+/** Causes that affect every template alike, either on one node or in the whole cluster. */
+const sharedCauses: Readonly<Record<string, readonly [scope: 'node' | 'cluster', title: string]>> = {
+  NO_SPACE: ['node', 'Not enough space'],
+  STORAGE_FULL: ['node', 'Storage full'],
+  OVERCOMMITTED: ['node', 'Storage overcommitted'],
+  NO_STORAGE: ['node', 'No suitable storage'],
+  STORAGE_UNAVAILABLE: ['node', 'Storage unavailable'],
+  NODE_IN_MAINTENANCE: ['node', 'Node in maintenance'],
+  NO_SPACE_ON_SOURCE: ['cluster', 'Not enough space on the source'],
+  FORBIDDEN: ['cluster', 'Permission denied'],
+  PRIVILEGE_MISSING: ['cluster', 'Privilege missing'],
+  POOL_NOT_ASSIGNED: ['cluster', 'Pool not assigned'],
+};
+
+/** Returns the title and discriminator of a problem that belongs to one template, unless its cause is shared. */
+export function identifyCause(
+  code: string,
+  { node = null, vmid = null }: { node?: string | null; vmid?: number | null },
+  ownTitle: string,
+): { title: string; discriminator: string | number | null } {
+  const [scope, title = ownTitle] = sharedCauses[code] ?? [];
+  if (scope === undefined) return { title, discriminator: vmid };
+  return { title, discriminator: scope === 'node' ? node : null };
+}
+
+/** Returns the command that shows how to grant a privilege, if the lack of one is the cause. */
+export function listGrantCommands(code: string | null, clusterId: string | null): string[] {
+  return code === 'FORBIDDEN' || code === 'PRIVILEGE_MISSING' ? [`hub doctor --cluster ${clusterId}`] : [];
+}
+
+/** Creates a remedy that is available both as a command and as a mutation. */
+export function createRemedy(command: string, action: NonNullable<Remedy['action']>): Remedy {
+  return { commands: [command], action };
+}
+
+/** Creates the remedy for a problem that the next replication run resolves. */
+export function createRunRemedy(clusterId: string | null, label: string): Remedy {
+  const action = { label, mutation: 'replicate', input: { clusterId } };
+  return createRemedy(`hub replicate run --cluster ${clusterId}`, action);
+}
+
+/**
+ * Moves the commands in a recorded reason to the remedy. The sentence stays, because it may state a condition.
+ * Reasons are stored as plain text, since run logs and plans show them on their own.
+ */
+export function extractCommands(problem: Problem): Problem {
+  const found: string[] = [];
+  const message = problem.message
+    .replaceAll(
+      /(?<=\b[Rr]un )"([^"]+)"(?=(?:(?: as root)? on ([\w-]+))?)/g,
+      (_, text: string, node?: string) => {
+        found.push(node === undefined ? text : `${text} # as root on ${node}`);
+        return 'the listed command';
+      },
+    )
+    .replace(/( run| with)?: (hub [a-z].*?)\.?$/, (_, verb: string | undefined, text: string) => {
+      found.push(text);
+      return `${verb ?? ' with'} the listed command`;
+    });
+  if (found.length === 0) return problem;
+  const own = problem.remedy?.commands ?? [];
+  const ownWords = new Set(own.flatMap((command) => command.split(' ')));
+  const added = found.filter((command) => !command.split(' ').every((word) => ownWords.has(word)));
+  // The reason's own `hub` command is more specific than the source's.
+  const commands = added.some((command) => command.startsWith('hub ')) ? added : [...added, ...own];
+  return { ...problem, message, remedy: { ...problem.remedy, commands } };
+}
+
+/**
+ * Merges the problems that share a key. The first of each group supplies the severity, VMID and message,
+ * and the remedy covers the VMIDs of all.
+ */
+export function groupProblems(problems: readonly Problem[]): Problem[] {
+  return [...Map.groupBy(problems, ({ key }) => key).values()].flatMap((group) => {
+    const [first] = group;
+    if (!first || group.length === 1) return group;
+    const collect = <Value>(read: (problem: Problem) => Value | Value[]) => [...new Set(group.flatMap(read))];
+    const others = collect(({ message }) => message).length - 1;
+    const vmids = collect(({ remedy }) => remedy?.action?.input['vmids'] ?? []).map(Number);
+    const commands = collect(({ remedy }) =>
+      (remedy?.commands ?? []).map((command) =>
+        vmids.length === 0 ? command : command.replace(/(?<= --vmid )\d+$/, vmids.join(' ')),
+      ),
+    );
+    const action = first.remedy?.action;
+    const input = action?.input['vmids'] === undefined ? { ...action?.input } : { ...action.input, vmids };
+    return {
+      ...first,
+      message: others === 0 ? first.message : `${first.message.replace(/\.$/, '')} (and ${others} more)`,
+      nodes: collect(({ nodes }) => [...nodes]).toSorted(),
+      remedy: commands.length === 0 ? null : { commands, ...(action && { action: { ...action, input } }) },
+    };
+  });
+}
