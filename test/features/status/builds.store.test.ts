@@ -20,6 +20,10 @@ beforeEach(async () => {
   for (const id of [clusterId, 'edge'])
     await store.prisma.cluster.create({ data: { id, name: id, host: id, status: 'ONLINE' } });
   await createBuiltFamily(store, clusterId, new Date(0));
+  const { id: versionId } = await store.prisma.familyVersion.findFirstOrThrow();
+  await store.prisma.template.create({
+    data: { clusterId, vmid: 9000, name: 'debian', node: 'pve1', versionId },
+  });
 });
 
 afterEach(() => remove());
