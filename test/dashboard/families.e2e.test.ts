@@ -83,6 +83,22 @@ describe('family page', { timeout: 120_000 }, () => {
     expect(await version('9000 in alpha').getByRole('button').allInnerTexts()).toEqual(['Undo revocation']);
   });
 
+  test('rolls back the channels of a version that is revoked', async () => {
+    const promotion = { family: 'linux', channel: 'stable', actor: 'ci', force: true };
+    await version('9000 in alpha').getByRole('button', { name: 'Undo revocation' }).click();
+    await sheet().getByRole('button', { name: 'Undo revocation' }).click();
+    await sheet().waitFor({ state: 'detached' });
+    await dashboard.hub().services.families?.promote({ ...promotion, version: '9' });
+    await version('stable').filter({ hasText: 'in beta' }).getByRole('button', { name: 'Revoke' }).click();
+    await sheet().getByText('stable will point to 12.').waitFor();
+    await sheet().getByLabel('Reason').fill('does not boot');
+    await sheet().getByRole('button', { name: 'Revoke' }).click();
+    await sheet().waitFor({ state: 'detached' });
+    expect(await resolveChannel('stable')).toEqual({ status: 200, text: '9000' });
+    await page.goto(`${dashboard.url}/templates`);
+    await page.getByRole('rowheader', { name: 'rocky-9' }).getByText('Revoked').waitFor();
+  });
+
   test('lets the user create, edit and delete a family', async () => {
     const press = (name: string) => page.getByRole('button', { name }).last().click();
     await page.goto(`${dashboard.url}/families?new=yes`);

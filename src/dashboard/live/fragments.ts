@@ -105,6 +105,7 @@ export const templateFields = graphql(`
     node
     kind
     state
+    integrity
     isReplica
     isClassTemplate
     tags
@@ -115,6 +116,8 @@ export const templateFields = graphql(`
     placements {
       node
       status
+      cloneable
+      required
       original
       vmid
       reason

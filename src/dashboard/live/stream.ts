@@ -17,7 +17,8 @@ export interface StreamRequest {
 const reconnectDelaysMs = { first: 1000, longest: 30_000 };
 
 /**
- * Keeps the `activity` subscription open and resumes from the last cursor after a disconnect.
+ * Keeps the `activity` subscription open and resumes from the last cursor after a disconnect, except
+ * after HTTP 401.
  *
  * @returns A function that skips the backoff and reconnects immediately, for example after sign-in.
  */
@@ -30,18 +31,20 @@ export function subscribeToActivity(
   let after: string | null = null;
   let delay = reconnectDelaysMs.first;
   let timer: ReturnType<typeof setTimeout> | undefined;
+  let isOpen = false;
   const onEnd = (error?: unknown) => {
-    emit({
-      kind: 'disconnected',
-      isSignedOut: error instanceof NetworkError && error.response?.status === 401,
-    });
+    const isSignedOut = error instanceof NetworkError && error.response?.status === 401;
+    isOpen = false;
+    emit({ kind: 'disconnected', isSignedOut });
+    // Only a sign-in can help, and every denied attempt would be written to the audit log.
+    if (isSignedOut) return;
     // Jitter prevents all clients from reconnecting at the same time.
     timer = setTimeout(connect, delay * (0.5 + Math.random()));
     delay = Math.min(delay * 2, reconnectDelaysMs.longest);
   };
   const connect = () => {
     clearTimeout(timer);
-    timer = undefined;
+    isOpen = true;
     const close = client.subscribe<{ activity: Activity }>(
       { query, variables: { after } },
       {
@@ -63,7 +66,7 @@ export function subscribeToActivity(
   connect();
   return () => {
     delay = reconnectDelaysMs.first;
-    if (timer !== undefined) connect();
+    if (!isOpen) connect();
   };
 }
 

@@ -91,6 +91,7 @@ export const familyTexts = {
   createAndPromote: 'Create channel and promote',
   newChannel: (channel: string) => `The channel “${channel}” does not exist yet and will be created.`,
   rollbackTo: (version: string) => `Roll back to ${version}`,
+  rollbackMove: (channel: string, version: string) => `${channel} will point to ${version}.`,
   affected: (channels: readonly string[]) => `These channels point to this version: ${channels.join(', ')}.`,
   done: {
     promote: (version: string) => `Version ${version} promoted.`,
@@ -115,6 +116,7 @@ export const familyTexts = {
   fields: {
     channel: ['Channel'],
     reason: ['Reason'],
+    rollBack: ['Roll back these channels'],
     force: [
       'Promote even if the version is not ready',
       'Clients cannot clone this version on a node until the version has been copied to that node.',

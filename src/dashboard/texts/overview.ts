@@ -1,55 +1,18 @@
 import { pluralize } from './common.ts';
 import { formatNumber } from './format.ts';
 
-/** Returns a formatter for phrases such as "1 is blocked" and "2 are blocked". */
-const formatStateCount = (state: string) => (count: number) =>
-  `${formatNumber(count)} ${count === 1 ? 'is' : 'are'} ${state}`;
-
-/** Maximum number of names to list. A longer list is replaced by a count. */
-const maxNamed = 3;
-
-/** Formats a phrase such as "beta2 and beta3 are offline". Returns an empty string if there are no names. */
-function formatSubjects(
-  names: readonly string[],
-  { noun, singular, plural }: Record<'noun' | 'singular' | 'plural', string>,
-) {
-  const [first] = names;
-  if (first === undefined) return '';
-  if (names.length === 1) return `${first} ${singular}`;
-  if (names.length > maxNamed) return `${formatNumber(names.length)} ${noun} ${plural}`;
-  return `${names.slice(0, -1).join(', ')} and ${names.at(-1)} ${plural}`;
-}
-
-export const coverageTexts = {
-  noPlacements: 'No templates found yet',
-  all: (count: number) =>
-    count === 1 ? 'The only placement is covered' : `All ${formatNumber(count)} placements are covered`,
-  allKnown: (count: number) =>
-    `${count === 1 ? 'The only known placement is' : `All ${formatNumber(count)} known placements are`} covered`,
-  share: (covered: number, required: number) =>
-    `${formatNumber(covered)} of ${pluralize(required, 'placement')} ${covered === 1 ? 'is' : 'are'} covered`,
-  incomplete: {
-    FAILED: (count: number) => `${formatNumber(count)} failed`,
-    BLOCKED: formatStateCount('blocked'),
-    UNKNOWN: formatStateCount('unknown'),
-    MISSING: formatStateCount('missing'),
-    IN_PROGRESS: formatStateCount('copying'),
-    WAITING: formatStateCount('planned'),
-    OUTDATED: formatStateCount('outdated'),
-  },
-  unreachable: (names: readonly string[]) =>
-    formatSubjects(names, { noun: 'clusters', singular: 'is unreachable', plural: 'are unreachable' }),
-  offline: (names: readonly string[]) =>
-    formatSubjects(names, { noun: 'nodes', singular: 'is offline', plural: 'are offline' }),
-  neverScanned: (name: string) => `${name} has not been scanned yet`,
-  noQuorum: (name: string) => `${name} has no quorum`,
-  partlyScanned: (name: string) => `${name} was only partially scanned`,
+export const verdictTexts = {
+  yes: 'Every node can clone its templates',
+  no: 'Not every node can clone its templates',
+  empty: 'No templates found yet',
+  copies: (covered: number, required: number) =>
+    `${formatNumber(covered)} of ${pluralize(required, 'placement')} can be cloned.`,
+  channels: (count: number) => `${pluralize(count, 'channel')} cannot be resolved.`,
 };
 
 export const overviewTexts = {
   title: 'Overview',
-  replicating: 'Replicating',
-  statuses: { good: 'Healthy', busy: 'Pending', warn: 'Warnings', bad: 'Errors' },
+  states: { OK: 'Healthy', INFO: 'Pending', WARNING: 'Warnings', ERROR: 'Errors' },
   figures: 'Key figures',
   coverage: 'Coverage',
   nodes: 'Nodes online',
@@ -58,7 +21,6 @@ export const overviewTexts = {
   storage: 'Storage',
   history: 'View run history',
   clusters: 'Clusters',
-  attention: 'Needs attention',
   active: 'Active runs',
   noActiveRuns: 'No active runs',
   nextRun: 'Next replication check',
@@ -69,28 +31,28 @@ export const overviewTexts = {
 
 export const clusterCardTexts = {
   covered: (covered: number, required: number) =>
-    `${formatNumber(covered)} of ${pluralize(required, 'placement')} covered`,
+    `${formatNumber(covered)} of ${pluralize(required, 'placement')} can be cloned`,
   coverage: (name: string) => `Coverage of ${name}`,
   noPlacements: 'No templates found yet.',
   nodes: (online: number, all: number) => `${formatNumber(online)} of ${pluralize(all, 'node')} online`,
   unknownNodes: (all: number) => `${pluralize(all, 'node')} (state unknown)`,
-  unknown: (count: number) => `${pluralize(count, 'template placement')} in an unknown state`,
   version: (version: string) => `Proxmox VE ${version}`,
   scanned: 'Last scan',
   never: 'Never',
-  pausedSince: 'Replication was paused',
-  paused: 'Replication is paused.',
-  resume: 'Resume replication',
-  scan: 'Scan now',
-  offline: (names: readonly string[]) => `${names.join(', ')}: offline`,
 };
 
 export const problemTexts = {
-  count: (count: number) => `${pluralize(count, 'problem')} found.`,
+  attention: (count: number) => `Needs attention (${formatNumber(count)})`,
   more: (count: number) => `Show more (${formatNumber(count)})`,
-  pending: (count: number) => pluralize(count, 'pending operation'),
   none: 'No action is required',
-  templates: 'View templates',
+  commands: 'Commands',
+  requested: (label: string) => `Requested: ${label}.`,
+  acknowledge: 'Acknowledge',
+  acknowledgeHint: 'The problem will not affect the overall state unless it gets worse or recurs.',
+  acknowledged: (count: number) => pluralize(count, 'acknowledged problem'),
+  untilLabel: 'Until (optional)',
+  until: (time: string) => `Acknowledged until ${time}`,
+  reopen: 'Reopen',
   links: {
     runs: 'View run',
     classes: 'View class',
@@ -102,17 +64,10 @@ export const problemTexts = {
 };
 
 export const chartTexts = {
-  segments: {
-    originals: 'Originals',
-    replicas: 'Replicas',
-    classes: 'Class templates',
-    other: 'Other data',
-    planned: 'Planned',
-  },
+  used: 'Used',
+  reserve: 'Reserve',
+  shared: 'Shared',
   free: (free: string, capacity: string) => `${free} free of ${capacity}`,
-  noCapacity: 'Capacity unknown',
-  storageHint:
-    'Templates are counted at their provisioned size. On thin-provisioned storage, they may occupy less.',
   throughput: 'Throughput',
   period: 'Period',
   periods: { day: '24 h', week: '7 d', month: '30 d' },

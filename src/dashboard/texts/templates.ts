@@ -21,7 +21,7 @@ export const templatesTexts = {
   covered: 'Coverage',
   onNodes: (count: number) => `On ${pluralize(count, 'node')}`,
   summarized: (name: string, states: string) => `${name}: ${states}`,
-  coveredHint: 'Number of target nodes that have the template',
+  coveredHint: 'Number of target nodes that can clone the template',
   select: (name: string) => `Select ${name}`,
   selected: (count: number) => `${pluralize(count, 'template')} selected`,
   replicate: 'Replicate',
@@ -41,7 +41,7 @@ export const templatesTexts = {
   placement: (name: string, node: string, state: string) => `${name} on ${node}: ${state}`,
   percent: (phase: string, percent: number) => `${phase}, ${Math.floor(percent)} %`,
   legend: 'Legend',
-  figures: (covered: number, required: number) => `${covered} of ${required}`,
+  figures: (covered: number, required: number) => (required > 0 ? `${covered} of ${required}` : '–'),
 };
 
 export const placementTexts = {

@@ -1,7 +1,10 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { subscribeToActivity, type StreamEvent } from '../../../src/dashboard/live/stream.ts';
 
-afterEach(() => vi.unstubAllGlobals());
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.useRealTimers();
+});
 
 /** Subscribes to a server that sends `response` and leaves later requests pending. */
 function subscribe(response: Response) {
@@ -29,7 +32,12 @@ test.each([
   await expect.poll(() => request.mock.calls[1]?.[1]?.body).toContain('"after":"7"');
 });
 
-test('the live update stream reports that the user is signed out after HTTP 401', async () => {
-  const { events } = subscribe(new Response('', { status: 401 }));
-  await expect.poll(() => events).toEqual([{ kind: 'disconnected', isSignedOut: true }]);
+test('after HTTP 401, the live update stream reports the sign-out and waits for a sign-in', async () => {
+  vi.useFakeTimers();
+  const { request, events, reconnect } = subscribe(new Response('', { status: 401 }));
+  await vi.waitFor(() => expect(events).toEqual([{ kind: 'disconnected', isSignedOut: true }]));
+  await vi.advanceTimersByTimeAsync(120_000);
+  expect(request).toHaveBeenCalledTimes(1);
+  reconnect();
+  await vi.waitFor(() => expect(request).toHaveBeenCalledTimes(2));
 });

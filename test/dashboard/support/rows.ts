@@ -112,6 +112,7 @@ export function createOriginal(
     node: 'lab1',
     kind: 'QEMU',
     state: 'PRESENT',
+    integrity: 'VERIFIED',
     isReplica: false,
     isClassTemplate: false,
     tags: [],
@@ -121,6 +122,8 @@ export function createOriginal(
     diskBytes: 0,
     placements: placements.map((placement) => ({
       status: 'PRESENT',
+      cloneable: true,
+      required: true,
       original: false,
       vmid: null,
       reason: null,

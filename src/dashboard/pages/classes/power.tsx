@@ -5,6 +5,7 @@ import { FormSheet } from '../../actions/sheets.tsx';
 import { Lines } from '../../components/plan-lines.tsx';
 import { showToast } from '../../components/toasts.tsx';
 import { mutate } from '../../live/client.ts';
+import { isSignedOut } from '../../live/connection.ts';
 import { useQuery } from '../../live/queries.ts';
 import { classTexts, powerTexts as texts } from '../../texts/classes.ts';
 import { powerDocument, statusDocument, type ClassView, type Machine } from './documents.ts';
@@ -20,7 +21,7 @@ export function usePower({ id, runs }: ClassView) {
   const { data, error, refetch } = useQuery(statusDocument, { id }, { kinds: [] });
   useEffect(() => {
     void refetch();
-    const timer = setInterval(() => document.hidden || void refetch(), pollIntervalMs);
+    const timer = setInterval(() => document.hidden || isSignedOut.peek() || void refetch(), pollIntervalMs);
     return () => clearInterval(timer);
   }, [refetch, runs[0]?.finishedAt]);
 

@@ -6,7 +6,7 @@ import { clusterTexts as texts } from '../../texts/clusters.ts';
 import { ReplicateSheet } from '../templates/replica-sheets.tsx';
 import type { ClusterView } from './documents.ts';
 
-export const scanDocument = graphql(
+const scanDocument = graphql(
   `
     mutation Scan($input: ScanClusterInput!) {
       scanCluster(input: $input) {
@@ -32,7 +32,7 @@ const pauseDocument = graphql(
   [userErrorFields],
 );
 
-export const resumeDocument = graphql(
+const resumeDocument = graphql(
   `
     mutation Resume($input: ResumeReplicationInput!) {
       resumeReplication(input: $input) {

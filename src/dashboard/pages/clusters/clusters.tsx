@@ -8,7 +8,7 @@ import { clusterFields } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { clustersTexts as texts } from '../../texts/clusters.ts';
-import { sumPlacements } from './coverage.ts';
+import { sumCoverage } from './coverage.ts';
 import { FirstSteps } from './first-steps.tsx';
 
 const clustersDocument = graphql(
@@ -19,8 +19,8 @@ const clustersDocument = graphql(
       }
       placementCounts {
         clusterId
-        status
-        count
+        cloneable
+        required
       }
       server {
         scanInterval
@@ -35,7 +35,7 @@ export function ClustersPage() {
   usePageTitle(texts.title);
   const result = useQuery(clustersDocument, {}, { kinds: ['clusters', 'templates'] });
   const getCoverage = (id: string) =>
-    sumPlacements(result.data?.placementCounts.filter(({ clusterId }) => clusterId === id) ?? []);
+    sumCoverage(result.data?.placementCounts.filter(({ clusterId }) => clusterId === id) ?? []);
   const names = texts.columns;
   return (
     <QueryResult result={result}>
@@ -76,8 +76,8 @@ export function ClustersPage() {
                 {
                   name: names.covered,
                   value: ({ clusterId }) => {
-                    const { covered, required } = getCoverage(clusterId);
-                    return texts.of(covered, required);
+                    const { cloneable, required } = getCoverage(clusterId);
+                    return texts.of(cloneable, required);
                   },
                   isNumeric: true,
                 },

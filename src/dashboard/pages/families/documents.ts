@@ -116,6 +116,8 @@ export const familyDocument = graphql(
             placements {
               node
               status
+              cloneable
+              required
             }
           }
         }
@@ -318,4 +320,6 @@ export interface FamilyForm {
   readonly channel: string;
   readonly reason: string;
   readonly force: boolean;
+  /** Whether a revocation also rolls back the channels that point to the version. */
+  readonly rollBack: boolean;
 }

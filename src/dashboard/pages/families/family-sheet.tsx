@@ -29,26 +29,45 @@ interface FamilySheetProps {
 
 /** Shows the dialog for changing a channel or a revocation. */
 export function FamilySheet({ family, action: { kind, subject }, onClose }: FamilySheetProps) {
-  const [form, setForm] = useState<FamilyForm>({ channel: 'stable', reason: '', force: false });
+  const [form, setForm] = useState<FamilyForm>({
+    channel: 'stable',
+    reason: '',
+    force: false,
+    rollBack: true,
+  });
   const bind = bindForm(form, setForm, texts.fields);
   const isReady = family.versions.find(({ name }) => name === subject)?.state === 'READY';
-  const rollback = usePreview(kind === 'rollback' ? { family: family.name, channel: subject } : undefined, {
-    load: previewRollback,
-    delay: 0,
-  });
+  const affected = family.channels.filter(({ version }) => version === subject).map(({ name }) => name);
+  // `latest` skips a revoked version by itself.
+  const channels = kind === 'revoke' ? affected.filter((name) => name !== 'latest') : [subject];
+  const rollback = usePreview(
+    kind === 'rollback' || kind === 'revoke' ? { family: family.name, channels } : undefined,
+    {
+      load: previewRollbacks,
+      delay: 0,
+    },
+  );
+  const moves = rollback.plan ?? [];
   const channel = form.channel.trim();
   const createsChannel =
     kind === 'promote' && channel !== '' && !family.channels.some(({ name }) => name === channel);
-  const affected = family.channels.filter(({ version }) => version === subject).map(({ name }) => name);
   const start = createsChannel ? texts.createAndPromote : texts[kind];
   const submit = async () => {
     const baseInput = { family: family.name, reason: form.reason.trim() };
-    return (await request({ kind, subject }, form, baseInput)).result.userErrors;
+    const rollbacks = kind === 'revoke' && form.rollBack ? moves : [];
+    for (const step of [
+      { kind, subject },
+      ...rollbacks.map((move) => ({ kind: 'rollback' as const, subject: move.channel })),
+    ]) {
+      const { userErrors } = (await request(step, form, baseInput)).result;
+      if (userErrors.length > 0) return userErrors;
+    }
+    return [];
   };
   return (
     <FormSheet
       title={texts.titles[kind](subject)}
-      start={rollback.plan ? texts.rollbackTo(rollback.plan) : start}
+      start={kind === 'rollback' && moves[0] ? texts.rollbackTo(moves[0].version) : start}
       success={texts.done[kind](subject)}
       warning={kind === 'revoke' && affected.length > 0 ? texts.affected(affected) : undefined}
       isDestructive={kind === 'revoke' || kind === 'removeChannel'}
@@ -65,6 +84,12 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
       )}
       {createsChannel && <p class="notice warn">{texts.newChannel(channel)}</p>}
       <UserErrors errors={rollback.errors} />
+      {kind === 'revoke' && moves.length > 0 && (
+        <CheckField
+          {...bind('rollBack')}
+          hint={moves.map((move) => texts.rollbackMove(move.channel, move.version)).join(' ')}
+        />
+      )}
       {kind !== 'unrevoke' && <TextField {...bind('reason')} isRequired={kind === 'revoke'} />}
       {kind === 'promote' && !isReady && <CheckField {...bind('force')} />}
     </FormSheet>
@@ -85,7 +110,16 @@ function request(
   return send(promoteDocument, { input: { ...baseInput, version: subject, channel: channel.trim(), force } });
 }
 
-async function previewRollback(input: { family: string; channel: string }) {
-  const { moved, userErrors } = (await send(rollbackDocument, { input: { ...input, dryRun: true } })).result;
-  return { plan: moved?.toVersion ?? null, errors: userErrors };
+/** Returns the version that each channel would return to, and an error for each channel that has none. */
+async function previewRollbacks({ family, channels }: { family: string; channels: readonly string[] }) {
+  const results = await Promise.all(
+    channels.map(async (channel) => ({
+      channel,
+      ...(await send(rollbackDocument, { input: { family, channel, dryRun: true } })).result,
+    })),
+  );
+  return {
+    plan: results.flatMap(({ channel, moved }) => (moved ? [{ channel, version: moved.toVersion }] : [])),
+    errors: results.flatMap(({ userErrors }) => userErrors),
+  };
 }

@@ -6,7 +6,7 @@ import type { Placement } from '../../live/fragments.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { familyTexts as texts, versionStateLabels } from '../../texts/families.ts';
-import { isCovered, isRequired } from '../templates/filter.ts';
+import { sumCoverage } from '../clusters/coverage.ts';
 import { getTemplatePath } from '../templates/template-tag.tsx';
 import { ProvenanceSheet } from './builds.tsx';
 import type { Family, Version } from './documents.ts';
@@ -135,10 +135,10 @@ function Channels({ channels }: Pick<Family, 'channels'>) {
   );
 }
 
-/** Formats how many of a version's required copies exist. Returns null if no copies are required. */
+/** Formats how many of a version's required copies can be cloned. Returns null if no copies are required. */
 export function describeCoverage({ originals }: Version): string | null {
-  const required = originals.flatMap(({ placements }) => placements.filter(isRequired));
-  return required.length === 0 ? null : texts.covered(required.filter(isCovered).length, required.length);
+  const { cloneable, required } = sumCoverage(originals.flatMap(({ placements }) => placements));
+  return required === 0 ? null : texts.covered(cloneable, required);
 }
 
 interface VersionButtonsProps {

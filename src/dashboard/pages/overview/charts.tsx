@@ -12,8 +12,8 @@ import { useQuery } from '../../live/queries.ts';
 import { formatBytes, formatNumber } from '../../texts/format.ts';
 import { chartTexts as texts } from '../../texts/overview.ts';
 import {
-  divideStorage,
   historyDocument,
+  listDiskStorages,
   listIntervals,
   sum,
   sumIntervals,
@@ -21,45 +21,36 @@ import {
   type StorageData,
 } from './usage.ts';
 
-const segmentNames = ['originals', 'replicas', 'classes', 'other', 'planned'] as const;
 const hourFormat = new Intl.DateTimeFormat(undefined, { timeStyle: 'short' });
 const dayFormat = new Intl.DateTimeFormat(undefined, { month: 'short', day: 'numeric' });
 
-/** Renders one stacked storage bar per cluster. */
-export function StorageBars({ data: { clusters, storageUsage } }: { data: StorageData }) {
-  const bars = clusters.map(({ clusterId, name, storages }) => {
-    const usage = storageUsage.find((row) => row.clusterId === clusterId);
-    if (!usage) return null;
-    const { capacity, free, segments } = divideStorage(usage, storages);
-    const total = Math.max(capacity, sum(Object.values(segments)));
-    const items = segmentNames
-      .filter((segment) => segments[segment] > 0)
-      .map((segment) => ({
-        color: `usage-${segment}`,
-        label: `${texts.segments[segment]} ${formatBytes(segments[segment])}`,
-        inlineSize: `${(segments[segment] / total) * 100}%`,
-      }));
-    return (
-      <figure key={clusterId} class="chart">
-        <figcaption>
-          {name}
-          <small>
-            {capacity > 0 ? texts.free(formatBytes(free), formatBytes(capacity)) : texts.noCapacity}
-          </small>
-        </figcaption>
-        <div class="usage-bar" aria-hidden="true">
-          {items.map(({ color, label, inlineSize }) => (
-            <i key={color} class={color} title={label} style={{ inlineSize }} />
-          ))}
-        </div>
-        <Legend items={items} />
-      </figure>
-    );
-  });
+/** Renders one bar per node and disk storage. A bar turns red when it reaches the reserve. */
+export function StorageBars({ data: { clusters } }: { data: StorageData }) {
   return (
     <>
-      {bars}
-      <small>{texts.storageHint}</small>
+      <div class="storages" tabIndex={0}>
+        {clusters.map(({ clusterId, name, storages }) => (
+          <figure key={clusterId} class="chart">
+            <figcaption>{name}</figcaption>
+            {listDiskStorages(storages).map(({ label, total, free, reserve }) => (
+              <div key={label} class={free <= reserve ? 'storage bad' : 'storage busy'}>
+                <span>{label}</span>
+                <small>{texts.free(formatBytes(free), formatBytes(total))}</small>
+                <div class="usage-bar" role="img" aria-label={`${texts.reserve} ${formatBytes(reserve)}`}>
+                  <i style={{ inlineSize: `${100 - (free / total) * 100}%` }} />
+                  <i class="reserve" style={{ inlineSize: `${(reserve / total) * 100}%` }} />
+                </div>
+              </div>
+            ))}
+          </figure>
+        ))}
+      </div>
+      <Legend
+        items={[
+          { label: texts.used, color: 'busy' },
+          { label: texts.reserve, color: 'reserve' },
+        ]}
+      />
     </>
   );
 }

@@ -14,7 +14,8 @@ import { overviewTexts as texts } from '../../texts/overview.ts';
 import { FirstSteps } from '../clusters/first-steps.tsx';
 import { useRunHistory, StorageBars, ThroughputCard } from './charts.tsx';
 import { ClusterCard } from './cluster-card.tsx';
-import { ProblemsCard, Tiles, problemFields, Summary } from './summary.tsx';
+import { problemFields, ProblemsCard } from './problems.tsx';
+import { Summary, Tiles } from './summary.tsx';
 import { type History, storageDocument } from './usage.ts';
 import './overview.css';
 
@@ -26,8 +27,8 @@ const overviewDocument = graphql(
       }
       placementCounts {
         clusterId
-        status
-        count
+        cloneable
+        required
       }
       problems {
         ...ProblemRow
@@ -77,12 +78,9 @@ function OverviewContent({ overview, history }: { overview: Overview; history?: 
   const storage = useQuery(storageDocument, {}, { kinds: ['clusters', 'templates'] });
   return (
     <>
-      <Summary clusters={clusters} counts={placementCounts} problems={overview.problems} />
+      <Summary counts={placementCounts} problems={overview.problems} />
+      <ProblemsCard clusters={clusters} problems={overview.problems} />
       <Tiles clusters={clusters} counts={placementCounts} storage={storage.data} history={history} />
-      <div class="grid">
-        <ProblemsCard clusters={clusters} problems={overview.problems} />
-        <ActiveRuns nextRunAt={server.nextRunAt} />
-      </div>
       <div class="grid">
         <Card title={texts.storage}>
           <QueryResult result={storage}>{(data) => <StorageBars data={data} />}</QueryResult>
@@ -102,7 +100,10 @@ function OverviewContent({ overview, history }: { overview: Overview; history?: 
           ))}
         </div>
       </section>
-      <RecentChanges changes={templateChanges.nodes} />
+      <div class="grid">
+        <ActiveRuns nextRunAt={server.nextRunAt} />
+        <RecentChanges changes={templateChanges.nodes} />
+      </div>
     </>
   );
 }

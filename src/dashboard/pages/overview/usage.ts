@@ -1,4 +1,6 @@
 import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { compareNames } from '../../texts/format.ts';
+import { chartTexts } from '../../texts/overview.ts';
 
 export const historyDocument = graphql(`
   query RunHistory($since: DateTime!) {
@@ -15,11 +17,7 @@ export const historyDocument = graphql(`
 export const storageDocument = graphql(`
   query StorageUsage {
     storageUsage {
-      clusterId
-      originalBytes
       replicaBytes
-      classBytes
-      plannedBytes
     }
     clusters {
       id
@@ -30,8 +28,10 @@ export const storageDocument = graphql(`
         name
         shared
         active
+        holdsDisks
         totalBytes
         availableBytes
+        reserveBytes
       }
     }
   }
@@ -67,25 +67,19 @@ export function sumIntervals(
   return starts.map((start) => sum(groups.get(start)?.map((totals) => totals[figure]) ?? []));
 }
 
-/** Divides a cluster's storage into the segments of its bar, in bytes. Shared storages count once. */
-export function divideStorage(
-  usage: StorageData['storageUsage'][number],
-  storages: StorageData['clusters'][number]['storages'],
-) {
-  const measured = storages.filter(({ active, totalBytes }) => active && totalBytes !== null);
-  const distinct = [
-    ...new Map(measured.map((row) => [row.shared ? row.name : `${row.node} ${row.name}`, row])).values(),
-  ];
-  const capacity = sum(distinct.map(({ totalBytes }) => totalBytes));
-  const free = sum(distinct.map(({ availableBytes }) => availableBytes));
-  const templates = {
-    originals: Number(usage.originalBytes),
-    replicas: Number(usage.replicaBytes),
-    classes: Number(usage.classBytes),
-  };
-  // The size of thin-provisioned templates can exceed the space in use.
-  const other = Math.max(0, capacity - free - sum(Object.values(templates)));
-  return { capacity, free, segments: { ...templates, other, planned: Number(usage.plannedBytes) } };
+/** Returns the measured storages that hold disks, with sizes in bytes. A shared storage appears once. */
+export function listDiskStorages(storages: StorageData['clusters'][number]['storages']) {
+  const bars = storages
+    .filter(({ active, holdsDisks, totalBytes }) => active && holdsDisks && Number(totalBytes) > 0)
+    .map(({ node, name, shared, totalBytes, availableBytes, reserveBytes }) => ({
+      label: `${shared ? chartTexts.shared : node} · ${name}`,
+      total: Number(totalBytes),
+      free: Number(availableBytes),
+      reserve: Number(reserveBytes),
+    }));
+  return [...new Map(bars.map((bar) => [bar.label, bar])).values()].sort((a, b) =>
+    compareNames(a.label, b.label),
+  );
 }
 
 export function sum(values: readonly (number | string | null)[]): number {

@@ -14,27 +14,17 @@ export function getDisplayState({ original, status }: Placement): DisplayState {
   return original && status === 'PRESENT' ? 'ORIGINAL' : status;
 }
 
-/** Returns whether the node has a usable copy of the template. */
-export function isCovered({ status }: Pick<Placement, 'status'>): boolean {
-  return status === 'PRESENT' || status === 'SHARED' || status === 'OUTDATED';
-}
-
 /** Returns the VMID of a template's replica on a node, if the node has a replica. */
 export function findReplica({ original, vmid, status }: Placement): number | undefined {
   const exists = status === 'PRESENT' || status === 'OUTDATED';
   return exists && !original ? (vmid ?? undefined) : undefined;
 }
 
-/** Returns whether the policy requires the template on the node, even if copying is currently blocked. */
-export function isRequired({ status }: Pick<Placement, 'status'>): boolean {
-  return status !== 'EXCLUDED';
-}
-
 /** Maps each filter name to a function that returns a template's values for that filter. */
 const values: Readonly<Record<FilterName, (row: TemplateRow) => readonly (string | null)[]>> = {
   cluster: ({ clusterId }) => [clusterId],
   state: ({ placements }) => placements.map(({ status }) => status),
-  node: ({ placements }) => placements.filter(isCovered).map(({ node }) => node),
+  node: ({ placements }) => placements.filter(({ cloneable }) => cloneable).map(({ node }) => node),
   tag: ({ tags }) => tags,
   pool: ({ pool }) => [pool],
   os: ({ osType }) => [osType],

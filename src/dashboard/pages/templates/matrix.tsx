@@ -9,10 +9,12 @@ import { StateIcon } from '../../components/state-icon.tsx';
 import type { Placement, TemplateRow } from '../../live/fragments.ts';
 import { canActAs } from '../../live/session.ts';
 import { useClusters } from '../../live/use-clusters.ts';
+import { versionStateLabels } from '../../texts/families.ts';
 import { formatBytes } from '../../texts/format.ts';
 import { osLabels, placementLabels } from '../../texts/states.ts';
-import { templatesTexts as texts } from '../../texts/templates.ts';
-import { isCovered, isRequired, getDisplayState } from './filter.ts';
+import { integrityLabels, templatesTexts as texts } from '../../texts/templates.ts';
+import { sumCoverage } from '../clusters/coverage.ts';
+import { getDisplayState } from './filter.ts';
 import { MatrixCell, PlacementList, PlacementSheet } from './placements.tsx';
 import { useReleases, type Release } from './releases.ts';
 import { RemoveSheet } from './replica-sheets.tsx';
@@ -148,6 +150,7 @@ function ClusterMatrix({ clusterId, rows, first, releases, selected, select }: C
                 isFirst={first.has(row.id)}
                 isSelected={selected.has(row.id)}
                 channels={releases.get(row.id)?.channels.join(', ')}
+                versionState={releases.get(row.id)?.state}
                 select={select}
                 open={openPlacement}
               />
@@ -211,7 +214,7 @@ interface Columns {
  */
 function measureColumns(rows: readonly TemplateRow[], { nodes, isCompact, summarized }: Columns) {
   const longest = (texts: readonly string[]) => Math.max(0, ...texts.map(({ length }) => length));
-  const name = Math.min(longest(rows.map((row) => row.name)) + 14, 40);
+  const name = Math.min(longest(rows.map((row) => row.name)) + 24, 48);
   const node = isCompact ? 3.5 : Math.max(longest(nodes) + 1.5, 6);
   const toLength = (characters: number) => `${characters / 2}rem`;
   return { '--name': toLength(name), '--nodes': toLength(summarized ? 40 : nodes.length * node) };
@@ -230,6 +233,7 @@ interface MatrixRowProps {
   readonly isSelected: boolean;
   /** Comma-separated names of the channels that point to the template. */
   readonly channels: string | undefined;
+  readonly versionState: Release['state'] | undefined;
   readonly select: MatrixProps['select'];
   /** Opens the details of a placement, or of the whole row if no placement is given. */
   open(row: TemplateRow, at: GridPosition, placement?: Placement): void;
@@ -240,13 +244,14 @@ interface MatrixRowProps {
  * receives keyboard focus.
  */
 const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
-  const { row, index, summarized, activeColumn, isFirst, isSelected, channels, select, open } = props;
+  const { row, index, summarized, activeColumn, isFirst, isSelected, channels, versionState, select, open } =
+    props;
   const { name, vmid, clusterId, osType, diskBytes, placements } = row;
   const os = osType === null ? undefined : (osLabels[osType] ?? osType);
   const renderCached = useRenderCache();
   const rowRef = useRef<HTMLTableRowElement>(null);
   const hasCells = useHasBeenVisible(rowRef, isFirst) || activeColumn !== undefined;
-  const [covered, required] = [placements.filter(isCovered).length, placements.filter(isRequired).length];
+  const { cloneable, required } = sumCoverage(placements);
   return (
     <tr ref={rowRef} aria-selected={select && isSelected}>
       <th scope="row">
@@ -258,6 +263,7 @@ const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
             aria-label={texts.select(name)}
           />
         )}
+        <OriginalMark integrity={row.integrity} versionState={versionState} />
         <a href={`/templates/${encodeURIComponent(clusterId ?? '')}/${vmid}`} title={name}>
           {name}
         </a>{' '}
@@ -295,10 +301,22 @@ const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
           ));
         })
       )}
-      <td class={covered < required ? 'number short' : 'number'}>{texts.figures(covered, required)}</td>
+      <td class={cloneable < required ? 'number short' : 'number'}>{texts.figures(cloneable, required)}</td>
     </tr>
   );
 });
+
+/** Marks an original that lookups do not return. The mark precedes the name, which may be truncated. */
+function OriginalMark({
+  integrity,
+  versionState,
+}: Pick<TemplateRow, 'integrity'> & Pick<MatrixRowProps, 'versionState'>) {
+  if (versionState === 'REVOKED' || versionState === 'RETIRED') {
+    const [label, variant] = versionStateLabels[versionState];
+    return <span class={`tag ${variant}`}>{label}</span>;
+  }
+  return integrity === 'VERIFIED' ? null : <span class="tag warn">{integrityLabels[integrity]}</span>;
+}
 
 interface StateCountsProps {
   readonly row: TemplateRow;

@@ -12,6 +12,7 @@ const releasesDocument = graphql(`
       }
       versions {
         name
+        state
         originals {
           id
         }
@@ -24,6 +25,7 @@ const releasesDocument = graphql(`
 export interface Release {
   readonly family: string;
   readonly version: string;
+  readonly state: ReturnType<typeof graphql.scalar<'FamilyVersionState'>>;
   readonly channels: readonly string[];
 }
 
@@ -33,11 +35,11 @@ export function useReleases(): ReadonlyMap<string, Release> {
   return useMemo(() => {
     const releases = new Map<string, Release>();
     for (const family of data?.families ?? []) {
-      for (const { name: version, originals } of family.versions) {
+      for (const { name: version, state, originals } of family.versions) {
         const channels = family.channels
           .filter((channel) => channel.version === version)
           .map(({ name }) => name);
-        for (const { id } of originals) releases.set(id, { family: family.name, version, channels });
+        for (const { id } of originals) releases.set(id, { family: family.name, version, state, channels });
       }
     }
     return releases;

@@ -8,7 +8,7 @@ import { Age } from '../../components/time.tsx';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
-import { formatBytes } from '../../texts/format.ts';
+import { compareNames, formatBytes } from '../../texts/format.ts';
 import { listTexts as texts, templatesTexts } from '../../texts/templates.ts';
 import { getTemplatePath, TemplateTag } from './template-tag.tsx';
 
@@ -69,7 +69,7 @@ export function TemplateList() {
         <>
           <DataTable
             label={templatesTexts.title}
-            rows={templates.nodes}
+            rows={field === 'NAME' ? sortByName(templates.nodes, order.direction) : templates.nodes}
             columns={columns}
             getKey={({ id }) => id}
             changeSort={setSort}
@@ -81,6 +81,11 @@ export function TemplateList() {
       )}
     </QueryResult>
   );
+}
+
+/** Sorts one page as people expect. The server pages by code point, which puts upper case first. */
+function sortByName(rows: readonly ListRow[], direction: 'ASC' | 'DESC'): ListRow[] {
+  return rows.toSorted((a, b) => compareNames(a.name, b.name) * (direction === 'ASC' ? 1 : -1));
 }
 
 export function NoTemplates() {

@@ -10,12 +10,11 @@ import { canActAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { osLabels, placementLabels } from '../../texts/states.ts';
 import { templatesTexts as texts } from '../../texts/templates.ts';
+import { sumCoverage } from '../clusters/coverage.ts';
 import {
   countChoices,
   filterNames,
   getDisplayState,
-  isCovered,
-  isRequired,
   matches,
   type Filter,
   type FilterName,
@@ -203,8 +202,8 @@ function ByNode({ rows }: { rows: readonly TemplateRow[] }) {
   const clusterNames = useClusterNames();
   const renderCached = useRenderCache();
   const formatCoverage = (group: typeof placements) => {
-    const required = group.map(({ placement }) => placement).filter(isRequired);
-    return texts.figures(required.filter(isCovered).length, required.length);
+    const { cloneable, required } = sumCoverage(group.map(({ placement }) => placement));
+    return texts.figures(cloneable, required);
   };
   const nodes = Map.groupBy(
     placements,

@@ -1,15 +1,27 @@
 import { expect, test } from 'vitest';
 import {
-  divideStorage,
+  listDiskStorages,
   listIntervals,
   sumIntervals,
 } from '../../../../src/dashboard/pages/overview/usage.ts';
 
-test('the storage bar counts a shared storage once', () => {
-  const usage = { clusterId: 'lab', originalBytes: 10, replicaBytes: 20, classBytes: 0, plannedBytes: 5 };
-  const ceph = { name: 'ceph', shared: true, active: true, totalBytes: 100, availableBytes: 60 };
-  const storages = ['pve1', 'pve2'].map((node) => ({ ...ceph, node }));
-  expect(divideStorage(usage, storages)).toMatchObject({ capacity: 100, free: 60, segments: { other: 10 } });
+test('there is one bar per node and disk storage, and one per shared storage', () => {
+  const sizes = { totalBytes: 100, availableBytes: 60, reserveBytes: 10 };
+  const local = { ...sizes, shared: false, active: true, holdsDisks: true };
+  const storages = ['pve1', 'pve2'].flatMap((node) => [
+    { ...local, node, name: 'lvm' },
+    { ...local, node, name: 'ceph', shared: true },
+    { ...local, node, name: 'iso', holdsDisks: false },
+    { ...local, node, name: 'usb', active: false },
+  ]);
+  expect(listDiskStorages(storages)).toEqual(
+    ['pve1 · lvm', 'pve2 · lvm', 'Shared · ceph'].map((label) => ({
+      label,
+      total: 100,
+      free: 60,
+      reserve: 10,
+    })),
+  );
 });
 
 test('the weekly chart sums hourly values for each day in the local time zone', () => {

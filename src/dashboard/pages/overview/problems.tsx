@@ -1,0 +1,186 @@
+import { parse } from '@0no-co/graphql.web';
+import { useState } from 'preact/hooks';
+import { ActionButton } from '../../actions/action.tsx';
+import { TextField } from '../../actions/fields.tsx';
+import { FormSheet } from '../../actions/sheets.tsx';
+import { Card } from '../../components/page.tsx';
+import { Snippet } from '../../components/snippet.tsx';
+import { StateIcon } from '../../components/state-icon.tsx';
+import { Age } from '../../components/time.tsx';
+import { mutate } from '../../live/client.ts';
+import type { ClusterRow } from '../../live/fragments.ts';
+import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { refetchAll } from '../../live/queries.ts';
+import { canActAs } from '../../live/session.ts';
+import { formatDateTime } from '../../texts/format.ts';
+import { problemTexts as texts } from '../../texts/overview.ts';
+
+export const problemFields = graphql(`
+  fragment ProblemRow on Problem {
+    key
+    code
+    severity
+    subject
+    title
+    message
+    clusterId
+    nodes
+    vmid
+    since
+    acknowledged
+    acknowledgedUntil
+    commands
+    action {
+      label
+      mutation
+      input
+    }
+  }
+`);
+
+export type Problem = ResultOf<typeof problemFields>;
+
+interface ProblemsProps {
+  readonly clusters: readonly ClusterRow[];
+  readonly problems: readonly Problem[];
+}
+
+const pageSize = 10;
+
+/** Lists the problems that need action, and folds away the acknowledged ones. Pending work is left out. */
+export function ProblemsCard({ clusters, problems }: ProblemsProps) {
+  const [limit, setLimit] = useState(pageSize);
+  const open = problems.filter(({ severity, acknowledged }) => severity !== 'INFO' && !acknowledged);
+  const known = problems.filter(({ acknowledged }) => acknowledged);
+  if (open.length + known.length === 0) return null;
+  const renderList = (list: readonly Problem[]) => (
+    <ul class="problems">
+      {list.map((problem) => (
+        <ProblemItem
+          key={problem.key}
+          problem={problem}
+          cluster={clusters.find(({ clusterId }) => clusterId === problem.clusterId)?.name}
+        />
+      ))}
+    </ul>
+  );
+  return (
+    <Card title={open.length > 0 ? texts.attention(open.length) : texts.none}>
+      {renderList(open.slice(0, limit))}
+      {open.length > limit && (
+        <button type="button" onClick={() => setLimit(limit * pageSize)}>
+          {texts.more(open.length - limit)}
+        </button>
+      )}
+      {known.length > 0 && (
+        <details>
+          <summary>{texts.acknowledged(known.length)}</summary>
+          {renderList(known)}
+        </details>
+      )}
+    </Card>
+  );
+}
+
+function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string | undefined }) {
+  const { key, severity, title, message, nodes, since, commands, action, acknowledged, acknowledgedUntil } =
+    problem;
+  const [dialog, setDialog] = useState<'action' | 'acknowledge'>();
+  const [day, setDay] = useState('');
+  const { href, label } = locateProblem(problem);
+  const canAct = canActAs('OPERATOR');
+  const sheet = { title, onClose: () => setDialog(undefined) };
+  // Without a time, the date would be read as UTC.
+  const acknowledge = () =>
+    execute('acknowledgeProblem', { key, until: day ? new Date(`${day}T00:00`) : null });
+  return (
+    <li>
+      <StateIcon state={severity === 'ERROR' ? 'FAILED' : 'ORPHANED'} />
+      <div class="problem">
+        <h3>{title}</h3>
+        <div>{message}</div>
+        <small class="tags">
+          {cluster}
+          {nodes.map((node) => (
+            <span key={node} class="tag">
+              {node}
+            </span>
+          ))}
+          <Age at={since} />
+          {acknowledgedUntil !== null && (
+            <span>{texts.until(formatDateTime(Date.parse(acknowledgedUntil)))}</span>
+          )}
+        </small>
+        {commands.length > 0 && (
+          <details open={!action && commands.length > 1}>
+            <summary>{texts.commands}</summary>
+            <Snippet text={commands.join('\n')} label={title} />
+          </details>
+        )}
+      </div>
+      <div class="actions">
+        {action && canAct ? (
+          <button type="button" class="primary" onClick={() => setDialog('action')}>
+            {action.label}
+          </button>
+        ) : (
+          <a class="button" href={href}>
+            {label}
+          </a>
+        )}
+        {canAct && acknowledged && (
+          <ActionButton action={() => execute('unacknowledgeProblem', { key })}>{texts.reopen}</ActionButton>
+        )}
+        {canAct && !acknowledged && (
+          <button type="button" onClick={() => setDialog('acknowledge')}>
+            {texts.acknowledge}
+          </button>
+        )}
+      </div>
+      {dialog === 'action' && action && (
+        <FormSheet
+          {...sheet}
+          start={action.label}
+          isDestructive={/remov/i.test(action.mutation)}
+          success={texts.requested(action.label)}
+          action={() => execute(action.mutation, action.input)}
+        >
+          <p>{message}</p>
+          <a href={href}>{label}</a>
+        </FormSheet>
+      )}
+      {dialog === 'acknowledge' && (
+        <FormSheet {...sheet} start={texts.acknowledge} action={acknowledge}>
+          <p>{texts.acknowledgeHint}</p>
+          <TextField name="until" type="date" label={texts.untilLabel} value={day} change={setDay} />
+        </FormSheet>
+      )}
+    </li>
+  );
+}
+
+/** Runs a mutation by name and reloads the page's data. Every input type is named after its mutation. */
+async function execute(mutation: string, input: object) {
+  const type = `${mutation.charAt(0).toUpperCase()}${mutation.slice(1)}Input`;
+  const document = parse(
+    `mutation ($input: ${type}!) { payload: ${mutation}(input: $input) { __typename } }`,
+  );
+  const { userErrors } = await mutate<unknown, unknown>(document, input);
+  refetchAll();
+  return userErrors;
+}
+
+/** Returns a link to the page on which a problem can be resolved. */
+function locateProblem({ subject, clusterId, vmid, commands }: Problem): { href: string; label: string } {
+  const { links } = texts;
+  // The command of a run or class problem ends with the database ID.
+  if (subject === 'runs' || subject === 'classes')
+    return { href: `/${subject}/${commands[0]?.match(/ (\d+)$/)?.[1] ?? ''}`, label: links[subject] };
+  if (subject === 'link') return { href: '/links', label: links.link };
+  if (clusterId === null || subject.startsWith('family '))
+    return { href: `/families/${encodeURIComponent(subject.split(' ')[1] ?? '')}`, label: links.family };
+  const cluster = encodeURIComponent(clusterId);
+  if (vmid === null || subject === 'removals' || subject === 'leftovers')
+    return { href: `/clusters/${cluster}`, label: links.cluster };
+  return { href: `/templates/${cluster}/${vmid}`, label: links.template };
+}
