@@ -40,6 +40,7 @@ export const templatesTexts = {
     `Showing ${shown} of ${total} templates. Use the List view to see all of them.`,
   placement: (name: string, node: string, state: string) => `${name} on ${node}: ${state}`,
   percent: (phase: string, percent: number) => `${phase}, ${Math.floor(percent)} %`,
+  notCloneable: (state: string) => `${state}, but cannot be cloned`,
   legend: 'Legend',
   figures: (covered: number, required: number) => (required > 0 ? `${covered} of ${required}` : '–'),
 };

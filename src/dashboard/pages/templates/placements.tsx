@@ -58,7 +58,7 @@ export function MatrixCell({ name, placement, at, isActive, open }: MatrixCellPr
     <td>
       <button
         type="button"
-        class={`cell state-${displayState}`}
+        class={`cell state-${displayState} ${isUnusable(placement) ? 'not-cloneable' : ''}`}
         data-cell={at}
         tabIndex={isActive ? 0 : -1}
         aria-label={texts.placement(name, placement.node, state)}
@@ -77,11 +77,17 @@ export function MatrixCell({ name, placement, at, isActive, open }: MatrixCellPr
   );
 }
 
+/** Returns whether a copy is in place but cannot be cloned, as on an offline node or after a revocation. */
+function isUnusable({ status, cloneable }: Placement): boolean {
+  return !cloneable && (status === 'PRESENT' || status === 'SHARED');
+}
+
 /** Returns a placement's state label, or progress such as "Migrating, 62 percent" during a copy. */
 export function describePlacement(placement: Placement): string {
   const { status, step } = placement;
   if (status === 'IN_PROGRESS' && step) return texts.percent(phaseLabels[step.phase], step.percent);
-  return placementLabels[getDisplayState(placement)];
+  const label = placementLabels[getDisplayState(placement)];
+  return isUnusable(placement) ? texts.notCloneable(label) : label;
 }
 
 interface PlacementSheetProps {
