@@ -97,6 +97,7 @@ describe('family page', { timeout: 120_000 }, () => {
     expect(await resolveChannel('stable')).toEqual({ status: 200, text: '9000' });
     await page.goto(`${dashboard.url}/templates`);
     await page.getByRole('rowheader', { name: 'rocky-9' }).getByText('Revoked').waitFor();
+    await page.locator('.cell.not-cloneable').first().waitFor();
   });
 
   test('lets the user create, edit and delete a family', async () => {

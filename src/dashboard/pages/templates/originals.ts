@@ -14,7 +14,8 @@ export interface Originals {
 
 /**
  * Applies a stream event to the loaded originals. Unchanged rows and placements keep their object identity.
- * Returns undefined to request a refetch if the event contains a new original.
+ * Returns undefined to request a refetch if the event contains a new original, or a family, whose revocations
+ * decide what can be cloned.
  */
 export function patchOriginals(cached: Originals, activity: Activity): Originals | undefined {
   const removed = new Set(activity.removedTemplateIds);
@@ -28,7 +29,7 @@ export function patchOriginals(cached: Originals, activity: Activity): Originals
       return patchSteps(updated ? reuseUnchanged(row, sortPlacements(updated)) : row, steps);
     });
   const isNew = [...changed.values()].some((row) => !row.isReplica && !row.isClassTemplate);
-  if (isNew) return undefined;
+  if (isNew || activity.families.length > 0) return undefined;
   const isSame = rows.length === cached.rows.length && rows.every((row, index) => row === cached.rows[index]);
   return isSame ? cached : { rows, total: cached.total - (cached.rows.length - rows.length) };
 }
@@ -101,7 +102,7 @@ const firstPageSize = 30;
 
 /** Loads original templates and their status on each node, displaying each page as it arrives. */
 export const originalsQuery: LiveQueryOptions<Originals> = {
-  kinds: ['templates'],
+  kinds: ['templates', 'families'],
   fetch: fetchOriginals,
   patch: patchOriginals,
   reuse: reuseOriginals,
