@@ -4,11 +4,11 @@ import { usePageTitle } from '../../components/hooks.ts';
 import { PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Age } from '../../components/time.tsx';
+import { sumCoverage } from '../../live/coverage.ts';
 import { clusterFields } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { clustersTexts as texts } from '../../texts/clusters.ts';
-import { sumCoverage } from './coverage.ts';
 import { FirstSteps } from './first-steps.tsx';
 
 const clustersDocument = graphql(

@@ -1,9 +1,9 @@
 import { ClusterTags } from '../../components/cluster-tags.tsx';
 import { ProgressBar } from '../../components/progress.tsx';
 import { Age } from '../../components/time.tsx';
+import { sumCoverage, type Coverage } from '../../live/coverage.ts';
 import type { ClusterRow } from '../../live/fragments.ts';
 import { clusterCardTexts as texts } from '../../texts/overview.ts';
-import { sumCoverage, type Coverage } from '../clusters/coverage.ts';
 
 interface ClusterCardProps {
   readonly cluster: ClusterRow;

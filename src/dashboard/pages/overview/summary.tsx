@@ -1,10 +1,10 @@
 import { CircleAlert, CircleCheck } from 'lucide-preact';
 import { PageHeader } from '../../components/page.tsx';
 import { activeRuns } from '../../live/active-runs.ts';
+import { sumCoverage, type Coverage } from '../../live/coverage.ts';
 import type { ClusterRow } from '../../live/fragments.ts';
 import { formatBytes } from '../../texts/format.ts';
 import { overviewTexts as texts, verdictTexts } from '../../texts/overview.ts';
-import { sumCoverage, type Coverage } from '../clusters/coverage.ts';
 import type { Problem } from './problems.tsx';
 import { type History, sum, type StorageData } from './usage.ts';
 

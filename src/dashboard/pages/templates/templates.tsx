@@ -4,13 +4,13 @@ import { useRenderCache } from '../../components/memo.tsx';
 import { Card, EmptyState, PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { StateIcon, type DisplayState } from '../../components/state-icon.tsx';
+import { sumCoverage } from '../../live/coverage.ts';
 import type { TemplateRow } from '../../live/fragments.ts';
 import { useLiveQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { osLabels, placementLabels } from '../../texts/states.ts';
 import { templatesTexts as texts } from '../../texts/templates.ts';
-import { sumCoverage } from '../clusters/coverage.ts';
 import {
   countChoices,
   filterNames,

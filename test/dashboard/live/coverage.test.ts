@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sumCoverage } from '../../../../src/dashboard/pages/clusters/coverage.ts';
+import { sumCoverage } from '../../../src/dashboard/live/coverage.ts';
 
 test('coverage counts only required placements that can be cloned', () => {
   const placements = [true, false].flatMap((required) =>

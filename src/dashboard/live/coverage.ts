@@ -1,4 +1,4 @@
-import type { Placement } from '../../live/fragments.ts';
+import type { Placement } from './fragments.ts';
 
 /** How many placements (template and node pairs) are required, and how many of those can be cloned. */
 export interface Coverage {
