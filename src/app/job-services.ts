@@ -2,6 +2,7 @@ import {
   buildStepHandler,
   createBuildJobs,
   createDownloader,
+  listSources,
   restoreBuilds,
   type BuildService,
   type Downloader,
@@ -18,6 +19,7 @@ import {
   reconcileUntrackedGuests,
   saveStudentIdentity,
 } from '../features/classes/index.ts';
+import { createReadinessMonitor } from '../features/doctor/index.ts';
 import {
   auditOriginalFailure,
   auditOriginalRemoved,
@@ -125,6 +127,17 @@ function createPlanningHooks(options: JobServicesOptions, links: LinkContext): R
       (scan) => updateLeftoverReports(scan, now()),
       (scan) => reconcileUntrackedGuests(scan, now(), random),
       createRevokedCloneTracker({ clock }),
+      createReadinessMonitor({
+        readPolicy: (clusterId) => readPolicy(options, clusterId),
+        readUse: async (clusterId) => ({
+          links: options.links?.some(({ from }) => from === clusterId) ?? false,
+          builds: (await listSources(store.prisma, clusterId)).length > 0,
+          classes:
+            (await store.prisma.classMachine.count({
+              where: { clusterId, managed: true, vmid: { not: null } },
+            })) > 0,
+        }),
+      }),
       ...scanListeners,
     ],
     // 3. Copies, updates and removals are planned.

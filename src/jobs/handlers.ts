@@ -86,6 +86,8 @@ export interface RunHandler {
   retry?(run: RunRow, trigger: ManualTrigger): Promise<RunRow>;
   /** Throws if the run's steps must not move to a new run. Returns the new run's idempotency key, if any. */
   checkRetry?(database: Database, run: RunRow): Promise<string | undefined>;
+  /** Describes the required work that a successful run could not plan, for the run's event. */
+  findBlocked?(database: Database, run: RunRow): Promise<PlanFailure | undefined>;
   /** Called inside the transaction that marks the run as finished. Must be idempotent. */
   onFinished?(database: Database, run: RunRow): Promise<void>;
 }

@@ -48,7 +48,10 @@ const eventDescriptions: Readonly<Record<HubEventKind, (event: HubEvent) => Noti
   CLUSTER_CERTIFICATE_CHANGED: (event) => describeCluster(event, 'presented an untrusted certificate'),
   CLUSTER_AUTH_FAILED: (event) => describeCluster(event, 'rejected the credentials'),
   CLUSTER_RECOVERED: (event) => describeCluster(event, 'is reachable again'),
-  RUN_FINISHED: (event) => describeRun(event, event.outcome === 'CANCELLED' ? 'was cancelled' : 'succeeded'),
+  RUN_FINISHED: (event) => {
+    const phrase = event.code === 'COPIES_BLOCKED' ? 'could not make all required copies' : 'succeeded';
+    return describeRun(event, event.outcome === 'CANCELLED' ? 'was cancelled' : phrase);
+  },
   RUN_FAILED: (event) => describeRun(event, event.outcome === 'PARTIAL' ? 'partially failed' : 'failed'),
   VERSION_DISCOVERED: describeFamily,
   VERSION_READY: describeFamily,

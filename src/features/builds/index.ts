@@ -11,4 +11,5 @@ export type { ImageRelease } from './discovery/release.ts';
 export { buildStepHandler } from './handlers/build-step.ts';
 export { listOperatorBuilds } from './handlers/job.ts';
 export { publishRecipeHash } from './provenance.ts';
+export { listSources } from './requests.ts';
 export { createBuildJobs, restoreBuilds, type BuildService } from './service.ts';

@@ -12,4 +12,5 @@ export { planInitialRun, scanForDoctor } from './checks/replicas.ts';
 export { withDiagnosticClient, withDuplicateClusterGuard } from './client.ts';
 export { diagnoseCluster } from './diagnosis.ts';
 export { applyAcknowledgements, checkProblems, reportOn, type CheckResult } from './results.ts';
+export { createReadinessMonitor } from './monitor.ts';
 export { createDoctor, type Doctor } from './service.ts';

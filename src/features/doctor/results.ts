@@ -22,14 +22,14 @@ export function reportOn(subject: string) {
   };
 }
 
-/** Selects the recorded problems that need action. Omits availability and blocked copies, which are checked in Proxmox. */
+/** Selects the recorded problems that need action. Omits availability, privileges and blocked copies, which are checked in Proxmox. */
 export function checkProblems(problems: readonly Problem[]): Problem[] {
   return (
     problems
       .filter(
         ({ kind, severity, acknowledged }) => kind !== 'UNAVAILABLE' && severity !== 'INFO' && !acknowledged,
       )
-      .filter(({ kind, subject }) => kind !== 'BLOCKED' || (subject !== 'replicas' && subject !== 'link'))
+      .filter(({ kind, subject }) => kind !== 'BLOCKED' || !/^(?:replicas|link|privileges .+)$/.test(subject))
       // The cause of an earlier failure may have been fixed since.
       .map((problem) => (problem.kind === 'FAILED' ? { ...problem, severity: 'WARNING' } : problem))
   );

@@ -1,4 +1,4 @@
-/** Stores the problems that only planning can detect, so that the status summary does not have to call Proxmox. */
+/** Stores the problems that only a plan or scan can detect, so that the status summary does not have to call Proxmox. */
 import { z } from 'zod';
 import type { Reason } from '../../lib/reason.ts';
 import type { Database } from '../../store/database.ts';
@@ -12,6 +12,12 @@ const findingSchema = z.object({
   node: z.string().optional(),
   /** The ID of the target cluster, if the finding concerns a link. */
   linkTo: z.string().optional(),
+  /** Set, with the fields below, if scans maintain the finding instead of plans. */
+  subject: z.string().optional(),
+  title: z.string().optional(),
+  severity: z.enum(['ERROR', 'WARNING']).optional(),
+  nodes: z.array(z.string()).optional(),
+  commands: z.array(z.string()).optional(),
 });
 
 /** A warning, blocked removal or blocked transfer. Blocked replicas are stored as placement decisions instead. */
@@ -61,14 +67,17 @@ export function coversCluster({ vmids, nodes, places }: PlanRequest = {}): boole
   return (vmids ?? nodes ?? places) === undefined;
 }
 
-/** Saves a plan's findings if they have changed. The findings of a partial plan are added to the stored ones. */
+/** Saves the findings of a plan or scan if they have changed. Those of a partial plan are added to the stored ones. */
 export async function savePlanFindings(
   { cluster }: Pick<Database, 'cluster'>,
   id: string,
-  { findings, isComplete }: { findings: readonly PlanFinding[]; isComplete: boolean },
+  { findings, isComplete, isScan }: { findings: readonly PlanFinding[]; isComplete?: boolean; isScan?: true },
 ): Promise<void> {
   const stored = await cluster.findUniqueOrThrow({ where: { id }, select: { planFindings: true } });
-  const merged = [...(isComplete ? [] : parsePlanFindings(stored.planFindings)), ...findings];
+  const kept = parsePlanFindings(stored.planFindings).filter(
+    ({ subject }) => !(subject ? isScan : isComplete),
+  );
+  const merged = [...kept, ...findings];
   const planFindings = JSON.stringify([
     ...new Map(merged.map((finding) => [finding.message, finding])).values(),
   ]);

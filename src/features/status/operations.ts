@@ -32,6 +32,10 @@ const findingTitles = {
 };
 
 function describeFinding(clusterId: string, { linkTo, ...finding }: PlanFinding): Problem {
+  if (finding.subject !== undefined) {
+    const remedy = { commands: finding.commands ?? [] };
+    return createProblem({ ...finding, clusterId }, { ...finding, subject: finding.subject, remedy });
+  }
   const subject = linkTo === undefined ? 'plan' : 'link';
   const { title, discriminator } = identifyCause(finding.code, finding, findingTitles[subject][finding.kind]);
   const command =

@@ -24,6 +24,8 @@ export interface CliEnvironment {
   readonly folder: string;
   /** The simulator's clock. */
   readonly clock: Clock;
+  /** Connects to the simulator in process. Undefined with `tls`. */
+  readonly createClient: typeof createProxmoxClient | undefined;
   /** Returns the simulator state of the first cluster. */
   state(): ClusterState;
   /** Runs a CLI command to completion on the simulator's clock. */
@@ -120,6 +122,7 @@ export async function openCliEnvironment(
     addresses,
     folder,
     clock,
+    createClient,
     drive,
     hubIn,
     state: () => simulator.state().clusters[0] ?? fail(),

@@ -19,7 +19,17 @@ import {
   type StepData,
 } from '../../../jobs/index.ts';
 import { chunk } from '../../../store/chunk.ts';
-import { coversCluster, listPlanFindings, savePlanFindings, toRemovalFinding } from '../findings.ts';
+import type { Database } from '../../../store/database.ts';
+import {
+  coversCluster,
+  listPlanFindings,
+  parsePlanFindings,
+  savePlanFindings,
+  toRemovalFinding,
+} from '../findings.ts';
+import { computePlacement } from '../placement-status.ts';
+import { readPlacementRecords } from '../placements.ts';
+import { isRequested } from '../plan/placement-rules.ts';
 import type { Plan, PlannedRemoval, PlanRequest } from '../plan/types.ts';
 import { partitionPlannedRemovals } from '../removals.ts';
 import { retryReplication, storedRequestSchema } from '../requests.ts';
@@ -47,6 +57,7 @@ export function createReplicationRunHandler(engine: ReplicationRuntime): RunHand
   return {
     plan: (context, run) => planRun({ ...context, engine }, run),
     followUp: (context, run) => planFollowUp({ ...context, engine }, run),
+    findBlocked: findBlockedCopies,
     retry: (run, trigger) => retryReplication(engine, run, trigger),
   };
 }
@@ -108,6 +119,39 @@ function findFailedRead(
     ...templates.filter(({ vmid }) => vmids?.includes(vmid) ?? true),
     ...nodes.filter(({ name, state }) => state === 'ONLINE' && (names?.includes(name) ?? true)),
   ].find(({ failure }) => failure)?.failure;
+}
+
+/** Summarizes the requested copies and transfers that are blocked, so that the run is not announced as a success. */
+async function findBlockedCopies(database: Database, run: RunRow): Promise<PlanFailure | undefined> {
+  const { clusterId } = run;
+  const request = readManualRequest(run);
+  const originals = await readPlacementRecords(
+    database,
+    { clusterId, isClassTemplate: false },
+    { skipHealthy: true },
+  );
+  const reasons = originals.flatMap(({ original, nodes }) =>
+    nodes.flatMap((records) => {
+      const { node, status, reason } = computePlacement(records.node, records);
+      const isBlocked = status === 'BLOCKED' || status === 'FAILED' || records.decision?.status === 'BLOCKED';
+      return isBlocked && isRequested(request, { source: original, node })
+        ? `${original.name} on ${node}: ${reason ?? status}`
+        : [];
+    }),
+  );
+  const { planFindings } = await database.cluster.findUniqueOrThrow({
+    where: { id: clusterId },
+    select: { planFindings: true },
+  });
+  // The event's readers may have no access to the target cluster, so it is not named.
+  for (const { kind, linkTo } of coversCluster(request) ? parsePlanFindings(planFindings) : [])
+    if (linkTo !== undefined && (kind === 'BLOCKED' || kind === 'FAILED'))
+      reasons.push('A transfer to another cluster is blocked');
+  if (reasons.length === 0) return undefined;
+  return {
+    code: 'COPIES_BLOCKED',
+    message: `${reasons[0]}${reasons.length > 1 ? ` (and ${reasons.length - 1} more)` : ''}`,
+  };
 }
 
 function logPlan(

@@ -1,0 +1,70 @@
+import { isDeepStrictEqual } from 'node:util';
+import { getPermissions } from '../../proxmox/endpoints/access.ts';
+import { ignoreProxmoxError } from '../../proxmox/errors.ts';
+import {
+  findNodeExclusion,
+  parsePlanFindings,
+  savePlanFindings,
+  type PlanFinding,
+  type RecordedScan,
+  type ReplicationPolicy,
+} from '../replication/index.ts';
+import { readGrantCommands } from './checks/privileges.ts';
+import { findLowStorages, findMissingFeaturePrivileges, type FeatureUse } from './checks/readiness.ts';
+
+const privilegeIntervalMs = 10 * 60_000;
+
+/**
+ * Creates a scan listener that stores the findings about low storages and missing privileges. Privileges cost one
+ * request every ten minutes, or one per scan while any are missing, so that the next scan notices a grant.
+ */
+export function createReadinessMonitor(sources: {
+  readPolicy(clusterId: string): Promise<ReplicationPolicy>;
+  readUse(clusterId: string): Promise<Omit<FeatureUse, 'replication'>>;
+}): (scan: RecordedScan) => Promise<void> {
+  const checkedAt = new Map<string, number>();
+  return async (scan) => {
+    const { store, client, observation } = scan;
+    const { clusterId: id, at, nodes, templates } = observation;
+    const policy = await sources.readPolicy(id);
+    const row = await store.prisma.cluster.findUniqueOrThrow({
+      where: { id },
+      select: { planFindings: true },
+    });
+    const earlier = parsePlanFindings(row.planFindings).filter(({ subject }) => subject !== undefined);
+    let missing = earlier.filter(({ code }) => code === 'PRIVILEGE_MISSING');
+    const isDue = at >= (checkedAt.get(id) ?? -Infinity) + privilegeIntervalMs;
+    if (client.isRoot) missing = [];
+    else if (isDue || missing.length > 0) {
+      if (isDue) checkedAt.set(id, at);
+      const targets = nodes.filter(({ name }) => !findNodeExclusion(policy, name));
+      const replication = templates.some(({ node }) => targets.some(({ name }) => name !== node));
+      const use = { ...(await sources.readUse(id)), replication };
+      missing =
+        (await ignoreProxmoxError(checkPrivileges(scan, { use, pool: policy.pool }, isDue ? [] : missing))) ??
+        missing;
+    }
+    const findings = [...findLowStorages(observation, policy, earlier), ...missing];
+    if (!isDeepStrictEqual(findings, earlier))
+      await store.transaction((database) => savePlanFindings(database, id, { findings, isScan: true }));
+  };
+}
+
+/** @param known - Findings whose commands can be reused, because building them takes several requests. */
+async function checkPrivileges(
+  { client, signal }: RecordedScan,
+  { use, pool }: { use: FeatureUse; pool?: string },
+  known: readonly PlanFinding[],
+): Promise<PlanFinding[]> {
+  const missing = findMissingFeaturePrivileges(use, await getPermissions(client, { signal }), pool);
+  const findings = [...Map.groupBy(missing, ({ purpose }) => purpose)].map(async ([feature, needs]) => {
+    const list = needs.map(({ privileges, path }) => `${privileges.join(', ')} on ${path}`).join(' and ');
+    const message = `For ${feature}, the Proxmox account needs ${list}`;
+    const commands =
+      known.find((finding) => finding.message === message)?.commands ??
+      (await Promise.all(needs.map((need) => readGrantCommands(client, need)))).flat();
+    const details = { subject: `privileges for ${feature}`, title: 'Privilege missing', message, commands };
+    return { kind: 'BLOCKED', code: 'PRIVILEGE_MISSING', ...details } as const;
+  });
+  return Promise.all(findings);
+}
