@@ -22,7 +22,7 @@ export function selectByName(resources: readonly Resource[], name: string, node:
 }
 
 /** Returns the only template in the cluster that has all the tags. */
-export function selectByTags(
+function selectByTags(
   resources: readonly Resource[],
   tags: readonly string[],
 ): number | 'ambiguous' | undefined {

@@ -195,16 +195,14 @@ function leaveVolumes({ cluster, definition, random }: Situation): Steps | undef
   const free = Array.from({ length: 100 }, (_, index) => 100 + index).filter((vmid) => !taken.has(vmid));
   const nodes = storage.type === 'nfs' ? [undefined] : definition.nodes.map(({ name }) => name);
   const format = findKind(storage.type).layout === 'file' ? 'qcow2' : 'raw';
-  const volumes = free
-    .slice(0, 3)
-    .flatMap((vmid) =>
-      nodes.map((node) => ({
-        storage: storage.id,
-        node,
-        name: formatVolumeName(storage.type, { vmid, suffix: 'cloudinit', format }),
-        vmid,
-      })),
-    );
+  const volumes = free.slice(0, 3).flatMap((vmid) =>
+    nodes.map((node) => ({
+      storage: storage.id,
+      node,
+      name: formatVolumeName(storage.type, { vmid, suffix: 'cloudinit', format }),
+      vmid,
+    })),
+  );
   const existing = new Set(cluster.volumes.map(({ volid }) => volid));
   const fresh = volumes.filter(({ name }) => !existing.has(`${storage.id}:${name}`));
   return {
