@@ -101,3 +101,15 @@ test.each([
     expect(await outbox.service.create({ url: receiver.url, secret, ...input })).toMatchObject({ events });
   },
 );
+
+test.each([
+  [null, true],
+  ['COPIES_BLOCKED', false],
+])('a finished run with the code %s is announced as a success: %s', async (code, isSuccess) => {
+  await outbox.service.create({ url: receiver.url, secret, format: 'NTFY', events: ['RUN_FINISHED'] });
+  const run = { clusterId: 'lab', runId: 16, outcome: 'SUCCEEDED', code } as const;
+  await outbox.store.prisma.hubEvent.create({
+    data: { at: new Date(outbox.clock.now()), kind: 'RUN_FINISHED', ...run },
+  });
+  expect((await deliver())?.body.includes('succeeded')).toBe(isSuccess);
+});
