@@ -34,7 +34,7 @@ test('the example of an event notification in the docs matches the actual reques
   const at = new Date('2026-01-01T00:05:00.000Z');
   const kind = 'CLUSTER_UNREACHABLE' as const;
   const event = { id: 7, at, kind, clusterId: 'lab', runId: null, outcome: null };
-  const ofNoFamily = { family: null, version: null, channel: null };
+  const ofNoFamily = { family: null, version: null, channel: null, problem: null };
   const why = { code: 'UNREACHABLE', message: 'pve1 is unreachable' };
   const message = createEventMessage({ id: 4712, webhookId: 1 }, { ...event, ...why, ...ofNoFamily });
   expect(message.body).toBe(find(/^(\{"delivery":"4712".*\})$/m));
