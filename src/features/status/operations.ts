@@ -1,5 +1,6 @@
 /** Problems that scans, runs and reconcilers have recorded. */
 import type { Cluster, LeftoverGuest, Node } from '../../../prisma/generated/sqlite/client.ts';
+import { findConfirmationError } from '../../guests/index.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import { parseFamilyWarnings } from '../families/index.ts';
 import { parsePlanFindings, type PlanFinding } from '../replication/index.ts';
@@ -142,6 +143,7 @@ const routineDeferrals: ReadonlySet<string> = new Set(['IN_GRACE_PERIOD', 'HAS_R
 /** Reports the automatic removals that the last plan deferred. */
 export const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds) => {
   const removals = await prisma.pendingRemoval.findMany({ where: { clusterId: { in: clusterIds } } });
+  const waiting = Map.groupBy(removals, ({ clusterId, needsApproval }) => needsApproval && clusterId);
   return removals.flatMap(({ reasonCode: code, reason, needsApproval, ...guest }) => {
     if (code === null) return [];
     const { clusterId, vmid } = guest;
@@ -155,11 +157,12 @@ export const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds)
             kind: 'BLOCKED',
             ...identifyCause(code, guest, 'Removal blocked'),
           });
-    const remedy = createRemedy(`hub removal approve --cluster ${clusterId}`, {
-      label: 'Approve removal',
-      mutation: 'approveRemovals',
-      input: { clusterId, vmids: [vmid] },
-    });
+    const commands = [`hub removal approve --cluster ${clusterId}`];
+    const input = { clusterId, vmids: [vmid] };
+    // A large removal needs a typed confirmation, which an action must not supply.
+    const batch = { count: waiting.get(clusterId)?.length ?? 0, name: clusterId, confirm: undefined };
+    const action = { label: 'Approve removal', mutation: 'approveRemovals', input };
+    const remedy = findConfirmationError(batch) ? { commands } : { commands, action };
     return createProblem(guest, { ...common, kind: 'PENDING_APPROVAL', discriminator: null, remedy });
   });
 };

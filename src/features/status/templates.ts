@@ -32,8 +32,7 @@ export const readIntegrityProblems: ProblemSource = async ({ prisma }, clusterId
   const takenNames = new Set(known.map(({ name }) => stripReplicaSuffix(name)));
   return rows.flatMap(({ integrity: code, integrityDetail, sourceVmid, ...guest }) => {
     if (code === 'VERIFIED') return [];
-    const canRestore = code === 'MODIFIED' && guest.state === 'PRESENT';
-    const { advice = '', remedy = null } = canRestore ? {} : suggestRemedy(code, guest, takenNames);
+    const { advice = '', remedy = null } = suggestRemedy(code, guest, takenNames);
     return createProblem(guest, {
       ...integrityProblems[code],
       code,
@@ -41,17 +40,10 @@ export const readIntegrityProblems: ProblemSource = async ({ prisma }, clusterId
       message: `${formatGuest(guest)} is excluded from lookups: ${integrityDetail ?? code}${advice && `. ${advice}`}`,
       // All copies drift when their original changes.
       discriminator: (code === 'DRIFTED' ? sourceVmid : null) ?? guest.vmid,
-      remedy: canRestore ? offerRestore(guest) : remedy,
+      remedy,
     });
   });
 };
-
-function offerRestore({ clusterId, vmid }: Pick<TemplateRow, 'clusterId' | 'vmid'>): Remedy {
-  return {
-    commands: [`hub template restore ${vmid} --cluster ${clusterId}`],
-    action: { label: 'Restore from original', mutation: 'restoreTemplate', input: { clusterId, vmid } },
-  };
-}
 
 /**
  * A remedy is run without knowledge of the disk's content, so it never makes a template pass for another one.
@@ -59,10 +51,15 @@ function offerRestore({ clusterId, vmid }: Pick<TemplateRow, 'clusterId' | 'vmid
  */
 function suggestRemedy(
   code: keyof typeof integrityProblems,
-  { clusterId, vmid, name }: Pick<TemplateRow, 'clusterId' | 'vmid' | 'name'>,
+  { clusterId, vmid, name, state }: Pick<TemplateRow, 'clusterId' | 'vmid' | 'name' | 'state'>,
   takenNames: ReadonlySet<string>,
 ): { remedy?: Remedy; advice?: string } {
   if (code === 'UNTRUSTED') return {};
+  if (code === 'MODIFIED' && state === 'PRESENT') {
+    const input = { clusterId, vmid };
+    const action = { label: 'Restore from original', mutation: 'restoreTemplate', input };
+    return { remedy: createRemedy(`hub template restore ${vmid} --cluster ${clusterId}`, action) };
+  }
   if (code === 'MODIFIED')
     return { advice: 'Undo the edits, remove the copy, or accept the edits by adopting it' };
   if (code !== 'UNVERIFIED') return { remedy: createRunRemedy(clusterId, 'Repair') };

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { assertInputType, buildSchema, coerceInputValue } from 'graphql';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { checkProblems } from '../../../src/features/doctor/index.ts';
 import { savePlanFindings, type PlanFinding } from '../../../src/features/replication/findings.ts';
@@ -136,6 +138,55 @@ test('the status summary reports removals that need approval', async () => {
   });
   expect(await listProblems(store, clock)).toMatchObject([
     { kind: 'PENDING_APPROVAL', code: 'RULES_CHANGED' },
+  ]);
+});
+
+function awaitApproval(vmids: number[]) {
+  const removal = { clusterId, name: 'debian', node: 'pve2', cause: 'RETIRED', basis: '' };
+  const decision = { passedGate: false, needsApproval: true, reasonCode: 'RULES_CHANGED' };
+  const data = vmids.map((vmid) => ({ ...removal, ...decision, vmid }));
+  return store.prisma.pendingRemoval.createMany({ data });
+}
+
+test('removals that need a typed confirmation have no action', async () => {
+  const readRemedy = async () => (await listProblems(store, clock))[0]?.remedy;
+  await awaitApproval([1, 2, 3, 4, 5]);
+  expect((await readRemedy())?.action?.input).toEqual({ clusterId, vmids: [1, 2, 3, 4, 5] });
+  await awaitApproval([6]);
+  expect(await readRemedy()).toEqual({ commands: ['hub removal approve --cluster lab'] });
+});
+
+test('the input of each action is valid for its mutation', async () => {
+  const { prisma } = store;
+  await awaitApproval([100]);
+  await prisma.cluster.updateMany({ data: { paused: true, quorate: false } });
+  await prisma.replicationRun.create({
+    data: { clusterId, trigger: 'TIMER', status: 'FINISHED', outcome: 'FAILED' },
+  });
+  await prisma.template.updateMany({ where: { vmid: 101 }, data: { integrity: 'MODIFIED' } });
+  await prisma.template.createMany({
+    data: [
+      { ...replica, vmid: 102 },
+      { clusterId, vmid: 9001, name: 'rocky', node: 'pve1' },
+      { clusterId, vmid: 9002, name: 'alma', node: 'pve1', integrity: 'UNVERIFIED' },
+    ],
+  });
+  const schema = buildSchema(readFileSync(new URL('../../../schema.graphql', import.meta.url), 'utf8'));
+  const actions = (await listProblems(store, clock)).flatMap(({ remedy }) => remedy?.action ?? []);
+  for (const { mutation, input } of actions) {
+    // The dashboard derives the type from the mutation's name.
+    const name = `${mutation.charAt(0).toUpperCase()}${mutation.slice(1)}Input`;
+    expect(coerceInputValue(input, assertInputType(schema.getType(name))), mutation).toMatchObject(input);
+  }
+  expect([...new Set(actions.map(({ mutation }) => mutation))].sort()).toEqual([
+    'adoptTemplate',
+    'approveRemovals',
+    'removeReplicas',
+    'replicate',
+    'restoreTemplate',
+    'resumeReplication',
+    'retryReplicationRun',
+    'scanCluster',
   ]);
 });
 

@@ -141,7 +141,7 @@ function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string |
         <FormSheet
           {...sheet}
           start={action.label}
-          isDestructive={/remov/i.test(action.mutation)}
+          isDestructive={/remov|restore/i.test(action.mutation)}
           success={texts.requested(action.label)}
           action={() => execute(action.mutation, action.input)}
         >

@@ -216,4 +216,16 @@ describe('hub problem', { timeout: 60_000 }, () => {
     expect((await acknowledge(key, '--until', '2000-01-01', '--json')).stderr).toContain('INVALID_INPUT');
     expect(await acknowledge(key, '--until', 'soon')).toMatchObject({ code: 2 });
   });
+
+  it('audits an acknowledgement, after which the error no longer fails `hub status`', async () => {
+    const key = 'lab/cluster/UNREACHABLE';
+    const status = () => hub('status', '--cluster', 'lab', '--json');
+    await hub('scan', '--cluster', 'lab');
+    expect(await status()).toMatchObject({ code: 1 });
+    await hub('problem', 'acknowledge', key);
+    const { code, stdout } = await status();
+    expect([code, JSON.parse(stdout)]).toMatchObject([0, [{ key, acknowledged: true }]]);
+    const audit = await hub('audit', '--action', 'acknowledgeProblem', '--json');
+    expect(audit.stdout).toContain(`problem ${key}`);
+  });
 });
