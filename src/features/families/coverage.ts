@@ -145,7 +145,7 @@ const linkSelection = z.object({ paused, templates });
  * Finds the originals that a link selects but has not transferred. After the transfer, the copy is an original
  * in the target cluster, and its placements cover the nodes there.
  */
-async function readLinkGaps({ prisma, scope }: CoverageStore, versionId: number | undefined): Promise<Gap[]> {
+export async function readLinkGaps({ prisma, scope }: CoverageStore, versionId?: number): Promise<Gap[]> {
   const visible = scope?.clusters ? { in: [...scope.clusters] } : undefined;
   const links = await prisma.linkState.findMany({
     where: { fileRules: { not: null }, fromId: visible, toId: visible },

@@ -7,7 +7,7 @@
  */
 
 export { createAliasFollower, readAliasDemands } from './alias-demands.ts';
-export { readVersionBlockers, type VersionBlocker } from './coverage.ts';
+export { readLinkGaps, readVersionBlockers, type VersionBlocker } from './coverage.ts';
 export { parseFamily, recordConfiguredFamilies, type FamilyMember, type SavedFamily } from './definitions.ts';
 export { FamilyError } from './errors.ts';
 export {

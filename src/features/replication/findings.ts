@@ -28,20 +28,23 @@ export function parsePlanFindings(json: string): PlanFinding[] {
   return z.array(findingSchema).parse(JSON.parse(json));
 }
 
-/**
- * Warning codes that are not stored as findings. The template's integrity status already reports these
- * problems, and a stored finding would remain after the repair.
- */
-const repairCodes: ReadonlySet<string> = new Set(['DISK_MISSING', 'SETTINGS_DRIFTED']);
+/** Omits the warnings that a template's integrity status reports. As findings, they would remain after the repair. */
+export function listLastingWarnings(warnings: readonly Reason[]): Reason[] {
+  return warnings.filter(({ code }) => code !== 'DISK_MISSING' && code !== 'SETTINGS_DRIFTED');
+}
 
 /** Lists a plan's warnings. */
 export function listPlanFindings({ warnings, placements }: Plan): PlanFinding[] {
   return [
     ...warnings.map((message): PlanFinding => ({ kind: 'DEGRADED', code: 'POLICY_WARNING', message })),
     ...placements.flatMap(({ sourceVmid: vmid, node, warnings: found = [] }) =>
-      found
-        .filter(({ code }) => !repairCodes.has(code))
-        .map(({ code, message }): PlanFinding => ({ kind: 'DEGRADED', code, message, vmid, node })),
+      listLastingWarnings(found).map(({ code, message }): PlanFinding => ({
+        kind: 'DEGRADED',
+        code,
+        message,
+        vmid,
+        node,
+      })),
     ),
   ];
 }

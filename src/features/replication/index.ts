@@ -5,7 +5,7 @@
  */
 
 export { listOverrideWarnings, readPolicy } from './effective-policy.ts';
-export { parsePlanFindings, savePlanFindings, type PlanFinding } from './findings.ts';
+export { listLastingWarnings, parsePlanFindings, savePlanFindings, type PlanFinding } from './findings.ts';
 export { replicaStepHandler } from './handlers/replica-step.ts';
 export { createReplicationRunHandler } from './handlers/replication-run.ts';
 export {

@@ -170,8 +170,10 @@ function toStep({ stepId: id, stepVmid: vmid, phase, errorCode, errorMessage }: 
   return id === null ? null : { id, vmid, phase, errorCode, errorMessage };
 }
 
-function toDecision({ status, reasonCode, reason }: PlacementRow) {
-  return status === null ? null : { status, reasonCode, reason };
+function toDecision({ status, reasonCode, reason, integrity }: PlacementRow) {
+  // A scan can find that an edited copy is gone or restored before the next plan does.
+  const isObsolete = reasonCode === 'COPY_MODIFIED' && integrity !== 'MODIFIED';
+  return status === null || isObsolete ? null : { status, reasonCode, reason };
 }
 
 /**

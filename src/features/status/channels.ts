@@ -3,7 +3,7 @@ import { findCloneRefusal } from '../../inventory/cloneable.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
-import { findPreviousVersion, latestChannel } from '../families/index.ts';
+import { findPreviousVersion, latestChannel, readLinkGaps } from '../families/index.ts';
 import { computePlacement, readPlacementRecords } from '../replication/index.ts';
 
 const isOriginal = { isReplica: false, state: { not: 'MISSING' } } as const;
@@ -27,23 +27,35 @@ export async function addChannelProblems(
   const released = { version: { channels: { some: { family: { dormant: false } } } } };
   const members = await prisma.template.findMany({
     where: { ...released, state: { not: 'MISSING' } },
-    select: { versionId: true, clusterId: true, node: true, isReplica: true, state: true, integrity: true },
+    select: {
+      id: true,
+      versionId: true,
+      clusterId: true,
+      node: true,
+      isReplica: true,
+      state: true,
+      integrity: true,
+    },
   });
   const byVersion = Map.groupBy(members, ({ versionId }) => versionId);
   const failures = await readFailures(prisma, { ...released, clusterId: { in: clusterIds } }, problems);
   const required = await readRequiredNodes(prisma, clusterIds);
+  const untransferred = (await readLinkGaps({ prisma, scope })).filter(({ isOrphaned }) => !isOrphaned);
 
   const broken = channels.flatMap((channel) => {
     const isRevoked = (channel.version?.revokedFrom?.getTime() ?? Infinity) <= now;
-    const byCluster = Map.groupBy(byVersion.get(channel.versionId) ?? [], ({ clusterId }) => clusterId);
+    const rows = byVersion.get(channel.versionId) ?? [];
+    const byCluster = Map.groupBy(rows, ({ clusterId }) => clusterId);
+    for (const { clusterId, ids } of untransferred)
+      if (!byCluster.has(clusterId) && rows.some(({ id }) => ids.includes(id))) byCluster.set(clusterId, []);
     // A version without templates belongs to no cluster, so callers with restricted access do not see it.
     if (byCluster.size === 0 && !scope?.clusters) byCluster.set(null, []);
     return [...byCluster].flatMap(([clusterId, templates]) => {
-      const isGone = templates.every(({ isReplica }) => isReplica);
+      const isGone = (templates.length > 0 ? templates : rows).every(({ isReplica }) => isReplica);
       const cause = isRevoked ? ('REVOKED' as const) : isGone ? ('GONE' as const) : ('UNAVAILABLE' as const);
       const carriers = templates.filter((row) => !findCloneRefusal({ ...row, isRevoked, isCarrier: true }));
       const nodes =
-        cause === 'UNAVAILABLE'
+        cause === 'UNAVAILABLE' && templates.length > 0
           ? (failures.unexplained.get(`${clusterId} ${channel.versionId}`) ?? [])
           : required(clusterId).filter((name) => !carriers.some(({ node }) => node === name));
       return clusterId === null || nodes.length > 0 ? { ...channel, cause, clusterId, nodes } : [];
@@ -63,14 +75,14 @@ export async function addChannelProblems(
   const added = broken.flatMap(({ family: { name: family }, name: channel, version, cause, ...item }) => {
     const history = moves.filter((move) => move.familyId === item.familyId && move.channel === channel);
     const versions = usable.flatMap((other) => (other.familyId === item.familyId ? other.name : []));
-    // An empty channel is waiting for its first version, or for one that is being replicated.
-    if (!version && (history.length === 0 || versions.length > 0)) return [];
+    // The channel is waiting for its first version.
+    if (!version && history.length === 0) return [];
     const canRollBack =
       cause !== 'UNAVAILABLE' &&
       channel !== latestChannel &&
       findPreviousVersion(history, (name) => versions.includes(name)) !== undefined;
     const action = { label: 'Roll back', mutation: 'rollbackChannel', input: { family, channel } };
-    const reason = version ? `version ${version.name} ${reasons[cause]}` : 'no usable version is left';
+    const reason = version ? `version ${version.name} ${reasons[cause]}` : 'no version is ready';
     return createProblem(item, {
       kind: 'UNAVAILABLE',
       code: `CHANNEL_${cause}`,

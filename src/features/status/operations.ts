@@ -2,6 +2,7 @@
 import type { Cluster, LeftoverGuest, Node } from '../../../prisma/generated/sqlite/client.ts';
 import { findConfirmationError } from '../../guests/index.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
+import type { Database } from '../../store/database.ts';
 import { parseFamilyWarnings } from '../families/index.ts';
 import { parsePlanFindings, type PlanFinding } from '../replication/index.ts';
 import { createRemedy, createRunRemedy, identifyCause, listGrantCommands } from './causes.ts';
@@ -14,13 +15,41 @@ export const readClusterProblems: ProblemSource = async ({ prisma, scope }, clus
     where: { id: { in: clusterIds } },
     include: { nodes: true },
   });
-  return clusters.flatMap((cluster) => [
+  const problems = clusters.flatMap((cluster) => [
     ...describeAvailability(cluster),
     ...parsePlanFindings(cluster.planFindings)
       .filter(({ linkTo }) => linkTo === undefined || (scope?.clusters?.includes(linkTo) ?? true))
+      // The target cluster reports an edited link copy itself, for as long as it is edited.
+      .filter(({ code }) => code !== 'COPY_MODIFIED')
       .map((finding) => describeFinding(cluster.id, finding)),
   ]);
+  return omitObsolete(prisma, problems);
 };
+
+/** Omits the records of the last plan whose template has since disappeared, or whose version is back in use. */
+async function omitObsolete<Item extends Pick<Problem, 'clusterId' | 'vmid'> & { cause?: string }>(
+  prisma: Database,
+  items: Item[],
+): Promise<Item[]> {
+  if (items.every(({ vmid }) => vmid === null)) return items;
+  const rows = await prisma.template.findMany({
+    where: { state: { not: 'MISSING' } },
+    select: {
+      clusterId: true,
+      vmid: true,
+      isReplica: true,
+      sourceVmid: true,
+      version: { select: { retiredAt: true, revokedFrom: true } },
+    },
+  });
+  const templates = new Map(rows.map((row) => [`${row.clusterId} ${row.vmid}`, row]));
+  return items.filter(({ clusterId, vmid, cause }) => {
+    const row = templates.get(`${clusterId} ${vmid}`);
+    if (!row) return vmid === null;
+    const { version } = (row.isReplica ? templates.get(`${clusterId} ${row.sourceVmid}`) : row) ?? {};
+    return !(cause?.startsWith('RETIRED') && version?.retiredAt === null && version.revokedFrom === null);
+  });
+}
 
 const findingTitles = {
   plan: { BLOCKED: 'Removal blocked', FAILED: 'Plan failed', DEGRADED: 'Plan warning', PENDING: 'Pending' },
@@ -144,7 +173,7 @@ const routineDeferrals: ReadonlySet<string> = new Set(['IN_GRACE_PERIOD', 'HAS_R
 export const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds) => {
   const removals = await prisma.pendingRemoval.findMany({ where: { clusterId: { in: clusterIds } } });
   const waiting = Map.groupBy(removals, ({ clusterId, needsApproval }) => needsApproval && clusterId);
-  return removals.flatMap(({ reasonCode: code, reason, needsApproval, ...guest }) => {
+  return current.flatMap(({ reasonCode: code, reason, needsApproval, ...guest }) => {
     if (code === null) return [];
     const { clusterId, vmid } = guest;
     const message = `${formatGuest(guest)} has not been removed yet: ${reason ?? code}`;

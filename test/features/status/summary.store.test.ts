@@ -261,3 +261,21 @@ test('a scan deletes the database record of a node that has left the cluster', a
   await scan();
   expect(await store.prisma.node.count({ where: { name: 'departed' } })).toBe(0);
 });
+
+test('a scan that finds a template gone ends the findings about it', async () => {
+  const reported = findings.map((finding) => ({ ...finding, vmid: 9000 }));
+  await savePlanFindings(store.prisma, clusterId, { findings: reported, isComplete: true });
+  const listCodes = async () => (await listProblems(store, clock)).map(({ code }) => code);
+  expect(await listCodes()).toContain('NO_SPACE');
+  await store.prisma.template.updateMany({ where: { vmid: 9000 }, data: { state: 'MISSING' } });
+  expect(await listCodes()).not.toContain('NO_SPACE');
+});
+
+test('a copy is no longer blocked by an edited replica that was deleted', async () => {
+  await store.prisma.template.deleteMany({ where: { vmid: 100 } });
+  const reason = { status: 'BLOCKED', reasonCode: 'COPY_MODIFIED', reason: 'Edited' } as const;
+  await store.prisma.placementDecision.create({
+    data: { clusterId, sourceVmid: 9000, node: 'pve2', ...reason },
+  });
+  expect(await listProblems(store, clock)).toMatchObject([{ kind: 'PENDING', nodes: ['pve2'] }]);
+});

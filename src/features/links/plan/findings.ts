@@ -1,5 +1,5 @@
 import type { Reason } from '../../../lib/reason.ts';
-import type { PlanFinding } from '../../replication/index.ts';
+import { listLastingWarnings, type PlanFinding } from '../../replication/index.ts';
 import type { LinkPlan } from './types.ts';
 
 /**
@@ -20,7 +20,7 @@ export function listLinkFindings(
       vmid,
       linkTo,
     });
-    const findings = warnings.map((warning) => report('DEGRADED', warning));
+    const findings = listLastingWarnings(warnings).map((warning) => report('DEGRADED', warning));
     if (reason && status !== 'EXCLUDED' && reason.code !== 'NOT_REQUESTED')
       findings.push(report(status === 'FAILED' ? status : 'BLOCKED', reason));
     if (bytes !== undefined && !isStarting)

@@ -67,7 +67,15 @@ function describeFailure(sequence: Sequence, { violations: [first], error }: Seq
 
 /** Formats the number of sequences with each kind of violation. */
 function summarize(reports: readonly SequenceReport[]): string {
-  const counts = ['wrong_image', 'revoked_served', 'unsafe_removals', 'false_success', 'selector_wrong'].map(
+  const counts = [
+    'wrong_image',
+    'revoked_served',
+    'unsafe_removals',
+    'false_success',
+    'selector_wrong',
+    'silent',
+    'stale_problems',
+  ].map(
     (name) =>
       `${name}=${reports.filter(({ violations }) => violations.some(({ kind }) => kind === name)).length}`,
   );

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { broadcastInterval } from '../../../../src/simulator/engine/statistics.ts';
 import type { Simulator } from '../../../../src/simulator/simulator.ts';
 import { tampered } from '../sources/disruption.ts';
+import { listSilentLookups, listStaleProblems, problemSchema, type Lookup, type Problem } from './health.ts';
 import type { Hub } from './hub.ts';
 import { findBuild, listNamesakes, rank, readVersion, type Build, type Model } from './model.ts';
 import {
@@ -15,6 +16,7 @@ import {
 import {
   alias,
   describeGuest,
+  intendedRules,
   labLocations,
   listGuests,
   listTags,
@@ -30,6 +32,8 @@ export interface Violation {
     | 'unsafe_removals'
     | 'false_success'
     | 'selector_wrong'
+    | 'silent'
+    | 'stale_problems'
     | 'not_converged';
   readonly message: string;
 }
@@ -37,10 +41,11 @@ export interface Violation {
 const resolveQuery = `query ($family: String!, $channel: String!, $clusterId: String, $node: String) {
   result: resolveTemplate(family: $family, channel: $channel, clusterId: $clusterId, node: $node) { vmid version reason }
 }`;
-const nearestQuery = `query ($vmid: Int!, $node: String!) {
-  result: nearestTemplate(clusterId: "lab", vmid: $vmid, node: $node) { vmid }
+const nearestQuery = `query ($clusterId: String, $vmid: Int!, $node: String!) {
+  result: nearestTemplate(clusterId: $clusterId, vmid: $vmid, node: $node) { vmid }
 }`;
-const problemsQuery = '{ result: problems { code clusterId nodes vmid message commands } }';
+const problemsQuery =
+  '{ result: problems { kind code severity subject clusterId nodes vmid message commands } }';
 const versionsQuery =
   'query ($family: String!) { result: family(name: $family) { versions { name state } } }';
 
@@ -48,16 +53,7 @@ const vmid = z.int().nullable();
 const text = z.string().nullable();
 const resolutionSchema = z.object({ vmid, version: text, reason: text });
 const nearestSchema = z.object({ vmid }).nullable();
-const problemsSchema = z.array(
-  z.object({
-    code: text,
-    clusterId: text,
-    nodes: z.array(z.string()),
-    vmid,
-    message: text,
-    commands: z.array(z.string()),
-  }),
-);
+const problemsSchema = z.array(problemSchema);
 const versionsSchema = z.object({ versions: z.array(z.object({ name: z.string(), state: text })) });
 
 /** Compares the API's responses with the model and with the disks in the simulator. */
@@ -65,6 +61,8 @@ export class Oracle {
   readonly violations: Violation[] = [];
   /** IDs of finished copies whose disk people have removed. */
   readonly damaged = new Set<string>();
+  /** The nodes whose pool another guest has filled. */
+  readonly fullNodes = new Set<string>();
   /** The last resource list of each cluster that the selectors were checked against. */
   readonly #checkedLists = new Map<string, string>();
   readonly #hub: Hub;
@@ -104,7 +102,7 @@ export class Oracle {
         build.names.some((name) => readVersion(name) === result.version) &&
         (channel !== 'stable' || recoveredStable.includes(build.image)),
     );
-    return { guest, reason: result.reason };
+    return { ...result, guest };
   }
 
   /** Checks that a guest that Template Hub provided contains an expected build, and returns the guest. */
@@ -126,12 +124,18 @@ export class Oracle {
   }
 
   /** Checks all lookups. Template Hub must have scanned the clusters since the last change in Proxmox. */
-  async checkLookups(): Promise<void> {
+  async checkLookups(): Promise<Lookup[]> {
+    const lookups: Lookup[] = [];
     for (const channel of ['latest', 'stable']) {
       const served: Guest[] = [];
       for (const location of locations) {
-        const { guest } = await this.resolve(channel, location);
+        const { guest, version } = await this.resolve(channel, location);
         if (guest) served.push(guest);
+        const images = this.#model.builds
+          .filter(({ names }) => names.some((name) => readVersion(name) === version))
+          .map(({ image }) => image);
+        if (version !== null || this.#mustHaveVersion(channel))
+          lookups.push({ ...location, name: channel, isChannel: true, images, served: guest });
       }
       // The current rules keep a channel's build, so its later retirement is routine.
       for (const { image = '' } of served) this.#model.awaitingApproval.delete(image);
@@ -141,8 +145,59 @@ export class Oracle {
           `${channel} differs between nodes: ${served.map(describeGuest).join(', ')}`,
         );
     }
-    for (const { guest } of this.listOriginals())
-      for (const location of labLocations) await this.#findNearest(guest, location);
+    for (const { build, guest } of this.listOriginals())
+      for (const location of labLocations) {
+        const nearest = await this.#findNearest(guest, location);
+        const served = nearest?.node === location.node ? nearest : undefined;
+        if (rank(build) === 0)
+          lookups.push({ ...location, name: guest.name, isChannel: false, images: [build.image], served });
+      }
+    return lookups;
+  }
+
+  /** A mistyped family and a replaced database may not know `stable`, so that nothing requires it. */
+  #mustHaveVersion(channel: string): boolean {
+    const { stable, recoveredStable, builds } = this.#model;
+    if (channel === 'latest') return builds.length > 0;
+    return stable !== undefined && !recoveredStable && this.#hub.rules.family === intendedRules.family;
+  }
+
+  /** Checks the lookups after a scan or run, and that the problems explain every failure and have a cause. */
+  async checkHealth({ isAfterRun }: { isAfterRun: boolean }): Promise<void> {
+    const lookups = await this.checkLookups();
+    const problems = await this.listProblems();
+    const replicated = new Map<Problem, string[]>();
+    for (const problem of problems.filter(({ subject }) => subject === 'replicas'))
+      replicated.set(problem, await this.#listReplicatedNodes(problem));
+    const { clusters } = this.#simulator.state();
+    const view = {
+      guests: listGuests(this.#simulator),
+      model: this.#model,
+      offlineNodes: clusters.flatMap(({ nodes }) =>
+        nodes.flatMap(({ name, online }) => (online ? [] : name)),
+      ),
+      fullNodes: [...this.fullNodes],
+      lookups,
+      problems,
+      replicated,
+      isAfterRun,
+    };
+    for (const { name, node } of listSilentLookups(view))
+      this.report('silent', `${name} does not resolve on ${node}, and no problem concerns it`);
+    for (const { code, subject, nodes, message } of listStaleProblems(view))
+      this.report('stale_problems', `${code} (${[subject, ...nodes].join(', ')}) has no cause: ${message}`);
+  }
+
+  async #listReplicatedNodes({ clusterId, vmid: source, nodes }: Problem): Promise<string[]> {
+    const replicated: string[] = [];
+    for (const node of source === null ? [] : nodes) {
+      const result = await this.#hub.query(nearestQuery, { clusterId, vmid: source, node }, nearestSchema);
+      const guest = listGuests(this.#simulator).find(
+        (item) => result && hasAddress(item, { clusterId, ...result }),
+      );
+      if (guest?.node === node && guest.vmid !== source) replicated.push(node);
+    }
+    return replicated;
   }
 
   /** Checks what tools would select in a cluster at this moment, unless its resource list is unchanged. */
@@ -271,7 +326,11 @@ export class Oracle {
   }
 
   async #findNearest(original: Guest, { clusterId, node }: Location): Promise<Guest | undefined> {
-    const result = await this.#hub.query(nearestQuery, { vmid: original.vmid, node }, nearestSchema);
+    const result = await this.#hub.query(
+      nearestQuery,
+      { clusterId, vmid: original.vmid, node },
+      nearestSchema,
+    );
     return this.checkServed(
       `the template nearest to ${node} for ${describeGuest(original)}`,
       { clusterId, vmid: result?.vmid ?? null },

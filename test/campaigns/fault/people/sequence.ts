@@ -155,6 +155,7 @@ async function converge(session: Session): Promise<boolean> {
     defects = await oracle.listDefects();
   }
   if (!latest || model.stable !== latest.image) defects.push('the latest build was not promoted');
+  await session.scan();
   defects.push(...(await listLeftovers(session)));
   for (const defect of defects) oracle.report('not_converged', defect);
   return defects.length === 0;

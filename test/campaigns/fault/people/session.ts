@@ -201,7 +201,7 @@ export class Session {
   async scan(): Promise<void> {
     for (const clusterId of ['lab', 'edge']) await this.mutate('scanCluster', { clusterId });
     this.#hasUnscannedChanges = false;
-    await this.oracle.checkLookups();
+    await this.oracle.checkHealth({ isAfterRun: false });
   }
 
   async scanIfChanged(): Promise<void> {
@@ -211,7 +211,7 @@ export class Session {
   async run(): Promise<void> {
     await this.mutate('replicate', {});
     this.#hasUnscannedChanges = false;
-    await this.oracle.checkLookups();
+    await this.oracle.checkHealth({ isAfterRun: true });
     await this.oracle.checkStatus();
     await this.oracle.checkAliases(aliasedChannels[this.storage]);
   }

@@ -31,6 +31,7 @@ export async function runWithFullPool(
     );
     for (const { clusterId: cluster, node } of filled) {
       session.log?.(`  fill the ${part} of the pool on ${node} during ${request}`);
+      session.oracle.fullNodes.add(node);
       const volumes = simulator.state().clusters.flatMap((item) => item.volumes);
       const used = volumes.reduce((sum, volume) => sum + (volume.node === node ? volume.data : 0), 0);
       const data = poolBytes - used - leftBytes;
@@ -54,6 +55,7 @@ export async function runWithFullPool(
         ? { do: 'remove-volume', storage, node, name }
         : { do: 'fault-off', kind: 'metadata-full' },
     );
+  session.oracle.fullNodes.clear();
   await session.mutate('replicate', { retry: true });
   await removeStoppedTransfers(session);
   await session.scan();

@@ -1,0 +1,110 @@
+import { expect, test } from 'vitest';
+import {
+  listSilentLookups,
+  listStaleProblems,
+  type HealthView,
+  type Lookup,
+  type Problem,
+} from './health.ts';
+import { createModel } from './model.ts';
+import type { Guest } from './world.ts';
+
+function guest(vmid: number, overrides: Partial<Guest> = {}): Guest {
+  const identity = { clusterId: 'lab', id: `id-${vmid}`, vmid, type: 'qemu', node: 'pve2' } as const;
+  const config = { scsi0: 'disk', ciuser: 'admin' };
+  const state = { template: true, running: false, lock: undefined, config };
+  return { ...identity, ...state, name: 'debian-1.0.0', image: 'one', ...overrides };
+}
+
+function problem(overrides: Partial<Problem>): Problem {
+  const cause = { kind: 'BLOCKED', code: 'NO_SPACE', severity: 'WARNING', subject: 'replicas' };
+  return { ...cause, clusterId: 'lab', nodes: ['pve2'], vmid: 9000, message: '', commands: [], ...overrides };
+}
+
+const failed: Lookup = {
+  clusterId: 'lab',
+  node: 'pve2',
+  name: 'stable',
+  isChannel: true,
+  images: ['one'],
+  served: undefined,
+};
+const served = { lookups: [{ ...failed, served: guest(200) }] };
+const build = { image: 'one', originalId: 'id-9000', user: 'admin', graceFrom: 0, discarded: false };
+
+function view(reported: Problem, overrides: Partial<HealthView> = {}): HealthView {
+  return {
+    guests: [guest(9000, { node: 'pve1' }), guest(9001, { node: 'pve1', image: 'two' }), guest(200)],
+    model: {
+      ...createModel(),
+      builds: [{ ...build, names: ['debian-1.0.0'], vmids: [9000], revoked: false }],
+    },
+    offlineNodes: [],
+    fullNodes: [],
+    lookups: [failed],
+    problems: [reported],
+    replicated: new Map(),
+    isAfterRun: false,
+    ...overrides,
+  };
+}
+
+const channel = { code: 'CHANNEL_REVOKED', vmid: null, message: 'debian@stable cannot be cloned' };
+const offline = { kind: 'UNAVAILABLE', code: 'NODE_OFFLINE', subject: 'cluster', vmid: null };
+const pending = { kind: 'PENDING', severity: 'INFO' };
+const link = { subject: 'link', nodes: [] };
+const run = { code: 'RUN_FAILED', subject: 'runs', nodes: [], vmid: null };
+
+test.each<[string, Partial<Problem>, Partial<HealthView>, boolean]>([
+  ['no problem', {}, { problems: [] }, true],
+  ['a blocked copy', {}, {}, false],
+  ['a blocked copy on another node', { nodes: ['pve3'] }, {}, true],
+  ['a blocked copy of another build', { vmid: 9001 }, {}, true],
+  ['a problem with the channel', channel, {}, false],
+  ['a problem with another channel', { ...channel, message: 'debian@latest' }, {}, true],
+  ['an offline node', offline, {}, false],
+  ['a failed run', run, {}, true],
+  ['a tag failure', { subject: 'tags', vmid: 200 }, {}, true],
+  ['a waiting copy', pending, {}, false],
+  ['a copy that still waits after a run', pending, { isAfterRun: true }, true],
+  ['a mere note', { severity: 'INFO' }, {}, true],
+  ['a blocked transfer to another cluster', link, {}, true],
+  ['a blocked transfer to its cluster', link, { lookups: [{ ...failed, clusterId: 'edge' }] }, false],
+])('judges a failed lookup with %s', (_title, reported, overrides, isSilent) => {
+  expect(listSilentLookups(view(problem(reported), overrides))).toHaveLength(Number(isSilent));
+});
+
+const copy = (code: string, subject = 'templates') => ({ code, subject, vmid: 200 });
+const withCopy = (overrides: Partial<Guest>) => ({ guests: [guest(200, overrides)] });
+const marked = (set: 'edited' | 'foreign') => ({ model: { ...createModel(), [set]: new Set(['id-200']) } });
+
+test.each<[Partial<Problem>, Partial<HealthView>, Partial<HealthView>]>([
+  [channel, {}, served],
+  [offline, { offlineNodes: ['pve2'] }, {}],
+  [{ ...offline, nodes: ['pve2', 'pve3'] }, { offlineNodes: ['pve2', 'pve3'] }, { offlineNodes: ['pve2'] }],
+  [{ code: 'STORAGE_LOW', subject: 'storage', vmid: null }, { fullNodes: ['pve2'] }, {}],
+  [run, {}, served],
+  [link, {}, { guests: [] }],
+  [copy('MODIFIED'), marked('edited'), {}],
+  [copy('MODIFIED'), marked('edited'), { ...marked('edited'), guests: [] }],
+  [copy('UNVERIFIED'), marked('foreign'), {}],
+  [copy('DISK_MISSING'), withCopy({ image: undefined }), {}],
+  [copy('DRIFTED'), withCopy({ config: { ciuser: 'old' } }), {}],
+  [copy('DUPLICATE_REPLICA'), { guests: [guest(200), guest(201)] }, {}],
+  [copy('LEFTOVER_GUEST', 'leftovers'), withCopy({ lock: 'clone' }), {}],
+  [copy('TAGS_NOT_APPLIED', 'tags'), { offlineNodes: ['pve2'] }, {}],
+  [copy('RULES_CHANGED', 'removals'), {}, served],
+])('accepts %j only while it has a cause', (reported, withCause, withoutCause) => {
+  expect(listStaleProblems(view(problem(reported), withCause))).toEqual([]);
+  expect(listStaleProblems(view(problem(reported), withoutCause))).toHaveLength(1);
+});
+
+test('a problem with a replica is stale once a node that it lists has the replica', () => {
+  const reported = problem({ nodes: ['pve2', 'pve3'] });
+  expect(listStaleProblems(view(reported))).toEqual([]);
+  expect(listStaleProblems(view(reported, { replicated: new Map([[reported, ['pve3']]]) }))).toHaveLength(1);
+});
+
+test('a problem of an unknown type is stale', () => {
+  expect(listStaleProblems(view(problem(copy('SURPRISE'))))).toHaveLength(1);
+});
