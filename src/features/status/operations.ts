@@ -173,6 +173,7 @@ const routineDeferrals: ReadonlySet<string> = new Set(['IN_GRACE_PERIOD', 'HAS_R
 export const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds) => {
   const removals = await prisma.pendingRemoval.findMany({ where: { clusterId: { in: clusterIds } } });
   const waiting = Map.groupBy(removals, ({ clusterId, needsApproval }) => needsApproval && clusterId);
+  const current = await omitObsolete(prisma, removals);
   return current.flatMap(({ reasonCode: code, reason, needsApproval, ...guest }) => {
     if (code === null) return [];
     const { clusterId, vmid } = guest;
