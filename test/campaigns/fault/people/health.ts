@@ -135,6 +135,11 @@ const guestCauses: Partial<Record<string, (guest: Guest, view: HealthView) => bo
   },
   DUPLICATE_REPLICA: (guest, { guests }) =>
     guests.some(({ id, node, image }) => id !== guest.id && node === guest.node && image === guest.image),
+  SAME_NAME: (guest, { guests }) =>
+    guests.some(
+      ({ name, clusterId, image }) =>
+        clusterId === guest.clusterId && name === guest.name && image !== guest.image,
+    ),
   LEFTOVER_GUEST: ({ template, lock }) => !template || lock !== undefined,
   TAGS_NOT_APPLIED: (guest, { guests, model, offlineNodes }) =>
     offlineNodes.includes(guest.node) ||
@@ -175,9 +180,10 @@ function hasAmbiguousOriginals({ message }: Problem, { guests, model }: HealthVi
   return !named.includes(undefined) && named.some(isAmbiguous);
 }
 
-/** A failed run matters while a lookup fails, or the cluster has another problem that a run may have met. */
+/** A failed run matters while a pool is full, a lookup fails, or the cluster has another problem that a run may have met. */
 function hasUnfinishedWork(view: HealthView): boolean {
   return (
+    view.fullNodes.length > 0 ||
     view.lookups.some(({ served }) => !served) ||
     view.problems.some((other) => other.subject !== 'runs' && hasCause(other, view))
   );
