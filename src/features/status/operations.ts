@@ -26,26 +26,28 @@ export const readClusterProblems: ProblemSource = async ({ prisma, scope }, clus
   return omitObsolete(prisma, problems);
 };
 
-/** Omits the records of the last plan whose template has since disappeared, or whose version is back in use. */
-async function omitObsolete<Item extends Pick<Problem, 'clusterId' | 'vmid'> & { cause?: string }>(
-  prisma: Database,
-  items: Item[],
-): Promise<Item[]> {
+/** Omits the records of the last plan whose template or its namesake is gone, or whose version is back in use. */
+async function omitObsolete<
+  Item extends Pick<Problem, 'clusterId' | 'vmid'> & { cause?: string; code?: string },
+>(prisma: Database, items: Item[]): Promise<Item[]> {
   if (items.every(({ vmid }) => vmid === null)) return items;
   const rows = await prisma.template.findMany({
     where: { state: { not: 'MISSING' } },
     select: {
       clusterId: true,
       vmid: true,
+      name: true,
       isReplica: true,
       sourceVmid: true,
       version: { select: { retiredAt: true, revokedFrom: true } },
     },
   });
   const templates = new Map(rows.map((row) => [`${row.clusterId} ${row.vmid}`, row]));
-  return items.filter(({ clusterId, vmid, cause }) => {
+  return items.filter(({ clusterId, vmid, cause, code }) => {
     const row = templates.get(`${clusterId} ${vmid}`);
     if (!row) return vmid === null;
+    if (code === 'SAME_NAME')
+      return rows.some((other) => other !== row && other.clusterId === clusterId && other.name === row.name);
     const { version } = (row.isReplica ? templates.get(`${clusterId} ${row.sourceVmid}`) : row) ?? {};
     return !(cause?.startsWith('RETIRED') && version?.retiredAt === null && version.revokedFrom === null);
   });

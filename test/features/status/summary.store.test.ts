@@ -150,6 +150,8 @@ function awaitApproval(vmids: number[]) {
 
 test('removals that need a typed confirmation have no action', async () => {
   const readRemedy = async () => (await listProblems(store, clock))[0]?.remedy;
+  const data = [1, 2, 3, 4, 5, 6].map((vmid) => ({ clusterId, vmid, name: `old-${vmid}`, node: 'pve1' }));
+  await store.prisma.template.createMany({ data });
   await awaitApproval([1, 2, 3, 4, 5]);
   expect((await readRemedy())?.action?.input).toEqual({ clusterId, vmids: [1, 2, 3, 4, 5] });
   await awaitApproval([6]);
