@@ -37,7 +37,7 @@ export async function readLastVmid(database: Database, clusterId: string, { firs
   if (cursors[first] !== undefined) return cursors[first];
   // The row of a built image looks like that of any original, so every template in the preferred range counts.
   const OR = [{ isReplica: true }, { sourceClusterId: { not: null } }, { vmid: { gte: preferred.first } }];
-  const where = { clusterId, vmid: { gte: first, lte: last }, OR };
+  const where = { clusterId, vmid: { gte: first, lte: last }, isClassTemplate: false, OR };
   return (await database.template.aggregate({ where, _max: { vmid: true } }))._max.vmid ?? undefined;
 }
 
