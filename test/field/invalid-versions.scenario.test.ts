@@ -16,6 +16,10 @@ test('the "family show" and "doctor" commands report versions that are invalid f
     warnings: expect.arrayContaining([warning]),
   });
   expect(await scenario.hubJson('doctor')).toMatchObject([
-    { checks: expect.arrayContaining([{ level: 'warn', subject: 'family ubuntu', message: warning }]) },
+    {
+      checks: expect.arrayContaining([
+        { level: 'warn', subject: 'family ubuntu', message: warning, commands: ['hub family show ubuntu'] },
+      ]),
+    },
   ]);
 });

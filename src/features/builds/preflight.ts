@@ -1,5 +1,6 @@
-/** Checks whether a cluster can build a family's image, without changing anything. */
 import { readClusterFacts } from '../../inventory/cluster-facts.ts';
+/** Checks whether a cluster can build a family's image, without changing anything. */
+import { toRegularName } from '../../inventory/lineage/incomplete-name.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
 import { readSizes } from '../../inventory/storage-sizes.ts';
 import type { Problem } from '../../lib/problem.ts';
@@ -165,7 +166,10 @@ async function checkStagingFiles(
 /** A build that was in progress when the database was lost leaves guests that no step tracks. A name is no reason to delete them. */
 function checkUnfinishedGuests({ family, observation }: PreflightInput): Problem[] {
   return observation.guests
-    .filter(({ template, name }) => template === false && isNamedLikeBuild(family, name))
+    .filter(
+      ({ template, name = '', vmid }) =>
+        template === false && isNamedLikeBuild(family, toRegularName(name, vmid)),
+    )
     .map(({ vmid, name, node }) => {
       const message = `VM ${name} (${vmid}) on node ${node} looks like part of an unfinished build. Unless a build is in progress, check its notes and delete it`;
       return warn('LEFTOVER_GUEST', message);
