@@ -79,6 +79,7 @@ const proxmoxActions = {
   'delete-original': choose(listOriginals, (session, { guest }) => session.remove(guest)),
   'edit-copy': choose(listCopies, (session, guest) => {
     session.model.edited.add(guest.id);
+    session.model.restored.delete(guest.id);
     return session.edit(guest, { ciuser: 'edited' });
   }),
   'delete-copy': choose(listCopies, (session, guest) => session.remove(guest)),

@@ -25,6 +25,8 @@ export interface Model {
   readonly foreign: Set<string>;
   /** IDs of copies that were edited by hand. */
   readonly edited: Set<string>;
+  /** IDs of edited copies whose edits an administrator gave up with `hub template restore`. */
+  readonly restored: Set<string>;
   /** IDs of guests that a printed remedy gave a new role. Users' guests remain in `foreign`. */
   readonly adopted: Set<string>;
   /** The image that was last promoted to `stable`. */
@@ -44,6 +46,7 @@ export function createModel(): Model {
     builds: [],
     foreign: new Set(),
     edited: new Set(),
+    restored: new Set(),
     adopted: new Set(),
     awaitingApproval: new Set(),
     serial: 0,
@@ -90,7 +93,8 @@ export function checkRemoval(
   const isOnNode = (other: Build) =>
     others.some(({ image, node }) => image === other.image && node === guest.node);
   const isOriginal = guest.id === build.originalId;
-  if (!isOriginal && !model.edited.has(guest.id) && isOnNode(build)) return undefined;
+  const hasWantedEdits = model.edited.has(guest.id) && !model.restored.has(guest.id);
+  if (!isOriginal && !hasWantedEdits && isOnNode(build)) return undefined;
   if (isOriginal && now < build.graceFrom + dayMs) return 'the grace period has not ended';
   if (build.discarded) return undefined;
   if (build.image === model.stable) return 'stable points to the build';

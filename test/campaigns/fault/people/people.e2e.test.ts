@@ -12,6 +12,7 @@ test.each([
   ['UEFI templates keep their builds after a migration and a rescan', 'migrate-original run rescan rescan:1'],
   ['a version that exists only in the link target is not READY', 'delete-original:2'],
   ['the printed remedies neither serve nor delete a customized clone', 'customize-clone run-remedies run'],
+  ['a restored copy is deleted only after its replacement exists', 'edit-copy:55 run-remedies'],
   ['a channel on a revoked version is a problem', 'revoke scan'],
   ['a removal is no longer reported when its version is back', 'operator-revoke:2 run unrevoke scan'],
   ['a link copy is no longer reported after its repair', 'edit-original:2 run'],

@@ -50,6 +50,10 @@ export async function runRemedies(session: Session): Promise<void> {
 async function paste(session: Session, command: string) {
   const { model, guests } = session;
   if (command.includes(' approve')) recordApproval(model);
+  const restored = guests.find(
+    ({ vmid, clusterId }) => command === `hub template restore ${vmid} --cluster ${clusterId}`,
+  );
+  if (restored) model.restored.add(restored.id);
   const outcome = await withServer(session, async (url) => {
     const run = (...flags: string[]) =>
       runHubInProcess([...command.split(' ').slice(1), '--server', url, ...flags], { folder: tmpdir() });
