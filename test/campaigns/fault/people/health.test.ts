@@ -6,8 +6,8 @@ import {
   type Lookup,
   type Problem,
 } from './health.ts';
-import { createModel } from './model.ts';
-import type { Guest } from './world.ts';
+import { checkRemoval, createModel } from './model.ts';
+import { intendedRules, type Guest } from './world.ts';
 
 function guest(vmid: number, overrides: Partial<Guest> = {}): Guest {
   const identity = { clusterId: 'lab', id: `id-${vmid}`, vmid, type: 'qemu', node: 'pve2' } as const;
@@ -108,3 +108,17 @@ test('a problem with a replica is stale once a node that it lists has the replic
 test('a problem of an unknown type is stale', () => {
   expect(listStaleProblems(view(problem(copy('SURPRISE'))))).toHaveLength(1);
 });
+
+test.each([
+  { restored: ['id-200'], guests: [guest(201)], isSafe: true },
+  { restored: ['id-200'], guests: [], isSafe: false },
+  { restored: [], guests: [guest(201)], isSafe: false },
+])(
+  'an edited copy may be deleted only after a restore has replaced it: %#',
+  ({ restored, guests, isSafe }) => {
+    const model = { ...view(problem({})).model, edited: new Set(['id-200']), restored: new Set(restored) };
+    expect(checkRemoval(guest(200), { model, guests, rules: intendedRules, now: 0 }) === undefined).toBe(
+      isSafe,
+    );
+  },
+);
