@@ -1,6 +1,7 @@
 /** Judges the `problems` list by the simulator's state and the public lookups. Uses none of the product's rules. */
 import { z } from 'zod';
 import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
+import { tampered } from '../sources/disruption.ts';
 import { findBuild, listNamesakes, type Model } from './model.ts';
 import { alias, firstVmids, type Guest, type Location } from './world.ts';
 
@@ -34,6 +35,8 @@ export interface HealthView {
   readonly model: Model;
   readonly offlineNodes: readonly string[];
   readonly fullNodes: readonly string[];
+  /** The clusters in which the account has only the role for replication, which does not cover classes. */
+  readonly restrictedClusters: readonly string[];
   readonly lookups: readonly Lookup[];
   readonly problems: readonly Problem[];
   /** For problems with the replicas of a template, the nodes on which `nearestTemplate` finds a replica. */
@@ -103,6 +106,7 @@ function hasCause(problem: Problem, view: HealthView): boolean {
       .every(({ node }) => nodes.length > 0 && !nodes.includes(node));
   if (kind === 'UNAVAILABLE') return onEveryNode((node) => offlineNodes.includes(node));
   if (subject.startsWith('storage')) return onEveryNode((node) => fullNodes.includes(node));
+  if (subject === 'privileges for classes') return view.restrictedClusters.includes(problem.clusterId ?? '');
   if (code === 'FAMILY_WARNING') return hasAmbiguousOriginals(problem, view);
   if (subject === 'runs') return hasUnfinishedWork(view);
   if (code === 'COPY_MODIFIED')
@@ -124,7 +128,9 @@ function hasCause(problem: Problem, view: HealthView): boolean {
 
 /** The causes of problems with an existing guest, by subject and code, by subject or by code. */
 const guestCauses: Partial<Record<string, (guest: Guest, view: HealthView) => boolean>> = {
-  MODIFIED: (guest, { model }) => model.edited.has(guest.id) || guest.config['scsi0'] === undefined,
+  // A clone inherits an edit that its source received just before the request.
+  MODIFIED: (guest, { model }) =>
+    model.edited.has(guest.id) || guest.config['ciuser'] === tampered || guest.config['scsi0'] === undefined,
   DISK_MISSING: ({ image }) => image === undefined,
   DRIFTED: (guest, { model }) => guest.config['ciuser'] !== findBuild(model, guest.image)?.user,
   UNVERIFIED: ({ id }, { model }) => model.foreign.has(id) && !model.adopted.has(id),

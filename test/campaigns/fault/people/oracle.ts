@@ -177,6 +177,9 @@ export class Oracle {
         nodes.flatMap(({ name, online }) => (online ? [] : name)),
       ),
       fullNodes: [...this.fullNodes],
+      restrictedClusters: clusters
+        .filter(({ acl }) => !acl.some(({ role }) => role === 'PVEVMAdmin'))
+        .map(({ id }) => id),
       lookups,
       problems,
       replicated,
