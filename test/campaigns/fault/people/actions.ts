@@ -194,8 +194,10 @@ const hubActions = {
     (session) => listMembers(session).filter(({ build }) => build.revoked),
     async (session, { build }) => {
       if (!(await session.mutate('unrevokeVersion', await findVersion(session, build)))) return;
-      for (const item of [build, ...listNamesakes(session.model, build)])
+      for (const item of [build, ...listNamesakes(session.model, build)]) {
         item.revoked = item.discarded = false;
+        item.unrevokedElsewhere = session.hub.rules.family !== intendedRules.family;
+      }
     },
   ),
   approve: async (session) => {

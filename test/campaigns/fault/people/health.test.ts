@@ -77,6 +77,10 @@ test.each<[string, Partial<Problem>, Partial<HealthView>, boolean]>([
 
 const copy = (code: string, subject = 'templates') => ({ code, subject, vmid: 200 });
 const withCopy = (overrides: Partial<Guest>) => ({ guests: [guest(200, overrides)] });
+const unrevokedElsewhere: HealthView['model'] = {
+  ...createModel(),
+  builds: [{ ...build, names: ['debian-1.0.0'], vmids: [9000], revoked: false, unrevokedElsewhere: true }],
+};
 const marked = (set: 'edited' | 'foreign') => ({ model: { ...createModel(), [set]: new Set(['id-200']) } });
 
 test.each<[Partial<Problem>, Partial<HealthView>, Partial<HealthView>]>([
@@ -101,6 +105,8 @@ test.each<[Partial<Problem>, Partial<HealthView>, Partial<HealthView>]>([
   [copy('LEFTOVER_GUEST', 'leftovers'), withCopy({ lock: 'clone' }), {}],
   [copy('TAGS_NOT_APPLIED', 'tags'), { offlineNodes: ['pve2'] }, {}],
   [copy('RULES_CHANGED', 'removals'), {}, served],
+  [copy('STILL_WANTED', 'removals'), { ...served, ...withCopy({}) }, served],
+  [copy('REVOKED_BY_OPERATOR', 'removals'), { model: unrevokedElsewhere }, {}],
 ])('accepts %j only while it has a cause', (reported, withCause, withoutCause) => {
   expect(listStaleProblems(view(problem(reported), withCause))).toEqual([]);
   expect(listStaleProblems(view(problem(reported), withoutCause))).toHaveLength(1);

@@ -153,7 +153,17 @@ const guestCauses: Partial<Record<string, (guest: Guest, view: HealthView) => bo
     guests.some(
       ({ id, name, clusterId }) => clusterId === guest.clusterId && name === alias && model.foreign.has(id),
     ),
-  'removals REVOKED_BY_OPERATOR': (guest, { model }) => findBuild(model, guest.image)?.revoked === true,
+  'removals REVOKED_BY_OPERATOR': (guest, { model }) => {
+    const build = findBuild(model, guest.image);
+    return build?.revoked === true || build?.unrevokedElsewhere === true;
+  },
+  // A copy that a channel still serves is kept after people have replaced or deleted its original.
+  'removals STILL_WANTED': ({ id, image }, { guests, lookups, model }) => {
+    const build = findBuild(model, image);
+    const hasOriginal = build?.vmids.length === 1 && guests.some((guest) => guest.id === build.originalId);
+    const serving = lookups.filter(({ served }) => served?.id === id);
+    return serving.length === 0 || (!hasOriginal && serving.some(({ isChannel }) => isChannel));
+  },
   removals: ({ id }, { lookups }) => !lookups.some(({ served }) => served?.id === id),
   link: (guest, { guests, model }) =>
     !guests.some(

@@ -15,6 +15,8 @@ export interface Build {
   /** The earliest time at which a grace period can have started, in epoch milliseconds. */
   graceFrom: number;
   revoked: boolean;
+  /** Whether the revocation was undone only under a mistyped family name, so that the intended family keeps it. */
+  unrevokedElsewhere?: boolean;
   /** Whether an administrator revoked the build or approved removals after its revocation. */
   discarded: boolean;
 }
