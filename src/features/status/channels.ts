@@ -7,6 +7,7 @@ import { findPreviousVersion, latestChannel, readLinkGaps } from '../families/in
 import { computePlacement, readPlacementRecords } from '../replication/index.ts';
 
 const isOriginal = { isReplica: false, state: { not: 'MISSING' } } as const;
+const released = { version: { channels: { some: { family: { dormant: false } } } } };
 
 /**
  * Adds an error for each channel and cluster in which a required lookup fails. If one of `problems` names the cause
@@ -24,20 +25,7 @@ export async function addChannelProblems(
     include: { family: { select: { name: true } }, version: { select: { name: true, revokedFrom: true } } },
   });
   if (channels.length === 0) return [...problems];
-  const released = { version: { channels: { some: { family: { dormant: false } } } } };
-  const members = await prisma.template.findMany({
-    where: { ...released, state: { not: 'MISSING' } },
-    select: {
-      id: true,
-      versionId: true,
-      clusterId: true,
-      node: true,
-      isReplica: true,
-      state: true,
-      integrity: true,
-    },
-  });
-  const byVersion = Map.groupBy(members, ({ versionId }) => versionId);
+  const { byVersion, orphans } = await readTemplates(prisma, clusterIds);
   const failures = await readFailures(prisma, { ...released, clusterId: { in: clusterIds } }, problems);
   const required = await readRequiredNodes(prisma, clusterIds);
   const untransferred = (await readLinkGaps({ prisma, scope })).filter(({ isOrphaned }) => !isOrphaned);
@@ -48,10 +36,18 @@ export async function addChannelProblems(
     const byCluster = Map.groupBy(rows, ({ clusterId }) => clusterId);
     for (const { clusterId, ids } of untransferred)
       if (!byCluster.has(clusterId) && rows.some(({ id }) => ids.includes(id))) byCluster.set(clusterId, []);
+    const lost = orphans
+      .filter(
+        ({ clusterId, buildId }) => !byCluster.has(clusterId) && rows.some((row) => row.buildId === buildId),
+      )
+      .map(({ clusterId }): string | null => clusterId);
+    for (const clusterId of lost) byCluster.set(clusterId, []);
     // A version without templates belongs to no cluster, so callers with restricted access do not see it.
     if (byCluster.size === 0 && !scope?.clusters) byCluster.set(null, []);
     return [...byCluster].flatMap(([clusterId, templates]) => {
-      const isGone = (templates.length > 0 ? templates : rows).every(({ isReplica }) => isReplica);
+      const isGone =
+        lost.includes(clusterId) ||
+        (templates.length > 0 ? templates : rows).every(({ isReplica }) => isReplica);
       const cause = isRevoked ? ('REVOKED' as const) : isGone ? ('GONE' as const) : ('UNAVAILABLE' as const);
       const carriers = templates.filter((row) => !findCloneRefusal({ ...row, isRevoked, isCarrier: true }));
       const nodes =
@@ -104,6 +100,30 @@ const reasons = {
   GONE: 'has lost its original',
   UNAVAILABLE: 'has no usable template on some nodes',
 };
+
+/** Reads the templates of the versions that channels point to, and the builds of orphaned replicas. */
+async function readTemplates(prisma: Database, clusterIds: string[]) {
+  const members = await prisma.template.findMany({
+    where: { ...released, state: { not: 'MISSING' } },
+    select: {
+      id: true,
+      versionId: true,
+      buildId: true,
+      clusterId: true,
+      node: true,
+      isReplica: true,
+      state: true,
+      integrity: true,
+    },
+  });
+  const byVersion = Map.groupBy(members, ({ versionId }) => versionId);
+  // Replicas that lost their original serve only pinned versions, but show that their cluster needs the build.
+  const orphans = await prisma.template.groupBy({
+    by: ['clusterId', 'buildId'],
+    where: { clusterId: { in: clusterIds }, state: 'ORPHANED', buildId: { not: null } },
+  });
+  return { byVersion, orphans };
+}
 
 /** Finds the required placements that cannot be cloned although their node is available and no copy is under way. */
 async function readFailures(

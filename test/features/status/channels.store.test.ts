@@ -115,6 +115,15 @@ test('a channel whose original was rebuilt is an error on the nodes without a re
   expect(await listErrors()).toMatchObject([{ code: 'CHANNEL_GONE', nodes: ['pve1'] }]);
 });
 
+test('a channel whose original exists only in another cluster is an error where its replicas remain', async () => {
+  await store.prisma.cluster.create({ data: { id: 'edge', name: 'Edge', host: 'edge', status: 'ONLINE' } });
+  await change(200, { clusterId: 'edge' });
+  await change(201, { state: 'ORPHANED', versionId: null });
+  const errors = (await listErrors()).filter(({ code }) => code === 'CHANNEL_GONE');
+  const error = { clusterId, nodes: ['pve1', 'pve2'] };
+  expect(errors).toMatchObject([error, error]);
+});
+
 test('channels without any template left are errors', async () => {
   await store.prisma.template.updateMany({ data: { state: 'MISSING' } });
   await reconcileFamilies({ store, clock });
