@@ -94,7 +94,8 @@ async function lacksAliasHolder(
 ): Promise<boolean> {
   const { ownNode = 0 } = (await readAliasDemands(prisma, clusterId)).get(vmid) ?? {};
   const where = { clusterId, node, sourceVmid: vmid, isReplica: true, state: 'PRESENT' } as const;
-  return (await prisma.template.count({ where })) < ownNode;
+  // A replica that is excluded from lookups does not carry an alias.
+  return (await prisma.template.count({ where: { ...where, integrity: 'VERIFIED' } })) < ownNode;
 }
 
 const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'title' | 'message'>>> = {

@@ -153,3 +153,25 @@ test('a template on the shared storage of an offline node is an error on the oth
   const error = { code: 'CHANNEL_UNAVAILABLE', nodes: ['pve2'] };
   expect(await listErrors()).toMatchObject([error, error]);
 });
+
+test.each([
+  ['VERIFIED', 'NO_SPACE', false],
+  ['MODIFIED', 'COPY_MODIFIED', true],
+  ['DISK_MISSING', 'NO_SPACE', true],
+] as const)(
+  'an alias copy blocked next to a %s replica by %s is reported: %s',
+  async (integrity, code, isReported) => {
+    const version = { pattern: 'deb-(?<version>.+)' };
+    const aliases = { stable: 'debian' };
+    await service.save({ family: { name: 'deb', originals: { names: ['deb-*'] }, version, aliases } });
+    const placement = { clusterId, sourceVmid: 200, node: 'pve1' };
+    await store.prisma.template.create({
+      data: { ...placement, vmid: 202, name: 'copy', isReplica: true, integrity },
+    });
+    await store.prisma.placementDecision.create({
+      data: { ...placement, status: 'BLOCKED', reasonCode: code, reason: 'Blocked' },
+    });
+    const problems = (await listProblems(store, clock)).filter(({ subject }) => subject === 'replicas');
+    expect(problems).toMatchObject(isReported ? [{ code, vmid: 200, nodes: ['pve1'] }] : []);
+  },
+);
