@@ -11,6 +11,7 @@ export const cliCommandNames = [
   'family',
   'stats',
   'status',
+  'problem',
   'removal',
   'replicate',
   'class',

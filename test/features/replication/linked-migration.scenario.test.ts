@@ -26,14 +26,17 @@ async function open(nodes = 2): Promise<void> {
 const readState = () => lab.simulator.state().clusters[0];
 const readSteps = () => lab.store.prisma.replicationStep.findMany();
 
+const byNode = ([a]: unknown[], [b]: unknown[]) => String(a).localeCompare(String(b));
+
 function expectOneTemplatePerNode(where?: string): void {
   const { nodes = [], guests = [], volumes = [] } = readState() ?? {};
-  expect(guests.map(({ node, template, lock }) => [node, template, lock]).sort(), where).toEqual(
+  expect(guests.map(({ node, template, lock }) => [node, template, lock]).sort(byNode), where).toEqual(
     nodes.map(({ name }) => [name, true, undefined]),
   );
-  expect(volumes.map(({ node, data, image, parent }) => [node, data, image, parent]).sort(), where).toEqual(
-    nodes.map(({ name }) => [name, gib, 'good', undefined]),
-  );
+  expect(
+    volumes.map(({ node, data, image, parent }) => [node, data, image, parent]).sort(byNode),
+    where,
+  ).toEqual(nodes.map(({ name }) => [name, gib, 'good', undefined]));
 }
 
 test('originals and replicas on LVM-thin are copied without a full clone', async () => {

@@ -52,7 +52,7 @@ it.each([
   ['a qcow2 disk', { ...thin, scsi1: 'local:100/base-100-disk-1.qcow2' }, 'qemu', '9.2.11', false],
   ['a disk that is no base volume', { ...thin, scsi1: 'thin:vm-100-disk-1' }, 'qemu', '9.2.11', false],
   ['no disk', { ide2: thin.ide2 }, 'qemu', '9.2.11', false],
-] as const)('whether a linked clone is independent with %s', (_, config, kind, version, expected) => {
+] as const)('whether a linked clone is independent with %s', (...[, config, kind, version, expected]) => {
   const storages = [
     storage('pve1/thin', { type: 'lvmthin', content: ['images', 'rootdir'] }),
     storage('pve1/zfs', { type: 'zfspool' }),

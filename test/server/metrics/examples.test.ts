@@ -70,7 +70,8 @@ beforeAll(async () => {
   const observe = createProxmoxMetrics(registry);
   for (const code of ['OK', 'UNAUTHENTICATED', 'TLS_UNTRUSTED'] as const)
     observe({ clusterId: 'cluster1', method: 'GET', path: '/version', code, seconds: 0.1 });
-  await fetch(`${hub.url}/api/templates`);
+  // A request is measured only once its response has been sent completely.
+  await (await fetch(`${hub.url}/api/templates`)).text();
   exported = await (await fetch(`${hub.url}/metrics`)).text();
 });
 
