@@ -22,7 +22,7 @@ import './classes.css';
 
 /** Shows a class with its guests, runs and actions. */
 export function ClassPage() {
-  const number = parseInteger(useRoute().params['id'] ?? '');
+  const number = Math.max(0, parseInteger(useRoute().params['id'] ?? ''));
   const result = useQuery(classDocument, { id: String(number) }, { kinds: ['classes'] });
   return (
     <QueryResult result={result}>

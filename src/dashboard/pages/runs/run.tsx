@@ -40,7 +40,7 @@ import './runs.css';
 
 /** Shows the progress, timeline and steps of a run. */
 export function RunPage() {
-  const number = parseInteger(useRoute().params['id'] ?? '');
+  const number = Math.max(0, parseInteger(useRoute().params['id'] ?? ''));
   return number > 0 ? <RunLoader number={number} /> : <RunNotFound />;
 }
 
