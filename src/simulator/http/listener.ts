@@ -1,10 +1,7 @@
-import { once } from 'node:events';
-import { type AddressInfo, createServer, type Socket } from 'node:net';
-import { createServer as createTlsServer } from 'node:tls';
 import { formatEndpoint } from '../../lib/endpoint.ts';
 import type { Cluster } from '../engine/cluster.ts';
 import { type Authority, createAuthority, createNodeCertificate } from './certificates.ts';
-import { idleTime, type Listener, serveConnection } from './connection.ts';
+import { openServer } from './connection.ts';
 import type { SimulatorBackend } from './control-routes.ts';
 
 export interface ListenOptions {
@@ -52,7 +49,7 @@ export async function listenAll(
     });
     const ca = authority.certificate;
     const cert = `${certificate}\n${ca}`;
-    const server = await openServer({ simulator, cluster, node }, { host, port, cert, key });
+    const server = await openServer({ simulator, cluster: cluster.id, node }, { host, port, cert, key });
     const url = `https://${formatEndpoint({ host, port: server.port })}`;
     const address = { cluster: cluster.id, node, url, host, port: server.port, fingerprint, ca };
     closers.push(server.close);
@@ -76,63 +73,4 @@ export async function listenAll(
     await Promise.all(closers.map((closeServer) => closeServer()));
   };
   return { addresses, close };
-}
-
-export interface ServerOptions {
-  readonly host: string;
-  /** The port to listen on, or 0 to select a free port. */
-  readonly port: number;
-  /** The node certificate followed by the CA certificate, in PEM format. */
-  readonly cert: string;
-  readonly key: string;
-}
-
-/** Listens for HTTPS and redirects plain HTTP requests on the same port. */
-async function openServer(listener: Listener, { host, port, cert, key }: ServerOptions) {
-  const sockets = new Set<Socket>();
-  const watch = (socket: Socket): Socket => {
-    sockets.add(socket);
-    socket.on('close', () => sockets.delete(socket)).on('error', () => socket.destroy());
-    return socket;
-  };
-  const secure = createTlsServer({ cert, key, minVersion: 'TLSv1.2', handshakeTimeout: idleTime });
-  secure.on('secureConnection', (socket) => void serveConnection(listener, watch(socket), true));
-  const server = createServer((socket) => {
-    watch(socket);
-    detectProtocol(socket, {
-      tls: () => void secure.emit('connection', socket),
-      plain: () => void serveConnection(listener, socket, false),
-    });
-  });
-  await once(server.listen(port, host), 'listening');
-  const close = async (): Promise<void> => {
-    const closed = new Promise<void>((resolve) => server.close(() => resolve()));
-    for (const socket of sockets) socket.destroy();
-    await closed;
-  };
-  return { port: getPort(server.address()), close };
-}
-
-/** The first byte of a TLS handshake. */
-const handshake = 0x16;
-
-/** Distinguishes TLS from plain HTTP by peeking at the first byte. */
-function detectProtocol(
-  socket: Socket,
-  next: { readonly tls: () => void; readonly plain: () => void },
-): void {
-  const destroy = (): void => void socket.destroy();
-  socket.setTimeout(idleTime).once('timeout', destroy);
-  socket.once('readable', () => {
-    const first: unknown = socket.read();
-    if (!Buffer.isBuffer(first)) return destroy();
-    socket.off('timeout', destroy).setTimeout(0);
-    socket.unshift(first);
-    if (first[0] === handshake) next.tls();
-    else next.plain();
-  });
-}
-
-function getPort(address: AddressInfo | string | null): number {
-  return typeof address === 'object' && address !== null ? address.port : 0;
 }
