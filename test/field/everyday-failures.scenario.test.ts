@@ -156,8 +156,8 @@ test.each(failures)(
     const [name, succeeds] = failure.lookup;
     expect((await lab.resolve(name, 'pve2')) !== null).toBe(succeeds);
     expect(computeOverallState(problems), JSON.stringify(problems)).toBe(failure.state);
-    const problem = problems.find((item) => matches(item, failure.problem));
-    expect(problem, JSON.stringify(problems, null, 1)).toBeDefined();
+    expect(problems, JSON.stringify(problems, null, 1)).toMatchObject([failure.problem]);
+    const [problem] = problems;
     expect(problems.flatMap(({ remedy }) => remedy?.commands ?? []).join()).not.toContain('--retry');
     const blocked = received('RUN_FINISHED').filter(({ code }) => code === 'COPIES_BLOCKED');
     expect(blocked).toHaveLength(failure.blocksCopies ? 1 : 0);
@@ -178,15 +178,6 @@ test.each(failures)(
 const deliverySchema = z.object({
   data: z.object({ code: z.string().nullable(), problem: z.object({ key: z.string() }).optional() }),
 });
-
-function matches(problem: Problem, expected: object): boolean {
-  try {
-    expect(problem).toMatchObject(expected);
-    return true;
-  } catch {
-    return false;
-  }
-}
 
 /** Executes the problem's mutation or, if it has none, its commands. */
 async function applyRemedy(lab: Lab, problem: Problem | undefined): Promise<void> {

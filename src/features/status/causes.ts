@@ -26,9 +26,11 @@ export function identifyCause(
   return { title, discriminator: scope === 'node' ? node : null };
 }
 
+const isDenial = (code: string | null) => code === 'FORBIDDEN' || code === 'PRIVILEGE_MISSING';
+
 /** Returns the command that shows how to grant a privilege, if the lack of one is the cause. */
 export function listGrantCommands(code: string | null, clusterId: string | null): string[] {
-  return code === 'FORBIDDEN' || code === 'PRIVILEGE_MISSING' ? [`hub doctor --cluster ${clusterId}`] : [];
+  return isDenial(code) ? [`hub doctor --cluster ${clusterId}`] : [];
 }
 
 /** Creates a remedy that is available both as a command and as a mutation. */
@@ -93,5 +95,30 @@ export function groupProblems(problems: readonly Problem[]): Problem[] {
       nodes: collect(({ nodes }) => [...nodes]).toSorted(),
       remedy: commands.length === 0 ? null : { commands, ...(action && { action: { ...action, input } }) },
     };
+  });
+}
+
+/** Returns whether `cause` is the reason why `copy`, a problem of one placement, is blocked or has failed. */
+function explains(cause: Problem, { clusterId, subject, code, nodes, message }: Problem): boolean {
+  if (subject !== 'replicas' || cause.clusterId !== clusterId) return false;
+  // Only the text of a recorded reason names its storage or privileges.
+  const words = new Set(message.match(/\w+(?:[.-]+\w+)*/g));
+  if (cause.subject === 'privileges for replication')
+    return isDenial(code) && (cause.message.match(/\w+(?:\.\w+)+/g) ?? []).some((name) => words.has(name));
+  if (!nodes.every((node) => cause.nodes.includes(node))) return false;
+  if (cause.code === 'MODIFIED') return code === 'COPY_MODIFIED';
+  // A storage that is only almost full may have been acknowledged as harmless.
+  const isFull = cause.code === 'STORAGE_LOW' && cause.severity === 'ERROR';
+  return (
+    isFull && ['NO_SPACE', 'STORAGE_FULL'].includes(code) && words.has(cause.subject.slice('storage '.length))
+  );
+}
+
+/** Replaces each copy whose cause is listed with that cause, so that grouping adds the copy's node and severity. */
+export function attributeToCauses(problems: readonly Problem[]): Problem[] {
+  const causes = problems.filter(({ subject }) => subject !== 'replicas');
+  return problems.map((problem) => {
+    const cause = causes.find((other) => explains(other, problem));
+    return cause ? { ...cause, nodes: problem.nodes, severity: problem.severity } : problem;
   });
 }

@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { extractCommands, groupProblems, identifyCause } from '../../../src/features/status/causes.ts';
+import {
+  attributeToCauses,
+  extractCommands,
+  groupProblems,
+  identifyCause,
+} from '../../../src/features/status/causes.ts';
 import { computeOverallState, createProblem } from '../../../src/lib/problem.ts';
 
 function blocked(code: string, vmid: number, node: string) {
@@ -25,6 +30,40 @@ test.each([
     [vmid, ...nodes],
   ]);
   expect(Object.fromEntries(entries)).toEqual(expected);
+});
+
+const listed = {
+  full: { code: 'STORAGE_LOW', subject: 'storage local-lvm', severity: 'ERROR', nodes: ['a', 'b'] },
+  low: { code: 'STORAGE_LOW', subject: 'storage local-lvm', severity: 'WARNING', nodes: ['a'] },
+  privilege: { code: 'PRIVILEGE_MISSING', subject: 'privileges for replication', nodes: [] },
+  edited: { code: 'MODIFIED', subject: 'templates', nodes: ['a'] },
+} as const;
+
+test.each([
+  ['full', 'NO_SPACE', 'Storage local-lvm is full', {}, ['a', 'b']],
+  ['full', 'STORAGE_FULL', 'No space on local-lvm.', {}, ['a', 'b']],
+  ['full', 'NO_SPACE', 'Storage local-lvm-2 is full', {}, null],
+  ['full', 'NO_SPACE', 'Storage local-lvm is full', { nodes: ['c'] }, null],
+  ['full', 'NO_SPACE', 'Storage local-lvm is full', { clusterId: 'edge' }, null],
+  ['full', 'STORAGE_UNAVAILABLE', 'Storage local-lvm is inactive', {}, null],
+  ['low', 'NO_SPACE', 'Storage local-lvm is too small', {}, null],
+  ['privilege', 'FORBIDDEN', 'Permission check failed (/vms/1, VM.Migrate)', {}, ['a']],
+  ['privilege', 'PRIVILEGE_MISSING', 'The account needs VM.Migrate.', {}, ['a']],
+  ['privilege', 'PRIVILEGE_MISSING', 'The account needs SDN.Use', {}, null],
+  ['privilege', 'PRIVILEGE_MISSING', 'The token needs VM.Migrate', { subject: 'link' }, null],
+  ['edited', 'COPY_MODIFIED', 'Edited', {}, ['a']],
+  ['edited', 'NO_SPACE', 'Full', {}, null],
+] as const)('the cause "%s" and %s (%s, %j) merge on the nodes %j', (name, code, message, change, nodes) => {
+  const details = {
+    ...listed[name],
+    kind: 'BLOCKED',
+    message: 'The account needs VM.Migrate on /vms',
+  } as const;
+  const cause = createProblem({ clusterId: 'lab', nodes: details.nodes }, details);
+  const copy = { ...blocked(code, 1, 'a'), severity: 'ERROR', message, ...change } as const;
+  expect(groupProblems(attributeToCauses([copy, cause]))).toEqual(
+    nodes ? [{ ...cause, nodes, severity: 'ERROR' }] : [copy, cause],
+  );
 });
 
 const own = 'hub replicate run --cluster lab --vmid 1';

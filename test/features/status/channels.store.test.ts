@@ -155,12 +155,19 @@ test('a template on the shared storage of an offline node is an error on the oth
 });
 
 test.each([
-  ['VERIFIED', 'NO_SPACE', false],
-  ['MODIFIED', 'COPY_MODIFIED', true],
-  ['DISK_MISSING', 'NO_SPACE', true],
+  ['VERIFIED', 'NO_SPACE', []],
+  ['MODIFIED', 'COPY_MODIFIED', [{ code: 'MODIFIED', vmid: 202 }]],
+  [
+    'DISK_MISSING',
+    'NO_SPACE',
+    [
+      { code: 'DISK_MISSING', vmid: 202 },
+      { code: 'NO_SPACE', vmid: 200 },
+    ],
+  ],
 ] as const)(
-  'an alias copy blocked next to a %s replica by %s is reported: %s',
-  async (integrity, code, isReported) => {
+  'an alias copy blocked next to a %s replica by %s is reported as %j',
+  async (integrity, code, expected) => {
     const version = { pattern: 'deb-(?<version>.+)' };
     const aliases = { stable: 'debian' };
     await service.save({ family: { name: 'deb', originals: { names: ['deb-*'] }, version, aliases } });
@@ -171,7 +178,7 @@ test.each([
     await store.prisma.placementDecision.create({
       data: { ...placement, status: 'BLOCKED', reasonCode: code, reason: 'Blocked' },
     });
-    const problems = (await listProblems(store, clock)).filter(({ subject }) => subject === 'replicas');
-    expect(problems).toMatchObject(isReported ? [{ code, vmid: 200, nodes: ['pve1'] }] : []);
+    const problems = (await listProblems(store, clock)).filter(({ nodes }) => nodes.includes('pve1'));
+    expect(problems).toMatchObject(expected);
   },
 );

@@ -54,6 +54,7 @@ const channel = { code: 'CHANNEL_REVOKED', vmid: null, message: 'debian@stable c
 const offline = { kind: 'UNAVAILABLE', code: 'NODE_OFFLINE', subject: 'cluster', vmid: null };
 const pending = { kind: 'PENDING', severity: 'INFO' };
 const link = { subject: 'link', nodes: [] };
+const storage = { code: 'STORAGE_LOW', subject: 'storage', vmid: null };
 const run = { code: 'RUN_FAILED', subject: 'runs', nodes: [], vmid: null };
 
 test.each<[string, Partial<Problem>, Partial<HealthView>, boolean]>([
@@ -64,6 +65,9 @@ test.each<[string, Partial<Problem>, Partial<HealthView>, boolean]>([
   ['a problem with the channel', channel, {}, false],
   ['a problem with another channel', { ...channel, message: 'debian@latest' }, {}, true],
   ['an offline node', offline, {}, false],
+  ['a full storage', { ...storage, severity: 'ERROR' }, {}, false],
+  ['a full storage on another node', { ...storage, severity: 'ERROR', nodes: ['pve3'] }, {}, true],
+  ['a storage that is almost full', storage, {}, true],
   ['a failed run', run, {}, true],
   ['a tag failure', { subject: 'tags', vmid: 200 }, {}, true],
   ['a waiting copy', pending, {}, false],

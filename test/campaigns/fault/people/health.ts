@@ -75,6 +75,8 @@ function concerns(problem: Problem, lookup: Lookup, view: HealthView): boolean {
   if (subject === 'link') return isAboutBuild && clusterId !== lookup.clusterId;
   if (!nodes.includes(lookup.node)) return false;
   if (kind === 'UNAVAILABLE' || (subject === 'replicas' && problem.vmid === null)) return true;
+  // A full storage stands for the copies that it blocks.
+  if (code === 'STORAGE_LOW') return problem.severity === 'ERROR';
   return isAboutBuild && subject !== 'tags' && subject !== 'removals' && clusterId === lookup.clusterId;
 }
 
