@@ -111,6 +111,21 @@ describe('status reporting', { timeout: 120_000 }, () => {
     expect(await lab.hub('doctor')).toMatchObject({ code: 1, stdout: expect.stringContaining('scsi0') });
   });
 
+  it('repairs a damaged link copy with its remedy, whatever the schedule and `outdated` say', async () => {
+    const lab = await openScenario('link', { links: [labToEdge] });
+    await lab.run();
+    lab.configure({}, { links: [{ ...labToEdge, outdated: 'keep', schedule: '0 0 29 2 *' }] });
+    const { vmid = 0, name = '' } = lab.guests('edge').find(({ node }) => node === 'edge1') ?? {};
+    const volume = { storage: 'local-lvm', node: 'edge1', name: `base-${vmid}-disk-0` };
+    await lab.apply({ do: 'remove-volume', cluster: 'edge', ...volume });
+    await lab.hub('scan');
+    const command = 'hub replicate run --cluster lab --vmid 9000';
+    expect(await lab.hubJson('status')).toMatchObject([{ code: 'DISK_MISSING', vmid, commands: [command] }]);
+    expect(await lab.hub(...command.split(' ').slice(1))).toMatchObject({ code: 0 });
+    expect([null, vmid]).not.toContain(await lab.resolve(name, 'edge1'));
+    expect(await lab.hubJson('status')).toEqual([]);
+  });
+
   it('does not show a cluster as synced if the cluster has no quorum', async () => {
     const lab = await openScenario('one');
     await lab.run();

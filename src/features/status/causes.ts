@@ -39,9 +39,9 @@ export function createRemedy(command: string, action: NonNullable<Remedy['action
 }
 
 /** Creates the remedy for a problem that the next replication run resolves. */
-export function createRunRemedy(clusterId: string | null, label: string): Remedy {
-  const action = { label, mutation: 'replicate', input: { clusterId } };
-  return createRemedy(`hub replicate run --cluster ${clusterId}`, action);
+export function createRunRemedy(clusterId: string | null, label: string, vmid?: number | null): Remedy {
+  const action = { label, mutation: 'replicate', input: { clusterId, ...(vmid && { vmids: [vmid] }) } };
+  return createRemedy(`hub replicate run --cluster ${clusterId}${vmid ? ` --vmid ${vmid}` : ''}`, action);
 }
 
 /**

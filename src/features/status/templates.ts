@@ -7,6 +7,7 @@ import { formatGuest, type ProblemSource } from './problem.ts';
 
 const subject = 'templates';
 const guestColumns = { clusterId: true, node: true, vmid: true, name: true } as const;
+const lineageColumns = { state: true, isReplica: true, sourceClusterId: true, sourceVmid: true } as const;
 
 const integrityProblems = {
   UNVERIFIED: { kind: 'UNVERIFIED' },
@@ -18,10 +19,10 @@ const integrityProblems = {
 } as const;
 
 /** Reports the templates that are not served because they failed an integrity check. */
-export const readIntegrityProblems: ProblemSource = async ({ prisma }, clusterIds) => {
+export const readIntegrityProblems: ProblemSource = async ({ prisma, scope }, clusterIds) => {
   const rows = await prisma.template.findMany({
     where: { clusterId: { in: clusterIds }, state: { not: 'MISSING' }, integrity: { not: 'VERIFIED' } },
-    select: { ...guestColumns, state: true, sourceVmid: true, integrity: true, integrityDetail: true },
+    select: { ...guestColumns, ...lineageColumns, integrity: true, integrityDetail: true },
   });
   const known = rows.some(({ integrity }) => integrity === 'UNVERIFIED')
     ? await prisma.template.findMany({
@@ -30,16 +31,19 @@ export const readIntegrityProblems: ProblemSource = async ({ prisma }, clusterId
       })
     : [];
   const takenNames = new Set(known.map(({ name }) => stripReplicaSuffix(name)));
-  return rows.flatMap(({ integrity: code, integrityDetail, sourceVmid, ...guest }) => {
+  return rows.flatMap(({ integrity: code, integrityDetail, ...guest }) => {
     if (code === 'VERIFIED') return [];
-    const { advice = '', remedy = null } = suggestRemedy(code, guest, takenNames);
+    const { advice = '', remedy = null } = suggestRemedy(code, guest, {
+      takenNames,
+      clusters: scope?.clusters,
+    });
     return createProblem(guest, {
       ...integrityProblems[code],
       code,
       subject,
       message: `${formatGuest(guest)} is excluded from lookups: ${integrityDetail ?? code}${advice && `. ${advice}`}`,
       // All copies drift when their original changes.
-      discriminator: (code === 'DRIFTED' ? sourceVmid : null) ?? guest.vmid,
+      discriminator: (code === 'DRIFTED' ? guest.sourceVmid : null) ?? guest.vmid,
       remedy,
     });
   });
@@ -51,9 +55,10 @@ export const readIntegrityProblems: ProblemSource = async ({ prisma }, clusterId
  */
 function suggestRemedy(
   code: keyof typeof integrityProblems,
-  { clusterId, vmid, name, state }: Pick<TemplateRow, 'clusterId' | 'vmid' | 'name' | 'state'>,
-  takenNames: ReadonlySet<string>,
+  guest: Pick<TemplateRow, keyof typeof guestColumns | keyof typeof lineageColumns>,
+  { takenNames, clusters }: { takenNames: ReadonlySet<string>; clusters?: readonly string[] | null },
 ): { remedy?: Remedy; advice?: string } {
+  const { clusterId, vmid, name, state, isReplica, sourceClusterId, sourceVmid } = guest;
   if (code === 'UNTRUSTED') return {};
   if (code === 'MODIFIED' && state === 'PRESENT') {
     const input = { clusterId, vmid };
@@ -62,7 +67,13 @@ function suggestRemedy(
   }
   if (code === 'MODIFIED')
     return { advice: 'Undo the edits, remove the copy, or accept the edits by adopting it' };
-  if (code !== 'UNVERIFIED') return { remedy: createRunRemedy(clusterId, 'Repair') };
+  if (code !== 'UNVERIFIED') {
+    if (isReplica || sourceClusterId === null) return { remedy: createRunRemedy(clusterId, 'Repair') };
+    // Only the source cluster repairs a link copy, and naming the original overrides the link's schedule.
+    if (clusters?.includes(sourceClusterId) === false)
+      return { advice: 'Its source cluster must send it again' };
+    return { remedy: createRunRemedy(sourceClusterId, 'Repair', sourceVmid) };
+  }
   // As an original, a template with a copy's name would compete with the real version in its family.
   if (takenNames.has(name) || stripReplicaSuffix(name) !== name)
     return {

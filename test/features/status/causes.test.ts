@@ -53,7 +53,8 @@ test.each([
   ['privilege', 'PRIVILEGE_MISSING', 'The token needs VM.Migrate', { subject: 'link' }, null],
   ['edited', 'COPY_MODIFIED', 'Edited', {}, ['a']],
   ['edited', 'NO_SPACE', 'Full', {}, null],
-] as const)('the cause "%s" and %s (%s, %j) merge on the nodes %j', (name, code, message, change, nodes) => {
+] as const)('the cause "%s" and %s (%s, %j) merge on the nodes %j', (...row) => {
+  const [name, code, message, change, nodes] = row;
   const details = {
     ...listed[name],
     kind: 'BLOCKED',

@@ -241,12 +241,12 @@ test.each([
   },
 );
 
+const listFor = (...clusters: string[]) =>
+  listProblems(createScopedStore(store, { clusters, hub: false }), clock);
 const findings: PlanFinding[] = [{ kind: 'BLOCKED', code: 'NO_SPACE', message: 'No space', linkTo: 'edge' }];
 
 test('only callers with access to both clusters see the problems of a link', async () => {
   await savePlanFindings(store.prisma, clusterId, { findings, isComplete: true });
-  const listFor = (...clusters: string[]) =>
-    listProblems(createScopedStore(store, { clusters, hub: false }), clock);
   expect(await listFor('lab')).toEqual([]);
   expect(await listFor('edge')).toEqual([]);
   expect(await listFor('lab', 'edge')).toMatchObject([{ code: 'NO_SPACE' }]);
@@ -271,6 +271,15 @@ test('a scan that finds a template gone ends the findings about it', async () =>
   expect(await listCodes()).toContain('NO_SPACE');
   await store.prisma.template.updateMany({ where: { vmid: 9000 }, data: { state: 'MISSING' } });
   expect(await listCodes()).not.toContain('NO_SPACE');
+});
+
+test('the remedy of a damaged link copy does not name a source cluster outside the access scope', async () => {
+  await store.prisma.cluster.create({ data: { id: 'edge', name: 'edge', host: 'edge1', configured: false } });
+  const data = { integrity: 'DISK_MISSING', sourceClusterId: 'edge', sourceVmid: 7 } as const;
+  await store.prisma.template.updateMany({ where: { vmid: 9000 }, data });
+  const input = { clusterId: 'edge', vmids: [7] };
+  expect(await listFor('lab', 'edge')).toMatchObject([{ remedy: { action: { input } } }]);
+  expect(await listFor('lab')).toMatchObject([{ code: 'DISK_MISSING', remedy: null }]);
 });
 
 test('a copy is no longer blocked by an edited replica that was deleted', async () => {

@@ -114,8 +114,8 @@ function planNewCopy(
   const base = { sourceVmid, sourceName, warnings: [] };
   const existing = copy && { vmid: copy.vmid, node: copy.node ?? undefined };
   if (input.running.has(sourceVmid)) return { line: { ...base, ...existing, status: 'IN_PROGRESS' } };
-  const exclusion =
-    findIntegrityExclusion(original) ?? findExclusion(original, { input, hasCopy: copy !== undefined });
+  const hasCopy = copy !== undefined && copy.integrity !== 'DISK_MISSING';
+  const exclusion = findIntegrityExclusion(original) ?? findExclusion(original, { input, hasCopy });
   if (exclusion)
     return { line: { ...base, ...existing, status: copy ? 'OUTDATED' : 'EXCLUDED', reason: exclusion } };
   const block = (reason: Reason<LinkCode>): OriginalPlan => {
