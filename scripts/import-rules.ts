@@ -59,7 +59,7 @@ export function findImportViolations(sources: ReadonlyMap<string, string>): Impo
 
 /**
  * Returns the imports between the folders of the dashboard, which has no allow list. Type imports do not count,
- * because texts are keyed by the types of their pages.
+ * because shared labels are keyed by the types of their pages.
  */
 function buildDashboardGraph(sources: ReadonlyMap<string, string>): Map<string, string[]> {
   const graph = new Map<string, string[]>();

@@ -21,7 +21,6 @@ import { RunsPage } from './pages/runs/runs.tsx';
 import { SettingsPage } from './pages/settings/settings.tsx';
 import { TemplatePage } from './pages/templates/template.tsx';
 import { TemplatesPage } from './pages/templates/templates.tsx';
-import { notFoundTexts as texts } from './texts/common.ts';
 
 const basePattern = withBasePath('/').replaceAll(/\W/g, '\\$&');
 /** Matches the URLs that the client-side router handles. Other URLs cause a full page load. */
@@ -72,10 +71,10 @@ function Routes() {
 }
 
 function NotFoundPage() {
-  usePageTitle(texts.title);
+  usePageTitle('Page not found');
   return (
-    <NotFound text={texts.title}>
-      <a href="/">{texts.back}</a>
+    <NotFound text="Page not found">
+      <a href="/">Go to the overview</a>
     </NotFound>
   );
 }

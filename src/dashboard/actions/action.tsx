@@ -3,7 +3,6 @@ import { useState } from 'preact/hooks';
 import { showToast } from '../components/toasts.tsx';
 import { RequestError, type FieldError } from '../live/client.ts';
 import { graphql } from '../live/graphql.ts';
-import { queryTexts as texts } from '../texts/common.ts';
 
 export type { FieldError };
 
@@ -30,7 +29,10 @@ export function useAction() {
 /** Converts a `RequestError` to form errors. Other errors are rethrown. */
 export function toFieldErrors(error: unknown): FieldError[] {
   if (!(error instanceof RequestError)) throw error;
-  const message = error.code === 'SERVER_UNAVAILABLE' ? texts.noResponse : error.message;
+  const message =
+    error.code === 'SERVER_UNAVAILABLE'
+      ? 'The server did not respond. Check whether the action took effect before you retry.'
+      : error.message;
   return [{ message, field: null }];
 }
 

@@ -4,7 +4,6 @@ import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Sheet } from '../components/sheet.tsx';
 import { showToast } from '../components/toasts.tsx';
 import { RequestError } from '../live/client.ts';
-import { sheetTexts as texts } from '../texts/common.ts';
 import { useAction, UserErrors, type Action, type FieldError } from './action.tsx';
 import { FieldErrorsContext } from './fields.tsx';
 
@@ -54,7 +53,7 @@ const debounceMs = 500;
 
 /** Renders a dialog that shows the result of a dry run and closes when the user has started the action. */
 export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
-  const { title, start, warning, success = texts.started, children, inputs = [] } = props;
+  const { title, start, warning, success = 'Request accepted.', children, inputs = [] } = props;
   const { nameToConfirm, hasWork, submit, describe, onClose } = props;
   const key = useRef('');
   const [result, setResult] = useState<ActionResult<Plan>>();
@@ -113,14 +112,14 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
       {hasChanges !== false && <DataLossWarning text={warning} />}
       {children}
       <div aria-live="polite">
-        {phase === 'planning' && <p class="loading">{texts.planning}</p>}
+        {phase === 'planning' && <p class="loading">Loading preview…</p>}
         {failure !== undefined && <p class="notice bad">{failure}</p>}
         {result && <UserErrors errors={result.userErrors} />}
         {result && describe(result.plan)}
       </div>
       {confirmName !== undefined && (
         <label class="field">
-          {texts.confirm(confirmName)}
+          Type “{confirmName}” to confirm
           <input value={typed} onInput={({ currentTarget }) => setTyped(currentTarget.value)} />
         </label>
       )}

@@ -1,6 +1,25 @@
 import type { ChangeRow } from '../live/fragments.ts';
 import { useClusterNames } from '../live/use-clusters.ts';
-import { changeTexts as texts } from '../texts/changes.ts';
+
+type ChangeLocation = Pick<ChangeRow, 'node' | 'fromNode'>;
+
+const onNode = ({ node }: ChangeLocation): string => (node === null ? '' : ` on ${node}`);
+
+/** The phrase displayed after the template name for each kind of change, such as "was renamed". */
+const sentences = {
+  DISCOVERED: (location) => `was discovered${onNode(location)}`,
+  UNTRACKED_FOUND: (location) => `was found as an untracked replica${onNode(location)}`,
+  MOVED: ({ fromNode, node }) => `moved from ${fromNode ?? 'another node'} to ${node ?? 'another node'}`,
+  ORPHANED: (location) => `was orphaned${onNode(location)}`,
+  OUTDATED: (location) => `is outdated${onNode(location)}`,
+  REBUILT: (location) => `was rebuilt${onNode(location)}`,
+  REGISTERED: (location) => `was registered as a class base template${onNode(location)}`,
+  REMOVED: (location) => `was removed${onNode(location)}`,
+  RENAMED: (location) => `was renamed${onNode(location)}`,
+  REPLICATED: ({ node }) => `was copied to ${node ?? 'another node'}`,
+  REAPPEARED: (location) => `reappeared${onNode(location)}`,
+  MISSING: (location) => `is missing${onNode(location)}`,
+} satisfies Record<ChangeRow['kind'], (location: ChangeLocation) => string>;
 
 /** Renders a change as a sentence, such as "debian-12 was copied to alpha3", followed by its details. */
 export function ChangeLine({ change }: { change: ChangeRow }) {
@@ -9,12 +28,12 @@ export function ChangeLine({ change }: { change: ChangeRow }) {
   const path = clusterId !== null && template && `/templates/${encodeURIComponent(clusterId)}/${vmid}`;
   return (
     <>
-      {path ? <a href={path}>{name}</a> : name} {texts.sentences[change.kind](change)}{' '}
+      {path ? <a href={path}>{name}</a> : name} {sentences[change.kind](change)}{' '}
       <small>
         · {[`VMID ${vmid}`, cluster, detail].filter(Boolean).join(', ')}
         {runId !== null && (
           <>
-            , <a href={`/runs/${runId}`}>{texts.run(runId)}</a>
+            , <a href={`/runs/${runId}`}>run {runId}</a>
           </>
         )}
       </small>

@@ -1,6 +1,6 @@
 import { now } from '../live/connection.ts';
 import type { ClusterRow } from '../live/fragments.ts';
-import { clusterStatusLabels, clustersTexts as texts } from '../texts/clusters.ts';
+import { clusterStatusLabels } from '../texts/states.ts';
 import { Age } from './time.tsx';
 
 type ClusterSummary = Pick<ClusterRow, 'status' | 'paused' | 'quorate' | 'lastScanAt'>;
@@ -26,11 +26,14 @@ export function ClusterTags({
   return (
     <span class="tags">
       <span class={`tag ${statusClasses[cluster.status]}`}>{clusterStatusLabels[cluster.status]}</span>
-      {cluster.paused && <span class="tag warn">{texts.paused}</span>}
-      {cluster.quorate === false && <span class="tag bad">{texts.noQuorum}</span>}
+      {cluster.paused && <span class="tag warn">Paused</span>}
+      {cluster.quorate === false && <span class="tag bad">No quorum</span>}
       {isStale(cluster.lastScanAt, scanInterval, now.value) && (
-        <span class="tag warn" title={texts.staleHint}>
-          {texts.stale} <Age at={cluster.lastScanAt} />
+        <span
+          class="tag warn"
+          title="The last scan was more than two scan intervals ago, so this data may be out of date."
+        >
+          Last scanned <Age at={cluster.lastScanAt} />
         </span>
       )}
     </span>

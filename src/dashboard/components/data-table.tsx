@@ -10,7 +10,6 @@ import {
 import { ArrowDown, ArrowUp, ChevronsUpDown } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { tableTexts as texts } from '../texts/common.ts';
 import { compareNames } from '../texts/format.ts';
 import { Pager, usePagination } from './pager.tsx';
 
@@ -73,8 +72,8 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
           {hasFilter && (
             <input
               type="search"
-              aria-label={texts.filterLabel(label)}
-              placeholder={texts.filter}
+              aria-label={`Filter ${label}`}
+              placeholder="Filter…"
               value={table.getState().globalFilter ?? ''}
               onInput={({ currentTarget }) => table.setGlobalFilter(currentTarget.value)}
             />
@@ -114,7 +113,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
       </div>
       {rows.length === 0 && (
         <p class="no-rows" role="status">
-          {texts.noResults}
+          No results.
         </p>
       )}
       {page.totalCount > pageSize && <Pager label={label} page={page} pagination={pagination} />}
@@ -207,7 +206,7 @@ function SelectAll<Row>({ table }: { table: Table<Row> }) {
           indeterminate={table.getIsSomePageRowsSelected()}
           onChange={() => table.toggleAllRowsSelected()}
         />
-        <span class="hidden">{texts.selectAll}</span>
+        <span class="hidden">Select all</span>
       </label>
     </th>
   );

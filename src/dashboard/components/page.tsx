@@ -3,7 +3,6 @@ import { Inbox, type LucideIcon } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
 import { session } from '../live/session.ts';
-import { pageTexts as texts } from '../texts/common.ts';
 import { usePageTitle } from './hooks.ts';
 
 interface PageHeaderProps {
@@ -30,7 +29,7 @@ export function PageHeader({ title, breadcrumbs, badges, description, actions, t
   return (
     <header class="page-header">
       {breadcrumbs && (
-        <nav class="breadcrumbs" aria-label={texts.breadcrumbs}>
+        <nav class="breadcrumbs" aria-label="Breadcrumbs">
           {breadcrumbs.map(({ name, href }) => (
             <a key={href} href={href}>
               {name}
@@ -108,7 +107,7 @@ export function EmptyState({ title, icon: Icon = Inbox, children, action, docs }
       {children && <div>{children}</div>}
       <div class="actions">
         {action}
-        {docs && <DocsLink path={docs}>{texts.docs}</DocsLink>}
+        {docs && <DocsLink path={docs}>Read the guide</DocsLink>}
       </div>
     </div>
   );

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { ConnectionPage } from '../live/client.ts';
-import { pagerTexts as texts } from '../texts/common.ts';
+import { formatNumber } from '../texts/format.ts';
 
 type Page = Pick<ConnectionPage<unknown>, 'pageInfo'> & { readonly totalCount: number };
 
@@ -34,16 +34,16 @@ export function usePagination(listKey: string): Pagination {
 export function Pager({ label, page, pagination }: { label?: string; page: Page; pagination: Pagination }) {
   const { totalCount, pageInfo } = page;
   return (
-    <nav class="pager" aria-label={texts.label(label)}>
-      {texts.total(totalCount)}
+    <nav class="pager" aria-label={label ? `Pagination of ${label}` : 'Pagination'}>
+      {formatNumber(totalCount)} total
       {!pagination.isFirst && (
         <button type="button" onClick={pagination.back}>
-          {texts.back}
+          Previous
         </button>
       )}
       {pageInfo.hasNextPage && (
         <button type="button" onClick={() => pagination.next(pageInfo.endCursor)}>
-          {texts.next}
+          Next
         </button>
       )}
     </nav>

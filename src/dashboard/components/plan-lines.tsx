@@ -1,6 +1,5 @@
 import { graphql, type FragmentOf } from '../live/graphql.ts';
-import { formatBytes } from '../texts/format.ts';
-import { planTexts as texts } from '../texts/plan.ts';
+import { formatBytes, pluralize } from '../texts/format.ts';
 
 export const planFields = graphql(`
   fragment Plan on ReplicationPlan {
@@ -54,24 +53,28 @@ export function PlanLines({ plan }: { plan: Plan }) {
       {plan.errorMessage === null && (
         <p>
           <strong>
-            {copies.length === 0 ? texts.noChanges : texts.copies(copies.length, total('bytes'))}
+            {copies.length === 0
+              ? 'Nothing to copy.'
+              : `${pluralize(copies.length, 'copy', 'copies')}, ${total('bytes')}`}
           </strong>
         </p>
       )}
       {copies.some(({ bytes }) => bytes !== null) && (
-        <p>{texts.cost(total('spaceBytes'), total('trafficBytes'))}</p>
+        <p>
+          Expected: {total('spaceBytes')} of space, {total('trafficBytes')} of network traffic
+        </p>
       )}
       <Lines
-        items={copies.map((line) =>
-          texts.copy(line.sourceName, line.targetNode, formatBytes(line.bytes ?? 0)),
+        items={copies.map(
+          (line) => `${line.sourceName} → ${line.targetNode}, ${formatBytes(line.bytes ?? 0)}`,
         )}
       />
-      {blocked.length > 0 && <p>{texts.blocked(blocked.length)}</p>}
-      <Lines items={blocked.map((line) => texts.placement(line.sourceName, line.targetNode, line.reason))} />
-      {plan.remove.length > 0 && <p>{texts.removes(plan.remove.length)}</p>}
+      {blocked.length > 0 && <p>{pluralize(blocked.length, 'placement')} blocked or failed:</p>}
+      <Lines items={blocked.map((line) => formatReason(line.sourceName, line.targetNode, line.reason))} />
+      {plan.remove.length > 0 && <p>{pluralize(plan.remove.length, 'template')} would be removed:</p>}
       <Lines items={plan.remove.map(describeRemoval)} />
-      {plan.keep.length > 0 && <p>{texts.keeps(plan.keep.length)}</p>}
-      <Lines items={plan.keep.map((kept) => texts.placement(kept.name, kept.node, kept.reason))} />
+      {plan.keep.length > 0 && <p>{pluralize(plan.keep.length, 'template')} would be kept:</p>}
+      <Lines items={plan.keep.map((kept) => formatReason(kept.name, kept.node, kept.reason))} />
       {[...plan.warnings, ...warnings].map((warning) => (
         <p key={warning} class="notice warn">
           {warning}
@@ -82,8 +85,8 @@ export function PlanLines({ plan }: { plan: Plan }) {
 }
 
 function describeRemoval({ name, node, vmid, cause }: Plan['remove'][number]): string {
-  const template = texts.replica(name, node, vmid);
-  return cause === 'RETIRED_ORIGINAL' ? texts.original(template) : template;
+  const template = formatGuest({ name, vmid, node });
+  return cause === 'RETIRED_ORIGINAL' ? `${template}: original template of a retired version` : template;
 }
 
 /** Renders a list and collapses all but the first few items. */
@@ -102,9 +105,19 @@ export function Lines({ items }: { items: readonly string[] }) {
     <>
       {list(items.slice(0, maxVisible - 1))}
       <details>
-        <summary>{texts.more(items.length - maxVisible + 1)}</summary>
+        <summary>{items.length - maxVisible + 1} more</summary>
         {list(items.slice(maxVisible - 1))}
       </details>
     </>
   );
+}
+
+/** Names a guest in a plan: "debian (9000) on pve1". */
+export function formatGuest({ name, vmid, node }: { name: string; vmid: number; node: string }): string {
+  return `${name} (${vmid}) on ${node}`;
+}
+
+/** Says why a plan skips or keeps a guest: "debian on pve1: the node is offline". */
+export function formatReason(name: string, node: string, reason: string | null): string {
+  return `${name} on ${node}: ${reason ?? 'reason unknown'}`;
 }

@@ -5,8 +5,7 @@ import { graphql } from '../live/graphql.ts';
 import { useQuery } from '../live/queries.ts';
 import { useClusterNames } from '../live/use-clusters.ts';
 import { formatBytes, formatDuration, formatRate } from '../texts/format.ts';
-import { buildPhaseTexts, nameRun, runProgressTexts as texts, runStateTexts } from '../texts/runs.ts';
-import { outcomeLabels, phaseLabels } from '../texts/states.ts';
+import { formatSteps, nameRun, outcomeLabels, phaseLabels, runStateLabels } from '../texts/states.ts';
 import { useMonotonicPercent } from './hooks.ts';
 import { Advice } from './snippet.tsx';
 import { Age } from './time.tsx';
@@ -46,7 +45,9 @@ export function RunProgress({ run }: { run: RunRow }) {
   return (
     <>
       {family === null ? <StepProgress run={run} /> : <BuildProgress run={run} />}
-      {cancelRequestedAt !== null && <p class="notice warn">{texts.cancelling}</p>}
+      {cancelRequestedAt !== null && (
+        <p class="notice warn">Cancelling the run and deleting partially created guests.</p>
+      )}
       {waitingFor && (
         <div class="notice">
           {waitingFor.reason === 'OTHER_RUN' ? (
@@ -56,7 +57,7 @@ export function RunProgress({ run }: { run: RunRow }) {
           )}
           {waitingFor.until !== null && (
             <p>
-              {texts.resumes} <Age at={waitingFor.until} />
+              Resumes <Age at={waitingFor.until} />
             </p>
           )}
         </div>
@@ -69,9 +70,9 @@ function StepProgress({ run }: { run: RunRow }) {
   const percent = useMonotonicPercent(run.id, run.percent);
   return (
     <>
-      <ProgressBar percent={percent} label={texts.label(nameRun(run), run.clusterId)} />
+      <ProgressBar percent={percent} label={`${nameRun(run)}, ${run.clusterId}`} />
       <p class="figures">
-        {texts.steps(run)}
+        {formatSteps(run)}
         {Number(run.bytesTotal) > 0 && ' · '}
         <TransferStats {...run} />
       </p>
@@ -89,11 +90,24 @@ const phaseDocument = graphql(`
   }
 `);
 
+/** What a build does in each phase. The labels alone do not tell, because copies use some of the same phases. */
+const buildPhaseTexts: Readonly<Partial<Record<StepRow['phase'], string>>> = {
+  DOWNLOADING: 'Proxmox is downloading the image and checking its digest.',
+  IMPORTING: 'Proxmox is importing the image into a new VM.',
+  PREPARING: 'The VM is being configured and its disk resized.',
+  CUSTOMIZING: 'The VM is installing the packages and applying the cloud-config.',
+  TESTING: 'A temporary clone is running the boot test.',
+  CONVERTING: 'The VM is being converted to a template.',
+  REGISTERING: 'The new version is being recorded.',
+  ROLLING_BACK: 'The guests and files of the build are being deleted.',
+};
+
 /** Shows the phase instead of a percentage, because a build is one step that mostly waits for a guest to boot. */
 function BuildProgress({ run: { databaseId, status, stepsTotal } }: { run: RunRow }) {
   const { data } = useQuery(phaseDocument, { id: String(databaseId) }, { kinds: ['runs'] });
   const phase = data?.replicationRun?.steps[0]?.phase;
-  if (phase === undefined) return status === 'RUNNING' && stepsTotal === 0 ? <p>{texts.checking}</p> : null;
+  if (phase === undefined)
+    return status === 'RUNNING' && stepsTotal === 0 ? <p>Checking for a new image.</p> : null;
   return (
     <p>
       <PhaseTag phase={phase} /> {buildPhaseTexts[phase]}
@@ -119,8 +133,8 @@ function QueueNotice({ clusterId }: Pick<RunRow, 'clusterId'>) {
   );
   return (
     <p>
-      {texts.queued}{' '}
-      {running && <a href={`/runs/${running.databaseId}`}>{texts.viewRun(running.databaseId)}</a>}
+      This run is queued, because a cluster executes one run at a time.{' '}
+      {running && <a href={`/runs/${running.databaseId}`}>View run {running.databaseId}</a>}
     </p>
   );
 }
@@ -133,7 +147,9 @@ export function RunCards({ runs }: { runs: readonly RunRow[] }) {
         <article key={run.id} class="card">
           <h3>
             <a href={`/runs/${run.databaseId}`}>{nameRun(run)}</a>{' '}
-            <small>{texts.where(names[run.clusterId] ?? run.clusterId, run.databaseId)}</small>
+            <small>
+              {names[run.clusterId] ?? run.clusterId}, run {run.databaseId}
+            </small>
           </h3>
           <RunProgress run={run} />
         </article>
@@ -152,7 +168,7 @@ export function foundNoNewImage(run: Pick<RunRow, 'family' | 'outcome' | 'stepsT
 /** Renders a badge with the outcome of a finished run or the status of an active run. */
 export function RunState({ run }: { run: RunRow }) {
   const { outcome, status } = run;
-  if (foundNoNewImage(run)) return <span class="tag good">{texts.upToDate}</span>;
+  if (foundNoNewImage(run)) return <span class="tag good">No new image</span>;
   if (outcome !== null) return <span class={`tag ${tagClasses[outcome]}`}>{outcomeLabels[outcome]}</span>;
-  return <span class={status === 'RUNNING' ? 'tag busy' : 'tag'}>{runStateTexts[status]}</span>;
+  return <span class={status === 'RUNNING' ? 'tag busy' : 'tag'}>{runStateLabels[status]}</span>;
 }

@@ -1,7 +1,6 @@
 import { SearchX } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import type { QueryState } from '../live/queries.ts';
-import { queryTexts as texts } from '../texts/common.ts';
 
 interface QueryResultProps<Data> {
   readonly result: QueryState<Data> & { refetch(): Promise<void> };
@@ -20,14 +19,16 @@ export function QueryResult<Data>({ result, children }: QueryResultProps<Data>) 
     <>
       {error && !isReportedByLayout && (
         <p class="notice bad" role="alert">
-          {error.code === 'SERVER_UNAVAILABLE' ? texts.serverUnavailable : error.message}{' '}
+          {error.code === 'SERVER_UNAVAILABLE'
+            ? 'Cannot reach the server. The page will update when the connection is restored.'
+            : error.message}{' '}
           <button type="button" onClick={() => void refetch()}>
-            {texts.retry}
+            Retry
           </button>
         </p>
       )}
       {data !== undefined && children(data)}
-      {data === undefined && isLoading && <p class="loading">{texts.loading}</p>}
+      {data === undefined && isLoading && <p class="loading">Loading…</p>}
     </>
   );
 }

@@ -1,5 +1,4 @@
 import { useClusterNames } from '../live/use-clusters.ts';
-import { filterTexts as texts } from '../texts/common.ts';
 
 interface FilterSelectProps {
   readonly label: string;
@@ -15,7 +14,7 @@ export function FilterSelect({ label, value = '', choices, change }: FilterSelec
     <label>
       {label}
       <select value={value} onChange={({ currentTarget }) => change(currentTarget.value)}>
-        <option value="">{texts.all}</option>
+        <option value="">All</option>
         {choices.map(([name, text]) => (
           <option key={name} value={name}>
             {text}
@@ -30,7 +29,7 @@ export function FilterSelect({ label, value = '', choices, change }: FilterSelec
 export function ClusterFilter({ value, change }: Pick<FilterSelectProps, 'value' | 'change'>) {
   const choices = Object.entries(useClusterNames());
   if (choices.length < 2 && !value) return null;
-  return <FilterSelect label={texts.cluster} value={value} choices={choices} change={change} />;
+  return <FilterSelect label="Cluster" value={value} choices={choices} change={change} />;
 }
 
 interface ViewSwitcherProps<View extends string> {

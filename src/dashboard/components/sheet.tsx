@@ -1,6 +1,5 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useId, useRef } from 'preact/hooks';
-import { sheetTexts as texts } from '../texts/common.ts';
 
 interface SheetProps {
   readonly title: string;
@@ -40,7 +39,7 @@ export function Sheet({ title, children, actions, isAside = false, onClose }: Sh
           <footer>
             {onClose && (
               <button type="button" onClick={() => dialog.current?.close()}>
-                {texts.close}
+                Close
               </button>
             )}
             {actions}

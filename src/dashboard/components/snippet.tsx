@@ -1,6 +1,5 @@
 import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
-import { copyTexts as texts } from '../texts/common.ts';
 
 /** Renders preformatted text with a Copy button. */
 export function Snippet({ text, label }: { text: string; label?: string }) {
@@ -13,8 +12,8 @@ export function Snippet({ text, label }: { text: string; label?: string }) {
   return (
     <div class="snippet">
       <pre tabIndex={0}>{text}</pre>
-      <button type="button" onClick={() => void copy()} aria-label={label && `${texts.copy}: ${label}`}>
-        {isCopied ? texts.copied : texts.copy}
+      <button type="button" onClick={() => void copy()} aria-label={label && `Copy: ${label}`}>
+        {isCopied ? 'Copied' : 'Copy'}
       </button>
     </div>
   );

@@ -1,7 +1,6 @@
 import { signal } from '@preact/signals';
 import { CircleCheck, X } from 'lucide-preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { sheetTexts as texts } from '../texts/common.ts';
 
 const toast = signal<{ readonly message: string; readonly runNumber?: number }>();
 const dismiss = () => (toast.value = undefined);
@@ -31,10 +30,10 @@ export function Toasts() {
           <span>{current.message}</span>
           {current.runNumber !== undefined && (
             <a href={`/runs/${current.runNumber}`} onClick={dismiss}>
-              {texts.seeRun}
+              View run
             </a>
           )}
-          <button type="button" class="plain" aria-label={texts.dismiss} onClick={dismiss}>
+          <button type="button" class="plain" aria-label="Dismiss" onClick={dismiss}>
             <X />
           </button>
         </div>

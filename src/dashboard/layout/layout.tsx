@@ -4,11 +4,10 @@ import { useLocation } from 'preact-iso/router';
 import { useEffect, useRef } from 'preact/hooks';
 import { Toasts } from '../components/toasts.tsx';
 import { activeRuns } from '../live/active-runs.ts';
-import { connectionStatus, dataUpdatedAt } from '../live/connection.ts';
+import { connectionStatus, dataUpdatedAt, type ConnectionStatus } from '../live/connection.ts';
 import type { RunRow } from '../live/fragments.ts';
 import { isReadOnly, session, signOut } from '../live/session.ts';
-import { formatDateTime, formatRate } from '../texts/format.ts';
-import { layoutTexts as texts } from '../texts/layout.ts';
+import { formatDateTime, formatRate, pluralize } from '../texts/format.ts';
 import { scheme, type ColorScheme } from './color-scheme.ts';
 import { KeyboardShortcuts, overlay } from './shortcuts.tsx';
 import { Drawer, Sidebar } from './sidebar.tsx';
@@ -34,7 +33,7 @@ export function Layout({ children }: { children: ComponentChildren }) {
   return (
     <>
       <a class="skip" href="#content" onClick={skipToContent}>
-        {texts.skip}
+        Skip to content
       </a>
       <Sidebar />
       <header class="top">
@@ -42,18 +41,21 @@ export function Layout({ children }: { children: ComponentChildren }) {
         <button
           type="button"
           class="search-button"
-          title={texts.findHint}
+          title="Search pages, templates, families, clusters, classes, student VMs and runs (Ctrl K)"
           onClick={() => (overlay.value = 'search')}
         >
           <Search />
-          <span>{texts.find}</span>
+          <span>Search</span>
           <kbd>Ctrl K</kbd>
         </button>
         <div class="status">
           <ActiveRunsLink />
           {isReadOnly.value && (
-            <span class="tag" title={texts.readOnlyHint}>
-              {texts.readOnly}
+            <span
+              class="tag"
+              title="The server is in offline mode. It shows stored data and cannot make changes."
+            >
+              Read-only
             </span>
           )}
           <ConnectionIndicator />
@@ -78,19 +80,35 @@ function ActiveRunsLink() {
   const left = sum(({ stepsTotal, stepsDone, stepsFailed }) => stepsTotal - stepsDone - stepsFailed);
   return (
     <a class="running tag busy" href="/runs">
-      {texts.running(runs.length, left)}
+      {pluralize(runs.length, 'run')}, {pluralize(left, 'step')} left
       {rate > 0 && <span>, {formatRate(rate)}</span>}
     </a>
   );
 }
+
+const connectionHints = {
+  live: 'Changes appear within a second.',
+  polling: 'Live updates are unavailable, so the page polls the server.',
+  reconnecting: 'The connection was lost. Trying to reconnect.',
+  offline: 'Cannot reach the server. The data was last updated at the time shown.',
+  'signed-out': 'Sign in to continue.',
+} satisfies Record<ConnectionStatus, string>;
+
+const connectionLabels = {
+  live: 'Live',
+  polling: 'Polling every 5 s',
+  reconnecting: 'Reconnecting',
+  offline: 'Offline',
+  'signed-out': 'Signed out',
+} satisfies Record<ConnectionStatus, string>;
 
 /** Shows the connection status and, when offline, the time of the last update. */
 function ConnectionIndicator() {
   const state = connectionStatus.value;
   document.documentElement.classList.toggle('stale', state === 'offline');
   return (
-    <span class={`connection is-${state}`} title={texts.connectionHints[state]} role="status">
-      {texts.connection[state]}
+    <span class={`connection is-${state}`} title={connectionHints[state]} role="status">
+      {connectionLabels[state]}
       {state === 'offline' && `, ${formatDateTime(dataUpdatedAt.value)}`}
     </span>
   );
@@ -98,17 +116,19 @@ function ConnectionIndicator() {
 
 const schemes: readonly ColorScheme[] = ['system', 'light', 'dark'];
 
+const schemeLabels = { system: 'System', light: 'Light', dark: 'Dark' };
+
 function UserMenu() {
   const viewer = session.state.value.data?.viewer;
   return (
     <>
-      <button type="button" class="plain" popovertarget="you" title={texts.userMenu}>
+      <button type="button" class="plain" popovertarget="you" title="User menu">
         <CircleUser />
-        <span>{viewer?.isAnonymous ? texts.anonymous : viewer?.name}</span>
+        <span>{viewer?.isAnonymous ? 'Anonymous' : viewer?.name}</span>
       </button>
       <div id="you" popover="auto" class="menu">
         <fieldset>
-          <legend>{texts.schemeLabel}</legend>
+          <legend>Theme</legend>
           {schemes.map((name) => (
             <label key={name}>
               <input
@@ -117,13 +137,13 @@ function UserMenu() {
                 checked={scheme.value === name}
                 onChange={() => (scheme.value = name)}
               />
-              {texts.scheme[name]}
+              {schemeLabels[name]}
             </label>
           ))}
         </fieldset>
         {!viewer?.isAnonymous && (
           <button type="button" class="plain" onClick={() => void signOut()}>
-            {texts.signOut}
+            Sign out
           </button>
         )}
       </div>
@@ -134,9 +154,9 @@ function UserMenu() {
 function AuthenticationBanner() {
   if (!session.state.value.data?.viewer.isAnonymous) return null;
   return (
-    <aside class="auth-banner" aria-label={texts.authentication}>
-      <ShieldAlert /> {texts.authenticationOff}{' '}
-      {!isReadOnly.value && <a href="/settings?view=tokens">{texts.enableAuthentication}</a>}
+    <aside class="auth-banner" aria-label="Authentication">
+      <ShieldAlert /> Authentication is off. Anyone who can connect is an administrator.{' '}
+      {!isReadOnly.value && <a href="/settings?view=tokens">Turn on authentication</a>}
     </aside>
   );
 }

@@ -9,19 +9,16 @@ import {
   Server,
   Settings,
 } from 'lucide-preact';
-import { layoutTexts as texts } from '../texts/layout.ts';
-
-const { library, replication, teaching, system } = texts.groups;
 
 /** The dashboard's top-level pages. Pressing `g` and then a page's `letter` key opens that page. */
 export const pages = [
-  { path: '/', name: texts.overview, letter: 'o', Icon: LayoutDashboard, group: '' },
-  { path: '/templates', name: texts.templates, letter: 't', Icon: Layers, group: library },
-  { path: '/families', name: texts.families, letter: 'f', Icon: GitBranch, group: library },
-  { path: '/runs', name: texts.runs, letter: 'r', Icon: RefreshCw, group: replication },
-  { path: '/links', name: texts.links, letter: 'n', Icon: ArrowLeftRight, group: replication },
-  { path: '/classes', name: texts.classes, letter: 'l', Icon: GraduationCap, group: teaching },
-  { path: '/clusters', name: texts.clusters, letter: 'c', Icon: Server, group: system },
-  { path: '/changes', name: texts.changes, letter: 'h', Icon: History, group: system },
-  { path: '/settings', name: texts.settings, letter: 's', Icon: Settings, group: system },
+  { path: '/', name: 'Overview', letter: 'o', Icon: LayoutDashboard, group: '' },
+  { path: '/templates', name: 'Templates', letter: 't', Icon: Layers, group: 'Library' },
+  { path: '/families', name: 'Families', letter: 'f', Icon: GitBranch, group: 'Library' },
+  { path: '/runs', name: 'Runs', letter: 'r', Icon: RefreshCw, group: 'Replication' },
+  { path: '/links', name: 'Links', letter: 'n', Icon: ArrowLeftRight, group: 'Replication' },
+  { path: '/classes', name: 'Classes', letter: 'l', Icon: GraduationCap, group: 'Teaching' },
+  { path: '/clusters', name: 'Clusters', letter: 'c', Icon: Server, group: 'System' },
+  { path: '/changes', name: 'Activity', letter: 'h', Icon: History, group: 'System' },
+  { path: '/settings', name: 'Administration', letter: 's', Icon: Settings, group: 'System' },
 ] as const;

@@ -4,8 +4,7 @@ import { Sheet } from '../components/sheet.tsx';
 import { graphql, type ResultOf } from '../live/graphql.ts';
 import { useAllPages, useQuery } from '../live/queries.ts';
 import { withBasePath } from '../live/urls.ts';
-import { searchTexts as texts } from '../texts/layout.ts';
-import { nameRun } from '../texts/runs.ts';
+import { nameRun } from '../texts/states.ts';
 import { pages } from './pages.ts';
 
 const searchDocument = graphql(`
@@ -104,10 +103,10 @@ export function SearchDialog({ onClose }: { onClose: () => void }) {
     route(withBasePath(first.path));
   };
   return (
-    <Sheet title={texts.title} onClose={onClose}>
+    <Sheet title="Search" onClose={onClose}>
       <form onSubmit={goToFirst} onKeyDown={moveResultFocus}>
         <label class="field">
-          {texts.label}
+          Name, VMID or run ID
           <input
             type="search"
             autocomplete="off"
@@ -124,7 +123,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }) {
             </li>
           ))}
         </ul>
-        {results.length === 0 && <p role="status">{texts.noResults}</p>}
+        {results.length === 0 && <p role="status">No results.</p>}
       </form>
     </Sheet>
   );
@@ -136,13 +135,13 @@ function toSearchResults({ templates, replicationRun }: ResultOf<typeof searchDo
       path: `/templates/${encodeURIComponent(clusterId ?? '')}/${vmid}`,
       name,
       id: vmid,
-      detail: texts.template(vmid, clusterId),
+      detail: `template ${vmid}, ${clusterId}`,
     })),
     ...(replicationRun ? [replicationRun] : []).map((run) => ({
       path: `/runs/${run.databaseId}`,
       name: nameRun(run),
       id: run.databaseId,
-      detail: texts.run(run.databaseId, run.clusterId),
+      detail: `run ${run.databaseId}, ${run.clusterId}`,
     })),
   ];
 }
@@ -156,20 +155,20 @@ function listIndexedItems(
       path: `/clusters/${encodeURIComponent(clusterId)}`,
       name,
       id: clusterId,
-      detail: texts.cluster,
+      detail: 'cluster',
     })),
     ...families.map(({ name }) => ({
       path: `/families/${encodeURIComponent(name)}`,
       name,
-      detail: texts.family,
+      detail: 'family',
     })),
-    ...classes.map(({ databaseId: id, name }) => ({ path: `/classes/${id}`, name, id, detail: texts.class })),
+    ...classes.map(({ databaseId: id, name }) => ({ path: `/classes/${id}`, name, id, detail: 'class' })),
     ...classes.flatMap(({ databaseId, name: className, students }) =>
       students.map(({ name, assignedTo, vmid }) => ({
         path: `/classes/${databaseId}`,
         name: [assignedTo, name].filter(Boolean).join(' · '),
         id: vmid,
-        detail: texts.studentVm(vmid, className),
+        detail: vmid === null ? `student in ${className}` : `VM ${vmid} in class ${className}`,
       })),
     ),
   ];

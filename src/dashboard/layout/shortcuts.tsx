@@ -4,7 +4,6 @@ import { useEffect } from 'preact/hooks';
 import { Fact } from '../components/fact.tsx';
 import { Sheet } from '../components/sheet.tsx';
 import { withBasePath } from '../live/urls.ts';
-import { shortcutTexts as texts } from '../texts/layout.ts';
 import { pages } from './pages.ts';
 import { SearchDialog } from './search.tsx';
 
@@ -90,15 +89,25 @@ function isTyping(target: EventTarget | null): boolean {
   return target instanceof Element && target.matches('textarea, select, input:not([type=checkbox])');
 }
 
+const shortcutDescriptions = [
+  ['Ctrl K', 'Search for a page, template, family, cluster, class, student VM or run'],
+  ['/', 'Search on this page'],
+  ['j', 'Next row'],
+  ['k', 'Previous row'],
+  ['x', 'Select the row'],
+  ['?', 'Show shortcuts'],
+  ['Escape', 'Close the dialog'],
+] as const;
+
 function ShortcutHelp({ onClose }: { onClose: () => void }) {
-  const keys = [...texts.keys, ...pages.map(({ letter, name }) => [`g ${letter}`, name] as const)];
+  const keys = [...shortcutDescriptions, ...pages.map(({ letter, name }) => [`g ${letter}`, name] as const)];
   const toggle = () => {
     shortcutsDisabled.value = !shortcutsDisabled.value;
     if (shortcutsDisabled.value) localStorage.setItem(storageKey, 'yes');
     else localStorage.removeItem(storageKey);
   };
   return (
-    <Sheet title={texts.title} onClose={onClose}>
+    <Sheet title="Shortcuts" onClose={onClose}>
       <dl class="facts">
         {keys.map(([key, description]) => (
           <Fact key={key} name={key}>
@@ -108,7 +117,7 @@ function ShortcutHelp({ onClose }: { onClose: () => void }) {
       </dl>
       <label class="check">
         <input type="checkbox" checked={!shortcutsDisabled.value} onChange={toggle} />
-        {texts.letters}
+        Enable single-key shortcuts
       </label>
     </Sheet>
   );

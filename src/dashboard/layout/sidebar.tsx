@@ -6,7 +6,6 @@ import icon from '../icon.svg';
 import { printMainQuery } from '../live/queries.ts';
 import { hasGraphiql } from '../live/session.ts';
 import { withBasePath } from '../live/urls.ts';
-import { layoutTexts as texts } from '../texts/layout.ts';
 import { pages } from './pages.ts';
 import { overlay } from './shortcuts.tsx';
 
@@ -17,7 +16,7 @@ export function Sidebar() {
   const { path } = useLocation();
   const [section] = path.slice(withBasePath('/').length).split('/');
   return (
-    <nav class="sidebar" aria-label={texts.pages}>
+    <nav class="sidebar" aria-label="Pages">
       <a class="brand" href="/">
         <img src={icon} alt="" width="24" height="24" />
         Template Hub
@@ -36,12 +35,12 @@ export function Sidebar() {
       <div class="sidebar-help">
         <DocsLink path="README.md">
           <BookOpen />
-          {texts.docs}
+          Documentation
         </DocsLink>
         {hasGraphiql.value && <GraphiqlLink />}
         <button type="button" onClick={() => (overlay.value = 'keys')}>
           <Keyboard />
-          {texts.keys}
+          Shortcuts
         </button>
       </div>
     </nav>
@@ -56,13 +55,13 @@ export function Drawer() {
       <button
         type="button"
         class="plain drawer-button"
-        aria-label={texts.openMenu}
+        aria-label="Open navigation"
         onClick={() => dialog.current?.showModal()}
       >
         <Menu />
       </button>
-      <dialog ref={dialog} class="drawer" aria-label={texts.pages} onClick={() => dialog.current?.close()}>
-        <button type="button" class="plain" aria-label={texts.closeMenu}>
+      <dialog ref={dialog} class="drawer" aria-label="Pages" onClick={() => dialog.current?.close()}>
+        <button type="button" class="plain" aria-label="Close navigation">
           <X />
         </button>
         <Sidebar />
@@ -80,9 +79,14 @@ function GraphiqlLink() {
     currentTarget.href = withBasePath(`/graphiql?${new URLSearchParams({ query: printMainQuery() })}`);
   };
   return (
-    <a href="/graphiql" title={texts.graphiqlHint} onPointerDown={updateHref} onFocus={updateHref}>
+    <a
+      href="/graphiql"
+      title="Edit and run this page’s query"
+      onPointerDown={updateHref}
+      onFocus={updateHref}
+    >
       <Braces />
-      {texts.graphiql}
+      Open in GraphiQL
     </a>
   );
 }

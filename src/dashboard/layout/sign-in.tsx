@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { Sheet } from '../components/sheet.tsx';
 import { findLoginUrl, signIn } from '../live/session.ts';
-import { signInTexts as texts } from '../texts/layout.ts';
 
 /** Shows the sign-in form as an overlay, preserving page state. */
 export function SignIn({ onSignedIn }: { onSignedIn: () => void }) {
@@ -16,11 +15,11 @@ export function SignIn({ onSignedIn }: { onSignedIn: () => void }) {
     if (message === undefined) onSignedIn();
   };
   return (
-    <Sheet title={texts.title}>
-      <p>{texts.description}</p>
+    <Sheet title="Sign in">
+      <p>This server requires authentication.</p>
       <form onSubmit={(event) => void submit(event)}>
         <label class="field">
-          {texts.token}
+          Token
           <input
             name="token"
             type="password"
@@ -30,15 +29,15 @@ export function SignIn({ onSignedIn }: { onSignedIn: () => void }) {
             value={token}
             onInput={({ currentTarget }) => setToken(currentTarget.value)}
           />
-          <small id="hint">{texts.tokenHint}</small>
+          <small id="hint">Create a token with “hub token create”. Tokens start with thub_.</small>
         </label>
         {failure !== undefined && (
           <p class="notice bad" role="alert">
             {failure}
           </p>
         )}
-        <button class="primary">{texts.signIn}</button>{' '}
-        {loginUrl && <a href={loginUrl}>{texts.singleSignOn}</a>}
+        <button class="primary">Sign in</button>{' '}
+        {loginUrl && <a href={loginUrl}>Sign in with single sign-on</a>}
       </form>
     </Sheet>
   );

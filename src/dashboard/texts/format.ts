@@ -25,6 +25,11 @@ export function formatNumber(value: number): string {
   return integerFormat.format(value);
 }
 
+/** Formats a count with its noun: "1 copy", "2 copies". */
+export function pluralize(count: number, singular: string, plural = `${singular}s`): string {
+  return `${formatNumber(count)} ${count === 1 ? singular : plural}`;
+}
+
 /** Formats a size: `8.4 GiB`. The API sends very large numbers as strings. */
 export function formatBytes(value: number | string): string {
   return filesize(value, { standard: 'iec', round: 1, locale: true });

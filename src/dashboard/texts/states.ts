@@ -1,4 +1,6 @@
-import type { ChangeKind, PlacementStatus, RunRow, StepRow } from '../live/fragments.ts';
+import type { ChangeKind, ClusterRow, PlacementStatus, RunRow, StepRow } from '../live/fragments.ts';
+import type { Version } from '../pages/families/documents.ts';
+import { formatNumber, pluralize } from './format.ts';
 
 export const placementLabels: Readonly<Record<PlacementStatus | 'ORIGINAL', string>> = {
   ORIGINAL: 'Original',
@@ -97,4 +99,55 @@ export const changeLabels: Readonly<Record<ChangeKind, string>> = {
   REPLICATED: 'Replicated',
   REAPPEARED: 'Reappeared',
   MISSING: 'Missing',
+};
+
+export const clusterStatusLabels: Readonly<Record<ClusterRow['status'], string>> = {
+  ONLINE: 'Online',
+  DEGRADED: 'Degraded',
+  UNREACHABLE: 'Unreachable',
+  NEVER_SCANNED: 'Never scanned',
+};
+
+/** Names a run. A BUILD run has a step only if it builds, and has no family if it only deletes leftover guests. */
+export function nameRun({
+  kind,
+  family,
+  stepsTotal,
+}: Pick<RunRow, 'kind' | 'family' | 'stepsTotal'>): string {
+  if (kind !== 'BUILD') return runKindLabels[kind];
+  if (family === null) return 'Build cleanup';
+  return `${stepsTotal === 0 ? 'Image check' : runKindLabels.BUILD} for ${family}`;
+}
+
+/** Formats step counts: "3 of 8 steps done, 1 failed". */
+export function formatSteps({
+  stepsTotal,
+  stepsDone,
+  stepsFailed,
+}: Pick<RunRow, 'stepsTotal' | 'stepsDone' | 'stepsFailed'>): string {
+  if (stepsTotal === 0) return 'No steps';
+  const done = `${formatNumber(stepsDone)} of ${pluralize(stepsTotal, 'step')} done`;
+  return stepsFailed === 0 ? done : `${done}, ${formatNumber(stepsFailed)} failed`;
+}
+
+export const runStateLabels = { QUEUED: 'Queued', RUNNING: 'Running', FINISHED: 'Finished' };
+
+export const versionStateLabels: Readonly<
+  Record<Version['state'] | 'PENDING', readonly [label: string, variant: string]>
+> = {
+  PENDING: ['Pending', ''],
+  REPLICATING: ['Replicating', 'busy'],
+  READY: ['Ready', 'good'],
+  RETIRED: ['Retired', ''],
+  REVOKED: ['Revoked', 'bad'],
+  GONE: ['Gone', 'warn'],
+};
+
+export const integrityLabels = {
+  VERIFIED: 'Verified',
+  UNVERIFIED: 'Unverified',
+  UNTRUSTED: 'Untrusted',
+  DISK_MISSING: 'Disk missing',
+  MODIFIED: 'Modified',
+  DRIFTED: 'Drifted',
 };

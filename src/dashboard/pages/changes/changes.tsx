@@ -10,8 +10,7 @@ import { FilterSelect, ClusterFilter } from '../../components/selectors.tsx';
 import type { ChangeRow } from '../../live/fragments.ts';
 import { useQuery } from '../../live/queries.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
-import { changesTexts as texts } from '../../texts/changes.ts';
-import { formatDateTime, formatDay, formatTime } from '../../texts/format.ts';
+import { formatDateTime, formatDay, formatTime, pluralize } from '../../texts/format.ts';
 import { changeLabels } from '../../texts/states.ts';
 import { downloadFile, exporters, type ExportFormat } from './export.ts';
 import { advanceVisit, groupByDay, parseVisit, serializeVisit } from './history.ts';
@@ -29,8 +28,8 @@ export function ChangesPage() {
   return (
     <>
       <PageHeader
-        title={texts.title}
-        description={texts.description}
+        title="Activity"
+        description="The history of every template and replica."
         actions={
           <>
             <ExportButton filter={filter} format="csv" />
@@ -44,11 +43,13 @@ export function ChangesPage() {
           page.totalCount === 0 ? (
             <EmptyState
               icon={History}
-              title={isFiltered ? texts.noResults : texts.none}
+              title={
+                isFiltered ? 'No changes match the filters' : 'No template changes have been recorded yet'
+              }
               docs="concepts.md"
               action={
                 <a class="button" href={isFiltered ? '/changes' : '/clusters'}>
-                  {isFiltered ? texts.showAll : texts.viewClusters}
+                  {isFiltered ? 'Show all activity' : 'View clusters'}
                 </a>
               }
             />
@@ -76,12 +77,13 @@ function ExportButton({ filter, format }: { filter: ChangeFilter; format: Export
   const save = async () => {
     const { rows, isComplete } = await collectChanges(filter);
     downloadFile(`template-changes.${format}`, exporters[format](rows));
-    return isComplete ? [] : [{ message: texts.truncated(rows.length), field: null }];
+    const message = `Only the latest ${pluralize(rows.length, 'change')} were exported. Narrow the filters to export older changes.`;
+    return isComplete ? [] : [{ message, field: null }];
   };
   return (
     <ActionButton action={save}>
       <Download />
-      {texts.save(format.toUpperCase())}
+      Export {format.toUpperCase()}
     </ActionButton>
   );
 }
@@ -100,14 +102,14 @@ function ChangeFilters({ query, lastVisit, isFiltered, change }: ChangeFiltersPr
   return (
     <search class="filters">
       <FilterSelect
-        label={texts.kind}
+        label="Type"
         value={query['kind']}
         choices={Object.entries(changeLabels)}
         change={(kind) => change({ kind })}
       />
       <ClusterFilter value={query['cluster']} change={(cluster) => change({ cluster })} />
       <label>
-        {texts.vmid}
+        VMID
         <input
           type="search"
           inputMode="numeric"
@@ -123,7 +125,7 @@ function ChangeFilters({ query, lastVisit, isFiltered, change }: ChangeFiltersPr
           title={formatDateTime(lastVisit)}
           onClick={() => change({ since: isSinceVisit ? undefined : 'visit' })}
         >
-          {texts.sinceVisit}
+          Since my last visit
         </button>
       )}
       {isFiltered && (
@@ -132,7 +134,7 @@ function ChangeFilters({ query, lastVisit, isFiltered, change }: ChangeFiltersPr
           class="plain"
           onClick={() => change({ kind: undefined, cluster: undefined, vmid: undefined, since: undefined })}
         >
-          {texts.clear}
+          Clear filters
         </button>
       )}
     </search>
@@ -141,7 +143,6 @@ function ChangeFilters({ query, lastVisit, isFiltered, change }: ChangeFiltersPr
 
 function Timeline({ changes }: { changes: readonly ChangeRow[] }) {
   const clusters = useClusterNames();
-  const names = texts.columns;
   return groupByDay(changes).map(({ start, rows }) => (
     <Card key={start} title={formatDay(start)}>
       <DataTable
@@ -149,26 +150,26 @@ function Timeline({ changes }: { changes: readonly ChangeRow[] }) {
         rows={rows}
         getKey={({ id }) => id}
         columns={[
-          { name: names.template, render: renderTemplate },
-          { name: names.change, render: ({ kind }) => <span class="tag">{changeLabels[kind]}</span> },
+          { name: 'Template', render: renderTemplate },
+          { name: 'Change', render: ({ kind }) => <span class="tag">{changeLabels[kind]}</span> },
           {
-            name: names.cluster,
+            name: 'Cluster',
             isMinor: true,
             render: ({ clusterId }) => clusterId && (clusters[clusterId] ?? clusterId),
           },
-          { name: names.node, render: ({ fromNode, node }) => [fromNode, node].filter(Boolean).join(' → ') },
+          { name: 'Node', render: ({ fromNode, node }) => [fromNode, node].filter(Boolean).join(' → ') },
           {
-            name: names.details,
+            name: 'Details',
             isMinor: true,
             render: ({ detail, runId }) => (
               <>
-                {runId !== null && <a href={`/runs/${runId}`}>{texts.run(runId)}</a>}
+                {runId !== null && <a href={`/runs/${runId}`}>Run {runId}</a>}
                 {runId !== null && detail !== null && ' · '}
                 {detail}
               </>
             ),
           },
-          { name: names.time, render: ({ at }) => <time dateTime={at}>{formatTime(Date.parse(at))}</time> },
+          { name: 'Time', render: ({ at }) => <time dateTime={at}>{formatTime(Date.parse(at))}</time> },
         ]}
       />
     </Card>

@@ -86,3 +86,37 @@ export function decodeCsv(bytes: ArrayBuffer | Uint8Array): string {
   const text = new TextDecoder().decode(bytes);
   return text.includes('\u{FFFD}') ? new TextDecoder('windows-1252').decode(bytes) : text;
 }
+
+export const classFieldTexts: Readonly<Record<keyof ClassForm, readonly [string, string?]>> = {
+  name: ['Name'],
+  teacher: ['Teacher'],
+  description: ['Description'],
+  source: ['Template or channel'],
+  students: [
+    'Students',
+    'One student per line: a name, and optionally a comma and the Proxmox user who gets access to the VM. For unnamed VMs, enter only the number of students.',
+  ],
+  teacherMachine: ['Create a teacher VM'],
+  start: ['Start student VMs after cloning'],
+  allowFullClones: [
+    'Allow full clones if the storage does not support linked clones',
+    'Full clones take more time and disk space.',
+  ],
+  nodes: ['Nodes for student VMs', 'Leave empty to use all nodes.'],
+  storage: [
+    'Storage for the class’s base templates and teacher VM',
+    'Defaults to the storage of the source template.',
+  ],
+  pool: ['Pool', 'The pool must already exist in Proxmox.'],
+  tags: ['Tags', 'Comma-separated.'],
+  namePattern: [
+    'Student VM name pattern',
+    'Placeholders: <class>, <teacher>, <student>, <n>, <nn> and <nnn>.',
+  ],
+  snapshot: ['Initial snapshot name', 'Leave empty to create student VMs without an initial snapshot.'],
+  'vmids.first': ['First VMID'],
+  'vmids.last': [
+    'Last VMID',
+    'Leave both VMID fields empty to use the first free blocks of 100 VMIDs, starting at 10000.',
+  ],
+};

@@ -1,12 +1,10 @@
 import { useState } from 'preact/hooks';
 import { CheckField } from '../../actions/fields.tsx';
 import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
-import { Lines } from '../../components/plan-lines.tsx';
+import { formatGuest, Lines } from '../../components/plan-lines.tsx';
 import { mutate } from '../../live/client.ts';
-import { classDialogTexts, classPlanTexts, classTexts as texts } from '../../texts/classes.ts';
-import { formatBytes } from '../../texts/format.ts';
-import { planTexts } from '../../texts/plan.ts';
-import { parseStudents } from './class-form.ts';
+import { formatBytes, pluralize } from '../../texts/format.ts';
+import { classFieldTexts, parseStudents } from './class-form.ts';
 import {
   addDocument,
   deleteDocument,
@@ -16,6 +14,7 @@ import {
   type ClassPlan,
   type ClassView,
 } from './documents.ts';
+import { formatVms, nameAssignee } from './labels.ts';
 import { RosterField } from './roster-field.tsx';
 
 export interface ClassAction {
@@ -32,6 +31,35 @@ interface ClassSheetProps {
 
 /** Maximum number of guests that a user can remove without typing the class name to confirm. */
 const confirmationThreshold = 5;
+
+const optionLabels = {
+  allowFullClones: classFieldTexts.allowFullClones[0],
+  refreshBase: 'Use the current contents of the source template',
+};
+
+/** Texts of the class dialogs. The argument lists the names of the affected students. */
+const classDialogTexts = {
+  deploy: () => ({ title: 'Deploy class', start: 'Deploy', success: 'Deployment requested.' }),
+  add: () => ({ title: 'Add students', start: 'Add students', success: 'Students added.' }),
+  reset: (names: readonly string[]) => ({
+    title: names.length === 1 ? `Reset the VM of ${names[0]}` : `Reset ${formatVms(names.length)}`,
+    start: `Reset ${formatVms(names.length)}`,
+    warning: `All data on ${names.length === 1 ? 'this VM' : 'these VMs'} will be deleted, including snapshots. The VMID, MAC address and permissions are kept.`,
+    success: 'Reset started.',
+  }),
+  remove: (names: readonly string[]) => ({
+    title: `Remove ${names.join(', ')}`,
+    start: 'Remove student and delete VM',
+    warning: 'The student’s VM and all data on it will be deleted.',
+    success: 'Removal requested.',
+  }),
+  delete: () => ({
+    title: 'Delete class',
+    start: 'Delete class and VMs',
+    warning: 'The student VMs, the teacher VM and the base templates will be deleted with all their data.',
+    success: 'Deletion requested.',
+  }),
+};
 
 /** Renders the dialog for deploying or deleting a class, or for adding, resetting or removing students. */
 export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
@@ -56,14 +84,14 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
   const renderOption = (name: 'refreshBase' | 'allowFullClones') => (
     <CheckField
       name={name}
-      label={texts[name]}
+      label={optionLabels[name]}
       value={options[name]}
       change={(value) => setOptions({ ...options, [name]: value })}
     />
   );
   return (
     <ActionSheet<ClassPlan | null>
-      {...classDialogTexts[kind](students.map(texts.assignee))}
+      {...classDialogTexts[kind](students.map(nameAssignee))}
       inputs={[options]}
       submit={submit}
       hasWork={(plan) => plan !== null}
@@ -108,6 +136,12 @@ function request(
   return kind === 'remove' ? mutate(removeDocument, input) : mutate(resetDocument, { ...input, refreshBase });
 }
 
+const roleLabels: Readonly<Record<ClassPlan['create'][number]['role'], string>> = {
+  BASE: 'base template',
+  TEACHER: 'teacher VM',
+  STUDENT: 'student VM',
+};
+
 /** Lists the guests that a class operation would reset, create, remove or keep. */
 export function ClassPlanLines({ plan }: { plan: ClassPlan }) {
   const { keep, rollBack, warnings } = plan;
@@ -118,21 +152,26 @@ export function ClassPlanLines({ plan }: { plan: ClassPlan }) {
   const remove = plan.remove.filter((guest) => !reset.includes(guest));
   const create = plan.create.filter(({ name }) => !reset.some((guest) => guest.name === name));
   const bytes = create.reduce((sum, guest) => sum + Number(guest.bytes), 0);
-  const formatGuest = ({ name, node, vmid }: (typeof remove)[number]) => planTexts.replica(name, node, vmid);
   return (
     <>
-      {plan.create.length + remove.length + rollBack.length === 0 && <p>{classPlanTexts.noChanges}</p>}
-      {reset.length > 0 && <p>{classPlanTexts.reset(reset.length)}</p>}
+      {plan.create.length + remove.length + rollBack.length === 0 && (
+        <p>No guests would be created or removed.</p>
+      )}
+      {reset.length > 0 && <p>{pluralize(reset.length, 'VM')} would be reset:</p>}
       <Lines items={reset.map(formatGuest)} />
-      {create.length > 0 && <p>{classPlanTexts.create(create.length, formatBytes(bytes))}</p>}
-      <Lines items={create.map(({ role, name, node }) => classPlanTexts.creation(role, name, node))} />
-      {remove.length > 0 && <p>{classPlanTexts.remove(remove.length)}</p>}
+      {create.length > 0 && (
+        <p>
+          {pluralize(create.length, 'guest')} would be created ({formatBytes(bytes)} to copy):
+        </p>
+      )}
+      <Lines items={create.map(({ role, name, node }) => `${name} on ${node}, ${roleLabels[role]}`)} />
+      {remove.length > 0 && <p>{pluralize(remove.length, 'guest')} would be removed:</p>}
       <Lines items={remove.map(formatGuest)} />
-      {keep.length > 0 && <p>{classPlanTexts.keep(keep.length)}</p>}
-      <Lines
-        items={keep.map(({ name, vmid, message }) => classPlanTexts.kept(name ?? String(vmid), message))}
-      />
-      {rollBack.length > 0 && <p>{classPlanTexts.rollBack(rollBack.length)}</p>}
+      {keep.length > 0 && <p>{pluralize(keep.length, 'guest')} would be kept:</p>}
+      <Lines items={keep.map(({ name, vmid, message }) => `${name ?? vmid}: ${message}`)} />
+      {rollBack.length > 0 && (
+        <p>{pluralize(rollBack.length, 'partially created guest')} would be deleted:</p>
+      )}
       <Lines items={rollBack.map(formatGuest)} />
       {warnings.map((warning) => (
         <p key={warning} class="notice warn">

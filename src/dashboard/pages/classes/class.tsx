@@ -5,20 +5,20 @@ import { Fact } from '../../components/fact.tsx';
 import { useSearchParams } from '../../components/hooks.ts';
 import { Menu } from '../../components/menu.tsx';
 import { Card, PageHeader } from '../../components/page.tsx';
-import { Lines } from '../../components/plan-lines.tsx';
+import { formatReason, Lines } from '../../components/plan-lines.tsx';
 import { RunProgress } from '../../components/progress.tsx';
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
-import { classesTexts, classStateLabels, classTexts as texts } from '../../texts/classes.ts';
-import { planTexts } from '../../texts/plan.ts';
+import { pluralize } from '../../texts/format.ts';
 import { runKindLabels } from '../../texts/states.ts';
 import { RunTable } from '../runs/runs.tsx';
 import { ClassSheet } from './class-sheet.tsx';
 import { classDocument, type ClassView } from './documents.ts';
 import { EditClassSheet, EditStudentSheet } from './edit-sheets.tsx';
-import { Students, type ClassDialog } from './students.tsx';
+import { classStateLabels } from './labels.ts';
 import './classes.css';
+import { Students, type ClassDialog } from './students.tsx';
 
 /** Shows a class with its guests, runs and actions. */
 export function ClassPage() {
@@ -30,7 +30,7 @@ export function ClassPage() {
         classView ? (
           <ClassDetails classView={classView} refetch={result.refetch} />
         ) : (
-          <NotFound text={texts.missing} />
+          <NotFound text="Class not found" />
         )
       }
     </QueryResult>
@@ -52,13 +52,15 @@ function ClassDetails({ classView, refetch }: { classView: ClassView; refetch: (
     <>
       <PageHeader
         title={name}
-        breadcrumbs={[{ name: classesTexts.title, href: '/classes' }]}
+        breadcrumbs={[{ name: 'Classes', href: '/classes' }]}
         badges={<ClassTag state={state} />}
         description={description}
         actions={canManage && <ClassActions state={state} open={open} />}
       />
-      {canActAs('OPERATOR') && !classView.canManage && <p class="notice">{texts.readOnly}</p>}
-      {state === 'DRAFT' && <p class="notice">{texts.draft}</p>}
+      {canActAs('OPERATOR') && !classView.canManage && (
+        <p class="notice">Only the owner of this class or an administrator can change it.</p>
+      )}
+      {state === 'DRAFT' && <p class="notice">The VMs of this class are created when you deploy it.</p>}
       <Failures failures={classView.failures} />
       {runs
         .filter(({ outcome }) => outcome === null)
@@ -73,7 +75,7 @@ function ClassDetails({ classView, refetch }: { classView: ClassView; refetch: (
         <OtherGuests classView={classView} />
       </div>
       {runs.length > 0 && (
-        <Card title={texts.runs}>
+        <Card title="Runs">
           <RunTable runs={runs} />
         </Card>
       )}
@@ -95,19 +97,19 @@ function ClassActions({ state, open }: { state: ClassView['state']; open: (dialo
   return (
     <>
       <Menu
-        label={texts.more}
+        label="More actions"
         items={[
-          { label: texts.edit, select: () => open({ kind: 'edit' }) },
-          !isIncomplete && { label: texts.repair, select: deploy },
-          { label: texts.delete, isDestructive: true, select: () => open({ kind: 'delete' }) },
+          { label: 'Edit class', select: () => open({ kind: 'edit' }) },
+          !isIncomplete && { label: 'Recreate missing VMs', select: deploy },
+          { label: 'Delete class', isDestructive: true, select: () => open({ kind: 'delete' }) },
         ]}
       />
       <button type="button" onClick={() => open({ kind: 'add' })}>
-        {texts.add}
+        Add students
       </button>
       {isIncomplete && (
         <button type="button" class="primary" onClick={deploy}>
-          {texts.deploy}
+          Deploy
         </button>
       )}
     </>
@@ -119,9 +121,10 @@ function Failures({ failures }: Pick<ClassView, 'failures'>) {
   if (!first) return null;
   // A step that failed because of its prerequisite only repeats that cause.
   const causes = failures.filter(({ code }) => code !== 'SOURCE_STEP_FAILED' || failures.length === 1);
+  const failedGuests = new Set(failures.flatMap(({ guests }) => guests)).size;
   return (
     <div class="notice bad class-failure" role="alert">
-      <strong>{texts.failed(new Set(failures.flatMap(({ guests }) => guests)).size)}</strong>
+      <strong>The last run failed{failedGuests > 0 && ` for ${pluralize(failedGuests, 'guest')}`}</strong>
       {causes.map(({ code, message, remedy }) => (
         <p key={code}>
           {message}
@@ -130,7 +133,7 @@ function Failures({ failures }: Pick<ClassView, 'failures'>) {
         </p>
       ))}
       <a class="button" href={`/runs/${first.runId}`}>
-        {texts.viewRun(first.runId)}
+        View run {first.runId}
       </a>
     </div>
   );
@@ -139,27 +142,26 @@ function Failures({ failures }: Pick<ClassView, 'failures'>) {
 function Facts({ classView }: { classView: ClassView }) {
   const { teacher, owner, cluster, sourceName, sourceVmid, vmidFirst, vmidLast, pool, tags, nodes } =
     classView;
-  const names = texts.facts;
   const clusterId = encodeURIComponent(cluster?.clusterId ?? '');
   return (
-    <Card title={texts.details}>
+    <Card title="Details">
       <dl class="facts">
-        {teacher && <Fact name={names.teacher}>{teacher}</Fact>}
-        {owner && <Fact name={names.owner}>{owner}</Fact>}
+        {teacher && <Fact name="Teacher">{teacher}</Fact>}
+        {owner && <Fact name="Owner">{owner}</Fact>}
         {cluster && (
-          <Fact name={names.cluster}>
+          <Fact name="Cluster">
             <a href={`/clusters/${clusterId}`}>{cluster.name}</a>
           </Fact>
         )}
         {sourceVmid !== null && (
-          <Fact name={names.source}>
+          <Fact name="Template">
             <a href={`/templates/${clusterId}/${sourceVmid}`}>{sourceName ?? sourceVmid}</a>
           </Fact>
         )}
-        {vmidFirst !== null && <Fact name={names.vmids}>{`${vmidFirst}–${vmidLast}`}</Fact>}
-        {pool && <Fact name={names.pool}>{pool}</Fact>}
-        {tags.length > 0 && <Fact name={names.tags}>{tags.join(', ')}</Fact>}
-        {nodes.length > 0 && <Fact name={names.nodes}>{nodes.join(', ')}</Fact>}
+        {vmidFirst !== null && <Fact name="VMIDs">{`${vmidFirst}–${vmidLast}`}</Fact>}
+        {pool && <Fact name="Pool">{pool}</Fact>}
+        {tags.length > 0 && <Fact name="Tags">{tags.join(', ')}</Fact>}
+        {nodes.length > 0 && <Fact name="Nodes">{nodes.join(', ')}</Fact>}
       </dl>
     </Card>
   );
@@ -169,13 +171,15 @@ function Facts({ classView }: { classView: ClassView }) {
 function OtherGuests({ classView }: { classView: ClassView }) {
   const { baseTemplates, incompleteGuests, pendingRemovals } = classView;
   const lists = {
-    [texts.bases]: baseTemplates.map(({ name, vmid, node }) => texts.guest(name, vmid, node)),
-    [texts.incompleteGuests]: incompleteGuests.map(({ name, node, message }) =>
-      planTexts.placement(name, node, message),
+    'Base templates': baseTemplates.map(({ name, vmid, node }) =>
+      [name, vmid === null ? null : `(${vmid})`, node === null ? null : `on ${node}`]
+        .filter(Boolean)
+        .join(' '),
     ),
-    [texts.pendingRemovals]: pendingRemovals.map(({ name, node, reason }) =>
-      planTexts.placement(name, node, reason),
+    'Partially created guests (the next run will delete them)': incompleteGuests.map(
+      ({ name, node, message }) => formatReason(name, node, message),
     ),
+    'Pending removal': pendingRemovals.map(({ name, node, reason }) => formatReason(name, node, reason)),
   };
   return Object.entries(lists)
     .filter(([, items]) => items.length > 0)

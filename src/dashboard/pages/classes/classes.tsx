@@ -7,8 +7,8 @@ import { Age } from '../../components/time.tsx';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useAllPages } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
-import { classesTexts as texts, classStateLabels } from '../../texts/classes.ts';
 import { ClassTag } from './class.tsx';
+import { classStateLabels } from './labels.ts';
 import { NewClass } from './new-class.tsx';
 
 const classesDocument = graphql(`
@@ -42,6 +42,10 @@ const classesDocument = graphql(`
 
 type ClassRow = ResultOf<typeof classesDocument>['page']['nodes'][number];
 
+const viewLabels = { active: 'Active', deleted: 'Deleted' };
+
+const emptyTitles = { active: 'No classes yet', deleted: 'No deleted classes' };
+
 /** Renders the class list, or the form for creating a class if the URL has a `new` parameter. */
 export function ClassesPage() {
   const [query, change] = useSearchParams();
@@ -50,21 +54,21 @@ export function ClassesPage() {
   const view = query['view'] === 'deleted' ? 'deleted' : 'active';
   const create = canActAs('OPERATOR') && (
     <button type="button" class="primary" onClick={() => change({ new: 'yes' })}>
-      <Plus /> {texts.create}
+      <Plus /> New class
     </button>
   );
   return (
     <>
       <PageHeader
-        title={texts.title}
-        description={texts.description}
+        title="Classes"
+        description="A class gives the teacher and each student their own VM, cloned from a template."
         actions={create}
-        tabs={{ label: texts.viewsLabel, views: texts.views, view, change: (name) => change({ view: name }) }}
+        tabs={{ label: 'View', views: viewLabels, view, change: (name) => change({ view: name }) }}
       />
       <QueryResult result={result}>
         {(classes) => (
           <DataTable
-            label={texts.title}
+            label="Classes"
             rows={classes.filter(({ state }) => (state === 'DELETED') === (view === 'deleted'))}
             columns={columns}
             getKey={({ id }) => id}
@@ -72,7 +76,7 @@ export function ClassesPage() {
             empty={
               <EmptyState
                 icon={GraduationCap}
-                title={texts.none[view]}
+                title={emptyTitles[view]}
                 action={create}
                 docs="guides/classes.md"
               />
@@ -86,27 +90,27 @@ export function ClassesPage() {
 
 const columns: readonly Column<ClassRow>[] = [
   {
-    name: texts.columns.name,
+    name: 'Class',
     value: ({ name }) => name,
     render: ({ databaseId, name }) => <a href={`/classes/${databaseId}`}>{name}</a>,
   },
   {
-    name: texts.columns.state,
+    name: 'State',
     value: ({ state }) => classStateLabels[state][0],
     render: ({ state }) => <ClassTag state={state} />,
   },
-  { name: texts.columns.teacher, value: ({ teacher, owner }) => teacher ?? owner },
-  { name: texts.columns.template, value: ({ sourceName }) => sourceName, isMinor: true },
-  { name: texts.columns.cluster, value: ({ cluster }) => cluster?.name, isMinor: true },
+  { name: 'Teacher', value: ({ teacher, owner }) => teacher ?? owner },
+  { name: 'Template', value: ({ sourceName }) => sourceName, isMinor: true },
+  { name: 'Cluster', value: ({ cluster }) => cluster?.name, isMinor: true },
   {
-    name: texts.columns.students,
+    name: 'Student VMs',
     value: ({ students }) => students.length,
     render: ({ students }) =>
-      texts.existing(students.filter(({ state }) => state === 'PRESENT').length, students.length),
+      `${students.filter(({ state }) => state === 'PRESENT').length} of ${students.length}`,
     isNumeric: true,
   },
   {
-    name: texts.columns.created,
+    name: 'Created',
     value: ({ createdAt }) => createdAt,
     render: ({ createdAt }) => <Age at={createdAt} />,
     isMinor: true,

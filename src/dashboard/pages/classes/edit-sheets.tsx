@@ -3,7 +3,7 @@ import { bindForm, CheckField, TextField } from '../../actions/fields.tsx';
 import { parseList } from '../../actions/input-parsers.ts';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { mutate } from '../../live/client.ts';
-import { classFieldTexts, editTexts as texts } from '../../texts/classes.ts';
+import { classFieldTexts } from './class-form.ts';
 import { updateClassDocument, updateStudentDocument, type ClassView, type Machine } from './documents.ts';
 
 export function EditClassSheet({ classView, onClose }: { classView: ClassView; onClose: () => void }) {
@@ -22,11 +22,14 @@ export function EditClassSheet({ classView, onClose }: { classView: ClassView; o
     return (await mutate(updateClassDocument, input)).userErrors;
   };
   return (
-    <FormSheet {...texts.class} action={save} onClose={onClose}>
+    <FormSheet title="Edit class" start="Save class" success="Class saved." action={save} onClose={onClose}>
       <TextField {...bind('name')} isRequired />
       <TextField {...bind('teacher')} />
       <TextField {...bind('description')} />
-      <TextField {...bind('nodes')} hint={texts.nodesHint} />
+      <TextField
+        {...bind('nodes')}
+        hint="Comma-separated. Leave empty to use all nodes. Existing VMs are not moved."
+      />
       <CheckField {...bind('start')} />
       <CheckField {...bind('allowFullClones')} />
     </FormSheet>
@@ -39,10 +42,18 @@ interface EditStudentProps {
   onClose(): void;
 }
 
+const studentFieldTexts = {
+  name: ['Name', 'An existing VM keeps its name in Proxmox.'],
+  proxmoxUser: [
+    'Proxmox user',
+    'For example anna@pve. This user gets access to the VM in place of the previous user.',
+  ],
+} as const;
+
 export function EditStudentSheet({ classId, student, onClose }: EditStudentProps) {
   const initial = { name: student.assignedTo ?? '', proxmoxUser: student.proxmoxUser ?? '' };
   const [form, setForm] = useState(initial);
-  const bind = bindForm(form, setForm, texts.studentFields);
+  const bind = bindForm(form, setForm, studentFieldTexts);
   const ifChanged = (field: keyof typeof form) =>
     form[field] === initial[field] ? null : form[field].trim();
   const save = async () => {
@@ -55,7 +66,13 @@ export function EditStudentSheet({ classId, student, onClose }: EditStudentProps
     return (await mutate(updateStudentDocument, input)).userErrors;
   };
   return (
-    <FormSheet {...texts.student} action={save} onClose={onClose}>
+    <FormSheet
+      title="Edit student"
+      start="Save student"
+      success="Student saved."
+      action={save}
+      onClose={onClose}
+    >
       <TextField {...bind('name')} />
       <TextField {...bind('proxmoxUser')} />
     </FormSheet>

@@ -17,12 +17,10 @@ import type { TemplateRow } from '../../live/fragments.ts';
 import { useLiveQuery } from '../../live/queries.ts';
 import { withBasePath } from '../../live/urls.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
-import { classesTexts, classFieldTexts, newClassTexts as texts } from '../../texts/classes.ts';
-import { sheetTexts } from '../../texts/common.ts';
 import { originalsQuery } from '../templates/originals.ts';
 import { useReleases } from '../templates/releases.ts';
 import { NoTemplates } from '../templates/template-list.tsx';
-import { emptyClass, toClassInput, type ClassForm, type ClassInput } from './class-form.ts';
+import { classFieldTexts, emptyClass, toClassInput, type ClassForm, type ClassInput } from './class-form.ts';
 import { ClassPlanLines } from './class-sheet.tsx';
 import { createClassDocument, type ClassPlan } from './documents.ts';
 import { RosterField } from './roster-field.tsx';
@@ -35,7 +33,7 @@ export function NewClass() {
   const { state, refetch } = useLiveQuery(originalsQuery);
   return (
     <>
-      <PageHeader title={texts.title} breadcrumbs={[{ name: classesTexts.title, href: '/classes' }]} />
+      <PageHeader title="New class" breadcrumbs={[{ name: 'Classes', href: '/classes' }]} />
       <QueryResult result={{ ...state.value, refetch }}>
         {({ rows }) => (rows.length === 0 ? <NoTemplates /> : <ClassFields originals={rows} />)}
       </QueryResult>
@@ -49,7 +47,7 @@ function useSources(originals: readonly TemplateRow[]) {
   const clusterNames = useClusterNames();
   const toSource = ({ id, name, vmid, placements, ...row }: TemplateRow, channel?: string) => {
     const clusterId = row.clusterId ?? '';
-    const label = texts.source(channel ?? name, channel ? name : vmid, clusterNames[clusterId] ?? clusterId);
+    const label = `${channel ?? name} (${channel ? name : vmid}, ${clusterNames[clusterId] ?? clusterId})`;
     return { id: channel ? `${channel} ${clusterId}` : id, label, clusterId, vmid, channel, placements };
   };
   const channels = originals.flatMap((row) => {
@@ -105,7 +103,7 @@ function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
           <CheckField {...bind('teacherMachine')} />
           <CheckField {...bind('start')} />
           <details>
-            <summary>{texts.more}</summary>
+            <summary>Advanced options</summary>
             <TextField {...bind('description')} />
             <ChecksField {...bind('nodes')} labels={Object.fromEntries(nodes)} />
             <CheckField {...bind('allowFullClones')} />
@@ -124,7 +122,7 @@ function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
           <ClassPreview {...preview} />
           <UserErrors errors={fieldErrors} />
           <button class="primary" disabled={isBusy}>
-            {texts.create}
+            Create class
           </button>
         </aside>
       </FieldErrorsContext.Provider>
@@ -135,16 +133,20 @@ function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
 function ClassPreview({ plan, isLoading }: Preview<ClassPlan>) {
   return (
     <section aria-live="polite">
-      <h2>{texts.preview}</h2>
-      {isLoading && <p class="loading">{sheetTexts.planning}</p>}
-      {plan ? <ClassPlanLines plan={plan} /> : <p>{texts.previewHint}</p>}
-      <p>{texts.next}</p>
+      <h2>Preview</h2>
+      {isLoading && <p class="loading">Loading preview…</p>}
+      {plan ? (
+        <ClassPlanLines plan={plan} />
+      ) : (
+        <p>Enter the list of students to see which VMs will be created.</p>
+      )}
+      <p>No VMs are created in Proxmox until you deploy the class.</p>
     </section>
   );
 }
 
 async function fetchPlan(baseInput: ClassInput) {
-  const input = { ...baseInput, name: baseInput.name || texts.title, dryRun: true };
+  const input = { ...baseInput, name: baseInput.name || 'New class', dryRun: true };
   const { plan, userErrors } = await mutate(createClassDocument, input);
   return { plan, errors: userErrors };
 }

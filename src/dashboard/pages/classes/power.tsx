@@ -7,11 +7,18 @@ import { showToast } from '../../components/toasts.tsx';
 import { mutate } from '../../live/client.ts';
 import { isSignedOut } from '../../live/connection.ts';
 import { useQuery } from '../../live/queries.ts';
-import { classTexts, powerTexts as texts } from '../../texts/classes.ts';
+import { pluralize } from '../../texts/format.ts';
 import { powerDocument, statusDocument, type ClassView, type Machine } from './documents.ts';
+import { formatVms, nameAssignee } from './labels.ts';
 
 /** The polling interval for VM status. Power changes made directly in Proxmox emit no activity event. */
 const pollIntervalMs = 10_000;
+
+const successMessages = {
+  START: (count: number) => `${formatVms(count)} started.`,
+  SHUTDOWN: (count: number) => `${formatVms(count)} shut down.`,
+  STOP: (count: number) => `${formatVms(count)} powered off.`,
+};
 
 /**
  * Returns the live status of a class's VMs by machine ID, and a function that changes their power state. The
@@ -26,7 +33,7 @@ export function usePower({ id, runs }: ClassView) {
   }, [refetch, runs[0]?.finishedAt]);
 
   const setPower = async (
-    action: keyof typeof texts.done,
+    action: keyof typeof successMessages,
     machines: readonly Machine[],
   ): Promise<FieldError[]> => {
     const numbers = machines.filter(isStudent).map(({ number }) => number);
@@ -39,15 +46,16 @@ export function usePower({ id, runs }: ClassView) {
       ...userErrors,
       ...[...Map.groupBy(failed, ({ message }) => message)].map(([message, group]) => ({
         field: null,
-        message: texts.failure(
-          group.map(({ machine }) => classTexts.assignee(machine)),
-          message,
-        ),
+        message: `${group.map(({ machine }) => nameAssignee(machine)).join(', ')}: ${message ?? 'The Proxmox task failed.'}`,
       })),
     ];
     const pending = results.filter(({ outcome }) => outcome === 'PENDING').length;
     if (errors.length === 0)
-      showToast(pending > 0 ? texts.pending(pending) : texts.done[action](results.length));
+      showToast(
+        pending > 0
+          ? `The action is still in progress for ${pluralize(pending, 'VM')}.`
+          : successMessages[action](results.length),
+      );
     return errors;
   };
   return { statuses: new Map(data?.class?.machines.map((status) => [status.id, status])), error, setPower };
@@ -65,18 +73,24 @@ interface ShutdownSheetProps extends Pick<ReturnType<typeof usePower>, 'setPower
 
 export function ShutdownSheet({ machines, setPower, onClose }: ShutdownSheetProps) {
   const [isForced, setForced] = useState(false);
-  const label = (isForced ? texts.stop : texts.shutdown)(machines.length);
+  const label = isForced
+    ? `Power off ${formatVms(machines.length)}`
+    : `Shut down ${formatVms(machines.length)}`;
   return (
     <FormSheet
       title={label}
       start={label}
-      warning={isForced ? texts.stopWarning : undefined}
+      warning={isForced ? 'Data that has not been written to disk will be lost.' : undefined}
       action={() => setPower(isForced ? 'STOP' : 'SHUTDOWN', machines)}
       onClose={onClose}
     >
-      <p>{texts.shutdownHint}</p>
-      <Lines items={machines.map(classTexts.assignee)} />
-      <Checkbox label={texts.force} value={isForced} change={setForced} />
+      <p>Open sessions will end. Saved files are kept.</p>
+      <Lines items={machines.map(nameAssignee)} />
+      <Checkbox
+        label="Power off immediately, without waiting for the operating system"
+        value={isForced}
+        change={setForced}
+      />
     </FormSheet>
   );
 }

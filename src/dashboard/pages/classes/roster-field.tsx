@@ -1,8 +1,7 @@
 import { Upload } from 'lucide-preact';
 import { useId, useRef } from 'preact/hooks';
 import { FieldMessages, type FieldBinding } from '../../actions/fields.tsx';
-import { classFieldTexts, rosterTexts as texts } from '../../texts/classes.ts';
-import { decodeCsv } from './class-form.ts';
+import { classFieldTexts, decodeCsv } from './class-form.ts';
 
 /** Renders the field for a roster, which can be typed, pasted or loaded from a CSV file. */
 export function RosterField({ value, change }: Pick<FieldBinding<string>, 'value' | 'change'>) {
@@ -23,14 +22,14 @@ export function RosterField({ value, change }: Pick<FieldBinding<string>, 'value
         rows={8}
         required
         spellcheck={false}
-        placeholder={texts.example}
+        placeholder={'Anna Berg, anna@pve\nBen Okafor'}
         aria-describedby={`${id}-more`}
         value={value}
         onInput={({ currentTarget }) => change(currentTarget.value)}
       />
       <FieldMessages id={`${id}-more`} name="roster" hint={hint} />
       <button type="button" onClick={() => picker.current?.click()}>
-        <Upload /> {texts.import}
+        <Upload /> Import CSV
       </button>
       <input
         ref={picker}

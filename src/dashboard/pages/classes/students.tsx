@@ -5,10 +5,10 @@ import { DataTable, type Column } from '../../components/data-table.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { EmptyState } from '../../components/page.tsx';
 import { send } from '../../live/client.ts';
-import { classTexts, powerTexts, studentTexts as texts, vmStateLabels } from '../../texts/classes.ts';
 import { downloadFile } from '../changes/export.ts';
 import type { ClassAction } from './class-sheet.tsx';
 import { csvDocument, type ClassView, type Machine, type MachineStatus } from './documents.ts';
+import { formatVms, nameAssignee } from './labels.ts';
 import { isStudent, ShutdownSheet, usePower } from './power.tsx';
 
 interface Row extends Machine, Partial<Omit<MachineStatus, 'id'>> {
@@ -46,22 +46,22 @@ export function Students({ classView, canManage, open }: StudentsProps) {
     start: (machines) => void run(() => setPower('START', machines)),
   };
   const actions: Column<Row> = {
-    name: texts.columns.actions,
+    name: 'Actions',
     isActions: true,
     render: (row) => <RowActions row={row} controls={canManage ? controls : undefined} />,
   };
   const selection = {
     keys,
     change: setKeys,
-    getLabel: (row: Row) => texts.select(classTexts.assignee(row)),
+    getLabel: (row: Row) => `Select ${nameAssignee(row)}`,
     canSelect: isAddressable,
   };
   return (
     <div class="class-students">
-      {error && <p class="notice warn">{texts.noStatus(error.message)}</p>}
+      {error && <p class="notice warn">Cannot update the power states and IP addresses: {error.message}</p>}
       <UserErrors errors={errors} />
       <DataTable
-        label={texts.title}
+        label="Students"
         rows={rows}
         columns={[...columns, actions]}
         getKey={({ id }) => id}
@@ -71,19 +71,19 @@ export function Students({ classView, canManage, open }: StudentsProps) {
           <fieldset class="actions" disabled={isBusy}>
             {canManage && <BulkActions rows={rows} keys={keys} controls={controls} />}
             <button type="button" onClick={() => void run(() => exportCsv(classView))}>
-              <Download /> {texts.export}
+              <Download /> Export CSV
             </button>
           </fieldset>
         }
         empty={
           <EmptyState
             icon={Users}
-            title={texts.none}
+            title="No students yet"
             docs="guides/classes.md"
             action={
               canManage && (
                 <button type="button" onClick={() => open({ kind: 'add' })}>
-                  {classTexts.add}
+                  Add students
                 </button>
               )
             }
@@ -98,21 +98,34 @@ export function Students({ classView, canManage, open }: StudentsProps) {
 }
 
 const columns: readonly Column<Row>[] = [
-  { name: texts.columns.student, value: classTexts.assignee },
+  { name: 'Student', value: nameAssignee },
   {
-    name: texts.columns.status,
+    name: 'Status',
     value: (row) => describeStatus(row)[0],
     render: (row) => {
       const [label, variant] = describeStatus(row);
       return <span class={`tag ${variant}`}>{label}</span>;
     },
   },
-  { name: texts.columns.vmid, value: ({ vmid }) => vmid, isNumeric: true },
-  { name: texts.columns.name, value: ({ name }) => name, isMinor: true },
-  { name: texts.columns.node, value: ({ node }) => node, isMinor: true },
-  { name: texts.columns.address, value: ({ ipAddress }) => ipAddress },
-  { name: texts.columns.user, value: ({ proxmoxUser }) => proxmoxUser, isMinor: true },
+  { name: 'VMID', value: ({ vmid }) => vmid, isNumeric: true },
+  { name: 'VM name', value: ({ name }) => name, isMinor: true },
+  { name: 'Node', value: ({ node }) => node, isMinor: true },
+  { name: 'IP address', value: ({ ipAddress }) => ipAddress },
+  { name: 'Proxmox user', value: ({ proxmoxUser }) => proxmoxUser, isMinor: true },
 ];
+
+type VmState = Machine['state'] | MachineStatus['power'] | 'FAILED';
+
+const vmStateLabels: Readonly<Record<VmState, readonly [label: string, variant: string]>> = {
+  RUNNING: ['Running', 'good'],
+  STOPPED: ['Stopped', ''],
+  UNKNOWN: ['Unknown', ''],
+  PRESENT: ['Created', ''],
+  PLANNED: ['Not created', ''],
+  FAILED: ['Failed', 'bad'],
+  MISSING: ['Missing', 'warn'],
+  IMPORTED: ['Imported', ''],
+};
 
 function describeStatus({ state, power, hasFailed }: Row) {
   if (state === 'PRESENT') return vmStateLabels[power ?? state];
@@ -147,10 +160,10 @@ function BulkActions({ rows, keys, controls: { start, shutDown, open } }: BulkAc
   return (
     <>
       <button type="button" disabled={targets.length === 0} onClick={() => start(targets)}>
-        <Play /> {isAll ? powerTexts.startAll : powerTexts.start(targets.length)}
+        <Play /> {isAll ? 'Start all' : `Start ${formatVms(targets.length)}`}
       </button>
       <button type="button" disabled={targets.length === 0} onClick={() => shutDown(targets)}>
-        <Power /> {isAll ? powerTexts.shutdownAll : powerTexts.shutdown(targets.length)}
+        <Power /> {isAll ? 'Shut down all' : `Shut down ${formatVms(targets.length)}`}
       </button>
       <button
         type="button"
@@ -158,14 +171,14 @@ function BulkActions({ rows, keys, controls: { start, shutDown, open } }: BulkAc
         disabled={numbers.length === 0}
         onClick={() => open({ kind: 'reset', numbers })}
       >
-        <RotateCcw /> {numbers.length === 0 ? texts.resetSelected : classTexts.reset(numbers.length)}
+        <RotateCcw /> {numbers.length === 0 ? 'Reset selected' : `Reset ${formatVms(numbers.length)}`}
       </button>
     </>
   );
 }
 
 function RowActions({ row, controls }: { row: Row; controls: Controls | undefined }) {
-  const name = classTexts.assignee(row);
+  const name = nameAssignee(row);
   return (
     <div class="actions">
       {row.consoleUrl && (
@@ -174,39 +187,38 @@ function RowActions({ row, controls }: { row: Row; controls: Controls | undefine
           href={row.consoleUrl}
           target="_blank"
           rel="noreferrer"
-          aria-label={texts.consoleOf(name)}
+          aria-label={`Console of ${name}`}
         >
-          <Monitor /> <span class="minor">{texts.console}</span>
+          <Monitor /> <span class="minor">Console</span>
         </a>
       )}
-      {controls && <Menu label={texts.actionsFor(name)} items={listMenuItems(row, controls)} />}
+      {controls && <Menu label={`Actions for ${name}`} items={listMenuItems(row, controls)} />}
     </div>
   );
 }
 
 function listMenuItems(row: Row, { start, shutDown, open }: Controls) {
   const power = [
-    canSetPower(row) && row.power !== 'RUNNING' && { label: powerTexts.start(1), select: () => start([row]) },
-    canSetPower(row) &&
-      row.power !== 'STOPPED' && { label: powerTexts.shutdown(1), select: () => shutDown([row]) },
+    canSetPower(row) && row.power !== 'RUNNING' && { label: 'Start VM', select: () => start([row]) },
+    canSetPower(row) && row.power !== 'STOPPED' && { label: 'Shut down VM', select: () => shutDown([row]) },
   ];
   if (!isStudent(row)) return power;
   const numbers = [row.number];
   return [
     ...power,
-    { label: texts.edit, select: () => open({ kind: 'editStudent', student: row }) },
+    { label: 'Edit student', select: () => open({ kind: 'editStudent', student: row }) },
     row.state !== 'PLANNED' && {
-      label: classTexts.reset(1),
+      label: 'Reset VM',
       isDestructive: true,
       select: () => open({ kind: 'reset', numbers }),
     },
-    { label: classTexts.remove, isDestructive: true, select: () => open({ kind: 'remove', numbers }) },
+    { label: 'Remove student', isDestructive: true, select: () => open({ kind: 'remove', numbers }) },
   ];
 }
 
 async function exportCsv({ databaseId, name }: ClassView) {
   const { class: found } = await send(csvDocument, { id: String(databaseId) });
-  if (!found) return [{ field: null, message: classTexts.missing }];
+  if (!found) return [{ field: null, message: 'Class not found' }];
   // Excel reads a CSV file as UTF-8 only if it starts with a byte order mark.
   downloadFile(`${name}.csv`, `\u{FEFF}${found.csv}`);
   return [];

@@ -2,7 +2,6 @@ import { useState } from 'preact/hooks';
 import { ActionButton, userErrorFields } from '../../actions/action.tsx';
 import { send } from '../../live/client.ts';
 import { graphql } from '../../live/graphql.ts';
-import { clusterTexts as texts } from '../../texts/clusters.ts';
 import { ReplicateSheet } from '../templates/replica-sheets.tsx';
 import type { ClusterView } from './documents.ts';
 
@@ -71,15 +70,15 @@ export function ClusterActions({ cluster, onDone }: ClusterActionsProps) {
   };
   return (
     <>
-      <ActionButton action={scan} success={texts.scanned}>
-        {texts.scan}
+      <ActionButton action={scan} success="Scan finished.">
+        Scan now
       </ActionButton>
       <ActionButton action={cluster.paused ? resume : pause} isPrimary={cluster.paused}>
-        {cluster.paused ? texts.resume : texts.pause}
+        {cluster.paused ? 'Resume replication' : 'Pause replication'}
       </ActionButton>
       {!cluster.paused && (
         <button type="button" class="primary" onClick={() => setReplicating(true)}>
-          {texts.replicate}
+          Replicate now
         </button>
       )}
       {isReplicating && <ReplicateSheet templates={[input]} onClose={() => setReplicating(false)} />}

@@ -10,15 +10,16 @@ import { Age, Duration } from '../../components/time.tsx';
 import { now } from '../../live/connection.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
-import { clusterStatusLabels, clustersTexts, clusterTexts as texts } from '../../texts/clusters.ts';
 import { formatBytes, formatDuration, formatDateTime } from '../../texts/format.ts';
-import { policyTexts } from '../../texts/policy.ts';
+import { clusterStatusLabels } from '../../texts/states.ts';
 import { Links } from '../links/links.tsx';
 import { PolicyEditor } from '../policy/policy-editor.tsx';
 import { ClusterActions } from './cluster-actions.tsx';
 import { clusterDocument, type ClusterView } from './documents.ts';
 import { Findings } from './findings.tsx';
 import { PendingRemovals } from './pending-removals.tsx';
+
+const viewLabels = { state: 'State', policy: 'Replication policy' };
 
 /** Renders the cluster page, which has a status view and a replication policy view. */
 export function ClusterPage() {
@@ -31,27 +32,30 @@ export function ClusterPage() {
     <QueryResult result={result}>
       {({ cluster, server }) =>
         cluster === null ? (
-          <NotFound text={texts.missing} />
+          <NotFound text="Cluster not found" />
         ) : (
           <>
             <PageHeader
               title={cluster.name}
-              breadcrumbs={[{ name: clustersTexts.title, href: '/clusters' }]}
+              breadcrumbs={[{ name: 'Clusters', href: '/clusters' }]}
               badges={<ClusterTags cluster={cluster} scanInterval={server.scanInterval} />}
               actions={
                 canActAs('OPERATOR') &&
                 cluster.configured && <ClusterActions cluster={cluster} onDone={result.refetch} />
               }
               tabs={{
-                label: texts.viewsLabel,
-                views: texts.views,
+                label: 'View',
+                views: viewLabels,
                 view,
                 change: (name) => change({ view: name === 'state' ? undefined : name }),
               }}
             />
             {view === 'state' && <ClusterState cluster={cluster} />}
             {view === 'policy' && cluster.replicationPolicy === null && (
-              <p class="empty">{policyTexts.none}</p>
+              <p class="empty">
+                The policy is unavailable because the server is in offline mode or the cluster is no longer in
+                the clusters file.
+              </p>
             )}
             {view === 'policy' && cluster.replicationPolicy && (
               <PolicyEditor cluster={cluster} policy={cluster.replicationPolicy} onSaved={result.refetch} />
@@ -68,25 +72,30 @@ function ClusterState({ cluster }: { cluster: ClusterView }) {
     cluster;
   return (
     <>
-      {!configured && <p class="notice warn">{texts.removed}</p>}
+      {!configured && (
+        <p class="notice warn">
+          This cluster is no longer in the clusters file. Showing its last known state.
+        </p>
+      )}
       {status !== 'ONLINE' && lastErrorMessage !== null && <p class="notice bad">{lastErrorMessage}</p>}
       {paused && (
         <p class="notice warn">
-          {texts.pausedSince} <Age at={pausedAt} />
-          {pausedBy !== null && texts.by(pausedBy)}. {texts.pausedHint}
+          Replication was paused <Age at={pausedAt} />
+          {pausedBy !== null && ` by ${pausedBy}`}. Copies in progress will finish, but no new copies will
+          start.
         </p>
       )}
       <div class="grid">
-        <Card title={texts.summary}>
+        <Card title="Summary">
           <Facts cluster={cluster} />
         </Card>
         {canActAs('OPERATOR') && configured && <Findings clusterId={clusterId} />}
       </div>
       <PendingRemovals clusterId={clusterId} />
-      <Card title={texts.nodes.title}>
+      <Card title="Nodes">
         <Nodes nodes={cluster.nodes} />
       </Card>
-      <Card title={texts.storages.title}>
+      <Card title="Storages">
         <Storages storages={cluster.storages} />
       </Card>
       <Links clusterId={clusterId} />
@@ -95,38 +104,40 @@ function ClusterState({ cluster }: { cluster: ClusterView }) {
   );
 }
 
+const quorumLabels = { yes: 'Yes', no: 'No', unknown: 'Unknown' };
+
 function Facts({ cluster }: { cluster: ClusterView }) {
   const { host, port, pveName, version, quorate, status, statusSince, lastScanAt, templateCount } = cluster;
   const { certificateExpiresAt } = cluster;
   const quorum = quorate === null ? 'unknown' : quorate ? 'yes' : 'no';
   return (
     <dl class="facts">
-      <Fact name={texts.state}>
+      <Fact name="State">
         {statusSince === null ? (
           clusterStatusLabels[status]
         ) : (
           <>
-            {texts.statusFor(clusterStatusLabels[status])} <Duration from={statusSince} to={null} />
+            {clusterStatusLabels[status]} for <Duration from={statusSince} to={null} />
           </>
         )}
       </Fact>
-      <Fact name={clustersTexts.columns.scanned}>
-        <Age at={lastScanAt} fallback={clustersTexts.never} />
+      <Fact name="Last scan">
+        <Age at={lastScanAt} fallback="Never" />
       </Fact>
-      <Fact name={texts.address}>
+      <Fact name="Address">
         <a href={`https://${host.includes(':') ? `[${host}]` : host}:${port}/`} rel="noreferrer">
           {host}:{port}
         </a>
       </Fact>
-      {pveName !== null && <Fact name={texts.pveName}>{pveName}</Fact>}
-      {version !== null && <Fact name={clustersTexts.columns.version}>{version}</Fact>}
-      <Fact name={texts.quorum}>{texts.quorate[quorum]}</Fact>
+      {pveName !== null && <Fact name="Name in Proxmox">{pveName}</Fact>}
+      {version !== null && <Fact name="Proxmox VE">{version}</Fact>}
+      <Fact name="Quorum">{quorumLabels[quorum]}</Fact>
       {certificateExpiresAt !== null && (
-        <Fact name={texts.certificate}>
+        <Fact name="Certificate">
           <Certificate end={certificateExpiresAt} />
         </Fact>
       )}
-      <Fact name={texts.templates}>
+      <Fact name="Templates">
         <a href={`/templates?cluster=${encodeURIComponent(cluster.clusterId)}`}>{templateCount}</a>
       </Fact>
     </dl>
@@ -141,50 +152,51 @@ function Certificate({ end }: { end: string }) {
       class={left < 0 ? 'tag bad' : left < 30 * 86_400_000 ? 'tag warn' : ''}
       title={formatDateTime(Date.parse(end))}
     >
-      {left < 0 ? texts.expired : texts.valid(formatDuration(left))}
+      {left < 0 ? 'Expired' : `Valid for ${formatDuration(left)}`}
     </span>
   );
 }
 
 /** Formats two sizes as `2 GiB of 8 GiB`. Returns null if either is unknown. */
 function formatShare(part: number | string | null, total: number | string | null): string | null {
-  return part === null || total === null ? null : texts.of(formatBytes(part), formatBytes(total));
+  return part === null || total === null ? null : `${formatBytes(part)} of ${formatBytes(total)}`;
 }
 
+const nodeStateLabels = { ONLINE: 'Online', OFFLINE: 'Offline', UNKNOWN: 'Unknown' };
+
 function Nodes({ nodes }: Pick<ClusterView, 'nodes'>) {
-  const names = texts.nodes;
   return (
     <DataTable
-      label={names.title}
+      label="Nodes"
       rows={nodes}
-      sort={{ column: names.name }}
+      sort={{ column: 'Node' }}
       getKey={({ id }) => id}
       columns={[
-        { name: names.name, value: ({ name }) => name },
+        { name: 'Node', value: ({ name }) => name },
         {
-          name: names.state,
+          name: 'State',
           value: ({ state }) => state,
           render: ({ state, lastErrorMessage }) => (
             <span>
               <span class={`tag ${{ ONLINE: 'good', OFFLINE: 'bad', UNKNOWN: '' }[state]}`}>
-                {texts.nodeStates[state]}
+                {nodeStateLabels[state]}
               </span>{' '}
               {lastErrorMessage}
             </span>
           ),
         },
-        { name: clustersTexts.columns.version, value: ({ version }) => version, isMinor: true },
-        { name: names.guests, value: ({ guests }) => guests, isNumeric: true },
-        { name: names.cpus, value: ({ cpus }) => cpus, isNumeric: true, isMinor: true },
+        { name: 'Proxmox VE', value: ({ version }) => version, isMinor: true },
+        { name: 'Guests', value: ({ guests }) => guests, isNumeric: true },
+        { name: 'CPUs', value: ({ cpus }) => cpus, isNumeric: true, isMinor: true },
         {
-          name: names.memory,
+          name: 'Memory used',
           value: ({ memoryUsed }) => Number(memoryUsed),
           render: ({ memoryUsed, memoryTotal }) => formatShare(memoryUsed, memoryTotal),
           isNumeric: true,
           isMinor: true,
         },
         {
-          name: names.seen,
+          name: 'Last seen',
           value: ({ lastSeenAt }) => lastSeenAt,
           render: ({ lastSeenAt }) => <Age at={lastSeenAt} />,
           isMinor: true,
@@ -196,65 +208,74 @@ function Nodes({ nodes }: Pick<ClusterView, 'nodes'>) {
 
 /** Lists the storages of a cluster. Shared storages appear only once. */
 function Storages({ storages }: Pick<ClusterView, 'storages'>) {
-  const names = texts.storages;
   const groups = Map.groupBy(storages, ({ node, name, shared }) => (shared ? name : `${node} ${name}`));
   const rows = [...groups.values()].flatMap(([first, ...others]) =>
     first ? { ...first, node: [first, ...others].map(({ node }) => node).join(', ') } : [],
   );
   return (
     <DataTable
-      label={names.title}
+      label="Storages"
       rows={rows}
-      sort={{ column: names.node }}
+      sort={{ column: 'Node' }}
       getKey={({ node, name }) => `${node} ${name}`}
       hasFilter={rows.length > 10}
-      empty={<p>{texts.noStorages}</p>}
+      empty={<p>No storages found yet. They appear after the next scan.</p>}
       columns={[
-        { name: names.name, value: ({ name }) => name },
-        { name: names.node, value: ({ node }) => node },
+        { name: 'Storage', value: ({ name }) => name },
+        { name: 'Node', value: ({ node }) => node },
         {
-          name: names.type,
-          value: ({ type, shared }) => (shared ? `${type}, ${texts.shared}` : type),
+          name: 'Type',
+          value: ({ type, shared }) => (shared ? `${type}, shared` : type),
           isMinor: true,
         },
         {
-          name: names.free,
+          name: 'Free',
           value: ({ availableBytes }) => Number(availableBytes),
           render: ({ availableBytes, totalBytes }) => formatShare(availableBytes, totalBytes),
           isNumeric: true,
         },
         {
-          name: names.full,
+          name: 'Used',
           render: ({ node, name, availableBytes, totalBytes }) =>
             Number(totalBytes) > 0 && (
               <ProgressBar
                 percent={100 - (Number(availableBytes) / Number(totalBytes)) * 100}
-                label={`${names.full}: ${name}, ${node}`}
+                label={`Used: ${name}, ${node}`}
               />
             ),
           isMinor: true,
         },
-        { name: names.state, value: ({ active }) => (active ? texts.active : texts.inactive) },
+        { name: 'State', value: ({ active }) => (active ? 'Active' : 'Inactive') },
       ]}
     />
   );
 }
 
+const leftoverRoleLabels = {
+  BASE: 'Class base template',
+  REPLICA: 'Replica',
+  STUDENT: 'Student VM',
+  TRANSFER: 'Cross-cluster copy',
+  TEACHER: 'Teacher VM',
+};
+
 function LeftoverGuests({ guests }: { guests: ClusterView['leftoverGuests'] }) {
-  const names = texts.leftover;
   return (
-    <Card title={names.title}>
-      <p>{names.hint}</p>
+    <Card title="Leftover guests">
+      <p>
+        Template Hub created these guests but no longer uses them. Guests marked “Pending removal” are deleted
+        automatically once nothing prevents their deletion.
+      </p>
       <DataTable
-        label={names.title}
+        label="Leftover guests"
         rows={guests}
         getKey={({ vmid }) => vmid}
         columns={[
-          { name: names.name, value: ({ name, vmid }) => `${name} (${vmid})` },
-          { name: names.node, value: ({ node }) => node },
-          { name: names.role, value: ({ role }) => texts.leftoverRoles[role], isMinor: true },
-          { name: names.since, value: ({ since }) => since, render: ({ since }) => <Age at={since} /> },
-          { name: names.reason, value: ({ reason }) => reason ?? texts.pendingRemoval },
+          { name: 'Guest', value: ({ name, vmid }) => `${name} (${vmid})` },
+          { name: 'Node', value: ({ node }) => node },
+          { name: 'Role', value: ({ role }) => leftoverRoleLabels[role], isMinor: true },
+          { name: 'Since', value: ({ since }) => since, render: ({ since }) => <Age at={since} /> },
+          { name: 'Reason', value: ({ reason }) => reason ?? 'Pending removal' },
         ]}
       />
     </Card>

@@ -8,7 +8,7 @@ import { sumCoverage } from '../../live/coverage.ts';
 import { clusterFields } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
-import { clustersTexts as texts } from '../../texts/clusters.ts';
+import { formatNumber } from '../../texts/format.ts';
 import { FirstSteps } from './first-steps.tsx';
 
 const clustersDocument = graphql(
@@ -32,11 +32,10 @@ const clustersDocument = graphql(
 
 /** Lists all clusters with their status and how completely their templates are replicated. */
 export function ClustersPage() {
-  usePageTitle(texts.title);
+  usePageTitle('Clusters');
   const result = useQuery(clustersDocument, {}, { kinds: ['clusters', 'templates'] });
   const getCoverage = (id: string) =>
     sumCoverage(result.data?.placementCounts.filter(({ clusterId }) => clusterId === id) ?? []);
-  const names = texts.columns;
   return (
     <QueryResult result={result}>
       {({ clusters, server }) =>
@@ -44,21 +43,21 @@ export function ClustersPage() {
           <FirstSteps />
         ) : (
           <>
-            <PageHeader title={texts.title} description={texts.description} />
+            <PageHeader title="Clusters" description="To add a cluster, run “hub init” on the server." />
             <DataTable
-              label={texts.title}
+              label="Clusters"
               rows={clusters}
               getKey={({ id }) => id}
               columns={[
                 {
-                  name: names.name,
+                  name: 'Cluster',
                   value: ({ name }) => name,
                   render: ({ clusterId, name }) => (
                     <a href={`/clusters/${encodeURIComponent(clusterId)}`}>{name}</a>
                   ),
                 },
                 {
-                  name: names.state,
+                  name: 'State',
                   value: ({ status }) => status,
                   render: (cluster) => (
                     <div>
@@ -68,30 +67,30 @@ export function ClustersPage() {
                   ),
                 },
                 {
-                  name: names.nodes,
+                  name: 'Nodes online',
                   value: ({ nodes }) =>
-                    texts.of(nodes.filter(({ state }) => state === 'ONLINE').length, nodes.length),
+                    `${formatNumber(nodes.filter(({ state }) => state === 'ONLINE').length)} of ${formatNumber(nodes.length)}`,
                   isNumeric: true,
                 },
                 {
-                  name: names.covered,
+                  name: 'Coverage',
                   value: ({ clusterId }) => {
                     const { cloneable, required } = getCoverage(clusterId);
-                    return texts.of(cloneable, required);
+                    return `${formatNumber(cloneable)} of ${formatNumber(required)}`;
                   },
                   isNumeric: true,
                 },
                 {
-                  name: names.templates,
+                  name: 'Templates',
                   value: ({ templateCount }) => templateCount,
                   isNumeric: true,
                   isMinor: true,
                 },
-                { name: names.version, value: ({ version }) => version, isMinor: true },
+                { name: 'Proxmox VE', value: ({ version }) => version, isMinor: true },
                 {
-                  name: names.scanned,
+                  name: 'Last scan',
                   value: ({ lastScanAt }) => lastScanAt,
-                  render: ({ lastScanAt }) => <Age at={lastScanAt} fallback={texts.never} />,
+                  render: ({ lastScanAt }) => <Age at={lastScanAt} fallback="Never" />,
                   isMinor: true,
                 },
               ]}

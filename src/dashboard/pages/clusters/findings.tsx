@@ -4,7 +4,7 @@ import { Card } from '../../components/page.tsx';
 import { Snippet } from '../../components/snippet.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
-import { findingsTexts as texts } from '../../texts/clusters.ts';
+import { pluralize } from '../../texts/format.ts';
 
 const diagnoseDocument = graphql(`
   mutation Diagnose($input: DiagnoseClusterInput!) {
@@ -34,10 +34,10 @@ export function Findings({ clusterId }: { clusterId: string }) {
   const bad = findings?.filter(({ level }) => level !== 'OK') ?? [];
   const good = findings?.filter(({ level }) => level === 'OK') ?? [];
   return (
-    <Card title={texts.title}>
-      <p>{texts.hint}</p>
+    <Card title="Diagnostics">
+      <p>Checks the cluster’s privileges, storages, clocks and certificate.</p>
       <div class="actions above">
-        <ActionButton action={diagnose}>{texts.start}</ActionButton>
+        <ActionButton action={diagnose}>Run diagnostics</ActionButton>
       </div>
       <div aria-live="polite">
         {bad
@@ -47,7 +47,7 @@ export function Findings({ clusterId }: { clusterId: string }) {
           ))}
         {good.length > 0 && (
           <details>
-            <summary>{texts.good(good.length)}</summary>
+            <summary>{pluralize(good.length, 'check')} passed</summary>
             {good.map((finding) => (
               <FindingNotice key={`${finding.subject} ${finding.message}`} finding={finding} />
             ))}
@@ -58,13 +58,15 @@ export function Findings({ clusterId }: { clusterId: string }) {
   );
 }
 
+const levelLabels = { OK: 'Passed', WARNING: 'Warning', FAILURE: 'Failed' };
+
 function FindingNotice({ finding }: { finding: Finding }) {
   const { level, subject, message, commands } = finding;
   return (
     <div class={`notice ${levelClasses[level]}`}>
       <p>
         <strong>
-          {subject}: {texts.levels[level]}.
+          {subject}: {levelLabels[level]}.
         </strong>{' '}
         {message}
       </p>

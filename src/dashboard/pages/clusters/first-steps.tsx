@@ -1,21 +1,22 @@
 import { Snippet } from '../../components/snippet.tsx';
-import { firstSteps, firstStepsTexts as texts } from '../../texts/overview.ts';
 
-/** Shows instructions for connecting the first cluster. */
+const initInstruction = 'Run the guided setup in the server’s working directory:';
+
+/** Shows instructions for connecting the first cluster. A test checks the commands against the README. */
 export function FirstSteps() {
   return (
     <>
-      <h1>{texts.title}</h1>
-      <p>{texts.description}</p>
+      <h1>No clusters configured</h1>
+      <p>Connect your first cluster in two steps.</p>
       <ol class="steps">
         <li>
-          <p>{texts.init}</p>
-          <Snippet text={firstSteps.init} label={texts.init} />
+          <p>{initInstruction}</p>
+          <Snippet text="hub init" label={initInstruction} />
         </li>
         <li>
-          <p>{texts.start}</p>
-          <Snippet text={firstSteps.start} label={texts.start} />
-          <small>{texts.checkout}</small>
+          <p>Stop this server and start it again:</p>
+          <Snippet text="hub serve" label="Stop this server and start it again:" />
+          <small>In a source checkout, use “npm run -s hub --” instead of “hub”.</small>
         </li>
       </ol>
     </>

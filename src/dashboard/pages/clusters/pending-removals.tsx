@@ -6,7 +6,6 @@ import { mutate } from '../../live/client.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
-import { removalTexts as texts } from '../../texts/clusters.ts';
 
 const removalsDocument = graphql(`
   query PendingRemovals($clusterId: String!) {
@@ -45,20 +44,20 @@ export function PendingRemovals({ clusterId }: { clusterId: string }) {
     return payload.userErrors;
   };
   return (
-    <Card title={texts.title}>
+    <Card title="Pending removals">
       {canActAs('ADMIN') && waiting.length > 0 && (
         <div class="actions above">
           <button type="button" onClick={() => setReviewed(waiting)}>
-            {texts.review}
+            Approve removals
           </button>
         </div>
       )}
       <RemovalTable removals={removals} />
       {reviewed && (
         <FormSheet
-          title={texts.review}
-          start={texts.approve}
-          warning={texts.warning}
+          title="Approve removals"
+          start="Approve deletion"
+          warning="Later replication runs will permanently delete these templates."
           action={() => approve(reviewed.map(({ vmid }) => vmid))}
           onClose={() => setReviewed(undefined)}
         >
@@ -72,17 +71,20 @@ export function PendingRemovals({ clusterId }: { clusterId: string }) {
 function RemovalTable({ removals }: { removals: Removals }) {
   return (
     <DataTable
-      label={texts.title}
+      label="Pending removals"
       rows={removals}
       getKey={({ vmid }) => vmid}
       columns={[
-        { name: texts.template, value: ({ name, vmid }) => `${name} (${vmid})` },
-        { name: texts.node, value: ({ node }) => node },
+        { name: 'Template', value: ({ name, vmid }) => `${name} (${vmid})` },
+        { name: 'Node', value: ({ node }) => node },
         {
-          name: texts.kind,
-          value: ({ cause }) => (cause === 'RETIRED_ORIGINAL' ? texts.original : texts.copy),
+          name: 'Kind',
+          value: ({ cause }) => (cause === 'RETIRED_ORIGINAL' ? 'Original' : 'Copy'),
         },
-        { name: texts.reason, value: ({ reason }) => reason ?? texts.allowed },
+        {
+          name: 'Reason',
+          value: ({ reason }) => reason ?? 'The template will be removed once the deletion checks pass.',
+        },
       ]}
     />
   );

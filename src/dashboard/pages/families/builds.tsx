@@ -13,7 +13,6 @@ import { showToast } from '../../components/toasts.tsx';
 import { send } from '../../live/client.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
-import { buildStateLabels, buildsTexts, provenanceTexts, sourceTexts as texts } from '../../texts/builds.ts';
 import { durationColumn } from '../runs/step-table.tsx';
 import { buildDocument, type Build, type CloudImage, type Provenance, type Source } from './documents.ts';
 
@@ -21,8 +20,8 @@ import { buildDocument, type Build, type CloudImage, type Provenance, type Sourc
 export function ImageAge({ source }: { source: Pick<Source, 'publishedAt' | 'isStale'> }) {
   return (
     <div class="tags">
-      <Age at={source.publishedAt} fallback={texts.noImage} />
-      {source.isStale && <span class="tag warn">{texts.stale}</span>}
+      <Age at={source.publishedAt} fallback="No version is ready yet" />
+      {source.isStale && <span class="tag warn">Stale</span>}
     </div>
   );
 }
@@ -33,20 +32,20 @@ export function SourceCard({ family, source }: { family: string; source: Source 
   const isActive = lastRun !== null && lastRun.status !== 'FINISHED';
   return (
     <Card
-      title={texts.title}
+      title="Source"
       actions={canActEverywhereAs('OPERATOR') && <BuildButtons family={family} isDisabled={isActive} />}
     >
       <dl class="facts">
-        <Fact name={texts.image}>{image}</Fact>
-        <Fact name={texts.cluster}>
+        <Fact name="Image">{image}</Fact>
+        <Fact name="Built in">
           <a href={`/clusters/${encodeURIComponent(clusterId)}`}>{clusterNames[clusterId] ?? clusterId}</a>
         </Fact>
-        <Fact name={texts.published}>
+        <Fact name="Image published">
           <ImageAge source={source} />
         </Fact>
-        <Fact name={texts.lastCheck}>
+        <Fact name="Last check">
           {lastRun === null ? (
-            texts.neverChecked
+            'Never'
           ) : (
             <div class="tags">
               <Age at={lastRun.startedAt ?? lastRun.createdAt} />
@@ -68,32 +67,35 @@ export function SourceCard({ family, source }: { family: string; source: Source 
 }
 
 function RunLink({ runId }: Pick<Build, 'runId'>) {
-  return runId === null ? null : <a href={`/runs/${runId}`}>{texts.run(runId)}</a>;
+  return runId === null ? null : <a href={`/runs/${runId}`}>Run {runId}</a>;
 }
 
 function BuildButtons({ family, isDisabled }: { family: string; isDisabled: boolean }) {
   const [isConfirming, setConfirming] = useState(false);
   const build = async (force: boolean) => {
     const { run, userErrors } = (await send(buildDocument, { input: { family, force } })).result;
-    if (run) showToast(force ? texts.rebuildStarted : texts.checkStarted, run.databaseId);
+    if (run) showToast(force ? 'Rebuild requested.' : 'Check requested.', run.databaseId);
     return userErrors;
   };
   return (
     <>
       <button type="button" disabled={isDisabled} onClick={() => setConfirming(true)}>
-        {texts.rebuild}
+        Rebuild
       </button>
       <ActionButton action={() => build(false)} isDisabled={isDisabled}>
-        {texts.check}
+        Check for a new image
       </ActionButton>
       {isConfirming && (
         <FormSheet
-          title={texts.rebuildTitle(family)}
-          start={texts.rebuild}
+          title={`Rebuild ${family}`}
+          start="Rebuild"
           action={() => build(true)}
           onClose={() => setConfirming(false)}
         >
-          <p>{texts.rebuildHint}</p>
+          <p>
+            A new version will be built from the newest image, even if the image and the settings are
+            unchanged or have failed before.
+          </p>
         </FormSheet>
       )}
     </>
@@ -101,27 +103,27 @@ function BuildButtons({ family, isDisabled }: { family: string; isDisabled: bool
 }
 
 const buildColumns: readonly Column<Build>[] = [
-  { name: buildsTexts.columns.version, value: ({ version }) => version },
+  { name: 'Version', value: ({ version }) => version },
   {
-    name: buildsTexts.columns.state,
+    name: 'State',
     value: ({ state }) => state,
     render: (build) => <BuildState build={build} />,
   },
-  { name: buildsTexts.columns.image, value: ({ image }) => image.upstreamVersion, isMinor: true },
+  { name: 'Image version', value: ({ image }) => image.upstreamVersion, isMinor: true },
   {
-    name: buildsTexts.columns.started,
+    name: 'Started',
     value: ({ startedAt }) => startedAt,
     render: ({ startedAt }) => <Age at={startedAt} />,
   },
   durationColumn,
-  { name: buildsTexts.columns.run, render: ({ runId }) => <RunLink runId={runId} /> },
+  { name: 'Run', render: ({ runId }) => <RunLink runId={runId} /> },
 ];
 
 export function BuildTable({ builds }: { builds: readonly Build[] }) {
   return (
-    <Card title={buildsTexts.title} class="builds">
+    <Card title="Builds" class="builds">
       <DataTable
-        label={buildsTexts.title}
+        label="Builds"
         rows={builds}
         columns={buildColumns}
         getKey={({ version, startedAt }) => `${version} ${startedAt}`}
@@ -129,6 +131,13 @@ export function BuildTable({ builds }: { builds: readonly Build[] }) {
     </Card>
   );
 }
+
+const buildStateLabels: Readonly<Record<Build['state'], readonly [label: string, variant: string]>> = {
+  BUILDING: ['Building', 'busy'],
+  SUCCEEDED: ['Succeeded', 'good'],
+  FAILED: ['Failed', 'bad'],
+  CANCELLED: ['Cancelled', ''],
+};
 
 function BuildState({ build: { state, phase, errorMessage } }: { build: Build }) {
   const [label, variant] = buildStateLabels[state];
@@ -140,27 +149,32 @@ function BuildState({ build: { state, phase, errorMessage } }: { build: Build })
   );
 }
 
+const verificationLabels = {
+  SIGNATURE: 'Checksum file signed with the pinned key',
+  CHECKSUM: 'Unsigned checksum file',
+  PINNED_DIGEST: 'Digest in the definition of the family',
+} satisfies Record<CloudImage['verification'], string>;
+
 /** Renders the entries of a description list that identify an image and say how it was verified. */
 export function ImageFacts({ image }: { image: CloudImage }) {
   const { url, upstreamVersion, publishedAt, digest, verification, keyFingerprint } = image;
-  const names = provenanceTexts;
   return (
     <>
-      <Fact name={names.url}>
+      <Fact name="URL">
         <code>{url}</code>
       </Fact>
-      {upstreamVersion !== null && <Fact name={names.upstreamVersion}>{upstreamVersion}</Fact>}
+      {upstreamVersion !== null && <Fact name="Image version">{upstreamVersion}</Fact>}
       {publishedAt !== null && (
-        <Fact name={names.published}>
+        <Fact name="Published">
           <Age at={publishedAt} />
         </Fact>
       )}
-      <Fact name={names.digest}>
+      <Fact name="Digest">
         <code>{digest}</code>
       </Fact>
-      <Fact name={names.verification}>{names.verifications[verification]}</Fact>
+      <Fact name="Verification">{verificationLabels[verification]}</Fact>
       {keyFingerprint !== null && (
-        <Fact name={names.key}>
+        <Fact name="Key fingerprint">
           <code>{keyFingerprint}</code>
         </Fact>
       )}
@@ -174,18 +188,22 @@ interface ProvenanceSheetProps {
   onClose(): void;
 }
 
+const bootTestLabels = { PASSED: 'Passed', FAILED: 'Failed', SKIPPED: 'Turned off' } satisfies Record<
+  NonNullable<Provenance['bootTest']>,
+  string
+>;
+
 export function ProvenanceSheet({ version, provenance, onClose }: ProvenanceSheetProps) {
   const { image, recipeHash, bootTest, finishedAt, runId } = provenance;
-  const names = provenanceTexts;
   return (
-    <Sheet title={names.title(version)} onClose={onClose}>
+    <Sheet title={`Provenance of ${version}`} onClose={onClose}>
       <dl class="facts">
         <ImageFacts image={image} />
-        <Fact name={names.recipe}>
+        <Fact name="Recipe hash">
           <code>{recipeHash}</code>
         </Fact>
-        {bootTest !== null && <Fact name={names.bootTest}>{names.bootTests[bootTest]}</Fact>}
-        <Fact name={names.built}>
+        {bootTest !== null && <Fact name="Boot test">{bootTestLabels[bootTest]}</Fact>}
+        <Fact name="Built">
           <div class="tags">
             <Age at={finishedAt} />
             <RunLink runId={runId} />

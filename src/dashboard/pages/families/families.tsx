@@ -8,11 +8,10 @@ import type { RunRow } from '../../live/fragments.ts';
 import type { ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { withBasePath } from '../../live/urls.ts';
-import { familiesTexts as texts, familyTexts } from '../../texts/families.ts';
 import { ImageAge } from './builds.tsx';
 import { buildRefreshOptions, familiesDocument } from './documents.ts';
 import { canEditFamilies, FamilyEditor } from './family-editor.tsx';
-import { toRulesForm } from './family-form.ts';
+import { describeRetention, toRulesForm } from './family-form.ts';
 import { VersionTag } from './versions.tsx';
 import './families.css';
 
@@ -24,15 +23,19 @@ export function FamiliesPage() {
   const isNew = Boolean(query['new']) && canEditFamilies();
   const create = canEditFamilies() && (
     <button type="button" class="primary" onClick={() => change({ new: 'yes' })}>
-      <Plus /> {texts.create}
+      <Plus /> New family
     </button>
   );
   return (
     <>
       {isNew ? (
-        <PageHeader title={texts.create} breadcrumbs={[{ name: texts.title, href: '/families' }]} />
+        <PageHeader title="New family" breadcrumbs={[{ name: 'Families', href: '/families' }]} />
       ) : (
-        <PageHeader title={texts.title} description={texts.description} actions={create} />
+        <PageHeader
+          title="Families"
+          description="A family groups the versions of a template, so that clients can clone by name instead of by VMID."
+          actions={create}
+        />
       )}
       <QueryResult result={result}>
         {({ families }) =>
@@ -43,7 +46,7 @@ export function FamiliesPage() {
             />
           ) : (
             <DataTable
-              label={texts.title}
+              label="Families"
               rows={families}
               columns={
                 families.some(({ source }) => source) ? columns.toSpliced(3, 0, ...sourceColumns) : columns
@@ -53,7 +56,7 @@ export function FamiliesPage() {
               empty={
                 <EmptyState
                   icon={Layers}
-                  title={texts.none}
+                  title="No families yet"
                   action={create}
                   docs="guides/versions-and-channels.md"
                 />
@@ -70,7 +73,7 @@ type FamilyRow = ResultOf<typeof familiesDocument>['families'][number];
 
 const sourceColumns: readonly Column<FamilyRow>[] = [
   {
-    name: texts.columns.source,
+    name: 'Source',
     value: ({ source }) => source?.image,
     render: ({ source }) =>
       source && (
@@ -82,22 +85,26 @@ const sourceColumns: readonly Column<FamilyRow>[] = [
       ),
   },
   {
-    name: texts.columns.imageAge,
+    name: 'Image published',
     value: ({ source }) => source?.publishedAt,
     render: ({ source }) => source?.publishedAt && <ImageAge source={source} />,
   },
 ];
 
+const checkLabels = { active: 'Checking', failed: 'Check failed' };
+
+const buildLabels = { active: 'Building', failed: 'Build failed' };
+
 /** Marks a source whose last check is unfinished or has failed. */
 function CheckTag({ run: { outcome, stepsTotal } }: { run: Pick<RunRow, 'outcome' | 'stepsTotal'> }) {
-  const labels = stepsTotal === 0 ? texts.check : texts.build;
+  const labels = stepsTotal === 0 ? checkLabels : buildLabels;
   if (outcome === null) return <span class="tag busy">{labels.active}</span>;
   return outcome === 'FAILED' ? <span class="tag bad">{labels.failed}</span> : null;
 }
 
 const columns: readonly Column<FamilyRow>[] = [
   {
-    name: texts.columns.name,
+    name: 'Family',
     value: ({ name }) => name,
     render: ({ name }) => (
       <a class="family-name" href={`/families/${name}`}>
@@ -106,7 +113,7 @@ const columns: readonly Column<FamilyRow>[] = [
     ),
   },
   {
-    name: texts.columns.newest,
+    name: 'Newest version',
     value: ({ versions }) => versions[0]?.name,
     render: ({ versions: [newest] }) =>
       newest && (
@@ -116,21 +123,21 @@ const columns: readonly Column<FamilyRow>[] = [
       ),
   },
   {
-    name: texts.columns.channels,
+    name: 'Channels',
     render: ({ channels }) => (
       <div class="tags">
         {channels.map(({ name, version }) => (
           <span key={name} class="tag">
-            {texts.pointsTo(name, version)}
+            {`${name}: ${version ?? 'none yet'}`}
           </span>
         ))}
       </div>
     ),
   },
   {
-    name: texts.columns.retention,
-    value: ({ rules }) => familyTexts.retention(toRulesForm(rules)),
+    name: 'Retention',
+    value: ({ rules }) => describeRetention(toRulesForm(rules)),
     isMinor: true,
   },
-  { name: texts.columns.versions, value: ({ versions }) => versions.length, isNumeric: true, isMinor: true },
+  { name: 'Versions', value: ({ versions }) => versions.length, isNumeric: true, isMinor: true },
 ];

@@ -7,9 +7,16 @@ import { showToast } from '../../components/toasts.tsx';
 import { send } from '../../live/client.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
-import { editorTexts as texts, familyTexts, ruleFieldTexts } from '../../texts/families.ts';
+import { pluralize } from '../../texts/format.ts';
 import { saveDocument, type Member } from './documents.ts';
-import { toRulesForm, toRulesJson, type RulesForm } from './family-form.ts';
+import {
+  orderLabels,
+  ruleFieldTexts,
+  toRulesForm,
+  toRulesJson,
+  versionSourceLabels,
+  type RulesForm,
+} from './family-form.ts';
 import { SourceFields, SourcePreview } from './source-editor.tsx';
 
 /** Returns whether the user may edit families, which requires administrator access to all clusters. */
@@ -31,8 +38,10 @@ export function FamilyEditor({ rules, takenNames = [], onSaved }: FamilyEditorPr
   const { isBusy, errors, run, clear } = useAction();
   const name = form.name.trim();
   const request = async (json: string, dryRun: boolean) => {
-    if (takenNames.includes(name))
-      return { plan: null, errors: [{ field: ['name'], message: texts.taken(name) }] };
+    if (takenNames.includes(name)) {
+      const message = `A family named ${name} already exists. Choose another name or edit that family.`;
+      return { plan: null, errors: [{ field: ['name'], message }] };
+    }
     const { members, userErrors } = (await send(saveDocument, { input: { rules: json, dryRun } })).result;
     return { plan: members, errors: userErrors };
   };
@@ -47,7 +56,7 @@ export function FamilyEditor({ rules, takenNames = [], onSaved }: FamilyEditorPr
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
     if (!(await run(async () => (await request(definition, false)).errors))) return;
-    showToast(texts.saved(name));
+    showToast(`Family ${name} saved.`);
     onSaved(name);
   };
   return (
@@ -56,7 +65,7 @@ export function FamilyEditor({ rules, takenNames = [], onSaved }: FamilyEditorPr
         <RuleFields form={form} change={setForm} isNew={rules === undefined} />
       </FieldErrorsContext.Provider>
       <aside class="card">
-        <h2>{texts.preview}</h2>
+        <h2>Preview</h2>
         {isBuilt ? (
           <SourcePreview definition={isComplete ? definition : undefined} />
         ) : (
@@ -64,7 +73,7 @@ export function FamilyEditor({ rules, takenNames = [], onSaved }: FamilyEditorPr
         )}
         <UserErrors errors={fieldErrors} />
         <button class="primary" disabled={isBusy}>
-          {rules === undefined ? texts.create : texts.save}
+          {rules === undefined ? 'Create family' : 'Save family'}
         </button>
       </aside>
     </form>
@@ -75,13 +84,17 @@ function MemberPreview({ preview }: { preview: Preview<readonly Member[]> }) {
   const clusterNames = useClusterNames();
   return (
     <div aria-live="polite" aria-busy={preview.isLoading}>
-      <p>{preview.plan ? texts.matches(preview.plan.length) : texts.previewHint}</p>
+      <p>
+        {preview.plan
+          ? pluralize(preview.plan.length, 'matching template')
+          : 'Complete the rules to see the matching templates.'}
+      </p>
       <ul class="lines">
         {preview.plan?.map(({ clusterId, vmid, version, claimedBy, ...member }) => (
           <li key={`${clusterId}/${vmid}`} class="tags">
-            {member.name} <small>{familyTexts.original(vmid, clusterNames[clusterId] ?? clusterId)}</small>
+            {member.name} <small>{`${vmid} in ${clusterNames[clusterId] ?? clusterId}`}</small>
             <span class={version === null || claimedBy !== null ? 'tag warn' : 'tag good'}>
-              {claimedBy === null ? texts.version(version) : texts.claimed(claimedBy)}
+              {claimedBy === null ? formatVersion(version) : `Belongs to ${claimedBy}`}
             </span>
           </li>
         ))}
@@ -96,6 +109,11 @@ interface RuleFieldsProps {
   change(form: RulesForm): void;
 }
 
+const formatVersion = (version: string | null) =>
+  version === null ? 'No version found' : `Version ${version}`;
+
+const originLabels = { templates: 'Existing templates', image: 'Built from a cloud image' };
+
 function RuleFields({ form, isNew, change }: RuleFieldsProps) {
   const bind = bindForm(form, change, ruleFieldTexts);
   const order = form['version.order'];
@@ -105,8 +123,8 @@ function RuleFields({ form, isNew, change }: RuleFieldsProps) {
     change({ ...form, origin, removeOriginals: origin === 'image' });
   return (
     <div class="family-rules">
-      <Card title={texts.templates}>
-        {isNew && <SelectField {...bind('origin')} change={changeOrigin} labels={texts.origins} />}
+      <Card title="Templates">
+        {isNew && <SelectField {...bind('origin')} change={changeOrigin} labels={originLabels} />}
         {isNew && <TextField {...bind('name')} isRequired />}
         {isBuilt ? (
           <SourceFields form={form} isNew={isNew} change={change} />
@@ -122,22 +140,25 @@ function RuleFields({ form, isNew, change }: RuleFieldsProps) {
           </>
         )}
       </Card>
-      <Card title={texts.versions}>
-        {!isBuilt && <SelectField {...bind('version.from')} labels={texts.sources} />}
+      <Card title="Versions">
+        {!isBuilt && <SelectField {...bind('version.from')} labels={versionSourceLabels} />}
         {!isBuilt && form['version.from'] !== 'CREATED' && (
           <div class="columns">
             <TextField {...bind('version.pattern')} isRequired />
             <SelectField
               {...bind('version.order')}
-              labels={{ ...texts.orders, [order]: texts.orders[order] ?? order }}
+              labels={{ ...orderLabels, [order]: orderLabels[order] ?? order }}
             />
           </div>
         )}
         <TextField {...bind('latestAfterMinutes')} inputMode="numeric" />
         <CheckField {...bind('channels')} />
       </Card>
-      <Card title={texts.retention}>
-        <p>{texts.retentionHint}</p>
+      <Card title="Retention">
+        <p>
+          A version is retired if it exceeds all of the retention limits that are set and no channel points to
+          it. Leave both limits empty to keep all versions.
+        </p>
         <div class="columns">
           <TextField {...bind('keep.versions')} inputMode="numeric" />
           <TextField {...bind('keep.days')} inputMode="numeric" />
@@ -145,7 +166,9 @@ function RuleFields({ form, isNew, change }: RuleFieldsProps) {
         <CheckField {...bind('removeOriginals')} />
         {form.removeOriginals && (
           <>
-            <p class={isBuilt ? 'notice' : 'notice bad'}>{texts.removalWarning}</p>
+            <p class={isBuilt ? 'notice' : 'notice bad'}>
+              The original templates of retired versions will be permanently deleted with their disks.
+            </p>
             <TextField {...bind('graceDays')} inputMode="numeric" />
           </>
         )}

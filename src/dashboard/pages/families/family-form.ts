@@ -1,4 +1,5 @@
 import { parseInteger, parseList } from '../../actions/input-parsers.ts';
+import { pluralize } from '../../texts/format.ts';
 
 /** The keys of a `source` that the form reads. A stored source has more. */
 interface SourceRules {
@@ -127,3 +128,50 @@ function toSelection(form: RulesForm) {
 function parseOptional(text: string): number | string | undefined {
   return /^\s*\d+\s*$/.test(text) ? Number(text) : text.trim() || undefined;
 }
+
+export const describeRetention = ({ 'keep.versions': versions, 'keep.days': days }: RulesForm) => {
+  const limits = [
+    versions && `the newest ${pluralize(Number(versions), 'version')}`,
+    days && `versions from the last ${pluralize(Number(days), 'day')}`,
+  ];
+  return `Keep ${limits.filter(Boolean).join(' and ') || 'all versions'}`;
+};
+
+export const ruleFieldTexts: Readonly<Record<keyof RulesForm, readonly [string, string?]>> = {
+  name: ['Family name'],
+  origin: ['Origin of the templates'],
+  'source.image': ['Distribution'],
+  'source.cluster': ['Cluster', 'The cluster that builds the templates.'],
+  'source.mirror': ['Mirror URL', 'Optional. Replaces the root URL of the publisher.'],
+  'source.packages': [
+    'Packages',
+    'Optional. Separate names with commas, for example qemu-guest-agent, curl.',
+  ],
+  'originals.names': [
+    'Template names',
+    'Separate values with commas and use * as a wildcard, for example debian-*.',
+  ],
+  'originals.tags': ['Tags'],
+  'originals.pools': ['Pools'],
+  'originals.vmids': ['VMIDs'],
+  'originals.clusters': ['Cluster IDs', 'Defaults to all clusters.'],
+  'version.from': ['Version source'],
+  'version.pattern': ['Version pattern', 'Example: debian-(?<version>.+)'],
+  'version.order': ['Version order'],
+  latestAfterMinutes: ['Minutes before a ready version becomes the latest version'],
+  channels: ['Show channels as tags in Proxmox'],
+  'keep.versions': ['Versions to keep'],
+  'keep.days': ['Days to keep'],
+  removeOriginals: ['Delete the originals of retired versions'],
+  graceDays: ['Days before deletion'],
+};
+
+export const versionSourceLabels = { NAME: 'Template name', TAG: 'Tag', CREATED: 'Creation time' };
+
+export const orderLabels: Readonly<Record<string, string>> = {
+  SEMVER: 'Semantic version',
+  NUMBER: 'Number',
+  DATE: 'Date, year first',
+  'DD-MM-YYYY': 'Date, DD-MM-YYYY',
+  'MM-DD-YYYY': 'Date, MM-DD-YYYY',
+};

@@ -4,7 +4,6 @@ import { bindForm, CheckField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { usePreview } from '../../actions/use-preview.ts';
 import { send } from '../../live/client.ts';
-import { familyTexts as texts } from '../../texts/families.ts';
 import {
   promoteDocument,
   removeChannelDocument,
@@ -27,6 +26,49 @@ interface FamilySheetProps {
   onClose(): void;
 }
 
+const fieldTexts = {
+  channel: ['Channel'],
+  reason: ['Reason'],
+  rollBack: ['Roll back these channels'],
+  force: [
+    'Promote even if the version is not ready',
+    'Clients cannot clone this version on a node until the version has been copied to that node.',
+  ],
+} satisfies Record<keyof FamilyForm, readonly [string, string?]>;
+
+const startLabels = {
+  promote: 'Promote',
+  rollback: 'Roll back',
+  revoke: 'Revoke',
+  unrevoke: 'Undo revocation',
+  removeChannel: 'Remove channel',
+};
+
+const titles = {
+  unrevoke: (version: string) => `Undo the revocation of ${version}`,
+  removeChannel: (channel: string) => `Remove ${channel}`,
+  promote: (version: string) => `Promote ${version}`,
+  rollback: (channel: string) => `Roll back ${channel}`,
+  revoke: (version: string) => `Revoke ${version}`,
+};
+
+const successMessages = {
+  promote: (version: string) => `Version ${version} promoted.`,
+  revoke: (version: string) => `Version ${version} revoked.`,
+  unrevoke: (version: string) => `Version ${version} is no longer revoked.`,
+  rollback: (channel: string) => `Channel ${channel} rolled back.`,
+  removeChannel: (channel: string) => `Channel ${channel} removed.`,
+};
+
+const hints = {
+  rollback: 'The channel will point to its previous version, skipping revoked versions.',
+  revoke:
+    'Template lookups will no longer return this version, even if a channel points to it. Only an administrator can undo this.',
+  unrevoke: 'The version will be replicated and served again, and can become the latest version.',
+  removeChannel:
+    'Lookups of this channel will fail, and retention rules can retire the version that the channel points to.',
+};
+
 /** Shows the dialog for changing a channel or a revocation. */
 export function FamilySheet({ family, action: { kind, subject }, onClose }: FamilySheetProps) {
   const [form, setForm] = useState<FamilyForm>({
@@ -35,7 +77,7 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
     force: false,
     rollBack: true,
   });
-  const bind = bindForm(form, setForm, texts.fields);
+  const bind = bindForm(form, setForm, fieldTexts);
   const isReady = family.versions.find(({ name }) => name === subject)?.state === 'READY';
   const affected = family.channels.filter(({ version }) => version === subject).map(({ name }) => name);
   // `latest` skips a revoked version by itself.
@@ -51,7 +93,7 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
   const channel = form.channel.trim();
   const createsChannel =
     kind === 'promote' && channel !== '' && !family.channels.some(({ name }) => name === channel);
-  const start = createsChannel ? texts.createAndPromote : texts[kind];
+  const start = createsChannel ? 'Create channel and promote' : startLabels[kind];
   const submit = async () => {
     const baseInput = { family: family.name, reason: form.reason.trim() };
     const rollbacks = kind === 'revoke' && form.rollBack ? moves : [];
@@ -66,15 +108,19 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
   };
   return (
     <FormSheet
-      title={texts.titles[kind](subject)}
-      start={kind === 'rollback' && moves[0] ? texts.rollbackTo(moves[0].version) : start}
-      success={texts.done[kind](subject)}
-      warning={kind === 'revoke' && affected.length > 0 ? texts.affected(affected) : undefined}
+      title={titles[kind](subject)}
+      start={kind === 'rollback' && moves[0] ? `Roll back to ${moves[0].version}` : start}
+      success={successMessages[kind](subject)}
+      warning={
+        kind === 'revoke' && affected.length > 0
+          ? `These channels point to this version: ${affected.join(', ')}.`
+          : undefined
+      }
       isDestructive={kind === 'revoke' || kind === 'removeChannel'}
       action={submit}
       onClose={onClose}
     >
-      {kind !== 'promote' && <p>{texts[`${kind}Hint`]}</p>}
+      {kind !== 'promote' && <p>{hints[kind]}</p>}
       {kind === 'promote' && (
         <TextField
           {...bind('channel')}
@@ -82,12 +128,14 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
           choices={family.channels.map(({ name }) => name).filter((name) => name !== 'latest')}
         />
       )}
-      {createsChannel && <p class="notice warn">{texts.newChannel(channel)}</p>}
+      {createsChannel && (
+        <p class="notice warn">The channel “{channel}” does not exist yet and will be created.</p>
+      )}
       <UserErrors errors={rollback.errors} />
       {kind === 'revoke' && moves.length > 0 && (
         <CheckField
           {...bind('rollBack')}
-          hint={moves.map((move) => texts.rollbackMove(move.channel, move.version)).join(' ')}
+          hint={moves.map((move) => `${move.channel} will point to ${move.version}.`).join(' ')}
         />
       )}
       {kind !== 'unrevoke' && <TextField {...bind('reason')} isRequired={kind === 'revoke'} />}

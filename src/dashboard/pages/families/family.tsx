@@ -11,7 +11,7 @@ import { send } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
 import { withBasePath } from '../../live/urls.ts';
-import { editorTexts, familiesTexts, familyTexts as texts, ruleFieldTexts } from '../../texts/families.ts';
+import { pluralize } from '../../texts/format.ts';
 import { BuildTable, SourceCard } from './builds.tsx';
 import {
   buildRefreshOptions,
@@ -21,7 +21,14 @@ import {
   type Family,
 } from './documents.ts';
 import { canEditFamilies, FamilyEditor } from './family-editor.tsx';
-import { toRulesForm } from './family-form.ts';
+import {
+  describeRetention,
+  orderLabels,
+  ruleFieldTexts,
+  toRulesForm,
+  versionSourceLabels,
+  type RulesForm,
+} from './family-form.ts';
 import { FamilySheet, type FamilyAction } from './family-sheet.tsx';
 import { TemplateResolver } from './resolver.tsx';
 import { describeCoverage, VersionTable, VersionTag } from './versions.tsx';
@@ -37,7 +44,7 @@ export function FamilyPage() {
         family ? (
           <FamilyDetails family={family} refetch={result.refetch} />
         ) : (
-          <NotFound text={texts.missing} />
+          <NotFound text="Family not found" />
         )
       }
     </QueryResult>
@@ -49,7 +56,7 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
   const [query, change] = useSearchParams();
   const [action, setAction] = useState<FamilyAction>();
   const canEdit = canEditFamilies() && !family.managedByConfig;
-  const breadcrumbs = [{ name: familiesTexts.title, href: '/families' }];
+  const breadcrumbs = [{ name: 'Families', href: '/families' }];
   const close = () => {
     setAction(undefined);
     void refetch();
@@ -57,7 +64,7 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
   if (canEdit && query['view'] === 'edit')
     return (
       <>
-        <PageHeader title={texts.edit} breadcrumbs={[...breadcrumbs, { name, href: `/families/${name}` }]} />
+        <PageHeader title="Edit family" breadcrumbs={[...breadcrumbs, { name, href: `/families/${name}` }]} />
         <FamilyEditor rules={rules} onSaved={() => void refetch().then(() => change({ view: undefined }))} />
       </>
     );
@@ -65,7 +72,7 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
     <>
       <DeleteFamily name={name} />
       <button type="button" class="primary" onClick={() => change({ view: 'edit' })}>
-        {texts.edit}
+        Edit family
       </button>
     </>
   );
@@ -74,7 +81,10 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
       <PageHeader
         title={name}
         breadcrumbs={breadcrumbs}
-        description={family.managedByConfig && texts.inFile}
+        description={
+          family.managedByConfig &&
+          'This family is defined in the clusters file. Edit that file to change its rules.'
+        }
         actions={actions}
       />
       {warnings.map((warning) => (
@@ -88,7 +98,7 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
           <ChannelCard key={channel.name} family={family} channel={channel} start={setAction} />
         ))}
       </div>
-      <Card title={texts.versions}>
+      <Card title="Versions">
         <VersionTable family={family} start={setAction} />
       </Card>
       {builds.length > 0 && <BuildTable builds={builds} />}
@@ -97,9 +107,9 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
         <TemplateResolver family={family} />
       </div>
       {moves.length > 0 && (
-        <Card title={texts.moves}>
+        <Card title="Channel history">
           <DataTable
-            label={texts.moves}
+            label="Channel history"
             rows={moves}
             columns={moveColumns}
             getKey={({ at, channel, toVersion }) => `${at} ${channel} ${toVersion}`}
@@ -122,12 +132,14 @@ function DeleteFamily({ name }: { name: string }) {
   return (
     <>
       <button type="button" class="danger" onClick={() => setOpen(true)}>
-        {texts.delete}
+        Delete family
       </button>
       {isOpen && (
         <FormSheet
-          {...texts.deletion(name)}
-          start={texts.delete}
+          title={`Delete ${name}`}
+          warning={`The channels, history and revocations of ${name} will be deleted, and its lookups will fail. The templates are kept in Proxmox.`}
+          success={`Family ${name} deleted.`}
+          start="Delete family"
           action={remove}
           onClose={() => setOpen(false)}
         />
@@ -152,30 +164,30 @@ function ChannelCard({ family, channel, start }: ChannelCardProps) {
       class="channel"
       actions={version && <VersionTag version={version} />}
     >
-      <strong class="channel-version">{channel.version ?? texts.noVersion}</strong>
+      <strong class="channel-version">{channel.version ?? 'None yet'}</strong>
       <span>{version && describeCoverage(version)}</span>
       {channel.alias !== null && (
         <span>
-          {texts.nameToClone}: <code>{channel.alias}</code>
+          Name to clone: <code>{channel.alias}</code>
         </span>
       )}
       <ul class="lines">
         {recent.map(({ at, fromVersion, toVersion, actor }) => (
           <li key={`${at} ${toVersion}`}>
-            {texts.moved(fromVersion, toVersion)} · {actor ?? texts.automatic} · <Age at={at} />
+            {`${fromVersion ?? 'none'} → ${toVersion ?? 'none'}`} · {actor ?? 'Automatic'} · <Age at={at} />
           </li>
         ))}
       </ul>
       {subject === 'latest' ? (
-        <small>{texts.latestHint}</small>
+        <small>This channel automatically points to the newest version that is ready.</small>
       ) : (
         canActEverywhereAs('OPERATOR') && (
           <div class="actions">
             <button type="button" onClick={() => start({ kind: 'rollback', subject })}>
-              {texts.rollback}
+              Roll back
             </button>
             <button type="button" class="danger" onClick={() => start({ kind: 'removeChannel', subject })}>
-              {texts.removeChannel}
+              Remove channel
             </button>
           </div>
         )
@@ -195,11 +207,14 @@ const patternFields = [
 
 const sourceFields = ['source.mirror', 'source.packages'] as const;
 
+const describeOriginalRemoval = ({ removeOriginals, graceDays }: RulesForm) =>
+  removeOriginals ? `Deleted after ${pluralize(Number(graceDays), 'day')}` : 'Kept';
+
 function Rules({ family: { rules, source } }: { family: Family }) {
   const form = toRulesForm(rules);
   const order = form['version.order'];
   return (
-    <Card title={texts.rules}>
+    <Card title="Rules">
       <dl class="facts">
         {(source ? sourceFields : patternFields)
           .filter((field) => form[field])
@@ -210,24 +225,24 @@ function Rules({ family: { rules, source } }: { family: Family }) {
           ))}
         {!source && (
           <>
-            <Fact name={ruleFieldTexts['version.from'][0]}>{editorTexts.sources[form['version.from']]}</Fact>
-            <Fact name={ruleFieldTexts['version.order'][0]}>{editorTexts.orders[order] ?? order}</Fact>
+            <Fact name={ruleFieldTexts['version.from'][0]}>{versionSourceLabels[form['version.from']]}</Fact>
+            <Fact name={ruleFieldTexts['version.order'][0]}>{orderLabels[order] ?? order}</Fact>
           </>
         )}
-        <Fact name={editorTexts.retention}>{texts.retention(form)}</Fact>
-        <Fact name={texts.retiredOriginals}>{texts.originalRemoval(form)}</Fact>
+        <Fact name="Retention">{describeRetention(form)}</Fact>
+        <Fact name="Retired originals">{describeOriginalRemoval(form)}</Fact>
       </dl>
     </Card>
   );
 }
 
 const moveColumns: readonly Column<Family['moves'][number]>[] = [
-  { name: texts.moveColumns.channel, value: ({ channel }) => channel },
+  { name: 'Channel', value: ({ channel }) => channel },
   {
-    name: texts.moveColumns.change,
-    render: ({ fromVersion, toVersion }) => texts.moved(fromVersion, toVersion),
+    name: 'Change',
+    render: ({ fromVersion, toVersion }) => `${fromVersion ?? 'none'} → ${toVersion ?? 'none'}`,
   },
-  { name: texts.moveColumns.at, value: ({ at }) => at, render: ({ at }) => <Age at={at} /> },
-  { name: texts.moveColumns.actor, value: ({ actor }) => actor ?? texts.automatic },
-  { name: texts.moveColumns.reason, render: ({ reason }) => reason },
+  { name: 'Time', value: ({ at }) => at, render: ({ at }) => <Age at={at} /> },
+  { name: 'Actor', value: ({ actor }) => actor ?? 'Automatic' },
+  { name: 'Reason', render: ({ reason }) => reason },
 ];

@@ -4,7 +4,6 @@ import { Snippet } from '../../components/snippet.tsx';
 import { useQuery } from '../../live/queries.ts';
 import { toAbsoluteUrl } from '../../live/urls.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
-import { resolveTexts as texts } from '../../texts/families.ts';
 import { compareNames } from '../../texts/format.ts';
 import { resolveDocument, familyRefreshOptions, type Family } from './documents.ts';
 
@@ -25,16 +24,16 @@ export function TemplateResolver({ family: { name: family, channels, versions } 
   if (!target) return null;
   return (
     <section class="card">
-      <h2>{texts.title}</h2>
+      <h2>Find the template to clone on a node</h2>
       <div class="filters">
         <Select
-          label={texts.channel}
+          label="Channel or version"
           value={channel}
           choices={[...channels, ...versions].map(({ name }) => name)}
           change={setChannel}
         />
         <Select
-          label={texts.node}
+          label="Node"
           value={`${target.clusterId}/${target.node}`}
           choices={keys}
           format={(key) => key.replace(/^[^/]*/, (clusterId) => clusterNames[clusterId] ?? clusterId)}
@@ -89,18 +88,18 @@ function Commands(variables: ResolveVariables) {
         ) : (
           <>
             <p>
-              <strong>{texts.found(vmid, version)}</strong>
+              <strong>{`VMID ${vmid}, version ${version}`}</strong>
             </p>
-            <h3>{texts.always}</h3>
+            <h3>Look up the current VMID</h3>
             <Snippet
               text={`hub template resolve ${family}@${channel} --cluster ${clusterId} --node ${node}`}
               label="hub"
             />
             <Snippet text={`curl -H 'Accept: text/plain' '${url}'`} label="curl" />
-            <h3>{texts.now}</h3>
+            <h3>Clone this version on the selected node</h3>
             <Snippet
               text={`${template?.kind === 'LXC' ? 'pct' : 'qm'} clone ${vmid} $(pvesh get /cluster/nextid)${host === node ? '' : ` --target ${node} # run on ${host}`}`}
-              label={texts.now}
+              label="Clone this version on the selected node"
             />
           </>
         )

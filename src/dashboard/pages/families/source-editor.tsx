@@ -7,11 +7,9 @@ import { Advice, Snippet } from '../../components/snippet.tsx';
 import { send } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
 import { useClusters } from '../../live/use-clusters.ts';
-import { sourceEditorTexts as texts } from '../../texts/builds.ts';
-import { ruleFieldTexts } from '../../texts/families.ts';
 import { ImageFacts } from './builds.tsx';
 import { checkSourceDocument, presetsDocument, type SourceCheck } from './documents.ts';
-import type { RulesForm } from './family-form.ts';
+import { ruleFieldTexts, type RulesForm } from './family-form.ts';
 
 interface SourceFieldsProps {
   readonly form: RulesForm;
@@ -36,7 +34,9 @@ export function SourceFields({ form, isNew, change }: SourceFieldsProps) {
     });
   return (
     <>
-      {!hasPreset && <p>{texts.custom}</p>}
+      {!hasPreset && (
+        <p>This family has a custom image source, which can be changed only with the CLI or the API.</p>
+      )}
       <div class="columns">
         {hasPreset && (
           <SelectField
@@ -58,14 +58,14 @@ export function SourceFields({ form, isNew, change }: SourceFieldsProps) {
       </div>
       {hasPreset && <TextField {...bind('source.mirror')} type="url" />}
       <TextField {...bind('source.packages')} />
-      {!isNew && <small>{texts.kept}</small>}
+      {!isNew && <small>Source settings that are not shown here are kept.</small>}
     </>
   );
 }
 
 /** Adds a prompt to the options until one is selected. */
 function toLabels(value: string, options: readonly (readonly [string, string])[]): Record<string, string> {
-  return { ...(value === '' && { '': texts.choose }), ...Object.fromEntries(options) };
+  return { ...(value === '' && { '': 'Choose…' }), ...Object.fromEntries(options) };
 }
 
 /**
@@ -85,7 +85,15 @@ export function SourcePreview({ definition }: { definition: string | undefined }
   return (
     <div class="source-preview">
       <div aria-live="polite" aria-busy={isLoading}>
-        {plan && !isLoading ? <CheckResult check={plan} /> : <p>{isLoading ? texts.checking : texts.hint}</p>}
+        {plan && !isLoading ? (
+          <CheckResult check={plan} />
+        ) : (
+          <p>
+            {isLoading
+              ? 'Checking the source…'
+              : 'Check the source to find and verify the newest image, and to see whether the cluster can build it. The check builds nothing.'}
+          </p>
+        )}
       </div>
       <UserErrors errors={errors} />
       <button
@@ -93,7 +101,7 @@ export function SourcePreview({ definition }: { definition: string | undefined }
         disabled={definition === undefined}
         onClick={() => setRequest({ rules: definition, attempt: (request?.attempt ?? 0) + 1 })}
       >
-        {texts.check}
+        Check source
       </button>
     </div>
   );
@@ -106,7 +114,11 @@ function CheckResult({ check }: { check: SourceCheck }) {
   return (
     <>
       {reason === null ? (
-        <p class="notice good">{action === 'BUILD' ? texts.build(node, storage) : texts.upToDate(version)}</p>
+        <p class="notice good">
+          {action === 'BUILD'
+            ? `A new version will be built on node ${node} and storage ${storage}.`
+            : `Version ${version} already has this image and these settings.`}
+        </p>
       ) : (
         <div class="notice bad">
           <Advice message={reason} />

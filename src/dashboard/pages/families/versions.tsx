@@ -6,7 +6,8 @@ import { sumCoverage } from '../../live/coverage.ts';
 import type { Placement } from '../../live/fragments.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
-import { familyTexts as texts, versionStateLabels } from '../../texts/families.ts';
+import { pluralize } from '../../texts/format.ts';
+import { versionStateLabels } from '../../texts/states.ts';
 import { getTemplatePath } from '../templates/template-tag.tsx';
 import { ProvenanceSheet } from './builds.tsx';
 import type { Family, Version } from './documents.ts';
@@ -18,37 +19,36 @@ interface VersionTableProps {
 }
 
 export function VersionTable({ family: { versions, channels, source }, start }: VersionTableProps) {
-  const names = texts.versionColumns;
   const clusterNames = useClusterNames();
   const [inspected, setInspected] = useState<Version>();
   const columns: Column<Version>[] = [
     // The server orders versions by the rules of the family, newest first.
-    { name: names.name, value: (version) => -versions.indexOf(version), render: ({ name }) => name },
+    { name: 'Version', value: (version) => -versions.indexOf(version), render: ({ name }) => name },
     {
-      name: names.state,
+      name: 'State',
       value: ({ state }) => state,
       render: (version) => <VersionState version={version} />,
     },
     {
-      name: names.channels,
+      name: 'Channels',
       render: ({ name }) => <Channels channels={channels.filter(({ version }) => version === name)} />,
     },
-    { name: names.coverage, render: describeCoverage, isMinor: true },
+    { name: 'Coverage', render: describeCoverage, isMinor: true },
     {
-      name: names.originals,
+      name: 'Originals',
       isMinor: true,
       render: ({ originals }) => (
         <div class="tags">
           {originals.map((original) => (
             <a key={original.id} href={getTemplatePath(original)}>
-              {texts.original(original.vmid, clusterNames[original.clusterId ?? ''] ?? original.clusterId)}
+              {`${original.vmid} in ${clusterNames[original.clusterId ?? ''] ?? original.clusterId}`}
             </a>
           ))}
         </div>
       ),
     },
     {
-      name: names.firstSeen,
+      name: 'First seen',
       value: ({ firstSeenAt }) => firstSeenAt,
       render: ({ firstSeenAt }) => <Age at={firstSeenAt} />,
       isMinor: true,
@@ -56,17 +56,17 @@ export function VersionTable({ family: { versions, channels, source }, start }: 
   ];
   if (versions.some(({ provenance }) => provenance))
     columns.push({
-      name: names.image,
+      name: 'Image',
       render: (version) =>
         version.provenance && (
           <button type="button" class="plain show-provenance" onClick={() => setInspected(version)}>
-            {texts.provenance}
+            Provenance
           </button>
         ),
     });
   if (canActEverywhereAs('OPERATOR'))
     columns.push({
-      name: names.actions,
+      name: 'Actions',
       isActions: true,
       render: (version) => <VersionButtons version={version} start={start} />,
     });
@@ -80,7 +80,7 @@ export function VersionTable({ family: { versions, channels, source }, start }: 
         />
       )}
       <DataTable
-        label={texts.versions}
+        label="Versions"
         rows={versions}
         columns={columns}
         getKey={({ name }) => name}
@@ -91,14 +91,23 @@ export function VersionTable({ family: { versions, channels, source }, start }: 
 }
 
 function NoVersions({ source }: Pick<Family, 'source'>) {
-  if (source) return <EmptyState title={texts.noBuiltVersions} />;
+  if (source) return <EmptyState title="No version has been built yet" />;
   const browse = (
     <a class="button" href="/templates">
-      {texts.browse}
+      Browse templates
     </a>
   );
-  return <EmptyState title={texts.noVersions} action={browse} docs="guides/versions-and-channels.md" />;
+  return (
+    <EmptyState
+      title="No original templates match this family yet"
+      action={browse}
+      docs="guides/versions-and-channels.md"
+    />
+  );
 }
+
+const describeBlocker = ({ clusterId, node, reason }: Version['blockers'][number]) =>
+  `${node === null ? clusterId : `${node} in ${clusterId}`}: ${reason}`;
 
 function VersionState({ version }: { version: Version }) {
   const { revokedReason, clones, blockers } = version;
@@ -107,16 +116,16 @@ function VersionState({ version }: { version: Version }) {
       <VersionTag version={version} /> {revokedReason}
       {blockers.length > 0 && (
         <details>
-          <summary>{texts.blockers(blockers.length)}</summary>
-          {blockers.map(texts.blocker).map((text) => (
+          <summary>Waiting for {pluralize(blockers.length, 'target')}</summary>
+          {blockers.map(describeBlocker).map((text) => (
             <p key={text}>{text}</p>
           ))}
         </details>
       )}
       {clones.length > 0 && (
         <details>
-          <summary>{texts.clones(clones.length)}</summary>
-          {clones.map(({ vmid, name, node }) => texts.clone(vmid, name, node)).join(', ')}
+          <summary>Clones ({clones.length})</summary>
+          {clones.map(({ vmid, name, node }) => `${name} (${vmid} on ${node})`).join(', ')}
         </details>
       )}
     </>
@@ -138,7 +147,7 @@ function Channels({ channels }: Pick<Family, 'channels'>) {
 /** Formats how many of a version's required copies can be cloned. Returns null if no copies are required. */
 export function describeCoverage({ originals }: Version): string | null {
   const { cloneable, required } = sumCoverage(originals.flatMap(({ placements }) => placements));
-  return required === 0 ? null : texts.covered(cloneable, required);
+  return required === 0 ? null : `${cloneable} of ${required} required copies`;
 }
 
 interface VersionButtonsProps {
@@ -150,18 +159,18 @@ function VersionButtons({ version: { name, state }, start }: VersionButtonsProps
   if (state === 'REVOKED')
     return canActEverywhereAs('ADMIN') ? (
       <button type="button" onClick={() => start({ kind: 'unrevoke', subject: name })}>
-        {texts.unrevoke}
+        Undo revocation
       </button>
     ) : null;
   return (
     <div class="actions">
       {state !== 'GONE' && (
         <button type="button" onClick={() => start({ kind: 'promote', subject: name })}>
-          {texts.promote}
+          Promote
         </button>
       )}
       <button type="button" class="danger" onClick={() => start({ kind: 'revoke', subject: name })}>
-        {texts.revoke}
+        Revoke
       </button>
     </div>
   );

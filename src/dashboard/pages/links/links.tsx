@@ -4,7 +4,7 @@ import { UserErrors } from '../../actions/action.tsx';
 import { usePreview } from '../../actions/use-preview.ts';
 import { DataTable } from '../../components/data-table.tsx';
 import { Card, EmptyState, PageHeader } from '../../components/page.tsx';
-import { Lines } from '../../components/plan-lines.tsx';
+import { formatReason, Lines } from '../../components/plan-lines.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { Advice } from '../../components/snippet.tsx';
@@ -13,10 +13,7 @@ import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
-import { linksTexts as texts } from '../../texts/clusters.ts';
 import { formatBytes } from '../../texts/format.ts';
-import { planTexts } from '../../texts/plan.ts';
-import { policyTexts } from '../../texts/policy.ts';
 import { ruleFields } from './rules-form.ts';
 import { EditRulesSheet, ResetRulesSheet, type LinkSheetProps } from './rules-sheets.tsx';
 
@@ -54,23 +51,23 @@ export function LinksPage() {
   const result = useLinks();
   return (
     <>
-      <PageHeader title={texts.page} description={texts.description} />
+      <PageHeader title="Links" description="A link copies templates from one cluster to another." />
       <QueryResult result={result}>
         {({ links }) =>
           links.length > 0 ? (
             <LinkTable links={links} />
           ) : (
             <EmptyState
-              title={texts.none}
+              title="No links configured"
               icon={ArrowLeftRight}
               docs="guides/cross-cluster-replication.md"
               action={
                 <a class="button" href="/clusters">
-                  {texts.clusters}
+                  View clusters
                 </a>
               }
             >
-              {texts.noneHint}
+              Define a link in the clusters file, then edit its rules here.
             </EmptyState>
           )
         }
@@ -86,7 +83,7 @@ export function Links({ clusterId }: { clusterId: string }) {
   );
   if (!links?.length) return null;
   return (
-    <Card title={texts.title}>
+    <Card title="Links to other clusters">
       <LinkTable links={links} />
     </Card>
   );
@@ -94,38 +91,39 @@ export function Links({ clusterId }: { clusterId: string }) {
 
 const sheets = { plan: PlanSheet, edit: EditRulesSheet, reset: ResetRulesSheet };
 
+const actionLabels = { plan: 'Preview transfers', edit: 'Edit rules', reset: 'Reset rules' };
+
 function LinkTable({ links }: { links: readonly Link[] }) {
   const [opened, setOpened] = useState<{ link: Link; action: keyof typeof sheets }>();
   const clusters = useClusterNames();
   const formatLink = ({ fromClusterId: from, toClusterId: to }: Link) =>
-    texts.link(clusters[from] ?? from, clusters[to] ?? to);
+    `${clusters[from] ?? from} → ${clusters[to] ?? to}`;
   const renderButton = (link: Link, action: keyof typeof sheets) => (
     <button type="button" onClick={() => setOpened({ link, action })}>
-      {texts[action]}
+      {actionLabels[action]}
     </button>
   );
   const OpenedSheet = opened && sheets[opened.action];
-  const names = texts.columns;
   return (
     <>
       <DataTable
-        label={texts.title}
+        label="Links to other clusters"
         rows={links}
         getKey={(link) => `${link.fromClusterId} ${link.toClusterId}`}
         columns={[
-          { name: names.link, value: formatLink },
+          { name: 'Link', value: formatLink },
           {
-            name: names.state,
+            name: 'State',
             value: ({ paused }) => Number(paused),
             render: ({ paused }) => (
-              <span class={paused ? 'tag warn' : 'tag'}>{paused ? texts.paused : texts.enabled}</span>
+              <span class={paused ? 'tag warn' : 'tag'}>{paused ? 'Paused' : 'Enabled'}</span>
             ),
           },
-          { name: names.templates, value: formatSelection },
-          { name: names.copies, value: ({ copies }) => copies.length, isNumeric: true, isMinor: true },
-          { name: names.transfers, render: renderTransfers },
+          { name: 'Templates', value: formatSelection },
+          { name: 'Copies on target', value: ({ copies }) => copies.length, isNumeric: true, isMinor: true },
+          { name: 'Active transfers', render: renderTransfers },
           {
-            name: names.next,
+            name: 'Actions',
             isActions: true,
             render: (link) => (
               <div class="actions">
@@ -149,9 +147,9 @@ function LinkTable({ links }: { links: readonly Link[] }) {
 }
 
 function formatSelection({ templates: { include, exclude } }: Link): string {
-  const included = include ? formatSelector(include) : texts.all;
+  const included = include ? formatSelector(include) : 'All originals';
   const excluded = formatSelector(exclude);
-  return excluded ? texts.except(included, excluded) : included;
+  return excluded ? `${included} except ${excluded}` : included;
 }
 
 function formatSelector({ names, tags, pools, vmids }: Link['templates']['exclude']): string {
@@ -199,7 +197,7 @@ function PlanSheet({ link, title, onClose }: LinkSheetProps) {
   const blocked = plan?.lines.filter(({ bytes, reason }) => bytes === null && reason !== null) ?? [];
   return (
     <Sheet title={title} onClose={onClose}>
-      {isLoading && <p class="loading">{policyTexts.loading}</p>}
+      {isLoading && <p class="loading">Loading preview…</p>}
       <UserErrors errors={errors} />
       {plan && plan.errorMessage !== null && (
         <div class="notice bad">
@@ -208,16 +206,14 @@ function PlanSheet({ link, title, onClose }: LinkSheetProps) {
       )}
       {plan && plan.errorMessage === null && (
         <>
-          {sent.length === 0 && <p>{planTexts.noChanges}</p>}
+          {sent.length === 0 && <p>Nothing to copy.</p>}
           <Lines
-            items={sent.map(({ sourceName, bytes }) =>
-              planTexts.copy(sourceName, toClusterId, formatBytes(bytes ?? 0)),
+            items={sent.map(
+              ({ sourceName, bytes }) => `${sourceName} → ${toClusterId}, ${formatBytes(bytes ?? 0)}`,
             )}
           />
           <Lines
-            items={blocked.map(({ sourceName, reason }) =>
-              planTexts.placement(sourceName, toClusterId, reason),
-            )}
+            items={blocked.map(({ sourceName, reason }) => formatReason(sourceName, toClusterId, reason))}
           />
         </>
       )}

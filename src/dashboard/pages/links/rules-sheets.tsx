@@ -4,9 +4,8 @@ import { FormSheet } from '../../actions/sheets.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql } from '../../live/graphql.ts';
 import { refetchAll } from '../../live/queries.ts';
-import { linksTexts as texts } from '../../texts/clusters.ts';
-import { policyChoices, policyFieldTexts } from '../../texts/policy.ts';
 import { ScheduleFields, SelectionFields } from '../policy/policy-fields.tsx';
+import { outdatedLabels, policyFieldTexts } from '../policy/policy-form.ts';
 import { toRulesForm, toRulesInput, type Rules } from './rules-form.ts';
 
 const setDocument = graphql(`
@@ -31,10 +30,17 @@ export interface LinkSheetProps {
   onClose(): void;
 }
 
+const linkFieldTexts = {
+  paused: ['Pause transfers'],
+  storage: ['Storage mappings', 'Comma-separated source=target pairs, such as local-lvm=tank.'],
+  bridge: ['Bridge mappings', 'Comma-separated source=target pairs, such as vmbr0=vmbr1.'],
+  concurrency: ['Concurrent transfers'],
+} as const;
+
 export function EditRulesSheet({ link, title, onClose }: LinkSheetProps) {
   const { fromClusterId, toClusterId } = link;
   const [form, setForm] = useState(toRulesForm(link));
-  const bind = bindForm(form, setForm, { ...policyFieldTexts, ...texts.fields });
+  const bind = bindForm(form, setForm, { ...policyFieldTexts, ...linkFieldTexts });
   const save = async () => {
     const input = { fromClusterId, toClusterId, rules: toRulesInput(form) };
     const payload = await mutate(setDocument, input);
@@ -42,8 +48,8 @@ export function EditRulesSheet({ link, title, onClose }: LinkSheetProps) {
     return payload.userErrors;
   };
   return (
-    <FormSheet title={title} start={texts.save} success={texts.saved} action={save} onClose={onClose}>
-      <p>{texts.editHint}</p>
+    <FormSheet title={title} start="Save rules" success="Link rules saved." action={save} onClose={onClose}>
+      <p>Rules saved here override the rules in the clusters file.</p>
       <CheckField {...bind('paused')} />
       <SelectionFields
         clusterId={fromClusterId}
@@ -54,7 +60,7 @@ export function EditRulesSheet({ link, title, onClose }: LinkSheetProps) {
       <TextField {...bind('storage')} />
       <TextField {...bind('bridge')} />
       <TextField {...bind('concurrency')} inputMode="numeric" />
-      <SelectField {...bind('outdated')} labels={policyChoices.outdated} />
+      <SelectField {...bind('outdated')} labels={outdatedLabels} />
     </FormSheet>
   );
 }
@@ -68,9 +74,9 @@ export function ResetRulesSheet({ link: { fromClusterId, toClusterId }, title, o
   return (
     <FormSheet
       title={title}
-      start={texts.reset}
-      warning={texts.resetWarning}
-      success={texts.wasReset}
+      start="Reset rules"
+      warning="The saved rules will be deleted. The link reverts to the rules in the clusters file."
+      success="Link rules reset."
       action={reset}
       onClose={onClose}
     />

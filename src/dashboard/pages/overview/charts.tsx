@@ -10,7 +10,6 @@ import { now } from '../../live/connection.ts';
 import { ignoreRunProgress } from '../../live/patch-runs.ts';
 import { useQuery } from '../../live/queries.ts';
 import { formatBytes, formatNumber } from '../../texts/format.ts';
-import { chartTexts as texts } from '../../texts/overview.ts';
 import {
   historyDocument,
   listDiskStorages,
@@ -35,8 +34,10 @@ export function StorageBars({ data: { clusters } }: { data: StorageData }) {
             {listDiskStorages(storages).map(({ label, total, free, reserve }) => (
               <div key={label} class={free <= reserve ? 'storage bad' : 'storage busy'}>
                 <span>{label}</span>
-                <small>{texts.free(formatBytes(free), formatBytes(total))}</small>
-                <div class="usage-bar" role="img" aria-label={`${texts.reserve} ${formatBytes(reserve)}`}>
+                <small>
+                  {formatBytes(free)} free of {formatBytes(total)}
+                </small>
+                <div class="usage-bar" role="img" aria-label={`Reserve ${formatBytes(reserve)}`}>
                   <i style={{ inlineSize: `${100 - (free / total) * 100}%` }} />
                   <i class="reserve" style={{ inlineSize: `${(reserve / total) * 100}%` }} />
                 </div>
@@ -47,8 +48,8 @@ export function StorageBars({ data: { clusters } }: { data: StorageData }) {
       </div>
       <Legend
         items={[
-          { label: texts.used, color: 'busy' },
-          { label: texts.reserve, color: 'reserve' },
+          { label: 'Used', color: 'busy' },
+          { label: 'Reserve', color: 'reserve' },
         ]}
       />
     </>
@@ -66,6 +67,15 @@ export function useRunHistory(period: Period) {
   };
 }
 
+const periodLabels = { day: '24 h', week: '7 d', month: '30 d' };
+
+const figureLabels = {
+  bytesCopied: 'Finished',
+  succeeded: 'Succeeded',
+  failed: 'Failed',
+  cancelled: 'Cancelled',
+};
+
 /** Charts the bytes copied and the outcomes of finished runs. */
 export function ThroughputCard() {
   const [period, setPeriod] = useState<Period>('day');
@@ -74,36 +84,36 @@ export function ThroughputCard() {
   // The history contains only finished runs, and a first replication can take hours.
   const activeBytes = sum(activeRuns.state.value.data?.map(({ bytesDone }) => bytesDone) ?? []);
   const activeSeries = {
-    label: texts.inProgress,
+    label: 'In progress',
     color: 'busy',
     values: starts.map((start) => (start === starts.at(-1) ? activeBytes : 0)),
   };
   const change = (view: string) => {
-    if (isOption(texts.periods, view)) setPeriod(view);
+    if (isOption(periodLabels, view)) setPeriod(view);
   };
   return (
     <Card
-      title={texts.throughput}
-      actions={<ViewSwitcher label={texts.period} views={texts.periods} view={period} change={change} />}
+      title="Throughput"
+      actions={<ViewSwitcher label="Period" views={periodLabels} view={period} change={change} />}
     >
       <QueryResult result={result}>
         {({ runHistory }) => {
-          const toSeries = (figure: keyof typeof texts.figures, color: string) => ({
-            label: texts.figures[figure],
+          const toSeries = (figure: keyof typeof figureLabels, color: string) => ({
+            label: figureLabels[figure],
             color,
             values: sumIntervals(runHistory, starts, figure),
           });
           return (
             <>
               <BarChart
-                title={texts.copied}
+                title="Data copied"
                 labels={labels}
                 series={[toSeries('bytesCopied', 'good'), activeSeries]}
                 units={[2 ** 30, 2 ** 40]}
                 format={formatBytes}
               />
               <BarChart
-                title={texts.runs}
+                title="Finished runs"
                 labels={labels}
                 series={[
                   toSeries('succeeded', 'good'),

@@ -3,7 +3,7 @@ import { ProgressBar } from '../../components/progress.tsx';
 import { Age } from '../../components/time.tsx';
 import { sumCoverage, type Coverage } from '../../live/coverage.ts';
 import type { ClusterRow } from '../../live/fragments.ts';
-import { clusterCardTexts as texts } from '../../texts/overview.ts';
+import { formatNumber, pluralize } from '../../texts/format.ts';
 
 interface ClusterCardProps {
   readonly cluster: ClusterRow;
@@ -17,8 +17,10 @@ export function ClusterCard({ cluster, counts, scanInterval }: ClusterCardProps)
   const { clusterId, name, nodes, status, version, lastScanAt } = cluster;
   const online = nodes.filter(({ state }) => state === 'ONLINE').length;
   const nodeSummary =
-    status === 'UNREACHABLE' ? texts.unknownNodes(nodes.length) : texts.nodes(online, nodes.length);
-  const facts = [nodeSummary, version !== null && texts.version(version)];
+    status === 'UNREACHABLE'
+      ? `${pluralize(nodes.length, 'node')} (state unknown)`
+      : `${formatNumber(online)} of ${pluralize(nodes.length, 'node')} online`;
+  const facts = [nodeSummary, version !== null && `Proxmox VE ${version}`];
   return (
     <article class="card">
       <div class="heading">
@@ -32,7 +34,7 @@ export function ClusterCard({ cluster, counts, scanInterval }: ClusterCardProps)
         {facts.filter(Boolean).join(', ')}
         <br />
         <small>
-          {texts.scanned}: <Age at={lastScanAt} fallback={texts.never} />
+          Last scan: <Age at={lastScanAt} fallback="Never" />
         </small>
       </p>
     </article>
@@ -41,11 +43,13 @@ export function ClusterCard({ cluster, counts, scanInterval }: ClusterCardProps)
 
 function CoverageBar({ name, counts }: { name: string; counts: readonly Coverage[] }) {
   const { cloneable, required } = sumCoverage(counts);
-  if (required === 0) return <p class="figures">{texts.noPlacements}</p>;
+  if (required === 0) return <p class="figures">No templates found yet.</p>;
   return (
     <>
-      <ProgressBar percent={(cloneable / required) * 100} label={texts.coverage(name)} />
-      <p class="figures">{texts.covered(cloneable, required)}</p>
+      <ProgressBar percent={(cloneable / required) * 100} label={`Coverage of ${name}`} />
+      <p class="figures">
+        {formatNumber(cloneable)} of {pluralize(required, 'placement')} can be cloned
+      </p>
     </>
   );
 }

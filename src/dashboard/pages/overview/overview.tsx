@@ -10,7 +10,6 @@ import { activeRuns } from '../../live/active-runs.ts';
 import { changeFields, clusterFields, type ChangeRow } from '../../live/fragments.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
-import { overviewTexts as texts } from '../../texts/overview.ts';
 import { FirstSteps } from '../clusters/first-steps.tsx';
 import { useRunHistory, StorageBars, ThroughputCard } from './charts.tsx';
 import { ClusterCard } from './cluster-card.tsx';
@@ -51,7 +50,7 @@ type Overview = ResultOf<typeof overviewDocument>;
 
 /** Shows the overall replication status, the clusters, active runs and recent changes. */
 export function OverviewPage() {
-  usePageTitle(texts.title);
+  usePageTitle('Overview');
   const state = useQuery(
     overviewDocument,
     {},
@@ -82,13 +81,13 @@ function OverviewContent({ overview, history }: { overview: Overview; history?: 
       <ProblemsCard clusters={clusters} problems={overview.problems} />
       <Tiles clusters={clusters} counts={placementCounts} storage={storage.data} history={history} />
       <div class="grid">
-        <Card title={texts.storage}>
+        <Card title="Storage">
           <QueryResult result={storage}>{(data) => <StorageBars data={data} />}</QueryResult>
         </Card>
         <ThroughputCard />
       </div>
       <section aria-labelledby="clusters">
-        <h2 id="clusters">{texts.clusters}</h2>
+        <h2 id="clusters">Clusters</h2>
         <div class="grid">
           {clusters.map((cluster) => (
             <ClusterCard
@@ -111,24 +110,24 @@ function OverviewContent({ overview, history }: { overview: Overview; history?: 
 function ActiveRuns({ nextRunAt }: { nextRunAt: string | null }) {
   const { state, refetch } = activeRuns;
   return (
-    <Card title={texts.active} class="active-runs">
+    <Card title="Active runs" class="active-runs">
       <QueryResult result={{ ...state.value, refetch }}>
         {(runs) =>
           runs.length > 0 ? (
             <RunCards runs={runs} />
           ) : (
             <EmptyState
-              title={texts.noActiveRuns}
+              title="No active runs"
               icon={RefreshCw}
               action={
                 <a class="button" href="/runs">
-                  {texts.history}
+                  View run history
                 </a>
               }
             >
               {nextRunAt !== null && (
                 <small>
-                  {texts.nextRun}: <Age at={nextRunAt} />
+                  Next replication check: <Age at={nextRunAt} />
                 </small>
               )}
             </EmptyState>
@@ -141,8 +140,8 @@ function ActiveRuns({ nextRunAt }: { nextRunAt: string | null }) {
 
 function RecentChanges({ changes }: { changes: readonly ChangeRow[] }) {
   return (
-    <Card title={texts.changes} actions={<a href="/changes">{texts.allChanges}</a>}>
-      {changes.length === 0 && <p>{texts.noChanges}</p>}
+    <Card title="Recent changes" actions={<a href="/changes">All changes</a>}>
+      {changes.length === 0 && <p>No changes yet.</p>}
       <ol class="lines timeline">
         {changes.map((change) => (
           <li key={change.id}>

@@ -12,8 +12,7 @@ import type { ClusterRow } from '../../live/fragments.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { refetchAll } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
-import { formatDateTime } from '../../texts/format.ts';
-import { problemTexts as texts } from '../../texts/overview.ts';
+import { formatDateTime, formatNumber, pluralize } from '../../texts/format.ts';
 
 export const problemFields = graphql(`
   fragment ProblemRow on Problem {
@@ -65,16 +64,18 @@ export function ProblemsCard({ clusters, problems }: ProblemsProps) {
     </ul>
   );
   return (
-    <Card title={open.length > 0 ? texts.attention(open.length) : texts.none}>
+    <Card
+      title={open.length > 0 ? `Needs attention (${formatNumber(open.length)})` : 'No action is required'}
+    >
       {renderList(open.slice(0, limit))}
       {open.length > limit && (
         <button type="button" onClick={() => setLimit(limit * pageSize)}>
-          {texts.more(open.length - limit)}
+          Show more ({formatNumber(open.length - limit)})
         </button>
       )}
       {known.length > 0 && (
         <details>
-          <summary>{texts.acknowledged(known.length)}</summary>
+          <summary>{pluralize(known.length, 'acknowledged problem')}</summary>
           {renderList(known)}
         </details>
       )}
@@ -108,12 +109,12 @@ function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string |
           ))}
           <Age at={since} />
           {acknowledgedUntil !== null && (
-            <span>{texts.until(formatDateTime(Date.parse(acknowledgedUntil)))}</span>
+            <span>Acknowledged until {formatDateTime(Date.parse(acknowledgedUntil))}</span>
           )}
         </small>
         {commands.length > 0 && (
           <details open={!action && commands.length > 1}>
-            <summary>{texts.commands}</summary>
+            <summary>Commands</summary>
             <Snippet text={commands.join('\n')} label={title} />
           </details>
         )}
@@ -129,11 +130,11 @@ function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string |
           </a>
         )}
         {canAct && acknowledged && (
-          <ActionButton action={() => execute('unacknowledgeProblem', { key })}>{texts.reopen}</ActionButton>
+          <ActionButton action={() => execute('unacknowledgeProblem', { key })}>Reopen</ActionButton>
         )}
         {canAct && !acknowledged && (
           <button type="button" onClick={() => setDialog('acknowledge')}>
-            {texts.acknowledge}
+            Acknowledge
           </button>
         )}
       </div>
@@ -142,7 +143,7 @@ function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string |
           {...sheet}
           start={action.label}
           isDestructive={/remov|restore/i.test(action.mutation)}
-          success={texts.requested(action.label)}
+          success={`Requested: ${action.label}.`}
           action={() => execute(action.mutation, action.input)}
         >
           <p>{message}</p>
@@ -150,9 +151,9 @@ function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string |
         </FormSheet>
       )}
       {dialog === 'acknowledge' && (
-        <FormSheet {...sheet} start={texts.acknowledge} action={acknowledge}>
-          <p>{texts.acknowledgeHint}</p>
-          <TextField name="until" type="date" label={texts.untilLabel} value={day} change={setDay} />
+        <FormSheet {...sheet} start="Acknowledge" action={acknowledge}>
+          <p>The problem will not affect the overall state unless it gets worse or recurs.</p>
+          <TextField name="until" type="date" label="Until (optional)" value={day} change={setDay} />
         </FormSheet>
       )}
     </li>
@@ -172,15 +173,17 @@ async function execute(mutation: string, input: object) {
 
 /** Returns a link to the page on which a problem can be resolved. */
 function locateProblem({ subject, clusterId, vmid, commands }: Problem): { href: string; label: string } {
-  const { links } = texts;
   // The command of a run or class problem ends with the database ID.
   if (subject === 'runs' || subject === 'classes')
-    return { href: `/${subject}/${commands[0]?.match(/ (\d+)$/)?.[1] ?? ''}`, label: links[subject] };
-  if (subject === 'link') return { href: '/links', label: links.link };
+    return {
+      href: `/${subject}/${commands[0]?.match(/ (\d+)$/)?.[1] ?? ''}`,
+      label: subject === 'runs' ? 'View run' : 'View class',
+    };
+  if (subject === 'link') return { href: '/links', label: 'View links' };
   if (clusterId === null || subject.startsWith('family '))
-    return { href: `/families/${encodeURIComponent(subject.split(' ')[1] ?? '')}`, label: links.family };
+    return { href: `/families/${encodeURIComponent(subject.split(' ')[1] ?? '')}`, label: 'View family' };
   const cluster = encodeURIComponent(clusterId);
   if (vmid === null || subject === 'removals' || subject === 'leftovers')
-    return { href: `/clusters/${cluster}`, label: links.cluster };
-  return { href: `/templates/${cluster}/${vmid}`, label: links.template };
+    return { href: `/clusters/${cluster}`, label: 'View cluster' };
+  return { href: `/templates/${cluster}/${vmid}`, label: 'View template' };
 }

@@ -3,8 +3,7 @@ import { PageHeader } from '../../components/page.tsx';
 import { activeRuns } from '../../live/active-runs.ts';
 import { sumCoverage, type Coverage } from '../../live/coverage.ts';
 import type { ClusterRow } from '../../live/fragments.ts';
-import { formatBytes } from '../../texts/format.ts';
-import { overviewTexts as texts, verdictTexts } from '../../texts/overview.ts';
+import { formatBytes, formatNumber, pluralize } from '../../texts/format.ts';
 import type { Problem } from './problems.tsx';
 import { type History, sum, type StorageData } from './usage.ts';
 
@@ -15,6 +14,14 @@ interface SummaryProps {
 
 const stateClasses = { ERROR: 'bad', WARNING: 'warn', INFO: 'busy', OK: 'good' };
 const severities = ['ERROR', 'WARNING', 'INFO'] as const;
+
+const stateLabels = { OK: 'Healthy', INFO: 'Pending', WARNING: 'Warnings', ERROR: 'Errors' };
+
+const verdicts = {
+  yes: 'Every node can clone its templates',
+  no: 'Not every node can clone its templates',
+  empty: 'No templates found yet',
+};
 
 /** Renders the page header with the overall state, and says whether every node can clone. */
 export function Summary({ counts, problems }: SummaryProps) {
@@ -27,13 +34,17 @@ export function Summary({ counts, problems }: SummaryProps) {
   const answer = canClone ? 'yes' : required + channels === 0 ? 'empty' : 'no';
   return (
     <>
-      <PageHeader title={texts.title} badges={<span class={`tag ${color}`}>{texts.states[state]}</span>} />
+      <PageHeader title="Overview" badges={<span class={`tag ${color}`}>{stateLabels[state]}</span>} />
       <section class={`card verdict ${canClone ? 'good' : state === 'OK' ? 'busy' : color}`}>
         {canClone ? <CircleCheck /> : <CircleAlert />}
         <div>
-          <h2>{verdictTexts[answer]}</h2>
-          {required > 0 && <a href="/templates">{verdictTexts.copies(cloneable, required)}</a>}{' '}
-          {channels > 0 && verdictTexts.channels(channels)}
+          <h2>{verdicts[answer]}</h2>
+          {required > 0 && (
+            <a href="/templates">
+              {formatNumber(cloneable)} of {pluralize(required, 'placement')} can be cloned.
+            </a>
+          )}{' '}
+          {channels > 0 && `${pluralize(channels, 'channel')} cannot be resolved.`}
         </div>
       </section>
     </>
@@ -58,19 +69,24 @@ export function Tiles({ clusters, counts, storage, history }: TilesProps) {
   const replicaSize = storage && formatBytes(sum(storage.storageUsage.map((usage) => usage.replicaBytes)));
   const coverage = required > 0 ? `${Math.floor((cloneable * 100) / required)} %` : undefined;
   const tiles = [
-    { name: texts.coverage, href: '/templates', value: coverage, color: cloneable < required ? 'warn' : '' },
+    { name: 'Coverage', href: '/templates', value: coverage, color: cloneable < required ? 'warn' : '' },
     {
-      name: texts.nodes,
+      name: 'Nodes online',
       href: '/clusters',
       value: `${online} / ${nodes.length}`,
       color: online < nodes.length ? 'warn' : '',
     },
-    { name: texts.active, href: '/runs', value: activeRuns.state.value.data?.length },
-    { name: texts.failures, href: '/runs?status=FINISHED', value: failures, color: failures ? 'bad' : '' },
-    { name: texts.replicaStorage, href: '/templates?view=list', value: replicaSize },
+    { name: 'Active runs', href: '/runs', value: activeRuns.state.value.data?.length },
+    {
+      name: 'Failed runs (24 h)',
+      href: '/runs?status=FINISHED',
+      value: failures,
+      color: failures ? 'bad' : '',
+    },
+    { name: 'Replica storage', href: '/templates?view=list', value: replicaSize },
   ];
   return (
-    <ul class="key-figures" aria-label={texts.figures}>
+    <ul class="key-figures" aria-label="Key figures">
       {tiles.map(({ name, href, value, color }) => (
         <li key={name} class={color}>
           <a class="card" href={href}>

@@ -1,6 +1,5 @@
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { compareNames } from '../../texts/format.ts';
-import { chartTexts } from '../../texts/overview.ts';
 
 export const historyDocument = graphql(`
   query RunHistory($since: DateTime!) {
@@ -72,7 +71,7 @@ export function listDiskStorages(storages: StorageData['clusters'][number]['stor
   const bars = storages
     .filter(({ active, holdsDisks, totalBytes }) => active && holdsDisks && Number(totalBytes) > 0)
     .map(({ node, name, shared, totalBytes, availableBytes, reserveBytes }) => ({
-      label: `${shared ? chartTexts.shared : node} · ${name}`,
+      label: `${shared ? 'Shared' : node} · ${name}`,
       total: Number(totalBytes),
       free: Number(availableBytes),
       reserve: Number(reserveBytes),

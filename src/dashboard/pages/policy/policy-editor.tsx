@@ -1,18 +1,19 @@
+import type { ComponentProps } from 'preact';
 import { useState } from 'preact/hooks';
 import { ActionButton, UserErrors, type FieldError } from '../../actions/action.tsx';
 import { FieldErrorsContext, findFieldErrors } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { usePreview, type Preview } from '../../actions/use-preview.ts';
-import { Lines, PlanLines } from '../../components/plan-lines.tsx';
+import { formatGuest, Lines, PlanLines } from '../../components/plan-lines.tsx';
 import { Snippet } from '../../components/snippet.tsx';
 import { mutate } from '../../live/client.ts';
 import { canActAs } from '../../live/session.ts';
-import { planTexts } from '../../texts/plan.ts';
-import { policyFieldTexts, policyTexts as texts } from '../../texts/policy.ts';
+import { pluralize } from '../../texts/format.ts';
 import type { ClusterView } from '../clusters/documents.ts';
-import { comparePlans, type PlanDifference } from './plan-difference.ts';
+import { comparePlans, type PlanDifference, type PlanState } from './plan-difference.ts';
 import { PolicyFields } from './policy-fields.tsx';
 import {
+  policyFieldTexts,
   resetPolicyDocument,
   setPolicyDocument,
   toFile,
@@ -32,6 +33,14 @@ interface PolicyEditorProps {
 }
 
 const debounceMs = 600;
+
+const sourceDescriptions = {
+  STORED: 'This policy was set in the dashboard or through the API and overrides the clusters file.',
+  CLUSTERS_FILE: 'This policy is defined in the clusters file. Saving here overrides the entire policy.',
+  DEFAULT: 'This cluster uses the default policy.',
+} satisfies Record<Policy['source'], string>;
+
+const jsonLabel = 'JSON for the clusters file or “hub replicate policy set --file”';
 
 /** Shows the policy form with a live preview of how the edits affect the plan. */
 export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
@@ -64,7 +73,7 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
   return (
     <div class="beside">
       <div>
-        <p>{texts.sources[policy.source]}</p>
+        <p>{sourceDescriptions[policy.source]}</p>
         <FieldErrorsContext.Provider value={after.errors}>
           <fieldset class="policy-groups" disabled={!mayEdit}>
             <PolicyFields
@@ -76,39 +85,48 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
           </fieldset>
         </FieldErrorsContext.Provider>
         <details>
-          <summary>{texts.json}</summary>
-          <Snippet text={toFile(input)} label={texts.json} />
+          <summary>{jsonLabel}</summary>
+          <Snippet text={toFile(input)} label={jsonLabel} />
         </details>
       </div>
       {mayEdit && (
         <aside class="card">
           <PlanPreview before={before} after={after} isChanged={isChanged} />
           {edited && edited.base.storedAt !== policy.storedAt && (
-            <p class="notice warn">{texts.editConflict}</p>
+            <p class="notice warn">
+              The policy changed while you were editing. Saving will overwrite those changes.
+            </p>
           )}
           <div class="actions">
-            <ActionButton action={save} success={texts.saved} isPrimary isDisabled={!canSave}>
-              {texts.save}
+            <ActionButton action={save} success="Policy saved." isPrimary isDisabled={!canSave}>
+              Save policy
             </ActionButton>
             {isChanged && (
               <button type="button" onClick={() => setEdited(undefined)}>
-                {texts.undo}
+                Discard changes
               </button>
             )}
             {policy.source === 'STORED' && (
               <button type="button" onClick={() => setResetting(true)}>
-                {texts.reset}
+                Reset policy
               </button>
             )}
           </div>
         </aside>
       )}
-      {isResetting && (
-        <FormSheet title={texts.reset} start={texts.reset} action={reset} onClose={() => setResetting(false)}>
-          <p>{texts.resetHint}</p>
-        </FormSheet>
-      )}
+      {isResetting && <ResetSheet action={reset} onClose={() => setResetting(false)} />}
     </div>
+  );
+}
+
+function ResetSheet(props: Pick<ComponentProps<typeof FormSheet>, 'action' | 'onClose'>) {
+  return (
+    <FormSheet {...props} title="Reset policy" start="Reset policy">
+      <p>
+        The saved policy will be deleted. The cluster reverts to the policy in the clusters file, or to the
+        default policy.
+      </p>
+    </FormSheet>
   );
 }
 
@@ -131,16 +149,16 @@ function PlanPreview({ before, after, isChanged }: PlanPreviewProps) {
   const shown = isChanged ? after : before;
   return (
     <section aria-live="polite">
-      <h2>{texts.plan}</h2>
-      {shown.isLoading && <p class="loading">{texts.loading}</p>}
+      <h2>Preview</h2>
+      {shown.isLoading && <p class="loading">Loading preview…</p>}
       <UserErrors errors={shown.errors.map(prefixFieldLabel)} />
-      {!isChanged && <p>{texts.unchanged}</p>}
+      {!isChanged && <p>Edit a field to preview its effect before saving.</p>}
       {isChanged && before.plan && after.plan && (
         <Difference difference={comparePlans(before.plan, after.plan)} />
       )}
       {shown.plan && (
         <details>
-          <summary>{texts.fullPlan}</summary>
+          <summary>Full plan</summary>
           <PlanLines plan={shown.plan} />
         </details>
       )}
@@ -154,22 +172,35 @@ function prefixFieldLabel(error: FieldError): FieldError {
   return found ? { ...error, message: `${found[1][0]}: ${error.message}` } : error;
 }
 
+const planStateLabels = {
+  PRESENT: 'Synced',
+  PLANNED: 'Planned',
+  COPIED: 'Planned (next run)',
+  IN_PROGRESS: 'Copying',
+  OUTDATED: 'Outdated',
+  FAILED: 'Failed',
+  BLOCKED: 'Blocked',
+  EXCLUDED: 'Excluded',
+} satisfies Record<PlanState, string>;
+
 function Difference({ difference }: { difference: PlanDifference }) {
   const { placements, removed, retained } = difference;
-  if (placements.length + removed.length + retained.length === 0) return <p>{texts.same}</p>;
-  const formatGuest = ({ name, node, vmid }: (typeof removed)[number]) => planTexts.replica(name, node, vmid);
+  if (placements.length + removed.length + retained.length === 0)
+    return <p>These changes do not affect the replication plan.</p>;
   return (
     <>
-      {placements.length > 0 && <p>{texts.placements(placements.length)}</p>}
+      {placements.length > 0 && <p>{pluralize(placements.length, 'placement')} would change:</p>}
       <Lines
         items={placements.map(({ line, before, after }) => {
-          const states = [before ? texts.states[before] : texts.unknown, texts.states[after]] as const;
-          return texts.placement(line.sourceName, line.targetNode, states);
+          const from = before ? planStateLabels[before] : 'Not in plan';
+          return `${line.sourceName} on ${line.targetNode}: ${from} → ${planStateLabels[after]}`;
         })}
       />
-      {removed.length > 0 && <p class="notice warn">{texts.removed(removed.length)}</p>}
+      {removed.length > 0 && (
+        <p class="notice warn">{pluralize(removed.length, 'more replica')} would be removed:</p>
+      )}
       <Lines items={removed.map(formatGuest)} />
-      {retained.length > 0 && <p>{texts.retained(retained.length)}</p>}
+      {retained.length > 0 && <p>{pluralize(retained.length, 'replica')} would no longer be removed:</p>}
       <Lines items={retained.map(formatGuest)} />
     </>
   );

@@ -11,9 +11,16 @@ import { Card } from '../../components/page.tsx';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { compareNames } from '../../texts/format.ts';
-import { policyChoices as choices, policyFieldTexts, policyTexts as texts } from '../../texts/policy.ts';
 import type { ClusterView } from '../clusters/documents.ts';
-import type { Policy, PolicyForm, SelectionForm } from './policy-form.ts';
+import {
+  outdatedLabels,
+  policyFieldTexts,
+  type IncludeMode,
+  type Policy,
+  type PolicyForm,
+  type SelectionForm,
+  type TagRule,
+} from './policy-form.ts';
 import '../clusters/clusters.css';
 
 interface PolicyFieldsProps {
@@ -26,29 +33,65 @@ interface PolicyFieldsProps {
 
 const zones = Intl.supportedValuesOf('timeZone');
 
+const modeLabels = {
+  ALL_NODES: 'All templates',
+  SELECTED: 'Selected templates',
+  ON_DEMAND: 'On demand',
+} satisfies Record<Policy['mode'], string>;
+
+const nodeModeLabels = { ALL: 'All', LISTED: 'Listed nodes only' } satisfies Record<IncludeMode, string>;
+
+const tagRuleLabels = {
+  AS_COPIED: 'New replicas inherit no tags',
+  FOLLOW: 'Sync tags with the original template',
+  OWN: 'Use only the tags added by this policy',
+} satisfies Record<TagRule, string>;
+
+const orphanLabels = { KEEP: 'Keep', REMOVE: 'Remove' } satisfies Record<Policy['orphans'], string>;
+
+const sharedStorageLabels = {
+  REPLICATE: 'Replicate',
+  SKIP: 'Skip',
+} satisfies Record<Policy['sharedStorage'], string>;
+
+const fullCloneOnlyLabels = {
+  SKIP: 'Skip',
+  REPLICATE: 'Replicate',
+} satisfies Record<Policy['fullCloneOnly'], string>;
+
+const copyFromLabels = {
+  ANY: 'Originals and replicas',
+  ORIGINALS: 'Originals only',
+} satisfies Record<Policy['copyFrom'], string>;
+
+const sameNameLabels = {
+  SEPARATE: 'Treat as separate templates',
+  MERGE: 'Treat as copies of one template',
+} satisfies Record<Policy['sameName'], string>;
+
 export function PolicyFields({ cluster, isPausedByPolicy, form, change }: PolicyFieldsProps) {
   const bind = bindForm(form, change, policyFieldTexts);
   const merge = (values: Partial<PolicyForm>) => change({ ...form, ...values });
   const nodes = cluster.nodes.map(({ name }) => name).sort(compareNames);
   return (
     <>
-      <Card title={texts.groups.scope}>
+      <Card title="Scope">
         {isPausedByPolicy && <CheckField {...bind('paused')} />}
         <div class="columns">
-          <SelectField {...bind('mode')} labels={choices.mode} />
-          <SelectField {...bind('nodes.include')} labels={choices.nodes} />
+          <SelectField {...bind('mode')} labels={modeLabels} />
+          <SelectField {...bind('nodes.include')} labels={nodeModeLabels} />
         </div>
         {form['nodes.include'] === 'LISTED' && (
-          <NamesField {...bind('nodes.include.names')} prompt={texts.addNode} names={nodes} />
+          <NamesField {...bind('nodes.include.names')} prompt="Add node" names={nodes} />
         )}
-        <NamesField {...bind('nodes.exclude')} prompt={texts.addNode} names={nodes} />
+        <NamesField {...bind('nodes.exclude')} prompt="Add node" names={nodes} />
         <SelectionFields clusterId={cluster.clusterId} form={form} change={merge} />
       </Card>
-      <Card title={texts.groups.when}>
+      <Card title="Schedule and bandwidth">
         <ScheduleFields form={form} change={merge} />
       </Card>
       <details class="card">
-        <summary>{texts.groups.replicas}</summary>
+        <summary>Replica storage, names and tags</summary>
         <StorageField {...bind('storage')} cluster={cluster} />
         <div class="columns">
           <TextField {...bind('namePattern')} />
@@ -57,13 +100,13 @@ export function PolicyFields({ cluster, isPausedByPolicy, form, change }: Policy
           <TextField {...bind('vmidRange.last')} inputMode="numeric" />
         </div>
         <div class="columns">
-          <SelectField {...bind('tags')} labels={choices.tags} />
+          <SelectField {...bind('tags')} labels={tagRuleLabels} />
           <TextField {...bind('tags.add')} />
           {form.tags !== 'OWN' && <TextField {...bind('tags.remove')} />}
         </div>
       </details>
       <details class="card">
-        <summary>{texts.groups.limits}</summary>
+        <summary>Concurrency</summary>
         <div class="columns">
           <TextField {...bind('limits.perCluster')} inputMode="numeric" />
           <TextField {...bind('limits.perSource')} inputMode="numeric" />
@@ -72,14 +115,14 @@ export function PolicyFields({ cluster, isPausedByPolicy, form, change }: Policy
         </div>
       </details>
       <details class="card">
-        <summary>{texts.groups.rules}</summary>
+        <summary>Advanced rules</summary>
         <div class="columns">
-          <SelectField {...bind('outdated')} labels={choices.outdated} />
-          <SelectField {...bind('orphans')} labels={choices.orphans} />
-          <SelectField {...bind('sharedStorage')} labels={choices.sharedStorage} />
-          <SelectField {...bind('fullCloneOnly')} labels={choices.fullCloneOnly} />
-          <SelectField {...bind('copyFrom')} labels={choices.copyFrom} />
-          <SelectField {...bind('sameName')} labels={choices.sameName} />
+          <SelectField {...bind('outdated')} labels={outdatedLabels} />
+          <SelectField {...bind('orphans')} labels={orphanLabels} />
+          <SelectField {...bind('sharedStorage')} labels={sharedStorageLabels} />
+          <SelectField {...bind('fullCloneOnly')} labels={fullCloneOnlyLabels} />
+          <SelectField {...bind('copyFrom')} labels={copyFromLabels} />
+          <SelectField {...bind('sameName')} labels={sameNameLabels} />
           <TextField {...bind('reservePercent')} inputMode="numeric" />
           <TextField {...bind('overcommit')} inputMode="decimal" />
         </div>
@@ -112,6 +155,16 @@ const namesDocument = graphql(`
   }
 `);
 
+const criteriaLabels = {
+  'templates.include': 'Include by tag, pool or VMID',
+  'templates.exclude': 'Exclude by tag, pool or VMID',
+};
+
+const templateModeLabels = {
+  ALL: 'All',
+  LISTED: 'Templates that match any of the criteria below',
+} satisfies Record<IncludeMode, string>;
+
 /** Renders the fields that include and exclude the templates of a cluster. */
 export function SelectionFields({
   clusterId,
@@ -125,10 +178,10 @@ export function SelectionFields({
     const fields = [bind(`${prefix}.tags`), bind(`${prefix}.pools`), bind(`${prefix}.vmids`)];
     return (
       <>
-        <NamesField {...bind(`${prefix}.names`)} prompt={texts.addTemplate} names={names} />
+        <NamesField {...bind(`${prefix}.names`)} prompt="Add template" names={names} />
         <details class="more-criteria">
           <summary>
-            {texts.criteria[prefix]}{' '}
+            {criteriaLabels[prefix]}{' '}
             <strong>{fields.flatMap(({ value }) => parseList(value)).join(', ')}</strong>
           </summary>
           <div class="columns">
@@ -142,7 +195,7 @@ export function SelectionFields({
   };
   return (
     <>
-      <SelectField {...bind('templates.include')} labels={choices.templates} />
+      <SelectField {...bind('templates.include')} labels={templateModeLabels} />
       {form['templates.include'] === 'LISTED' && renderSelector('templates.include')}
       {renderSelector('templates.exclude')}
     </>
@@ -151,12 +204,19 @@ export function SelectionFields({
 
 type ScheduleForm = Pick<PolicyForm, 'schedule' | 'timezone' | 'bandwidthLimit' | 'quietHours'>;
 
+const schedulePresets = {
+  'Server default': '',
+  'Every hour': '0 * * * *',
+  'Daily at 02:00': '0 2 * * *',
+  'Sundays at 02:00': '0 2 * * 0',
+};
+
 /** Renders the fields that control when and how fast templates are copied. */
 export function ScheduleFields({ form, change }: FormPartProps<ScheduleForm>) {
   const bind = bindForm(form, change, policyFieldTexts);
   return (
     <>
-      <PickerField {...bind('schedule')} prompt={texts.presets} options={choices.schedule} />
+      <PickerField {...bind('schedule')} prompt="Presets" options={schedulePresets} />
       <div class="columns">
         <TextField {...bind('timezone')} choices={zones} />
         <TextField {...bind('bandwidthLimit')} inputMode="decimal" />
@@ -226,7 +286,7 @@ function StorageField({ cluster, value, change, ...groupProps }: StorageFieldPro
             <TextField
               key={node}
               name={`${groupProps.name}.${index}`}
-              label={node === '*' ? texts.otherNodes : node}
+              label={node === '*' ? 'All other nodes' : node}
               value={value[index]?.storage ?? ''}
               change={(storage) => choose(node, storage)}
               choices={[...new Set(storages.map(({ name }) => name))]}
@@ -240,6 +300,8 @@ function StorageField({ cluster, value, change, ...groupProps }: StorageFieldPro
 
 type Hours = PolicyForm['quietHours'];
 
+const weekdayNames = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
+
 /** Renders the editor for quiet hours and a chart of the week. */
 function QuietHoursField({ value, change, ...groupProps }: FieldBinding<Hours>) {
   const set = (index: number, changed: Partial<Hours[number]>) =>
@@ -251,7 +313,7 @@ function QuietHoursField({ value, change, ...groupProps }: FieldBinding<Hours>) 
         <div key={index} class="hours" role="group" aria-label={`${groupProps.label} ${index + 1}`}>
           {(['from', 'to'] as const).map((bound) => (
             <label key={bound}>
-              {texts[bound]}{' '}
+              {bound === 'from' ? 'From' : 'to'}{' '}
               <input
                 type="time"
                 value={hours[bound]}
@@ -260,24 +322,24 @@ function QuietHoursField({ value, change, ...groupProps }: FieldBinding<Hours>) 
             </label>
           ))}
           {weekDays.map((day) => (
-            <label key={day} class="check" title={texts.weekdays[day]}>
+            <label key={day} class="check" title={weekdayNames[day]}>
               <input
                 type="checkbox"
-                aria-label={texts.weekdays[day]}
+                aria-label={weekdayNames[day]}
                 checked={hours.days.includes(day)}
                 onChange={() => set(index, { days: toggle(hours.days, day) })}
               />
-              {texts.weekdays[day]?.slice(0, 2)}
+              {weekdayNames[day]?.slice(0, 2)}
             </label>
           ))}
           <button type="button" class="plain" onClick={() => change(value.toSpliced(index, 1))}>
-            {texts.removeHours}
+            Remove
           </button>
         </div>
       ))}
       {value.length > 0 && <Week hours={value} />}
       <button type="button" onClick={add}>
-        {texts.addHours}
+        Add quiet hours
       </button>
     </FieldGroup>
   );
@@ -294,15 +356,17 @@ function Week({ hours }: { hours: Hours }) {
   const week = layOutWeek(hours);
   const toPercent = (minutes: number) => `${(minutes / 14.4).toFixed(2)}%`;
   return (
-    <ul class="week" aria-label={texts.week}>
+    <ul class="week" aria-label="Weekly quiet hours">
       {weekDays.map((day, index) => {
         const segments = week[index] ?? [];
         const times = segments.map(({ from, to }) => `${formatMinutes(from)}–${formatMinutes(to)}`);
-        const name = texts.weekdays[day] ?? '';
+        const name = weekdayNames[day] ?? '';
         return (
-          <li key={day} title={texts.quiet(name, times)}>
+          <li key={day} title={`${name}: ${times.join(', ') || 'none'}`}>
             <span aria-hidden="true">{name.slice(0, 2)}</span>
-            <span class="hidden">{texts.quiet(name, times)}</span>
+            <span class="hidden">
+              {name}: {times.join(', ') || 'none'}
+            </span>
             <span class="day">
               {segments.map(({ from, to }) => (
                 <i

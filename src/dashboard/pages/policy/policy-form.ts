@@ -266,3 +266,70 @@ function formatNumber(value: number | null | undefined): string {
 function readOptional(text: string, read: (text: string) => number): number | null {
   return text.trim() === '' ? null : read(text);
 }
+
+const patternsHint = 'Comma-separated. Use * as a wildcard.';
+
+/** Label and hint of each policy field, keyed by input path. */
+export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [string, string?]>> = {
+  paused: ['Do not start new copies', 'Cluster scans continue while replication is paused.'],
+  mode: ['Replication mode'],
+  'templates.include': ['Templates'],
+  'templates.include.names': ['Included templates', patternsHint],
+  'templates.include.tags': ['Tags'],
+  'templates.include.pools': ['Pools'],
+  'templates.include.vmids': ['VMIDs'],
+  'templates.exclude.names': ['Excluded templates', patternsHint],
+  'templates.exclude.tags': ['Tags'],
+  'templates.exclude.pools': ['Pools'],
+  'templates.exclude.vmids': ['VMIDs'],
+  'nodes.include': ['Nodes'],
+  'nodes.include.names': ['Included nodes', patternsHint],
+  'nodes.exclude': ['Excluded nodes', patternsHint],
+  storage: ['Target storage', 'By default, a storage with the same ID as the source storage is preferred.'],
+  pool: ['Pool', 'The Proxmox resource pool to add new replicas to (optional).'],
+  namePattern: ['Replica name pattern', 'Placeholders: <name>, <node> and <vmid> (the source VMID).'],
+  tags: ['Replica tags', 'Manual tag changes on a replica are preserved.'],
+  'tags.add': ['Tags to add'],
+  'tags.remove': ['Tags to omit'],
+  'vmidRange.first': ['First VMID'],
+  'vmidRange.last': [
+    'Last VMID',
+    'Leave both VMID fields empty to use 90000–99999, or the datacenter’s VMID range if that excludes them.',
+  ],
+  bandwidthLimit: [
+    'Bandwidth (MiB/s)',
+    'The limit applies to each copy operation. If empty, the Proxmox limits apply.',
+  ],
+  'limits.perCluster': [
+    'Per cluster',
+    'If empty, the limit is half the number of nodes, with a minimum of 3.',
+  ],
+  'limits.perSource': ['Per source node'],
+  'limits.perTarget': ['Per target node'],
+  'limits.perStorage': ['Per storage'],
+  schedule: [
+    'Schedule',
+    'A cron expression such as 0 2 * * *. Defaults to the server’s replication interval.',
+  ],
+  quietHours: ['Quiet hours', 'No new copies start during quiet hours.'],
+  timezone: ['Time zone', 'This time zone applies to the schedule and quiet hours.'],
+  sharedStorage: ['Templates on shared storage'],
+  fullCloneOnly: ['Nodes without linked clone support'],
+  copyFrom: ['Copy from'],
+  reservePercent: [
+    'Storage reserve (%)',
+    'Percentage of each storage’s capacity that must remain free after a template is copied.',
+  ],
+  overcommit: [
+    'Thin storage overcommit ratio',
+    'On thin-provisioned storage, the total disk size may be at most the free space multiplied by this ratio. If left empty, only the data actually written must fit.',
+  ],
+  sameName: ['Original templates with the same name on different nodes'],
+  outdated: ['Outdated replicas'],
+  orphans: ['Orphaned replicas'],
+};
+
+export const outdatedLabels = {
+  REPLACE: 'Replace (create the new replica first)',
+  KEEP: 'Keep',
+} satisfies Record<Policy['outdated'], string>;

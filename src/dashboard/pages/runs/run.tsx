@@ -15,16 +15,8 @@ import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { session, canActAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
-import { formatBytes } from '../../texts/format.ts';
-import {
-  nameRun,
-  runsTexts,
-  cancelTexts,
-  retryTexts,
-  runProgressTexts,
-  runTexts as texts,
-} from '../../texts/runs.ts';
-import { outcomeLabels, triggerLabels } from '../../texts/states.ts';
+import { formatBytes, pluralize } from '../../texts/format.ts';
+import { formatSteps, nameRun, outcomeLabels, triggerLabels } from '../../texts/states.ts';
 import {
   groupFailures,
   canRetry,
@@ -58,32 +50,32 @@ function RunLoader({ number }: { number: number }) {
 }
 
 function RunNotFound() {
-  usePageTitle(texts.missing);
+  usePageTitle('Run not found');
   return (
-    <NotFound text={texts.missing}>
-      <a href="/runs">{texts.all}</a>
+    <NotFound text="Run not found">
+      <a href="/runs">All runs</a>
     </NotFound>
   );
 }
 
 function RunDetails({ run }: { run: RunView }) {
-  const title = texts.title(nameRun(run), run.databaseId);
+  const title = `${nameRun(run)}, run ${run.databaseId}`;
   return (
     <>
       <PageHeader
         title={title}
-        breadcrumbs={[{ name: runsTexts.title, href: '/runs' }]}
+        breadcrumbs={[{ name: 'Runs', href: '/runs' }]}
         badges={<RunState run={run} />}
         actions={<RunActions run={run} />}
       />
       <Announcement run={run} />
       <Failures run={run} />
-      <Card title={texts.summary}>
+      <Card title="Summary">
         {run.status !== 'FINISHED' && <RunProgress run={run} />}
         <RunFacts run={run} />
       </Card>
       <StepTimeline run={run} steps={run.steps} />
-      <Card title={texts.steps}>
+      <Card title="Steps">
         {run.steps.length > 0 ? <StepTable steps={run.steps} /> : <p>{explainNoSteps(run)}</p>}
       </Card>
     </>
@@ -91,11 +83,15 @@ function RunDetails({ run }: { run: RunView }) {
 }
 
 function explainNoSteps(run: RunView): string {
-  if (foundNoNewImage(run)) return texts.upToDate;
-  return run.status === 'FINISHED' ? texts.hadNoSteps : texts.noSteps;
+  if (foundNoNewImage(run))
+    return 'Nothing was built, because the newest version already has the current image and settings.';
+  return run.status === 'FINISHED' ? 'This run had no steps.' : 'Steps are planned when the run starts.';
 }
 
 const maxVisibleErrors = 3;
+
+const describeFailedSteps = (names: readonly string[]) =>
+  `${pluralize(names.length, 'step')} failed: ${names.slice(0, 3).join(', ')}${names.length > 3 ? ', …' : ''}`;
 
 /** Shows the error of the run, and each distinct error of its steps once. */
 function Failures({ run: { errorMessage, steps } }: { run: RunView }) {
@@ -104,7 +100,7 @@ function Failures({ run: { errorMessage, steps } }: { run: RunView }) {
     steps.every((step) => step.phase !== 'FAILED' || step.errorMessage !== errorMessage);
   const notices = groupFailures(steps).map((group) => (
     <div key={group[0]?.id} class="notice bad">
-      <strong>{texts.failedSteps(group.map(({ name }) => name))}</strong>
+      <strong>{describeFailedSteps(group.map(({ name }) => name))}</strong>
       <Advice message={group[0]?.errorMessage ?? ''} />
     </div>
   ));
@@ -118,7 +114,7 @@ function Failures({ run: { errorMessage, steps } }: { run: RunView }) {
       {notices.slice(0, maxVisibleErrors)}
       {notices.length > maxVisibleErrors && (
         <details class="above">
-          <summary>{texts.moreErrors(notices.length - maxVisibleErrors)}</summary>
+          <summary>{pluralize(notices.length - maxVisibleErrors, 'more error')}</summary>
           {notices.slice(maxVisibleErrors)}
         </details>
       )}
@@ -129,7 +125,7 @@ function Failures({ run: { errorMessage, steps } }: { run: RunView }) {
 /** Announces a run's progress to screen readers every 25%, and its outcome when the run finishes. */
 function Announcement({ run: { percent, outcome } }: { run: RunView }) {
   const quarter = Math.floor(percent / 25) * 25;
-  const message = outcome === null ? quarter > 0 && texts.quarter(quarter) : outcomeLabels[outcome];
+  const message = outcome === null ? quarter > 0 && `${quarter} percent` : outcomeLabels[outcome];
   return (
     <p class="hidden" role="status">
       {message}
@@ -144,37 +140,37 @@ function RunFacts({ run }: { run: RunView }) {
   const mayReadAudit = viewer?.role === 'ADMIN' && viewer.clusterIds === null;
   return (
     <dl class="facts run-facts">
-      <Fact name={texts.cluster}>
+      <Fact name="Cluster">
         <a href={`/clusters/${encodeURIComponent(run.clusterId)}`}>{names[run.clusterId] ?? run.clusterId}</a>
       </Fact>
       {run.class && (
-        <Fact name={texts.class}>
+        <Fact name="Class">
           <a href={`/classes/${run.class.databaseId}`}>{run.class.name}</a>
         </Fact>
       )}
       {run.family !== null && (
-        <Fact name={texts.family}>
+        <Fact name="Family">
           <a href={`/families/${run.family}`}>{run.family}</a>
         </Fact>
       )}
-      <Fact name={texts.trigger}>{triggerLabels[run.trigger]}</Fact>
+      <Fact name="Trigger">{triggerLabels[run.trigger]}</Fact>
       {isManual && mayReadAudit && <Requester runId={run.databaseId} />}
-      <Fact name={texts.requested}>
+      <Fact name="Requested">
         <Age at={run.createdAt} />
       </Fact>
       {run.startedAt !== null && (
         <>
-          <Fact name={texts.started}>
+          <Fact name="Started">
             <Age at={run.startedAt} />
           </Fact>
-          <Fact name={run.finishedAt === null ? texts.elapsed : texts.duration}>
+          <Fact name={run.finishedAt === null ? 'Elapsed' : 'Duration'}>
             <Duration from={run.startedAt} to={run.finishedAt} />
           </Fact>
         </>
       )}
       {run.status === 'FINISHED' && (
-        <Fact name={texts.steps}>
-          {runProgressTexts.steps(run)}
+        <Fact name="Steps">
+          {formatSteps(run)}
           {Number(run.bytesDone) > 0 && `, ${formatBytes(run.bytesDone)}`}
         </Fact>
       )}
@@ -197,7 +193,7 @@ const requesterDocument = graphql(`
 function Requester({ runId }: { runId: number }) {
   const entry = useQuery(requesterDocument, { runId }, { kinds: [] }).data?.auditEvents.nodes[0];
   if (!entry || entry.action === 'cancelReplicationRun') return null;
-  return <Fact name={texts.requester}>{entry.actor}</Fact>;
+  return <Fact name="Started by">{entry.actor}</Fact>;
 }
 
 const cancelDocument = graphql(`
@@ -226,12 +222,12 @@ function RunActions({ run }: { run: RunView }) {
     <div class="actions">
       {isActive && run.cancelRequestedAt === null && canActAs(getControlRole(run)) && (
         <button type="button" class="danger" onClick={() => setDialog('cancel')}>
-          {texts.cancel}
+          Cancel run
         </button>
       )}
       {canRetry(run, canActAs) && (
         <button type="button" onClick={() => setDialog('retry')}>
-          {texts.retry}
+          Retry
         </button>
       )}
       {dialog === 'cancel' && <CancelSheet run={run} onClose={close} />}
@@ -245,12 +241,17 @@ interface RunSheetProps {
   onClose(): void;
 }
 
+const describeCancellation = (left: number) =>
+  `${left > 0 ? `${pluralize(left, 'step')} left. ` : ''}Running tasks will be stopped and partially created guests will be deleted. Completed steps are not undone.`;
+
 function CancelSheet({ run, onClose }: RunSheetProps) {
   const cancel = async () => (await mutate(cancelDocument, { id: run.id })).userErrors;
   return (
     <FormSheet
-      {...cancelTexts}
-      warning={cancelTexts.description(run.stepsTotal - run.stepsDone - run.stepsFailed)}
+      title="Cancel this run"
+      start="Cancel run"
+      success="Cancellation requested."
+      warning={describeCancellation(run.stepsTotal - run.stepsDone - run.stepsFailed)}
       action={cancel}
       onClose={onClose}
     />
@@ -260,12 +261,12 @@ function CancelSheet({ run, onClose }: RunSheetProps) {
 function RetrySheet({ run, onClose }: RunSheetProps) {
   const retry = async () => {
     const { userErrors, run: next } = await mutate(retryDocument, { id: run.id });
-    if (next) showToast(retryTexts.started, next.databaseId);
+    if (next) showToast('Retry started.', next.databaseId);
     return userErrors;
   };
   return (
-    <FormSheet {...retryTexts} action={retry} onClose={onClose}>
-      <p>{retryTexts.description(countRetryableSteps(run.steps))}</p>
+    <FormSheet title="Retry this run" start="Retry run" action={retry} onClose={onClose}>
+      <p>A new run will retry {pluralize(countRetryableSteps(run.steps), 'failed or cancelled step')}.</p>
     </FormSheet>
   );
 }

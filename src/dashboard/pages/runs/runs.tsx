@@ -14,8 +14,7 @@ import { graphql } from '../../live/graphql.ts';
 import { ignoreRunProgress } from '../../live/patch-runs.ts';
 import { useQuery } from '../../live/queries.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
-import { nameRun, runProgressTexts, runStateTexts, runsTexts as texts } from '../../texts/runs.ts';
-import { runKindLabels, triggerLabels } from '../../texts/states.ts';
+import { formatSteps, nameRun, runKindLabels, runStateLabels, triggerLabels } from '../../texts/states.ts';
 import { durationColumn } from './step-table.tsx';
 
 /** Lists active and finished runs. */
@@ -25,30 +24,30 @@ export function RunsPage() {
   const { cluster, kind, status } = filter;
   return (
     <>
-      <PageHeader title={texts.title} />
+      <PageHeader title="Runs" />
       <search class="filters">
         <ClusterFilter value={cluster} change={(cluster) => change({ cluster })} />
         <FilterSelect
-          label={texts.filters.kind}
+          label="Type"
           value={kind}
           choices={Object.entries(runKindLabels)}
           change={(kind) => change({ kind })}
         />
         <FilterSelect
-          label={texts.filters.status}
+          label="State"
           value={status}
-          choices={Object.entries(runStateTexts)}
+          choices={Object.entries(runStateLabels)}
           change={(status) => change({ status })}
         />
       </search>
       {status !== 'FINISHED' && (
-        <Card title={texts.active} class="active-runs">
+        <Card title="Active runs" class="active-runs">
           <QueryResult result={{ ...activeRuns.state.value, refetch: activeRuns.refetch }}>
             {(runs) => {
               const shown = runs.filter((run) => matchesRun(run, filter));
               return shown.length === 0 ? (
                 <EmptyState
-                  title={texts.noActiveRuns}
+                  title="No active runs"
                   icon={RefreshCw}
                   action={<ReplicateLink />}
                   docs="guides/replication-policies.md"
@@ -88,16 +87,16 @@ function FinishedRuns({ cluster, kind }: Pick<RunFilter, 'cluster' | 'kind'>) {
   const variables = { after: pagination.after, clusterId: cluster ?? null, kind: kind ?? null };
   const result = useQuery(finishedRunsDocument, variables, { kinds: ['runs'], patch: ignoreRunProgress });
   return (
-    <Card title={texts.finished}>
+    <Card title="History">
       <QueryResult result={result}>
         {({ replicationRuns: page }) =>
           page.totalCount === 0 ? (
             <EmptyState
-              title={(cluster ?? kind) ? texts.noResults : texts.none}
+              title={(cluster ?? kind) ? 'No runs match the filters.' : 'No finished runs yet'}
               action={
                 (cluster ?? kind) ? (
                   <a class="button" href="/runs">
-                    {texts.clear}
+                    Clear filters
                   </a>
                 ) : (
                   <ReplicateLink />
@@ -119,42 +118,40 @@ function FinishedRuns({ cluster, kind }: Pick<RunFilter, 'cluster' | 'kind'>) {
 function ReplicateLink() {
   return (
     <a class="button" href="/templates">
-      {texts.replicate}
+      Choose templates to replicate
     </a>
   );
 }
 
 export function RunTable({ runs }: { runs: readonly RunRow[] }) {
-  const { columns } = texts;
   const names = useClusterNames();
   return (
     <DataTable<RunRow>
-      label={texts.finished}
+      label="History"
       rows={runs}
       getKey={({ id }) => id}
       columns={[
         {
-          name: columns.run,
+          name: 'Run',
           value: ({ databaseId }) => databaseId,
           render: (run) => (
             <>
-              <a href={`/runs/${run.databaseId}`}>{nameRun(run)}</a>{' '}
-              <small>{texts.number(run.databaseId)}</small>
+              <a href={`/runs/${run.databaseId}`}>{nameRun(run)}</a> <small>run {run.databaseId}</small>
             </>
           ),
         },
-        { name: columns.outcome, value: ({ outcome }) => outcome, render: (run) => <RunState run={run} /> },
-        { name: columns.cluster, value: ({ clusterId }) => names[clusterId] ?? clusterId },
-        { name: columns.trigger, value: ({ trigger }) => triggerLabels[trigger], isMinor: true },
+        { name: 'Outcome', value: ({ outcome }) => outcome, render: (run) => <RunState run={run} /> },
+        { name: 'Cluster', value: ({ clusterId }) => names[clusterId] ?? clusterId },
+        { name: 'Trigger', value: ({ trigger }) => triggerLabels[trigger], isMinor: true },
         {
-          name: columns.started,
+          name: 'Started',
           value: ({ startedAt }) => startedAt,
-          render: ({ startedAt }) => <Age at={startedAt} fallback={texts.neverStarted} />,
+          render: ({ startedAt }) => <Age at={startedAt} fallback="Never" />,
         },
         {
-          name: columns.steps,
+          name: 'Steps',
           value: ({ stepsTotal }) => stepsTotal,
-          render: runProgressTexts.steps,
+          render: formatSteps,
           isMinor: true,
         },
         durationColumn,
@@ -175,7 +172,7 @@ export function readRunFilter({ cluster, kind, status }: Readonly<Record<string,
   return {
     cluster: cluster || undefined,
     kind: isOption(runKindLabels, kind) ? kind : undefined,
-    status: isOption(runStateTexts, status) ? status : undefined,
+    status: isOption(runStateLabels, status) ? status : undefined,
   };
 }
 

@@ -9,7 +9,7 @@ import { Age, Duration } from '../../components/time.tsx';
 import type { StepRow } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
-import { runTexts as texts } from '../../texts/runs.ts';
+import { pluralize } from '../../texts/format.ts';
 import { rankStep } from './run-model.ts';
 
 const detailDocument = graphql(`
@@ -28,7 +28,7 @@ function StepError({ step: { id, errorMessage, phase } }: { step: StepRow }) {
   if (errorMessage === null) return null;
   return (
     <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      <summary>{phase === 'FAILED' ? texts.detail : errorMessage}</summary>
+      <summary>{phase === 'FAILED' ? 'Error details' : errorMessage}</summary>
       {isOpen && phase === 'FAILED' && <p class="notice bad">{errorMessage}</p>}
       {isOpen && <ErrorDetail id={id} />}
     </details>
@@ -41,7 +41,7 @@ function ErrorDetail({ id }: { id: string }) {
     <QueryResult result={result}>
       {({ node }) => {
         const detail = node && 'errorDetail' in node ? node.errorDetail : null;
-        return detail === null ? <p>{texts.noDetail}</p> : <Snippet text={detail} />;
+        return detail === null ? <p>Proxmox returned no further details.</p> : <Snippet text={detail} />;
       }}
     </QueryResult>
   );
@@ -49,7 +49,7 @@ function ErrorDetail({ id }: { id: string }) {
 
 /** The table column for the duration of a run or step. */
 export const durationColumn: Column<Pick<StepRow, 'startedAt' | 'finishedAt'>> = {
-  name: texts.duration,
+  name: 'Duration',
   value: ({ startedAt, finishedAt }) =>
     startedAt === null || finishedAt === null ? null : Date.parse(finishedAt) - Date.parse(startedAt),
   render: ({ startedAt, finishedAt }) => startedAt !== null && <Duration from={startedAt} to={finishedAt} />,
@@ -60,41 +60,54 @@ export const durationColumn: Column<Pick<StepRow, 'startedAt' | 'finishedAt'>> =
 /** Number of steps included in the initial render. */
 const initialRows = 15;
 
+const stepKindLabels = {
+  REPLICA: 'replica',
+  REMOVE: 'removal',
+  UPDATE: 'settings update',
+  CLASS_BASE: 'class base template',
+  CLASS_TEACHER: 'teacher VM',
+  CLASS_STUDENT: 'student VM',
+  TRANSFER: 'cross-cluster transfer',
+  BUILD: 'image build',
+};
+
+const formatRoute = (source: string | null, target: string) =>
+  source === null || source === target ? target : `${source} → ${target}`;
+
 /** Lists the steps of a run with their progress and errors. */
 export function StepTable({ steps }: { steps: readonly StepRow[] }) {
-  const { columns } = texts;
   // Building the row model of a large run in the page's first task would block the page.
   const count = useIncrementalCount(steps.length, initialRows);
   const rows = steps.toSorted((a, b) => rankStep(a) - rankStep(b)).slice(0, count);
   return (
     <DataTable<StepRow>
-      label={texts.steps}
+      label="Steps"
       rows={rows}
       getKey={({ id }) => id}
-      sort={{ column: columns.state }}
+      sort={{ column: 'State' }}
       hasFilter={steps.length > 10}
       columns={[
         {
-          name: columns.guest,
+          name: 'Guest',
           value: ({ name, vmid }) => `${name} ${vmid ?? ''}`,
           render: ({ name, vmid, kind }) => (
             <span>
-              {name} <small>{[vmid, texts.kinds[kind]].filter(Boolean).join(', ')}</small>
+              {name} <small>{[vmid, stepKindLabels[kind]].filter(Boolean).join(', ')}</small>
             </span>
           ),
         },
         {
-          name: columns.node,
+          name: 'Node',
           value: ({ sourceNode, targetNode, remoteNode }) =>
-            texts.method(sourceNode, remoteNode ?? targetNode),
+            formatRoute(sourceNode, remoteNode ?? targetNode),
           render: ({ sourceNode, targetNode, targetStorage, remoteNode, remoteClusterId }) => (
             <span>
-              {texts.method(sourceNode, remoteNode ?? targetNode)}{' '}
+              {formatRoute(sourceNode, remoteNode ?? targetNode)}{' '}
               <small>{remoteClusterId ?? targetStorage}</small>
             </span>
           ),
         },
-        { name: columns.state, value: rankStep, render: (step) => <StepState step={step} /> },
+        { name: 'State', value: rankStep, render: (step) => <StepState step={step} /> },
         durationColumn,
       ]}
     />
@@ -112,7 +125,7 @@ const StepState = memo(function StepState({ step }: { step: StepRow }) {
       <PhaseTag phase={phase} />
       {phase === 'PLANNED' && notBefore !== null && (
         <small>
-          {texts.notBefore} <Age at={notBefore} />
+          Next attempt <Age at={notBefore} />
         </small>
       )}
       {isCopying && (
@@ -121,12 +134,12 @@ const StepState = memo(function StepState({ step }: { step: StepRow }) {
           <TransferStats {...step} />
         </>
       )}
-      {attempts > 0 && <small>{texts.attempts(attempts)}</small>}
+      {attempts > 0 && <small>{pluralize(attempts, 'failed attempt')}</small>}
       <StepError step={step} />
       {upid !== null && (
         <details>
-          <summary>{texts.task}</summary>
-          <Snippet text={upid} label={texts.task} />
+          <summary>Proxmox task</summary>
+          <Snippet text={upid} label="Proxmox task" />
         </details>
       )}
     </div>

@@ -6,7 +6,6 @@ import { Card } from '../../components/page.tsx';
 import { now } from '../../live/connection.ts';
 import type { RunRow, StepRow } from '../../live/fragments.ts';
 import { compareNames, formatDuration } from '../../texts/format.ts';
-import { timelineTexts as texts } from '../../texts/runs.ts';
 import { phaseLabels } from '../../texts/states.ts';
 
 /** The length of the shortest bar that has room for a name, as a percentage of the timeline's length. */
@@ -16,6 +15,8 @@ interface StepTimelineProps {
   readonly run: Pick<RunRow, 'startedAt' | 'finishedAt'>;
   readonly steps: readonly StepRow[];
 }
+
+const legendLabels = { good: 'Done', busy: 'Running', bad: 'Failed', cancelled: 'Cancelled' };
 
 /** Renders a Gantt chart of the steps with one lane per node. Each bar has an accessible label. */
 export function StepTimeline({ run: { startedAt, finishedAt }, steps }: StepTimelineProps) {
@@ -27,8 +28,8 @@ export function StepTimeline({ run: { startedAt, finishedAt }, steps }: StepTime
   const span = finishedAt === null ? roundUpSpan(to - from) : to - from;
   return (
     <Card
-      title={texts.title}
-      actions={<Legend items={Object.entries(texts.legend).map(([color, label]) => ({ color, label }))} />}
+      title="Timeline"
+      actions={<Legend items={Object.entries(legendLabels).map(([color, label]) => ({ color, label }))} />}
     >
       <ul class="strip">
         {arrangeLanes(started.slice(0, shown), { from, to, span }).map(({ node, lines, segments }) => (
@@ -78,12 +79,7 @@ function TimeAxis({ duration }: { duration: number }) {
 const SegmentBar = memo(function SegmentBar(props: Segment<StepRow> & { span: number }) {
   const { step, start, length, line, span } = props;
   const { name, phase } = step;
-  const summary = texts.step(
-    name,
-    phaseLabels[phase],
-    formatDuration((start * span) / 100),
-    formatDuration((length * span) / 100),
-  );
+  const summary = `${name}: ${phaseLabels[phase]}, started after ${formatDuration((start * span) / 100)}, took ${formatDuration((length * span) / 100)}`;
   const position = {
     insetInlineStart: `${start}%`,
     inlineSize: `${length}%`,

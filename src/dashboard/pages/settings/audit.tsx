@@ -11,10 +11,17 @@ import { Sheet } from '../../components/sheet.tsx';
 import { Snippet } from '../../components/snippet.tsx';
 import { Age } from '../../components/time.tsx';
 import { useQuery } from '../../live/queries.ts';
-import { auditTexts as texts, settingsTexts } from '../../texts/settings.ts';
+import { pluralize } from '../../texts/format.ts';
 import { auditDocument, type AuditEvent } from './documents.ts';
 
 const outcomes = ['DONE', 'FAILED', 'DENIED', 'STARTED'] as const;
+
+const outcomeLabels = {
+  DONE: ['Done', 'good'],
+  FAILED: ['Failed', 'warn'],
+  DENIED: ['Denied', 'bad'],
+  STARTED: ['Started', 'busy'],
+} satisfies Record<AuditEvent['outcome'], readonly [string, string]>;
 
 /** Shows the audit log, with filters for actor and outcome. */
 export function Audit() {
@@ -34,7 +41,7 @@ export function Audit() {
     <>
       <search class="filters">
         <label>
-          {texts.actor}
+          Actor
           <input
             type="search"
             value={actor ?? ''}
@@ -42,13 +49,13 @@ export function Audit() {
           />
         </label>
         <FilterSelect
-          label={texts.outcome}
+          label="Outcome"
           value={outcome ?? ''}
-          choices={outcomes.map((name) => [name, texts.outcomes[name][0]])}
+          choices={outcomes.map((name) => [name, outcomeLabels[name][0]])}
           change={(name) => change({ outcome: name })}
         />
         <Checkbox
-          label={texts.showPreviews}
+          label="Show previews"
           value={includeDryRuns}
           change={(isOn) => change({ previews: isOn ? 'yes' : undefined })}
         />
@@ -58,12 +65,12 @@ export function Audit() {
           auditEvents.totalCount === 0 ? (
             <EmptyState
               icon={ScrollText}
-              title={texts.none}
+              title="No matching audit events"
               docs="operations/authentication.md"
               action={
                 (actor ?? outcome) && (
                   <a class="button" href="/settings?view=audit">
-                    {texts.clear}
+                    Clear filters
                   </a>
                 )
               }
@@ -86,20 +93,19 @@ export function Audit() {
 }
 
 function AuditTable({ events, open }: { events: readonly AuditEvent[]; open: (event: AuditEvent) => void }) {
-  const names = texts.columns;
   return (
     <DataTable
-      label={settingsTexts.views.audit}
+      label="Audit log"
       rows={events}
       getKey={({ id }) => id}
       columns={[
         {
-          name: names.action,
+          name: 'Action',
           render: ({ action, runId }) => (runId === null ? action : <a href={`/runs/${runId}`}>{action}</a>),
         },
-        { name: names.target, render: ({ target }) => target },
+        { name: 'Target', render: ({ target }) => target },
         {
-          name: names.actor,
+          name: 'Actor',
           render: ({ actor, clientAddress }) => (
             <>
               {actor} <small class="minor">{clientAddress}</small>
@@ -107,26 +113,26 @@ function AuditTable({ events, open }: { events: readonly AuditEvent[]; open: (ev
           ),
         },
         {
-          name: names.outcome,
+          name: 'Outcome',
           render: ({ outcome, code, count, dryRun }) => (
             <>
-              <span class={`tag ${texts.outcomes[outcome][1]}`}>{texts.outcomes[outcome][0]}</span>{' '}
+              <span class={`tag ${outcomeLabels[outcome][1]}`}>{outcomeLabels[outcome][0]}</span>{' '}
               <small>
-                {[code, dryRun && texts.dryRunOnly, count > 1 && texts.times(count)]
+                {[code, dryRun && 'preview', count > 1 && pluralize(count, 'time')]
                   .filter(Boolean)
                   .join(', ')}
               </small>
             </>
           ),
         },
-        { name: names.when, render: ({ at }) => <Age at={at} /> },
+        { name: 'Time', render: ({ at }) => <Age at={at} /> },
         {
-          name: names.input,
+          name: 'Input',
           isActions: true,
           render: (event) =>
             event.input !== null && (
               <button type="button" onClick={() => open(event)}>
-                {texts.show}
+                Show
               </button>
             ),
         },

@@ -12,15 +12,16 @@ import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs, session } from '../../live/session.ts';
 import { formatDuration } from '../../texts/format.ts';
-import { roleLabels, settingsTexts as texts, tokensTexts, webhooksTexts } from '../../texts/settings.ts';
 import { Audit } from './audit.tsx';
-import { Tokens } from './tokens.tsx';
+import { roleLabels, Tokens } from './tokens.tsx';
 import { Webhooks } from './webhooks.tsx';
 
 const createLabels: Readonly<Record<string, string>> = {
-  webhooks: webhooksTexts.create,
-  tokens: tokensTexts.create,
+  webhooks: 'New webhook',
+  tokens: 'New token',
 };
+
+const viewLabels = { server: 'Server', webhooks: 'Webhooks', tokens: 'Tokens', audit: 'Audit log' };
 
 /**
  * Shows details of the user and the server. Administrators with access to all clusters also see webhooks,
@@ -32,10 +33,10 @@ export function SettingsPage() {
   const viewer = session.state.value.data?.viewer;
   const isAdmin = viewer?.role === 'ADMIN' && viewer.clusterIds === null;
   const requested = query['view'];
-  const view = isAdmin && isOption(texts.views, requested) ? requested : 'server';
+  const view = isAdmin && isOption(viewLabels, requested) ? requested : 'server';
   const tabs = {
-    label: texts.viewsLabel,
-    views: texts.views,
+    label: 'View',
+    views: viewLabels,
     view,
     change: (name: string) => change({ view: name === 'server' ? undefined : name }),
   };
@@ -43,8 +44,8 @@ export function SettingsPage() {
   return (
     <>
       <PageHeader
-        title={texts.title}
-        description={texts.description}
+        title="Administration"
+        description="Server status, notifications and access."
         tabs={isAdmin ? tabs : undefined}
         actions={
           createLabel && (
@@ -100,6 +101,10 @@ interface ServerInfoProps {
   readonly isAdmin: boolean;
 }
 
+const modeLabels = { ONLINE: 'Online', OFFLINE: 'Offline (read-only)' };
+
+const databaseLabels = { SQLITE: 'SQLite', POSTGRESQL: 'PostgreSQL' };
+
 function ServerInfo({ viewer, isAdmin }: ServerInfoProps) {
   const result = useQuery(serverDocument, { isAdmin }, { kinds: ['clusters', 'runs'] });
   return (
@@ -107,44 +112,42 @@ function ServerInfo({ viewer, isAdmin }: ServerInfoProps) {
       {({ server, servers }) => (
         <>
           <div class="grid">
-            <Card title={texts.server}>
+            <Card title="This server">
               <dl class="facts">
-                <Fact name={texts.version}>{server.version}</Fact>
-                <Fact name={texts.mode}>{texts.modes[server.mode]}</Fact>
-                <Fact name={texts.database}>{texts.databases[server.database]}</Fact>
-                <Fact name={texts.started}>
+                <Fact name="Version">{server.version}</Fact>
+                <Fact name="Mode">{modeLabels[server.mode]}</Fact>
+                <Fact name="Database">{databaseLabels[server.database]}</Fact>
+                <Fact name="Started">
                   <Age at={server.startedAt} />
                 </Fact>
-                <Fact name={texts.scans}>{renderSchedule(server.scanInterval, server.nextScanAt)}</Fact>
-                <Fact name={texts.replications}>
-                  {renderSchedule(server.replicationInterval, server.nextRunAt)}
-                </Fact>
+                <Fact name="Scans">{renderSchedule(server.scanInterval, server.nextScanAt)}</Fact>
+                <Fact name="Replication">{renderSchedule(server.replicationInterval, server.nextRunAt)}</Fact>
               </dl>
             </Card>
-            <Card title={texts.you}>
+            <Card title="Your access">
               <dl class="facts">
-                <Fact name={texts.name}>{viewer.isAnonymous ? texts.anonymous : viewer.name}</Fact>
-                <Fact name={texts.role}>{roleLabels[viewer.role]}</Fact>
-                <Fact name={texts.clusters}>{viewer.clusterIds?.join(', ') ?? texts.allClusters}</Fact>
+                <Fact name="Name">{viewer.isAnonymous ? 'Anonymous' : viewer.name}</Fact>
+                <Fact name="Role">{roleLabels[viewer.role]}</Fact>
+                <Fact name="Clusters">{viewer.clusterIds?.join(', ') ?? 'All'}</Fact>
               </dl>
             </Card>
           </div>
           {servers.length > 0 && <ServerList servers={servers} />}
           {server.settings && (
-            <Card title={texts.effective} actions={<small>{texts.effectiveHint}</small>}>
+            <Card title="Effective configuration" actions={<small>Secret values are hidden.</small>}>
               <DataTable
-                label={texts.effective}
+                label="Effective configuration"
                 hasFilter
                 rows={server.settings}
                 getKey={({ name }) => name}
                 columns={[
                   {
-                    name: texts.setting,
+                    name: 'Setting',
                     value: ({ name }) => name,
                     render: ({ name }) => <code>{name}</code>,
                   },
                   {
-                    name: texts.value,
+                    name: 'Value',
                     value: ({ value }) => value,
                     render: ({ value }) => <span class="breakable">{value}</span>,
                   },
@@ -160,20 +163,20 @@ function ServerInfo({ viewer, isAdmin }: ServerInfoProps) {
 
 function ServerList({ servers }: Pick<ResultOf<typeof serverDocument>, 'servers'>) {
   return (
-    <Card title={texts.servers}>
+    <Card title="Servers using this database">
       <DataTable
-        label={texts.servers}
+        label="Servers using this database"
         rows={servers}
         getKey={({ host, pid, startedAt }) => `${host} ${pid} ${startedAt}`}
         columns={[
-          { name: texts.host, value: ({ host }) => host },
-          { name: texts.clusters, value: ({ clusters }) => clusters.map(({ name }) => name).join(', ') },
+          { name: 'Host', value: ({ host }) => host },
+          { name: 'Clusters', value: ({ clusters }) => clusters.map(({ name }) => name).join(', ') },
           {
-            name: texts.started,
+            name: 'Started',
             value: ({ startedAt }) => startedAt,
             render: ({ startedAt }) => <Age at={startedAt} />,
           },
-          { name: texts.pid, isNumeric: true, value: ({ pid }) => pid },
+          { name: 'Process ID', isNumeric: true, value: ({ pid }) => pid },
         ]}
       />
     </Card>
@@ -184,10 +187,10 @@ function ServerList({ servers }: Pick<ResultOf<typeof serverDocument>, 'servers'
 function renderSchedule(interval: number | null, next: string | null): ComponentChildren {
   return (
     <>
-      {interval === null ? texts.onRequest : texts.every(formatDuration(interval * 1000))}
+      {interval === null ? 'On demand only' : `Every ${formatDuration(interval * 1000)}`}
       {next !== null && (
         <>
-          , {texts.next} <Age at={next} />
+          , next <Age at={next} />
         </>
       )}
     </>

@@ -13,7 +13,6 @@ import { mutate } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs, ensureSession } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
-import { roleLabels, tokensTexts as texts } from '../../texts/settings.ts';
 import {
   createTokenDocument,
   revokeTokenDocument,
@@ -28,6 +27,16 @@ interface OpenDialog {
   readonly kind: 'rotate' | 'revoke';
   readonly token: ApiToken;
 }
+
+const actionTitles = { rotate: 'Rotate token', revoke: 'Revoke token' };
+
+const warnings = {
+  rotate: (name: string) => `${name} will get a new secret. The current secret stops working immediately.`,
+  revoke: (name: string) =>
+    `${name} will stop working and its subscriptions will be closed. This cannot be undone.`,
+};
+
+const successMessages = { rotate: 'Token rotated.', revoke: 'Token revoked.' };
 
 /** Lists API tokens and lets administrators create, rotate and revoke them. */
 export function Tokens({ isCreating, setCreating }: CreationProps) {
@@ -57,17 +66,17 @@ export function Tokens({ isCreating, setCreating }: CreationProps) {
           {apiTokens.totalCount === 0 ? (
             <EmptyState
               icon={KeyRound}
-              title={texts.none}
+              title="No tokens yet"
               docs="operations/authentication.md"
               action={
                 canActAs('ADMIN') && (
                   <button type="button" onClick={() => setCreating(true)}>
-                    {texts.createFirst}
+                    Create the first token
                   </button>
                 )
               }
             >
-              {texts.noneHint}
+              Creating the first token turns on authentication.
             </EmptyState>
           ) : (
             <>
@@ -78,18 +87,18 @@ export function Tokens({ isCreating, setCreating }: CreationProps) {
           {isCreating && <NewToken isFirst={apiTokens.totalCount === 0} onCreated={show} onClose={close} />}
           {opened && (
             <FormSheet
-              title={texts[`${opened.kind}Token`]}
-              start={texts[`${opened.kind}Token`]}
-              warning={texts[`${opened.kind}Hint`](opened.token.name)}
-              success={texts.done[opened.kind]}
+              title={actionTitles[opened.kind]}
+              start={actionTitles[opened.kind]}
+              warning={warnings[opened.kind](opened.token.name)}
+              success={successMessages[opened.kind]}
               action={() => change(opened)}
               onClose={close}
             />
           )}
           {secret !== undefined && !opened && !isCreating && (
-            <Sheet title={texts.secretTitle} onClose={() => setSecret(undefined)}>
-              <p>{texts.secretHint}</p>
-              <Snippet text={secret} label={texts.secretTitle} />
+            <Sheet title="Your new token" onClose={() => setSecret(undefined)}>
+              <p>Copy the token now. It will not be shown again.</p>
+              <Snippet text={secret} label="Your new token" />
             </Sheet>
           )}
         </>
@@ -98,49 +107,60 @@ export function Tokens({ isCreating, setCreating }: CreationProps) {
   );
 }
 
+export const roleLabels: Readonly<Record<ApiToken['role'], string>> = {
+  VIEWER: 'Viewer: read-only access',
+  OPERATOR: 'Operator: can read, scan, replicate and deploy',
+  ADMIN: 'Administrator: full access, including policies and removals',
+};
+
+const stateLabels = {
+  ACTIVE: ['Expires', 'good'],
+  EXPIRED: ['Expired', 'warn'],
+  REVOKED: ['Revoked', 'bad'],
+} satisfies Record<ApiToken['state'], readonly [string, string]>;
+
 function TokenTable({ tokens, open }: { tokens: readonly ApiToken[]; open: (dialog: OpenDialog) => void }) {
   const clusters = useClusterNames();
-  const names = texts.columns;
   return (
     <DataTable
-      label={texts.title}
+      label="Tokens"
       rows={tokens}
       getKey={({ id }) => id}
       columns={[
-        { name: names.name, value: ({ name }) => name },
-        { name: names.role, value: ({ role }) => roleLabels[role].split(':')[0] },
+        { name: 'Name', value: ({ name }) => name },
+        { name: 'Role', value: ({ role }) => roleLabels[role].split(':')[0] },
         {
-          name: names.clusters,
+          name: 'Clusters',
           isMinor: true,
-          value: ({ clusterIds }) => clusterIds?.map((id) => clusters[id] ?? id).join(', ') ?? texts.all,
+          value: ({ clusterIds }) => clusterIds?.map((id) => clusters[id] ?? id).join(', ') ?? 'All',
         },
         {
-          name: names.state,
+          name: 'State',
           value: ({ state, expiresAt }) => `${state} ${expiresAt}`,
           render: ({ state, expiresAt }) => (
-            <span class={`tag ${texts.states[state][1]}`}>
-              {texts.states[state][0]} {state === 'ACTIVE' && <Age at={expiresAt} />}
+            <span class={`tag ${stateLabels[state][1]}`}>
+              {stateLabels[state][0]} {state === 'ACTIVE' && <Age at={expiresAt} />}
             </span>
           ),
         },
         {
-          name: names.used,
+          name: 'Last used',
           isMinor: true,
           value: ({ lastUsedAt }) => lastUsedAt,
-          render: ({ lastUsedAt }) => <Age at={lastUsedAt} fallback={texts.never} />,
+          render: ({ lastUsedAt }) => <Age at={lastUsedAt} fallback="Never" />,
         },
         {
-          name: names.actions,
+          name: 'Actions',
           isActions: true,
           render: (token) =>
             canActAs('ADMIN') &&
             token.state !== 'REVOKED' && (
               <div class="actions">
                 <button type="button" onClick={() => open({ kind: 'rotate', token })}>
-                  {texts.rotate}
+                  Rotate
                 </button>
                 <button type="button" class="danger" onClick={() => open({ kind: 'revoke', token })}>
-                  {texts.revoke}
+                  Revoke
                 </button>
               </div>
             ),
@@ -160,6 +180,13 @@ interface NewTokenProps {
   onClose(): void;
 }
 
+const fieldTexts = {
+  name: ['Name', 'The owner or purpose of the token.'],
+  role: ['Role'],
+  expiresAt: ['Expires'],
+  clusterIds: ['Clusters', 'Leave empty to allow all clusters.'],
+} satisfies Record<keyof TokenForm, readonly [string, string?]>;
+
 function NewToken({ isFirst, onCreated, onClose }: NewTokenProps) {
   const clusters = useClusterNames();
   const [form, setForm] = useState<TokenForm>(() => ({
@@ -168,7 +195,7 @@ function NewToken({ isFirst, onCreated, onClose }: NewTokenProps) {
     expiresAt: new Date(Date.now() + defaultLifetimeMs).toISOString().slice(0, 10),
     clusterIds: [],
   }));
-  const bind = bindForm(form, setForm, texts.fields);
+  const bind = bindForm(form, setForm, fieldTexts);
   const create = async () => {
     const { name, role, expiresAt, clusterIds } = form;
     const input = {
@@ -182,8 +209,13 @@ function NewToken({ isFirst, onCreated, onClose }: NewTokenProps) {
     return userErrors;
   };
   return (
-    <FormSheet title={texts.create} start={texts.create} action={create} onClose={onClose}>
-      {isFirst && <p class="notice warn">{texts.first}</p>}
+    <FormSheet title="New token" start="New token" action={create} onClose={onClose}>
+      {isFirst && (
+        <p class="notice warn">
+          Creating the first token turns on authentication and signs you in. Choose the Administrator role to
+          keep full access.
+        </p>
+      )}
       <TextField {...bind('name')} isRequired />
       <SelectField {...bind('role')} labels={roleLabels} />
       <TextField {...bind('expiresAt')} type="date" isRequired />

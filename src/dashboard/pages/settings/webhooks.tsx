@@ -14,7 +14,7 @@ import { mutate } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
-import { deliveriesTexts, webhooksTexts as texts } from '../../texts/settings.ts';
+import { changeLabels } from '../../texts/states.ts';
 import {
   createWebhookDocument,
   deleteWebhookDocument,
@@ -50,17 +50,18 @@ export function Webhooks({ isCreating, setCreating }: CreationProps) {
           {webhooks.length === 0 ? (
             <EmptyState
               icon={Bell}
-              title={texts.none}
+              title="No webhooks yet"
               docs="guides/webhooks.md"
               action={
                 canActAs('ADMIN') && (
                   <button type="button" onClick={() => setCreating(true)}>
-                    {texts.createFirst}
+                    Add a webhook
                   </button>
                 )
               }
             >
-              {texts.noneHint}
+              Send notifications about failed runs, unreachable clusters and new versions to Slack, Discord,
+              ntfy or your own service.
             </EmptyState>
           ) : (
             <WebhookTable webhooks={webhooks} open={setOpened} onDone={result.refetch} />
@@ -68,16 +69,16 @@ export function Webhooks({ isCreating, setCreating }: CreationProps) {
           {isCreating && <WebhookSheet onClose={close} />}
           {opened?.kind === 'edit' && <WebhookSheet webhook={opened.webhook} onClose={close} />}
           {opened?.kind === 'deliveries' && (
-            <Sheet title={`${texts.deliveries}: ${opened.webhook.url}`} onClose={close}>
+            <Sheet title={`Deliveries: ${opened.webhook.url}`} onClose={close}>
               <Deliveries id={opened.webhook.id} />
             </Sheet>
           )}
           {opened?.kind === 'delete' && (
             <FormSheet
-              title={texts.deleteWebhook}
-              start={texts.deleteWebhook}
-              warning={texts.deleteHint(opened.webhook.url)}
-              success={texts.deleted}
+              title="Delete webhook"
+              start="Delete webhook"
+              warning={`${opened.webhook.url} will no longer receive events. Pending deliveries will be discarded.`}
+              success="Webhook deleted."
               action={() => remove(opened.webhook.id)}
               onClose={close}
             />
@@ -94,50 +95,56 @@ interface WebhookTableProps {
   onDone(): Promise<void>;
 }
 
+const formatLabels = {
+  JSON: 'Signed JSON',
+  SLACK: 'Slack-compatible',
+  DISCORD: 'Discord',
+  NTFY: 'ntfy',
+} satisfies Record<Webhook['format'], string>;
+
 function WebhookTable({ webhooks, open, onDone }: WebhookTableProps) {
-  const names = texts.columns;
   return (
     <DataTable
-      label={texts.title}
+      label="Webhooks"
       rows={webhooks}
       getKey={({ id }) => id}
       columns={[
         {
-          name: names.url,
+          name: 'URL',
           value: ({ url }) => url,
           render: ({ url }) => <span class="breakable">{url}</span>,
         },
-        { name: names.format, value: ({ format }) => texts.formats[format] },
-        { name: names.events, isMinor: true, value: describeSubscriptions },
+        { name: 'Format', value: ({ format }) => formatLabels[format] },
+        { name: 'Events', isMinor: true, value: describeSubscriptions },
         {
-          name: names.state,
+          name: 'State',
           value: ({ active }) => Number(active),
           render: ({ active }) => (
-            <span class={active ? 'tag good' : 'tag'}>{active ? texts.active : texts.inactive}</span>
+            <span class={active ? 'tag good' : 'tag'}>{active ? 'Enabled' : 'Disabled'}</span>
           ),
         },
         {
-          name: names.created,
+          name: 'Created',
           isMinor: true,
           value: ({ createdAt }) => createdAt,
           render: ({ createdAt }) => <Age at={createdAt} />,
         },
         {
-          name: names.actions,
+          name: 'Actions',
           isActions: true,
           render: (webhook) => (
             <div class="actions">
               <button type="button" onClick={() => open({ kind: 'deliveries', webhook })}>
-                {texts.deliveries}
+                Deliveries
               </button>
               {canActAs('ADMIN') && (
                 <>
                   <WebhookButtons webhook={webhook} onDone={onDone} />
                   <button type="button" onClick={() => open({ kind: 'edit', webhook })}>
-                    {texts.edit}
+                    Edit
                   </button>
                   <button type="button" class="danger" onClick={() => open({ kind: 'delete', webhook })}>
-                    {texts.delete}
+                    Delete
                   </button>
                 </>
               )}
@@ -153,9 +160,10 @@ function WebhookButtons({ webhook, onDone }: { webhook: Webhook; onDone: () => P
   const { id, active } = webhook;
   const test = async () => {
     const { test: result, userErrors } = await mutate(testWebhookDocument, { id });
-    if (result?.delivered) showToast(texts.tested(result.status));
+    if (result?.delivered) showToast(`Delivered${result.status === null ? '' : ` (HTTP ${result.status})`}`);
     const hasFailed = result && !result.delivered;
-    return hasFailed ? [{ message: result.error ?? texts.notDelivered, field: null }] : userErrors;
+    const message = result?.error ?? 'The test delivery failed. Check the URL and the receiver.';
+    return hasFailed ? [{ message, field: null }] : userErrors;
   };
   const toggle = async () => {
     const { userErrors } = await mutate(updateWebhookDocument, { id, active: !active });
@@ -164,16 +172,44 @@ function WebhookButtons({ webhook, onDone }: { webhook: Webhook; onDone: () => P
   };
   return (
     <>
-      <ActionButton action={test}>{texts.test}</ActionButton>
-      <ActionButton action={toggle}>{active ? texts.disable : texts.enable}</ActionButton>
+      <ActionButton action={test}>Test</ActionButton>
+      <ActionButton action={toggle}>{active ? 'Disable' : 'Enable'}</ActionButton>
     </>
   );
 }
 
+const eventLabels = {
+  PROBLEM_OPENED: 'Problem opened',
+  PROBLEM_RESOLVED: 'Problem resolved',
+  CLUSTER_UNREACHABLE: 'Cluster unreachable',
+  CLUSTER_RECOVERED: 'Cluster recovered',
+  CLUSTER_CERTIFICATE_CHANGED: 'Certificate changed',
+  CLUSTER_AUTH_FAILED: 'Cluster authentication failed',
+  RUN_FINISHED: 'Run finished',
+  RUN_FAILED: 'Run failed',
+  VERSION_DISCOVERED: 'Version discovered',
+  VERSION_READY: 'Version ready',
+  VERSION_REVOKED: 'Version revoked',
+  CHANNEL_MOVED: 'Channel moved',
+} satisfies Record<Webhook['events'][number], string>;
+
 function describeSubscriptions({ events, kinds, clusterId }: Webhook): string {
-  const labels = [...events.map((event) => texts.events[event]), ...kinds.map((kind) => texts.kinds[kind])];
-  return texts.onlyCluster(labels.join(', ') || texts.everything, clusterId);
+  const labels = [...events.map((event) => eventLabels[event]), ...kinds.map((kind) => changeLabels[kind])];
+  const list = labels.join(', ') || 'All events';
+  return clusterId === null ? list : `${list} (${clusterId} only)`;
 }
+
+const fieldTexts = {
+  url: ['URL', 'An HTTP or HTTPS URL. Private hosts must be listed in WEBHOOK_ALLOWED_HOSTS.'],
+  format: ['Format'],
+  secret: [
+    'Secret',
+    'This secret is used to sign webhook requests. Copy it now; it will not be shown again.',
+  ],
+  clusterId: ['Cluster'],
+  events: ['Events', 'Leave both lists empty to receive all events.'],
+  kinds: ['Template changes'],
+} satisfies Record<keyof WebhookForm, readonly [string, string?]>;
 
 /** Renders the form that edits `webhook`, or creates a webhook if none is given. */
 function WebhookSheet({ webhook, onClose }: { webhook?: Webhook; onClose: () => void }) {
@@ -184,7 +220,7 @@ function WebhookSheet({ webhook, onClose }: { webhook?: Webhook; onClose: () => 
     const needsDefault = becomesChat && next.events.length + next.kinds.length === 0;
     setForm(needsDefault ? { ...next, events: ['PROBLEM_OPENED', 'PROBLEM_RESOLVED'] } : next);
   };
-  const bind = bindForm(form, change, texts.fields);
+  const bind = bindForm(form, change, fieldTexts);
   const save = async () => {
     const input = { ...form, url: form.url.trim(), clusterId: form.clusterId || null };
     if (!webhook) return (await mutate(createWebhookDocument, input)).userErrors;
@@ -198,23 +234,23 @@ function WebhookSheet({ webhook, onClose }: { webhook?: Webhook; onClose: () => 
   };
   return (
     <FormSheet
-      title={webhook ? texts.editWebhook : texts.create}
-      start={texts.save}
-      success={texts.saved}
+      title={webhook ? 'Edit webhook' : 'New webhook'}
+      start="Save webhook"
+      success="Webhook saved."
       action={save}
       onClose={onClose}
     >
       <TextField {...bind('url')} type="url" isRequired />
-      <SelectField {...bind('format')} labels={texts.formats} />
+      <SelectField {...bind('format')} labels={formatLabels} />
       {form.format === 'JSON' &&
         (webhook ? (
-          <TextField {...bind('secret')} hint={texts.keepSecret} />
+          <TextField {...bind('secret')} hint="Leave empty to keep the current secret." />
         ) : (
           <TextField {...bind('secret')} isRequired />
         ))}
-      <SelectField {...bind('clusterId')} labels={{ '': texts.allClusters, ...clusters }} />
-      <ChecksField {...bind('events')} labels={texts.events} />
-      <ChecksField {...bind('kinds')} labels={texts.kinds} />
+      <SelectField {...bind('clusterId')} labels={{ '': 'All', ...clusters }} />
+      <ChecksField {...bind('events')} labels={eventLabels} />
+      <ChecksField {...bind('kinds')} labels={changeLabels} />
     </FormSheet>
   );
 }
@@ -232,37 +268,42 @@ function generateSecret(): string {
   return `whsec_${btoa(String.fromCodePoint(...bytes))}`;
 }
 
+const deliveryStateLabels = {
+  DELIVERED: ['Delivered', 'good'],
+  FAILED: ['Failed', 'bad'],
+  PENDING: ['Pending', 'busy'],
+} satisfies Record<Delivery['state'], readonly [string, string]>;
+
 /** Lists the deliveries of a webhook, newest first. */
 function Deliveries({ id }: { id: string }) {
   const pagination = usePagination(id);
   const kinds = ['changes', 'runs', 'clusters'] as const;
   const result = useQuery(deliveriesDocument, { id, after: pagination.after }, { kinds });
-  const names = deliveriesTexts.columns;
   return (
     <QueryResult result={result}>
       {({ node }) => {
         const page = node && 'deliveries' in node ? node.deliveries : undefined;
         if (!page || page.totalCount === 0)
-          return <EmptyState title={deliveriesTexts.none} docs="guides/webhooks.md" />;
+          return <EmptyState title="No deliveries yet." docs="guides/webhooks.md" />;
         return (
           <>
             <DataTable
-              label={texts.deliveries}
+              label="Deliveries"
               rows={page.nodes}
               getKey={(delivery) => delivery.id}
               columns={[
-                { name: names.event, render: describeDelivery },
+                { name: 'Event', render: describeDelivery },
                 {
-                  name: names.state,
+                  name: 'State',
                   render: ({ state }) => (
-                    <span class={`tag ${deliveriesTexts.states[state][1]}`}>
-                      {deliveriesTexts.states[state][0]}
+                    <span class={`tag ${deliveryStateLabels[state][1]}`}>
+                      {deliveryStateLabels[state][0]}
                     </span>
                   ),
                 },
-                { name: names.attempts, isNumeric: true, render: ({ attempts }) => attempts },
-                { name: names.result, render: ({ lastStatus, lastError }) => lastError ?? lastStatus },
-                { name: names.queued, render: ({ createdAt }) => <Age at={createdAt} /> },
+                { name: 'Attempts', isNumeric: true, render: ({ attempts }) => attempts },
+                { name: 'Last response', render: ({ lastStatus, lastError }) => lastError ?? lastStatus },
+                { name: 'Queued', render: ({ createdAt }) => <Age at={createdAt} /> },
               ]}
             />
             <Pager page={page} pagination={pagination} />
@@ -274,8 +315,8 @@ function Deliveries({ id }: { id: string }) {
 }
 
 function describeDelivery({ change, event }: Delivery): string {
-  if (change) return `${change.name}: ${texts.kinds[change.kind]}`;
+  if (change) return `${change.name}: ${changeLabels[change.kind]}`;
   return event
-    ? [event.clusterId, texts.events[event.kind]].filter(Boolean).join(': ')
-    : deliveriesTexts.gone;
+    ? [event.clusterId, eventLabels[event.kind]].filter(Boolean).join(': ')
+    : 'Event no longer available';
 }

@@ -3,8 +3,6 @@ import { SelectField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql } from '../../live/graphql.ts';
-import { sheetTexts } from '../../texts/common.ts';
-import { adoptTexts as texts } from '../../texts/templates.ts';
 import type { LineageRow } from './lineage-tree.ts';
 
 const adoptDocument = graphql(`
@@ -22,10 +20,26 @@ export function findAdoptionCause({ state, integrity, isReplica, isClassTemplate
   return state === 'ORPHANED' && isReplica && !isClassTemplate ? state : undefined;
 }
 
+const roleLabels = {
+  '': 'Choose a role',
+  original: 'Independent original',
+  copy: 'Unchanged copy, such as a restored backup',
+};
+
+const startLabels = { '': 'Adopt', original: 'Adopt as original', copy: 'Adopt as copy' };
+
+const hints = {
+  UNVERIFIED:
+    'The origin of this template could not be verified. Adopt it only if you trust its contents. A customized clone is an independent original.',
+  MODIFIED:
+    'The settings of this copy were edited by hand. If you accept the edits, it is served in place of its original again.',
+  ORPHANED: 'The original of this replica no longer exists. The replica will become the new original.',
+};
+
 export function AdoptSheet({ template, onClose }: { template: LineageRow; onClose: () => void }) {
   const { clusterId, vmid, name } = template;
   const cause = findAdoptionCause(template);
-  const [role, setRole] = useState<keyof typeof texts.roles>(cause === 'ORPHANED' ? 'original' : '');
+  const [role, setRole] = useState<keyof typeof roleLabels>(cause === 'ORPHANED' ? 'original' : '');
   const [confirm, setConfirm] = useState('');
   const [asOriginal, asCopy] = [role === 'original', role === 'copy'];
   const adopt = async () => {
@@ -34,31 +48,30 @@ export function AdoptSheet({ template, onClose }: { template: LineageRow; onClos
   };
   return (
     <FormSheet
-      title={texts.title(name)}
-      start={cause === 'MODIFIED' ? texts.acceptEdits : texts.start[role]}
-      warning={asCopy ? texts.copyWarning : undefined}
+      title={`Adopt ${name}`}
+      start={cause === 'MODIFIED' ? 'Accept edits' : startLabels[role]}
+      warning={
+        asCopy
+          ? 'A copy is served in place of its original, and deleted without approval when the original changes or is retired.'
+          : undefined
+      }
       isIncomplete={cause === 'UNVERIFIED' && !asOriginal && !(asCopy && confirm === String(vmid))}
-      success={texts.success(name)}
+      success={`${name} adopted.`}
       action={adopt}
       onClose={onClose}
     >
-      {cause && <p>{texts.hints[cause]}</p>}
+      {cause && <p>{hints[cause]}</p>}
       {cause === 'UNVERIFIED' && (
         <SelectField<typeof role>
           name="role"
-          label={texts.role}
-          labels={texts.roles}
+          label="Role"
+          labels={roleLabels}
           value={role}
           change={setRole}
         />
       )}
       {asCopy && (
-        <TextField
-          name="confirm"
-          label={sheetTexts.confirm(String(vmid))}
-          value={confirm}
-          change={setConfirm}
-        />
+        <TextField name="confirm" label={`Type “${vmid}” to confirm`} value={confirm} change={setConfirm} />
       )}
     </FormSheet>
   );

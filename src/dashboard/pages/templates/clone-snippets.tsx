@@ -5,7 +5,6 @@ import type { TemplateRow } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { toAbsoluteUrl } from '../../live/urls.ts';
-import { cloneTexts as texts } from '../../texts/templates.ts';
 import { buildSnippets } from './clone-snippets.ts';
 
 const nearestDocument = graphql(`
@@ -18,6 +17,13 @@ const nearestDocument = graphql(`
   }
 `);
 
+const toolLabels = {
+  shell: 'Node shell',
+  terraform: 'Terraform (bpg/proxmox)',
+  ansible: 'Ansible',
+  curl: 'API lookup (curl)',
+};
+
 /** Shows commands for cloning a template, using the copy that is nearest to the selected node. */
 export function CloneSnippets({ template }: { template: TemplateRow }) {
   const nodes = template.placements.map(({ node }) => node);
@@ -28,9 +34,9 @@ export function CloneSnippets({ template }: { template: TemplateRow }) {
   if (nodes.length === 0) return null;
   return (
     <section class="card">
-      <h2>{texts.title}</h2>
+      <h2>Clone this template</h2>
       <label class="field">
-        {texts.node}
+        Target node
         <select value={node} onChange={({ currentTarget }) => setNode(currentTarget.value)}>
           {nodes.map((name) => (
             <option key={name}>{name}</option>
@@ -41,18 +47,18 @@ export function CloneSnippets({ template }: { template: TemplateRow }) {
         {({ nearestTemplate: nearest }) =>
           nearest ? (
             <>
-              <p>{texts.nearest(nearest.vmid, nearest.node)}</p>
+              <p>{`The nearest copy is template ${nearest.vmid} on ${nearest.node ? `node ${nearest.node}` : 'an unknown node'}.`}</p>
               {buildSnippets({ ...variables, nearest, origin: toAbsoluteUrl('/').slice(0, -1) }).map(
                 ({ tool, text }) => (
                   <details key={tool} open={tool === 'shell'}>
-                    <summary>{texts.tools[tool]}</summary>
-                    <Snippet text={text} label={texts.tools[tool]} />
+                    <summary>{toolLabels[tool]}</summary>
+                    <Snippet text={text} label={toolLabels[tool]} />
                   </details>
                 ),
               )}
             </>
           ) : (
-            <p>{texts.none}</p>
+            <p>No copy of this template is available to clone.</p>
           )
         }
       </QueryResult>

@@ -5,8 +5,7 @@ import { collectPages, send } from '../../live/client.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useLiveQuery } from '../../live/queries.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
-import { compareNames } from '../../texts/format.ts';
-import { lineageTexts as texts } from '../../texts/templates.ts';
+import { compareNames, pluralize } from '../../texts/format.ts';
 import { buildLineage, lineageFields, type Branch, type LineageRow } from './lineage-tree.ts';
 import { getTemplatePath, TemplateTag } from './template-tag.tsx';
 
@@ -49,12 +48,12 @@ export function Lineage({ template }: { template: LineageRow & { buildId: string
   );
   const clusterNames = useClusterNames();
   return (
-    <Card title={texts.title} class="lineage">
+    <Card title="Lineage" class="lineage">
       <QueryResult result={{ ...state.value, refetch }}>
         {({ rows, isComplete }) => (
           <>
-            {rows.length === 0 && <p>{texts.none}</p>}
-            {!isComplete && <p class="notice">{texts.truncated(rows.length)}</p>}
+            {rows.length === 0 && <p>No copies of this template remain.</p>}
+            {!isComplete && <p class="notice">Only the first {rows.length} templates are shown.</p>}
             <ul>{buildLineage(rows).map((branch) => renderBranch(branch, id, clusterNames))}</ul>
           </>
         )}
@@ -82,14 +81,18 @@ function renderBranch(branch: Branch, currentId: string, clusterNames: Readonly<
       <div class="tags">
         {template?.sourceClusterId ? (
           <strong>
-            <ArrowRightLeft /> {texts.linkCopy}
+            <ArrowRightLeft /> Link copy
           </strong>
         ) : (
           <strong>
-            <Box /> {texts.original}
+            <Box /> Original
           </strong>
         )}
-        {template ? renderLink(template, template.name) : <span class="tag warn">{texts.lost(vmid)}</span>}
+        {template ? (
+          renderLink(template, template.name)
+        ) : (
+          <span class="tag warn">{vmid === null ? 'Unknown' : `VMID ${vmid} not found`}</span>
+        )}
         <small>
           {[clusterNames[clusterId ?? ''] ?? clusterId, template?.node].filter(Boolean).join(' / ')}
         </small>
@@ -97,14 +100,14 @@ function renderBranch(branch: Branch, currentId: string, clusterNames: Readonly<
       <ul>
         <li class="tags">
           <strong>
-            <Copy /> {texts.replicas(replicas.length)}
+            <Copy /> {pluralize(replicas.length, 'replica')}
           </strong>
           {replicas.map((row) => renderLink(row, row.node))}
         </li>
         {classes.size > 0 && (
           <li class="tags">
             <strong>
-              <GraduationCap /> {texts.classes(classes.size)}
+              <GraduationCap /> {pluralize(classes.size, 'class', 'classes')}
             </strong>
             {[...classes].map(([id, name]) => (
               <a key={id} class="button" href={`/classes/${id}`}>

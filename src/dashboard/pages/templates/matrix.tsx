@@ -10,10 +10,8 @@ import { sumCoverage } from '../../live/coverage.ts';
 import type { Placement, TemplateRow } from '../../live/fragments.ts';
 import { canActAs } from '../../live/session.ts';
 import { useClusters } from '../../live/use-clusters.ts';
-import { versionStateLabels } from '../../texts/families.ts';
-import { formatBytes } from '../../texts/format.ts';
-import { osLabels, placementLabels } from '../../texts/states.ts';
-import { integrityLabels, templatesTexts as texts } from '../../texts/templates.ts';
+import { formatBytes, pluralize } from '../../texts/format.ts';
+import { integrityLabels, osLabels, placementLabels, versionStateLabels } from '../../texts/states.ts';
 import { getDisplayState } from './filter.ts';
 import { MatrixCell, PlacementList, PlacementSheet } from './placements.tsx';
 import { useReleases, type Release } from './releases.ts';
@@ -71,12 +69,12 @@ export function Matrix({ rows, ...rest }: MatrixProps) {
 function RemovalMenu({ clusterId }: { clusterId: string }) {
   const [selection, open] = useState<{ excluded: true } | { all: true }>();
   const items = [
-    { label: texts.removeExcluded, isDestructive: true, select: () => open({ excluded: true }) },
-    { label: texts.removeAll, isDestructive: true, select: () => open({ all: true }) },
+    { label: 'Remove excluded replicas', isDestructive: true, select: () => open({ excluded: true }) },
+    { label: 'Remove all replicas', isDestructive: true, select: () => open({ all: true }) },
   ];
   return (
     <div class="actions">
-      <Menu label={texts.clusterActions(clusterId)} items={items} />
+      <Menu label={`Actions for ${clusterId}`} items={items} />
       {selection && (
         <RemoveSheet clusterId={clusterId} selection={selection} onClose={() => open(undefined)} />
       )}
@@ -134,7 +132,7 @@ function ClusterMatrix({ clusterId, rows, first, releases, selected, select }: C
           style={widths}
         >
           <MatrixHead
-            nodes={summarized ? [texts.onNodes(nodes.length)] : nodes}
+            nodes={summarized ? [`On ${pluralize(nodes.length, 'node')}`] : nodes}
             rows={rows}
             selected={selected}
             select={select}
@@ -168,6 +166,8 @@ function ClusterMatrix({ clusterId, rows, first, releases, selected, select }: C
   );
 }
 
+const detailLabels = { size: 'Size', os: 'OS', channel: 'Channel' };
+
 function MatrixHead({ nodes, rows, selected, select }: MatrixProps & { nodes: readonly string[] }) {
   const isAllSelected = rows.every(({ id }) => selected.has(id));
   return (
@@ -177,14 +177,14 @@ function MatrixHead({ nodes, rows, selected, select }: MatrixProps & { nodes: re
           {select && (
             <input
               type="checkbox"
-              aria-label={texts.selectAll}
+              aria-label="Select all"
               checked={isAllSelected}
               onChange={() => select(rows, !isAllSelected)}
             />
           )}
-          {texts.template}
+          Template
         </th>
-        {Object.entries(texts.details).map(([key, name]) => (
+        {Object.entries(detailLabels).map(([key, name]) => (
           <th key={key} scope="col" class={`detail detail-${key}`}>
             {name}
           </th>
@@ -194,8 +194,8 @@ function MatrixHead({ nodes, rows, selected, select }: MatrixProps & { nodes: re
             {node}
           </th>
         ))}
-        <th scope="col" title={texts.coveredHint}>
-          {texts.covered}
+        <th scope="col" title="Number of target nodes that can clone the template">
+          Coverage
         </th>
       </tr>
     </thead>
@@ -213,7 +213,7 @@ interface Columns {
  * browser lay out each row independently.
  */
 function measureColumns(rows: readonly TemplateRow[], { nodes, isCompact, summarized }: Columns) {
-  const longest = (texts: readonly string[]) => Math.max(0, ...texts.map(({ length }) => length));
+  const longest = (labels: readonly string[]) => Math.max(0, ...labels.map(({ length }) => length));
   const name = Math.min(longest(rows.map((row) => row.name)) + 24, 48);
   const node = isCompact ? 3.5 : Math.max(longest(nodes) + 1.5, 6);
   const toLength = (characters: number) => `${characters / 2}rem`;
@@ -260,7 +260,7 @@ const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
             type="checkbox"
             checked={isSelected}
             onChange={() => select([row], !isSelected)}
-            aria-label={texts.select(name)}
+            aria-label={`Select ${name}`}
           />
         )}
         <OriginalMark integrity={row.integrity} versionState={versionState} />
@@ -301,7 +301,9 @@ const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
           ));
         })
       )}
-      <td class={cloneable < required ? 'number short' : 'number'}>{texts.figures(cloneable, required)}</td>
+      <td class={cloneable < required ? 'number short' : 'number'}>
+        {required > 0 ? `${cloneable} of ${required}` : '–'}
+      </td>
     </tr>
   );
 });
@@ -338,7 +340,7 @@ function StateCounts({ row: { name, placements }, at, isActive, open }: StateCou
       class="cell state-counts"
       data-cell={at}
       tabIndex={isActive ? 0 : -1}
-      aria-label={texts.summarized(name, labels)}
+      aria-label={`${name}: ${labels}`}
       title={labels}
       onClick={open}
     >

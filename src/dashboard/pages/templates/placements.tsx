@@ -10,7 +10,6 @@ import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { copyMethodLabels, phaseLabels, placementLabels } from '../../texts/states.ts';
-import { placementTexts, templatesTexts as texts } from '../../texts/templates.ts';
 import { findReplica, getDisplayState } from './filter.ts';
 import { RemoveSheet, ReplicateSheet } from './replica-sheets.tsx';
 
@@ -61,7 +60,7 @@ export function MatrixCell({ name, placement, at, isActive, open }: MatrixCellPr
         class={`cell state-${displayState} ${isUnusable(placement) ? 'not-cloneable' : ''}`}
         data-cell={at}
         tabIndex={isActive ? 0 : -1}
-        aria-label={texts.placement(name, placement.node, state)}
+        aria-label={`${name} on ${placement.node}: ${state}`}
         title={placement.reason ?? state}
         style={
           placement.status === 'IN_PROGRESS' && placement.step
@@ -85,9 +84,9 @@ function isUnusable({ status, cloneable }: Placement): boolean {
 /** Returns a placement's state label, or progress such as "Migrating, 62 percent" during a copy. */
 export function describePlacement(placement: Placement): string {
   const { status, step } = placement;
-  if (status === 'IN_PROGRESS' && step) return texts.percent(phaseLabels[step.phase], step.percent);
+  if (status === 'IN_PROGRESS' && step) return `${phaseLabels[step.phase]}, ${Math.floor(step.percent)} %`;
   const label = placementLabels[getDisplayState(placement)];
-  return isUnusable(placement) ? texts.notCloneable(label) : label;
+  return isUnusable(placement) ? `${label}, but cannot be cloned` : label;
 }
 
 interface PlacementSheetProps {
@@ -112,30 +111,28 @@ export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps)
     <>
       {replica !== undefined && canActAs('ADMIN') && (
         <button type="button" class="danger" onClick={() => setDialog('remove')}>
-          {placementTexts.remove}
+          Remove this replica
         </button>
       )}
       {canCopy && (
         <button type="button" class="primary" onClick={() => setDialog('copy')}>
-          {placementTexts.copyHere}
+          Copy to this node
         </button>
       )}
     </>
   );
   return (
-    <Sheet title={placementTexts.title(row.name, node)} isAside onClose={onClose} actions={actions}>
+    <Sheet title={`${row.name} on ${node}`} isAside onClose={onClose} actions={actions}>
       <dl class="facts">
-        <dt>{placementTexts.state}</dt>
+        <dt>State</dt>
         <dd>
           <StateIcon state={getDisplayState(placement)} /> {placementLabels[getDisplayState(placement)]}
         </dd>
-        {vmid !== null && <Fact name={placementTexts.vmid}>{vmid}</Fact>}
-        {reason !== null && <Fact name={placementTexts.reason}>{reason}</Fact>}
+        {vmid !== null && <Fact name="VMID">{vmid}</Fact>}
+        {reason !== null && <Fact name="Reason">{reason}</Fact>}
       </dl>
       {step && <StepDetails id={step.id} />}
-      <a href={`/templates/${encodeURIComponent(row.clusterId ?? '')}/${row.vmid}`}>
-        {placementTexts.template}
-      </a>
+      <a href={`/templates/${encodeURIComponent(row.clusterId ?? '')}/${row.vmid}`}>Template details</a>
     </Sheet>
   );
 }
@@ -160,13 +157,13 @@ function StepDetails({ id }: { id: string }) {
       {({ node: step }) =>
         step && 'phase' in step ? (
           <dl class="facts">
-            <Fact name={placementTexts.lastStep}>
+            <Fact name="Last step">
               <a href={`/runs/${step.run.databaseId}`}>{phaseLabels[step.phase]}</a>
               <ProgressBar percent={step.percent} label={phaseLabels[step.phase]} />
               <TransferStats {...step} />
             </Fact>
-            <Fact name={placementTexts.method}>{copyMethodLabels[step.method] ?? step.method}</Fact>
-            {step.targetStorage !== null && <Fact name={placementTexts.storage}>{step.targetStorage}</Fact>}
+            <Fact name="Copy method">{copyMethodLabels[step.method] ?? step.method}</Fact>
+            {step.targetStorage !== null && <Fact name="Storage">{step.targetStorage}</Fact>}
           </dl>
         ) : null
       }

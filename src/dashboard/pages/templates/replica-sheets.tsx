@@ -1,11 +1,10 @@
 import { useState } from 'preact/hooks';
 import { CheckField } from '../../actions/fields.tsx';
 import { ActionSheet, type ActionRequest, type ActionResult } from '../../actions/sheets.tsx';
-import { Lines, planFields, PlanLines } from '../../components/plan-lines.tsx';
+import { formatGuest, formatReason, Lines, planFields, PlanLines } from '../../components/plan-lines.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
-import { planTexts } from '../../texts/plan.ts';
-import { removeTexts, replicateTexts as texts } from '../../texts/templates.ts';
+import { pluralize } from '../../texts/format.ts';
 
 const replicateDocument = graphql(
   `
@@ -60,7 +59,9 @@ export function ReplicateSheet({ templates, node, onClose }: ReplicateSheetProps
   };
   return (
     <ActionSheet
-      {...texts}
+      title="Replicate"
+      start="Start replication"
+      success="Replication started."
       submit={submit}
       hasWork={(plans) => plans.some(({ lines }) => lines.some(({ method }) => method !== null))}
       describe={(plans) => plans.map((plan) => <PlanLines key={plan.clusterId} plan={plan} />)}
@@ -117,10 +118,10 @@ export function RemoveSheet({ clusterId, selection, onClose }: RemoveSheetProps)
   };
   return (
     <ActionSheet
-      title={removeTexts.title}
-      start={excludeSources ? removeTexts.startAndExclude : removeTexts.title}
-      warning={removeTexts.warning}
-      success={removeTexts.success}
+      title="Remove replicas"
+      start={excludeSources ? 'Remove and exclude' : 'Remove replicas'}
+      warning="The replicas listed below will be deleted with their disks. The original templates are kept."
+      success="Removal started."
       submit={submit}
       hasWork={({ remove }) => remove.length > 0}
       nameToConfirm={({ remove, keep }) =>
@@ -128,10 +129,14 @@ export function RemoveSheet({ clusterId, selection, onClose }: RemoveSheetProps)
       }
       describe={({ remove, keep }) => (
         <>
-          <p>{remove.length > 0 ? planTexts.removes(remove.length) : removeTexts.none}</p>
-          <Lines items={remove.map(({ name, node, vmid }) => planTexts.replica(name, node, vmid))} />
-          {keep.length > 0 && <p>{planTexts.keeps(keep.length)}</p>}
-          <Lines items={keep.map(({ name, node, reason }) => planTexts.placement(name, node, reason))} />
+          <p>
+            {remove.length > 0
+              ? `${pluralize(remove.length, 'template')} would be removed:`
+              : 'There are no replicas that can be removed.'}
+          </p>
+          <Lines items={remove.map(formatGuest)} />
+          {keep.length > 0 && <p>{pluralize(keep.length, 'template')} would be kept:</p>}
+          <Lines items={keep.map(({ name, node, reason }) => formatReason(name, node, reason))} />
         </>
       )}
       onClose={onClose}
@@ -139,8 +144,12 @@ export function RemoveSheet({ clusterId, selection, onClose }: RemoveSheetProps)
       {!('excluded' in selection) && (
         <CheckField
           name="excludeSources"
-          label={removeTexts.exclude}
-          hint={excludeSources ? removeTexts.excludeHint : removeTexts.recreateHint}
+          label="Exclude these templates from replication to all nodes"
+          hint={
+            excludeSources
+              ? 'Excluding the templates saves a replication policy, which overrides the policy in the clusters file.'
+              : 'Unless the templates are excluded, the next run recreates the replicas that the policy requires.'
+          }
           value={excludeSources}
           change={setExclude}
         />

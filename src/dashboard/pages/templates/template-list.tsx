@@ -9,7 +9,6 @@ import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { compareNames, formatBytes } from '../../texts/format.ts';
-import { listTexts as texts, templatesTexts } from '../../texts/templates.ts';
 import { getTemplatePath, TemplateTag } from './template-tag.tsx';
 
 const listDocument = graphql(`
@@ -57,8 +56,8 @@ export function TemplateList() {
     <input
       type="search"
       id="search"
-      aria-label={texts.search}
-      placeholder={texts.search}
+      aria-label="Name"
+      placeholder="Name"
       value={text}
       onInput={({ currentTarget }) => change({ text: currentTarget.value })}
     />
@@ -68,7 +67,7 @@ export function TemplateList() {
       {({ templates }) => (
         <>
           <DataTable
-            label={templatesTexts.title}
+            label="Templates"
             rows={field === 'NAME' ? sortByName(templates.nodes, order.direction) : templates.nodes}
             columns={columns}
             getKey={({ id }) => id}
@@ -91,12 +90,12 @@ function sortByName(rows: readonly ListRow[], direction: 'ASC' | 'DESC'): ListRo
 export function NoTemplates() {
   const action = (
     <a class="button" href="/clusters">
-      {templatesTexts.viewClusters}
+      View clusters
     </a>
   );
   return (
-    <EmptyState title={templatesTexts.none} action={action} docs="getting-started.md">
-      {templatesTexts.noneHint}
+    <EmptyState title="No templates yet" action={action} docs="getting-started.md">
+      Templates appear when a cluster scan finds them.
     </EmptyState>
   );
 }
@@ -107,40 +106,39 @@ interface ListColumn extends Column<ListRow> {
 }
 
 function listColumns(clusterNames: Readonly<Record<string, string>>): ListColumn[] {
-  const names = texts.columns;
   return [
     {
-      name: names.name,
+      name: 'Name',
       field: 'NAME',
       value: ({ name }) => name,
       render: (row) => <a href={getTemplatePath(row)}>{row.name}</a>,
     },
     {
-      name: names.state,
+      name: 'State',
       field: 'STATE',
       value: ({ state }) => state,
       render: (row) => <TemplateTag template={row} />,
     },
-    { name: names.vmid, field: 'VMID', value: ({ vmid }) => vmid, isNumeric: true },
+    { name: 'VMID', field: 'VMID', value: ({ vmid }) => vmid, isNumeric: true },
     {
-      name: names.cluster,
+      name: 'Cluster',
       field: 'CLUSTER_ID',
       value: ({ clusterId }) => clusterNames[clusterId ?? ''] ?? clusterId,
     },
-    { name: names.node, field: 'NODE', value: ({ node }) => node },
-    { name: names.kind, render: describeKind, isMinor: true },
+    { name: 'Node', field: 'NODE', value: ({ node }) => node },
+    { name: 'Type', render: describeKind, isMinor: true },
     {
-      name: names.size,
+      name: 'Size',
       field: 'DISK_BYTES',
       value: ({ diskBytes }) => (diskBytes === null ? null : formatBytes(diskBytes)),
       isNumeric: true,
       isMinor: true,
     },
     {
-      name: names.verified,
+      name: 'Last seen',
       field: 'LAST_VERIFIED_AT',
       value: ({ lastVerifiedAt }) => lastVerifiedAt,
-      render: ({ lastVerifiedAt }) => <Age at={lastVerifiedAt} fallback={texts.never} />,
+      render: ({ lastVerifiedAt }) => <Age at={lastVerifiedAt} fallback="Never" />,
       isMinor: true,
     },
   ];
@@ -149,7 +147,9 @@ function listColumns(clusterNames: Readonly<Record<string, string>>): ListColumn
 type ListRow = ResultOf<typeof listDocument>['templates']['nodes'][number];
 
 function describeKind(row: ListRow): string {
-  if (row.isClassTemplate) return texts.classTemplate;
-  if (row.sourceClusterId !== null) return texts.copiedFrom(row.sourceClusterId, row.sourceVmid);
-  return row.isReplica ? texts.replicaOf(row.sourceVmid) : texts.original;
+  if (row.isClassTemplate) return 'Class base template';
+  if (row.sourceClusterId !== null)
+    return `Copied from ${row.sourceVmid ? `template ${row.sourceVmid} in ` : ''}cluster ${row.sourceClusterId}`;
+  if (!row.isReplica) return 'Original';
+  return row.sourceVmid === null ? 'Replica' : `Replica of ${row.sourceVmid}`;
 }

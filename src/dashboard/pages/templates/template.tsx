@@ -11,8 +11,7 @@ import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { formatBytes } from '../../texts/format.ts';
-import { changeLabels, osLabels } from '../../texts/states.ts';
-import { integrityLabels, templatesTexts, templateTexts as texts } from '../../texts/templates.ts';
+import { changeLabels, integrityLabels, osLabels } from '../../texts/states.ts';
 import { AdoptSheet, findAdoptionCause } from './adopt-sheet.tsx';
 import { CloneSnippets } from './clone-snippets.tsx';
 import { Lineage } from './lineage.tsx';
@@ -84,7 +83,7 @@ export function TemplatePage() {
             refetch={result.refetch}
           />
         ) : (
-          <NotFound text={texts.none(variables.vmid, variables.clusterId)} />
+          <NotFound text={`Template ${variables.vmid} not found in cluster ${variables.clusterId}`} />
         )
       }
     </QueryResult>
@@ -111,22 +110,22 @@ function TemplateDetails({ template, changes, refetch }: TemplateDetailsProps) {
           class="button"
           href={`https://${cluster.host}:${cluster.port}/#v1:0:=${kind.toLowerCase()}%2F${vmid}`}
         >
-          <ExternalLink /> {texts.inProxmox}
+          <ExternalLink /> Open in Proxmox
         </a>
       )}
       {canActAs('ADMIN') && findAdoptionCause(template) && (
         <button type="button" onClick={() => open('adopt')}>
-          {texts.adopt}
+          Adopt
         </button>
       )}
       {canActAs('ADMIN') && !isClassTemplate && (
         <button type="button" class="danger" onClick={() => open('remove')}>
-          {isReplica ? texts.removeReplica : templatesTexts.remove}
+          {isReplica ? 'Remove replica' : 'Remove replicas'}
         </button>
       )}
       {canActAs('OPERATOR') && !isReplica && (
         <button type="button" class="primary" onClick={() => open('replicate')}>
-          {texts.replicate}
+          Replicate
         </button>
       )}
     </>
@@ -135,7 +134,7 @@ function TemplateDetails({ template, changes, refetch }: TemplateDetailsProps) {
     <>
       <PageHeader
         title={name}
-        breadcrumbs={[{ name: templatesTexts.title, href: '/templates' }]}
+        breadcrumbs={[{ name: 'Templates', href: '/templates' }]}
         badges={<TemplateTag template={template} />}
         actions={actions}
       />
@@ -146,7 +145,7 @@ function TemplateDetails({ template, changes, refetch }: TemplateDetailsProps) {
         <CloneSnippets template={sortPlacements(template)} />
         {template.placements.length > 0 && (
           <section class="card">
-            <h2>{texts.placements}</h2>
+            <h2>Placements</h2>
             <PlacementList row={sortPlacements(template)} />
           </section>
         )}
@@ -165,6 +164,8 @@ function TemplateDetails({ template, changes, refetch }: TemplateDetailsProps) {
   );
 }
 
+const kindLabels = { QEMU: 'VM', LXC: 'Container' };
+
 function Facts({ template }: { template: Template }) {
   const { clusterId, node, kind, osType, cores, memoryBytes, diskBytes, storages, tags, pool } = template;
   const { source } = template;
@@ -172,41 +173,44 @@ function Facts({ template }: { template: Template }) {
     template.isReplica && source?.buildId === template.buildId ? source.id : template.id,
   );
   const origin = template.sourceClusterId ?? clusterId ?? '';
+  const support = template.linkedClones ? 'Supported' : 'Not supported (full clones only)';
   const facts: readonly (readonly [string, string | null])[] = [
-    [texts.channels, release?.channels.join(', ') ?? null],
-    [texts.vmid, String(template.vmid)],
-    [texts.kind, texts.kinds[kind]],
-    [texts.integrity, integrityLabels[template.integrity]],
-    [texts.build, template.buildId],
-    [texts.system, osType && (osLabels[osType] ?? osType)],
-    [texts.cores, cores === null ? null : String(cores)],
-    [texts.memory, memoryBytes === null ? null : formatBytes(memoryBytes)],
-    [texts.disks, diskBytes === null ? null : `${formatBytes(diskBytes)} · ${storages.join(', ')}`],
-    [texts.tags, tags.join(', ')],
-    [texts.pool, pool],
-    [texts.linkedClones, template.linkedClones === null ? null : texts.yesNo(template.linkedClones)],
+    ['Channels', release?.channels.join(', ') ?? null],
+    ['VMID', String(template.vmid)],
+    ['Type', kindLabels[kind]],
+    ['Integrity', integrityLabels[template.integrity]],
+    ['Build', template.buildId],
+    ['OS', osType && (osLabels[osType] ?? osType)],
+    ['Cores', cores === null ? null : String(cores)],
+    ['Memory', memoryBytes === null ? null : formatBytes(memoryBytes)],
+    ['Disks', diskBytes === null ? null : `${formatBytes(diskBytes)} · ${storages.join(', ')}`],
+    ['Tags', tags.join(', ')],
+    ['Pool', pool],
+    ['Linked clones', template.linkedClones === null ? null : support],
   ];
   return (
     <section class="card">
-      <h2>{texts.facts}</h2>
+      <h2>Details</h2>
       <dl class="facts">
-        <Fact name={texts.where}>
+        <Fact name="Location">
           <a href={`/clusters/${encodeURIComponent(clusterId ?? '')}`}>
             {template.cluster?.name ?? clusterId}
           </a>{' '}
           / {node}
         </Fact>
         {template.sourceVmid !== null && (
-          <Fact name={texts.copyOf}>
+          <Fact name="Copy of">
             <a href={`/templates/${encodeURIComponent(origin)}/${template.sourceVmid}`}>
               {template.sourceVmid}
             </a>{' '}
-            {template.sourceClusterId !== null && texts.inCluster(template.sourceClusterId)}
+            {template.sourceClusterId !== null && `in ${template.sourceClusterId}`}
           </Fact>
         )}
         {release && (
-          <Fact name={texts.family}>
-            <a href={`/families/${release.family}`}>{texts.release(release.family, release.version)}</a>
+          <Fact name="Family">
+            <a href={`/families/${release.family}`}>
+              {release.family}, version {release.version}
+            </a>
           </Fact>
         )}
         {facts.map(([name, value]) =>
@@ -216,8 +220,8 @@ function Facts({ template }: { template: Template }) {
             </Fact>
           ) : null,
         )}
-        <Fact name={texts.lastSeen}>
-          <Age at={template.lastVerifiedAt} fallback={texts.never} />
+        <Fact name="Last seen">
+          <Age at={template.lastVerifiedAt} fallback="Never" />
         </Fact>
       </dl>
     </section>
@@ -227,19 +231,19 @@ function Facts({ template }: { template: Template }) {
 function History({ changes }: { changes: TemplateData['templateChanges']['nodes'] }) {
   return (
     <section class="card">
-      <h2>{texts.history}</h2>
-      {changes.length === 0 && <p>{texts.noHistory}</p>}
+      <h2>History</h2>
+      {changes.length === 0 && <p>No changes yet.</p>}
       <ul class="lines">
         {changes.map(({ id, at, kind, node, detail, runId }) => (
           <li key={id}>
-            {changeLabels[kind]} {node !== null && texts.on(node)}{' '}
+            {changeLabels[kind]} {node !== null && `on ${node}`}{' '}
             <small>
               · <Age at={at} />
               {detail !== null && ` · ${detail}`}
               {runId !== null && (
                 <>
                   {' · '}
-                  <a href={`/runs/${runId}`}>{texts.run(runId)}</a>
+                  <a href={`/runs/${runId}`}>run {runId}</a>
                 </>
               )}
             </small>

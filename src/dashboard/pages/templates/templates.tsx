@@ -9,8 +9,8 @@ import type { TemplateRow } from '../../live/fragments.ts';
 import { useLiveQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
+import { pluralize } from '../../texts/format.ts';
 import { osLabels, placementLabels } from '../../texts/states.ts';
-import { templatesTexts as texts } from '../../texts/templates.ts';
 import {
   countChoices,
   filterNames,
@@ -29,6 +29,8 @@ import './templates.css';
 const views = ['matrix', 'list', 'nodes'] as const;
 const noFilter: Filter = Object.fromEntries(['text', ...filterNames].map((name) => [name, undefined]));
 
+const viewLabels = { matrix: 'Matrix', list: 'List', nodes: 'By node' };
+
 /** Shows templates as a matrix, as a list or grouped by node. */
 export function TemplatesPage() {
   const [query, change] = useSearchParams();
@@ -37,10 +39,10 @@ export function TemplatesPage() {
   return (
     <>
       <PageHeader
-        title={texts.title}
+        title="Templates"
         tabs={{
-          label: texts.viewsLabel,
-          views: texts.views,
+          label: 'View',
+          views: viewLabels,
           view,
           change: (name) => change({ view: name === 'matrix' ? undefined : name }),
         }}
@@ -79,14 +81,17 @@ function Placements({ originals, view, filter, change }: PlacementsProps) {
     <>
       <Filters rows={originals.rows} filter={filter} change={change} />
       {originals.rows.length >= maxOriginals && originals.rows.length < originals.total && (
-        <p class="notice">{texts.more(originals.rows.length, originals.total)}</p>
+        <p class="notice">
+          Showing {originals.rows.length} of {originals.total} templates. Use the List view to see all of
+          them.
+        </p>
       )}
       {shown.length === 0 && (
         <EmptyState
-          title={texts.noResults}
+          title="No templates match the filters."
           action={
             <button type="button" onClick={() => change(noFilter)}>
-              {texts.showAll}
+              Show all templates
             </button>
           }
         />
@@ -98,17 +103,17 @@ function Placements({ originals, view, filter, change }: PlacementsProps) {
       )}
       <Legend />
       {chosen.length > 0 && (
-        <div class="selection" role="region" aria-label={texts.selected(chosen.length)}>
-          {texts.selected(chosen.length)}
+        <div class="selection" role="region" aria-label={`${pluralize(chosen.length, 'template')} selected`}>
+          {pluralize(chosen.length, 'template')} selected
           <div class="actions">
             {/* A removal is limited to one cluster because it is confirmed with the cluster ID. */}
             {clusters.length === 1 && canActAs('ADMIN') && (
               <button type="button" class="danger" onClick={() => setDialog('remove')}>
-                {texts.remove}
+                Remove replicas
               </button>
             )}
             <button type="button" class="primary" onClick={() => setDialog('replicate')}>
-              {texts.replicate}
+              Replicate
             </button>
           </div>
         </div>
@@ -138,11 +143,11 @@ function Filters({ rows, filter, change }: FiltersProps) {
   return (
     <search class="filters">
       <label>
-        <span class="hidden">{texts.search}</span>
+        <span class="hidden">Name or VMID</span>
         <input
           type="search"
           id="search"
-          placeholder={texts.search}
+          placeholder="Name or VMID"
           value={filter.text ?? ''}
           onInput={({ currentTarget }) => change({ text: currentTarget.value })}
         />
@@ -159,7 +164,7 @@ function Filters({ rows, filter, change }: FiltersProps) {
       ))}
       {isFiltered && (
         <button type="button" class="plain" onClick={() => change(noFilter)}>
-          {texts.clear}
+          Clear filters
         </button>
       )}
     </search>
@@ -178,15 +183,25 @@ interface FacetSelectProps extends Omit<FiltersProps, 'rows'> {
   readonly choices: readonly [string, number][];
 }
 
+const filterLabels = {
+  cluster: 'Cluster',
+  state: 'State',
+  node: 'Node',
+  tag: 'Tag',
+  pool: 'Pool',
+  os: 'OS',
+  storage: 'Storage',
+} satisfies Record<FilterName, string>;
+
 function FacetSelect({ name, labels, choices, filter, change }: FacetSelectProps) {
   const chosen = filter[name] ?? '';
   // Hide a filter that has only one option.
   if (choices.length < 2 && !chosen) return null;
   return (
     <label>
-      {texts.filters[name]}
+      {filterLabels[name]}
       <select value={chosen} onChange={({ currentTarget }) => change({ [name]: currentTarget.value })}>
-        <option value="">{texts.all}</option>
+        <option value="">All</option>
         {choices.map(([value, count]) => (
           <option key={value} value={value}>
             {labels?.[value] ?? value} ({count})
@@ -203,7 +218,7 @@ function ByNode({ rows }: { rows: readonly TemplateRow[] }) {
   const renderCached = useRenderCache();
   const formatCoverage = (group: typeof placements) => {
     const { cloneable, required } = sumCoverage(group.map(({ placement }) => placement));
-    return texts.figures(cloneable, required);
+    return required > 0 ? `${cloneable} of ${required}` : '–';
   };
   const nodes = Map.groupBy(
     placements,
@@ -246,7 +261,7 @@ const legendStates: readonly DisplayState[] = [
 
 function Legend() {
   return (
-    <ul class="legend" aria-label={texts.legend}>
+    <ul class="legend" aria-label="Legend">
       {legendStates.map((displayState) => (
         <li key={displayState}>
           <StateIcon state={displayState} /> {placementLabels[displayState]}

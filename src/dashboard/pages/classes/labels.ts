@@ -1,0 +1,18 @@
+import { pluralize } from '../../texts/format.ts';
+import type { ClassView, Machine } from './documents.ts';
+
+export const nameAssignee = ({ role, assignedTo, number }: Machine) =>
+  role === 'TEACHER' ? 'Teacher VM' : (assignedTo ?? `Student ${number ?? '?'}`);
+
+export const classStateLabels: Readonly<
+  Record<ClassView['state'], readonly [label: string, variant: string]>
+> = {
+  DRAFT: ['Draft', ''],
+  DEPLOYING: ['Deploying', 'busy'],
+  READY: ['Ready', 'good'],
+  DEGRADED: ['Degraded', 'warn'],
+  DELETING: ['Deleting', 'busy'],
+  DELETED: ['Deleted', ''],
+};
+
+export const formatVms = (count: number) => (count === 1 ? 'VM' : pluralize(count, 'VM'));
