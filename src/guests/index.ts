@@ -40,7 +40,7 @@ export {
   type LeftoverIdentity,
   type PendingGuestRemoval,
 } from './leftovers/records.ts';
-export { tunnelTaskTypes, updateLeftoverReports } from './leftovers/reports.ts';
+export { formatLockRemedy, tunnelTaskTypes, updateLeftoverReports } from './leftovers/reports.ts';
 export {
   awaitUnlock,
   checkRepurposed,

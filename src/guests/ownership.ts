@@ -3,6 +3,7 @@ import { fingerprintGeneration, fingerprintIdentity, isCopiedDisk } from '../inv
 import { markDescription, registeredToken, unknownGeneration } from '../inventory/lineage/marker.ts';
 import { signMarker } from '../inventory/proof/signature.ts';
 import { StepFailure, type StepContext, type StepRow } from '../jobs/index.ts';
+import { quoteShell } from '../lib/shell.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { updateGuestConfig, type GuestConfig } from '../proxmox/endpoints/guest-config.ts';
 import { getGuestStatus } from '../proxmox/endpoints/guests.ts';
@@ -276,7 +277,10 @@ function staleLock(
 ): StepFailure {
   const { vmid, node, kind } = address;
   const tool = kind === 'qemu' ? 'qm' : 'pct';
-  const removal = [`${tool} destroy ${vmid}`, ...volumes.map(({ volume }) => `pvesm free ${volume}`)];
+  const removal = [
+    `${tool} destroy ${vmid}`,
+    ...volumes.map(({ volume }) => `pvesm free ${quoteShell(volume)}`),
+  ];
   const command = [formatUnlockCommand(address, config.lock), ...(stub ? removal : [])].join(' && ');
   const message =
     `Guest ${vmid} on ${node} has a stale "${config.lock ?? ''}" lock from a task that is no longer running. ` +

@@ -1,4 +1,5 @@
 import { finalPhases, isTransient, type StepContext, type StepRow } from '../jobs/index.ts';
+import { quoteShell } from '../lib/shell.ts';
 import { listStorageContent } from '../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../proxmox/errors.ts';
 import { inspectVmid, type PresentGuest, type GuestInspection } from './inspection.ts';
@@ -73,13 +74,13 @@ export function addVolumeAdvice<State extends { advice?: string }>(
   volumes: readonly UnreferencedVolume[],
 ): State {
   if (volumes.length === 0) return state;
-  const commands = volumes.map(({ node, volume }) => `run "pvesm free ${volume}" on ${node}`);
+  const commands = volumes.map(({ node, volume }) => `run "pvesm free ${quoteShell(volume)}" on ${node}`);
   const text = `Proxmox left behind volumes that no guest in this cluster uses. To delete them, ${commands.join(', ')}.`;
   return { ...state, advice: addAdvice(state.advice, text) };
 }
 
 /** Matches a command from `addVolumeAdvice`, in a message or in JSON. Captures the volume and the node. */
-const volumeCommand = /run \\?"pvesm free ([^"\\]+)\\?" on ([\w-]+)/g;
+const volumeCommand = /run \\?"pvesm free '?([^"'\\]+)'?\\?" on ([\w-]+)/g;
 
 /**
  * Removes obsolete `pvesm free` commands from finished steps before `step` reuses a VMID. The new guest's

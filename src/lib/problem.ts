@@ -20,7 +20,7 @@ const kinds = {
 
 /** What resolves a problem or shows its details. */
 export interface Remedy {
-  /** Shell commands, to be run in order. */
+  /** Shell commands, to be run in order. Built from codes and fields, never from the text of a message. */
   readonly commands: readonly string[];
   /** A GraphQL mutation that can be executed as `mutation(input: …)`. */
   readonly action?: {
@@ -30,7 +30,7 @@ export interface Remedy {
   };
 }
 
-/** A difference between the actual and the desired state. The message is one sentence without commands. */
+/** A difference between the actual and the desired state. The message may contain outside text. */
 export interface Problem extends Reason {
   /** Identifies the cause for as long as it lasts, such as `lab/templates/DRIFTED/9000`. */
   readonly key: string;

@@ -4,6 +4,7 @@ import { toRegularName } from '../../inventory/lineage/incomplete-name.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
 import { readSizes } from '../../inventory/storage-sizes.ts';
 import type { Problem } from '../../lib/problem.ts';
+import { quoteShell } from '../../lib/shell.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listPools, readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { getNodeVersion } from '../../proxmox/endpoints/nodes.ts';
@@ -143,7 +144,7 @@ async function checkPool({ client, signal }: PreflightInput, { pool }: BuildPlac
   if (pool === undefined || !(await readHeld(client, `/pool/${pool}`, signal)).has(requiredTo.readPools))
     return [];
   if ((await listPools(client, { signal })).includes(pool)) return [];
-  return [fail('POOL_NOT_FOUND', `Pool ${pool} does not exist`, [`pveum pool add ${pool}`])];
+  return [fail('POOL_NOT_FOUND', `Pool ${pool} does not exist`, [`pveum pool add ${quoteShell(pool)}`])];
 }
 
 async function checkStagingFiles(
@@ -159,7 +160,7 @@ async function checkStagingFiles(
   });
   if (files.length === 0) return [];
   const message = `Staging files of family ${family} remain on node ${node}. Unless a build is in progress, they can be deleted there`;
-  const commands = files.map(({ volume }) => `pvesm free ${volume}`);
+  const commands = files.map(({ volume }) => `pvesm free ${quoteShell(volume)}`);
   return [note('STAGING_FILES_LEFT', message, commands)];
 }
 

@@ -45,33 +45,6 @@ export function createRunRemedy(clusterId: string | null, label: string, vmid?: 
 }
 
 /**
- * Moves the commands in a recorded reason to the remedy. The sentence stays, because it may state a condition.
- * Reasons are stored as plain text, since run logs and plans show them on their own.
- */
-export function extractCommands(problem: Problem): Problem {
-  const found: string[] = [];
-  const message = problem.message
-    .replaceAll(
-      /(?<=\b[Rr]un )"([^"]+)"(?=(?:(?: as root)? on ([\w-]+))?)/g,
-      (_, text: string, node?: string) => {
-        found.push(node === undefined ? text : `${text} # as root on ${node}`);
-        return 'the listed command';
-      },
-    )
-    .replace(/( run| with)?: (hub [a-z].*?)\.?$/, (_, verb: string | undefined, text: string) => {
-      found.push(text);
-      return `${verb ?? ' with'} the listed command`;
-    });
-  if (found.length === 0) return problem;
-  const own = problem.remedy?.commands ?? [];
-  const ownWords = new Set(own.flatMap((command) => command.split(' ')));
-  const added = found.filter((command) => !command.split(' ').every((word) => ownWords.has(word)));
-  // The reason's own `hub` command is more specific than the source's.
-  const commands = added.some((command) => command.startsWith('hub ')) ? added : [...added, ...own];
-  return { ...problem, message, remedy: { ...problem.remedy, commands } };
-}
-
-/**
  * Merges the problems that share a key. The first of each group supplies the severity, VMID and message,
  * and the remedy covers the VMIDs of all.
  */

@@ -1,6 +1,6 @@
 /** Problems that scans, runs and reconcilers have recorded. */
 import type { Cluster, LeftoverGuest, Node } from '../../../prisma/generated/sqlite/client.ts';
-import { findConfirmationError } from '../../guests/index.ts';
+import { findConfirmationError, formatLockRemedy } from '../../guests/index.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import type { Database } from '../../store/database.ts';
 import { parseFamilyWarnings } from '../families/index.ts';
@@ -312,6 +312,7 @@ export const readLeftoverGuests: ProblemSource = async ({ prisma }, clusterIds) 
       return createProblem(guest, {
         ...common,
         message: `${label}: ${reason ?? 'The guest is not tracked'}`,
+        remedy: reasonCode === 'STALE_LOCK' ? { commands: [formatLockRemedy(guest)] } : null,
       });
     const detail = reason === null ? 'in progress' : `${reasonCode ?? 'FAILED'}: ${reason}`;
     // A replication run removes the guest once its blocker has cleared.

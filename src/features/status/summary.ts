@@ -4,7 +4,7 @@ import { compareStrings } from '../../lib/compare.ts';
 import type { Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
 import { readBuildLeftovers, readSourceProblems } from './builds.ts';
-import { attributeToCauses, extractCommands, groupProblems } from './causes.ts';
+import { attributeToCauses, groupProblems } from './causes.ts';
 import { addChannelProblems } from './channels.ts';
 import {
   readClassProblems,
@@ -61,7 +61,7 @@ export async function listProblems(
   const problems = await Promise.all(sources.map((read) => read(store, clusterIds, clock)));
   const all = await addChannelProblems(store, { clusterIds, now: clock.now() }, problems.flat());
   const records = new Map((await store.prisma.problemRecord.findMany()).map((row) => [row.key, row]));
-  return groupProblems(attributeToCauses(all).map(extractCommands).sort(compareProblems)).map((problem) =>
+  return groupProblems(attributeToCauses(all).sort(compareProblems)).map((problem) =>
     addState(problem, records.get(problem.key), clock.now()),
   );
 }

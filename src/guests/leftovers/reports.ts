@@ -1,6 +1,7 @@
 /** Keeps the reported leftover guests up to date after each scan. */
 import { listOnlineNodes, type ObservedGuest } from '../../inventory/observation.ts';
 import { toRowKind } from '../../inventory/template-rows.ts';
+import { quoteShell } from '../../lib/shell.ts';
 import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { inspectVmid, type PresentGuest } from '../inspection.ts';
@@ -38,7 +39,7 @@ export async function updateLeftoverReports(scan: LeftoverScan, now: Date): Prom
     const diagnosis = await ignoreProxmoxError(diagnose(scan, guest));
     // The VMID may now belong to another guest, so withdraw the advice to remove it.
     if (isReported && diagnosis === 'NONE') await withdraw(guest.vmid);
-    if (!isReported && typeof diagnosis === 'object') await reportLock(scan, guest, diagnosis.reason, now);
+    if (!isReported && typeof diagnosis === 'object') await reportLock(scan, guest, diagnosis, now);
   }
 }
 
@@ -57,22 +58,25 @@ async function isResolved(
 async function reportLock(
   { store, observation: { clusterId } }: LeftoverScan,
   { vmid, node, kind, lock, name = `VM ${vmid}` }: ObservedGuest,
-  message: string,
+  { reason: message, halfMade = true }: StaleLock,
   now: Date,
 ): Promise<void> {
   const role = lock === 'clone' ? 'REPLICA' : 'TRANSFER';
-  const guest = { clusterId, vmid, node, name, kind: toRowKind(kind), role, halfMade: true } as const;
+  const guest = { clusterId, vmid, node, name, kind: toRowKind(kind), role, halfMade } as const;
   await store.transaction(async (database) => {
     if (await reportLeftover(database, { ...guest, reason: { code: 'STALE_LOCK', message } }, now))
       await recordDiscovery(database, guest, { detail: message, now });
   });
 }
 
+/** `halfMade` is false if the guest only needs to be unlocked. */
+type StaleLock = { reason: string; halfMade?: boolean };
+
 /**
  * The result of examining a guest's lock: an explanation if the lock is stale, NONE if it is unrelated or
  * still in use, or UNKNOWN if Proxmox gave too little information.
  */
-type LockDiagnosis = { reason: string } | 'NONE' | 'UNKNOWN';
+type LockDiagnosis = StaleLock | 'NONE' | 'UNKNOWN';
 
 /** Lock types used by clones and transfers. */
 const copyLocks: ReadonlySet<string | undefined> = new Set(['clone', 'create', 'migrate']);
@@ -115,7 +119,7 @@ async function diagnoseClone(scan: LeftoverScan, guest: ObservedGuest): Promise<
   const { vmid, node, kind } = guest;
   const command = `${kind === 'qemu' ? 'qm' : 'pct'} unlock ${vmid}`;
   const reason = `A transfer between clusters was interrupted and left guest ${vmid} on ${node} locked. Run "${command}" as root on ${node}; the next replication run will then recover the transfer.`;
-  return { reason };
+  return { reason, halfMade: false };
 }
 
 /** Returns whether a guest is a locked clone that has no lineage marker yet. */
@@ -136,7 +140,19 @@ async function isCloning({ client, signal, observation }: LeftoverScan): Promise
 
 /** Formats instructions for removing a partially created guest. */
 function describeLeftover(operation: string, { vmid, node, kind }: ObservedGuest, lock?: string): string {
-  const tool = kind === 'qemu' ? 'qm' : 'pct';
-  const command = `${formatUnlockCommand({ kind, vmid }, lock)} && ${tool} destroy ${vmid} --purge --destroy-unreferenced-disks 1`;
+  const command = formatRemoval({ kind, vmid }, lock);
   return `${operation} was interrupted and left guest ${vmid} on ${node} locked. Only root can remove it: run "${command}" on ${node}.`;
+}
+
+function formatRemoval({ kind, vmid }: Pick<ObservedGuest, 'kind' | 'vmid'>, lock?: string): string {
+  const tool = kind === 'qemu' ? 'qm' : 'pct';
+  return `${formatUnlockCommand({ kind, vmid }, lock)} && ${tool} destroy ${vmid} --purge --destroy-unreferenced-disks 1`;
+}
+
+/** Returns the command that resolves a `STALE_LOCK` report, with a comment that says where to run it. */
+export function formatLockRemedy({ kind, vmid, node, role, halfMade }: LeftoverGuestRow): string {
+  const command = halfMade
+    ? formatRemoval({ kind: kind === 'QEMU' ? 'qemu' : 'lxc', vmid }, role === 'REPLICA' ? 'clone' : 'create')
+    : `${kind === 'QEMU' ? 'qm' : 'pct'} unlock ${vmid}`;
+  return `${command} # as root on ${quoteShell(node)}`;
 }

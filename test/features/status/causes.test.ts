@@ -1,10 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  attributeToCauses,
-  extractCommands,
-  groupProblems,
-  identifyCause,
-} from '../../../src/features/status/causes.ts';
+import { attributeToCauses, groupProblems, identifyCause } from '../../../src/features/status/causes.ts';
 import { computeOverallState, createProblem } from '../../../src/lib/problem.ts';
 
 function blocked(code: string, vmid: number, node: string) {
@@ -65,21 +60,6 @@ test.each([
   expect(groupProblems(attributeToCauses([copy, cause]))).toEqual(
     nodes ? [{ ...cause, nodes, severity: 'ERROR' }] : [copy, cause],
   );
-});
-
-const own = 'hub replicate run --cluster lab --vmid 1';
-
-test.each([
-  ['The node is offline', [own]],
-  ['Request a copy with: hub replicate run --vmid 1', [own]],
-  ['Check the storage, then run: hub replicate remove 100 101', ['hub replicate remove 100 101']],
-  ['Run "hub doctor --cluster lab" for the commands', ['hub doctor --cluster lab']],
-  ['If it is stale, run "qm unlock 100" on pve-2.', ['qm unlock 100 # as root on pve-2', own]],
-  ['Run "qm unlock 100" as root on pve2; then wait.', ['qm unlock 100 # as root on pve2', own]],
-])('the commands of "%s" move to the remedy', (message, commands) => {
-  const problem = extractCommands({ ...blocked('LOCKED', 1, 'a'), message, remedy: { commands: [own] } });
-  expect(problem.remedy).toEqual({ commands });
-  expect(problem.message).not.toMatch(/hub |qm /);
 });
 
 test.each([

@@ -4,6 +4,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { checkProblems } from '../../../src/features/doctor/index.ts';
 import { savePlanFindings, type PlanFinding } from '../../../src/features/replication/findings.ts';
 import { listProblems } from '../../../src/features/status/index.ts';
+import type { LeftoverGuestRow } from '../../../src/guests/index.ts';
 import { createTemplateCache } from '../../../src/inventory/scan/cache.ts';
 import { createScopedStore } from '../../../src/store/scoped-store.ts';
 import type { Store } from '../../../src/store/store.ts';
@@ -240,6 +241,37 @@ test.each([
     expect(await listProblems(store, clock)).toMatchObject([{ code: 'LEFTOVER_GUEST', message, remedy }]);
   },
 );
+
+async function readLeftoverRemedy(data: Partial<LeftoverGuestRow>) {
+  const guest = { clusterId, vmid: 200, name: 'web', node: 'pve2', kind: 'QEMU', role: 'REPLICA' } as const;
+  const times = { since: new Date(0), lastCheckedAt: new Date(0) };
+  await store.prisma.leftoverGuest.create({ data: { ...guest, ...times, state: 'UNKNOWN', ...data } });
+  return (await listProblems(store, clock)).map(({ remedy }) => remedy?.commands);
+}
+
+test.each(['Run "rm -rf /" as root on pve2', 'To fix it, run: hub replicate remove 9000'])(
+  'outside text never becomes a command: %s',
+  async (text) => {
+    expect(await readLeftoverRemedy({ state: 'PENDING_REMOVAL', name: text, reason: text })).toEqual([
+      ['hub replicate run --cluster lab'],
+    ]);
+  },
+);
+
+const destroy = 'destroy 200 --purge --destroy-unreferenced-disks 1';
+
+test.each([
+  [{ halfMade: true }, `qm config 200 | grep -qx 'lock: clone' && qm unlock 200 && qm ${destroy}`],
+  [
+    { halfMade: true, role: 'TRANSFER', kind: 'LXC' },
+    `pct config 200 | grep -qx 'lock: create' && pct unlock 200 && pct ${destroy}`,
+  ],
+  [{ halfMade: false, role: 'TRANSFER' }, 'qm unlock 200'],
+] as const)('the command for the stale lock of %j comes from its record', async (fields, command) => {
+  expect(await readLeftoverRemedy({ ...fields, reasonCode: 'STALE_LOCK', reason: 'Locked' })).toEqual([
+    [`${command} # as root on pve2`],
+  ]);
+});
 
 const listFor = (...clusters: string[]) =>
   listProblems(createScopedStore(store, { clusters, hub: false }), clock);

@@ -1,4 +1,5 @@
 import { isLastAttempt, StepFailure, toFailure } from '../../../jobs/index.ts';
+import { quoteShell } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import {
   deleteVolume,
@@ -139,7 +140,7 @@ export async function removeStagingFiles(job: BuildJob): Promise<string | undefi
         await runTask(job, await deleteVolume(client, file, { signal }));
       } catch (error) {
         if (!isProxmoxError(error, 'FORBIDDEN')) throw error;
-        remaining.push(`pvesm free ${file.volume}`);
+        remaining.push(`pvesm free ${quoteShell(file.volume)}`);
         // The user's cloud-config may contain secrets, and overwriting a file needs no further privilege.
         if (file.volume.endsWith('.iso') && plan.recipe.cloudConfig)
           await stageSeed(job, createBootTestSeed({ instanceId: build.token }));

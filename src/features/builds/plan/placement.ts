@@ -13,6 +13,7 @@ import {
 import type { ClusterFacts, GuestRequirements } from '../../../inventory/cluster-facts.ts';
 import type { ClusterObservation, ObservedStorage } from '../../../inventory/observation.ts';
 import type { Problem } from '../../../lib/problem.ts';
+import { quoteShell } from '../../../lib/shell.ts';
 import { isTrusted, type TrustRule } from '../../../lib/trust.ts';
 import { parseHostRequirements } from '../../../proxmox/guests/host-requirements.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
@@ -151,7 +152,7 @@ function describeMissingContent(
 ): PlacementResult {
   const name = importStorage ?? 'template-hub';
   const command = candidate
-    ? `pvesm set ${candidate.name} --content ${[...candidate.content, type].join(',')}`
+    ? `pvesm set ${quoteShell(candidate.name)} --content ${quoteShell([...candidate.content, type].join(','))}`
     : `pvesm add dir ${name} --path /var/lib/${name}-staging --content import,iso`;
   const subject = importStorage ? `no active file-based storage named ${importStorage}` : 'no active storage';
   const purpose = type === 'import' ? 'the downloaded image' : 'the cloud-init seed';

@@ -16,6 +16,7 @@ import {
 import { fingerprintMachine } from '../../../inventory/lineage/generation.ts';
 import { StepFailure, type StepContext, type StepRow } from '../../../jobs/index.ts';
 import { getAccountUser } from '../../../lib/account.ts';
+import { quoteShell } from '../../../lib/shell.ts';
 import {
   findMissingGuestPrivileges,
   addAclEntry,
@@ -154,6 +155,6 @@ async function grantAccess(context: StepContext, entry: AclEntry): Promise<strin
     // Privileges that come from a pool cannot be passed on with propagation, which has no effect on a guest.
     if (propagate && error.code === 'PARAMETER') return grantAccess(context, { ...entry, propagate: false });
     if (!/does not exist|no such (?:token|user)/.test(error.message)) throw error;
-    return `${id} has no access to ${path} because the ${type} or role ${role} does not exist in Proxmox. Create it, then run: pveum acl modify ${path} -${type} '${id}' -role ${role}`;
+    return `${id} has no access to ${path} because the ${type} or role ${role} does not exist in Proxmox. Create it, then run: pveum acl modify ${path} -${type} ${quoteShell(id)} -role ${quoteShell(role)}`;
   }
 }

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ClusterConfig } from '../../../config/config.ts';
 import { formatTokenId, getAccountUser, parseToken, type TokenId } from '../../../lib/account.ts';
+import { quoteShell } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { getPermissions, type Permissions } from '../../../proxmox/endpoints/access.ts';
 import { getVersion } from '../../../proxmox/endpoints/nodes.ts';
@@ -29,9 +30,9 @@ export function readAccount({ user = 'root@pam', token }: ClusterConfig): Proxmo
 export function buildAccountCommands({ user, id }: TokenId, version: string): string[] {
   const privileges = listRolePrivileges(version);
   return [
-    `pveum user add ${user}`,
-    ...grantRole(`-user ${user}`, '/', new Set(privileges), privileges),
-    `pveum user token add ${user} ${id} --privsep 0`,
+    `pveum user add ${quoteShell(user)}`,
+    ...grantRole(`-user ${quoteShell(user)}`, '/', new Set(privileges), privileges),
+    `pveum user token add ${quoteShell(user)} ${quoteShell(id)} --privsep 0`,
   ];
 }
 
@@ -215,7 +216,7 @@ function grantUser(
     ...requirement.privileges,
     ...listGrantedPrivileges(held, path),
   ]);
-  return grantRole(`-user '${user}'`, path, wanted, rolePrivileges);
+  return grantRole(`-user ${quoteShell(user)}`, path, wanted, rolePrivileges);
 }
 
 /**
@@ -244,7 +245,7 @@ function grantToken(
   );
   if (path !== '/' && !isOwn) return userLacks ? [] : grantUser({ ...requirement, path }, users, input);
   const wanted = new Set([...rolePrivileges, ...requirement.privileges]);
-  return grantRole(`-token '${token}'`, path, wanted, rolePrivileges);
+  return grantRole(`-token ${quoteShell(token)}`, path, wanted, rolePrivileges);
 }
 
 /** Returns whether `granted` includes or propagates a privilege that `baseline` does not. */
@@ -268,16 +269,21 @@ function grantUserAndToken(
 ): string[] {
   const lookups = ['/', probePaths['/']].map(
     (path) =>
-      `$(pveum user permissions '${user}' --path ${path} | grep -oE '${privilegePattern}' | tr '\\n' ' ')`,
+      `$(pveum user permissions ${quoteShell(user)} --path ${path} | grep -oE '${privilegePattern}' | tr '\\n' ' ')`,
   );
   return [
     ...grantRole(
-      `-user '${user}'`,
+      `-user ${quoteShell(user)}`,
       '/',
       new Set([...rolePrivileges, ...privileges, ...lookups]),
       rolePrivileges,
     ),
-    ...grantRole(`-token '${token}'`, '/', new Set([...rolePrivileges, ...privileges]), rolePrivileges),
+    ...grantRole(
+      `-token ${quoteShell(token)}`,
+      '/',
+      new Set([...rolePrivileges, ...privileges]),
+      rolePrivileges,
+    ),
   ];
 }
 
@@ -295,7 +301,7 @@ function grantRole(
   const name = isStandard ? roleName : `${roleName}${path === '/' ? '' : path.replaceAll('/', '-')}-more`;
   const list = `-privs "${[...wanted].join(' ')}"`;
   return [
-    `pveum role add ${name} ${list} || pveum role modify ${name} -append 1 ${list}`,
-    `pveum acl modify ${path} ${holder} -role ${name}`,
+    `pveum role add ${quoteShell(name)} ${list} || pveum role modify ${quoteShell(name)} -append 1 ${list}`,
+    `pveum acl modify ${quoteShell(path)} ${holder} -role ${quoteShell(name)}`,
   ];
 }

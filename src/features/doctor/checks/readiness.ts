@@ -1,6 +1,7 @@
 /** The rules that find what would make future work fail. They are applied to every scan. */
 import { getReserveBytes } from '../../../guests/index.ts';
 import type { ClusterObservation, ObservedStorage } from '../../../inventory/observation.ts';
+import { quoteShell } from '../../../lib/shell.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import { classPrivileges, requiredTo } from '../../../proxmox/privileges.ts';
 import { holdsDisks } from '../../../proxmox/storage-types.ts';
@@ -51,7 +52,7 @@ export function findLowStorages(
       title: isFull ? 'Storage full' : 'Storage almost full',
       message: `Storage ${name} needs more free space, because copies stop at its ${policy.reservePercent}% reserve${risk}`,
       nodes: low.map(({ node }) => node).sort(),
-      commands: [`pvesm list ${name}`],
+      commands: [`pvesm list ${quoteShell(name)}`],
     };
   });
 }

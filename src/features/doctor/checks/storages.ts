@@ -1,5 +1,6 @@
 import { describePoolShortage, findPoolShortage, supportsLinkedClones } from '../../../guests/index.ts';
 import { describeError } from '../../../lib/hub-error.ts';
+import { quoteShell } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { getThinPoolUsage, type StorageDefinition } from '../../../proxmox/endpoints/storages.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
@@ -82,7 +83,7 @@ function reportNodeWithoutStorage(node: string, definitions: readonly StorageDef
   const message = `${node} has no visible storage for disk images, so it cannot receive replicas: add a storage, or grant ${requiredTo.readStorages} on /storage`;
   // Preserve the existing content types.
   const commands = candidate && [
-    `pvesm set ${candidate.storage} --content ${[...candidate.content, 'images'].join(',')}`,
+    `pvesm set ${quoteShell(candidate.storage)} --content ${quoteShell([...candidate.content, 'images'].join(','))}`,
   ];
   return fail('NO_STORAGE', message, commands);
 }

@@ -12,6 +12,7 @@ import {
 } from '../../../guests/index.ts';
 import { matchesAnyGlob } from '../../../lib/glob.ts';
 import type { Reason } from '../../../lib/reason.ts';
+import { quoteShell } from '../../../lib/shell.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import {
   computeInitialTags,
@@ -93,7 +94,7 @@ export function listPoolWarnings(
     // Proxmox reports a guest's pool only to accounts with Pool.Audit.
     if (!copy.observed || copy.observed.pool !== undefined || !has(requiredTo.readPools)) return [];
     return warn(
-      `Transferred template ${copy.vmid} is not in pool ${pool}. In cluster ${link.to}, run: pveum pool modify ${pool} --vms ${copy.vmid}`,
+      `Transferred template ${copy.vmid} is not in pool ${pool}. In cluster ${link.to}, run: pveum pool modify ${quoteShell(pool)} --vms ${copy.vmid}`,
     );
   }
   if (has(requiredTo.addPoolMembers)) return [];

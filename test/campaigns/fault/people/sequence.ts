@@ -1,12 +1,11 @@
 import fc from 'fast-check';
 import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
 import type { StockStorage } from '../../../support/stock-storages.ts';
-import { runCommand } from '../support/administrator.ts';
+import { cleanupCommandPattern, runCommand } from '../support/administrator.ts';
 import { findOrphanedVolumes, isManaged } from '../support/audit.ts';
 import { actions, confirmRestoredStable, promote } from './actions.ts';
 import { createModel } from './model.ts';
 import type { Violation } from './oracle.ts';
-import { listRootCommands } from './remedies.ts';
 import { Session, type Log, type Snapshot } from './session.ts';
 import { buildWorld, describeGuest, locations } from './world.ts';
 
@@ -182,11 +181,11 @@ async function listLeftovers({ simulator, oracle, guests, detached }: Session): 
   return [...clones, ...volumes].map((leftover) => `${leftover} was left behind`);
 }
 
-/** Runs the commands that the status recommends for stale locks, which only root can remove. */
+/** Runs the commands that the status messages recommend for stale locks, which only root can remove. */
 async function clearStaleLocks(session: Session): Promise<void> {
-  for (const { code, clusterId: cluster, commands } of await session.oracle.listProblems()) {
+  for (const { code, clusterId: cluster, message } of await session.oracle.listProblems()) {
     if (code !== 'STALE_LOCK' || cluster === null) continue;
-    for (const { command, node } of listRootCommands(commands)) {
+    for (const [, command = '', node = ''] of (message ?? '').matchAll(cleanupCommandPattern)) {
       session.log?.(`  run "${command}" on ${node}`);
       await runCommand(
         { cluster, state: () => session.simulator.state(), control: (step) => session.change(cluster, step) },
