@@ -1,4 +1,3 @@
-import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
 
 /** Renders preformatted text with a Copy button. */
@@ -29,40 +28,13 @@ async function copyText(text: string): Promise<void> {
   area.remove();
 }
 
-/** Renders a server message, with a Copy button for any command it suggests. */
+/** Renders the lines of a server message. It may contain outside text, so no part is offered as a command to copy. */
 export function Advice({ message }: { message: string }) {
   return (
     <>
-      {splitAdvice(message).map(({ text, command }) => (
-        <Fragment key={text}>
-          <p>{text}</p>
-          {command !== undefined && <Snippet text={command} label={command} />}
-        </Fragment>
+      {message.split('\n').map((line) => (
+        <p key={line}>{line}</p>
       ))}
     </>
   );
-}
-
-/** Splits a message into paragraphs. Lines with Proxmox commands belong to the paragraph above them. */
-export function splitAdvice(message: string): { text: string; command: string | undefined }[] {
-  return message.split(/\n(?!pve(?:um|sm) )/).map((paragraph) => {
-    const command = findCommand(paragraph);
-    const isLast = command !== undefined && paragraph.endsWith(command);
-    return { text: isLast ? paragraph.slice(0, -command.length).trim() : paragraph, command };
-  });
-}
-
-const commandPatterns = [
-  // Proxmox commands on their own lines.
-  /(?<=\n)pve(?:um|sm) [^]*/,
-  // A `hub` command, up to a closing quote or the end of the clause.
-  /\bhub (?:cluster|doctor|family|replicate|serve|scan|config)\b.*?(?=[,;()"`]|\.\s|$)/,
-  // Commands that delete staging files.
-  /(?<=: )pvesm free \S+(?: && pvesm free \S+)*/,
-];
-
-/** Returns the commands suggested in a paragraph, if any. */
-export function findCommand(paragraph: string): string | undefined {
-  const match = commandPatterns.map((pattern) => pattern.exec(paragraph)).find(Boolean);
-  return match?.[0].trim().replace(/\.$/, '');
 }
