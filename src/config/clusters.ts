@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { formatEndpoint } from '../lib/endpoint.ts';
 import { describeError, HubError } from '../lib/hub-error.ts';
 import { findSimilar, didYouMean } from '../lib/suggestions.ts';
+import type { TlsTrust } from '../proxmox/http/connection.ts';
 import {
   clusterEntryKeys,
   clusterEntrySchema,
@@ -11,7 +12,7 @@ import {
   listNodeEndpoints,
   type ClusterEntry,
 } from './cluster-entry.ts';
-import type { ClusterConfig, TlsTrust } from './config.ts';
+import type { ClusterConfig } from './config.ts';
 import type { Environment } from './environment.ts';
 import { toConfigIssues, type ConfigIssue } from './errors.ts';
 import { describeRenamedKey } from './renamed.ts';

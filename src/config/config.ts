@@ -1,5 +1,6 @@
 import type { NodeEndpoint } from '../lib/endpoint.ts';
 import type { TrustRule } from '../lib/trust.ts';
+import type { TlsTrust } from '../proxmox/http/connection.ts';
 import type { OidcConfig } from './oidc.ts';
 import type { Secret } from './secret.ts';
 
@@ -9,17 +10,6 @@ export type LogLevel = (typeof logLevels)[number];
 /** Supported log formats. `auto` selects `pretty` on a terminal and `json` otherwise. */
 export const logFormats = ['auto', 'json', 'pretty'] as const;
 export type LogFormat = (typeof logFormats)[number];
-
-/** The method used to verify a cluster's TLS certificate. */
-export type TlsTrust =
-  /** The certificate must be signed by this CA (PEM) and match the host name. */
-  | { readonly mode: 'ca'; readonly ca: string }
-  /** The certificate must match one of these SHA-256 fingerprints, normalized by `parseFingerprint`. */
-  | { readonly mode: 'fingerprint'; readonly sha256: string | readonly string[] }
-  /** The certificate must be signed by a CA that Node trusts and match the host name. */
-  | { readonly mode: 'system' }
-  /** The certificate is not verified, so credentials can be intercepted. */
-  | { readonly mode: 'insecure' };
 
 /**
  * The configuration of one Proxmox cluster. The `replication` policy is validated only if the caller passes a

@@ -210,7 +210,6 @@ describe('the Proxmox client', () => {
     ['a mismatched fingerprint', { mode: 'fingerprint', sha256: 'AB'.repeat(32) }],
     ['an empty fingerprint', { mode: 'fingerprint', sha256: '' }],
     ['an unknown CA', { mode: 'system' }],
-    ['a missing CA file', { mode: 'ca', caFile: '/nowhere/ca.pem' }],
   ] as const)('sends no request if TLS verification fails because of %s', async (_name, tls) => {
     const { server } = await open((_request, response) => sendData(response, version));
     for (const credentials of [{ token: secrets.token }, { user: 'root@pam', password: secrets.password }]) {

@@ -1,14 +1,13 @@
-/** How to verify the server certificate before sending any request. */
+/** How to verify a cluster's TLS certificate before sending any request. */
 export type TlsTrust =
-  /** The certificate must match the host and be signed by this CA (PEM text or file). */
-  | { mode: 'ca'; ca: string }
-  | { mode: 'ca'; caFile: string }
+  /** The certificate must be signed by this CA (PEM) and match the host name. */
+  | { readonly mode: 'ca'; readonly ca: string }
   /** The certificate must match one of these SHA-256 fingerprints, in any notation. */
-  | { mode: 'fingerprint'; sha256: string | readonly string[] }
-  /** Uses the CAs that Node.js trusts. */
-  | { mode: 'system' }
-  /** Disables verification, which allows credentials to be intercepted. */
-  | { mode: 'insecure' };
+  | { readonly mode: 'fingerprint'; readonly sha256: string | readonly string[] }
+  /** The certificate must be signed by a CA that Node trusts and match the host name. */
+  | { readonly mode: 'system' }
+  /** The certificate is not verified, so credentials can be intercepted. */
+  | { readonly mode: 'insecure' };
 
 /** An API token, or a user and password. The token takes precedence. */
 export interface ProxmoxCredentials {

@@ -1,5 +1,4 @@
 import { X509Certificate } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
 import { Agent, type AgentOptions } from 'node:https';
 import { isIP, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
@@ -32,7 +31,6 @@ const idleMs = 4_000;
  */
 export class TrustedAgent extends Agent {
   readonly #trust: TrustedAgentOptions;
-  #authority: string | undefined;
 
   constructor(trust: TrustedAgentOptions) {
     // Disable TLS session resumption so that every connection presents a certificate.
@@ -57,19 +55,14 @@ export class TrustedAgent extends Agent {
 
   async #open(): Promise<TLSSocket> {
     const { host, port, tls, connectMs, onCertificate } = this.#trust;
-    const socket = await startHandshake({ host, port }, await this.#trustOptions(), { timeoutMs: connectMs });
+    // A pinned certificate is checked after the handshake instead.
+    const rejectUnauthorized = tls.mode !== 'fingerprint' && tls.mode !== 'insecure';
+    const trust = { rejectUnauthorized, ...(tls.mode === 'ca' && { ca: tls.ca }) };
+    const socket = await startHandshake({ host, port }, trust, { timeoutMs: connectMs });
     await waitForHandshake(socket, connectMs);
     if (tls.mode === 'fingerprint') checkOrDestroy(socket, tls.sha256);
     onCertificate?.(Date.parse(socket.getPeerCertificate().valid_to) || undefined);
     return socket;
-  }
-
-  async #trustOptions(): Promise<ConnectionOptions> {
-    const { tls } = this.#trust;
-    if (tls.mode === 'fingerprint' || tls.mode === 'insecure') return { rejectUnauthorized: false };
-    if (tls.mode === 'system') return { rejectUnauthorized: true };
-    this.#authority ??= 'ca' in tls ? tls.ca : await readCaFile(tls.caFile);
-    return { rejectUnauthorized: true, ca: this.#authority };
   }
 }
 
@@ -79,15 +72,6 @@ function checkOrDestroy(socket: TLSSocket, sha256: string | readonly string[]): 
   } catch (error) {
     socket.destroy();
     throw error;
-  }
-}
-
-async function readCaFile(file: string): Promise<string> {
-  try {
-    return await readFile(file, 'utf8');
-  } catch (error) {
-    const message = `the CA file cannot be read: ${describeError(error)}`;
-    throw new TransportError({ phase: 'connect', code: 'CERT_AUTHORITY_UNREADABLE', message });
   }
 }
 
