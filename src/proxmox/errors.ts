@@ -11,8 +11,6 @@ export interface ProxmoxErrorOptions {
   status?: number;
   /** The error message from Proxmox or the network layer. */
   serverMessage: string;
-  /** Validation errors by parameter name. */
-  parameterErrors?: Readonly<Record<string, string>>;
   /** A suggested fix, appended to the message. */
   advice?: string;
   /** The delay that the response's Retry-After header requests, in milliseconds. */
@@ -32,7 +30,6 @@ export class ProxmoxError extends HubError {
   readonly node: string | undefined;
   readonly status: number | undefined;
   readonly serverMessage: string;
-  readonly parameterErrors: Readonly<Record<string, string>>;
   readonly retryAfterMs: number | undefined;
 
   constructor(options: ProxmoxErrorOptions) {
@@ -44,7 +41,6 @@ export class ProxmoxError extends HubError {
     this.node = parseNodeName(options.path);
     this.status = options.status;
     this.serverMessage = options.serverMessage;
-    this.parameterErrors = options.parameterErrors ?? {};
     this.retryAfterMs = options.retryAfterMs;
   }
 }

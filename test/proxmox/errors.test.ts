@@ -11,5 +11,5 @@ it('ProxmoxError takes its node name from the request path', () => {
     path,
     serverMessage: 'no response',
   });
-  expect([error.node, error.parameterErrors]).toEqual(['pve1', {}]);
+  expect(error.node).toBe('pve1');
 });

@@ -114,7 +114,6 @@ describe('a client connected to a malicious server', () => {
     const error = await failure(getVersion(client));
     expect(error.message).toContain('word word');
     expect(error.message.length).toBeLessThan(2200);
-    for (const detail of Object.values(error.parameterErrors)) expect(detail.length).toBeLessThan(2100);
   });
 
   test.each([

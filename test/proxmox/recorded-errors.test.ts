@@ -60,7 +60,7 @@ describe.each([
       expect(error.message).toContain(error.serverMessage);
       expect(error.message).not.toContain('s3cret');
       for (const detail of Object.values(getErrors(found))) {
-        expect(Object.values(error.parameterErrors)).toContain(detail.trim());
+        for (const line of detail.trim().split('\n')) expect(error.message).toContain(line.trim());
       }
     },
   );

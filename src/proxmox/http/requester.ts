@@ -127,12 +127,10 @@ export class Requester {
   ) {
     const { message, parameterErrors } = parseErrorBody({ reason, body });
     const failure = classifyFailure({ method: call.method, status, message, parameterErrors });
-    const clean = Object.entries(parameterErrors).map(([key, detail]) => [key, redact(detail, secrets)]);
     return this.#error(call, failure, {
       status,
       advice: failure.code === 'UNAUTHENTICATED' ? getCredentialsHint(this.#options.clusterId) : undefined,
       serverMessage: redact(message, secrets),
-      parameterErrors: Object.fromEntries(clean),
       retryAfterMs: parseRetryAfter(retryAfter, this.#options.clock.now()),
     });
   }
@@ -177,10 +175,7 @@ export class Requester {
   #error(
     { method, path }: Call<unknown>,
     failure: FailureClass,
-    rest: Pick<
-      ProxmoxErrorOptions,
-      'status' | 'serverMessage' | 'parameterErrors' | 'advice' | 'retryAfterMs'
-    >,
+    rest: Pick<ProxmoxErrorOptions, 'status' | 'serverMessage' | 'advice' | 'retryAfterMs'>,
   ): ProxmoxError {
     return new ProxmoxError({ failure, clusterId: this.#options.clusterId, method, path, ...rest });
   }
