@@ -16,6 +16,7 @@ import {
   createTokenSession,
   type Authorization,
   type Session,
+  type TicketSessionOptions,
 } from './session.ts';
 
 export interface ProxmoxClientOptions {
@@ -66,128 +67,104 @@ const defaultTimeouts: ClientTimeouts = { connectMs: 10_000, responseMs: 60_000 
  */
 const transientCodes: readonly ProxmoxErrorCode[] = ['UNREACHABLE', 'NODE_UNREACHABLE', 'MALFORMED_RESPONSE'];
 
-class Client implements ProxmoxClient {
-  readonly clusterId: string;
-  readonly isRoot: boolean;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly account: string | undefined;
-  readonly close: () => void;
-  readonly #attempts: number;
-  readonly #requester: Requester;
-  readonly #session: Session;
-  readonly #authBackoff: AuthBackoff;
-  #certificateEnd: number | undefined;
-
-  constructor(options: ProxmoxClientOptions) {
-    const { connection, clock, random, attempts = 3, maxInFlight = 5, limiter } = options;
-    const { clusterId } = connection;
-    this.clusterId = clusterId;
-    this.isRoot = connection.token === undefined && connection.user === 'root@pam';
-    const token = parseToken(connection.token ?? '');
-    this.account = token ? formatTokenId(token) : connection.user;
-    this.clock = clock;
-    this.random = random;
-    this.#attempts = attempts;
-    this.#authBackoff = new AuthBackoff(clock, clusterId);
-    const timeouts = { ...defaultTimeouts, ...options.timeouts };
-    const limiters = [createLimiter(maxInFlight), ...(limiter ? [limiter] : [])];
-    const onCertificate = (end: number | undefined) => {
-      this.#certificateEnd = end;
-    };
-    const { connectMs } = timeouts;
-    const { transport, close } = options.transport
-      ? { transport: options.transport, close: () => {} }
-      : createHttpsTransport({ connection, clock, connectMs, maxSockets: maxInFlight, onCertificate });
-    const { logger, observe } = options;
-    this.#requester = new Requester({
-      clusterId,
-      clock,
-      logger,
-      observe,
-      transport,
-      timeouts,
-      limiters,
-      headers: connection.headers,
-    });
-    this.close = close;
-    this.#session = this.#openSession(connection);
-  }
-
-  readonly certificateEnd = () => this.#certificateEnd;
-
-  async call<Result>(call: Call<Result>): Promise<Result> {
-    const { signal, retryOn = [] } = call;
-    const repeatable = (error: unknown) =>
-      isProxmoxError(error, ...retryOn, ...transientCodes) &&
-      (error.retryable === 'safe' || retryOn.includes(error.code));
-    const { clock, random } = this;
-    return withRetries({ clock, random, signal, attempts: this.#attempts, repeatable }, () =>
-      this.#once(call),
-    );
-  }
-
-  /**
-   * Sends a request, and resends it once with a new ticket on HTTP 401. This is safe because the server
-   * executed nothing.
-   */
-  async #once<Result>(call: Call<Result>): Promise<Result> {
-    this.#authBackoff.check(call.method, call.path);
-    const authorization = await this.#authorize(call);
-    try {
-      const result = await this.#requester.send(call, authorization);
-      this.#authBackoff.reset();
-      return result;
-    } catch (error) {
-      if (!isProxmoxError(error, 'UNAUTHENTICATED')) throw error;
-      if (!this.#session.invalidate(authorization)) {
-        this.#authBackoff.recordFailure(error.serverMessage);
-        throw error;
-      }
-    }
-    return this.#requester.send(call, await this.#authorize(call));
-  }
-
-  async #authorize({ method, signal }: Call<unknown>): Promise<Authorization> {
-    try {
-      return await this.#session.authorize(method, signal);
-    } catch (error) {
-      if (isProxmoxError(error, 'UNAUTHENTICATED')) this.#authBackoff.recordFailure(error.serverMessage);
-      throw error;
-    }
-  }
-
-  #openSession({ clusterId, user, password, token }: ProxmoxConnection): Session {
-    if (token !== undefined) return createTokenSession(token);
-    if (user === undefined || password === undefined) {
-      throw new HubError(
-        'NO_CREDENTIALS',
-        `Cluster ${clusterId} has no credentials. Configure an API token, or a user and password.`,
-      );
-    }
-    const { clock } = this;
-    return new TicketSession({ clusterId, clock, user, password, send: this.#login });
-  }
-
-  /** Sends a login request, which is safe to retry even if its outcome is unknown. */
-  readonly #login = <Result>(call: Call<Result>, secrets: readonly string[]): Promise<Result> => {
-    const { clock, random } = this;
-    const repeatable = (error: unknown) => isProxmoxError(error, 'UNREACHABLE', 'OUTCOME_UNKNOWN');
-    const attempt = () => this.#requester.send(call, { headers: {}, secrets });
-    return withRetries({ clock, random, attempts: this.#attempts, repeatable }, attempt);
-  };
-}
-
 /**
  * Creates a client for one cluster without connecting to it.
  *
  * @throws {HubError} `NO_CREDENTIALS` if credentials are missing or the token is malformed.
  */
 export function createProxmoxClient(options: ProxmoxClientOptions): ProxmoxClient {
-  const { connection, logger } = options;
-  if (connection.tls.mode === 'insecure') {
-    const { clusterId, host } = connection;
+  const { connection, clock, random, logger, observe, attempts = 3, maxInFlight = 5, limiter } = options;
+  const { clusterId, host, headers } = connection;
+  if (connection.tls.mode === 'insecure')
     logger?.warn({ clusterId, host }, 'TLS verification is disabled, so credentials can be intercepted');
+  const timeouts = { ...defaultTimeouts, ...options.timeouts };
+  const limiters = [createLimiter(maxInFlight), ...(limiter ? [limiter] : [])];
+  let certificateEnd: number | undefined;
+  const onCertificate = (end: number | undefined) => {
+    certificateEnd = end;
+  };
+  const { connectMs } = timeouts;
+  const { transport, close } = options.transport
+    ? { transport: options.transport, close: () => {} }
+    : createHttpsTransport({ connection, clock, connectMs, maxSockets: maxInFlight, onCertificate });
+  const requester = new Requester({
+    clusterId,
+    clock,
+    logger,
+    observe,
+    transport,
+    timeouts,
+    limiters,
+    headers,
+  });
+  const authBackoff = new AuthBackoff(clock, clusterId);
+  const session = openSession(connection, { clock, send: login });
+  const token = parseToken(connection.token ?? '');
+  return {
+    clusterId,
+    isRoot: connection.token === undefined && connection.user === 'root@pam',
+    account: token ? formatTokenId(token) : connection.user,
+    clock,
+    random,
+    close,
+    certificateEnd: () => certificateEnd,
+    call: async (call) => {
+      const { signal, retryOn = [] } = call;
+      const repeatable = (error: unknown) =>
+        isProxmoxError(error, ...retryOn, ...transientCodes) &&
+        (error.retryable === 'safe' || retryOn.includes(error.code));
+      return withRetries({ clock, random, signal, attempts, repeatable }, () => send(call));
+    },
+  };
+
+  /**
+   * Sends a request, and resends it once with a new ticket on HTTP 401. This is safe because the server
+   * executed nothing.
+   */
+  async function send<Result>(call: Call<Result>): Promise<Result> {
+    authBackoff.check(call.method, call.path);
+    const authorization = await authorize(call);
+    try {
+      const result = await requester.send(call, authorization);
+      authBackoff.reset();
+      return result;
+    } catch (error) {
+      if (!isProxmoxError(error, 'UNAUTHENTICATED')) throw error;
+      if (!session.invalidate(authorization)) {
+        authBackoff.recordFailure(error.serverMessage);
+        throw error;
+      }
+    }
+    return requester.send(call, await authorize(call));
   }
-  return new Client(options);
+
+  async function authorize({ method, signal }: Call<unknown>): Promise<Authorization> {
+    try {
+      return await session.authorize(method, signal);
+    } catch (error) {
+      if (isProxmoxError(error, 'UNAUTHENTICATED')) authBackoff.recordFailure(error.serverMessage);
+      throw error;
+    }
+  }
+
+  /** Sends a login request, which is safe to retry even if its outcome is unknown. */
+  function login<Result>(call: Call<Result>, secrets: readonly string[]): Promise<Result> {
+    const repeatable = (error: unknown) => isProxmoxError(error, 'UNREACHABLE', 'OUTCOME_UNKNOWN');
+    const attempt = () => requester.send(call, { headers: {}, secrets });
+    return withRetries({ clock, random, attempts, repeatable }, attempt);
+  }
+}
+
+function openSession(
+  { clusterId, user, password, token }: ProxmoxConnection,
+  options: Pick<TicketSessionOptions, 'clock' | 'send'>,
+): Session {
+  if (token !== undefined) return createTokenSession(token);
+  if (user === undefined || password === undefined) {
+    throw new HubError(
+      'NO_CREDENTIALS',
+      `Cluster ${clusterId} has no credentials. Configure an API token, or a user and password.`,
+    );
+  }
+  return new TicketSession({ clusterId, user, password, ...options });
 }
