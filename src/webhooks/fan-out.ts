@@ -1,4 +1,3 @@
-import type { Webhook } from '../../prisma/generated/sqlite/client.ts';
 import type { ChangeKind, HubEventKind } from '../../prisma/generated/sqlite/enums.ts';
 import type { Clock } from '../lib/clock.ts';
 import type { Database } from '../store/database.ts';
@@ -39,16 +38,20 @@ export async function enqueueDeliveries(context: EnqueueContext): Promise<void> 
 function enqueueBatch(
   { store, clock }: EnqueueContext,
   webhookId: number,
-  source: DeliverySource,
+  source: (typeof deliverySources)[number],
 ): Promise<number | undefined> {
   return store.transaction(async (database) => {
     await lockEventTables(database, store.provider);
     const webhook = await database.webhook.findUnique({ where: { id: webhookId } });
     if (!webhook?.active) return undefined;
-    const rows = await source.readNext(database, webhook);
+    const { updatedAt, [source.cursor]: seen } = webhook;
+    const query = { where: { id: { gt: seen } }, ...batchQuery };
+    const rows =
+      source.key === 'changeId'
+        ? await database.templateChange.findMany(query)
+        : await database.hubEvent.findMany(query);
     const last = rows.at(-1);
     if (!last) return undefined;
-    const { updatedAt, [source.cursor]: seen } = webhook;
     const { count } = await database.webhook.updateMany({
       where: { id: webhookId, active: true, [source.cursor]: seen },
       // Preserve `updatedAt`, because the webhook's settings did not change.
@@ -56,9 +59,9 @@ function enqueueBatch(
     });
     if (count === 0) return undefined;
     const createdAt = new Date(clock.now());
-    const matches = rows.filter((row) => row.matches);
+    const matches = rows.filter((row) => matchesFilter(webhook, source.list, row));
     await database.webhookDelivery.createMany({
-      data: matches.map(({ id }) => ({ webhookId, createdAt, ...source.toDeliveryKeys(id) })),
+      data: matches.map(({ id }) => ({ webhookId, createdAt, changeId: 0, eventId: 0, [source.key]: id })),
     });
     return last.id;
   });
@@ -76,82 +79,33 @@ export function serializeKinds(kinds: readonly (ChangeKind | HubEventKind)[]): s
   return [...new Set(kinds)].sort().join(',');
 }
 
-interface FilterSubject<Kind> {
-  readonly kind: Kind;
+interface FilterSubject {
+  readonly kind: ChangeKind | HubEventKind;
   readonly clusterId: string | null;
 }
 
-/** Checks whether a webhook subscribes to a template change. */
-export function matchesChange(
+/** Checks whether a webhook subscribes to a template change (in its `kinds`) or to an event (in its `events`). */
+export function matchesFilter(
   webhook: WebhookFilter,
-  { kind, clusterId }: FilterSubject<ChangeKind>,
+  list: 'kinds' | 'events',
+  { kind, clusterId }: FilterSubject,
 ): boolean {
-  return matchesCluster(webhook, clusterId) && (matchesAllKinds(webhook) || isListed(webhook.kinds, kind));
+  if (webhook.clusterId !== null && webhook.clusterId !== clusterId) return false;
+  return (webhook.kinds === '' && webhook.events === '') || webhook[list].split(',').includes(kind);
 }
 
-/** Checks whether a webhook subscribes to an event. */
-export function matchesEvent(
-  webhook: WebhookFilter,
-  { kind, clusterId }: FilterSubject<HubEventKind>,
-): boolean {
-  return matchesCluster(webhook, clusterId) && (matchesAllKinds(webhook) || isListed(webhook.events, kind));
-}
-
-function matchesAllKinds({ kinds, events }: WebhookFilter): boolean {
-  return kinds === '' && events === '';
-}
-
-function matchesCluster(webhook: WebhookFilter, clusterId: string | null): boolean {
-  return webhook.clusterId === null || webhook.clusterId === clusterId;
-}
-
-function isListed(list: string, kind: string): boolean {
-  return list.split(',').includes(kind);
-}
-
-/** The ID of a template change or event, with a flag for whether the webhook subscribes to it. */
-interface SourceRow {
-  readonly id: number;
-  readonly matches: boolean;
-}
-
-/** A table whose rows are delivered to webhooks in ID order. */
-export interface DeliverySource {
-  /** The column of the webhook table that stores the ID of the last change or event processed. */
-  readonly cursor: 'cursor' | 'eventCursor';
-  /** Reads the next batch of changes or events that have not been processed for the webhook. */
-  readNext(database: Database, webhook: Webhook): Promise<readonly SourceRow[]>;
-  /** Returns the foreign keys that link a delivery to the template change or event with the given ID. */
-  toDeliveryKeys(id: number): { readonly changeId: number; readonly eventId: number };
-}
+/**
+ * The tables whose rows are delivered in ID order. Changes come first so that they precede RUN_FINISHED. Each entry
+ * names the webhook's columns for the last processed ID and for the filter, and the delivery's foreign key.
+ */
+const deliverySources = [
+  { cursor: 'cursor', list: 'kinds', key: 'changeId' },
+  { cursor: 'eventCursor', list: 'events', key: 'eventId' },
+] as const;
 
 const batchSize = 500;
-
 const select = { id: true, clusterId: true, kind: true } as const;
 const batchQuery = { select, orderBy: { id: 'asc' }, take: batchSize } as const;
-
-const changeSource: DeliverySource = {
-  cursor: 'cursor',
-  readNext: async (database, webhook) => {
-    const where = { id: { gt: webhook.cursor } };
-    const rows = await database.templateChange.findMany({ where, ...batchQuery });
-    return rows.map((row) => ({ id: row.id, matches: matchesChange(webhook, row) }));
-  },
-  toDeliveryKeys: (changeId) => ({ changeId, eventId: 0 }),
-};
-
-const eventSource: DeliverySource = {
-  cursor: 'eventCursor',
-  readNext: async (database, webhook) => {
-    const where = { id: { gt: webhook.eventCursor } };
-    const rows = await database.hubEvent.findMany({ where, ...batchQuery });
-    return rows.map((row) => ({ id: row.id, matches: matchesEvent(webhook, row) }));
-  },
-  toDeliveryKeys: (eventId) => ({ changeId: 0, eventId }),
-};
-
-/** The tables that deliveries are queued from. Changes come first so that they precede RUN_FINISHED. */
-const deliverySources: readonly DeliverySource[] = [changeSource, eventSource];
 
 /**
  * Locks the change and event tables, waiting for concurrent writers to commit. Must be the first call in a

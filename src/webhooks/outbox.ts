@@ -96,10 +96,10 @@ export async function deactivateWebhook(database: Database, id: number, now: Dat
 
 const deliveryRetentionMs = 30 * 24 * 60 * 60 * 1000;
 
-/** Deletes events and finished deliveries after 30 days. Returns the number of deliveries deleted. */
-export async function pruneDeliveries({ prisma }: Store, now: number): Promise<number> {
+/** Deletes events and finished deliveries after 30 days. */
+export async function pruneDeliveries({ prisma }: Store, now: number): Promise<void> {
   const before = { lt: new Date(now - deliveryRetentionMs) };
-  const { count } = await prisma.webhookDelivery.deleteMany({
+  await prisma.webhookDelivery.deleteMany({
     where: { OR: [{ deliveredAt: before }, { failedAt: before }] },
   });
   // After a long downtime, old events may still be waiting to be queued or delivered.
@@ -110,5 +110,4 @@ export async function pruneDeliveries({ prisma }: Store, now: number): Promise<n
   });
   const id = { lte: queued._min.eventCursor ?? undefined, lt: pending._min.eventId ?? undefined };
   await prisma.hubEvent.deleteMany({ where: { id, at: before } });
-  return count;
 }

@@ -1,11 +1,7 @@
-import type { Clock, Random } from '../lib/clock.ts';
 import { createWakeSignal } from '../lib/concurrency.ts';
-import type { Log } from '../lib/log.ts';
-import type { Store } from '../store/store.ts';
 import { deliverInOrder, type DeliveryContext, type WebhookRetryPolicy } from './delivery.ts';
 import { enqueueDeliveries } from './fan-out.ts';
 import { findDueWebhooks, pruneDeliveries } from './outbox.ts';
-import type { WebhookTransport } from './transport.ts';
 
 export interface WebhookIntervals {
   /** The interval between database polls for new changes and pending deliveries. Defaults to 2 seconds. */
@@ -16,14 +12,7 @@ export interface WebhookIntervals {
   readonly claimMs?: number;
 }
 
-export interface WebhookSenderOptions {
-  readonly store: Store;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Log<'debug' | 'warn'>;
-  readonly send: WebhookTransport;
-  /** Returns the URL that notifications link to, ending with a slash. */
-  readonly getDashboardUrl?: () => string | undefined;
+export interface WebhookSenderOptions extends Omit<DeliveryContext, 'retry' | 'timeLimitMs' | 'claimMs'> {
   /** Retry policy for failed deliveries. Default: 12 attempts, 5 s to 1 h apart (about 3 h in all). */
   readonly retry?: WebhookRetryPolicy;
   readonly intervals?: WebhookIntervals;
@@ -50,16 +39,19 @@ const pruneIntervalMs = 60 * 60 * 1000;
 
 /** Creates a webhook sender. Call `start` to begin delivering. */
 export function createWebhookSender(options: WebhookSenderOptions): WebhookSender {
-  const { clock, retry = defaultRetry, intervals = {} } = options;
+  const { store, clock, logger, retry = defaultRetry, intervals = {} } = options;
   const { pollMs = 2000, timeLimitMs = 10_000, claimMs = 30_000 } = intervals;
   const context: DeliveryContext = { ...options, retry, timeLimitMs, claimMs };
   const wakeSignal = createWakeSignal(clock);
+  /** The promises of the send operations in progress, keyed by webhook ID. */
+  const inFlight = new Map<number, Promise<void>>();
+  let nextPrune = 0;
   let run: { readonly end: AbortController; readonly done: Promise<void> } | undefined;
   return {
     start: () => {
       if (run) return;
       const end = new AbortController();
-      run = { end, done: watch(new Dispatcher(context, end.signal, wakeSignal.notify), pollMs, end.signal) };
+      run = { end, done: watch(end.signal) };
     },
     stop: async () => {
       run?.end.abort();
@@ -69,72 +61,42 @@ export function createWebhookSender(options: WebhookSenderOptions): WebhookSende
     wake: wakeSignal.notify,
   };
 
-  async function watch(dispatcher: Dispatcher, waitMs: number, signal: AbortSignal): Promise<void> {
+  async function watch(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      await dispatcher.poll();
-      await wakeSignal.wait(waitMs, signal).catch((error: unknown) => {
+      await poll(signal);
+      await wakeSignal.wait(pollMs, signal).catch((error: unknown) => {
         if (!signal.aborted) throw error;
       });
     }
-    await dispatcher.finish();
-  }
-}
-
-/** Queues and dispatches deliveries. Failures are logged and retried at the next poll. */
-class Dispatcher {
-  readonly #context: DeliveryContext;
-  readonly #signal: AbortSignal;
-  /** Called when sending to a webhook has finished, so that sending to another webhook can start. */
-  readonly #onFree: () => void;
-  /** The promises of the send operations in progress, keyed by webhook ID. */
-  readonly #inFlight = new Map<number, Promise<void>>();
-  #nextPrune = 0;
-
-  constructor(context: DeliveryContext, signal: AbortSignal, onFree: () => void) {
-    this.#context = context;
-    this.#signal = signal;
-    this.#onFree = onFree;
+    await Promise.all(inFlight.values());
   }
 
-  async poll(): Promise<void> {
-    const { store, clock, logger } = this.#context;
+  /** Queues and dispatches deliveries. Failures are logged and retried at the next poll. */
+  async function poll(signal: AbortSignal): Promise<void> {
     try {
-      await this.#prune();
+      if (clock.now() >= nextPrune) {
+        await pruneDeliveries(store, clock.now());
+        nextPrune = clock.now() + pruneIntervalMs;
+      }
       await enqueueDeliveries({ store, clock });
-      for (const webhookId of await findDueWebhooks(store, clock.now())) this.#dispatch(webhookId);
+      for (const webhookId of await findDueWebhooks(store, clock.now())) {
+        if (inFlight.has(webhookId) || inFlight.size >= maxConcurrency || signal.aborted) continue;
+        inFlight.set(webhookId, deliver(webhookId, signal));
+      }
     } catch (error) {
       logger.warn({ err: error }, 'Failed to poll for webhook deliveries; will retry');
     }
   }
 
-  async finish(): Promise<void> {
-    await Promise.all(this.#inFlight.values());
-  }
-
-  #dispatch(webhookId: number): void {
-    if (this.#inFlight.has(webhookId) || this.#inFlight.size >= maxConcurrency || this.#signal.aborted)
-      return;
-    this.#inFlight.set(webhookId, this.#deliver(webhookId));
-  }
-
-  async #deliver(webhookId: number): Promise<void> {
+  async function deliver(webhookId: number, signal: AbortSignal): Promise<void> {
     try {
-      await deliverInOrder(this.#context, webhookId, this.#signal);
-      this.#onFree();
+      await deliverInOrder(context, webhookId, signal);
+      // Another webhook may be waiting for a free slot.
+      wakeSignal.notify();
     } catch (error) {
-      this.#context.logger.warn(
-        { err: error, webhookId },
-        'Failed to process webhook deliveries; will retry',
-      );
+      logger.warn({ err: error, webhookId }, 'Failed to process webhook deliveries; will retry');
     } finally {
-      this.#inFlight.delete(webhookId);
+      inFlight.delete(webhookId);
     }
-  }
-
-  async #prune(): Promise<void> {
-    const { store, clock } = this.#context;
-    if (clock.now() < this.#nextPrune) return;
-    await pruneDeliveries(store, clock.now());
-    this.#nextPrune = clock.now() + pruneIntervalMs;
   }
 }

@@ -1,5 +1,4 @@
 import type { Webhook } from '../../prisma/generated/sqlite/client.ts';
-import type { Clock } from '../lib/clock.ts';
 import { explainUnknownCluster } from '../store/clusters.ts';
 import type { Database } from '../store/database.ts';
 import {
@@ -8,8 +7,7 @@ import {
   saveIdempotentResult,
   type IdempotentRequest,
 } from '../store/idempotency.ts';
-import type { Store } from '../store/store.ts';
-import { attemptDelivery, type DeliveryOutcome } from './delivery.ts';
+import { attemptDelivery, type DeliveryContext, type DeliveryOutcome } from './delivery.ts';
 import { WebhookError, webhookNotFoundError } from './errors.ts';
 import { lockEventTables, readLatestCursors, serializeKinds } from './fan-out.ts';
 import {
@@ -22,15 +20,8 @@ import {
 } from './input.ts';
 import { createTestMessage } from './message.ts';
 import { deactivateWebhook, resetPendingDeliveries } from './outbox.ts';
-import type { WebhookTransport } from './transport.ts';
 
-export interface WebhookServiceOptions {
-  readonly store: Store;
-  readonly clock: Clock;
-  readonly send: WebhookTransport;
-  /** Returns the URL that notifications link to, ending with a slash. */
-  readonly getDashboardUrl?: () => string | undefined;
-}
+export type WebhookServiceOptions = Pick<DeliveryContext, 'store' | 'clock' | 'send' | 'getDashboardUrl'>;
 
 /** Manages webhooks. Methods throw `WebhookError` for invalid requests. */
 export interface WebhookService {

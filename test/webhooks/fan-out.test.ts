@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ChangeKind, HubEventKind } from '../../prisma/generated/sqlite/enums.ts';
-import { serializeKinds, matchesChange, matchesEvent } from '../../src/webhooks/fan-out.ts';
+import { serializeKinds, matchesFilter } from '../../src/webhooks/fan-out.ts';
 
 const kind = fc.constantFrom(...Object.values(ChangeKind));
 const eventKind = fc.constantFrom(...Object.values(HubEventKind));
@@ -14,8 +14,9 @@ test('a webhook filter matches template changes by kind and cluster', () => {
       fc.option(fc.constantFrom('lab', 'school')),
       fc.option(fc.constantFrom('lab', 'school')),
       (kinds, changeKind, wantedCluster, clusterId) => {
-        const matches = matchesChange(
+        const matches = matchesFilter(
           { kinds: serializeKinds(kinds), events: '', clusterId: wantedCluster },
+          'kinds',
           { kind: changeKind, clusterId },
         );
         const ofKind = kinds.length === 0 || kinds.includes(changeKind);
@@ -30,10 +31,12 @@ test('a webhook with a filter receives only the selected kinds of notification',
     fc.property(fc.array(kind), fc.array(eventKind), kind, eventKind, (kinds, events, change, event) => {
       const webhook = { kinds: serializeKinds(kinds), events: serializeKinds(events), clusterId: null };
       const isOpen = kinds.length === 0 && events.length === 0;
-      expect(matchesChange(webhook, { kind: change, clusterId: 'lab' })).toBe(
+      expect(matchesFilter(webhook, 'kinds', { kind: change, clusterId: 'lab' })).toBe(
         isOpen || kinds.includes(change),
       );
-      expect(matchesEvent(webhook, { kind: event, clusterId: 'lab' })).toBe(isOpen || events.includes(event));
+      expect(matchesFilter(webhook, 'events', { kind: event, clusterId: 'lab' })).toBe(
+        isOpen || events.includes(event),
+      );
     }),
   );
 });
