@@ -28,7 +28,7 @@ import { authRoutes } from './routes/auth.ts';
 import { dashboardRoute, findDashboard } from './routes/dashboard.ts';
 import { graphiqlRoute } from './routes/graphiql.ts';
 import { graphqlRoute } from './routes/graphql.ts';
-import { healthRoutes, probeRoutes } from './routes/health.ts';
+import { healthRoutes } from './routes/health.ts';
 import { metricsRoute } from './routes/metrics.ts';
 import { apiRoutes, openapiRoute } from './routes/rest.ts';
 import { traceRequests } from './tracing.ts';
@@ -102,7 +102,6 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
   });
   void app.register(apiRoutes, { yoga, cache, createContext: createContextFor(true) });
   void app.register(healthRoutes, probes);
-  void app.register(probeRoutes, probes);
   void app.register(metricsRoute, { metrics });
   void app.register(openapiRoute);
   void app.register(authRoutes, { sessions, oidc, vault: store.vault, audit, mutations, clock, logger });

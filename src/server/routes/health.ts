@@ -9,13 +9,6 @@ import { livePath, readyPath } from '../paths.ts';
 import { noStore, replyJson, type Reply } from '../response/reply.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
-/** Registers the /health routes, which report process, database and cluster status. */
-export async function healthRoutes(app: FastifyInstance, options: HealthOptions): Promise<void> {
-  addReadOnlyRoute(app, '/health', (request) => replyDetails(request.caller, options));
-  addReadOnlyRoute(app, '/health/ready', (request) => replyDetails(request.caller, options));
-  addReadOnlyRoute(app, '/health/live', () => replyJson(200, { status: 'ok' }, noStore));
-}
-
 /** Reports overall health and the status of each cluster that the caller may access. */
 async function replyDetails(caller: Caller, options: HealthOptions): Promise<Reply> {
   const mode = options.services.replicator ? 'online' : 'offline';
@@ -53,11 +46,14 @@ export interface HealthReport {
 const unwritableMessage = 'The database is not writable. See the server log for details.';
 
 /**
- * Registers /livez and /readyz. The server is ready if the database is reachable and migrated. If scans have
- * failed or are overdue, the server stays ready but is reported as degraded.
+ * Registers /livez, /readyz and the /health routes, which add details. The server is ready if the database is
+ * reachable and migrated. If scans have failed or are overdue, the server stays ready but is reported as degraded.
  */
-export async function probeRoutes(app: FastifyInstance, options: HealthOptions): Promise<void> {
-  addReadOnlyRoute(app, livePath, () => replyJson(200, { status: 'ok' }, noStore));
+export async function healthRoutes(app: FastifyInstance, options: HealthOptions): Promise<void> {
+  for (const path of ['/health', '/health/ready'])
+    addReadOnlyRoute(app, path, (request) => replyDetails(request.caller, options));
+  for (const path of [livePath, '/health/live'])
+    addReadOnlyRoute(app, path, () => replyJson(200, { status: 'ok' }, noStore));
   // The route has no authentication or rate limit, so concurrent requests share one database check.
   let pending: Promise<HealthReport> | undefined;
   addReadOnlyRoute(app, readyPath, async () => {
