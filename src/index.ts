@@ -3,7 +3,7 @@ import '../bin/check-node.js';
 
 export type { Template, Class, Cluster } from '../prisma/generated/sqlite/client.ts';
 export type { ClusterConfig, Config } from './config/config.ts';
-export type { TlsTrust } from './proxmox/http/connection.ts';
+export type { TlsTrust } from './lib/endpoint.ts';
 export { ConfigError, type ConfigIssue } from './config/errors.ts';
 export { loadConfig, type LoadOptions } from './config/loader.ts';
 export { Secret } from './config/secret.ts';

@@ -1,10 +1,9 @@
 import { X509Certificate } from 'node:crypto';
 import { resolve } from 'node:path';
 import { z } from 'zod';
-import { formatEndpoint } from '../lib/endpoint.ts';
+import { formatEndpoint, type TlsTrust } from '../lib/endpoint.ts';
 import { describeError, HubError } from '../lib/hub-error.ts';
 import { findSimilar, didYouMean } from '../lib/suggestions.ts';
-import type { TlsTrust } from '../proxmox/http/connection.ts';
 import {
   clusterEntryKeys,
   clusterEntrySchema,

@@ -1,6 +1,5 @@
-import type { NodeEndpoint } from '../lib/endpoint.ts';
+import type { NodeEndpoint, TlsTrust } from '../lib/endpoint.ts';
 import type { TrustRule } from '../lib/trust.ts';
-import type { TlsTrust } from '../proxmox/http/connection.ts';
 import type { OidcConfig } from './oidc.ts';
 import type { Secret } from './secret.ts';
 

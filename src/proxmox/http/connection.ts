@@ -1,13 +1,4 @@
-/** How to verify a cluster's TLS certificate before sending any request. */
-export type TlsTrust =
-  /** The certificate must be signed by this CA (PEM) and match the host name. */
-  | { readonly mode: 'ca'; readonly ca: string }
-  /** The certificate must match one of these SHA-256 fingerprints, in any notation. */
-  | { readonly mode: 'fingerprint'; readonly sha256: string | readonly string[] }
-  /** The certificate must be signed by a CA that Node trusts and match the host name. */
-  | { readonly mode: 'system' }
-  /** The certificate is not verified, so credentials can be intercepted. */
-  | { readonly mode: 'insecure' };
+import type { TlsTrust } from '../../lib/endpoint.ts';
 
 /** An API token, or a user and password. The token takes precedence. */
 export interface ProxmoxCredentials {

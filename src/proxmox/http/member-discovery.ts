@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { Clock } from '../../lib/clock.ts';
+import type { TlsTrust } from '../../lib/endpoint.ts';
 import { maybeFlag, maybeNonEmpty } from '../lenient-schemas.ts';
-import type { TlsTrust } from './connection.ts';
 import { FailoverNode, type NodeTransport } from './failover.ts';
 import { parseEnvelope } from './response.ts';
 import type { Transport, TransportRequest, TransportResponse } from './transport.ts';

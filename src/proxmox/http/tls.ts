@@ -3,11 +3,11 @@ import { Agent, type AgentOptions } from 'node:https';
 import { isIP, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { connect, type ConnectionOptions, type PeerCertificate, type TLSSocket } from 'node:tls';
-import type { NodeEndpoint } from '../../lib/endpoint.ts';
+import type { NodeEndpoint, TlsTrust } from '../../lib/endpoint.ts';
 import { parseFingerprint } from '../../lib/fingerprint.ts';
 import { describeError } from '../../lib/hub-error.ts';
 import { openProxyTunnel } from '../../lib/proxy.ts';
-import { defaultPort, type TlsTrust } from './connection.ts';
+import { defaultPort } from './connection.ts';
 import { TransportError } from './transport.ts';
 
 export interface TrustedAgentOptions {

@@ -1,9 +1,9 @@
 /** Failover to discovered members if the configured node goes down. */
 import { afterEach, expect, test, vi } from 'vitest';
+import type { TlsTrust } from '../../../src/lib/endpoint.ts';
 import { createProxmoxClient, type ProxmoxClient } from '../../../src/proxmox/client.ts';
 import { getClusterStatus } from '../../../src/proxmox/endpoints/cluster.ts';
 import { getVersion } from '../../../src/proxmox/endpoints/nodes.ts';
-import type { TlsTrust } from '../../../src/proxmox/http/connection.ts';
 import { startSimulator, type StartedSimulator } from '../../../src/simulator/simulator.ts';
 import { buildWorld, clusterId, password, user } from '../../features/replication/support/small-world.ts';
 import { fastClock } from '../support/raw-server.ts';
