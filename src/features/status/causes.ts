@@ -26,11 +26,9 @@ export function identifyCause(
   return { title, discriminator: scope === 'node' ? node : null };
 }
 
-const isDenial = (code: string | null) => code === 'FORBIDDEN' || code === 'PRIVILEGE_MISSING';
-
 /** Returns the command that shows how to grant a privilege, if the lack of one is the cause. */
 export function listGrantCommands(code: string | null, clusterId: string | null): string[] {
-  return isDenial(code) ? [`hub doctor --cluster ${clusterId}`] : [];
+  return code === 'FORBIDDEN' || code === 'PRIVILEGE_MISSING' ? [`hub doctor --cluster ${clusterId}`] : [];
 }
 
 /** Creates a remedy that is available both as a command and as a mutation. */
@@ -77,14 +75,12 @@ function explains(cause: Problem, { clusterId, subject, code, nodes, message }: 
   // Only the text of a recorded reason names its storage or privileges.
   const words = new Set(message.match(/\w+(?:[.-]+\w+)*/g));
   if (cause.subject === 'privileges for replication')
-    return isDenial(code) && (cause.message.match(/\w+(?:\.\w+)+/g) ?? []).some((name) => words.has(name));
+    return (cause.message.match(/\w+(?:\.\w+)+/g) ?? []).some((name) => words.has(name));
   if (!nodes.every((node) => cause.nodes.includes(node))) return false;
   if (cause.code === 'MODIFIED') return code === 'COPY_MODIFIED';
   // A storage that is only almost full may have been acknowledged as harmless.
-  const isFull = cause.code === 'STORAGE_LOW' && cause.severity === 'ERROR';
-  return (
-    isFull && ['NO_SPACE', 'STORAGE_FULL'].includes(code) && words.has(cause.subject.slice('storage '.length))
-  );
+  if (cause.code !== 'STORAGE_LOW' || cause.severity !== 'ERROR') return false;
+  return ['NO_SPACE', 'STORAGE_FULL'].includes(code) && words.has(cause.subject.replace('storage ', ''));
 }
 
 /** Replaces each copy whose cause is listed with that cause, so that grouping adds the copy's node and severity. */

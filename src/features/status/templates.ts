@@ -33,10 +33,7 @@ export const readIntegrityProblems: ProblemSource = async ({ prisma, scope }, cl
   const takenNames = new Set(known.map(({ name }) => stripReplicaSuffix(name)));
   return rows.flatMap(({ integrity: code, integrityDetail, ...guest }) => {
     if (code === 'VERIFIED') return [];
-    const { advice = '', remedy = null } = suggestRemedy(code, guest, {
-      takenNames,
-      clusters: scope?.clusters,
-    });
+    const { advice = '', remedy = null } = suggestRemedy(code, guest, takenNames, scope?.clusters);
     return createProblem(guest, {
       ...integrityProblems[code],
       code,
@@ -56,7 +53,8 @@ export const readIntegrityProblems: ProblemSource = async ({ prisma, scope }, cl
 function suggestRemedy(
   code: keyof typeof integrityProblems,
   guest: Pick<TemplateRow, keyof typeof guestColumns | keyof typeof lineageColumns>,
-  { takenNames, clusters }: { takenNames: ReadonlySet<string>; clusters?: readonly string[] | null },
+  takenNames: ReadonlySet<string>,
+  visible?: readonly string[] | null,
 ): { remedy?: Remedy; advice?: string } {
   const { clusterId, vmid, name, state, isReplica, sourceClusterId, sourceVmid } = guest;
   if (code === 'UNTRUSTED') return {};
@@ -67,13 +65,11 @@ function suggestRemedy(
   }
   if (code === 'MODIFIED')
     return { advice: 'Undo the edits, remove the copy, or accept the edits by adopting it' };
-  if (code !== 'UNVERIFIED') {
-    if (isReplica || sourceClusterId === null) return { remedy: createRunRemedy(clusterId, 'Repair') };
-    // Only the source cluster repairs a link copy, and naming the original overrides the link's schedule.
-    if (clusters?.includes(sourceClusterId) === false)
-      return { advice: 'Its source cluster must send it again' };
-    return { remedy: createRunRemedy(sourceClusterId, 'Repair', sourceVmid) };
-  }
+  // Only the source cluster repairs a link copy, and naming the original overrides the link's schedule.
+  const source = isReplica || code === 'UNVERIFIED' ? null : sourceClusterId;
+  if (source && visible?.includes(source) === false) return { advice: 'Its source cluster must resend it' };
+  if (source) return { remedy: createRunRemedy(source, 'Repair', sourceVmid) };
+  if (code !== 'UNVERIFIED') return { remedy: createRunRemedy(clusterId, 'Repair') };
   // As an original, a template with a copy's name would compete with the real version in its family.
   if (takenNames.has(name) || stripReplicaSuffix(name) !== name)
     return {

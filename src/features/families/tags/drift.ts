@@ -1,5 +1,4 @@
 import type { AppliedTags, Template } from '../../../../prisma/generated/sqlite/client.ts';
-import { findCloneRefusal } from '../../../inventory/cloneable.ts';
 import { finalPhases } from '../../../jobs/index.ts';
 import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../../store/database.ts';
@@ -306,9 +305,8 @@ function computeReleaseTags(
   }
   const isSameBuild = !row.isClassTemplate && row.buildId === original.buildId;
   const revocation = computeRevocationTags(guest, isSameBuild ? family.version : undefined);
-  const isCarrier = row === original;
-  const isServed = (isCarrier || isCopyOf(row, original)) && !findCloneRefusal({ ...row, isCarrier });
-  const channels = isServed ? family.byVersion.get(original.versionId) : [];
+  const isCurrent = row === original || (isCopyOf(row, original) && row.state === 'PRESENT');
+  const channels = isCurrent && row.integrity === 'VERIFIED' ? family.byVersion.get(original.versionId) : [];
   return { own: [...family.own, ...revocation.own], wanted: [...(channels ?? []), ...revocation.wanted] };
 }
 
