@@ -1,6 +1,6 @@
 /** Decides which replicas the aliases of a family need in addition to those that the policy requires. */
 import type { Database } from '../../store/database.ts';
-import type { AliasDemand, Replicator } from '../replication/index.ts';
+import { requestUnlessScheduled, type AliasDemand, type Replicator } from '../replication/index.ts';
 import { readFamilies, type StoredFamily } from './repository.ts';
 import type { TagReconcilerOptions } from './tags/reconciler.ts';
 
@@ -64,7 +64,7 @@ function readAliasedChannels(database: Pick<Database, 'channelMove'>, { id, spec
  */
 export function createAliasFollower(
   { store, clients, logger }: Pick<TagReconcilerOptions, 'store' | 'clients' | 'logger'>,
-  { readPolicies, request }: Pick<Replicator, 'readPolicies' | 'request'>,
+  replicator: Pick<Replicator, 'readPolicies' | 'request'>,
 ): () => Promise<unknown> {
   const known = new Map<string, string[]>();
   const follow = async (clusterId: string) => {
@@ -77,8 +77,7 @@ export function createAliasFollower(
     // After the loss of the database, retired versions look current until every cluster has been scanned.
     const unscanned = { id: { in: [...clients.keys()] }, status: 'NEVER_SCANNED' as const };
     if ((await store.prisma.cluster.count({ where: unscanned })) > 0) return;
-    const effective = (await readPolicies([clusterId])).get(clusterId);
-    if (effective?.policy.schedule === undefined) await request({ clusterId, trigger: 'TIMER' });
+    await requestUnlessScheduled(replicator, clusterId);
   };
   const report = (err: unknown) => logger.error({ err }, 'Failed to queue replication for an alias');
   return () => Promise.all([...clients.keys()].map((clusterId) => follow(clusterId).catch(report)));

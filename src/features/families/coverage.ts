@@ -10,6 +10,7 @@ import {
   replicationPolicySchema,
   type OriginalPlacements,
 } from '../replication/index.ts';
+import { originalColumns } from './repository.ts';
 
 /** Template IDs of the originals that are not known to be fully replicated. */
 export interface Coverage {
@@ -160,17 +161,7 @@ export async function readLinkGaps({ prisma, scope }: CoverageStore, versionId?:
       state: { not: 'MISSING' },
       integrity: { not: 'UNVERIFIED' },
     },
-    select: {
-      id: true,
-      vmid: true,
-      name: true,
-      tags: true,
-      pool: true,
-      clusterId: true,
-      sourceClusterId: true,
-      buildId: true,
-      version: { select: { id: true, familyId: true, retiredAt: true } },
-    },
+    select: { ...originalColumns, version: { select: { id: true, familyId: true, retiredAt: true } } },
   });
   const byCluster = Map.groupBy(originals, ({ clusterId }) => clusterId);
   return links.flatMap(({ fromId, toId, rules, fileRules }): Gap[] => {

@@ -1,8 +1,6 @@
-import type { Clock } from '../../lib/clock.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import { findMissingTrust } from '../../lib/trust.ts';
 import type { Database } from '../../store/database.ts';
-import type { Store } from '../../store/store.ts';
 import { FamilyError } from './errors.ts';
 import { assignOriginals } from './plan/membership.ts';
 import { compareVersions, isValidVersion } from './plan/versions.ts';
@@ -182,7 +180,7 @@ export interface ConfiguredFamilies {
  * dormant. It keeps its channels and revocations in case it is configured again.
  */
 export async function recordConfiguredFamilies(
-  context: { readonly store: Store; readonly clock: Clock },
+  context: FamilyContext,
   { families, others = new Set() }: ConfiguredFamilies,
 ): Promise<void> {
   const { store } = context;

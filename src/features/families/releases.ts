@@ -4,7 +4,12 @@ import type { Store } from '../../store/store.ts';
 import { describeBlockers, readVersionBlockers } from './coverage.ts';
 import { FamilyError } from './errors.ts';
 import { hasUnpromotedBuild } from './plan/builds.ts';
-import { findPreviousVersion, latestChannel, validateChannelMove } from './plan/channels.ts';
+import {
+  findChannelVersion,
+  findPreviousVersion,
+  latestChannel,
+  validateChannelMove,
+} from './plan/channels.ts';
 import { fingerprintRules, formatUnpinnedMark } from './plan/retention.ts';
 import { applyRevocation, computeUndoTime, type Revocation } from './plan/revocation.ts';
 import { computeVersionState, type VersionFacts } from './plan/versions.ts';
@@ -64,18 +69,15 @@ export async function promoteVersion(
     const [version] = await readVersionFacts(database, [findVersion(family, promotion.version)]);
     if (!version) throw new TypeError('readVersionFacts returned no result for an existing version');
     const rejection = validateChannelMove({ channel, version, force, now });
-    if (rejection?.code === 'VERSION_NOT_READY') {
-      const blockers = await readVersionBlockers({ ...store, prisma: database }, version.id);
-      throw new FamilyError(rejection.code, [rejection.message, ...describeBlockers(blockers)].join(' '), [
-        'version',
-      ]);
+    if (rejection) {
+      const { code, message } = rejection;
+      const blockers =
+        code === 'VERSION_NOT_READY'
+          ? await readVersionBlockers({ ...store, prisma: database }, version.id)
+          : [];
+      const field = code === 'CHANNEL_READ_ONLY' ? 'channel' : 'version';
+      throw new FamilyError(code, [message, ...describeBlockers(blockers)].join(' '), [field]);
     }
-    if (rejection)
-      throw new FamilyError(
-        rejection.code,
-        rejection.message,
-        rejection.code === 'CHANNEL_READ_ONLY' ? ['channel'] : ['version'],
-      );
     return moveChannel(database, family, promotion, { to: version, now });
   });
 }
@@ -118,28 +120,19 @@ export async function removeChannel(
   context: FamilyContext,
   removal: ChannelRequest,
 ): Promise<{ readonly name: string }> {
-  const { channel, actor, reason, dryRun = false } = removal;
+  const { channel, dryRun = false } = removal;
   const at = new Date(context.clock.now());
   await context.store.transaction(async (database) => {
     await lockFamilies(database);
     const family = await findFamily(database, removal.family);
-    const { id, versionId } = findChannel(family, channel);
+    const { id } = findChannel(family, channel);
     if (channel === latestChannel) {
       const message = `Channel ${latestChannel} is managed automatically and cannot be removed.`;
       throw new FamilyError('CHANNEL_READ_ONLY', message, ['channel']);
     }
     if (dryRun) return;
-    const { name: fromVersion, builds: fromBuilds } =
-      family.versions.find((version) => version.id === versionId) ?? {};
     await database.familyChannel.delete({ where: { id } });
-    if (!removal.isAdmin) await markUnpinned(database, family, versionId);
-    await database.channelMove.create({
-      data: { familyId: family.id, channel, at, actor, fromVersion, fromBuilds, reason },
-    });
-    const message = `${family.name}@${channel} was removed by ${actor}${reason ? `: ${reason}` : ''}`;
-    await database.hubEvent.create({
-      data: { at, kind: 'CHANNEL_MOVED', family: family.name, channel, message },
-    });
+    await recordMove(database, family, removal, { at });
   });
   if (!dryRun) await reconcileFamilies(context);
   return { name: channel };
@@ -201,26 +194,41 @@ async function readVersionFacts(
   return versions.map((version) => ({ ...version, hasOriginal: presentVersionIds.has(version.id) }));
 }
 
-/** Records that an operator has taken a channel from a version, which may retire that version. */
-async function markUnpinned(database: Database, { spec }: StoredFamily, id?: number | null): Promise<void> {
-  if (!id) return;
-  await database.familyVersion.updateMany({
-    where: { id, keptByRules: fingerprintRules(spec) },
-    data: { keptByRules: formatUnpinnedMark(spec) },
+/** Records that a channel was moved or, without `toVersion`, removed. `family` is the state before that change. */
+async function recordMove(
+  database: Database,
+  family: StoredFamily,
+  { channel, actor, isAdmin, reason }: ChannelRequest,
+  { toVersion, at }: { toVersion?: string; at: Date },
+): Promise<void> {
+  const from = findChannelVersion(family, channel);
+  // An operator who takes a channel from a version may retire that version.
+  if (from && !isAdmin)
+    await database.familyVersion.updateMany({
+      where: { id: from.id, keptByRules: fingerprintRules(family.spec) },
+      data: { keptByRules: formatUnpinnedMark(family.spec) },
+    });
+  const { name: fromVersion, builds: fromBuilds } = from ?? {};
+  await database.channelMove.create({
+    data: { familyId: family.id, channel, at, actor, fromVersion, fromBuilds, toVersion, reason },
+  });
+  const change = toVersion === undefined ? 'removed' : `moved to ${toVersion}`;
+  const message = `${family.name}@${channel} was ${change} by ${actor}${reason ? `: ${reason}` : ''}`;
+  await database.hubEvent.create({
+    data: { at, kind: 'CHANNEL_MOVED', family: family.name, version: toVersion, channel, message },
   });
 }
 
 async function moveChannel(
   database: Database,
   family: StoredFamily,
-  { channel, actor, isAdmin, reason, dryRun = false }: ChannelRequest,
+  request: ChannelRequest,
   { to, now }: { to: { id: number; name: string }; now: number },
 ): Promise<ChannelMoveResult> {
-  const before = family.channels.find(({ name }) => name === channel);
-  const { name: from = null, builds: fromBuilds } =
-    family.versions.find(({ id }) => id === before?.versionId) ?? {};
-  const moved = { family: family.name, channel, from, to: to.name };
-  if (dryRun || before?.versionId === to.id) return moved;
+  const { channel, dryRun } = request;
+  const from = findChannelVersion(family, channel);
+  const moved = { family: family.name, channel, from: from?.name ?? null, to: to.name };
+  if (dryRun || from?.id === to.id) return moved;
   const at = new Date(now);
   const key = { familyId: family.id, name: channel };
   const target = { versionId: to.id, movedAt: at };
@@ -229,15 +237,7 @@ async function moveChannel(
     create: { ...key, ...target },
     update: target,
   });
-  if (!isAdmin) await markUnpinned(database, family, before?.versionId);
-  const { from: fromVersion, to: toVersion } = moved;
-  await database.channelMove.create({
-    data: { familyId: family.id, channel, at, actor, fromVersion, fromBuilds, toVersion, reason },
-  });
-  const message = `${family.name}@${channel} was moved to ${toVersion} by ${actor}${reason ? `: ${reason}` : ''}`;
-  await database.hubEvent.create({
-    data: { at, kind: 'CHANNEL_MOVED', family: family.name, version: toVersion, channel, message },
-  });
+  await recordMove(database, family, request, { toVersion: to.name, at });
   return moved;
 }
 

@@ -1,4 +1,9 @@
-import type { FamilyChannel, FamilyVersion, Integrity } from '../../../prisma/generated/sqlite/client.ts';
+import type {
+  Family,
+  FamilyChannel,
+  FamilyVersion,
+  Integrity,
+} from '../../../prisma/generated/sqlite/client.ts';
 import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
 import { didYouMean } from '../../lib/suggestions.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
@@ -10,13 +15,8 @@ import { createAssigner } from './plan/membership.ts';
 import { isValidVersion } from './plan/versions.ts';
 import { parseStoredFamily, type FamilySpec } from './spec.ts';
 
-export interface StoredFamily {
-  readonly id: number;
-  readonly name: string;
+export interface StoredFamily extends Pick<Family, 'id' | 'name' | 'fromFile' | 'warnings'> {
   readonly spec: FamilySpec;
-  readonly fromFile: boolean;
-  /** JSON array of `FamilyWarning`. */
-  readonly warnings: string;
   readonly versions: readonly FamilyVersion[];
   readonly channels: readonly FamilyChannel[];
 }
@@ -72,6 +72,22 @@ export function canJoinFamily({ integrity }: StoredOriginal): boolean {
   return integrity !== 'UNTRUSTED' && integrity !== 'UNVERIFIED';
 }
 
+/** The columns that determine the family, version and build of a template. */
+export const originalColumns = {
+  id: true,
+  vmid: true,
+  name: true,
+  tags: true,
+  pool: true,
+  clusterId: true,
+  builtAt: true,
+  createdAt: true,
+  generation: true,
+  buildId: true,
+  machineId: true,
+  sourceClusterId: true,
+} as const;
+
 /** Reads the originals that still exist in any configured cluster. */
 export async function readOriginals(
   database: Pick<Database, 'template' | 'placementDecision' | 'imageBuild'>,
@@ -83,22 +99,7 @@ export async function readOriginals(
       state: { not: 'MISSING' },
       cluster: { configured: true },
     },
-    select: {
-      id: true,
-      vmid: true,
-      name: true,
-      tags: true,
-      pool: true,
-      clusterId: true,
-      builtAt: true,
-      createdAt: true,
-      versionId: true,
-      generation: true,
-      integrity: true,
-      buildId: true,
-      machineId: true,
-      sourceClusterId: true,
-    },
+    select: { ...originalColumns, versionId: true, integrity: true },
     orderBy: { id: 'asc' },
   });
   const decisions = await database.placementDecision.findMany({

@@ -1,31 +1,18 @@
-import { removeFamily, saveFamily, type FamilyChange, type SavedFamily } from './definitions.ts';
+import { removeFamily, saveFamily } from './definitions.ts';
 import {
   promoteVersion,
   removeChannel,
   revokeVersion,
   rollbackChannel,
   unrevokeVersion,
-  type ChannelMoveResult,
   type FamilyContext,
   type PromotionRequest,
-  type RevocationRequest,
-  type RevocationResult,
-  type ChannelRequest,
-  type UnrevokeRequest,
 } from './releases.ts';
 
 /**
  * Manages families, channels and revocations. A rejected request throws a `FamilyError` and changes nothing.
  */
-export interface FamilyService {
-  save(change: FamilyChange): Promise<SavedFamily>;
-  remove(removal: { readonly name: string; readonly dryRun?: boolean }): Promise<{ readonly name: string }>;
-  promote(promotion: PromotionRequest): Promise<ChannelMoveResult>;
-  rollback(rollback: ChannelRequest): Promise<ChannelMoveResult>;
-  revoke(revocation: RevocationRequest): Promise<RevocationResult>;
-  unrevoke(request: UnrevokeRequest): Promise<{ readonly name: string }>;
-  removeChannel(removal: ChannelRequest): Promise<{ readonly name: string }>;
-}
+export type FamilyService = ReturnType<typeof createFamilyService>;
 
 /**
  * Creates the service. `onChange` is awaited after each successful request, except a dry run. `refresh` scans
@@ -35,7 +22,7 @@ export function createFamilyService(
   context: FamilyContext,
   onChange?: () => void | Promise<void>,
   refresh?: () => Promise<void>,
-): FamilyService {
+) {
   const bind =
     <Input extends { readonly dryRun?: boolean }, Output>(
       operation: (context: FamilyContext, input: Input) => Promise<Output>,
@@ -48,7 +35,7 @@ export function createFamilyService(
   return {
     save: bind(saveFamily),
     remove: bind(removeFamily),
-    promote: async (promotion) => {
+    promote: async (promotion: PromotionRequest) => {
       await refresh?.();
       return bind(promoteVersion)(promotion);
     },

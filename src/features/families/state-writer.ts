@@ -1,6 +1,7 @@
-import type { HubEventKind } from '../../../prisma/generated/sqlite/enums.ts';
+import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
-import { latestChannel } from './plan/channels.ts';
+import { findChannelVersion, latestChannel } from './plan/channels.ts';
 import type { DesiredFamily, DesiredVersion } from './plan/desired-state.ts';
 import type { RemovalNotice } from './plan/retention.ts';
 import { computeVersionState } from './plan/versions.ts';
@@ -10,13 +11,7 @@ const versionBatchSize = 1000;
 /** Returns the ID of a version, or undefined if it does not exist. */
 export type FindVersion = (family: string, version: string) => number | undefined;
 
-interface FamilyEvent {
-  readonly kind: HubEventKind;
-  readonly family: string;
-  readonly version: string | undefined;
-  readonly channel?: string;
-  readonly message: string;
-}
+type FamilyEvent = Omit<Prisma.HubEventCreateManyInput, 'at'>;
 
 /** Returns whether the desired state of a family differs from its stored state. */
 export function isChanged({ family, versions, latest, warnings }: DesiredFamily): boolean {
@@ -72,10 +67,10 @@ async function createVersions(database: Database, desired: readonly DesiredFamil
       })),
   );
   const created: { id: number; familyId: number; name: string }[] = [];
-  for (let start = 0; start < data.length; start += versionBatchSize)
+  for (const batch of chunk(data, versionBatchSize))
     created.push(
       ...(await database.familyVersion.createManyAndReturn({
-        data: data.slice(start, start + versionBatchSize),
+        data: batch,
         select: { id: true, familyId: true, name: true },
       })),
     );
@@ -110,11 +105,8 @@ async function updateVersions(database: Database, desired: readonly DesiredFamil
     const [first] = versions;
     const ids = versions.flatMap(({ id }) => id ?? []);
     if (first === undefined) continue;
-    for (let start = 0; start < ids.length; start += versionBatchSize)
-      await database.familyVersion.updateMany({
-        where: { id: { in: ids.slice(start, start + versionBatchSize) } },
-        data: pickTimes(first),
-      });
+    for (const batch of chunk(ids, versionBatchSize))
+      await database.familyVersion.updateMany({ where: { id: { in: batch } }, data: pickTimes(first) });
   }
 }
 
@@ -123,16 +115,13 @@ async function deleteVersions(database: Database, desired: readonly DesiredFamil
     const retained = new Set(versions.map(({ id }) => id));
     return family.versions.filter(({ id }) => !retained.has(id)).map(({ id }) => id);
   });
-  for (let start = 0; start < obsolete.length; start += versionBatchSize)
-    await database.familyVersion.deleteMany({
-      where: { id: { in: obsolete.slice(start, start + versionBatchSize) } },
-    });
+  for (const batch of chunk(obsolete, versionBatchSize))
+    await database.familyVersion.deleteMany({ where: { id: { in: batch } } });
 }
 
-function findStoredLatest({ channels, versions }: DesiredFamily['family']) {
-  const channel = channels.find(({ name }) => name === latestChannel);
-  const version = versions.find(({ id }) => id === channel?.versionId);
-  return { channel, version: version?.name };
+function findStoredLatest(family: DesiredFamily['family']) {
+  const channel = family.channels.find(({ name }) => name === latestChannel);
+  return { channel, version: findChannelVersion(family, latestChannel)?.name };
 }
 
 function isLatestMoved({ family, latest }: Pick<DesiredFamily, 'family' | 'latest'>): boolean {
@@ -216,11 +205,8 @@ const memberBatchSize = 5000;
  * database.
  */
 export async function writeMembers(database: Database, members: readonly Membership[]): Promise<void> {
-  for (let start = 0; start < members.length; start += memberBatchSize) {
-    const pairs = members
-      .slice(start, start + memberBatchSize)
-      .map(({ id, versionId }) => `(${id},${versionId ?? 0})`)
-      .join(',');
+  for (const batch of chunk(members, memberBatchSize)) {
+    const pairs = batch.map(({ id, versionId }) => `(${id},${versionId ?? 0})`).join(',');
     await database.$executeRawUnsafe(
       `WITH known (id, version) AS (VALUES ${pairs})
       UPDATE templates SET version_id = nullif(known.version, 0) FROM known WHERE templates.id = known.id`,

@@ -48,8 +48,7 @@ async function importTables(
     created: plan.created,
     updated: plan.updated,
     unchanged: plan.unchanged,
-    repaired: notes.repaired,
-    skipped: notes.skipped,
+    ...notes,
     candidates: findReplicaCandidates(content.templates),
   };
 }
@@ -59,7 +58,7 @@ async function writeImport(database: Database, plan: ImportPlan, provider: Store
   await database.cluster.createMany({
     data: plan.clusters.map(({ id, name, host, port }) => ({ id, name, host, port })),
   });
-  await database.class.createMany({ data: [...plan.classes] });
+  await database.class.createMany({ data: plan.classes });
   for (const data of chunk(plan.templates)) await database.template.createMany({ data });
   for (const { id, data } of plan.updates) await database.template.update({ where: { id }, data });
   for (const data of chunk(plan.machines)) await database.classMachine.createMany({ data });

@@ -3,16 +3,14 @@ import type { ClusterObservation } from '../../inventory/observation.ts';
 import { proveObservation } from '../../inventory/proof/verification.ts';
 import { createTemplateCache, type TemplateCache } from '../../inventory/scan/cache.ts';
 import { confirmObservation } from '../../inventory/scan/confirmation.ts';
-import { observeCluster } from '../../inventory/scan/scanner.ts';
-import { readTrackedTemplates, readTemplateRows } from '../../inventory/template-rows.ts';
+import { readTemplateRows } from '../../inventory/template-rows.ts';
 import { JobError, type JobLogger } from '../../jobs/index.ts';
 import type { Clock, Random } from '../../lib/clock.ts';
 import type { NodeEndpoint } from '../../lib/endpoint.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { readTrustRule } from '../../store/clusters.ts';
 import type { Store } from '../../store/store.ts';
-import type { ReplicationPolicy } from '../replication/index.ts';
+import { observeAndProve, readClusterKey, type ReplicationPolicy } from '../replication/index.ts';
 import type { Link } from './link.ts';
 import type { LinkSide } from './plan/types.ts';
 
@@ -53,21 +51,8 @@ export async function observeLinkedCluster(
   clusterId: string,
   signal?: AbortSignal,
 ): Promise<ClusterObservation> {
-  const { store, clock } = context;
-  const known = await readTrackedTemplates(store.prisma, await readClusterKey(context, clusterId));
   const cache = context.caches.get(clusterId) ?? createTemplateCache();
-  const trust = await readTrustRule(store.prisma, clusterId);
-  const client = getClient(context, clusterId);
-  const observation = await observeCluster({
-    client,
-    clusterId,
-    known,
-    trust,
-    cache,
-    clock,
-    signal,
-  });
-  return proveObservation({ ...context, client, signal }, observation);
+  return observeAndProve(context, { client: getClient(context, clusterId), clusterId, cache, signal });
 }
 
 /**
@@ -93,8 +78,4 @@ export async function loadLinkSide(context: LinkContext, observation: ClusterObs
   const findFamily = await context.loadFamilyLookup(key.id);
   const policy = await context.readPolicy(key.id);
   return { observation, findFamily, policy, rows: await readTemplateRows(context.store.prisma, key) };
-}
-
-function readClusterKey({ store }: LinkContext, id: string) {
-  return store.prisma.cluster.findUniqueOrThrow({ where: { id }, select: { id: true, host: true } });
 }

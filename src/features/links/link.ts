@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { NodeEndpoint } from '../../lib/endpoint.ts';
 import type { NetworkDevice } from '../../proxmox/guests/host-requirements.ts';
-import { InvalidPolicyError, replicationPolicySchema } from '../replication/index.ts';
+import { replicationPolicySchema } from '../replication/index.ts';
 
 /**
  * Connection settings for a link's target. They include a secret, so they come only from the clusters file.
@@ -60,19 +60,6 @@ export const linkRulesSchema = z.strictObject({
 });
 
 export type LinkRules = z.output<typeof linkRulesSchema>;
-
-/**
- * Validates link rules and applies the defaults.
- *
- * @throws {InvalidPolicyError} With all validation issues.
- */
-export function parseLinkRules(input: unknown): LinkRules {
-  const result = linkRulesSchema.safeParse(input);
-  if (result.success) return result.data;
-  throw new InvalidPolicyError(
-    result.error.issues.map(({ path, message }) => ({ path: path.map(String), message })),
-  );
-}
 
 /** Returns the network devices with the bridges that they use in the link's target cluster. */
 export function mapNetworkDevices(

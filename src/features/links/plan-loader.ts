@@ -19,7 +19,7 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getPermissions, type Permissions } from '../../proxmox/endpoints/access.ts';
 import { getClusterStatus } from '../../proxmox/endpoints/cluster.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
-import { readRetired, readRevoked, type PlanRequest } from '../replication/index.ts';
+import { readUnwantedVersions, type PlanRequest } from '../replication/index.ts';
 import {
   confirmLinkedCluster,
   getClient,
@@ -99,7 +99,7 @@ async function loadPlanInput(
   );
   const cluster = await prisma.cluster.findUnique({ where: { id: link.to }, select: { paused: true } });
   const leftovers = await prisma.leftoverGuest.findMany({ where: { clusterId: link.to, role: 'TRANSFER' } });
-  const [source, targetSide, endpoints, facts, claimed, running, rejections, retired] = await Promise.all([
+  const [source, targetSide, endpoints, facts, claimed, running, rejections, unwanted] = await Promise.all([
     loadLinkSide(context, observation),
     loadLinkSide(context, target),
     probeEndpoints(context, { link, paths, signal }),
@@ -107,7 +107,7 @@ async function loadPlanInput(
     readReservedVmids(prisma, link.to),
     readRunning(context, link),
     readRejectedTransfers(context, link),
-    readRetired(prisma, link.from),
+    readUnwantedVersions(prisma, link.from),
   ]);
   // The transfer checks its VMID again when it starts.
   const range =
@@ -123,8 +123,7 @@ async function loadPlanInput(
     running,
     rejections,
     rejectedUpdates: await readRejectedUpdates(prisma, link.from),
-    retired,
-    revoked: await readRevoked(prisma, link.from),
+    ...unwanted,
     request,
   };
 }

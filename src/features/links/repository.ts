@@ -2,8 +2,9 @@ import type { LinkState } from '../../../prisma/generated/sqlite/client.ts';
 import { JobError } from '../../jobs/index.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import type { Database } from '../../store/database.ts';
+import { parseRules } from '../replication/index.ts';
 import type { LinkContext } from './context.ts';
-import { linkRulesSchema, parseLinkRules, type Link, type LinkRules } from './link.ts';
+import { linkRulesSchema, type Link, type LinkRules } from './link.ts';
 
 type ReadContext = Pick<LinkContext, 'links' | 'store' | 'logger'>;
 
@@ -33,7 +34,7 @@ export async function recordConfiguredLinks(
     await linkState.findMany({ where: { fromId: { in: [...clusterIds] }, fileRules: { not: null } } }),
   );
   for (const link of links) {
-    const fileRules = JSON.stringify(parseLinkRules(link.rules));
+    const fileRules = JSON.stringify(parseRules(linkRulesSchema, link.rules));
     const stored = [...obsolete].find(({ fromId, toId }) => fromId === link.from && toId === link.to);
     if (stored) obsolete.delete(stored);
     if (stored?.fileRules === fileRules) continue;
@@ -64,9 +65,7 @@ function parseStored(
 }
 
 /** Returns the unique key of the database row that stores a link's state. */
-export function toLinkStateKey({ from: fromId, to: toId }: Pick<Link, 'from' | 'to'>): {
-  fromId_toId: { fromId: string; toId: string };
-} {
+export function toLinkStateKey({ from: fromId, to: toId }: Pick<Link, 'from' | 'to'>) {
   return { fromId_toId: { fromId, toId } };
 }
 
@@ -110,7 +109,7 @@ export async function setRules(context: LinkContext, key: LinkKey, input: unknow
   const changed = await previewRules(context, key, input);
   const storedAt = new Date(context.clock.now());
   const { from: fromId, to: toId } = key;
-  const rules = JSON.stringify(parseLinkRules(input));
+  const rules = JSON.stringify(parseRules(linkRulesSchema, input));
   await context.store.prisma.linkState.upsert({
     where: toLinkStateKey(key),
     create: { fromId, toId, rules, storedAt },
@@ -122,7 +121,7 @@ export async function setRules(context: LinkContext, key: LinkKey, input: unknow
 
 /** Returns the link with the rules applied, without storing them. Throws the same errors as `setRules`. */
 export async function previewRules(context: LinkContext, key: LinkKey, input: unknown): Promise<Link> {
-  return applyRules(findLink(context.links, key), parseLinkRules(input));
+  return applyRules(findLink(context.links, key), parseRules(linkRulesSchema, input));
 }
 
 /**

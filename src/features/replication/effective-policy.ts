@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Database } from '../../store/database.ts';
+import type { ReplicationPolicy as StoredPolicy } from '../../../prisma/generated/sqlite/client.ts';
 import { replicationPolicySchema, type EffectivePolicy, type ReplicationPolicy } from './policy/policy.ts';
 import { inQuietHours } from './policy/timing.ts';
 import type { ReplicationRuntime, ReplicatorOptions } from './runtime.ts';
@@ -9,13 +9,8 @@ type PolicySources = Pick<ReplicatorOptions, 'store' | 'policies' | 'logger'>;
 
 /** Returns a cluster's effective policy, with `paused` set if the cluster itself is paused. */
 export async function readPolicy(engine: PolicySources, clusterId: string): Promise<ReplicationPolicy> {
-  const { prisma } = engine.store;
-  const [stored, paused] = await Promise.all([
-    prisma.replicationPolicy.findUnique({ where: { clusterId } }),
-    isPaused(prisma, clusterId),
-  ]);
-  const { policy } = choosePolicy(engine, clusterId, stored);
-  return paused ? { ...policy, paused: true } : policy;
+  const stored = await engine.store.prisma.replicationPolicy.findUnique({ where: { clusterId } });
+  return applyPause(engine, clusterId, choosePolicy(engine, clusterId, stored).policy);
 }
 
 /**
@@ -37,11 +32,12 @@ export async function readPolicies(
 
 /** Returns the policy with `paused` set if the cluster is paused. */
 export async function applyPause(
-  engine: ReplicationRuntime,
+  { store: { prisma } }: PolicySources,
   clusterId: string,
   policy: ReplicationPolicy,
 ): Promise<ReplicationPolicy> {
-  return (await isPaused(engine.store.prisma, clusterId)) ? { ...policy, paused: true } : policy;
+  const row = await prisma.cluster.findUnique({ where: { id: clusterId }, select: { paused: true } });
+  return row?.paused ? { ...policy, paused: true } : policy;
 }
 
 /** Returns a stored policy with `paused` set if the clusters file pauses the cluster. */
@@ -75,17 +71,6 @@ export function listOverrideWarnings(
 export async function isPausedOrQuiet(engine: ReplicationRuntime, clusterId: string): Promise<boolean> {
   const policy = await readPolicy(engine, clusterId);
   return policy.paused || inQuietHours(policy, engine.clock.now());
-}
-
-async function isPaused(database: Pick<Database, 'cluster'>, clusterId: string): Promise<boolean> {
-  const row = await database.cluster.findUnique({ where: { id: clusterId }, select: { paused: true } });
-  return row?.paused ?? false;
-}
-
-interface StoredPolicy {
-  clusterId: string;
-  policy: string;
-  updatedAt: Date;
 }
 
 function choosePolicy(

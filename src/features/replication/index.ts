@@ -56,7 +56,7 @@ export {
 } from './policy/replica-tags.ts';
 export { findNodeExclusion, matchesSelector, type SelectableTemplate } from './policy/selection.ts';
 export { findNextRunTime, findQuietEnd } from './policy/timing.ts';
-export { InvalidPolicyError, validatePolicy, type PolicyIssue } from './policy/validation.ts';
+export { InvalidPolicyError, parseRules, validatePolicy, type PolicyIssue } from './policy/validation.ts';
 export { readRunWaits, type RunWait } from './run-waits.ts';
 export {
   createReplicationRuntime,
@@ -69,8 +69,8 @@ export {
   type ReplicationRuntime,
   type ReplicatorOptions,
 } from './runtime.ts';
-export { queueReplication } from './requests.ts';
-export { readRetired, readRevoked, scanOnce } from './scan.ts';
+export { queueReplication, requestUnlessScheduled } from './requests.ts';
+export { observeAndProve, readClusterKey, readUnwantedVersions, scanOnce } from './scan.ts';
 export { createReplicator } from './service.ts';
 export type {
   ApprovalRequest,

@@ -33,10 +33,11 @@ export interface PartitionedRemovals<Candidate> {
 export async function partitionRemovals<Candidate extends RemovalCandidate>(
   access: { client: ProxmoxClient; signal?: AbortSignal },
   candidates: readonly Candidate[],
+  check = checkCandidate,
 ): Promise<PartitionedRemovals<Candidate>> {
   const sorted: PartitionedRemovals<Candidate> = { remove: [], keep: [] };
   for (const candidate of candidates) {
-    const result = await checkCandidate(access, candidate);
+    const result = await check(access, candidate);
     if (result === 'REMOVABLE') sorted.remove.push(candidate);
     else if (result !== 'GONE') sorted.keep.push({ ...candidate, reason: result });
   }
@@ -47,23 +48,17 @@ export async function partitionRemovals<Candidate extends RemovalCandidate>(
  * Partitions the removals of a plan. A guest whose check fails is kept and reported, so that the rest of the
  * plan can proceed.
  */
-export async function partitionPlannedRemovals<Candidate extends RemovalCandidate>(
+export function partitionPlannedRemovals<Candidate extends RemovalCandidate>(
   access: { client: ProxmoxClient; signal?: AbortSignal },
   candidates: readonly Candidate[],
 ): Promise<PartitionedRemovals<Candidate>> {
-  const sorted: PartitionedRemovals<Candidate> = { remove: [], keep: [] };
-  for (const candidate of candidates) {
-    try {
-      const { remove, keep } = await partitionRemovals(access, [candidate]);
-      sorted.remove.push(...remove);
-      sorted.keep.push(...keep);
-    } catch (error) {
+  return partitionRemovals(access, candidates, (_access, candidate) =>
+    checkCandidate(access, candidate).catch((error: unknown) => {
       if (!isProxmoxError(error)) throw error;
       const message = `Cannot check whether guest ${candidate.vmid} is safe to remove, so the next run will check again: ${error.message}`;
-      sorted.keep.push({ ...candidate, reason: { code: 'CHECK_FAILED', message } });
-    }
-  }
-  return sorted;
+      return { code: 'CHECK_FAILED', message };
+    }),
+  );
 }
 
 async function checkCandidate(

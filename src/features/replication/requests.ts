@@ -13,10 +13,11 @@ import {
 } from '../../jobs/index.ts';
 import { didYouMean } from '../../lib/suggestions.ts';
 import type { Database } from '../../store/database.ts';
+import { coversCluster } from './findings.ts';
 import type { PlacementKey, PlanRequest } from './plan/types.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import { scanOnce } from './scan.ts';
-import type { ReplicationRequest } from './types.ts';
+import type { ReplicationRequest, Replicator } from './types.ts';
 
 /** Queues a replication run for the requested cluster, or for every cluster. See `Replicator.request`. */
 export async function requestReplication(
@@ -43,6 +44,15 @@ export async function requestReplication(
   });
   announceRuns(engine, runs);
   return runs;
+}
+
+/** Requests an automatic run unless the cluster's policy defines a schedule. */
+export async function requestUnlessScheduled(
+  { readPolicies, request }: Pick<Replicator, 'readPolicies' | 'request'>,
+  clusterId: string,
+): Promise<void> {
+  const effective = (await readPolicies([clusterId])).get(clusterId);
+  if (effective?.policy.schedule === undefined) await request({ clusterId, trigger: 'TIMER' });
 }
 
 interface ClusterRequest {
@@ -126,14 +136,10 @@ export type RequestScope = Omit<PlanRequest, 'retry'>;
  * placements, because merging would add placements that were not requested.
  */
 export function mergeScopes(a: RequestScope, b: RequestScope): RequestScope | undefined {
-  if (isEverything(a) || isEverything(b)) return {};
+  if (coversCluster(a) || coversCluster(b)) return {};
   if (a.places && b.places) return { places: mergePlacements(a.places, b.places) };
   if (a.places || b.places) return undefined;
   return { vmids: mergeLists(a.vmids, b.vmids), nodes: mergeLists(a.nodes, b.nodes) };
-}
-
-function isEverything({ vmids, nodes, places }: RequestScope): boolean {
-  return vmids === undefined && nodes === undefined && places === undefined;
 }
 
 function mergePlacements(a: readonly PlacementKey[], b: readonly PlacementKey[]): PlacementKey[] {
@@ -178,14 +184,13 @@ export async function validateRequest(engine: ReplicationRuntime, scope: NamedSc
   if (listNames(scope).length === 0) return;
   const stored = await Promise.all(scope.clusters.map((cluster) => readClusterNames(engine, cluster.id)));
   if (findUnknownName(stored, scope) === undefined) return;
-  const scanned = await Promise.all(scope.clusters.map((cluster) => scanClusterNames(engine, cluster)));
+  const scanned = await Promise.all(
+    scope.clusters.map(async (cluster) =>
+      readClusterNames(engine, cluster.id, (await scanOnce({ engine, cluster })).observation),
+    ),
+  );
   const error = findUnknownName(scanned, scope);
   if (error && scanned.every(({ hidden }) => !hidden)) throw error;
-}
-
-async function scanClusterNames(engine: ReplicationRuntime, cluster: EngineCluster): Promise<ClusterNames> {
-  const { observation } = await scanOnce({ engine, cluster });
-  return readClusterNames(engine, cluster.id, observation);
 }
 
 async function readClusterNames(

@@ -1,4 +1,4 @@
-import type { Cluster, Lease } from '../../../prisma/generated/sqlite/client.ts';
+import type { Lease } from '../../../prisma/generated/sqlite/client.ts';
 import {
   clusterLeaseName,
   finalPhases,
@@ -48,43 +48,32 @@ export async function readRunWaits(
     }),
     sources.worker?.readPolicies(clusterIds),
   ]);
-  const rows = { clusters, leases, open, steps, policies };
+  const collectFacts = (run: RunRow): RunWaitFacts => {
+    const { clusterId } = run;
+    const cluster = clusters.find(({ id }) => id === clusterId);
+    const lease = leases.find(({ name }) => name === clusterLeaseName(clusterId));
+    const others = open.filter((other) => other.clusterId === clusterId && other.id !== run.id);
+    const isBackground = runPriorities[run.kind] === 'BACKGROUND';
+    return {
+      now: sources.clock.now(),
+      run,
+      before:
+        others.find(({ status }) => status === 'RUNNING') ??
+        others.find(({ kind }) => isBackground && runPriorities[kind] === 'URGENT') ??
+        others.find(({ id, kind }) => id < run.id && kind === run.kind),
+      pause: cluster?.paused ? { since: cluster.pausedAt?.getTime() } : undefined,
+      policy: policies?.get(clusterId)?.policy,
+      configured: policies?.has(clusterId),
+      worker: lease && describeWorker(lease, sources.worker?.owner),
+      steps: steps.filter(({ runId }) => runId === run.id),
+    };
+  };
   return new Map(
     runs.flatMap((run): [number, RunWait][] => {
-      const wait = findRunWait(collectFacts(run, rows, sources));
+      const wait = findRunWait(collectFacts(run));
       return wait === undefined ? [] : [[run.id, wait]];
     }),
   );
-}
-
-interface LoadedRows {
-  clusters: readonly Cluster[];
-  leases: readonly Lease[];
-  /** The clusters' unfinished runs, oldest first. */
-  open: readonly RunRow[];
-  steps: readonly StepRow[];
-  policies?: ReadonlyMap<string, EffectivePolicy>;
-}
-
-function collectFacts(run: RunRow, rows: LoadedRows, { clock, worker }: RunWaitSources): RunWaitFacts {
-  const { clusterId } = run;
-  const cluster = rows.clusters.find(({ id }) => id === clusterId);
-  const lease = rows.leases.find(({ name }) => name === clusterLeaseName(clusterId));
-  const others = rows.open.filter((other) => other.clusterId === clusterId && other.id !== run.id);
-  const isBackground = runPriorities[run.kind] === 'BACKGROUND';
-  return {
-    now: clock.now(),
-    run,
-    before:
-      others.find(({ status }) => status === 'RUNNING') ??
-      others.find(({ kind }) => isBackground && runPriorities[kind] === 'URGENT') ??
-      others.find(({ id, kind }) => id < run.id && kind === run.kind),
-    pause: cluster?.paused ? { since: cluster.pausedAt?.getTime() } : undefined,
-    policy: rows.policies?.get(clusterId)?.policy,
-    configured: rows.policies?.has(clusterId),
-    worker: lease && describeWorker(lease, worker?.owner),
-    steps: rows.steps.filter(({ runId }) => runId === run.id),
-  };
 }
 
 function describeWorker({ owner, expiresAt }: Lease, own: string | undefined): RunWaitFacts['worker'] {

@@ -1,6 +1,8 @@
+import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { readRejectedUpdates, readFailureCode } from '../../guests/index.ts';
 import { readClusterFacts, type ClusterFacts } from '../../inventory/cluster-facts.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
+import type { ProofContext } from '../../inventory/proof/first-use.ts';
 import { proveObservation } from '../../inventory/proof/verification.ts';
 import {
   recordObservation,
@@ -8,9 +10,9 @@ import {
   type RecordSummary,
 } from '../../inventory/record/recorder.ts';
 import { confirmObservation } from '../../inventory/scan/confirmation.ts';
-import { observeCluster } from '../../inventory/scan/scanner.ts';
+import { observeCluster, type ObserveOptions } from '../../inventory/scan/scanner.ts';
 import { assumeSmallestSizes, readSizes } from '../../inventory/storage-sizes.ts';
-import { readTrackedTemplates, readTemplateRows, type ClusterKey } from '../../inventory/template-rows.ts';
+import { readTemplateRows, readTrackedTemplates } from '../../inventory/template-rows.ts';
 import { finalPhases, guardStore, type EngineCluster, type Lease } from '../../jobs/index.ts';
 import type { Limiter } from '../../lib/concurrency.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
@@ -19,6 +21,8 @@ import { readTrustRule } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
 import { withSpan } from '../../telemetry/tracing.ts';
 import { readPolicy } from './effective-policy.ts';
+import { coversCluster } from './findings.ts';
+import { formatPlacementKey } from './plan/cluster-model.ts';
 import { diffPlacementDecisions } from './plan/decisions.ts';
 import { planReplication } from './plan/planner.ts';
 import { deferRemovals, listSelectedRemovals } from './plan/removals.ts';
@@ -78,11 +82,7 @@ export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
   const observation = await proveObservation({ ...engine, client, signal }, confirmed);
   await record(options, observation);
   const checked = await readFacts(options, { observation, policy });
-  return {
-    observation,
-    policy,
-    plan: await computePlan(options, { ...checked, isRecorded: true }),
-  };
+  return { observation, policy, plan: await computePlan(options, { ...checked, isRecorded: true }) };
 }
 
 function isIdle({ steps, updates, removals }: Plan): boolean {
@@ -123,26 +123,22 @@ export function scanOnce(
   });
 }
 
-async function observe({
-  engine,
-  cluster,
-  limiter = engine.scanLimiter,
-  signal,
-}: ScanOptions): Promise<ClusterObservation> {
+function observe({ engine, cluster, limiter = engine.scanLimiter, signal }: ScanOptions) {
   const { client, cache, id: clusterId } = cluster;
-  const known = await readTrackedTemplates(engine.store.prisma, await readKey(engine, clusterId));
-  const trust = await readTrustRule(engine.store.prisma, clusterId);
-  const observation = await observeCluster({
-    client,
-    clusterId,
-    known,
-    trust,
-    cache,
-    clock: engine.clock,
-    limiter,
-    signal,
-  });
-  return proveObservation({ ...engine, client, signal }, observation);
+  return observeAndProve(engine, { client, clusterId, cache, limiter, signal });
+}
+
+/** Reads the state of a cluster and checks the origin of its templates, without recording the scan. */
+export async function observeAndProve(
+  context: Pick<ProofContext, 'store' | 'logger'> & Pick<ObserveOptions, 'clock'>,
+  options: Omit<ObserveOptions, 'known' | 'trust' | 'clock'>,
+): Promise<ClusterObservation> {
+  const { store, clock } = context;
+  const { client, clusterId, signal } = options;
+  const known = await readTrackedTemplates(store.prisma, await readClusterKey(context, clusterId));
+  const trust = await readTrustRule(store.prisma, clusterId);
+  const observation = await observeCluster({ ...options, known, trust, clock });
+  return proveObservation({ ...context, client, signal }, observation);
 }
 
 /** Records a scan and notifies listeners, unless a newer scan has already been recorded. */
@@ -152,7 +148,7 @@ async function record(
 ): Promise<RecordSummary> {
   const { clock, events } = engine;
   const store = lease ? guardStore(engine.store, lease) : engine.store;
-  const { host, name } = await readKey(engine, cluster.id);
+  const { host, name } = await readClusterKey(engine, cluster.id);
   const findFamily = await engine.hooks.loadFamilyLookup(cluster.id);
   const summary = await recordObservation(store, observation, { host, name, now: clock.now(), findFamily });
   if (!summary.isRecorded) return summary;
@@ -192,8 +188,7 @@ async function computePlan(
   const plan = planReplication(input);
   if (plan.blocker !== undefined) return plan;
   // The gate sees the whole cluster, so that a series of narrow requests cannot bypass its limit.
-  const isNarrow = (request?.vmids ?? request?.nodes ?? request?.places) !== undefined;
-  const whole = isNarrow ? planReplication({ ...input, request: {} }) : plan;
+  const whole = coversCluster(request) ? plan : planReplication({ ...input, request: {} });
   const decision = await engine.hooks.gateRemovals(cluster.id, listSelectedRemovals(whole));
   // The preview of another policy must not change the list.
   if (isRecorded && options.policy === undefined)
@@ -209,11 +204,11 @@ export async function readPlanInput(
   const { prisma } = engine.store;
   await engine.hooks.recoverRevocations(cluster.id);
   const unfinished = { clusterId: cluster.id, phase: { notIn: [...finalPhases] } };
-  const [rows, running, rejections, retired, pendingRemovals, findFamily] = await Promise.all([
-    readTemplateRows(prisma, await readKey(engine, cluster.id)),
+  const [rows, running, rejections, unwanted, pendingRemovals, findFamily] = await Promise.all([
+    readTemplateRows(prisma, await readClusterKey(engine, cluster.id)),
     prisma.replicationStep.findMany({ where: unfinished }),
     ignoreRejections ? [] : readRejections(prisma, cluster.id),
-    readRetired(prisma, cluster.id),
+    readUnwantedVersions(prisma, cluster.id),
     engine.hooks.listOriginalRemovals(cluster.id),
     engine.hooks.loadFamilyLookup(cluster.id),
   ]);
@@ -223,8 +218,7 @@ export async function readPlanInput(
     running,
     rejections,
     rejectedUpdates: await readRejectedUpdates(prisma, cluster.id),
-    retired,
-    revoked: await readRevoked(prisma, cluster.id),
+    ...unwanted,
     aliases: await engine.hooks.readAliasDemands(cluster.id),
     pendingRemovals,
     findFamily,
@@ -232,7 +226,8 @@ export async function readPlanInput(
   };
 }
 
-function readKey({ store }: ReplicationRuntime, id: string): Promise<ClusterKey & { name: string }> {
+/** Reads the columns that identify a cluster's template rows, and its name. */
+export function readClusterKey({ store }: Pick<ReplicationRuntime, 'store'>, id: string) {
   const select = { id: true, host: true, name: true };
   return store.prisma.cluster.findUniqueOrThrow({ where: { id }, select });
 }
@@ -256,8 +251,10 @@ async function readRejections(
     where: { clusterId, kind: 'REPLICA', phase: 'DONE', sourceVmid: { in: sources } },
     _max: { id: true },
   });
-  const lastCompleted = new Map(completed.map((row) => [placementKey(row), row._max.id ?? 0]));
-  const last = new Map(rejected.map((row) => [placementKey(row), row]));
+  const lastCompleted = new Map(
+    completed.map((row) => [formatPlacementKey(row.sourceVmid, row.targetNode), row._max.id ?? 0]),
+  );
+  const last = new Map(rejected.map((row) => [formatPlacementKey(row.sourceVmid, row.targetNode), row]));
   return [...last].flatMap(([pair, row]) => {
     const { id, sourceVmid, targetNode, runId, errorMessage, basis } = row;
     if (basis === null || id < (lastCompleted.get(pair) ?? 0)) return [];
@@ -267,32 +264,16 @@ async function readRejections(
   });
 }
 
-function placementKey({ sourceVmid, targetNode }: { sourceVmid: number; targetNode: string }): string {
-  return `${sourceVmid}/${targetNode}`;
-}
-
-/** Returns the VMIDs of originals whose version is retired and not referenced by any channel. */
-export async function readRetired(
-  database: Pick<Database, 'template'>,
-  clusterId: string,
-): Promise<ReadonlySet<number>> {
-  const rows = await database.template.findMany({
-    where: { clusterId, isReplica: false, version: { retiredAt: { not: null }, channels: { none: {} } } },
-    select: { vmid: true },
-  });
-  return new Set(rows.map(({ vmid }) => vmid));
-}
-
-/** Returns the VMIDs of originals whose version is revoked. */
-export async function readRevoked(
-  database: Pick<Database, 'template'>,
-  clusterId: string,
-): Promise<ReadonlySet<number>> {
-  const rows = await database.template.findMany({
-    where: { clusterId, isReplica: false, version: { revokedFrom: { not: null }, revokesLater: false } },
-    select: { vmid: true },
-  });
-  return new Set(rows.map(({ vmid }) => vmid));
+/** Returns the VMIDs of originals whose version is revoked, or is retired and not referenced by any channel. */
+export async function readUnwantedVersions({ template }: Pick<Database, 'template'>, clusterId: string) {
+  const read = async (version: Prisma.FamilyVersionWhereInput) => {
+    const where = { clusterId, isReplica: false, version };
+    return new Set((await template.findMany({ where, select: { vmid: true } })).map(({ vmid }) => vmid));
+  };
+  return {
+    retired: await read({ retiredAt: { not: null }, channels: { none: {} } }),
+    revoked: await read({ revokedFrom: { not: null }, revokesLater: false }),
+  };
 }
 
 /**

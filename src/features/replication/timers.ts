@@ -1,3 +1,4 @@
+import type { Cluster } from '../../../prisma/generated/sqlite/client.ts';
 import { clusterLeaseName, LeaseLostError, type EngineCluster } from '../../jobs/index.ts';
 import type { Limiter } from '../../lib/concurrency.ts';
 import { readPolicies, readPolicy } from './effective-policy.ts';
@@ -28,19 +29,18 @@ export async function runTimers(
   // During quiet hours, an overdue run is postponed one minute at a time.
   const isPostponed = nextRunAt <= now && inQuietHours(policy, now);
   const runAt = isPostponed ? Math.floor(now / minute) * minute + minute : nextRunAt;
-  if (runAt <= now && !(await hasUnfinishedRun(engine, cluster.id))) {
+  if (runAt <= now && ((await readLastRun(engine.store, cluster.id))?.status ?? 'FINISHED') === 'FINISHED') {
     await queueReplication(engine, { clusterId: cluster.id, request: { trigger: 'TIMER' } });
   } else if (scanAt <= now) await scanIfAssigned(engine, cluster, signal);
   return Math.min(runAt, scanAt);
 }
 
-async function hasUnfinishedRun({ store }: ReplicationRuntime, clusterId: string): Promise<boolean> {
-  const last = await store.prisma.replicationRun.findFirst({
+function readLastRun({ prisma }: ReplicationRuntime['store'], clusterId: string) {
+  return prisma.replicationRun.findFirst({
     where: { clusterId, kind: 'REPLICATION' },
     orderBy: { id: 'desc' },
-    select: { status: true },
+    select: { status: true, createdAt: true },
   });
-  return last !== null && last.status !== 'FINISHED';
 }
 
 /**
@@ -66,12 +66,7 @@ async function scanIfAssigned(
 
 const minute = 60_000;
 
-interface TimedCluster {
-  readonly id: string;
-  readonly paused: boolean;
-  readonly lastScanAt: Date | null;
-  readonly lastErrorAt: Date | null;
-}
+type TimedCluster = Pick<Cluster, keyof typeof timerColumns>;
 
 const timerColumns = { id: true, paused: true, lastScanAt: true, lastErrorAt: true } as const;
 
@@ -131,11 +126,7 @@ async function readNextRunTime(
   policy: ReplicationPolicy,
 ): Promise<number | undefined> {
   if (policy.paused || (policy.schedule === undefined && intervals.runMs === 0)) return undefined;
-  const last = await store.prisma.replicationRun.findFirst({
-    where: { clusterId, kind: 'REPLICATION' },
-    orderBy: { id: 'desc' },
-    select: { createdAt: true },
-  });
+  const last = await readLastRun(store, clusterId);
   const now = clock.now();
   const lastStartedAt = last?.createdAt.getTime() ?? startedAt;
   return findNextRunTime(policy, { lastStartedAt, now, intervalMs: intervals.runMs });

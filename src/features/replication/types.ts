@@ -14,7 +14,7 @@ import type {
   StepRow,
 } from '../../jobs/index.ts';
 import type { Reason } from '../../lib/reason.ts';
-import type { DeferralCode, PlannedPlacementStatus, PlanRequest } from './plan/types.ts';
+import type { DeferralCode, PlannedPlacementStatus, PlannedRemoval, PlanRequest } from './plan/types.ts';
 import type { EffectivePolicy } from './policy/policy.ts';
 import type { RunWait } from './run-waits.ts';
 
@@ -64,12 +64,7 @@ export interface PlanLine {
 }
 
 /** A guest to remove: either a replica or an original template whose version is retired. */
-export interface ReplicaRemoval {
-  vmid: number;
-  name: string;
-  node: string;
-  /** VMID of the replica's source or, if an original is being removed, of the original itself. */
-  sourceVmid: number;
+export interface ReplicaRemoval extends Pick<PlannedRemoval, 'vmid' | 'name' | 'node' | 'sourceVmid'> {
   /**
    * Why the guest is being removed: a newer replica replaces it (REPLACED), its source is gone (ORPHANED),
    * its version is retired (RETIRED, RETIRED_ORIGINAL), or a user asked (REQUESTED).

@@ -1,7 +1,7 @@
 import { execute, parse } from 'graphql';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { getAccessScope, localAdmin, type Caller } from '../../../src/access/caller.ts';
-import { parseLinkRules } from '../../../src/features/links/link.ts';
+import { linkRulesSchema } from '../../../src/features/links/link.ts';
 import type { LinkService } from '../../../src/features/links/service.ts';
 import { createContext } from '../../../src/graphql/context.ts';
 import { createSchema } from '../../../src/graphql/schema/index.ts';
@@ -88,7 +88,7 @@ async function run(document: string, store: Store, caller: Caller) {
     where: { id: { not: 'a' } },
     orderBy: { id: 'asc' },
   });
-  const link = { ...parseLinkRules({}), from: 'a', token: { reveal: () => '' }, endpoints: [] };
+  const link = { ...linkRulesSchema.parse({}), from: 'a', token: { reveal: () => '' }, endpoints: [] };
   const list = async () => targets.map(({ id }) => ({ ...link, to: id }));
   const links: LinkService = { list, plan: vi.fn(), set: vi.fn(), preview: vi.fn(), reset: vi.fn() };
   const contextValue = createContext({

@@ -1,9 +1,19 @@
+import type { FamilyChannel, FamilyVersion } from '../../../../prisma/generated/sqlite/client.ts';
 import type { Reason } from '../../../lib/reason.ts';
 import type { FamilySpec } from '../spec.ts';
 import { compareVersions, computeVersionState, isValidVersion, type VersionFacts } from './versions.ts';
 
 /** The channel that automatically follows the newest version. */
 export const latestChannel = 'latest';
+
+/** Returns the version that a channel points to, if any. */
+export function findChannelVersion(
+  { channels, versions }: { channels: readonly FamilyChannel[]; versions: readonly FamilyVersion[] },
+  channel: string,
+) {
+  const versionId = channels.find(({ name }) => name === channel)?.versionId;
+  return versions.find(({ id }) => id === versionId);
+}
 
 interface LatestSearch {
   readonly family: Pick<FamilySpec, 'version' | 'latestAfterMinutes'>;

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { FamilyVersion } from '../../../../prisma/generated/sqlite/client.ts';
 import type { FamilySpec } from '../spec.ts';
 import { latestChannel } from './channels.ts';
 import { createAssigner, formatTimestamp, type Assignment, type Original } from './membership.ts';
@@ -37,13 +38,7 @@ export interface BuildOriginal extends Original {
 export interface BuildFamily {
   readonly spec: FamilySpec;
   readonly channels: readonly { readonly name: string; readonly versionId: number | null }[];
-  readonly versions: readonly {
-    readonly id: number;
-    readonly name: string;
-    readonly builds: string;
-    readonly revokedFrom: Date | null;
-    readonly retiredAt: Date | null;
-  }[];
+  readonly versions: readonly Pick<FamilyVersion, 'id' | 'name' | 'builds' | 'revokedFrom' | 'retiredAt'>[];
 }
 
 export interface KnownVersion extends VersionBuilds {

@@ -3,7 +3,7 @@ import type { Coverage } from '../coverage.ts';
 import type { StoredFamily, StoredOriginal } from '../repository.ts';
 import { validateVersionPattern, type FamilySpec } from '../spec.ts';
 import { describeOriginal, type VersionDecision } from './builds.ts';
-import { findLatest, latestChannel } from './channels.ts';
+import { findChannelVersion, findLatest, latestChannel } from './channels.ts';
 import type { BuildClaim } from './claims.ts';
 import { findRetired, listRetirementWarnings } from './retention.ts';
 import { isValidVersion, type VersionFacts } from './versions.ts';
@@ -47,8 +47,7 @@ export function computeDesiredFamily(
 ): DesiredFamily {
   const { spec, channels } = family;
   const versions = listVersions(family, { decisions, coverage, now });
-  const nameOf = (id: number | null) => family.versions.find((version) => version.id === id)?.name;
-  const current = nameOf(channels.find(({ name }) => name === latestChannel)?.versionId ?? null);
+  const current = findChannelVersion(family, latestChannel)?.name;
   // Link copies alone must not keep `latest` on a version that the source cluster has lost.
   const isOrphaned = decisions.some(
     ({ version, members }) =>
@@ -61,8 +60,8 @@ export function computeDesiredFamily(
   const latest =
     findLatest({ ...search, versions }) ??
     findLatest({ ...search, versions: versions.map((version) => ({ ...version, retiredAt: null })) });
-  const pinned = channels.flatMap(({ name, versionId }) =>
-    name === latestChannel ? [] : (nameOf(versionId) ?? []),
+  const pinned = channels.flatMap(({ name }) =>
+    name === latestChannel ? [] : (findChannelVersion(family, name)?.name ?? []),
   );
   const pointedTo = new Set([...pinned, ...(latest === undefined ? [] : [latest])]);
   const retired = findRetired({ family: spec, versions, pointedTo, now });

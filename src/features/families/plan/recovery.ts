@@ -4,19 +4,15 @@ import { expandAlias, familyName } from '../spec.ts';
 import type { VersionDecision } from './builds.ts';
 import { latestChannel } from './channels.ts';
 import { isSource, type BuildOriginal, type VersionBuilds } from './claims.ts';
-import { createAssigner, type Original } from './membership.ts';
+import { createAssigner } from './membership.ts';
 import { readLostRevocation, type RevocableGuest } from './tags.ts';
 
 /** An original, replica or link copy that has an alias, a channel tag or a revocation tag. */
-export interface TaggedTemplate extends Original, Omit<RevocableGuest, 'tags'> {
-  readonly id: number;
+export interface TaggedTemplate
+  extends Omit<BuildOriginal, 'versionId' | 'isMerged'>, Omit<RevocableGuest, 'tags'> {
   readonly assignedName?: string | null;
   readonly node?: string | null;
-  readonly buildId: string | null;
-  readonly sourceClusterId: string | null;
   readonly sourceVmid: number | null;
-  /** The creation time in Proxmox, in epoch milliseconds. Null for containers. */
-  readonly ctime: number | null;
   /** Whether the template was discovered during the first scan of its cluster. */
   readonly isFromFirstScan: boolean;
 }

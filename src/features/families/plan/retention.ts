@@ -1,4 +1,5 @@
-import { createHash } from 'node:crypto';
+import type { PendingOriginalRemoval } from '../../../../prisma/generated/sqlite/client.ts';
+import { digest } from '../../replication/index.ts';
 import type { StoredFamily } from '../repository.ts';
 import type { FamilySpec } from '../spec.ts';
 import { latestChannel } from './channels.ts';
@@ -54,8 +55,7 @@ export function fingerprintRules({
   removeOriginals,
   graceDays,
 }: FamilySpec): string {
-  const rules = JSON.stringify([originals, version, keep, removeOriginals, graceDays]);
-  return createHash('sha256').update(rules).digest('hex').slice(0, 16);
+  return digest([originals, version, keep, removeOriginals, graceDays]);
 }
 
 /**
@@ -118,11 +118,7 @@ export function listRetirementWarnings(
 }
 
 /** Identifying details of an original template, recorded when its removal was scheduled. */
-export interface RemovalNotice {
-  readonly name: string;
-  readonly generation: string;
-  readonly since: Date;
-}
+export type RemovalNotice = Readonly<Pick<PendingOriginalRemoval, 'name' | 'generation' | 'since'>>;
 
 export interface Member {
   readonly original: { readonly id: number; readonly name: string; readonly generation: string | null };

@@ -1,3 +1,4 @@
+import type { FamilyVersion } from '../../../../prisma/generated/sqlite/client.ts';
 import {
   revocationTagPrefix,
   channelTagPrefix,
@@ -156,11 +157,7 @@ export interface RevocableGuest {
   readonly generation: string | null;
 }
 
-export interface RevocationTimes {
-  readonly revokedFrom: Date | null;
-  readonly revokesLater: boolean;
-  readonly unrevokedAt: Date | null;
-}
+export type RevocationTimes = Pick<FamilyVersion, 'revokedFrom' | 'revokesLater' | 'unrevokedAt'>;
 
 function fingerprintGuest({ machineId, generation }: RevocableGuest): string {
   return (machineId ?? generation ?? '').slice(0, 8);

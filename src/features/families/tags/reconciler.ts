@@ -1,18 +1,16 @@
 import { createWakeSignal } from '../../../lib/concurrency.ts';
 import type { Store } from '../../../store/store.ts';
 import type { Replicator } from '../../replication/index.ts';
+import { findChannelVersion } from '../plan/channels.ts';
 import { computeChannelTags } from '../plan/tags.ts';
 import { isRevoked } from '../plan/versions.ts';
+import type { FamilyReconciler } from '../reconciler.ts';
 import { readFamilies } from '../repository.ts';
 import { findTagDrift, type FamilyTags, type TaggedCluster } from './drift.ts';
 import { syncClusterTags, type TagSyncContext } from './sync.ts';
 
 /** Keeps the Proxmox names and tags of templates in sync with policies and family channels. */
-export interface TagReconciler {
-  /** Requests a reconciliation. If one is already running, another starts when it finishes. */
-  trigger(): void;
-  /** Resolves when the reconciler is idle. */
-  settled(): Promise<void>;
+export interface TagReconciler extends FamilyReconciler {
   /** Requests a reconciliation and waits for it, but no longer than 15 seconds. */
   flush(): Promise<void>;
   /** Stops the reconciler. A running reconciliation is aborted if it does not finish in a few seconds. */
@@ -163,11 +161,9 @@ async function readChannelTags({
       const channels = family.spec.channels === 'tags' ? family.channels : [];
       const tags = { family: family.name, ...computeChannelTags({ ...family, channels }, clock.now()) };
       return family.versions.map((version) => {
-        const aliases = Object.entries(family.spec.aliases)
-          .filter(([channel]) =>
-            family.channels.some(({ name, versionId }) => name === channel && versionId === version.id),
-          )
-          .map(([, alias]) => alias);
+        const aliases = Object.entries(family.spec.aliases).flatMap(([channel, alias]) =>
+          findChannelVersion(family, channel) === version ? alias : [],
+        );
         return [
           version.id,
           { ...tags, version, aliases, isRevoked: isRevoked(version, clock.now()) },

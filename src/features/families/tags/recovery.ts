@@ -3,6 +3,7 @@ import type { Database } from '../../../store/database.ts';
 import { channelTagPrefix, revocationTagPrefix } from '../../replication/index.ts';
 import type { Recovery, TaggedTemplate } from '../plan/recovery.ts';
 import { readLostRevocation } from '../plan/tags.ts';
+import { originalColumns } from '../repository.ts';
 
 /** Reads the templates that may have an alias, channel tags or revocation tags. Omits templates of doubtful origin. */
 export async function readTaggedTemplates({
@@ -19,23 +20,7 @@ export async function readTaggedTemplates({
       integrity: { notIn: ['UNVERIFIED', 'UNTRUSTED'] },
       cluster: { configured: true },
     },
-    select: {
-      id: true,
-      vmid: true,
-      name: true,
-      assignedName: true,
-      node: true,
-      tags: true,
-      pool: true,
-      clusterId: true,
-      sourceClusterId: true,
-      sourceVmid: true,
-      builtAt: true,
-      createdAt: true,
-      buildId: true,
-      machineId: true,
-      generation: true,
-    },
+    select: { ...originalColumns, assignedName: true, node: true, sourceVmid: true },
   });
   if (rows.length === 0) return [];
   const clusters = await template.groupBy({ by: ['clusterId'], _min: { createdAt: true } });

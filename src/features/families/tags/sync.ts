@@ -3,6 +3,7 @@ import { findGuestConfig } from '../../../guests/index.ts';
 import { readRegularName, writeNameNote } from '../../../inventory/assigned-name.ts';
 import { fingerprintGeneration } from '../../../inventory/lineage/generation.ts';
 import { fromRowKind } from '../../../inventory/template-rows.ts';
+import type { JobLogger } from '../../../jobs/index.ts';
 import { computeBackoff } from '../../../lib/backoff.ts';
 import type { Clock, Random } from '../../../lib/clock.ts';
 import { describeError } from '../../../lib/hub-error.ts';
@@ -42,7 +43,9 @@ export async function syncClusterTags(
   for (let work = await findWork(); work; work = await findWork()) {
     const { gone, unrecorded, managed } = work;
     if (gone.length > 0)
-      await store.transaction((database) => deleteTagRecords({ database, clusterId }, gone));
+      await store.transaction(({ appliedTags }) =>
+        appliedTags.deleteMany({ where: { clusterId, vmid: { in: [...gone] } } }),
+      );
     for (const plan of unrecorded)
       await store.transaction((database) => recordAppliedTags({ database, clusterId }, plan));
     const drifted = work.drifted.filter((plan) => !attempted.has(toKey(plan)));
@@ -73,10 +76,7 @@ export interface TagSyncContext {
   readonly store: Pick<Store, 'transaction'>;
   readonly clock: Clock;
   readonly random: Random;
-  readonly logger: {
-    info(fields: object, message: string): void;
-    warn(fields: object, message: string): void;
-  };
+  readonly logger: Pick<JobLogger, 'info' | 'warn'>;
   readonly signal: AbortSignal;
 }
 
@@ -234,13 +234,6 @@ interface RecordContext {
 }
 
 const noFailure = { failures: 0, errorCode: null, errorMessage: null, retryAt: null, family: null };
-
-async function deleteTagRecords(
-  { database, clusterId }: RecordContext,
-  vmids: readonly number[],
-): Promise<void> {
-  await database.appliedTags.deleteMany({ where: { clusterId, vmid: { in: [...vmids] } } });
-}
 
 /** Saves channel tags before applying them, so that they are not mistaken for manual tags after a crash. */
 async function recordIntent(context: RecordContext, guest: GuestTagState): Promise<void> {

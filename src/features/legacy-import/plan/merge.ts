@@ -1,29 +1,16 @@
 import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
 import { isImportedVmidReused } from '../../../inventory/lineage/legacy.ts';
-import type { ImportCounts, ImportNotes } from '../report.ts';
+import type { ImportNotes } from '../report.ts';
 import type { StoredContent, StoredTemplate } from '../stored-content.ts';
-import type { ClassDraft, ClusterDraft, LegacyContent, MachineDraft, TemplateDraft } from './conversion.ts';
+import type { ClassDraft, LegacyContent, MachineDraft, TemplateDraft } from './conversion.ts';
 
 /** The database changes that an import will make. */
-export interface ImportPlan {
-  readonly clusters: readonly ClusterDraft[];
-  readonly classes: readonly Prisma.ClassCreateManyInput[];
-  readonly templates: readonly Prisma.TemplateCreateManyInput[];
-  readonly updates: readonly { id: number; data: TemplateUpdate }[];
-  readonly machines: readonly Prisma.ClassMachineCreateManyInput[];
-  /**
-   * The highest IDs in use. New rows must get higher IDs, so that no dangling reference points to a new row.
-   */
-  readonly highestIds: { readonly templates: number; readonly classes: number };
-  readonly created: ImportCounts;
-  readonly updated: ImportCounts;
-  readonly unchanged: ImportCounts;
-}
+export type ImportPlan = ReturnType<typeof mergeLegacy>;
 
 /**
  * Computes the changes needed to merge legacy content into the database. A repeated import yields no changes.
  */
-export function mergeLegacy(content: LegacyContent, stored: StoredContent, notes: ImportNotes): ImportPlan {
+export function mergeLegacy(content: LegacyContent, stored: StoredContent, notes: ImportNotes) {
   const clusters = content.clusters.clusters.filter(
     ({ id }) => !stored.clusters.some((row) => row.id === id),
   );
@@ -49,6 +36,7 @@ export function mergeLegacy(content: LegacyContent, stored: StoredContent, notes
       data: data.classId === undefined ? data : { ...data, classId: translateClass(data.classId) },
     })),
     machines,
+    // New rows must get higher IDs than these, so that no dangling reference points to a new row.
     highestIds: { templates: templates.highestId, classes: classes.highestId },
     created: {
       clusters: clusters.length,
@@ -167,20 +155,26 @@ function mergeTemplates(
   /** Maps each legacy template ID to the ID of the template after the import. */
   const ids = new Map<number, number>();
   const creates: Prisma.TemplateCreateManyInput[] = [];
-  const updates: ImportPlan['updates'][number][] = [];
+  const updates: { id: number; data: TemplateUpdate }[] = [];
   let unchanged = 0;
   for (const draft of distinct) {
     const row = match(draft);
     const id = row?.id ?? assignId(draft, allocator, notes);
     if (draft.legacyId !== undefined && !ids.has(draft.legacyId)) ids.set(draft.legacyId, id);
     const isReused =
-      row !== undefined && isVmidReused(row, draft, builtAt.get(`${row.clusterId} ${draft.sourceVmid}`));
+      row?.imported === false &&
+      isImportedVmidReused(
+        draft,
+        { name: row.name, builtAt: row.builtAt?.getTime() },
+        builtAt.get(`${row.clusterId} ${draft.sourceVmid}`),
+      );
     if (isReused) {
       const reason = `VMID ${draft.vmid} now belongs to a different guest, "${row.name}", so the data of "${draft.name}" was not imported`;
       notes.skipped.push({ table: 'templates', id: draft.legacyId, reason });
     }
     const data = row && !isReused ? computeUpdate(row, draft) : undefined;
-    if (!row) creates.push(buildTemplateRow(draft, id));
+    const { legacyId: _legacyId, ...columns } = draft;
+    if (!row) creates.push({ ...columns, id });
     else if (data) updates.push({ id, data });
     else unchanged += 1;
   }
@@ -224,21 +218,6 @@ function assignId(draft: TemplateDraft, allocator: IdAllocator, notes: ImportNot
     reason: `"${draft.name}" was assigned the new ID ${id}: ${cause}`,
   });
   return id;
-}
-
-function buildTemplateRow(draft: TemplateDraft, id: number): Prisma.TemplateCreateManyInput {
-  const { legacyId: _legacyId, ...data } = draft;
-  return { ...data, id };
-}
-
-/** Returns whether the VMID of a legacy template now belongs to a different guest. */
-function isVmidReused(
-  { imported, name, builtAt }: StoredTemplate,
-  draft: TemplateDraft,
-  sourceBuiltAt: number | undefined,
-): boolean {
-  if (imported) return false;
-  return isImportedVmidReused(draft, { name, builtAt: builtAt?.getTime() }, sourceBuiltAt);
 }
 
 /**

@@ -1,5 +1,4 @@
 import {
-  PoolWatch,
   addVolumeAdvice,
   awaitTask,
   awaitUnlock,
@@ -18,10 +17,10 @@ import {
   isRetryableTask,
   isSuccess,
   listTargetStorages,
+  PoolWatch,
   readCloneState,
   requireVmid,
   tunnelTaskTypes,
-  type GuestInspection,
   type PresentGuest,
 } from '../../../guests/index.ts';
 import { markDescription, unknownGeneration } from '../../../inventory/lineage/marker.ts';
@@ -208,9 +207,8 @@ async function recordTunnelTask(context: StepContext, step: StepRow, upid: strin
 export async function recordStaleVolumes(
   { journal }: StepContext,
   step: StepRow,
-  { target, inspection }: { target: TransferTarget; inspection: GuestInspection },
+  { target, inspection }: { target: TransferTarget; inspection: PresentGuest },
 ): Promise<StepRow> {
-  if (inspection.state !== 'present') return step;
   const stale = await findLeftoverVolumes(target.context, inspection);
   if (stale.length === 0) return step;
   return journal.writeStep(step, {

@@ -35,7 +35,7 @@ import { getClient, type LinkContext } from '../context.ts';
 import type { Link } from '../link.ts';
 import { probeEndpoints } from '../plan-loader.ts';
 import { readLinks } from '../repository.ts';
-import { migrateToTarget, recordStaleVolumes, type TransferRoute } from './remote-migration.ts';
+import { migrateToTarget, recordStaleVolumes } from './remote-migration.ts';
 import {
   inspectTransferTarget,
   joinTargetPool,
@@ -72,10 +72,8 @@ export function createTransferStepHandler(linkContext: LinkContext): StepHandler
       PREPARING: configurePhase,
       MIGRATING: withTarget(async (context, step, target) => {
         const link = await findLink(linkContext, step);
-        return migrateToTarget(context, step, {
-          target,
-          route: createTransferRoute(linkContext, link, context.signal),
-        });
+        const findEndpoint = (node: string) => findNodeEndpoint(linkContext, link, node, context.signal);
+        return migrateToTarget(context, step, { target, route: { link, findEndpoint } });
       }),
       CONVERTING: withTarget((_context, step, target) => convertAtTarget(linkContext, step, target)),
       REGISTERING: createRegisterPhase(recordTransferredTemplate),
@@ -142,21 +140,16 @@ async function findLink(
   throw new StepFailure('give-up', { code: 'SOURCE_GONE', message });
 }
 
-function createTransferRoute(linkContext: LinkContext, link: Link, signal: AbortSignal): TransferRoute {
-  return {
-    link,
-    findEndpoint: async (node) => {
-      const endpoints = await probeEndpoints(linkContext, { link, paths: [], signal });
-      const found = endpoints.find((candidate) => candidate.node === node);
-      if (found)
-        return { ...found.entry, fingerprint: await findFingerprint(linkContext, link, found.entry, signal) };
-      const error =
-        endpoints.find((candidate) => candidate.error !== undefined)?.error ??
-        'the link has no endpoint for this node';
-      const message = `Cannot connect to node ${node} of cluster ${link.to}: ${error}`;
-      throw new StepFailure('retry', { code: 'NODE_UNREACHABLE', message });
-    },
-  };
+async function findNodeEndpoint(linkContext: LinkContext, link: Link, node: string, signal: AbortSignal) {
+  const endpoints = await probeEndpoints(linkContext, { link, paths: [], signal });
+  const found = endpoints.find((candidate) => candidate.node === node);
+  if (found)
+    return { ...found.entry, fingerprint: await findFingerprint(linkContext, link, found.entry, signal) };
+  const error =
+    endpoints.find((candidate) => candidate.error !== undefined)?.error ??
+    'the link has no endpoint for this node';
+  const message = `Cannot connect to node ${node} of cluster ${link.to}: ${error}`;
+  throw new StepFailure('retry', { code: 'NODE_UNREACHABLE', message });
 }
 
 /**

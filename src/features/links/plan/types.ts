@@ -1,19 +1,12 @@
 import type { CloneOptionsInput, PlannedUpdate, ReasonCode, WarningCode } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { IntegrityResult } from '../../../inventory/integrity.ts';
-import type { FamilyLookup } from '../../../inventory/lineage/lineage.ts';
-import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { NodeEndpoint } from '../../../lib/endpoint.ts';
 import type { Reason } from '../../../lib/reason.ts';
 import type { VmidRange } from '../../../lib/vmid.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
-import type {
-  PlannedPlacementStatus,
-  PlanRequest,
-  PlanRow,
-  ReplicationPolicy,
-} from '../../replication/index.ts';
+import type { PlanInput, PlannedPlacementStatus, ReplicationPolicy } from '../../replication/index.ts';
 import type { Link } from '../link.ts';
 
 /** Machine-readable reasons why a template is not transferred. */
@@ -27,12 +20,7 @@ export type LinkCode =
   | 'HOOK_SCRIPT';
 
 /** The current state of the source or target cluster. */
-export interface LinkSide {
-  findFamily?: FamilyLookup;
-  observation: ClusterObservation;
-  rows: readonly PlanRow[];
-  policy: ReplicationPolicy;
-}
+export type LinkSide = Pick<PlanInput, 'findFamily' | 'observation' | 'rows' | 'policy'>;
 
 /** The result of probing an endpoint with the link's token. */
 export interface EndpointFacts {
@@ -54,7 +42,10 @@ export interface RejectedTransfer {
   basis: string;
 }
 
-export interface LinkPlanInput {
+export interface LinkPlanInput extends Pick<
+  PlanInput,
+  'rejectedUpdates' | 'retired' | 'revoked' | 'request'
+> {
   link: Link;
   source: LinkSide & { facts: ClusterFacts };
   target: LinkSide & {
@@ -71,13 +62,6 @@ export interface LinkPlanInput {
   /** VMIDs of the originals with a transfer in progress. */
   running: ReadonlySet<number>;
   rejections?: readonly RejectedTransfer[];
-  /** The `basis` of each in-place update that failed. */
-  rejectedUpdates?: ReadonlySet<string>;
-  /** VMIDs of originals whose version was retired. */
-  retired?: ReadonlySet<number>;
-  /** VMIDs of originals that get no new copies because their version is revoked. */
-  revoked?: ReadonlySet<number>;
-  request?: PlanRequest;
 }
 
 /** The status of one original template's transfer to the target cluster. */

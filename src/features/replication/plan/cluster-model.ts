@@ -14,7 +14,8 @@ export interface ClusterModel {
   storages: StorageMap;
   /** The original templates and class base templates, sorted by VMID. */
   sources: PlanTemplate[];
-  sameNames: SameNameIndex;
+  /** Lists the originals with the same name on other nodes, sorted by VMID. */
+  listSameNames(source: PlanTemplate): readonly PlanTemplate[];
   /**
    * Replicas keyed by `source/node` and sorted by VMID. The source is undefined if another guest now has the
    * source's VMID.
@@ -62,7 +63,7 @@ export function buildClusterModel({
     nodes,
     storages: createStorageMap(observation.storages),
     sources,
-    sameNames: indexSameNames(sources.filter(({ integrity }) => integrity === 'VERIFIED')),
+    listSameNames: indexSameNames(sources.filter(({ integrity }) => integrity === 'VERIFIED')),
     replicas: Map.groupBy(replicas, ({ lineage, node }) =>
       formatPlacementKey(lineage.sourceReused ? undefined : lineage.sourceVmid, node),
     ),
@@ -120,6 +121,10 @@ function joinTemplates(
   return items.sort(byVmid);
 }
 
+export function isOnline({ nodes }: ClusterModel, node: string | null): boolean {
+  return nodes.some(({ name, state }) => name === node && state === 'ONLINE');
+}
+
 export function isObserved(item: PlanTemplate): item is ObservedPlanTemplate {
   return item.observed !== undefined;
 }
@@ -132,19 +137,12 @@ function byVmid(a: { vmid: number }, b: { vmid: number }): number {
  * Groups originals with the same kind and name on different nodes, including offline nodes. They may be
  * manual copies of one template, but are treated as such only if the policy sets `sameName: merge`.
  */
-export interface SameNameIndex {
-  /** Lists the originals with the same name on other nodes, sorted by VMID. */
-  others(source: PlanTemplate): readonly PlanTemplate[];
-}
-
-function indexSameNames(sources: readonly PlanTemplate[]): SameNameIndex {
+function indexSameNames(sources: readonly PlanTemplate[]): ClusterModel['listSameNames'] {
   const originals = sources.filter(({ lineage, kind }) => lineage.role === 'original' && kind !== undefined);
   const groups = Map.groupBy(originals, ({ name, kind }) => `${kind} ${name}`);
-  return {
-    others: (source) => {
-      const group = groups.get(`${source.kind} ${source.name}`) ?? [];
-      return group.includes(source) ? group.filter((other) => other.node !== source.node) : [];
-    },
+  return (source) => {
+    const group = groups.get(`${source.kind} ${source.name}`) ?? [];
+    return group.includes(source) ? group.filter((other) => other.node !== source.node) : [];
   };
 }
 

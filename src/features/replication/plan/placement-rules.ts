@@ -5,6 +5,7 @@ import type { ReplicationPolicy } from '../policy/policy.ts';
 import { type SelectableTemplate, findNodeExclusion, findTemplateExclusion } from '../policy/selection.ts';
 import {
   formatPlacementKey,
+  isOnline,
   isSameBuild,
   type ClusterModel,
   type PlanContext,
@@ -50,16 +51,10 @@ export function evaluatePlacement(
   const isComplete =
     current.length >= (isOwnNode ? ownNode : count) ||
     findPlacementReasons({ source, node }, { input, model }).exclusion !== undefined;
-  const common = {
-    sourceVmid: source.vmid,
-    sourceName: source.name,
-    node: node.name,
-    classId: source.lineage.classId,
-  };
-  if (present && isComplete)
-    return { placement: { ...common, original: isOwnNode, status: 'PRESENT', vmid: present.vmid } };
+  const common = { sourceVmid: source.vmid, sourceName: source.name, node: node.name };
+  if (present && isComplete) return { placement: { ...common, status: 'PRESENT', vmid: present.vmid } };
 
-  const base = { ...common, original: false, ...(current.length > 0 && { isAdditional: true }) };
+  const base = { ...common, ...(current.length > 0 && { isAdditional: true }) };
   const replicas = all.filter((replica) => !current.includes(replica));
   const sameBuild = replicas.filter((replica) => isSameBuild(replica, source));
   const modified = sameBuild.find(({ integrity }) => integrity === 'MODIFIED');
@@ -78,11 +73,7 @@ export function evaluatePlacement(
     if (reason) return { placement: { ...base, status: exclusion ? 'EXCLUDED' : 'BLOCKED', reason } };
     return { placement: { ...base, status: 'PLANNED' }, candidate: { source, node: node.name } };
   }
-  const placement: PlannedPlacement = {
-    ...base,
-    status: 'OUTDATED',
-    vmid: outdated.vmid,
-  };
+  const placement: PlannedPlacement = { ...base, status: 'OUTDATED', vmid: outdated.vmid };
   return evaluateOutdated({ source, node: node.name, outdated }, { placement, reason }, { input, model });
 }
 
@@ -127,7 +118,7 @@ function findPlacementReasons(
       findIntegrityExclusion(source) ??
       findExclusion(pair, input) ??
       findSharedStorageExclusion(pair, { input, model }) ??
-      findSameNameExclusion({ ...pair, policy, others: model.sameNames.others(source) }),
+      findSameNameExclusion({ ...pair, policy, others: model.listSameNames(source) }),
     blocker:
       findBlocker(model, { node: node.name, purpose: 'copy' }) ??
       (hasSubstitute ? undefined : findSourceBlocker(source, model)) ??
@@ -143,28 +134,24 @@ export function isCurrentReplica(replica: PlanTemplate, source: PlanTemplate): b
 /** Returns the reason a source should not be replicated to a node, if any. */
 function findExclusion(
   { source, node }: CopyCandidate,
-  { policy, classes = [], request, retired, revoked }: PlanInput,
+  { policy, request, retired, revoked }: PlanInput,
 ): Reason<ReasonCode> | undefined {
   const nodeExclusion = findNodeExclusion(policy, node);
   if (nodeExclusion) return nodeExclusion;
-  if (source.lineage.role !== 'class-base') {
-    if (retired?.has(source.vmid)) {
-      const message = `Template ${source.vmid} belongs to a retired version and is no longer replicated`;
-      return { code: 'VERSION_RETIRED', message };
-    }
-    if (revoked?.has(source.vmid)) {
-      const message = `Template ${source.vmid} belongs to a revoked version and is no longer replicated`;
-      return { code: 'VERSION_REVOKED', message };
-    }
-    const requested = request !== undefined && isRequested(request, { source, node });
-    return findTemplateExclusion(policy, toSelectable(source), requested);
+  if (source.lineage.role === 'class-base') {
+    const message = `No class requires base template ${source.vmid} on node ${node}`;
+    return { code: 'NOT_REQUIRED_BY_CLASS', message };
   }
-  const demand = classes.find(({ classId }) => classId === source.lineage.classId);
-  if (demand?.nodes.includes(node)) return undefined;
-  return {
-    code: 'NOT_REQUIRED_BY_CLASS',
-    message: `No class requires base template ${source.vmid} on node ${node}`,
-  };
+  if (retired?.has(source.vmid)) {
+    const message = `Template ${source.vmid} belongs to a retired version and is no longer replicated`;
+    return { code: 'VERSION_RETIRED', message };
+  }
+  if (revoked?.has(source.vmid)) {
+    const message = `Template ${source.vmid} belongs to a revoked version and is no longer replicated`;
+    return { code: 'VERSION_REVOKED', message };
+  }
+  const requested = request !== undefined && isRequested(request, { source, node });
+  return findTemplateExclusion(policy, toSelectable(source), requested);
 }
 
 /**
@@ -222,8 +209,7 @@ export function isRequested(
 
 /** Returns the reason a source cannot currently be copied to any node, if there is one. */
 export function findSourceBlocker(source: PlanTemplate, model: ClusterModel): Reason<ReasonCode> | undefined {
-  const online = model.nodes.some(({ name, state }) => name === source.node && state === 'ONLINE');
-  if (!source.observed || !online) {
+  if (!source.observed || !isOnline(model, source.node)) {
     const message = `The scan could not read template ${source.vmid} on node ${source.node ?? 'unknown'}`;
     return { code: 'SOURCE_UNAVAILABLE', message };
   }

@@ -122,7 +122,7 @@ function admitDraft(
   const source = model.sources.find(({ vmid }) => vmid === step.sourceVmid);
   const nameWarnings =
     source && input.policy.sameName !== 'merge'
-      ? listSameNameWarnings({ source, others: model.sameNames.others(source) })
+      ? listSameNameWarnings({ source, others: model.listSameNames(source) })
       : [];
   return { ...draft, warnings: [...draft.warnings, ...reservation.warnings, ...nameWarnings] };
 }

@@ -1,5 +1,4 @@
 import { createHash } from 'node:crypto';
-import { z } from 'zod';
 import { getStorageKey, type ReasonCode, type StorageMap } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { ObservedStorage } from '../../../inventory/observation.ts';
@@ -8,16 +7,7 @@ import type { Reason } from '../../../lib/reason.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
 import type { ObservedPlanTemplate } from './cluster-model.ts';
-import type { PastRejection, PlanBasis, PlannedStep } from './types.ts';
-
-const basisSchema = z.object({
-  template: z.string(),
-  policy: z.string(),
-  storages: z.string(),
-  rights: z.string().optional(),
-  method: z.string(),
-  room: z.number().optional(),
-});
+import { basisSchema, type PastRejection, type PlanBasis, type PlannedStep } from './types.ts';
 
 export function formatBasis(basis: PlanBasis): string {
   return JSON.stringify(basis);

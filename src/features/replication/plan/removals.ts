@@ -3,9 +3,10 @@ import type { Reason } from '../../../lib/reason.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import {
   formatPlacementKey,
+  isOnline,
   type ClusterModel,
-  type PlanContext,
   type ObservedPlanTemplate,
+  type PlanContext,
   type PlanTemplate,
 } from './cluster-model.ts';
 import { isCurrentReplica, isRequested } from './placement-rules.ts';
@@ -57,17 +58,12 @@ function decideRemoval(
   planned: ReadonlySet<string>,
 ): RemovalDecision | undefined {
   const { policy } = input;
-  const { lineage, observed, vmid, name } = replica;
+  const { lineage, observed, vmid } = replica;
   const { sourceVmid } = lineage;
-  const marker = observed?.details.marker;
-  if (!lineage.marked || !observed || !marker || sourceVmid === undefined) return undefined;
-  const { node, kind: guestKind } = observed;
-  if (!isRequested(input.request, { source: { vmid: sourceVmid }, node })) return undefined;
-  if (!model.nodes.some((candidate) => candidate.name === node && candidate.state === 'ONLINE'))
-    return undefined;
-  // Use the source that the marker names, because the resolved lineage may point to a newer source.
-  const { source: marked, token: markerToken } = marker;
-  const removal = { kind: 'REMOVE', guestKind, vmid, node, name, sourceVmid: marked, markerToken } as const;
+  if (!lineage.marked || !observed || sourceVmid === undefined) return undefined;
+  const removal = describeCopyRemoval(replica, sourceVmid, { input, model });
+  if (!removal) return undefined;
+  const { node, guestKind } = removal;
   if (lineage.sourceReused) {
     if (policy.orphans !== 'remove' || lineage.classId !== undefined) return undefined;
     const isConfirmed = input.observation.templates.some(
@@ -109,21 +105,25 @@ function isSpareAliasHolder(
 }
 
 /** Selects a link copy for removal if its version is retired. */
-function decideLinkCopyRemoval(
-  copy: PlanTemplate,
+function decideLinkCopyRemoval(copy: PlanTemplate, context: PlanContext): RemovalDecision | undefined {
+  if (!copy.lineage.origin || !context.input.retired?.has(copy.vmid)) return undefined;
+  const removal = describeCopyRemoval(copy, copy.vmid, context);
+  return removal && { removal: { ...removal, cause: 'RETIRED' }, when: 'NOW' };
+}
+
+/** Describes the removal of a copy that has a marker, is on an online node and is requested as `requestedVmid`. */
+function describeCopyRemoval(
+  { observed, vmid, name }: PlanTemplate,
+  requestedVmid: number,
   { input, model }: PlanContext,
-): RemovalDecision | undefined {
-  const { lineage, observed, vmid, name } = copy;
-  const marker = observed?.details.marker;
-  if (!lineage.origin || !observed || !marker || !input.retired?.has(vmid)) return undefined;
+) {
+  if (!observed?.details.marker) return undefined;
   const { node, kind: guestKind } = observed;
-  const isOnline = model.nodes.some((candidate) => candidate.name === node && candidate.state === 'ONLINE');
-  if (!isOnline || !isRequested(input.request, { source: copy, node })) return undefined;
-  const { source: sourceVmid, token: markerToken } = marker;
-  return {
-    removal: { kind: 'REMOVE', guestKind, vmid, node, name, sourceVmid, markerToken, cause: 'RETIRED' },
-    when: 'NOW',
-  };
+  if (!isOnline(model, node) || !isRequested(input.request, { source: { vmid: requestedVmid }, node }))
+    return undefined;
+  // Use the source that the marker names, because the resolved lineage may point to a newer source.
+  const { source: sourceVmid, token: markerToken } = observed.details.marker;
+  return { kind: 'REMOVE', guestKind, vmid, node, name, sourceVmid, markerToken } as const;
 }
 
 /**
@@ -164,24 +164,19 @@ function decideOutdatedRemoval(
   return planned.has(pair) ? 'LATER' : undefined;
 }
 
-export interface PlannedOriginalRemovals {
-  ready: PlannedRemoval[];
-  deferred: DeferredPlannedRemoval[];
-}
-
 /**
  * Decides which of the originals that are pending removal can be removed now. An original must wait while it
  * has copies. Skips guests that were not scanned, are not on an online node or are no longer originals.
  */
-export function planOriginalRemovals({ input, model }: PlanContext): PlannedOriginalRemovals {
-  const planned: PlannedOriginalRemovals = { ready: [], deferred: [] };
+export function planOriginalRemovals({ input, model }: PlanContext) {
+  const ready: PlannedRemoval[] = [];
+  const deferred: DeferredPlannedRemoval[] = [];
   for (const { vmid, removeAfter, blocker, tags: _tags, ...original } of input.pendingRemovals ?? []) {
     const source = model.sources.find((candidate) => candidate.vmid === vmid);
     const isOriginal = source?.lineage.role === 'original' && !source.lineage.origin;
     if (!isOriginal || !source.observed || source.name !== original.name) continue;
     const { node, kind: guestKind } = source.observed;
-    if (!isRequested(input.request, { source, node })) continue;
-    if (!model.nodes.some(({ name, state }) => name === node && state === 'ONLINE')) continue;
+    if (!isRequested(input.request, { source, node }) || !isOnline(model, node)) continue;
     const copies = [...[...model.replicas.values()].flat(), ...model.sources].filter(
       ({ lineage }) => lineage.sourceVmid === vmid,
     );
@@ -197,10 +192,10 @@ export function planOriginalRemovals({ input, model }: PlanContext): PlannedOrig
       original,
       removeAfter,
     } as const;
-    if (reason) planned.deferred.push({ ...removal, reason });
-    else planned.ready.push(removal);
+    if (reason) deferred.push({ ...removal, reason });
+    else ready.push(removal);
   }
-  return planned;
+  return { ready, deferred };
 }
 
 /** Lists every removal of a plan, whether it is due or not. */

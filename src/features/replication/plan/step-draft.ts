@@ -21,7 +21,7 @@ import { getTargetStorage } from '../policy/selection.ts';
 import type { ClusterModel, ObservedPlanTemplate, PlanTemplate } from './cluster-model.ts';
 import { computeBasis } from './rejections.ts';
 import { findRoute, type CopyRoute } from './routes.ts';
-import type { CopyMethod, PlannedStep } from './types.ts';
+import { methodsByCost, type PlannedStep } from './types.ts';
 
 export interface DraftRequest {
   source: PlanTemplate;
@@ -45,17 +45,6 @@ export interface StepDraft {
   /** The existing templates that would produce an identical copy if cloned. */
   copies: ObservedPlanTemplate[];
 }
-
-/** The copy methods, ordered from cheapest to most expensive. */
-const methodsByCost: readonly CopyMethod[] = [
-  'LINKED_COPY',
-  'FULL_CLONE',
-  'SHARED_TARGET',
-  'LINKED_MIGRATE',
-  'LOCAL_MIGRATE',
-  'LOCAL_MIGRATE_STORAGE',
-  'CONVERTING_CLONE',
-];
 
 /** Plans the cheapest step that copies a template to a node, or returns the reason why it is impossible. */
 export function draftStep(request: DraftRequest): StepDraft | { reason: Reason<ReasonCode> } {

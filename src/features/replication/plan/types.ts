@@ -1,3 +1,5 @@
+import { z } from 'zod';
+import type { ReplicationStep } from '../../../../prisma/generated/sqlite/client.ts';
 import type {
   CopyPreparation,
   DependentCode,
@@ -25,14 +27,18 @@ import type { ReplicationPolicy } from '../policy/policy.ts';
  * - LOCAL_MIGRATE_STORAGE: like LOCAL_MIGRATE, but with `targetstorage`.
  * - CONVERTING_CLONE: a full clone to an intermediate storage from which the disks can be migrated.
  */
-export type CopyMethod =
-  | 'LINKED_COPY'
-  | 'FULL_CLONE'
-  | 'SHARED_TARGET'
-  | 'LINKED_MIGRATE'
-  | 'LOCAL_MIGRATE'
-  | 'LOCAL_MIGRATE_STORAGE'
-  | 'CONVERTING_CLONE';
+export type CopyMethod = (typeof methodsByCost)[number];
+
+/** The copy methods, ordered from cheapest to most expensive. */
+export const methodsByCost = [
+  'LINKED_COPY',
+  'FULL_CLONE',
+  'SHARED_TARGET',
+  'LINKED_MIGRATE',
+  'LOCAL_MIGRATE',
+  'LOCAL_MIGRATE_STORAGE',
+  'CONVERTING_CLONE',
+] as const;
 
 export type PlannedPlacementStatus =
   | 'PRESENT'
@@ -52,8 +58,7 @@ export interface PlannedPlacement {
   sourceName: string;
   node: string;
   status: PlannedPlacementStatus;
-  /** Whether the original itself is on this node, and no alias needs a replica next to it. */
-  original: boolean;
+
   /** Whether the node has a current replica, but needs another for a further alias. */
   isAdditional?: boolean;
   /** VMID of the original or replica on the node. */
@@ -64,8 +69,6 @@ export interface PlannedPlacement {
   reason?: Reason<ReasonCode>;
   /** Problems that do not prevent the planned copy. */
   warnings?: Reason<WarningCode>[];
-  /** The ID of the owning class, for class bases and their replicas. */
-  classId?: number;
 }
 
 /** The parameters of the clone request other than `newid`, `name`, `description` and `full`. */
@@ -86,20 +89,22 @@ export interface MigrateParameters {
  * Fingerprints of a copy's planning inputs, stored as JSON. A rejected copy is not retried until one of them
  * changes.
  */
-export interface PlanBasis {
+export const basisSchema = z.object({
   /** A hash of the configurations of the source template and the guest being cloned. */
-  template: string;
+  template: z.string(),
   /** A hash of the policy settings that affect copying. */
-  policy: string;
+  policy: z.string(),
   /** A hash of the storage definitions on the source and target nodes. */
-  storages: string;
+  storages: z.string(),
   /** A hash of the account's privileges, or undefined if they could not be read. */
-  rights?: string;
+  rights: z.string().optional(),
   /** A hash of the copy method and its parameters. */
-  method: string;
+  method: z.string(),
   /** The free space, in bytes, on whichever of the step's storages has the least available. */
-  room?: number;
-}
+  room: z.number().optional(),
+});
+
+export type PlanBasis = z.output<typeof basisSchema>;
 
 /** A replica to create. */
 export interface PlannedStep {
@@ -223,20 +228,8 @@ export interface PlanRow extends LineageRow, Omit<IntegrityRow, keyof CopyTimes>
   state: string;
 }
 
-/** The fields that the planner reads from the database row of an unfinished step. */
-export interface RunningStep {
-  kind: string;
-  sourceVmid: number;
-  targetNode: string;
-  /** The VMID that the step has claimed, or null if it has none yet. */
-  vmid: number | null;
-}
-
-export interface ClassDemand {
-  classId: number;
-  /** Nodes that need a replica of the class's base template. */
-  nodes: string[];
-}
+/** An unfinished step. Its `vmid` is null until it has claimed one. */
+export type RunningStep = Pick<ReplicationStep, 'kind' | 'sourceVmid' | 'targetNode' | 'vmid'>;
 
 /** A copy that Proxmox rejected with a permanent error. */
 export interface PastRejection {
@@ -265,7 +258,7 @@ export interface PlanInput {
   policy: ReplicationPolicy;
   rows: readonly PlanRow[];
   running: readonly RunningStep[];
-  classes?: readonly ClassDemand[];
+
   /** VMIDs of originals that are no longer replicated because their version is retired. */
   retired?: ReadonlySet<number>;
   /** VMIDs of originals that get no new copies because their version is revoked. */

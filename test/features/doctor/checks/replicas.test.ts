@@ -7,7 +7,6 @@ const place: PlannedPlacement = {
   sourceName: 't',
   node: 'pve1',
   status: 'PRESENT',
-  original: true,
 };
 
 function impossible(

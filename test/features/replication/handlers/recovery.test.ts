@@ -8,7 +8,7 @@ import { buildStep } from '../support/rows.ts';
 const failed = buildStep({ phase: 'FAILED', vmid: 100, runId: 1 });
 
 function planWith(status: PlannedPlacementStatus): Plan {
-  const placement = { sourceVmid: 9000, sourceName: 'template', node: 'pve2', status, original: false };
+  const placement = { sourceVmid: 9000, sourceName: 'template', node: 'pve2', status };
   return {
     clusterId: 'lab',
     placements: [placement],

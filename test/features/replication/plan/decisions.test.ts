@@ -26,7 +26,7 @@ function planWith(
 ): Plan {
   const [planned] = planReplication(input(cluster(template({ vmid: 100, node: 'pve1' })))).steps;
   const steps: PlannedStep[] = step && planned ? [planned] : [];
-  const placement = { ...place, sourceName: 'a', original: false, status: 'PLANNED', ...said } as const;
+  const placement = { ...place, sourceName: 'a', status: 'PLANNED', ...said } as const;
   const nothing = {
     removals: [],
     updates: [],

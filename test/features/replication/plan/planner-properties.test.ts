@@ -63,13 +63,12 @@ describe('planReplication', () => {
 
   it('respects the policy and the request scope', () => {
     check((planned) => {
-      const { policy, request, observation, classes = [] } = planned;
+      const { policy, request, observation } = planned;
       for (const step of planReplication(planned).steps) {
         const source = observation.templates.find(({ vmid }) => vmid === step.sourceVmid);
         expect(findNodeExclusion(policy, step.targetNode)).toBeUndefined();
-        if (step.classId !== undefined) {
-          expect(classes.some(({ nodes }) => nodes.includes(step.targetNode))).toBe(true);
-        } else if (source) {
+        expect(step.classId).toBeUndefined();
+        if (source) {
           expect(findTemplateExclusion(policy, source, request !== undefined)).toBeUndefined();
         }
         expect(request?.vmids ?? [step.sourceVmid]).toContain(step.sourceVmid);

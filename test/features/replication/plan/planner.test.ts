@@ -114,7 +114,7 @@ describe('planReplication', () => {
   });
 
   it('planReplication skips a copy that is already in progress', () => {
-    const running = [{ kind: 'REPLICA', sourceVmid: 100, targetNode: 'pve2', vmid: 300 }];
+    const running = [{ kind: 'REPLICA' as const, sourceVmid: 100, targetNode: 'pve2', vmid: 300 }];
     const planned = input(cluster(template({ vmid: 100, node: 'pve1' })), { running });
     expect(placements(planned)[1]).toBe('100@pve2 IN_PROGRESS');
     expect(planReplication(planned).placements[1]?.vmid).toBe(300);
@@ -294,12 +294,9 @@ describe('class bases', () => {
     template({ vmid: 300, node: 'pve2', marker: { kind: 'class-base', source: 100, classId: 5 } }),
   );
 
-  it('are replicated only to the nodes that their class requires', () => {
+  it('are not replicated', () => {
     expect(steps(input(observation))).toEqual([]);
-    const planned = input(observation, { classes: [{ classId: 5, nodes: ['pve1', 'pve2'] }] });
-    expect(steps(planned)).toEqual(['300→pve1']);
-    expect(planReplication(planned).steps[0]).toMatchObject({ classId: 5, sourceVmid: 300 });
-    expect(placements(planned)).toContain('300@pve3 EXCLUDED NOT_REQUIRED_BY_CLASS');
+    expect(placements(input(observation))).toContain('300@pve3 EXCLUDED NOT_REQUIRED_BY_CLASS');
   });
 
   it('do not count as replicas of their original', () => {
@@ -331,7 +328,7 @@ describe('planReplication for a rebuilt original', () => {
     const plan = planReplication(input(cluster(source, old, current, created)));
     expect(plan.steps).toEqual([]);
     expect(plan.removals).toMatchObject([{ vmid: 201, node: 'pve2', cause: 'REPLACED' }]);
-    const running = [{ kind: 'REPLICA', sourceVmid: 100, targetNode: 'pve2', vmid: 203 }];
+    const running = [{ kind: 'REPLICA' as const, sourceVmid: 100, targetNode: 'pve2', vmid: 203 }];
     expect(planReplication(input(cluster(source, old, current, created), { running })).removals).toEqual([]);
   });
 

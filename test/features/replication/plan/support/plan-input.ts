@@ -210,7 +210,6 @@ export const planInput: fc.Arbitrary<PlanInput> = fc
       },
     ),
     facts: fc.option(facts, { nil: undefined }),
-    classes: fc.boolean().map((item) => (item ? [{ classId: 5, nodes: ['pve1', 'pve3'] }] : [])),
   })
   .map(({ nodes, storages, originals, copies, running, ...rest }) => {
     const sources = originals.map(buildOriginal);
