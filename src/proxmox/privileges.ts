@@ -70,6 +70,29 @@ export const classPrivileges = [requiredTo.startGuests, requiredTo.takeSnapshots
 /** The built-in role that students get on their VMs. Its privileges depend on the Proxmox VE version. */
 export const studentRole = 'PVEVMUser';
 
+const replicationRole = new Set<string>([
+  ...requiredTo.cloneOriginals,
+  ...requiredTo.createReplicas,
+  requiredTo.readStorages,
+  requiredTo.allocateDisks,
+  requiredTo.useBridges,
+  requiredTo.readCluster,
+  requiredTo.readPools,
+]);
+const buildsRole = new Set<string>([
+  requiredTo.storeStagingFiles,
+  ...requiredTo.downloadImages,
+  ...requiredTo.buildTemplates,
+  requiredTo.startGuests,
+]);
+
+/** The documented roles. The others add to `TemplateHub`, and classes also need `studentRole`, in order to assign it. */
+export const roles = {
+  TemplateHub: [...replicationRole],
+  TemplateHubBuilds: [...buildsRole.difference(replicationRole)],
+  TemplateHubClasses: [requiredTo.setMacAddresses, requiredTo.takeSnapshots],
+} satisfies Record<string, readonly string[]>;
+
 /** The ACL path of an unused VMID, which shows the privileges that an account inherits on new guests. */
 export const newGuestPath = '/vms/999999999';
 

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ClusterConfig } from '../../../config/config.ts';
-import { formatTokenId, getAccountUser, parseToken, type TokenId } from '../../../lib/account.ts';
+import { formatTokenId, getAccountUser, parseToken } from '../../../lib/account.ts';
 import { quoteShell } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { getPermissions, type Permissions } from '../../../proxmox/endpoints/access.ts';
@@ -24,16 +24,6 @@ export interface PrivilegeCheckInput {
 export function readAccount({ user = 'root@pam', token }: ClusterConfig): ProxmoxAccount {
   const parsed = token && parseToken(token.reveal());
   return parsed ? { user: parsed.user, token: formatTokenId(parsed) } : { user };
-}
-
-/** Builds the commands that create a user, its role and an API token on the given Proxmox VE version. */
-export function buildAccountCommands({ user, id }: TokenId, version: string): string[] {
-  const privileges = listRolePrivileges(version);
-  return [
-    `pveum user add ${quoteShell(user)}`,
-    ...grantRole(`-user ${quoteShell(user)}`, '/', new Set(privileges), privileges),
-    `pveum user token add ${quoteShell(user)} ${quoteShell(id)} --privsep 0`,
-  ];
 }
 
 /** Checks each requirement and suggests commands that grant the missing privileges. */
