@@ -17,6 +17,7 @@ export {
   listOriginalRemovals,
 } from './handlers/original-removal.ts';
 export { createRevokedCloneTracker } from './handlers/revoked-clones.ts';
+export { defaultKeptVersions, defineImageFamily } from './image-family.ts';
 export { lookUpTemplate } from './lookup.ts';
 export type { Resolution } from './plan/resolution.ts';
 export { findPreviousVersion, latestChannel } from './plan/channels.ts';
@@ -36,6 +37,7 @@ export { createFamilyService, type FamilyService } from './service.ts';
 export {
   findImageFormat,
   imageSourceSchema,
+  isPrivateKey,
   isRemoteHttp,
   mergedKeysSchema,
   type ImageSource,

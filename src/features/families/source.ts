@@ -42,6 +42,11 @@ export function isRemoteHttp(text: string | undefined): boolean {
   return url.hostname !== 'localhost' && !isLoopbackAddress(url.hostname.replaceAll(/[[\]]/g, ''));
 }
 
+/** Recognizes the OpenSSH, PEM and PuTTY formats. */
+export function isPrivateKey(text: string): boolean {
+  return /PRIVATE KEY|PuTTY-User-Key-File/.test(text);
+}
+
 function checkedText(validate: (value: string) => string | undefined) {
   return z
     .string()
@@ -66,7 +71,7 @@ const sshKeys = z
   .string()
   .trim()
   .min(1, 'must not be empty')
-  .refine((text) => !text.includes('PRIVATE KEY'), 'must contain public keys, not a private key')
+  .refine((text) => !isPrivateKey(text), 'must contain public keys, not a private key')
   .refine((text) => text === '' || /\s/.test(text), 'must be plain text, such as "ssh-ed25519 AAAA…"');
 
 const keySchema = z

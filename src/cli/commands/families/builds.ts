@@ -1,6 +1,10 @@
 /** The `hub family` commands that build versions from a cloud image. */
 import type { Command } from 'commander';
-import { imagePresetNames } from '../../../features/families/index.ts';
+import {
+  defaultKeptVersions,
+  defineImageFamily,
+  imagePresetNames,
+} from '../../../features/families/index.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql, type InputOf } from '../../api/graphql.ts';
@@ -8,6 +12,7 @@ import { parsePositiveInt } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
+import { readSshKeys } from '../../ssh-keys.ts';
 import { selectCluster } from '../clusters/view.ts';
 import { describeRuns, runFields, type RunView } from '../replication/run-view.ts';
 import {
@@ -37,6 +42,9 @@ interface BuildOptions extends ApiOptions, WatchOptions {
 }
 
 interface AddOptions extends BuildOptions, SourceOptions {
+  readonly user?: string;
+  readonly sshKey?: string[];
+  readonly bridge?: string;
   readonly keep: number;
   readonly package?: string[];
   readonly bootTest: boolean;
@@ -46,7 +54,7 @@ const addExamples = `
 For other settings, write a family definition and run: hub family save <file>
 
 Examples:
-  hub family add debian-13 --image debian-13
+  hub family add debian-13 --image debian-13 --ssh-key ~/.ssh/id_ed25519.pub
   hub family add ubuntu --image ubuntu-24.04 --package qemu-guest-agent
 `;
 
@@ -65,9 +73,12 @@ export function registerBuildCommands(group: Command, context: CliContext): void
     .description('create a family from a cloud image and build its first version')
     .argument('<family>', 'family name');
   addSourceOptions(add)
+    .option('--user <name>', "login user of clones (default: the image's user)")
+    .option('--ssh-key <key>', "the user's public SSH key, or its file (repeatable)", collect)
+    .option('--bridge <name>', 'network bridge of the build and of clones (default: vmbr0)')
     .option('--package <name>', 'install a package in the template (repeatable)', collect)
     .option('--no-boot-test', 'publish new versions without booting a clone first')
-    .option('--keep <number>', 'number of versions to keep', parsePositiveInt, 3)
+    .option('--keep <number>', 'number of versions to keep', parsePositiveInt, defaultKeptVersions)
     .addHelpText('after', addExamples);
   addBuildOptions(add).action((name: string, options: AddOptions) => addFamily(name, options, context));
   const build = group
@@ -140,15 +151,16 @@ const buildsDocument = graphql(`
 
 async function addFamily(name: string, options: AddOptions, context: CliContext): Promise<void> {
   assertOneImage(options);
-  const { keep: versions, package: packages, bootTest, wait } = options;
+  const { user, sshKey = [], bridge, keep, package: packages, bootTest, wait } = options;
+  const sshKeys = (await Promise.all(sshKey.map(readSshKeys))).join('\n');
   const runs = await withApi(options, { ...context, runsJobs: wait, needsClusters: true }, async (api) => {
     if ((await api.request(buildsDocument, { name })).family)
       throw new CommandFailed(
         'FAMILY_EXISTS',
         `Family ${name} already exists.\nTo build it, run: hub family build ${name}\nTo change it, run: hub family save <file>`,
       );
-    const source = { ...(await createSource(api, options)), packages, bootTest };
-    await requestSave(api, { name, source, keep: { versions } });
+    const source = { ...(await createSource(api, options)), packages, bootTest, user, sshKeys, bridge };
+    await requestSave(api, defineImageFamily(name, source, keep));
     if (!options.json) writeBlocks(context, [`Saved family ${name}.`]);
     return buildFamily(api, name, { options, context });
   });

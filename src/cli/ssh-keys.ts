@@ -1,0 +1,26 @@
+import { readFile } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { isPrivateKey } from '../features/families/index.ts';
+import { UsageError } from './errors.ts';
+
+/** An OpenSSH key type and a blob, which starts with the length of that type. */
+const publicKey = /(?:^|\s)(?:ssh|ecdsa|sk)-\S+\s+AAAA/;
+
+/**
+ * Returns public SSH keys, one per line, from their text or from the path of a file.
+ *
+ * @throws {UsageError} For anything else. The message never repeats the value, which may be a secret.
+ */
+export async function readSshKeys(value: string): Promise<string> {
+  const text =
+    publicKey.test(value) || isPrivateKey(value)
+      ? value
+      : await readFile(value.trim().replace(/^~(?=\/)/, homedir()), 'utf8').catch(() => '');
+  if (isPrivateKey(text))
+    throw new UsageError('This is a private SSH key. Use the public key, whose file name ends in .pub.');
+  const keys = text.split('\n').flatMap((line) => (/^\s*(#|$)/.test(line) ? [] : line.trim()));
+  if (keys.length > 0 && keys.every((key) => publicKey.test(key))) return keys.join('\n');
+  throw new UsageError(
+    'The SSH key must be a public key, such as "ssh-ed25519 AAAA…", or a readable file of such keys.',
+  );
+}
