@@ -27,7 +27,6 @@ export type ReplicationService = Pick<
   | 'findRunWaits'
   | 'pause'
   | 'plan'
-  | 'progress'
   | 'readPolicies'
   | 'readSchedule'
   | 'removeReplicas'
@@ -106,7 +105,6 @@ function guardReplicator(inner: ReplicationService, guard: AccessGuard): Replica
     // These two need no guard: they are used only for rows already read within the caller's access scope.
     events: inner.events,
     findRunWaits: (runIds) => inner.findRunWaits(runIds),
-    progress: async (runId) => inner.progress(await guard.requireRun(runId)),
     readPolicies: (clusterIds) => inner.readPolicies(clusterIds.map(guard.requireCluster)),
     readSchedule: (clusterIds) => inner.readSchedule(clusterIds.map(guard.requireCluster)),
     scan: async (clusterId) => inner.scan(guard.resolveCluster(clusterId)),

@@ -137,10 +137,7 @@ export function selectLinkedClones<Step extends Schedulable>({
   const active: Schedulable[] = [...running];
   return ready.filter((step) => {
     const same = (key: string) => active.filter(({ storages }) => storages.includes(key)).length;
-    // The source container is locked while it is cloned.
-    const locked =
-      step.guestKind === 'lxc' &&
-      active.some(({ cloneSourceVmid }) => cloneSourceVmid === step.cloneSourceVmid);
+    const locked = active.some((other) => excludes(other, step));
     if (locked || step.storages.some((key) => same(key) >= maxLinkedClonesPerStorage)) return false;
     active.push(step);
     return true;

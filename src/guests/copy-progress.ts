@@ -39,25 +39,19 @@ export function countCloned(step: CopiedStep): bigint {
 
 type DiskProgress = Pick<TaskProgress, 'transferred' | 'total'>;
 
-/** Accumulates the progress of disks that are copied sequentially. */
-export interface CopySum {
-  /** Adds a progress report for the current disk and returns the total bytes copied. */
-  add(disk: DiskProgress): number;
-}
-
 /**
  * Creates an accumulator for one task log, which must be read from its first line. A drop in the reported
  * progress means that the task has started on the next disk.
+ *
+ * @returns A function that adds a progress report for the current disk and returns the total bytes copied.
  */
-export function createCopySum(): CopySum {
+export function createCopySum(): (disk: DiskProgress) => number {
   let before = 0;
   let last: DiskProgress = { transferred: 0 };
-  return {
-    add: (disk) => {
-      if (isNextDisk(disk, last)) before += last.total ?? last.transferred;
-      last = disk;
-      return before + disk.transferred;
-    },
+  return (disk) => {
+    if (isNextDisk(disk, last)) before += last.total ?? last.transferred;
+    last = disk;
+    return before + disk.transferred;
   };
 }
 
@@ -66,24 +60,21 @@ function isNextDisk(disk: DiskProgress, last: DiskProgress): boolean {
   return otherSize || disk.transferred < last.transferred;
 }
 
-/** Measures the transfer rate of one copy over a sliding window. */
-export interface RateMeter {
-  /** Adds a sample and returns bytes per second, or undefined for the first sample. */
-  sample(bytes: bigint, now: number): number | undefined;
-}
-
 const rateWindowMs = 20_000;
 
-export function createRateMeter(): RateMeter {
+/**
+ * Measures the transfer rate of one copy over a sliding window.
+ *
+ * @returns A function that adds a sample and returns bytes per second, or undefined for the first sample.
+ */
+export function createRateMeter(): (bytes: bigint, now: number) => number | undefined {
   let samples: { bytes: bigint; at: number }[] = [];
-  return {
-    sample: (bytes, now) => {
-      // Keep one sample from before the window, so that infrequent samples still yield a rate.
-      const recent = samples.findLastIndex(({ at }) => at <= now - rateWindowMs);
-      samples = [...samples.slice(Math.max(0, recent)), { bytes, at: now }];
-      const [first] = samples;
-      if (first === undefined || first.at >= now) return undefined;
-      return Math.max(0, (Number(bytes - first.bytes) * 1000) / (now - first.at));
-    },
+  return (bytes, now) => {
+    // Keep one sample from before the window, so that infrequent samples still yield a rate.
+    const recent = samples.findLastIndex(({ at }) => at <= now - rateWindowMs);
+    samples = [...samples.slice(Math.max(0, recent)), { bytes, at: now }];
+    const [first] = samples;
+    if (first === undefined || first.at >= now) return undefined;
+    return Math.max(0, (Number(bytes - first.bytes) * 1000) / (now - first.at));
   };
 }

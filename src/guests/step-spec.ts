@@ -115,20 +115,9 @@ export function toNewStep(spec: StepSpec): NewStep {
 }
 
 function toRemoveStep(spec: RemoveStepSpec): NewStep {
-  const { kind, token, guestKind, vmid, node, sourceVmid, name, classId, recipe } = spec;
+  const { node, recipe, ...columns } = spec;
   const parameters = formatInitialState(removeOptionsSchema.parse(recipe));
-  return {
-    kind,
-    token,
-    guestKind,
-    vmid,
-    sourceVmid,
-    name,
-    classId,
-    targetNode: node,
-    method: 'REMOVE',
-    parameters,
-  };
+  return { ...columns, targetNode: node, method: 'REMOVE', parameters };
 }
 
 function toCloneStep(spec: CloneStepSpec): NewStep {

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { rollbackStateSchema, StepFailure, type StepPhase, type StepRow } from '../jobs/index.ts';
+import { vmidSchema } from '../lib/vmid.ts';
 
-const vmidSchema = z.int().min(100).max(999_999_999);
 const vmidRangeSchema = z.object({ first: vmidSchema, last: vmidSchema });
 
 /** The method of a copy that migrates a linked clone in place of a full one (see `isLinkedCloneIndependent`). */

@@ -52,13 +52,13 @@ export async function abortTask({ client, signal }: StepContext, upid: string): 
 
 /** Converts per-disk progress from the task log to the step's total progress and transfer rate. */
 function createListener({ progress, clock }: StepContext, step: StepRow): (disk: TaskProgress) => void {
-  const sum = createCopySum();
-  const rateMeter = createRateMeter();
+  const addDisk = createCopySum();
+  const sampleRate = createRateMeter();
   return (disk) => {
     if (step.bytesTotal === 0n) return;
     const now = clock.now();
-    const bytesDone = countDone(step, sum.add(disk));
-    const bytesPerSecond = rateMeter.sample(bytesDone, now) ?? null;
+    const bytesDone = countDone(step, addDisk(disk));
+    const bytesPerSecond = sampleRate(bytesDone, now) ?? null;
     progress.record(step, { bytesDone, bytesPerSecond, progressAt: new Date(now) });
   };
 }

@@ -4,7 +4,7 @@ import { getPermissions, readPrivileges, type Permissions } from '../proxmox/end
 import { listMappings, listNodesInMaintenance } from '../proxmox/endpoints/cluster.ts';
 import { getVersion, listBridges, listCpuFlags, listMachineVersions } from '../proxmox/endpoints/nodes.ts';
 import { listStorageContent, listStorageDefinitions } from '../proxmox/endpoints/storages.ts';
-import { isProxmoxError } from '../proxmox/errors.ts';
+import { ignoreProxmoxError } from '../proxmox/errors.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
 import type { HostRequirements } from '../proxmox/guests/host-requirements.ts';
 import { requiredTo } from '../proxmox/privileges.ts';
@@ -75,26 +75,30 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
   const queries = listFactQueries(request);
   const askNodes = (isNeeded: (needs: HostRequirements) => unknown, list: typeof listCpuFlags) =>
     collect(guests.some(({ needs }) => isNeeded(needs)) ? unique(nodes) : [], (node) =>
-      tryRequest(list(client, node, { signal }), signal),
+      ignoreProxmoxError(list(client, node, { signal })),
     );
   const needsVersion = guests.flatMap(listClonePrivileges).some(({ since }) => since);
   const [bridges, files, missingStorages, mappings, privileges, permissions, maintenance] = await Promise.all(
     [
-      collect(queries.bridges, (node) => tryRequest(listBridges(client, node, { signal }), signal)),
-      collect(queries.files, (key) => tryRequest(listFiles(client, key, signal), signal)),
+      collect(queries.bridges, (node) => ignoreProxmoxError(listBridges(client, node, { signal }))),
+      collect(queries.files, (key) => ignoreProxmoxError(listFiles(client, key, signal))),
       findMissingStorages(request, queries),
       readMappings(request, queries),
-      collect(queries.paths, (path) => tryRequest(readPrivileges(client, [path], signal), signal)),
-      tryRequest(getPermissions(client, { signal }), signal),
-      tryRequest(listNodesInMaintenance(client, { signal }), signal),
+      collect(queries.paths, (path) => ignoreProxmoxError(readPrivileges(client, [path], signal))),
+      ignoreProxmoxError(getPermissions(client, { signal })),
+      ignoreProxmoxError(listNodesInMaintenance(client, { signal })),
     ],
   );
+  const machines = await askNodes(({ machine }) => machine, listMachineVersions);
+  const cpuFlags = await askNodes(({ cpu }) => cpu?.flags.length, listCpuFlags);
+  const release = needsVersion ? await ignoreProxmoxError(getVersion(client, { signal })) : undefined;
+  signal?.throwIfAborted();
   return {
     bridges,
     files,
-    machines: await askNodes(({ machine }) => machine, listMachineVersions),
-    cpuFlags: await askNodes(({ cpu }) => cpu?.flags.length, listCpuFlags),
-    version: needsVersion ? (await tryRequest(getVersion(client, { signal }), signal))?.version : undefined,
+    machines,
+    cpuFlags,
+    version: release?.version,
     missingStorages,
     mappings,
     privileges,
@@ -102,16 +106,6 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
     isRoot: client.isRoot,
     maintenance: new Set(maintenance),
   };
-}
-
-async function tryRequest<Value>(request: Promise<Value>, signal?: AbortSignal): Promise<Value | undefined> {
-  try {
-    return await request;
-  } catch (error) {
-    signal?.throwIfAborted();
-    if (isProxmoxError(error)) return undefined;
-    throw error;
-  }
 }
 
 async function collect(
@@ -136,11 +130,11 @@ async function findMissingStorages(
 ): Promise<ReadonlySet<string>> {
   if (storages.length === 0) return new Set();
   const { client, signal } = request;
-  const defined = await tryRequest(listStorageDefinitions(client, { signal }), signal);
+  const defined = await ignoreProxmoxError(listStorageDefinitions(client, { signal }));
   const definedNames = new Set(defined?.map(({ storage }) => storage));
   const candidates = defined === undefined ? [] : storages.filter((name) => !definedNames.has(name));
   const privileges = await collect(candidates, (name) =>
-    tryRequest(readPrivileges(client, [`/storage/${name}`], signal), signal),
+    ignoreProxmoxError(readPrivileges(client, [`/storage/${name}`], signal)),
   );
   return new Set(candidates.filter((name) => privileges.get(name)?.has(requiredTo.readStorages)));
 }
@@ -153,7 +147,7 @@ async function readMappings(
   const types = [...new Set(mappings.map((name) => name.slice(0, name.indexOf('/'))))];
   const lists = await Promise.all(
     types.map(async (type) => {
-      const found = await tryRequest(listMappings(client, type, { signal }), signal);
+      const found = await ignoreProxmoxError(listMappings(client, type, { signal }));
       return found?.map(({ id, nodes }) => [`${type}/${id}`, new Set(nodes)] as const) ?? [];
     }),
   );

@@ -1,5 +1,5 @@
 import type { Clock } from '../lib/clock.ts';
-import { abortable } from '../lib/concurrency.ts';
+import { abortable, withDeadline } from '../lib/concurrency.ts';
 import { formatEndpoint, type NodeEndpoint } from '../lib/endpoint.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { getClusterStatus } from '../proxmox/endpoints/cluster.ts';
@@ -45,7 +45,7 @@ export class DuplicateClusterGuard {
   readonly #identities: ResultCache<string | undefined>;
   readonly #duplicates: ResultCache<GuardedCluster | undefined>;
   /** Identity lookups for clusters that had no stored identity at startup. Each lookup runs only once. */
-  readonly #initialLookups: ResultCache<void>;
+  readonly #initialLookups: ResultCache<unknown>;
   readonly #unidentified: ResultCache<ReadonlySet<string>>;
 
   constructor(options: DuplicateClusterGuardOptions) {
@@ -126,12 +126,14 @@ export class DuplicateClusterGuard {
    * Looks up another cluster's identity once, with a timeout. After that, scans of the other cluster keep the
    * stored identity up to date.
    */
-  #identifyOnce(id: string): Promise<void> {
+  #identifyOnce(id: string): Promise<unknown> {
     const { clients, clock } = this.#options;
     const client = clients.get(id);
     if (!client) return Promise.resolve();
     return this.#initialLookups(id, () =>
-      waitWithTimeout(this.#identify(client), clock).catch(() => undefined),
+      withDeadline(clock, identifyTimeoutMs, (signal) => abortable(this.#identify(client), signal)).catch(
+        () => undefined,
+      ),
     );
   }
 
@@ -148,15 +150,6 @@ export class DuplicateClusterGuard {
       serverMessage: `this entry points to the same cluster as "${duplicate.id}"`,
       advice: `Put both addresses into one entry: host: [${entries.flatMap(listAddresses).join(', ')}]. If this is a separate copy of that cluster behind a tunnel, set "skip_duplicate_check": true in its entry`,
     });
-  }
-}
-
-async function waitWithTimeout(work: Promise<unknown>, clock: Clock): Promise<void> {
-  const controller = new AbortController();
-  try {
-    await Promise.race([work, clock.sleep(identifyTimeoutMs, controller.signal)]);
-  } finally {
-    controller.abort();
   }
 }
 

@@ -1,3 +1,4 @@
+import { EventEmitter } from 'node:events';
 import type { RunRow, StepRow } from './rows.ts';
 
 export interface TemplateChanged {
@@ -37,26 +38,18 @@ export type JobEventName = keyof JobEventMap;
 
 export type JobListener<Name extends JobEventName> = (...payload: JobEventMap[Name]) => void;
 
-type Listeners = { [Name in JobEventName]: Set<JobListener<Name>> };
-
 /** Typed in-process event emitter. Events are not forwarded to other servers. */
 export class JobEvents {
-  readonly #listeners: Listeners = {
-    run: new Set(),
-    step: new Set(),
-    template: new Set(),
-    scan: new Set(),
-    remoteChange: new Set(),
-    assigned: new Set(),
-  };
+  // Every subscription adds listeners, so their number says nothing about a leak.
+  readonly #emitter = new EventEmitter().setMaxListeners(0);
 
   emit<Name extends JobEventName>(name: Name, ...payload: JobEventMap[Name]): void {
-    for (const listener of this.#listeners[name]) listener(...payload);
+    this.#emitter.emit(name, ...payload);
   }
 
   /** Adds a listener and returns a function that removes it. Listeners must not throw. */
   on<Name extends JobEventName>(name: Name, listener: JobListener<Name>): () => void {
-    this.#listeners[name].add(listener);
-    return () => void this.#listeners[name].delete(listener);
+    this.#emitter.on(name, listener);
+    return () => void this.#emitter.off(name, listener);
   }
 }

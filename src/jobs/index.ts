@@ -27,16 +27,7 @@ export { createToken, isOwnerDead } from './identifiers.ts';
 export type { StepChange } from './journal.ts';
 export { clusterLeaseName, guardClient, guardStore, Lease, LeaseLostError } from './lease.ts';
 export { readConfiguredNames, readServers, type ServerInstance } from './membership.ts';
-export {
-  estimateEnd,
-  estimateRunEnd,
-  measureRate,
-  measureRun,
-  measureStep,
-  readProgress,
-  recount,
-  type RunProgress,
-} from './progress.ts';
+export { estimateEnd, estimateRunEnd, measureRate, measureRun, measureStep, recount } from './progress.ts';
 export { runPriorities } from './queue.ts';
 export {
   finalPhases,

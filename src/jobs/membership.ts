@@ -1,13 +1,11 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
-import type { Clock } from '../lib/clock.ts';
 import { compareStrings } from '../lib/compare.ts';
 import { createWakeSignal } from '../lib/concurrency.ts';
 import type { Database } from '../store/database.ts';
-import type { Store } from '../store/store.ts';
 import { isOwnerDead } from './identifiers.ts';
 import { clusterLeaseName } from './lease.ts';
-import type { JobLogger, JobRuntime } from './runtime.ts';
+import type { JobRuntime } from './runtime.ts';
 
 /** The notification sent when a server joins or leaves. */
 const membershipChanged = 'servers';
@@ -42,15 +40,7 @@ export async function joinServers(
       }
   });
   if (!shares) return async () => stopListening();
-  const membership = createMembership({
-    ...engine,
-    clusterIds: [...clusters.keys()],
-    leaseMs: intervals.leaseMs,
-    onAssigned: (ids) => {
-      for (const id of ids) clusters.get(id)?.wakeSignal.notify();
-      if (ids.length > 0) events.emit('assigned', ids);
-    },
-  });
+  const membership = createMembership(engine);
   for (const cluster of clusters.values()) cluster.isAssigned = () => membership.isAssigned(cluster.id);
   await membership.refresh();
   await store.notifications.send(membershipChanged);
@@ -83,31 +73,17 @@ export interface Membership {
   leave(): Promise<void>;
 }
 
-export interface MembershipOptions {
-  store: Pick<Store, 'prisma'>;
-  clock: Clock;
-  logger: JobLogger;
-  owner: string;
-  /** When this server started, in epoch milliseconds. */
-  startedAt: number;
-  clusterIds: readonly string[];
-  /** Family names in this server's configuration. */
-  families: readonly string[];
-  /** Time without a heartbeat after which a server is considered dead. */
-  leaseMs: number;
-  /** Called with the newly assigned clusters whenever the assignment changes. */
-  onAssigned(clusterIds: readonly string[]): void;
-}
-
-function createMembership(options: MembershipOptions): Membership {
-  const { store, clock, logger, owner, clusterIds, families, leaseMs } = options;
+function createMembership(engine: JobRuntime): Membership {
+  const { store, clock, logger, owner, clusters, families, events } = engine;
+  const { leaseMs } = engine.intervals;
+  const clusterIds = [...clusters.keys()];
   const { server } = store.prisma;
   let assigned: ReadonlySet<string> = new Set();
   let writtenAt = -Infinity;
   const write = async (now: number) => {
     const configured = { clusterIds: JSON.stringify(clusterIds), families: JSON.stringify(families) };
     const heartbeat = { ...configured, expiresAt: new Date(now + leaseMs) };
-    const startedAt = new Date(options.startedAt);
+    const startedAt = new Date(engine.startedAt);
     await server.upsert({ where: { owner }, create: { owner, startedAt, ...heartbeat }, update: heartbeat });
     writtenAt = now;
   };
@@ -132,7 +108,8 @@ function createMembership(options: MembershipOptions): Membership {
       { servers: servers.length, clusters: [...holds] },
       'The set of clusters assigned to this server has changed',
     );
-    options.onAssigned(added);
+    for (const id of added) clusters.get(id)?.wakeSignal.notify();
+    if (added.length > 0) events.emit('assigned', added);
   };
   return {
     refresh: () => refresh().catch(logError),

@@ -1,13 +1,5 @@
 import type { Database } from '../store/database.ts';
 import type { RunRow, StepRow } from './rows.ts';
-import { getRun, type JobRuntime } from './runtime.ts';
-
-/** Reads the current progress of a run. @throws {JobError} `RUN_NOT_FOUND` */
-export async function readProgress(engine: JobRuntime, runId: number): Promise<RunProgress> {
-  const run = await getRun(engine, runId);
-  const steps = await engine.store.prisma.replicationStep.findMany({ where: { runId } });
-  return computeProgress(run, steps, engine.clock.now());
-}
 
 /** The progress columns shared by steps and runs. */
 export interface Measured {
@@ -80,36 +72,6 @@ export function estimateRunEnd(
   const share = measureShare(serial) ?? measureRun(run);
   if (share < minPercentForEstimate) return undefined;
   return Math.round(now + ((now - run.startedAt.getTime()) / share) * (100 - share));
-}
-
-/** Computes a run's progress and completion time from its steps. */
-export function computeProgress(run: RunRow, steps: readonly StepRow[], now: number): RunProgress {
-  const sums = sumSteps(steps);
-  const measured = { ...run, ...sums };
-  const { bytesDone, bytesTotal, stepsDone, stepsTotal } = sums;
-  return {
-    runId: run.id,
-    percent: measureRun(measured),
-    bytesDone,
-    bytesTotal,
-    bytesPerSecond: run.status === 'RUNNING' ? measureRate(measured, now) : undefined,
-    stepsDone,
-    stepsTotal,
-    finishedAt: run.finishedAt?.getTime() ?? estimateRunEnd(measured, now),
-  };
-}
-
-export interface RunProgress {
-  runId: number;
-  percent: number;
-  bytesDone: bigint;
-  bytesTotal: bigint;
-  /** Combined rate of all active copies. Undefined if there is no recent measurement. */
-  bytesPerSecond?: number;
-  stepsDone: number;
-  stepsTotal: number;
-  /** Actual or estimated completion time in epoch milliseconds. Undefined if it is too early to estimate. */
-  finishedAt?: number;
 }
 
 export interface StepCounts {

@@ -144,13 +144,9 @@ async function writeEvent(database: Database, run: RunRow, at: Date, handler: Ru
 /** Derives a run's outcome from its steps. A run without steps succeeds unless it was cancelled. */
 export function computeOutcome(steps: readonly Pick<StepRow, 'phase'>[], cancelled: boolean): RunOutcome {
   const done = steps.filter(({ phase }) => phase === 'DONE').length;
-  // If the run was not cancelled, a CANCELLED step has successfully removed a guest that an earlier run left
-  // behind.
-  const settled = cancelled
-    ? done
-    : steps.filter(({ phase }) => phase === 'DONE' || phase === 'CANCELLED').length;
-  if (cancelled && done < steps.length) return 'CANCELLED';
-  if (settled === steps.length) return cancelled && steps.length === 0 ? 'CANCELLED' : 'SUCCEEDED';
+  if (cancelled) return done > 0 && done === steps.length ? 'SUCCEEDED' : 'CANCELLED';
+  // In a run that was not cancelled, a CANCELLED step has removed a guest that an earlier run left behind.
+  if (steps.every(({ phase }) => phase === 'DONE' || phase === 'CANCELLED')) return 'SUCCEEDED';
   return done > 0 ? 'PARTIAL' : 'FAILED';
 }
 

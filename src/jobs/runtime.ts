@@ -2,6 +2,7 @@ import { createTemplateCache, type TemplateCache } from '../inventory/scan/cache
 import type { Backoff } from '../lib/backoff.ts';
 import type { Clock, Random } from '../lib/clock.ts';
 import { createWakeSignal, type WakeSignal } from '../lib/concurrency.ts';
+import type { Log } from '../lib/log.ts';
 import { describeUnknownCluster } from '../lib/suggestions.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import type { Store } from '../store/store.ts';
@@ -156,9 +157,4 @@ export async function getRun({ store }: Pick<JobRuntime, 'store'>, runId: number
 }
 
 /** The subset of the pino logger that the engine uses. */
-export interface JobLogger {
-  debug(fields: object, message: string): void;
-  info(fields: object, message: string): void;
-  warn(fields: object, message: string): void;
-  error(fields: object, message: string): void;
-}
+export type JobLogger = Log<'debug' | 'info' | 'warn' | 'error'>;

@@ -122,7 +122,9 @@ async function recover(
   const { journal, settings, clock, random, logger } = context;
   const attempts = step.attempts + 1;
   const last = isLastAttempt(context, step, { failure, attempts });
-  const rejection = isRejected(step, failure) ? await describeRejection(context, step, handler) : {};
+  const rejection = isRejected(step, failure)
+    ? ((await handler.describeRejection?.(context, step)) ?? { rejectedAt: new Date(clock.now()) })
+    : {};
   const { code: errorCode, message: errorMessage, detail: errorDetail = null } = failure;
   const reason = { errorCode, errorMessage, errorDetail, ...rejection };
   logger.warn({ stepId: step.id, phase: step.phase, attempts, code: failure.code }, failure.message);
@@ -172,14 +174,6 @@ interface ErrorColumns extends RejectionRecord {
   errorCode: string;
   errorMessage: string;
   errorDetail?: string | null;
-}
-
-async function describeRejection(
-  context: StepContext,
-  step: StepRow,
-  handler: StepHandler,
-): Promise<RejectionRecord> {
-  return handler.describeRejection?.(context, step) ?? { rejectedAt: new Date(context.clock.now()) };
 }
 
 /** Moves the step to ROLLING_BACK and records whether to retry, fail or cancel the step afterwards. */

@@ -68,10 +68,6 @@ export class FakeReplicator implements ReplicationService {
     throw new JobError('TEMPLATE_NOT_FOUND', 'no such template');
   }
 
-  async progress(): Promise<never> {
-    throw new JobError('RUN_NOT_FOUND', 'Run not found');
-  }
-
   async scan() {
     return [];
   }

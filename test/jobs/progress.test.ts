@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { countCloned, countDone, createCopySum, createRateMeter } from '../../src/guests/copy-progress.ts';
 import {
-  computeProgress,
   estimateEnd,
   estimateRunEnd,
   measureRate,
@@ -15,17 +14,9 @@ const start = Date.UTC(2026, 0, 1);
 const gibibyte = 1024n ** 3n;
 
 test('the remaining time is extrapolated from the data copied so far', () => {
-  const steps = [buildStep({ phase: 'CLONING', bytesTotal: 400n, bytesDone: 100n })];
-  expect(computeProgress(buildRun(), steps, start + 60_000)).toEqual({
-    runId: 1,
-    percent: 25,
-    bytesDone: 100n,
-    bytesTotal: 400n,
-    bytesPerSecond: undefined,
-    stepsDone: 0,
-    stepsTotal: 1,
-    finishedAt: start + 240_000,
-  });
+  const run = buildRun({ bytesTotal: 400n, bytesDone: 100n });
+  expect(measureRun(run)).toBe(25);
+  expect(estimateRunEnd(run, start + 60_000)).toBe(start + 240_000);
 });
 
 test('the remaining time is estimated from the latest transfer rate unless that rate is stale', () => {
@@ -41,12 +32,11 @@ test('the remaining time is estimated from the latest transfer rate unless that 
   expect(estimateRunEnd(buildRun({ ...run, status: 'QUEUED' }), start + 61_000)).toBeUndefined();
 });
 
-test('computeProgress reports at most 99% until the run finishes', () => {
-  const started = [buildStep({ bytesTotal: 1000n, bytesDone: 1n })];
-  expect(computeProgress(buildRun(), started, start + 1000).finishedAt).toBeUndefined();
-  const almost = [buildStep({ bytesTotal: 10n, bytesDone: 10n })];
-  expect(computeProgress(buildRun(), almost, start + 1000).percent).toBe(99);
-  expect(computeProgress(buildRun({ status: 'FINISHED' }), almost, start + 1000).percent).toBe(100);
+test('a run reports at most 99% until it finishes', () => {
+  expect(estimateRunEnd(buildRun({ bytesTotal: 1000n, bytesDone: 1n }), start + 1000)).toBeUndefined();
+  const almost = { bytesTotal: 10n, bytesDone: 10n };
+  expect(measureRun(buildRun(almost))).toBe(99);
+  expect(measureRun(buildRun({ ...almost, status: 'FINISHED' }))).toBe(100);
 });
 
 test('measureRun returns the completed percentage of a run', () => {
@@ -98,7 +88,7 @@ test('bytesDone never decreases or exceeds the guest size', () => {
         const sum = createCopySum();
         for (const size of disks) {
           for (const transferred of [0, Math.floor(size / 2), size]) {
-            const done = countDone({ ...step, phase }, sum.add({ transferred, total: size }));
+            const done = countDone({ ...step, phase }, sum({ transferred, total: size }));
             expect(done).toBeGreaterThanOrEqual(last);
             expect(done).toBeLessThanOrEqual(step.bytesTotal);
             last = done;
@@ -118,15 +108,15 @@ test('the progress of a step is summed across disks of unknown size', () => {
     { transferred: 10 },
     { transferred: 30 },
   ];
-  expect(seen.map((item) => sum.add(item))).toEqual([50, 100, 110, 130]);
-  expect(sum.add({ transferred: 5 })).toBe(135);
+  expect(seen.map((item) => sum(item))).toEqual([50, 100, 110, 130]);
+  expect(sum({ transferred: 5 })).toBe(135);
 });
 
 test('the transfer rate is measured over the last twenty seconds', () => {
   const meter = createRateMeter();
-  expect(meter.sample(0n, 0)).toBeUndefined();
-  expect(meter.sample(1000n, 10_000)).toBe(100);
-  expect(meter.sample(1000n, 10_000)).toBe(100);
-  for (let second = 11; second <= 40; second += 1) meter.sample(1000n, second * 1000);
-  expect(meter.sample(1000n, 41_000)).toBe(0);
+  expect(meter(0n, 0)).toBeUndefined();
+  expect(meter(1000n, 10_000)).toBe(100);
+  expect(meter(1000n, 10_000)).toBe(100);
+  for (let second = 11; second <= 40; second += 1) meter(1000n, second * 1000);
+  expect(meter(1000n, 41_000)).toBe(0);
 });

@@ -2,7 +2,6 @@ import { toNewStep } from '../../guests/index.ts';
 import {
   cancelRun,
   getCluster,
-  readProgress,
   retryRun,
   startWorkers,
   Stopped,
@@ -60,7 +59,6 @@ export function createReplicator(runtime: ReplicationRuntime, parts: ReplicatorP
     approveRemovals: async (request) =>
       parts.approveRemovals({ ...request, clusterId: getCluster(engine, request.clusterId).id }),
     submit: async (run) => submitRun(engine, { ...run, steps: run.steps.map(toNewStep) }),
-    progress: (runId) => readProgress(engine, runId),
     findRunWaits: (runIds) => findRunWaits(engine, runIds),
     finished: (runId, options) => waitForRun(engine, runId, options),
     steps: (runId) =>

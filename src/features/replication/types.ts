@@ -7,7 +7,6 @@ import type {
   LeasedResources,
   LeaseRequest,
   ManualTrigger,
-  RunProgress,
   RunRow,
   RunSpec,
   RunTrigger,
@@ -231,8 +230,6 @@ export interface Replicator {
   restoreTemplate(request: RestoreRequest): Promise<RunRow>;
   /** Queues a run whose steps the caller has planned. @throws {JobError} `INVALID_RUN_REQUEST` */
   submit(spec: RunSpec<StepSpec>): Promise<RunRow>;
-  /** Returns a run's progress and estimated completion time. @throws {JobError} `RUN_NOT_FOUND` */
-  progress(runId: number): Promise<RunProgress>;
   /** Returns the reason each run is waiting, by run ID. Omits runs that are not waiting. */
   findRunWaits(runIds: readonly number[]): Promise<ReadonlyMap<number, RunWait>>;
   /** Approves automatic removals that the removal gate has deferred, and returns them. */

@@ -70,12 +70,9 @@ async function bindMarker(
   });
   if (formatMarker(bound) === formatMarker(marker)) return;
   const description = markDescription(config.description, bound);
-  try {
-    await updateGuestConfig(client, address, { set: { description }, digest: config.digest, signal });
-  } catch (error) {
-    // Without VM.Config.Options, the database is the only proof. Later runs log the missing signature.
-    if (!isProxmoxError(error, 'FORBIDDEN')) throw error;
-  }
+  const change = { set: { description }, digest: config.digest, signal };
+  // Without VM.Config.Options, the database is the only proof. Later runs log the missing signature.
+  await ignoreProxmoxError(updateGuestConfig(client, address, change), 'FORBIDDEN');
 }
 
 /**

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
@@ -53,7 +53,11 @@ function hashContent(
       .filter(isCopiedDisk)
       .map((disk) => describeDisk(disk.drive in sizes ? { ...disk, size: sizes[disk.drive] } : disk)),
   };
-  return createHash('sha256').update(JSON.stringify(content)).digest('hex').slice(0, 16);
+  return digest(content);
+}
+
+function digest(value: unknown): string {
+  return hash('sha256', JSON.stringify(value)).slice(0, 16);
 }
 
 /**
@@ -64,10 +68,7 @@ function hashContent(
 export function fingerprintMachine(options: Readonly<Record<string, string>>): string | undefined {
   const [uuid, _vmgenid, ctime, ...addresses] = listIdentityParts(options);
   if (!uuid && addresses.length === 0) return undefined;
-  return createHash('sha256')
-    .update(JSON.stringify([uuid, ctime, addresses]))
-    .digest('hex')
-    .slice(0, 16);
+  return digest([uuid, ctime, addresses]);
 }
 
 /**
@@ -76,10 +77,7 @@ export function fingerprintMachine(options: Readonly<Record<string, string>>): s
  */
 export function fingerprintIdentity(options: Readonly<Record<string, string>>): string {
   const [uuid, vmgenid, ctime, address] = listIdentityParts(options);
-  return createHash('sha256')
-    .update(JSON.stringify([uuid, vmgenid, ctime, address]))
-    .digest('hex')
-    .slice(0, 16);
+  return digest([uuid, vmgenid, ctime, address]);
 }
 
 /** Checks whether a full clone copies this drive. CD, cloud-init and unused drives are not copied. */

@@ -1,5 +1,6 @@
 import { isTrusted, type TrustRule } from '../../lib/trust.ts';
 import type { ObservedTemplate } from '../observation.ts';
+import type { TemplateRow } from '../template-rows.ts';
 import { findLegacyReplicas } from './legacy.ts';
 import {
   legacyToken,
@@ -10,23 +11,9 @@ import {
 } from './marker.ts';
 
 /** The lineage columns of a `Template` row. */
-export interface LineageRow {
-  vmid: number;
-  name: string;
-  isReplica: boolean;
-  sourceVmid: number | null;
-  isClassTemplate: boolean;
-  classId: number | null;
-  sourceGeneration: string | null;
-  /** The ID of the source cluster, if the copy was transferred from another cluster. */
-  sourceClusterId?: string | null;
-  copiedAt: Date | null;
-  state?: string;
-  generation?: string | null;
-  /** The template's tags, separated by semicolons. */
-  tags?: string;
-  pool?: string | null;
-}
+export type LineageRow = Pick<TemplateRow, 'vmid' | 'name' | 'isReplica' | 'isClassTemplate' | 'classId'> &
+  Pick<TemplateRow, 'sourceVmid' | 'sourceGeneration' | 'copiedAt'> &
+  Partial<Pick<TemplateRow, 'sourceClusterId' | 'state' | 'generation' | 'tags' | 'pool'>>;
 
 /** A template's role and its relationship to its source. */
 export interface Lineage {

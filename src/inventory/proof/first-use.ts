@@ -8,7 +8,7 @@ import { createLimiter } from '../../lib/concurrency.ts';
 import { isTrusted } from '../../lib/trust.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
-import { isProxmoxError } from '../../proxmox/errors.ts';
+import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { listOnlineNodes, type ClusterObservation, type ObservedGuest } from '../observation.ts';
@@ -149,15 +149,9 @@ async function pinStoppedGuest(
   { client, signal }: ProofContext,
   guest: ObservedGuest,
 ): Promise<string | undefined> {
-  try {
-    const config = await getGuestConfig(client, guest, { signal });
-    return creationLocks.includes(config.lock)
-      ? unreadPin
-      : toPin(readClaim(client.clusterId, guest, config));
-  } catch (error) {
-    if (isProxmoxError(error)) return unreadPin;
-    throw error;
-  }
+  const config = await ignoreProxmoxError(getGuestConfig(client, guest, { signal }));
+  if (config === undefined || creationLocks.includes(config.lock)) return unreadPin;
+  return toPin(readClaim(client.clusterId, guest, config));
 }
 
 function toPin(claim: Claim): string | undefined {

@@ -27,22 +27,23 @@ export interface Claim {
   legacySource?: number;
 }
 
-export type EvidenceRow = Pick<
-  TemplateRow,
-  | 'vmid'
-  | 'name'
-  | 'state'
-  | 'integrity'
-  | 'generation'
-  | 'buildId'
-  | 'imported'
-  | 'copiedAt'
-  | 'isReplica'
-  | 'isClassTemplate'
-  | 'sourceVmid'
-  | 'sourceGeneration'
-  | 'sourceClusterId'
->;
+export const evidenceColumns = {
+  vmid: true,
+  name: true,
+  state: true,
+  integrity: true,
+  generation: true,
+  buildId: true,
+  imported: true,
+  copiedAt: true,
+  isReplica: true,
+  isClassTemplate: true,
+  sourceVmid: true,
+  sourceGeneration: true,
+  sourceClusterId: true,
+} as const;
+
+export type EvidenceRow = Pick<TemplateRow, keyof typeof evidenceColumns>;
 
 /** A recorded step that creates a guest. */
 export interface EvidenceStep {

@@ -21,6 +21,7 @@ import {
   isCopy,
   isMarkerProven,
   proveTemplate,
+  evidenceColumns,
   type Claim,
   type Evidence,
   type EvidenceRow,
@@ -181,21 +182,7 @@ async function readRows(
       state: { not: 'MISSING' },
       ...(claims.length === 1 && { vmid: claims[0]?.vmid }),
     },
-    select: {
-      vmid: true,
-      name: true,
-      state: true,
-      integrity: true,
-      generation: true,
-      buildId: true,
-      imported: true,
-      copiedAt: true,
-      isReplica: true,
-      isClassTemplate: true,
-      sourceVmid: true,
-      sourceGeneration: true,
-      sourceClusterId: true,
-    },
+    select: evidenceColumns,
   });
   // If imported rows share a VMID, the row with lineage is used.
   return new Map([...rows, ...rows.filter(isCopy)].map((row) => [row.vmid, row]));

@@ -1,48 +1,10 @@
-import type { DriftColumns } from '../drift.ts';
 import { listStorageNames } from '../lineage/generation.ts';
 import type { Lineage } from '../lineage/lineage.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
 import { toRowKind, type TemplateRow } from '../template-rows.ts';
 
-/** The columns of a `Template` row that are set from scan results. */
-export type ScannedColumns = Pick<
-  TemplateRow,
-  | 'name'
-  | 'assignedName'
-  | 'clusterIp'
-  | 'clusterId'
-  | 'node'
-  | 'kind'
-  | 'state'
-  | 'isReplica'
-  | 'sourceVmid'
-  | 'sourceNode'
-  | 'sourceClusterId'
-  | 'isClassTemplate'
-  | 'classId'
-  | 'generation'
-  | 'buildId'
-  | 'machineId'
-  | 'sourceGeneration'
-  | 'configDigest'
-  | keyof DriftColumns
-  | 'integrity'
-  | 'integrityDetail'
-  | 'diskBytes'
-  | 'storageNames'
-  | 'onSharedStorage'
-  | 'linkedClones'
-  | 'cores'
-  | 'memoryBytes'
-  | 'osType'
-  | 'builtAt'
-  | 'diskCreatedAt'
-  | 'tags'
-  | 'pool'
-  | 'imported'
-  | 'missingSince'
-  | 'reopenedAt'
->;
+/** The columns of a `Template` row that may be set from scan results. */
+export type ScannedColumns = Omit<TemplateRow, 'id' | 'vmid' | 'createdAt' | 'updatedAt' | 'lastVerifiedAt'>;
 
 export interface RowContext {
   observation: ClusterObservation;

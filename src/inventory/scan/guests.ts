@@ -1,4 +1,5 @@
 import type { Reason } from '../../lib/reason.ts';
+import { vmidSchema } from '../../lib/vmid.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import { getNextId } from '../../proxmox/endpoints/cluster.ts';
@@ -161,7 +162,8 @@ export async function findFreeVmids(
   client: ProxmoxClient,
   { vmids, cache, signal }: VmidProbeOptions,
 ): Promise<number[]> {
-  const free = vmids.filter((vmid) => cache.free.has(vmid) || !isValidVmid(vmid));
+  // Legacy rows may have a VMID outside the range that Proxmox allows.
+  const free = vmids.filter((vmid) => cache.free.has(vmid) || !vmidSchema.safeParse(vmid).success);
   const unconfirmed = vmids.filter((vmid) => !free.includes(vmid));
   const candidates = unconfirmed
     .sort((a, b) => Number(cache.taken.has(a)) - Number(cache.taken.has(b)))
@@ -176,11 +178,6 @@ export async function findFreeVmids(
     (isFree ? cache.taken : cache.free).delete(vmid);
   }
   return free;
-}
-
-/** Returns whether a VMID is in the range that Proxmox allows. Legacy rows may be out of range. */
-function isValidVmid(vmid: number): boolean {
-  return vmid >= 100 && vmid <= 999_999_999;
 }
 
 /** Returns whether Proxmox confirms that the VMID is free. Returns false if the request fails. */

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { measureStep } from '../../../src/jobs/progress.ts';
+import { measureStep, measureRun } from '../../../src/jobs/progress.ts';
 import type { StepRow } from '../../../src/jobs/rows.ts';
 import {
   createTestEnvironment,
@@ -57,7 +57,7 @@ test('a repeated replication request reuses the existing run', async () => {
   await environment.drive(server.replicator.resume(clusterId));
   const run = await environment.drive(server.replicator.finished(first.id));
   expect(run).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 2, stepsDone: 2 });
-  expect(await environment.drive(server.replicator.progress(first.id))).toMatchObject({ percent: 100 });
+  expect(run && measureRun(run)).toBe(100);
 });
 
 test('cancelling a run stops its Proxmox task and removes the incomplete guest', async () => {
