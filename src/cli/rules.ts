@@ -115,11 +115,3 @@ export function toEnumValue<Rule extends string>(rule: Rule): Uppercase<Rule> {
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- toUpperCase() is declared to return string.
   return rule.toUpperCase() as Uppercase<Rule>;
 }
-
-/** Removes null properties recursively. The clusters file omits values that the API returns as null. */
-export function dropNulls(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(dropNulls);
-  if (typeof value !== 'object' || value === null) return value;
-  const entries = Object.entries(value).filter(([, part]) => part !== null);
-  return Object.fromEntries(entries.map(([key, part]) => [key, dropNulls(part)]));
-}

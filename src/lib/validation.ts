@@ -32,3 +32,11 @@ export function isStorable(value: string | bigint | Date): boolean {
 }
 
 export const unstorableMessage = 'NUL characters are not allowed';
+
+/** Recursively removes null properties, because the format of the clusters file does not allow null. */
+export function dropAllNulls(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(dropAllNulls);
+  if (typeof value !== 'object' || value === null) return value;
+  const entries = Object.entries(value).filter(([, part]) => part !== null && part !== undefined);
+  return Object.fromEntries(entries.map(([key, part]) => [key, dropAllNulls(part)]));
+}

@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import { stringify } from 'yaml';
 import { linkRulesSchema } from '../../features/links/index.ts';
+import { dropAllNulls } from '../../lib/validation.ts';
 import { mutate, type ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql } from '../api/graphql.ts';
@@ -8,7 +9,7 @@ import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
 import { styled } from '../output/text.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
-import { dropNulls, editRules, selectFields, toEnumValue } from '../rules.ts';
+import { editRules, selectFields, toEnumValue } from '../rules.ts';
 import { describeLinkPlan, formatLinkName, linkPlanFields } from './link-plan.ts';
 
 interface RulesOptions extends ApiOptions {
@@ -79,7 +80,7 @@ async function fetchRules({ api, link }: RulesRequest) {
   if (!found) throw new CommandFailed('CLUSTER_NOT_FOUND', `Link ${name} not found. See: hub link list`);
   const { fromClusterId, toClusterId, storedAt, storage, bridge, outdated, ...rest } = found;
   const rules = { ...rest, storage: toMap(storage), bridge: toMap(bridge), outdated: outdated.toLowerCase() };
-  return { fromClusterId, toClusterId, storedAt, rules: linkRulesSchema.parse(dropNulls(rules)) };
+  return { fromClusterId, toClusterId, storedAt, rules: linkRulesSchema.parse(dropAllNulls(rules)) };
 }
 
 function toMap(mappings: readonly { source: string; target: string }[]): Record<string, string> {

@@ -1,4 +1,4 @@
-import SchemaBuilder from '@pothos/core';
+import SchemaBuilder, { type EnumRef } from '@pothos/core';
 import ComplexityPlugin from '@pothos/plugin-complexity';
 import PrismaPlugin from '@pothos/plugin-prisma';
 import RelayPlugin from '@pothos/plugin-relay';
@@ -112,6 +112,19 @@ builder.subscriptionType({
   description:
     'Subscriptions deliver live updates as server-sent events. The current state is sent first, followed by changes.',
 });
+
+/** Defines an enum from a map of its values to their descriptions. GraphQL shows the values in upper case. */
+export function defineEnum<Value extends string>(
+  name: string,
+  { description, values }: { description: string; values: Record<Value, string> },
+) {
+  const entries = Object.entries<string>(values).map(
+    ([value, text]) => [value.toUpperCase(), { value, description: text }] as const,
+  );
+  const ref = builder.enumType(name, { description, values: Object.fromEntries(entries) });
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Object.entries() widens the keys to string.
+  return ref as EnumRef<typeof builder.$inferSchemaTypes, Value>;
+}
 
 // The count query runs only if the field is selected.
 builder.globalConnectionField('totalCount', (t) =>

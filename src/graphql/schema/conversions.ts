@@ -1,6 +1,6 @@
-/** Converts epoch milliseconds to a nullable DateTime value. */
-export function toDate(epochMs: number | undefined): Date | null {
-  return epochMs === undefined ? null : new Date(epochMs);
+/** Converts epoch milliseconds or an ISO 8601 time to a nullable DateTime value. */
+export function toDate(time: number | string | null | undefined): Date | null {
+  return time === undefined || time === null ? null : new Date(time);
 }
 
 /** Splits a list on semicolons (used by Proxmox for tags) or commas (used by Template Hub). */

@@ -28,26 +28,9 @@ export function confirmDescription(subject: string): string {
 
 /** Removes null properties, so that the service applies its defaults. */
 export function dropNulls<Input extends Record<string, unknown>>(input: Input): WithoutNulls<Input> {
-  const result: Partial<Input> = { ...input };
-  for (const key in result) if (result[key] === null) delete result[key];
-  if (hasNoNulls(result)) return result;
-  throw new TypeError('The input still contains null after null properties were removed');
+  const entries = Object.entries(input).filter(([, value]) => value !== null);
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Only optional GraphQL fields can be null.
+  return Object.fromEntries(entries) as WithoutNulls<Input>;
 }
 
 type WithoutNulls<Input> = { [Key in keyof Input]: Exclude<Input[Key], null> };
-
-/**
- * Narrows the input type after nulls are removed. This is safe because required GraphQL fields are never
- * null.
- */
-function hasNoNulls<Input>(input: Partial<Input>): input is Partial<Input> & WithoutNulls<Input> {
-  return Object.values(input).every((value) => value !== null);
-}
-
-/** Recursively removes null properties, because the format of the clusters file does not allow null. */
-export function dropAllNulls(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(dropAllNulls);
-  if (typeof value !== 'object' || value === null) return value;
-  const entries = Object.entries(value).filter(([, part]) => part !== null && part !== undefined);
-  return Object.fromEntries(entries.map(([key, part]) => [key, dropAllNulls(part)]));
-}

@@ -1,7 +1,7 @@
 /** Derives matching GraphQL output and input types from the zod schema of a group of options. */
 import type { FieldMap, InputFieldBuilder, InputRef, ObjectFieldBuilder, OutputRef } from '@pothos/core';
 import { z } from 'zod';
-import { builder } from './builder.ts';
+import { builder, defineEnum } from './builder.ts';
 
 type Types = typeof builder.$inferSchemaTypes;
 type Values = Readonly<Record<string, unknown>>;
@@ -49,15 +49,9 @@ export function defineOptionTypes<Shape extends z.ZodRawShape>(
   };
 }
 
-/** Defines a GraphQL enum from a map of values to descriptions. Value names are upper-cased. */
-export function defineOptionEnum<Value extends string>(
-  name: string,
-  { description, values }: { description: string; values: Record<Value, string> },
-) {
-  const entries = Object.entries<string>(values).map(
-    ([value, text]) => [value.toUpperCase(), { value, description: text }] as const,
-  );
-  const ref = builder.enumType(name, { description, values: Object.fromEntries(entries) });
+/** Defines the enum type of an option. */
+export function defineOptionEnum<Value extends string>(...definition: Parameters<typeof defineEnum<Value>>) {
+  const ref = defineEnum(...definition);
   return { output: ref, input: ref };
 }
 

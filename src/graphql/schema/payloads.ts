@@ -9,13 +9,14 @@ import { z } from 'zod';
 import { AccessError } from '../../access/errors.ts';
 import { ClassError, RosterError } from '../../features/classes/index.ts';
 import { FamilyError } from '../../features/families/index.ts';
+import { InvalidPolicyError } from '../../features/replication/index.ts';
 import { JobError } from '../../jobs/index.ts';
 import { HubError } from '../../lib/hub-error.ts';
 import { IdempotencyKeyError } from '../../store/idempotency.ts';
 import { WebhookError } from '../../webhooks/errors.ts';
 import type { GraphqlContext } from '../context.ts';
 import type { Services } from '../services.ts';
-import { builder } from './builder.ts';
+import { builder, defineEnum } from './builder.ts';
 
 /** User error codes and their schema descriptions. */
 const codes = {
@@ -91,9 +92,9 @@ export interface UserErrorShape {
   readonly command?: string;
 }
 
-const UserErrorCodeRef = builder.enumType('UserErrorCode', {
+const UserErrorCodeRef = defineEnum('UserErrorCode', {
   description: 'Machine-readable error code.',
-  values: Object.fromEntries(Object.entries(codes).map(([code, description]) => [code, { description }])),
+  values: codes,
 });
 
 export const UserError = builder.objectRef<UserErrorShape>('UserError').implement({
@@ -177,17 +178,28 @@ interface MutationOptions<Args extends InputFieldMap, Result> {
   readonly args: Args;
   readonly description: string;
   run(args: InputShapeFromFields<Args>, context: GraphqlContext): Promise<NoInfer<Result>>;
+  /** Returns the input path of an issue in a policy or in link rules. Each issue becomes one user error. */
+  readonly locateIssue?: (path: readonly string[], args: InputShapeFromFields<Args>) => readonly string[];
 }
 
 /** Adds a mutation to the schema. Errors with a `UserErrorCode` are returned in `userErrors`. */
 export function defineMutation<Args extends InputFieldMap, Result>(
   name: string,
-  { run, ...options }: MutationOptions<Args, Result>,
+  { run, locateIssue, ...options }: MutationOptions<Args, Result>,
 ): void {
   builder.mutationField(name, (t) =>
     t.field<OutputRef, unknown, unknown, false, Args>({
       ...options,
-      resolve: (_parent, args, context) => runMutation(() => run(args, context), args),
+      resolve: (_parent, args, context) =>
+        runMutation(() => run(args, context), args).catch((error: unknown) => {
+          if (!locateIssue || !(error instanceof InvalidPolicyError)) throw error;
+          const userErrors = error.issues.map(({ path, message }): UserErrorShape => ({
+            code: 'INVALID_INPUT',
+            field: locateIssue(path, args),
+            message,
+          }));
+          return { result: null, userErrors };
+        }),
     }),
   );
 }

@@ -7,12 +7,13 @@ import {
   validatePolicy,
   type ReplicationPolicy,
 } from '../../../features/replication/index.ts';
+import { dropAllNulls } from '../../../lib/validation.ts';
 import type { ApiClient } from '../../api/client.ts';
 import { graphql, type ResultOf } from '../../api/graphql.ts';
 import { formatEnum, formatRelative } from '../../output/format.ts';
 import { styled } from '../../output/text.ts';
 import type { Block } from '../../output/writer.ts';
-import { dropNulls, selectFields, toEnumValue } from '../../rules.ts';
+import { selectFields, toEnumValue } from '../../rules.ts';
 
 // gql.tada needs a literal type, so the cast hides these fields from it. `toPolicyView` validates them with
 // zod instead.
@@ -66,7 +67,7 @@ export function toPolicyView(clusterId: string, apiPolicy: ResultOf<typeof polic
     storage: Object.fromEntries(storage.map((choice) => [choice.node, choice.storage])),
     limits: { ...limits, perCluster: scalesWithNodes ? null : perCluster },
   };
-  return { clusterId, source, storedAt, policy: validatePolicy(dropNulls(raw)) };
+  return { clusterId, source, storedAt, policy: validatePolicy(dropAllNulls(raw)) };
 }
 
 /** Converts a policy from the format used in the clusters file to GraphQL input. */

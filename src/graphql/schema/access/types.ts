@@ -1,32 +1,29 @@
 import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
-import * as stored from '../../../../prisma/generated/sqlite/enums.ts';
+import type * as stored from '../../../../prisma/generated/sqlite/enums.ts';
 import { localAdmin, type Caller } from '../../../access/caller.ts';
 import { getTokenState, parseTokenClusters } from '../../../access/token.ts';
 import { validateFilterValues } from '../../reads/filters.ts';
 import { newestFirst, pageComplexity, resolvePage } from '../../reads/pagination.ts';
-import { builder } from '../builder.ts';
+import { builder, defineEnum } from '../builder.ts';
 import { nodeOptions } from '../fields.ts';
 
-export const AccessRole = builder.enumType(stored.AccessRole, {
-  name: 'AccessRole',
+export const AccessRole = defineEnum<stored.AccessRole>('AccessRole', {
   description: 'A permission level. ADMIN includes OPERATOR, which includes VIEWER.',
   values: {
-    VIEWER: { description: 'Has read-only access.' },
-    OPERATOR: { description: 'Can read data, scan clusters, replicate templates and deploy classes.' },
-    ADMIN: {
-      description:
-        'Can do everything that OPERATOR can, and can also remove guests and manage policies, tokens and webhooks.',
-    },
+    VIEWER: 'Has read-only access.',
+    OPERATOR: 'Can read data, scan clusters, replicate templates and deploy classes.',
+    ADMIN:
+      'Can do everything that OPERATOR can, and can also remove guests and manage policies, tokens and webhooks.',
   },
 });
 
-const ApiTokenState = builder.enumType('ApiTokenState', {
+const ApiTokenState = defineEnum('ApiTokenState', {
   description: 'Whether an API token is valid, expired or revoked.',
   values: {
-    ACTIVE: { description: 'The token is valid.' },
-    EXPIRED: { description: 'The token has expired.' },
-    REVOKED: { description: 'The token was revoked.' },
-  } as const,
+    ACTIVE: 'The token is valid.',
+    EXPIRED: 'The token has expired.',
+    REVOKED: 'The token was revoked.',
+  },
 });
 
 export const ApiTokenRef = builder.prismaNode('ApiToken', {
@@ -114,14 +111,13 @@ builder.queryField('viewer', (t) =>
   }),
 );
 
-const AuditOutcome = builder.enumType(stored.AuditOutcome, {
-  name: 'AuditOutcome',
+const AuditOutcome = defineEnum<stored.AuditOutcome>('AuditOutcome', {
   description: 'Outcome of an audited action.',
   values: {
-    STARTED: { description: 'The action is in progress, or the process exited before it finished.' },
-    DONE: { description: 'The action succeeded.' },
-    DENIED: { description: 'Access was denied because of invalid credentials or an insufficient role.' },
-    FAILED: { description: 'The action failed.' },
+    STARTED: 'The action is in progress, or the process exited before it finished.',
+    DONE: 'The action succeeded.',
+    DENIED: 'Access was denied because of invalid credentials or an insufficient role.',
+    FAILED: 'The action failed.',
   },
 });
 

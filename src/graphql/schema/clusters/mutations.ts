@@ -1,7 +1,7 @@
 import type { Cluster } from '../../../../prisma/generated/sqlite/client.ts';
 import { getActorName } from '../../../access/caller.ts';
 import type { CheckResult } from '../../../features/doctor/index.ts';
-import { builder } from '../builder.ts';
+import { builder, defineEnum } from '../builder.ts';
 import { inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
 import { defineClusterInput, readCluster } from './arguments.ts';
@@ -52,13 +52,13 @@ defineMutation('scanCluster', {
   },
 });
 
-const FindingLevel = builder.enumType('FindingLevel', {
+const FindingLevel = defineEnum('FindingLevel', {
   description: 'Severity of a diagnostic finding.',
   values: {
-    OK: { description: 'The check passed.' },
-    WARNING: { description: 'The check found a potential problem.' },
-    FAILURE: { description: 'The check failed.' },
-  } as const,
+    OK: 'The check passed.',
+    WARNING: 'The check found a potential problem.',
+    FAILURE: 'The check failed.',
+  },
 });
 
 const levels = { OK: 'OK', INFO: 'OK', WARNING: 'WARNING', ERROR: 'FAILURE' } as const;

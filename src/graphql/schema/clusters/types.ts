@@ -4,6 +4,7 @@ import { findMeasurement, type MeasuredResource } from '../../../inventory/measu
 import { holdsDisks } from '../../../proxmox/storage-types.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
+import { toDate } from '../conversions.ts';
 import { ClusterStatus, GuestKind, LeftoverGuestRole, LeftoverGuestState, NodeState } from '../enums.ts';
 import { nodeOptions } from '../fields.ts';
 import { ReplicationPolicyRef } from '../replication/policy.ts';
@@ -15,10 +16,6 @@ async function readMeasurement(row: MeasuredResource & { clusterId: string }, { 
 
 function toBytes(bytes: number | null | undefined): bigint | null {
   return bytes === null || bytes === undefined ? null : BigInt(Math.round(bytes));
-}
-
-function toTime(text: string | null | undefined): Date | null {
-  return text === null || text === undefined ? null : new Date(text);
 }
 
 const storageOrder: Prisma.StorageOrderByWithRelationInput[] = [{ node: 'asc' }, { name: 'asc' }];
@@ -161,7 +158,7 @@ builder.prismaNode('Node', {
       nullable: true,
       select: { name: true, clusterId: true },
       description: 'When a scan last reached the node.',
-      resolve: async (row, _args, context) => toTime((await readMeasurement(row, context)).seenAt),
+      resolve: async (row, _args, context) => toDate((await readMeasurement(row, context)).seenAt),
     }),
     lastErrorCode: t.exposeString('lastErrorCode', {
       nullable: true,
@@ -258,7 +255,7 @@ builder.prismaObject('Storage', {
       select: { node: true, name: true, clusterId: true },
       description:
         'Time of the most recent scan that found the storage. Null if no scan has found the storage.',
-      resolve: async (row, _args, context) => toTime((await readMeasurement(row, context)).seenAt),
+      resolve: async (row, _args, context) => toDate((await readMeasurement(row, context)).seenAt),
     }),
   }),
 });

@@ -1,4 +1,4 @@
-import * as stored from '../../../../prisma/generated/sqlite/enums.ts';
+import type * as stored from '../../../../prisma/generated/sqlite/enums.ts';
 import { hasRole } from '../../../access/caller.ts';
 import { publishRecipeHash, type ImageRelease, type SourceCheck } from '../../../features/builds/index.ts';
 import {
@@ -11,44 +11,39 @@ import {
 } from '../../../features/families/index.ts';
 import type { RunRow } from '../../../jobs/index.ts';
 import type { Problem } from '../../../lib/problem.ts';
-import { builder } from '../builder.ts';
+import { builder, defineEnum } from '../builder.ts';
 import { StepPhase } from '../enums.ts';
 import { defineInput, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, MutationError, requireService } from '../payloads.ts';
 import { readJson } from './mutations.ts';
 import { FamilyRef, FamilyVersionRef } from './types.ts';
 
-const ImageVerification = builder.enumType(stored.ImageVerification, {
-  name: 'ImageVerification',
+const ImageVerification = defineEnum<stored.ImageVerification>('ImageVerification', {
   description:
     'How the digest of a cloud image was obtained. Proxmox checks every download against that digest.',
   values: {
-    SIGNATURE: {
-      description: 'The digest comes from a checksum file that was signed with the pinned OpenPGP key.',
-    },
-    CHECKSUM: { description: 'The digest comes from a checksum file that the publisher does not sign.' },
-    PINNED_DIGEST: { description: "The digest comes from the family's definition." },
+    SIGNATURE: 'The digest comes from a checksum file that was signed with the pinned OpenPGP key.',
+    CHECKSUM: 'The digest comes from a checksum file that the publisher does not sign.',
+    PINNED_DIGEST: "The digest comes from the family's definition.",
   },
 });
 
-const ImageBuildState = builder.enumType(stored.ImageBuildState, {
-  name: 'ImageBuildState',
+const ImageBuildState = defineEnum<stored.ImageBuildState>('ImageBuildState', {
   description: 'State of a build.',
   values: {
-    BUILDING: { description: 'The build is in progress.' },
-    SUCCEEDED: { description: 'The build created a template, which is a version of the family.' },
-    FAILED: { description: 'The build failed and created no version.' },
-    CANCELLED: { description: 'The build was cancelled and created no version.' },
+    BUILDING: 'The build is in progress.',
+    SUCCEEDED: 'The build created a template, which is a version of the family.',
+    FAILED: 'The build failed and created no version.',
+    CANCELLED: 'The build was cancelled and created no version.',
   },
 });
 
-const BootTestResult = builder.enumType(stored.BootTestResult, {
-  name: 'BootTestResult',
+const BootTestResult = defineEnum<stored.BootTestResult>('BootTestResult', {
   description: 'Result of booting a throwaway clone of a build.',
   values: {
-    PASSED: { description: 'The clone booted and cloud-init finished without errors.' },
-    FAILED: { description: 'The clone did not signal success within the time limit.' },
-    SKIPPED: { description: "The boot test is turned off in the family's source." },
+    PASSED: 'The clone booted and cloud-init finished without errors.',
+    FAILED: 'The clone did not signal success within the time limit.',
+    SKIPPED: "The boot test is turned off in the family's source.",
   },
 });
 
@@ -218,13 +213,13 @@ const BuildCheckRef = builder.objectRef<Problem>('BuildPrecondition').implement(
   }),
 });
 
-const BuildAction = builder.enumType('BuildAction', {
+const BuildAction = defineEnum('BuildAction', {
   description: 'What `buildFamily` would do now.',
   values: {
-    BUILD: { description: 'A new version would be built.' },
-    UP_TO_DATE: { description: 'The newest version already has this image and these settings.' },
-    BLOCKED: { description: 'The run would fail without building anything.' },
-  } as const,
+    BUILD: 'A new version would be built.',
+    UP_TO_DATE: 'The newest version already has this image and these settings.',
+    BLOCKED: 'The run would fail without building anything.',
+  },
 });
 
 const SourceCheckRef = builder.objectRef<SourceCheck>('FamilySourceCheck').implement({

@@ -8,7 +8,7 @@ import type {
 } from '../../../features/families/index.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
-import { defineInput, inputArgument } from '../inputs.ts';
+import { defineInput, inputArgument, dropNulls } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, MutationError } from '../payloads.ts';
 
 function requireFamilies({ services }: GraphqlContext): FamilyService {
@@ -179,10 +179,7 @@ defineMutation('revokeVersion', {
     'Revokes a version so that `resolveTemplate` no longer returns it. The `latest` channel moves to another version. Only an administrator can postpone an existing revocation or replace its reason.',
   run: ({ input }, context) =>
     requireFamilies(context).revoke({
-      family: input.family,
-      version: input.version,
-      reason: input.reason,
-      from: input.from ?? undefined,
+      ...dropNulls(input),
       isAdmin: hasRole(context.caller, 'ADMIN'),
       dryRun: input.dryRun ?? false,
       actor: context.caller.name,

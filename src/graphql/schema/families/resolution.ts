@@ -1,21 +1,21 @@
 import { lookUpTemplate, type Resolution } from '../../../features/families/index.ts';
 import { RequestError } from '../../errors.ts';
-import { builder } from '../builder.ts';
+import { builder, defineEnum } from '../builder.ts';
 
-const ResolutionReason = builder.enumType('ResolutionReason', {
+const ResolutionReason = defineEnum('ResolutionReason', {
   description: 'Reason why `resolveTemplate` found no template to clone.',
   values: {
-    FAMILY_NOT_FOUND: { description: 'No family or template has the requested name.' },
-    CHANNEL_NOT_FOUND: { description: 'The family has no channel or version with the requested name.' },
-    CHANNEL_EMPTY: { description: 'The channel does not point to a version yet.' },
-    REVOKED: { description: 'The version was revoked.' },
-    CLUSTER_NOT_FOUND: { description: 'The cluster does not exist.' },
-    NODE_NOT_FOUND: { description: 'The node does not exist.' },
-    NODE_AMBIGUOUS: { description: 'Several clusters have a node with the requested name.' },
-    NAME_AMBIGUOUS: { description: 'Different templates at the requested location have the name.' },
-    NOT_IN_CLUSTER: { description: 'The cluster has no template of the requested version.' },
-    NOT_ON_NODE: { description: 'The requested node has no up-to-date template of the requested version.' },
-  } as const,
+    FAMILY_NOT_FOUND: 'No family or template has the requested name.',
+    CHANNEL_NOT_FOUND: 'The family has no channel or version with the requested name.',
+    CHANNEL_EMPTY: 'The channel does not point to a version yet.',
+    REVOKED: 'The version was revoked.',
+    CLUSTER_NOT_FOUND: 'The cluster does not exist.',
+    NODE_NOT_FOUND: 'The node does not exist.',
+    NODE_AMBIGUOUS: 'Several clusters have a node with the requested name.',
+    NAME_AMBIGUOUS: 'Different templates at the requested location have the name.',
+    NOT_IN_CLUSTER: 'The cluster has no template of the requested version.',
+    NOT_ON_NODE: 'The requested node has no up-to-date template of the requested version.',
+  },
 });
 
 const TemplateResolution = builder.objectRef<Resolution>('TemplateResolution').implement({

@@ -12,20 +12,18 @@ import {
   type VersionBlocker,
   type VersionView,
 } from '../../../features/families/index.ts';
-import { builder } from '../builder.ts';
+import { builder, defineEnum } from '../builder.ts';
 
-const FamilyVersionState = builder.enumType('FamilyVersionState', {
+const FamilyVersionState = defineEnum('FamilyVersionState', {
   description: 'Lifecycle state of a version.',
   values: {
-    REPLICATING: { description: 'The version has not yet been replicated to all required nodes.' },
-    READY: {
-      description:
-        'The version can be cloned on all required nodes, including the nodes in the target clusters of links.',
-    },
-    RETIRED: { description: 'The version was retired by a retention rule and is no longer replicated.' },
-    REVOKED: { description: 'The version was revoked, so `resolveTemplate` no longer returns it.' },
-    GONE: { description: 'The original templates of this version no longer exist.' },
-  } as const,
+    REPLICATING: 'The version has not yet been replicated to all required nodes.',
+    READY:
+      'The version can be cloned on all required nodes, including the nodes in the target clusters of links.',
+    RETIRED: 'The version was retired by a retention rule and is no longer replicated.',
+    REVOKED: 'The version was revoked, so `resolveTemplate` no longer returns it.',
+    GONE: 'The original templates of this version no longer exist.',
+  },
 });
 
 const VersionCloneRef = builder.objectRef<VersionClone>('VersionClone').implement({

@@ -1,20 +1,60 @@
-import { mapName, type Link } from '../../../features/links/index.ts';
+import { z } from 'zod';
+import { linkRulesSchema, mapName, type Link } from '../../../features/links/index.ts';
 import { finalPhases } from '../../../jobs/index.ts';
 import { builder } from '../builder.ts';
-import { OutdatedRule, policyFields, QuietHours, TemplateSelection } from '../replication/policy.ts';
+import { defineOptionTypes, deriveOutputFields, type OptionFields } from '../option-types.ts';
+import { OutdatedRule, policyFields, TemplateSelection } from '../replication/policy.ts';
 
-const NameMapping = builder
-  .objectRef<{ readonly source: string; readonly target: string }>('NameMapping')
-  .implement({
-    description: 'Maps a storage or bridge in the source cluster to one in the target cluster.',
-    fields: (t) => ({
-      source: t.exposeString('source', {
-        description:
-          'Storage or bridge name in the source cluster. `*` matches any name that is not mapped explicitly.',
-      }),
-      target: t.exposeString('target', { description: 'Storage or bridge name in the target cluster.' }),
-    }),
-  });
+const nameMapping = z.object({ source: z.string(), target: z.string() });
+
+export const NameMapping = defineOptionTypes('NameMapping', nameMapping, {
+  description: 'Maps a storage or bridge in the source cluster to one in the target cluster.',
+  fields: {
+    source: {
+      description:
+        'Storage or bridge name in the source cluster. `*` matches any name that is not mapped explicitly.',
+    },
+    target: {
+      description: 'Storage or bridge name in the target cluster.',
+      inputDescription: 'Name of the storage or network bridge to use in the target cluster.',
+    },
+  },
+});
+
+/** The rules shared by the input and output types. The mappings are separate, because GraphQL has no map type. */
+export const linkRuleOptions = {
+  shape: linkRulesSchema.shape,
+  fields: {
+    paused: { description: 'Whether transfers are paused.' },
+    templates: {
+      type: TemplateSelection,
+      description: 'Originals to transfer.',
+      inputNote: 'Defaults to all.',
+    },
+    bandwidthLimit: {
+      description: 'Bandwidth limit for each transfer, in KiB/s.',
+      outputNote: 'If null, the bandwidth limits configured in Proxmox apply.',
+      inputNote: 'If omitted, the bandwidth limits configured in Proxmox apply.',
+    },
+    concurrency: {
+      description: 'Maximum concurrent transfers.',
+      inputDescription: 'Maximum concurrent transfers, 1 to 64.',
+    },
+    schedule: {
+      description:
+        "Cron schedule for transfers. Transfers start in the source cluster's first replication run after each scheduled time.",
+      outputNote: 'If null, transfers start in every run.',
+      inputNote: 'If omitted, transfers start in every run.',
+    },
+    quietHours: policyFields.quietHours,
+    timezone: policyFields.timezone,
+    outdated: {
+      type: OutdatedRule,
+      description: 'How to handle a transferred copy after its original template has changed.',
+      inputDescription: policyFields.outdated.description,
+    },
+  } satisfies OptionFields<Omit<typeof linkRulesSchema.shape, 'storage' | 'bridge'>>,
+};
 
 export const LinkRef = builder.objectRef<Link>('ClusterLink').implement({
   description: 'A link that replicates templates from one cluster to another.',
@@ -27,19 +67,15 @@ export const LinkRef = builder.objectRef<Link>('ClusterLink').implement({
       description:
         'When the transfer rules were last saved with `setLinkRules`. Null if the link uses the rules in the clusters file.',
     }),
-    paused: t.exposeBoolean('paused', { description: 'Whether transfers are paused.' }),
-    templates: t.expose('templates', {
-      type: TemplateSelection.output,
-      description: 'Originals to transfer.',
-    }),
+    ...deriveOutputFields(t, linkRuleOptions, (link) => ({ ...link })),
     storage: t.field({
-      type: [NameMapping],
+      type: [NameMapping.output],
       description:
         'Mappings from source storages to target storages. Disks on an unmapped storage are copied to the storage with the same name in the target cluster.',
       resolve: ({ storage }) => listMappings(storage),
     }),
     bridge: t.field({
-      type: [NameMapping],
+      type: [NameMapping.output],
       description:
         'Mappings from source network bridges to target bridges. If a bridge is not mapped, the copy is connected to the bridge with the same name in the target cluster.',
       resolve: ({ bridge }) => listMappings(bridge),
@@ -47,26 +83,6 @@ export const LinkRef = builder.objectRef<Link>('ClusterLink').implement({
     endpoints: t.stringList({
       description: 'Addresses (host:port) that source nodes use to reach the target cluster.',
       resolve: ({ endpoints }) => endpoints.map(({ host, port }) => `${host}:${port}`),
-    }),
-    bandwidthLimit: t.exposeInt('bandwidthLimit', {
-      nullable: true,
-      description:
-        'Bandwidth limit for each transfer, in KiB/s. If null, the bandwidth limits configured in Proxmox apply.',
-    }),
-    concurrency: t.exposeInt('concurrency', { description: 'Maximum concurrent transfers.' }),
-    schedule: t.exposeString('schedule', {
-      nullable: true,
-      description:
-        "Cron schedule for transfers. Transfers start in the source cluster's first replication run after each scheduled time. If null, transfers start in every run.",
-    }),
-    quietHours: t.expose('quietHours', {
-      type: [QuietHours.output],
-      description: policyFields.quietHours.description,
-    }),
-    timezone: t.exposeString('timezone', { description: policyFields.timezone.description }),
-    outdated: t.expose('outdated', {
-      type: OutdatedRule.output,
-      description: 'How to handle a transferred copy after its original template has changed.',
     }),
   }),
 });

@@ -86,16 +86,10 @@ async function replicate(
 ): Promise<ReplicateResult> {
   const replicator = requireService(context, 'replicator');
   validatePlacements(input);
-  const request = {
-    clusterId: input.clusterId ?? undefined,
-    vmids: input.vmids ?? undefined,
-    nodes: input.nodes ?? undefined,
-    places: input.placements ?? undefined,
-    retry: input.retry ?? undefined,
-  };
-  if (input.dryRun) return { runs: [], plans: await replicator.plan(request) };
+  const { placements: places, dryRun, idempotencyKey, ...filters } = dropNulls(input);
+  const request = { ...filters, places };
+  if (dryRun) return { runs: [], plans: await replicator.plan(request) };
   const { trigger } = context;
-  const idempotencyKey = input.idempotencyKey ?? undefined;
   return { runs: await replicator.request({ ...request, trigger, idempotencyKey }), plans: null };
 }
 

@@ -2,7 +2,7 @@ import type { PendingRemoval } from '../../../../prisma/generated/sqlite/client.
 import { listPendingRemovals } from '../../../features/removals/index.ts';
 import { removalCauseSchema } from '../../../guests/index.ts';
 import { builder } from '../builder.ts';
-import { confirmDescription, defineInput, inputArgument } from '../inputs.ts';
+import { confirmDescription, defineInput, inputArgument, dropNulls } from '../inputs.ts';
 import { defineMutation, definePayload, requireService } from '../payloads.ts';
 import { RemovalCause } from './plan.ts';
 
@@ -69,9 +69,7 @@ defineMutation('approveRemovals', {
     'Approves pending removals, which later replication runs carry out. Grace periods and deletion checks still apply.',
   run: ({ input }, context) =>
     requireService(context, 'replicator').approveRemovals({
-      clusterId: input.clusterId,
-      vmids: input.vmids ?? undefined,
-      confirm: input.confirm ?? undefined,
+      ...dropNulls(input),
       dryRun: input.dryRun ?? false,
     }),
 });

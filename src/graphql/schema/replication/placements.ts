@@ -1,45 +1,29 @@
 import type { Placement } from '../../../features/replication/index.ts';
 import { countPlacements, type PlacementCount } from '../../../features/status/index.ts';
-import { builder } from '../builder.ts';
+import { builder, defineEnum } from '../builder.ts';
 import { requireCluster } from '../clusters/arguments.ts';
 
-const PlacementStatus = builder.enumType('PlacementStatus', {
+const PlacementStatus = defineEnum('PlacementStatus', {
   description:
     'Replication status of an original template on a node. The status is derived from the last scan, the last replication plan and any runs since then.',
   values: {
-    PRESENT: { description: 'The node has the original template or an up-to-date replica.' },
-    SHARED: {
-      description:
-        "No replica is needed because the node can access the template's disks on shared storage and the replication policy does not require a separate copy.",
-    },
-    WAITING: {
-      description:
-        'Creation of the replica is planned, but the step is queued, paused or waiting for a retry.',
-    },
-    IN_PROGRESS: { description: 'The replica is being created.' },
-    MISSING: {
-      description:
-        'The node needs a replica but does not have one yet. No known problem prevents the replica from being created.',
-    },
-    OUTDATED: {
-      description:
-        'The replica on the node is outdated because the original template changed after it was copied.',
-    },
-    FAILED: { description: 'The last attempt to create the replica failed.' },
-    BLOCKED: {
-      description:
-        'A required replica cannot be created, for example because the node is offline or out of space.',
-    },
-    EXCLUDED: { description: 'The replication policy excludes this combination of template and node.' },
-    UNKNOWN: {
-      description:
-        'The status is unknown because the last scan could not reach the cluster or node. The `template` field still returns the template that was last found on the node.',
-    },
-    ORPHANED: {
-      description:
-        'The node has a replica whose original no longer exists. This status appears in the `placements` field of the replica.',
-    },
-  } as const,
+    PRESENT: 'The node has the original template or an up-to-date replica.',
+    SHARED:
+      "No replica is needed because the node can access the template's disks on shared storage and the replication policy does not require a separate copy.",
+    WAITING: 'Creation of the replica is planned, but the step is queued, paused or waiting for a retry.',
+    IN_PROGRESS: 'The replica is being created.',
+    MISSING:
+      'The node needs a replica but does not have one yet. No known problem prevents the replica from being created.',
+    OUTDATED:
+      'The replica on the node is outdated because the original template changed after it was copied.',
+    FAILED: 'The last attempt to create the replica failed.',
+    BLOCKED: 'A required replica cannot be created, for example because the node is offline or out of space.',
+    EXCLUDED: 'The replication policy excludes this combination of template and node.',
+    UNKNOWN:
+      'The status is unknown because the last scan could not reach the cluster or node. The `template` field still returns the template that was last found on the node.',
+    ORPHANED:
+      'The node has a replica whose original no longer exists. This status appears in the `placements` field of the replica.',
+  },
 });
 
 const PlacementRef = builder.objectRef<Placement>('Placement').implement({

@@ -5,24 +5,20 @@ import type {
   PlanLine,
   ReplicaRemoval,
 } from '../../../features/replication/index.ts';
-import { builder } from '../builder.ts';
+import { builder, defineEnum } from '../builder.ts';
 import { GuestKind } from '../enums.ts';
 
-export const RemovalCause = builder.enumType('RemovalCause', {
+export const RemovalCause = defineEnum('RemovalCause', {
   description: 'Reason for removing a template.',
   values: {
-    REPLACED: { description: 'The same node has the original, or has or will get a newer replica.' },
-    ORPHANED: { description: 'The original no longer exists, and the policy removes orphaned replicas.' },
-    RETIRED: {
-      description:
-        'The replica or cross-cluster copy belongs to a version that was retired by the retention rule of its family.',
-    },
-    RETIRED_ORIGINAL: {
-      description:
-        'The original template belongs to a retired version, and its family is configured to delete the original templates of retired versions.',
-    },
-    REQUESTED: { description: 'A user requested the removal.' },
-  } as const,
+    REPLACED: 'The same node has the original, or has or will get a newer replica.',
+    ORPHANED: 'The original no longer exists, and the policy removes orphaned replicas.',
+    RETIRED:
+      'The replica or cross-cluster copy belongs to a version that was retired by the retention rule of its family.',
+    RETIRED_ORIGINAL:
+      'The original template belongs to a retired version, and its family is configured to delete the original templates of retired versions.',
+    REQUESTED: 'A user requested the removal.',
+  },
 });
 
 function removalFields(t: ObjectFieldBuilder<typeof builder.$inferSchemaTypes, ReplicaRemoval>) {
@@ -62,23 +58,18 @@ export const DeferredRemovalRef = builder.objectRef<DeferredRemoval>('DeferredRe
   }),
 });
 
-export const PlanState = builder.enumType('PlanState', {
+export const PlanState = defineEnum('PlanState', {
   description: 'Replication state of an original template on a node, as determined by a replication plan.',
   values: {
-    PRESENT: { description: 'The node has the original template or a replica.' },
-    PLANNED: { description: 'A replica will be created.' },
-    IN_PROGRESS: { description: 'The replica is being created.' },
-    OUTDATED: {
-      description:
-        'The replica on the node is outdated because the original template changed after it was copied.',
-    },
-    FAILED: {
-      description:
-        'The last attempt to create the replica failed, and a retry would fail for the same reason.',
-    },
-    BLOCKED: { description: 'A required replica cannot currently be created. No attempt was made.' },
-    EXCLUDED: { description: 'The replication policy excludes this combination of template and node.' },
-  } as const,
+    PRESENT: 'The node has the original template or a replica.',
+    PLANNED: 'A replica will be created.',
+    IN_PROGRESS: 'The replica is being created.',
+    OUTDATED:
+      'The replica on the node is outdated because the original template changed after it was copied.',
+    FAILED: 'The last attempt to create the replica failed, and a retry would fail for the same reason.',
+    BLOCKED: 'A required replica cannot currently be created. No attempt was made.',
+    EXCLUDED: 'The replication policy excludes this combination of template and node.',
+  },
 });
 
 export const ReplicationPlanWarning = builder

@@ -1,21 +1,9 @@
-import {
-  InvalidPolicyError,
-  type PolicyChangeResult,
-  type PolicyIssue,
-} from '../../../features/replication/index.ts';
-import type { GraphqlContext } from '../../context.ts';
-import { builder } from '../builder.ts';
+import type { PolicyChangeResult } from '../../../features/replication/index.ts';
+import { dropAllNulls } from '../../../lib/validation.ts';
 import { defineClusterInput, readCluster } from '../clusters/arguments.ts';
 import { ClusterRef } from '../clusters/types.ts';
-import { dropAllNulls, idempotencyKeyDescription, defineInput, inputArgument } from '../inputs.ts';
-import {
-  definePayload,
-  MutationError,
-  requireService,
-  runMutation,
-  type MutationResult,
-  type UserErrorShape,
-} from '../payloads.ts';
+import { idempotencyKeyDescription, defineInput, inputArgument } from '../inputs.ts';
+import { definePayload, MutationError, requireService, defineMutation } from '../payloads.ts';
 import { ReplicationPlan } from './plan.ts';
 import { ReplicationPolicyInput, ReplicationPolicyRef } from './policy.ts';
 
@@ -45,15 +33,10 @@ function toPolicyConfig({ storage, ...rest }: PolicyInput): unknown {
   return dropAllNulls({ ...rest, storage: mappings && Object.fromEntries(mappings) });
 }
 
-/** Converts validation issues to user errors with GraphQL input paths. */
-function toUserErrors(issues: readonly PolicyIssue[], { storage }: PolicyInput): UserErrorShape[] {
-  return issues.map(({ path: [key, ...rest], message }) => {
-    const [node] = rest;
-    const index = storage?.findIndex(({ node: name }) => name === node) ?? -1;
-    const subpath = key === 'storage' && index >= 0 ? [String(index)] : rest;
-    const path = key === undefined ? [] : [key, ...subpath];
-    return { code: 'INVALID_INPUT', field: [...policyPath, ...path], message };
-  });
+/** Converts the path of a validation issue to a GraphQL input path, in which `storage` is a list. */
+function toInputPath(path: readonly string[], { storage }: PolicyInput): string[] {
+  const index = path[0] === 'storage' ? (storage?.findIndex(({ node }) => node === path[1]) ?? -1) : -1;
+  return [...policyPath, ...(index >= 0 ? ['storage', String(index)] : path)];
 }
 
 const SetReplicationPolicyInput = defineInput('setReplicationPolicy', (t) => ({
@@ -113,41 +96,27 @@ const ResetReplicationPolicyPayload = definePayload<PolicyChangeResult>('ResetRe
 
 const ResetInput = defineClusterInput('resetReplicationPolicy');
 
-builder.mutationFields((t) => ({
-  setReplicationPolicy: t.field({
-    authScopes: { admin: true },
-    type: SetReplicationPolicyPayload,
-    args: inputArgument(SetReplicationPolicyInput, 'The cluster to update and its new replication policy.'),
-    description:
-      "Sets the replication policy of a cluster, overriding the cluster's entire `replication` section in the clusters file. The policy takes effect the next time a run is planned and persists across restarts.",
-    resolve: (_parent, { input }, context) => setPolicy(input, context),
-  }),
-  resetReplicationPolicy: t.field({
-    authScopes: { admin: true },
-    type: ResetReplicationPolicyPayload,
-    args: inputArgument(ResetInput, 'The cluster whose policy will be reset.'),
-    description:
-      'Removes the stored policy. The cluster reverts to the policy in the clusters file or, if there is none, to the default policy.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(async () => requireService(context, 'replicator').resetPolicy(input.clusterId)),
-  }),
-}));
+defineMutation('setReplicationPolicy', {
+  authScopes: { admin: true },
+  type: SetReplicationPolicyPayload,
+  args: inputArgument(SetReplicationPolicyInput, 'The cluster to update and its new replication policy.'),
+  description:
+    "Sets the replication policy of a cluster, overriding the cluster's entire `replication` section in the clusters file. The policy takes effect the next time a run is planned and persists across restarts.",
+  run: ({ input: { clusterId, policy, dryRun, idempotencyKey } }, context) =>
+    requireService(context, 'replicator').setPolicy({
+      clusterId,
+      policy: toPolicyConfig(policy),
+      dryRun: dryRun ?? false,
+      idempotencyKey: idempotencyKey ?? undefined,
+    }),
+  locateIssue: (path, { input }) => toInputPath(path, input.policy),
+});
 
-async function setPolicy(
-  { clusterId, policy, dryRun, idempotencyKey }: typeof SetReplicationPolicyInput.$inferInput,
-  context: GraphqlContext,
-): Promise<MutationResult<PolicyChangeResult>> {
-  try {
-    return await runMutation(async () =>
-      requireService(context, 'replicator').setPolicy({
-        clusterId,
-        policy: toPolicyConfig(policy),
-        dryRun: dryRun ?? false,
-        idempotencyKey: idempotencyKey ?? undefined,
-      }),
-    );
-  } catch (error) {
-    if (!(error instanceof InvalidPolicyError)) throw error;
-    return { result: null, userErrors: toUserErrors(error.issues, policy) };
-  }
-}
+defineMutation('resetReplicationPolicy', {
+  authScopes: { admin: true },
+  type: ResetReplicationPolicyPayload,
+  args: inputArgument(ResetInput, 'The cluster whose policy will be reset.'),
+  description:
+    'Removes the stored policy. The cluster reverts to the policy in the clusters file or, if there is none, to the default policy.',
+  run: ({ input }, context) => requireService(context, 'replicator').resetPolicy(input.clusterId),
+});

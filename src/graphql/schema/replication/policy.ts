@@ -5,7 +5,7 @@ import {
   type EffectivePolicy,
   type ReplicationPolicy,
 } from '../../../features/replication/index.ts';
-import { builder } from '../builder.ts';
+import { builder, defineEnum } from '../builder.ts';
 import {
   defineOptionEnum,
   defineOptionTypes,
@@ -281,16 +281,14 @@ const StorageMapping = defineOptionTypes('StorageMapping', storageMapping, {
   },
 });
 
-const PolicySource = builder.enumType('PolicySource', {
+const PolicySource = defineEnum('PolicySource', {
   description: 'The place where the replication policy of a cluster is defined.',
   values: {
-    DEFAULT: { description: 'The default policy, which replicates every template to every node.' },
-    CLUSTERS_FILE: { description: 'The `replication` section of the clusters file.' },
-    STORED: {
-      description:
-        'The policy was set by `setReplicationPolicy` and fully overrides the policy in the clusters file.',
-    },
-  } as const,
+    DEFAULT: 'The default policy, which replicates every template to every node.',
+    CLUSTERS_FILE: 'The `replication` section of the clusters file.',
+    STORED:
+      'The policy was set by `setReplicationPolicy` and fully overrides the policy in the clusters file.',
+  },
 });
 
 export const ReplicationPolicyRef = builder.objectRef<EffectivePolicy>('ReplicationPolicy').implement({

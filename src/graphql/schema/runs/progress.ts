@@ -5,7 +5,7 @@ import type { GraphqlContext } from '../../context.ts';
 import { parseId } from '../../ids.ts';
 import { runTables, type RunState } from '../../subscriptions/shared-reads.ts';
 import { watch } from '../../subscriptions/watch.ts';
-import { builder } from '../builder.ts';
+import { builder, defineEnum } from '../builder.ts';
 import { toDate } from '../conversions.ts';
 
 /** Columns needed to compute the copy rate and estimated completion time. */
@@ -91,20 +91,18 @@ builder.prismaObjectFields('ReplicationStep', (t) => ({
   }),
 }));
 
-const RunWaitReasonRef = builder.enumType('RunWaitReason', {
+const RunWaitReasonRef = defineEnum('RunWaitReason', {
   description: 'Reason why a run is waiting.',
   values: {
-    PAUSED: { description: 'Replication on the cluster is paused, manually or by policy.' },
-    QUIET_HOURS: { description: "The cluster's quiet hours are in effect." },
-    OTHER_RUN: { description: 'Another run is active. A cluster executes one run at a time.' },
-    OTHER_SERVER: {
-      description:
-        'Another Template Hub server holds the lease (an exclusive, time-limited lock) required to execute runs on the cluster.',
-    },
-    NO_SERVER: { description: 'The run has started, but no server currently manages its cluster.' },
-    NOT_CONFIGURED: { description: 'The cluster is not configured on this server.' },
-    RETRY_BACKOFF: { description: 'The remaining steps failed and will be retried after a delay.' },
-  } as const,
+    PAUSED: 'Replication on the cluster is paused, manually or by policy.',
+    QUIET_HOURS: "The cluster's quiet hours are in effect.",
+    OTHER_RUN: 'Another run is active. A cluster executes one run at a time.',
+    OTHER_SERVER:
+      'Another Template Hub server holds the lease (an exclusive, time-limited lock) required to execute runs on the cluster.',
+    NO_SERVER: 'The run has started, but no server currently manages its cluster.',
+    NOT_CONFIGURED: 'The cluster is not configured on this server.',
+    RETRY_BACKOFF: 'The remaining steps failed and will be retried after a delay.',
+  },
 });
 
 const RunWaitRef = builder.objectRef<RunWait>('RunWait').implement({

@@ -4,25 +4,23 @@ import { readServers, type ServerInstance } from '../../../jobs/index.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { RequestError } from '../../errors.ts';
 import type { SettingView } from '../../server-state.ts';
-import { builder } from '../builder.ts';
+import { builder, defineEnum } from '../builder.ts';
 import { toDate } from '../conversions.ts';
 
-const ServerMode = builder.enumType('ServerMode', {
+const ServerMode = defineEnum('ServerMode', {
   description: 'Operating mode of a server.',
   values: {
-    ONLINE: { description: 'The server scans clusters and replicates templates.' },
-    OFFLINE: {
-      description: 'The server serves stored data without contacting any cluster.',
-    },
-  } as const,
+    ONLINE: 'The server scans clusters and replicates templates.',
+    OFFLINE: 'The server serves stored data without contacting any cluster.',
+  },
 });
 
-const DatabaseKind = builder.enumType('DatabaseKind', {
+const DatabaseKind = defineEnum('DatabaseKind', {
   description: 'Database engine.',
   values: {
-    SQLITE: { description: 'A SQLite file.' },
-    POSTGRESQL: { description: 'A PostgreSQL database, which several Template Hub servers may share.' },
-  } as const,
+    SQLITE: 'A SQLite file.',
+    POSTGRESQL: 'A PostgreSQL database, which several Template Hub servers may share.',
+  },
 });
 
 const ServerSetting = builder.objectRef<SettingView>('ServerSetting').implement({

@@ -1,39 +1,35 @@
 import { listProblems } from '../../../features/status/index.ts';
 import type { Problem, Remedy } from '../../../lib/problem.ts';
-import { builder } from '../builder.ts';
+import { builder, defineEnum } from '../builder.ts';
 import { requireCluster } from '../clusters/arguments.ts';
 
-const ProblemKind = builder.enumType('ProblemKind', {
+const ProblemKind = defineEnum('ProblemKind', {
   description: 'Category of a problem.',
   values: {
-    UNAVAILABLE: { description: 'A cluster or node is unreachable, has no quorum or has not been scanned.' },
-    FAILED: { description: 'A copy operation, an image build or a run failed.' },
-    BLOCKED: { description: 'A copy, removal or tag update is required but not possible.' },
-    DAMAGED: { description: 'One of the disks of a template is missing.' },
-    DRIFTED: { description: 'An original template has changed since it was copied.' },
-    MODIFIED: { description: 'The settings of a template copy were edited by hand.' },
-    UNVERIFIED: { description: 'The origin of a template could not be verified or is not trusted.' },
-    DUPLICATED: { description: 'A node has several replicas of one original.' },
-    CONFLICT: { description: "Original templates conflict with each other or with their family's rules." },
-    ORPHANED: { description: 'Replicas remain of an original template that no longer exists.' },
-    DEGRADED: {
-      description:
-        'A class is incomplete, a cloud image is stale, or a plan has a warning, such as a missing bridge.',
-    },
-    PENDING_APPROVAL: { description: "A removal requires an administrator's approval." },
-    PENDING: {
-      description: 'A copy operation or removal is pending and is expected to finish without intervention.',
-    },
-  } as const,
+    UNAVAILABLE: 'A cluster or node is unreachable, has no quorum or has not been scanned.',
+    FAILED: 'A copy operation, an image build or a run failed.',
+    BLOCKED: 'A copy, removal or tag update is required but not possible.',
+    DAMAGED: 'One of the disks of a template is missing.',
+    DRIFTED: 'An original template has changed since it was copied.',
+    MODIFIED: 'The settings of a template copy were edited by hand.',
+    UNVERIFIED: 'The origin of a template could not be verified or is not trusted.',
+    DUPLICATED: 'A node has several replicas of one original.',
+    CONFLICT: "Original templates conflict with each other or with their family's rules.",
+    ORPHANED: 'Replicas remain of an original template that no longer exists.',
+    DEGRADED:
+      'A class is incomplete, a cloud image is stale, or a plan has a warning, such as a missing bridge.',
+    PENDING_APPROVAL: "A removal requires an administrator's approval.",
+    PENDING: 'A copy operation or removal is pending and is expected to finish without intervention.',
+  },
 });
 
-const ProblemSeverity = builder.enumType('ProblemSeverity', {
+const ProblemSeverity = defineEnum('ProblemSeverity', {
   description: 'Urgency of a problem.',
   values: {
-    ERROR: { description: 'An operation has failed or data was lost.' },
-    WARNING: { description: 'An administrator should review the problem.' },
-    INFO: { description: 'No action is required.' },
-  } as const,
+    ERROR: 'An operation has failed or data was lost.',
+    WARNING: 'An administrator should review the problem.',
+    INFO: 'No action is required.',
+  },
 });
 
 const ProblemAction = builder.objectRef<NonNullable<Remedy['action']>>('ProblemAction').implement({

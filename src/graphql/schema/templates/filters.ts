@@ -13,7 +13,7 @@ import {
   type FilterTarget,
   type Where,
 } from '../../reads/filters.ts';
-import { builder } from '../builder.ts';
+import { builder, defineEnum } from '../builder.ts';
 import {
   BigIntFilter,
   BooleanFilter,
@@ -191,19 +191,19 @@ const OrderDirection = builder.enumType('OrderDirection', {
   } as const,
 });
 
-const TemplateOrderField = builder.enumType('TemplateOrderField', {
+const TemplateOrderField = defineEnum('TemplateOrderField', {
   description: 'Fields by which templates can be sorted.',
   values: {
-    DATABASE_ID: { description: 'Database ID.' },
-    NAME: { description: 'Name of the template, compared by Unicode code point.' },
-    VMID: { description: 'VMID of the template.' },
-    NODE: { description: 'Name of the node.' },
-    CLUSTER_ID: { description: 'ID of the cluster.' },
-    STATE: { description: 'Template state.' },
-    DISK_BYTES: { description: 'Total disk size.' },
-    CREATED_AT: { description: 'When the template was first recorded in the database.' },
-    LAST_VERIFIED_AT: { description: 'When a scan last found the template.' },
-  } as const,
+    DATABASE_ID: 'Database ID.',
+    NAME: 'Name of the template, compared by Unicode code point.',
+    VMID: 'VMID of the template.',
+    NODE: 'Name of the node.',
+    CLUSTER_ID: 'ID of the cluster.',
+    STATE: 'Template state.',
+    DISK_BYTES: 'Total disk size.',
+    CREATED_AT: 'When the template was first recorded in the database.',
+    LAST_VERIFIED_AT: 'When a scan last found the template.',
+  },
 });
 
 export const TemplateOrder = builder.inputType('TemplateOrder', {

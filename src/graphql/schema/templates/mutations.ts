@@ -1,5 +1,5 @@
 import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
-import { defineInput, inputArgument } from '../inputs.ts';
+import { defineInput, inputArgument, dropNulls } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
 import { TemplateRef } from './types.ts';
 
@@ -27,12 +27,10 @@ defineMutation('adoptTemplate', {
   args: inputArgument(AdoptInput, 'The template to adopt.'),
   description:
     'Accepts an unverified template as a replica, accepts the manual changes to a modified replica, or turns the template into an original. Disk contents are not checked.',
-  run: ({ input: { clusterId, vmid, asOriginal, asCopy, confirm } }, context) =>
+  run: ({ input }, context) =>
     requireService(context, 'replicator').adoptTemplate({
-      clusterId,
-      vmid,
-      asOriginal: asOriginal ?? false,
-      asCopy: asCopy ?? false,
-      confirm: confirm ?? undefined,
+      asOriginal: false,
+      asCopy: false,
+      ...dropNulls(input),
     }),
 });

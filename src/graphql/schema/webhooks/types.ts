@@ -1,33 +1,30 @@
 import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
-import * as stored from '../../../../prisma/generated/sqlite/enums.ts';
+import type * as stored from '../../../../prisma/generated/sqlite/enums.ts';
 import { displayWebhookUrl } from '../../../webhooks/input.ts';
 import { newestFirst, pageComplexity, resolvePage } from '../../reads/pagination.ts';
-import { builder } from '../builder.ts';
+import { builder, defineEnum } from '../builder.ts';
 import { splitList } from '../conversions.ts';
 import { ChangeKind, HubEventKind, RunOutcome } from '../enums.ts';
 import { nodeOptions } from '../fields.ts';
 import { TemplateChangeRef } from '../templates/changes.ts';
 
-export const WebhookFormat = builder.enumType(stored.WebhookFormat, {
-  name: 'WebhookFormat',
+export const WebhookFormat = defineEnum<stored.WebhookFormat>('WebhookFormat', {
   description: 'Format of the requests that a webhook sends.',
   values: {
-    JSON: { description: 'Structured JSON for programs.' },
-    SLACK: {
-      description: 'A short notification with a link, formatted for a Slack-compatible incoming webhook.',
-    },
-    DISCORD: { description: 'A short notification with a link, formatted for a Discord webhook.' },
-    NTFY: { description: 'A short notification with a link, formatted for an ntfy topic.' },
+    JSON: 'Structured JSON for programs.',
+    SLACK: 'A short notification with a link, formatted for a Slack-compatible incoming webhook.',
+    DISCORD: 'A short notification with a link, formatted for a Discord webhook.',
+    NTFY: 'A short notification with a link, formatted for an ntfy topic.',
   },
 });
 
-const WebhookDeliveryState = builder.enumType('WebhookDeliveryState', {
+const WebhookDeliveryState = defineEnum('WebhookDeliveryState', {
   description: 'State of a webhook delivery.',
   values: {
-    PENDING: { description: 'The delivery is queued or waiting for a retry.' },
-    DELIVERED: { description: 'The receiver accepted the delivery.' },
-    FAILED: { description: 'The delivery failed and will not be retried.' },
-  } as const,
+    PENDING: 'The delivery is queued or waiting for a retry.',
+    DELIVERED: 'The receiver accepted the delivery.',
+    FAILED: 'The delivery failed and will not be retried.',
+  },
 });
 
 type State = typeof WebhookDeliveryState.$inferType;
