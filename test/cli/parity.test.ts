@@ -13,7 +13,9 @@ test('every GraphQL mutation is used by a CLI command', () => {
     .filter((file) => file.endsWith('.ts'))
     .map((file) => readFileSync(join(folder, file), 'utf8'))
     .join('\n');
-  const documents = source.matchAll(/graphql\(\s*`\s*mutation\b[^{]*\{\s*(?:\w+: )?(\w+)/g);
+  const documents = source.matchAll(
+    /graphql\(\s*(?:`\s*mutation\b[^{]*\{\s*(?:\w+: )?|mutation\(\s*')(\w+)/g,
+  );
   const sent = new Set(Array.from(documents, ([, mutation]) => mutation));
   // `hub doctor` calls the diagnosis directly, because it must work without a database.
   expect(source).toMatch(/\bdiagnose\w*\(/);

@@ -2,6 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LoneAnonymousOperationRule, NoDeprecatedCustomRule, parse, specifiedRules, validate } from 'graphql';
 import { expect, test } from 'vitest';
+import { mutation } from '../../src/cli/api/graphql.ts';
 import { createSchema } from '../../src/graphql/schema/index.ts';
 import { createGraphiqlTabs } from '../../src/server/graphql/graphiql-examples.ts';
 
@@ -30,12 +31,14 @@ test.each([...examples, ...tabs])('the example %s is valid against the schema', 
 
 test('the documents of the CLI, the dashboard and the examples use nothing that is deprecated', () => {
   const files = globSync(['src/{cli,dashboard}/**/*.{ts,tsx}', 'examples/typed-client/*.ts'], { cwd: root });
-  const documents = files.flatMap((file) =>
-    [...readFileSync(join(root, file), 'utf8').matchAll(/\bgraphql\(\s*`([^`]+)`/g)].map(([, text = '']) => ({
-      file,
-      text,
-    })),
-  );
+  const documents = files.flatMap((file) => {
+    const source = readFileSync(join(root, file), 'utf8');
+    const literals = [...source.matchAll(/\bgraphql\(\s*`([^`]+)`/g)].map(([, text = '']) => text);
+    const mutations = [...source.matchAll(/\bmutation\(\s*'(\w+)',\s*'([^']+)'/g)].map(
+      ([, name = '', fields = '']) => mutation(name, fields),
+    );
+    return [...literals, ...mutations].map((text) => ({ file, text }));
+  });
   expect(documents.length).toBeGreaterThan(100);
   const uses = documents.flatMap(({ file, text }) =>
     validate(schema, parse(text.replaceAll(/\$\{\w+\}/g, '__typename')), [NoDeprecatedCustomRule]).map(

@@ -16,6 +16,10 @@ export interface ApiOptions extends SettingOptions {
   readonly plainHttp?: boolean;
 }
 
+export interface ClusterOptions extends ApiOptions {
+  readonly cluster?: string;
+}
+
 /** Adds the options shared by all API commands, such as `--server`, `--database` and `--json`. */
 export function addApiOptions(command: Command): Command {
   command

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { mutate, throwOnUserErrors } from '../api/client.ts';
-import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
-import { graphql } from '../api/graphql.ts';
+import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
+import { graphql, mutation } from '../api/graphql.ts';
 import { parseVmidArgument } from '../arguments.ts';
 import { confirmByName } from '../confirmation.ts';
 import type { CliContext } from '../context.ts';
@@ -17,8 +17,7 @@ import {
   type WatchOptions,
 } from './replication/run-watcher.ts';
 
-interface AdoptOptions extends ApiOptions {
-  readonly cluster?: string;
+interface AdoptOptions extends ClusterOptions {
   readonly asOriginal?: boolean;
   readonly asCopy?: boolean;
   readonly yes?: boolean;
@@ -44,18 +43,7 @@ const adoptDocument = graphql(`
   }
 `);
 
-const restoreDocument = graphql(
-  `
-    mutation ($input: RestoreTemplateInput!) {
-      payload: restoreTemplate(input: $input) {
-        run {
-          ...RunFields
-        }
-      }
-    }
-  `,
-  [runFields],
-);
+const restoreDocument = graphql(mutation('restoreTemplate', 'run { ...RunFields }'), [runFields]);
 
 /** Registers `hub template restore`. */
 export function registerRestore(group: Command, context: CliContext): void {

@@ -4,7 +4,7 @@ import { linkRulesSchema } from '../../features/links/index.ts';
 import { dropAllNulls } from '../../lib/validation.ts';
 import { mutate, type ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
-import { graphql } from '../api/graphql.ts';
+import { graphql, mutation } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
 import { styled } from '../output/text.ts';
@@ -101,18 +101,7 @@ async function printRules(request: RulesRequest, context: CliContext): Promise<v
   ]);
 }
 
-const setDocument = graphql(
-  `
-    mutation ($input: SetLinkRulesInput!) {
-      payload: setLinkRules(input: $input) {
-        plan {
-          ...LinkPlanFields
-        }
-      }
-    }
-  `,
-  [linkPlanFields],
-);
+const setDocument = graphql(mutation('setLinkRules', 'plan { ...LinkPlanFields }'), [linkPlanFields]);
 
 async function setRules(request: RulesRequest, context: CliContext): Promise<void> {
   const { api, link, changes, options } = request;
@@ -130,13 +119,7 @@ async function setRules(request: RulesRequest, context: CliContext): Promise<voi
   writeBlocks(context, [...describeLinkPlan(plan, false), 'Nothing was saved (--dry-run).']);
 }
 
-const resetDocument = graphql(`
-  mutation ($input: ResetLinkRulesInput!) {
-    payload: resetLinkRules(input: $input) {
-      __typename
-    }
-  }
-`);
+const resetDocument = graphql(mutation('resetLinkRules', '__typename'));
 
 async function resetRules(request: RulesRequest, context: CliContext): Promise<void> {
   await mutate(request.api, resetDocument, request.link);

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { mutate } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
-import { graphql, type ResultOf } from '../api/graphql.ts';
+import { graphql, mutation, type ResultOf } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
 import { createTable } from '../output/table.ts';
@@ -10,7 +10,9 @@ import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 import { describeLinkPlan, formatLinkName, linkPlanFields, type LinkPlanView } from './link-plan.ts';
 import { registerLinkRules } from './link-rules.ts';
 
-interface PlanOptions extends LinkPlanOptions {
+interface PlanOptions extends ApiOptions {
+  readonly from?: string;
+  readonly to?: string;
   readonly all?: boolean;
 }
 
@@ -123,28 +125,11 @@ function describeEndpoints(plan: LinkPlanView): Block[] {
   ];
 }
 
-/** Options that filter links by source and target cluster ID. */
-export interface LinkPlanOptions extends ApiOptions {
-  readonly from?: string;
-  readonly to?: string;
-}
-
-const planLinksDocument = graphql(
-  `
-    mutation ($input: PlanLinksInput!) {
-      payload: planLinks(input: $input) {
-        plans {
-          ...LinkPlanFields
-        }
-      }
-    }
-  `,
-  [linkPlanFields],
-);
+const planLinksDocument = graphql(mutation('planLinks', 'plans { ...LinkPlanFields }'), [linkPlanFields]);
 
 /** Inspects both clusters of each link and returns the transfers planned for the next run. */
 export async function fetchLinkPlans(
-  { from, to, ...options }: LinkPlanOptions,
+  { from, to, ...options }: PlanOptions,
   context: CliContext,
 ): Promise<LinkPlanView[]> {
   const input = { fromClusterId: from, toClusterId: to };

@@ -3,33 +3,16 @@ import { z } from 'zod';
 import { parseDuration } from '../../config/fields.ts';
 import { mutate } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
-import { graphql } from '../api/graphql.ts';
+import { graphql, mutation } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 
-const acknowledgeDocument = graphql(`
-  mutation ($input: AcknowledgeProblemInput!) {
-    payload: acknowledgeProblem(input: $input) {
-      problem {
-        key
-        acknowledged
-        acknowledgedUntil
-      }
-    }
-  }
-`);
+const acknowledgeDocument = graphql(
+  mutation('acknowledgeProblem', 'problem { key acknowledged acknowledgedUntil }'),
+);
 
-const unacknowledgeDocument = graphql(`
-  mutation ($input: UnacknowledgeProblemInput!) {
-    payload: unacknowledgeProblem(input: $input) {
-      problem {
-        key
-        acknowledged
-      }
-    }
-  }
-`);
+const unacknowledgeDocument = graphql(mutation('unacknowledgeProblem', 'problem { key acknowledged }'));
 
 export function registerProblem(program: Command, context: CliContext): void {
   const group = program.command('problem').description('acknowledge the problems that "hub status" lists');

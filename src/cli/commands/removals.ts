@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { mutate } from '../api/client.ts';
-import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
-import { graphql, type ResultOf } from '../api/graphql.ts';
+import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
+import { graphql, mutation, type ResultOf } from '../api/graphql.ts';
 import { collectVmids } from '../arguments.ts';
 import { confirmByName } from '../confirmation.ts';
 import type { CliContext } from '../context.ts';
@@ -11,8 +11,7 @@ import { writeBlocks, writeJson, writeLine, type Block } from '../output/writer.
 import { selectCluster } from './clusters/view.ts';
 import { removalCauses } from './replication/removal.ts';
 
-interface RemovalOptions extends ApiOptions {
-  readonly cluster?: string;
+interface RemovalOptions extends ClusterOptions {
   readonly yes?: boolean;
 }
 
@@ -58,18 +57,9 @@ const listDocument = graphql(
   [pendingFields],
 );
 
-const approveDocument = graphql(
-  `
-    mutation ($input: ApproveRemovalsInput!) {
-      payload: approveRemovals(input: $input) {
-        removals {
-          ...PendingRemovalFields
-        }
-      }
-    }
-  `,
-  [pendingFields],
-);
+const approveDocument = graphql(mutation('approveRemovals', 'removals { ...PendingRemovalFields }'), [
+  pendingFields,
+]);
 
 function describe(removals: readonly ResultOf<typeof pendingFields>[]): Block[] {
   return removals.flatMap(({ clusterId, vmid, name, node, cause, reason }) => [

@@ -1,17 +1,13 @@
 import type { Command } from 'commander';
 import type { ClusterStatus } from '../../../prisma/generated/sqlite/enums.ts';
 import type { ApiClient } from '../api/client.ts';
-import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
+import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
 import { graphql, type ResultOf } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
 import { formatBytes, pluralize } from '../output/format.ts';
 import { createTable } from '../output/table.ts';
 import { createNote, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
-
-interface StatsOptions extends ApiOptions {
-  readonly cluster?: string;
-}
 
 const statsDocument = graphql(`
   query ($clusterId: String) {
@@ -48,7 +44,7 @@ export function registerStats(program: Command, context: CliContext): void {
     .command('stats')
     .description('show template counts by type and node')
     .option('--cluster <id>', 'filter by cluster');
-  addApiOptions(command).action(async (options: StatsOptions) => {
+  addApiOptions(command).action(async (options: ClusterOptions) => {
     const stats = await withApi(options, context, (api) => readStats(api, options.cluster));
     if (options.json) writeJson(context.stdout, stats);
     else writeBlocks(context, describeStats(stats));

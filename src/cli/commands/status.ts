@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { computeOverallState } from '../../lib/problem.ts';
-import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
+import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
 import { graphql, type ResultOf } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
@@ -8,16 +8,12 @@ import { formatEnum, pluralize } from '../output/format.ts';
 import { createNote, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 
-interface StatusOptions extends ApiOptions {
-  readonly cluster?: string;
-}
-
 export function registerStatus(program: Command, context: CliContext): void {
   const command = program
     .command('status')
     .description('list what is blocked, drifted, unverified or pending')
     .option('--cluster <id>', 'filter by cluster');
-  addApiOptions(command).action(async (options: StatusOptions) => {
+  addApiOptions(command).action(async (options: ClusterOptions) => {
     const problems = await fetchProblems(options, context);
     if (options.json) writeJson(context.stdout, problems);
     else if (problems.length === 0) writeBlocks(context, ['No problems found.']);
@@ -59,7 +55,7 @@ export type ProblemView = ResultOf<typeof problemsDocument>['problems'][number];
  * Fetches the status summary. Call this after closing the API client that did the work, because closing it waits
  * until families and tags are reconciled.
  */
-export async function fetchProblems(options: StatusOptions, context: CliContext): Promise<ProblemView[]> {
+export async function fetchProblems(options: ClusterOptions, context: CliContext): Promise<ProblemView[]> {
   const { problems } = await withApi(options, context, (api) =>
     api.request(problemsDocument, { clusterId: options.cluster }),
   );

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
+import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
 import { graphql } from '../api/graphql.ts';
 import { parseDurationArgument, parsePositiveInt, parseVmidArgument } from '../arguments.ts';
 import type { CliContext } from '../context.ts';
@@ -8,8 +8,7 @@ import { createTable, toDateCell } from '../output/table.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 import { assertClusterAndNodeExist } from './clusters/view.ts';
 
-interface HistoryOptions extends ApiOptions {
-  readonly cluster?: string;
+interface HistoryOptions extends ClusterOptions {
   readonly limit: number;
   /** Maximum age of the changes to show, in milliseconds. */
   readonly since?: number;

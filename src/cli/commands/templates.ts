@@ -1,7 +1,7 @@
 import { InvalidArgumentError, type Command } from 'commander';
 import { compareStrings } from '../../lib/compare.ts';
 import { collectPages, type ApiClient } from '../api/client.ts';
-import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
+import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
 import { graphql, type ResultOf, type VariablesOf } from '../api/graphql.ts';
 import { parseVmidArgument } from '../arguments.ts';
 import type { CliContext } from '../context.ts';
@@ -13,8 +13,7 @@ import { registerAdopt, registerRestore } from './adoption.ts';
 import { assertClusterAndNodeExist } from './clusters/view.ts';
 import { registerHistory } from './template-history.ts';
 
-interface ListOptions extends ApiOptions {
-  readonly cluster?: string;
+interface ListOptions extends ClusterOptions {
   readonly node?: string;
   readonly name?: string;
   readonly vmid?: number;
@@ -147,11 +146,6 @@ async function printNodes(vmid: number, options: ListOptions, context: CliContex
     );
 }
 
-interface ResolveOptions extends ApiOptions {
-  readonly node?: string;
-  readonly cluster?: string;
-}
-
 const resolveDocument = graphql(`
   query ($family: String!, $channel: String!, $node: String, $clusterId: String) {
     resolveTemplate(family: $family, channel: $channel, node: $node, clusterId: $clusterId) {
@@ -178,10 +172,10 @@ function registerResolve(group: Command, context: CliContext): void {
       'after',
       '\nExample:\n  qm clone $(hub template resolve ubuntu-24.04@stable --node pve3) 1234\n',
     );
-  addApiOptions(resolve).action((name: string, options: ResolveOptions) => printVmid(name, options, context));
+  addApiOptions(resolve).action((name: string, options: ListOptions) => printVmid(name, options, context));
 }
 
-async function printVmid(name: string, options: ResolveOptions, context: CliContext): Promise<void> {
+async function printVmid(name: string, options: ListOptions, context: CliContext): Promise<void> {
   const { node, cluster: clusterId } = options;
   if (node === undefined && clusterId === undefined)
     throw new UsageError("Specify the clone's target with --node <name> or --cluster <id>.");

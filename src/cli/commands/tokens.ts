@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
 import { roles, type Role } from '../../access/caller.ts';
-import { mutate, type ApiClient } from '../api/client.ts';
+import { mutate, collectPages, type ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
-import { graphql, type ResultOf } from '../api/graphql.ts';
+import { graphql, mutation, type ResultOf } from '../api/graphql.ts';
 import { createEnumParser, parsePositiveInt, parseDurationArgument } from '../arguments.ts';
 import type { CliContext } from '../context.ts';
 import { pluralize, formatEnum } from '../output/format.ts';
@@ -46,15 +46,8 @@ const listDocument = graphql(
 );
 
 /** Lists all tokens, oldest first. */
-async function listTokens(api: ApiClient): Promise<TokenView[]> {
-  const tokens: TokenView[] = [];
-  for (let after: string | null = null; ;) {
-    const page: ResultOf<typeof listDocument> = await api.request(listDocument, { after });
-    tokens.push(...page.apiTokens.nodes);
-    const { hasNextPage, endCursor } = page.apiTokens.pageInfo;
-    if (!hasNextPage) return tokens;
-    after = endCursor;
-  }
+function listTokens(api: ApiClient): Promise<TokenView[]> {
+  return collectPages(async (after) => (await api.request(listDocument, { after })).apiTokens);
 }
 
 function describeTokens(tokens: readonly TokenView[]): Block[] {
@@ -130,44 +123,9 @@ export function registerToken(program: Command, context: CliContext): void {
   addApiOptions(rotate).action((id: number, options: TokenOptions) => rotateToken(id, options, context));
 }
 
-const createDocument = graphql(
-  `
-    mutation ($input: CreateTokenInput!) {
-      payload: createToken(input: $input) {
-        token
-        apiToken {
-          ...TokenFields
-        }
-      }
-    }
-  `,
-  [tokenFields],
-);
-const rotateDocument = graphql(
-  `
-    mutation ($input: RotateTokenInput!) {
-      payload: rotateToken(input: $input) {
-        token
-        apiToken {
-          ...TokenFields
-        }
-      }
-    }
-  `,
-  [tokenFields],
-);
-const revokeDocument = graphql(
-  `
-    mutation ($input: RevokeTokenInput!) {
-      payload: revokeToken(input: $input) {
-        apiToken {
-          ...TokenFields
-        }
-      }
-    }
-  `,
-  [tokenFields],
-);
+const createDocument = graphql(mutation('createToken', 'token apiToken { ...TokenFields }'), [tokenFields]);
+const rotateDocument = graphql(mutation('rotateToken', 'token apiToken { ...TokenFields }'), [tokenFields]);
+const revokeDocument = graphql(mutation('revokeToken', 'apiToken { ...TokenFields }'), [tokenFields]);
 
 async function createToken(name: string, options: CreateOptions, context: CliContext): Promise<void> {
   const { role, cluster: clusterIds, expires = defaultLifetimeMs } = options;

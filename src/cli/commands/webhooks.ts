@@ -6,7 +6,7 @@ import { requireSecrets } from '../../config/secret-sources.ts';
 import { readTextFile } from '../../config/text-file.ts';
 import { mutate, type ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
-import { graphql, type InputOf, type ResultOf } from '../api/graphql.ts';
+import { graphql, mutation, type InputOf, type ResultOf } from '../api/graphql.ts';
 import { createEnumParser, parsePositiveInt } from '../arguments.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed, UsageError } from '../errors.ts';
@@ -237,31 +237,9 @@ export interface WebhookOptions extends ApiOptions {
 
 const maxSecretBytes = 10_000;
 
-const createDocument = graphql(
-  `
-    mutation ($input: CreateWebhookInput!) {
-      payload: createWebhook(input: $input) {
-        webhook {
-          ...WebhookFields
-        }
-      }
-    }
-  `,
-  [webhookFields],
-);
+const createDocument = graphql(mutation('createWebhook', 'webhook { ...WebhookFields }'), [webhookFields]);
 
-const updateDocument = graphql(
-  `
-    mutation ($input: UpdateWebhookInput!) {
-      payload: updateWebhook(input: $input) {
-        webhook {
-          ...WebhookFields
-        }
-      }
-    }
-  `,
-  [webhookFields],
-);
+const updateDocument = graphql(mutation('updateWebhook', 'webhook { ...WebhookFields }'), [webhookFields]);
 
 /** Creates a webhook, generating a secret if none is provided. */
 async function createWebhook(url: string, options: WebhookOptions, context: CliContext): Promise<void> {
@@ -316,17 +294,7 @@ function readSecret({ secretFile }: WebhookOptions, context: CliContext): string
   return requireSecrets(context)['WEBHOOK_SECRET']?.trim() || undefined;
 }
 
-const testDocument = graphql(`
-  mutation ($input: TestWebhookInput!) {
-    payload: testWebhook(input: $input) {
-      test {
-        delivered
-        status
-        error
-      }
-    }
-  }
-`);
+const testDocument = graphql(mutation('testWebhook', 'test { delivered status error }'));
 
 /** Sends a test message. @throws {CommandFailed} `NOT_DELIVERED` if delivery fails. */
 async function testWebhook(webhookId: number, options: ApiOptions, context: CliContext): Promise<void> {
@@ -339,13 +307,7 @@ async function testWebhook(webhookId: number, options: ApiOptions, context: CliC
     throw new CommandFailed('NOT_DELIVERED', `Test delivery failed: ${outcome?.error ?? 'no response'}`);
 }
 
-const deleteDocument = graphql(`
-  mutation ($input: DeleteWebhookInput!) {
-    payload: deleteWebhook(input: $input) {
-      deletedId
-    }
-  }
-`);
+const deleteDocument = graphql(mutation('deleteWebhook', 'deletedId'));
 
 async function deleteWebhook(webhookId: number, options: ApiOptions, context: CliContext): Promise<void> {
   await withApi(options, context, (api) => mutate(api, deleteDocument, { id: String(webhookId) }));

@@ -110,7 +110,7 @@ export const UserError = builder.objectRef<UserErrorShape>('UserError').implemen
   }),
 });
 
-/** An error that `runMutation` returns in `userErrors`. */
+/** An error that a mutation returns in `userErrors`. */
 export class MutationError extends HubError {
   declare readonly code: UserErrorCode;
   readonly field: readonly string[] | undefined;
@@ -226,7 +226,7 @@ const inputPathsByCode: Partial<Record<UserErrorCode, readonly string[]>> = {
 const withId = z.object({ input: z.object({ id: z.string() }) });
 
 /** Runs a mutation and converts errors with a `UserErrorCode` to `userErrors`. Other errors are rethrown. */
-export async function runMutation<Result>(
+async function runMutation<Result>(
   work: () => Promise<Result>,
   args?: unknown,
 ): Promise<MutationResult<Result>> {

@@ -1,15 +1,11 @@
 import type { Command } from 'commander';
 import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
-import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
+import { addApiOptions, withApi, type ApiOptions, type ClusterOptions } from '../../api/connection.ts';
 import { graphql } from '../../api/graphql.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, noClustersError } from '../../errors.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
 import { clusterFields, describeClusters, listClusters, type ClusterView } from './view.ts';
-
-interface ScanOptions extends ApiOptions {
-  readonly cluster?: string;
-}
 
 const scanDocument = graphql(
   `
@@ -39,7 +35,7 @@ export function registerScan(program: Command, context: CliContext): void {
     .command('scan')
     .description('scan clusters and update the inventory')
     .option('--cluster <id>', 'scan only the cluster with this ID');
-  addApiOptions(command).action(async (options: ScanOptions) => {
+  addApiOptions(command).action(async (options: ClusterOptions) => {
     const outcomes = await withApi(options, { ...context, needsClusters: true }, (api) =>
       scanClusters(api, options.cluster),
     );

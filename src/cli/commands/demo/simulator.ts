@@ -3,7 +3,6 @@ import { resolve } from 'node:path';
 import { InvalidArgumentError, type Command } from 'commander';
 import type { ClusterConfig } from '../../../config/config.ts';
 import { privateFileMode } from '../../../lib/file-permissions.ts';
-import type { SimulatorAddress } from '../../../simulator/simulator.ts';
 import { parsePortArgument } from '../../arguments.ts';
 import { waitForAbort, type CliContext } from '../../context.ts';
 import { writeJson, writeLine } from '../../output/writer.ts';
@@ -54,7 +53,7 @@ function parseSpeed(text: string): number {
 async function serveSimulator(options: SimulatorOptions, context: CliContext): Promise<void> {
   const { findWorld, readWorld } = await import('../../../simulator/world/schema.ts');
   const { startSimulator } = await import('../../../simulator/simulator.ts');
-  const { random, folder } = context;
+  const { random, folder, stdout } = context;
   const isName = /^[\w-]+$/.test(options.world);
   const world = await readWorld(isName ? findWorld(options.world) : resolve(folder, options.world));
   const clock = createScaledClock(context.clock, options.speed);
@@ -66,7 +65,16 @@ async function serveSimulator(options: SimulatorOptions, context: CliContext): P
         mode: privateFileMode,
       });
     }
-    printAddresses(running.addresses, options.json ?? false, context);
+    const addresses = running.addresses.map(({ cluster, node, url, fingerprint }) => ({
+      cluster,
+      node,
+      url,
+      fingerprint,
+    }));
+    if (options.json) writeJson(stdout, { addresses });
+    else
+      for (const { cluster, node, url, fingerprint } of addresses)
+        writeLine(stdout, `${node ? `${cluster}/${node}` : cluster}  ${url}  fingerprint ${fingerprint}`);
     await waitForAbort(context.signal);
   } finally {
     await running.close();
@@ -77,21 +85,4 @@ async function serveSimulator(options: SimulatorOptions, context: CliContext): P
 function toClusterEntry({ id, name, host, port, user, password, token, tls }: ClusterConfig) {
   const fingerprint = tls.mode === 'fingerprint' ? tls.sha256 : undefined;
   return { id, name, host, port, user, password: password?.reveal(), token: token?.reveal(), fingerprint };
-}
-
-function printAddresses(
-  addresses: readonly SimulatorAddress[],
-  asJson: boolean,
-  { stdout }: CliContext,
-): void {
-  const summaries = addresses.map(({ cluster, node, url, fingerprint }) => ({
-    cluster,
-    node,
-    url,
-    fingerprint,
-  }));
-  if (asJson) return writeJson(stdout, { addresses: summaries });
-  for (const { cluster, node, url, fingerprint } of summaries) {
-    writeLine(stdout, `${node ? `${cluster}/${node}` : cluster}  ${url}  fingerprint ${fingerprint}`);
-  }
 }

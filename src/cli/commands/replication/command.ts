@@ -1,11 +1,11 @@
 import type { Command } from 'commander';
-import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
+import { addApiOptions, withApi, type ClusterOptions } from '../../api/connection.ts';
 import { addRequestOptions, parsePositiveInt } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
 import { describeStatus, fetchProblems, selectProblems, type ProblemView } from '../status.ts';
 import { registerPause, registerRunControl } from './control.ts';
-import { describePlan, fetchPlans, registerPlan, type PlanView } from './plan.ts';
+import { describePlan, fetchPlans, registerPlan, type PlanView, type PlanOptions } from './plan.ts';
 import { registerPolicy } from './policy.ts';
 import { registerRemove } from './removal.ts';
 import { fetchRun, listRuns, describeRunDetails, describeRuns, type RunView } from './run-view.ts';
@@ -16,19 +16,14 @@ import {
   assertRunsSucceeded,
   printRuns,
   requestRuns,
+  type WatchOptions,
 } from './run-watcher.ts';
 
-interface RunOptions extends ApiOptions {
-  readonly cluster?: string;
-  readonly vmid?: number[];
-  readonly node?: string[];
-  readonly retry?: boolean;
+interface RunOptions extends Omit<PlanOptions, 'all'>, WatchOptions {
   readonly wait: boolean;
-  readonly timeout?: number;
 }
 
-interface StatusOptions extends ApiOptions {
-  readonly cluster?: string;
+interface StatusOptions extends ClusterOptions {
   readonly limit: number;
 }
 

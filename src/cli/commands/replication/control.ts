@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
-import { graphql } from '../../api/graphql.ts';
+import { graphql, mutation } from '../../api/graphql.ts';
 import { parsePositiveInt } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
@@ -19,33 +19,11 @@ import {
 
 const runCommands = {
   cancel: {
-    document: graphql(
-      `
-        mutation ($input: CancelReplicationRunInput!) {
-          payload: cancelReplicationRun(input: $input) {
-            run {
-              ...RunFields
-            }
-          }
-        }
-      `,
-      [runFields],
-    ),
+    document: graphql(mutation('cancelReplicationRun', 'run { ...RunFields }'), [runFields]),
     description: 'cancel a run and delete its partially created guests',
   },
   retry: {
-    document: graphql(
-      `
-        mutation ($input: RetryReplicationRunInput!) {
-          payload: retryReplicationRun(input: $input) {
-            run {
-              ...RunFields
-            }
-          }
-        }
-      `,
-      [runFields],
-    ),
+    document: graphql(mutation('retryReplicationRun', 'run { ...RunFields }'), [runFields]),
     description: 'retry the failed steps of a run',
   },
 } as const;
@@ -72,18 +50,7 @@ export function registerRunControl(
 
 const pauseCommands = {
   pause: {
-    document: graphql(
-      `
-        mutation ($input: PauseReplicationInput!) {
-          payload: pauseReplication(input: $input) {
-            cluster {
-              ...ClusterFields
-            }
-          }
-        }
-      `,
-      [clusterFields],
-    ),
+    document: graphql(mutation('pauseReplication', 'cluster { ...ClusterFields }'), [clusterFields]),
     description: 'pause replication after active steps finish',
     describeResult: (id: string) => [
       `Paused replication on ${id}. Active steps will finish; no new steps will start.`,
@@ -91,18 +58,7 @@ const pauseCommands = {
     ],
   },
   resume: {
-    document: graphql(
-      `
-        mutation ($input: ResumeReplicationInput!) {
-          payload: resumeReplication(input: $input) {
-            cluster {
-              ...ClusterFields
-            }
-          }
-        }
-      `,
-      [clusterFields],
-    ),
+    document: graphql(mutation('resumeReplication', 'cluster { ...ClusterFields }'), [clusterFields]),
     description: 'resume replication on a cluster',
     describeResult: (id: string) => [`Resumed replication on ${id}. See: hub replicate plan --cluster ${id}`],
   },

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { mutate, type ApiClient } from '../../api/client.ts';
-import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
-import { graphql, type ResultOf } from '../../api/graphql.ts';
+import { addApiOptions, withApi, type ClusterOptions } from '../../api/connection.ts';
+import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
 import { addRequestOptions } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, noClustersError } from '../../errors.ts';
@@ -19,8 +19,7 @@ import {
 import { describeRemovals, deferredRemovalFields, removalFields } from './removal.ts';
 import type { RunRequest } from './run-watcher.ts';
 
-interface PlanOptions extends ApiOptions {
-  readonly cluster?: string;
+export interface PlanOptions extends ClusterOptions {
   readonly vmid?: number[];
   readonly node?: string[];
   readonly all?: boolean;
@@ -234,18 +233,7 @@ function describeWarnings(lines: readonly PlanLine[]): Block[] {
   return [...messages].map((message) => createNote(styled('yellow', '!'), `warning: ${message}`));
 }
 
-const planDocument = graphql(
-  `
-    mutation ($input: ReplicateInput!) {
-      payload: replicate(input: $input) {
-        plans {
-          ...PlanFields
-        }
-      }
-    }
-  `,
-  [planFields],
-);
+const planDocument = graphql(mutation('replicate', 'plans { ...PlanFields }'), [planFields]);
 
 /** Fetches one plan per cluster without starting a run. */
 export async function fetchPlans(api: ApiClient, request: RunRequest): Promise<PlanView[]> {

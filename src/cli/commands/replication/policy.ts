@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import { replicationPolicySchema } from '../../../features/replication/index.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
-import { graphql, type ResultOf } from '../../api/graphql.ts';
+import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
@@ -101,33 +101,12 @@ function printPolicies(policies: readonly PolicyView[], options: PolicyOptions, 
 }
 
 const setDocument = graphql(
-  `
-    mutation ($input: SetReplicationPolicyInput!) {
-      payload: setReplicationPolicy(input: $input) {
-        policy {
-          ...PolicyFields
-        }
-        plan {
-          ...PlanFields
-        }
-        warnings
-      }
-    }
-  `,
+  mutation('setReplicationPolicy', 'policy { ...PolicyFields } plan { ...PlanFields } warnings'),
   [policyFields, planFields],
 );
-const resetDocument = graphql(
-  `
-    mutation ($input: ResetReplicationPolicyInput!) {
-      payload: resetReplicationPolicy(input: $input) {
-        policy {
-          ...PolicyFields
-        }
-      }
-    }
-  `,
-  [policyFields],
-);
+const resetDocument = graphql(mutation('resetReplicationPolicy', 'policy { ...PolicyFields }'), [
+  policyFields,
+]);
 
 async function setPolicy(
   clusterId: string,

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { mutate } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
-import { graphql, type ResultOf } from '../../api/graphql.ts';
+import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
 import { collectVmids } from '../../arguments.ts';
 import { confirmByName } from '../../confirmation.ts';
 import type { CliContext } from '../../context.ts';
@@ -106,21 +106,7 @@ export function registerRemove(group: Command, context: CliContext): void {
 }
 
 const removeDocument = graphql(
-  `
-    mutation ($input: RemoveReplicasInput!) {
-      payload: removeReplicas(input: $input) {
-        run {
-          ...RunFields
-        }
-        remove {
-          ...RemovalFields
-        }
-        keep {
-          ...KeptFields
-        }
-      }
-    }
-  `,
+  mutation('removeReplicas', 'run { ...RunFields } remove { ...RemovalFields } keep { ...KeptFields }'),
   [runFields, removalFields, deferredRemovalFields],
 );
 

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { sleepUnlessAborted } from '../../../lib/clock.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
-import { graphql } from '../../api/graphql.ts';
+import { graphql, mutation } from '../../api/graphql.ts';
 import { parseDurationArgument } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, noClustersError } from '../../errors.ts';
@@ -10,18 +10,7 @@ import { createProgressView, type ProgressView } from '../../output/progress.ts'
 import { writeBlocks, writeJson } from '../../output/writer.ts';
 import { describeRuns, fetchRun, listRuns, runFields, type RunDetails, type RunView } from './run-view.ts';
 
-const requestDocument = graphql(
-  `
-    mutation ($input: ReplicateInput!) {
-      payload: replicate(input: $input) {
-        runs {
-          ...RunFields
-        }
-      }
-    }
-  `,
-  [runFields],
-);
+const requestDocument = graphql(mutation('replicate', 'runs { ...RunFields }'), [runFields]);
 
 /** Filters for a replication run. Without filters, the run creates every replica the policy requires. */
 export interface RunRequest {
@@ -182,14 +171,13 @@ async function watchRuns(
   const { stdout, stderr, clock } = context;
   const view = createProgressView(options.json ? stderr : stdout, clock);
   const runIds = runs.map((run) => run.databaseId);
-  const watched = await pollRuns(api, runIds, { ...watch, view }).finally(() => view.end());
-  if (watched.end === 'FINISHED') return watched.runs;
-  throw watchEndedError(watched, runIds, options);
+  return pollRuns(api, runIds, { ...watch, view }).finally(() => view.end());
 }
 
 /** Creates the error thrown when waiting for runs times out or is interrupted. */
 function watchEndedError(
-  { runs, end }: PollResult,
+  end: 'INTERRUPTED' | 'TIMEOUT',
+  runs: readonly RunView[],
   runIds: readonly number[],
   { timeout = 0, server }: WatchInvocation['options'],
 ): CommandFailed {
@@ -232,19 +220,12 @@ function describeUnsuccessfulRun(run: RunView): string {
 /** Initial and maximum polling intervals. Polling starts fast so that short runs return promptly. */
 const pollIntervalMs = { first: 100, last: 500 };
 
-export interface PollResult {
-  /** The last observed state of each run. */
-  readonly runs: readonly RunDetails[];
-  /** The reason that polling stopped. */
-  readonly end: 'FINISHED' | 'INTERRUPTED' | 'TIMEOUT';
-}
-
 /** Polls the API and displays the progress of the runs, even if another process is executing them. */
 async function pollRuns(
   api: ApiClient,
   runIds: readonly number[],
-  { view, context, deadline, isDone }: Watch & { view: ProgressView },
-): Promise<PollResult> {
+  { view, options, context, deadline, isDone }: Watch & { view: ProgressView },
+): Promise<readonly RunDetails[]> {
   const { clock, signal } = context;
   const waitMessages = new Map<number, string>();
   let runs: RunDetails[] = [];
@@ -257,13 +238,13 @@ async function pollRuns(
       throw error;
     }
     showRuns(runs, view, waitMessages);
-    if (runs.every(isDone)) return { runs, end: 'FINISHED' };
+    if (runs.every(isDone)) return runs;
     const left = deadline - clock.now();
-    if (left <= 0) return { runs, end: 'TIMEOUT' };
+    if (left <= 0) throw watchEndedError('TIMEOUT', runs, runIds, options);
     await sleepUnlessAborted(clock, Math.min(left, interval), signal);
     interval = Math.min(interval * 1.5, pollIntervalMs.last);
   }
-  return { runs, end: 'INTERRUPTED' };
+  throw watchEndedError('INTERRUPTED', runs, runIds, options);
 }
 
 function showRuns(runs: readonly RunDetails[], view: ProgressView, waitMessages: Map<number, string>): void {
