@@ -1,5 +1,5 @@
 /** Edits a JSON or YAML clusters file, preserving its other content, comments, owner and symbolic links. */
-import { existsSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   Document,
@@ -107,17 +107,22 @@ function findClusterList(document: Document): YAMLSeq | undefined {
   return isSeq(list) ? list : undefined;
 }
 
-/** Replaces a file atomically. */
 function saveDocument(file: string, document: Document, mode: number): void {
   const text = isYamlFile(file)
     ? document.toString({ lineWidth: 0 })
     : `${JSON.stringify(document.toJS(), undefined, 2)}\n`;
+  replaceFile(file, text, mode);
+}
+
+/** Replaces a file atomically and keeps its owner. The mode applies regardless of the umask. */
+export function replaceFile(file: string, text: string, mode: number): void {
   const exists = existsSync(file);
   const target = exists ? realpathSync(file) : file;
   const temporaryFile = `${target}.new`;
   // A leftover temporary file could be a symbolic link.
   rmSync(temporaryFile, { force: true });
   writeFileSync(temporaryFile, text, { mode, flag: 'wx', flush: true });
+  chmodSync(temporaryFile, mode);
   if (exists) copyOwnership(temporaryFile, target);
   renameSync(temporaryFile, target);
 }

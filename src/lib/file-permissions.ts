@@ -1,4 +1,4 @@
-import { chmodSync, chownSync, existsSync, statSync } from 'node:fs';
+import { chmodSync, existsSync, lchownSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 
 export const privateFileMode = 0o600;
@@ -14,7 +14,8 @@ const othersExecute = 0o001;
 export function copyOwnership(file: string, other: string): void {
   if (process.getuid?.() !== 0) return;
   const { uid, gid } = statSync(existsSync(other) ? other : dirname(other));
-  chownSync(file, uid, gid);
+  // The service user could replace the file with a symbolic link.
+  lchownSync(file, uid, gid);
 }
 
 /** Checks whether all local users can read a file and traverse its parent directories. */

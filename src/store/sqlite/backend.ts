@@ -1,9 +1,14 @@
-import { closeSync, mkdirSync, openSync, realpathSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { SqlDriverAdapterFactory } from '@prisma/driver-adapter-utils';
 import { PrismaClient } from '../../../prisma/generated/sqlite/client.ts';
 import { systemClock } from '../../lib/clock.ts';
-import { privateFileMode, privateDirectoryMode, restrictToOwner } from '../../lib/file-permissions.ts';
+import {
+  copyOwnership,
+  privateFileMode,
+  privateDirectoryMode,
+  restrictToOwner,
+} from '../../lib/file-permissions.ts';
 import type { CreatePrisma, StoreBackend } from '../backend.ts';
 import type { Migration, MigrationOptions } from '../migrations.ts';
 import { createSqliteAdapter } from './adapter.ts';
@@ -18,8 +23,10 @@ export async function openSqlite(
   options: MigrationOptions & { readonly createPrisma?: CreatePrisma },
 ): Promise<StoreBackend> {
   mkdirSync(dirname(file), { recursive: true, mode: privateDirectoryMode });
-  // SQLite creates the WAL file with the same permissions as the database file.
+  const isNew = !existsSync(file);
+  // SQLite creates the WAL file with the same owner and permissions as the database file.
   closeSync(openSync(file, 'a', privateFileMode));
+  if (isNew) copyOwnership(file, dirname(file));
   const appliedMigrations = migrations ? migrateSqlite(file, migrations, options) : [];
   // Earlier versions created world-readable files. The migration has already rejected other programs' databases.
   if (migrations)

@@ -16,6 +16,7 @@ export interface InitOptions {
   readonly sharedStorage?: 'skip' | 'replicate';
   readonly yes?: boolean;
   readonly paused?: boolean;
+  readonly network?: boolean;
   readonly clusters?: string;
 }
 

@@ -26,6 +26,7 @@ import {
   type PolicyEntry,
 } from './policy.ts';
 import { printWarnings, promptChoice, type InitOptions, type SetupContext } from './prompts.ts';
+import { findService, startService } from './service.ts';
 
 /** Connects a cluster, reviews its first plan and adds the cluster to the clusters file. */
 export async function runSetup(options: InitOptions, cli: CliContext): Promise<void> {
@@ -34,6 +35,7 @@ export async function runSetup(options: InitOptions, cli: CliContext): Promise<v
     throw new UsageError('Cannot prompt without a terminal. Pass --yes or --paused; see: hub init --help');
   const context = { ...cli, options, isInteractive };
   const { file } = chooseClustersFile(overrideEnvironment(cli.environment, options), cli.folder);
+  const service = findService(context, file);
   const existing = readExistingClusters(context, file);
   accessSync(dirname(file), constants.W_OK);
   writeBlocks(context, [
@@ -57,10 +59,13 @@ export async function runSetup(options: InitOptions, cli: CliContext): Promise<v
 
   writeBlocks(context, [
     '',
-    `Saved cluster ${connection.id} in ${file} (mode 0600).`,
+    `Saved cluster ${connection.id} in ${file}.`,
     paused
       ? 'Replication is paused. To start it, remove "paused: true" from the file.'
       : 'Replication begins when the server starts.',
+  ]);
+  if (service) return startService(context, service);
+  writeBlocks(context, [
     `Start the server with: hub serve${options.clusters ? ` --clusters ${options.clusters}` : ''}`,
     ...(existing.length > 0 ? ['If the server is already running, restart it or send it SIGHUP.'] : []),
   ]);

@@ -1,0 +1,167 @@
+/** The last part of the setup in the Debian package: configures and starts the systemd service. */
+import { execFile } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { appendFileSync, chmodSync, existsSync, realpathSync } from 'node:fs';
+import { get as getHttp } from 'node:http';
+import { get as getHttps } from 'node:https';
+import { hostname, networkInterfaces } from 'node:os';
+import { dirname, resolve } from 'node:path';
+import { parseEnv, promisify } from 'node:util';
+import type { Config } from '../../../config/config.ts';
+import { isLoopback } from '../../../config/environment.ts';
+import { replaceFile } from '../../../config/file-editor.ts';
+import { readTextFile } from '../../../config/text-file.ts';
+import { formatEndpoint } from '../../../lib/endpoint.ts';
+import { copyOwnership } from '../../../lib/file-permissions.ts';
+import { describeError } from '../../../lib/hub-error.ts';
+import { readyPath } from '../../../server/paths.ts';
+import { CommandFailed, UsageError } from '../../errors.ts';
+import { writeBlocks } from '../../output/writer.ts';
+import { loadSettings } from '../../settings.ts';
+import { printWarnings, promptChoice, type SetupContext } from './prompts.ts';
+
+export interface Service {
+  readonly clustersFile: string;
+  readonly environmentFile: string;
+  /** Runs `systemctl <command>` on the unit and rejects if it fails. Undefined if systemd is not running. */
+  readonly systemctl: ((command: string) => Promise<unknown>) | undefined;
+}
+
+/** Root writes the configuration, and the service reads it through its group. */
+const sharedFileMode = 0o640;
+const startTimeoutMs = 60_000;
+
+/**
+ * Returns the packaged service if it reads `clustersFile`.
+ *
+ * @throws {UsageError} If the user is not root, or `--network` was passed and there is no such service.
+ */
+export function findService(context: SetupContext, clustersFile: string): Service | undefined {
+  const environmentFile = context.environment['SERVICE_ENVIRONMENT_FILE'];
+  if (environmentFile) {
+    const file = readVariables(environmentFile)['CLUSTERS_FILE'] || 'clusters.yaml';
+    if (resolve(dirname(environmentFile), file) === clustersFile) {
+      if (process.getuid?.() !== 0)
+        throw new UsageError('Only root can configure the service. Run: sudo hub init');
+      const systemctl = (command: string) => promisify(execFile)('systemctl', [command, 'template-hub']);
+      const hasSystemd = existsSync('/run/systemd/system');
+      return { clustersFile, environmentFile, systemctl: hasSystemd ? systemctl : undefined };
+    }
+  }
+  if (!context.options.network) return undefined;
+  throw new UsageError('--network applies only to the packaged service. Set HOST and API_TOKEN instead.');
+}
+
+/**
+ * Lets the service read its configuration, offers network access, restarts the service and prints its address.
+ *
+ * @throws {CommandFailed} `SERVICE_FAILED` if the service does not start. The configuration is kept.
+ */
+export async function startService(context: SetupContext, service: Service): Promise<void> {
+  const { clustersFile, environmentFile, systemctl } = service;
+  appendFileSync(environmentFile, '', { mode: sharedFileMode });
+  for (const file of [clustersFile, environmentFile]) {
+    copyOwnership(realpathSync(file), dirname(environmentFile));
+    chmodSync(file, sharedFileMode);
+  }
+  // The service does not inherit the variables of this process.
+  const environment = { ...readVariables(environmentFile), CLUSTERS_FILE: clustersFile };
+  const saved = loadSettings({ ...context, environment }, { offline: true });
+  const config = { ...saved, host: await offerNetworkAccess(context, environmentFile, saved) };
+  if (systemctl) await restart(context, systemctl, config);
+  else
+    writeBlocks(context, [
+      'systemd is not running. Start the server with:',
+      '  runuser -u template-hub -- hub serve',
+    ]);
+  writeBlocks(context, ['', `Dashboard: ${config.publicUrl ?? formatUrl(config, findOwnAddress)}`]);
+  if (!isLoopback(config.host) && !config.certificate && !config.publicUrl?.startsWith('https:'))
+    printWarnings(context, [
+      `This is unencrypted HTTP: others on the network can intercept tokens. For HTTPS, set TLS_CERT_FILE and TLS_KEY_FILE in ${environmentFile} and restart the service.`,
+    ]);
+}
+
+/** Saves `HOST` and a new `API_TOKEN` if the user wants network access. Returns the address to listen on. */
+async function offerNetworkAccess(context: SetupContext, file: string, config: Config): Promise<string> {
+  if (!isLoopback(config.host)) return config.host;
+  const protocol = config.certificate ? 'HTTPS' : 'unencrypted HTTP';
+  const isWanted =
+    context.options.network ??
+    (await promptChoice(context, 'Allow access to the dashboard from the network?', [
+      [false, 'No, only from this machine'],
+      [true, `Yes, with an administrator token, over ${protocol}`],
+    ]));
+  if (!isWanted) return config.host;
+  const host = '0.0.0.0';
+  const token = config.apiToken ? undefined : randomBytes(32).toString('hex');
+  const replaced = token ? /^\s*(HOST|API_TOKEN)=/ : /^\s*HOST=/;
+  const kept = readTextFile(file)
+    .split('\n')
+    .filter((line) => !replaced.test(line));
+  const lines = [kept.join('\n').trimEnd(), `HOST=${host}`, token && `API_TOKEN=${token}`];
+  replaceFile(file, `${lines.filter(Boolean).join('\n')}\n`, sharedFileMode);
+  writeBlocks(
+    context,
+    token
+      ? ['', `Administrator token (shown once; saved in ${file}):`, `  ${token}`]
+      : ['', `Sign in with the API_TOKEN that ${file} already sets.`],
+  );
+  return host;
+}
+
+async function restart(
+  { clock, signal }: SetupContext,
+  systemctl: NonNullable<Service['systemctl']>,
+  config: Config,
+): Promise<void> {
+  try {
+    await systemctl('enable');
+    await systemctl('restart');
+    const deadline = clock.now() + startTimeoutMs;
+    while (!(await isReady(config))) {
+      if (clock.now() > deadline) throw new Error(`no answer on port ${config.port}`);
+      await systemctl('is-active');
+      await clock.sleep(500, signal);
+    }
+  } catch (error) {
+    signal.throwIfAborted();
+    const message = [
+      `The configuration is saved, but the service did not start: ${describeError(error).trim()}`,
+      'See why with: journalctl -u template-hub -n 30',
+      'Then run: systemctl enable template-hub && systemctl restart template-hub',
+    ].join('\n');
+    throw new CommandFailed('SERVICE_FAILED', message, { cause: error });
+  }
+}
+
+function isReady(config: Config): Promise<boolean> {
+  const get = config.certificate ? getHttps : getHttp;
+  // The server must present its configured certificate, which need not name the loopback address.
+  const tls = {
+    ca: config.certificate?.cert,
+    allowPartialTrustChain: true,
+    checkServerIdentity: () => undefined,
+  };
+  const options = { ...tls, agent: false, signal: AbortSignal.timeout(5000) };
+  return new Promise((settle) => {
+    const url = formatUrl(config, () => '127.0.0.1') + readyPath;
+    get(url, options, (response) => settle(response.resume().statusCode === 200)).on('error', () =>
+      settle(false),
+    );
+  });
+}
+
+/** Formats the server's URL. `chooseAddress` supplies the host if the server listens on every address. */
+function formatUrl({ host, port, certificate }: Config, chooseAddress: () => string): string {
+  const address = host === '0.0.0.0' || host === '::' ? chooseAddress() : host;
+  return `${certificate ? 'https' : 'http'}://${formatEndpoint({ host: address, port })}`;
+}
+
+function findOwnAddress(): string {
+  const addresses = Object.values(networkInterfaces()).flat();
+  return addresses.find((entry) => entry?.family === 'IPv4' && !entry.internal)?.address ?? hostname();
+}
+
+function readVariables(file: string): NodeJS.Dict<string> {
+  return existsSync(file) ? parseEnv(readTextFile(file)) : {};
+}
