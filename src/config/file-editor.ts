@@ -1,17 +1,7 @@
 /** Edits a JSON or YAML clusters file, preserving its other content, comments, owner and symbolic links. */
 import { chmodSync, existsSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import {
-  Document,
-  isAlias,
-  isMap,
-  isScalar,
-  isSeq,
-  parseDocument,
-  visit,
-  type Tags,
-  type YAMLSeq,
-} from 'yaml';
+import { Document, isAlias, isMap, isScalar, isSeq, parseDocument, visit, YAMLSeq, type Tags } from 'yaml';
 import { copyOwnership, privateFileMode } from '../lib/file-permissions.ts';
 import { isYamlFile } from './clusters-file.ts';
 import { ConfigError } from './errors.ts';
@@ -36,21 +26,36 @@ const keyComments: Readonly<Record<string, readonly string[]>> = {
   trusted_copies: ['The first scan trusts only these existing copies. Use "hub template adopt" for others.'],
   paused: ['Nothing is copied while "paused" is true.'],
   mode: ['ALL_NODES, SELECTED (requires templates.include) or ON_DEMAND.'],
-  names: ['Template names. The wildcards * and ? are supported.'],
+  names: ['Template names, with the wildcards * and ?. Cloud image builds match *-20??????.*'],
   vmidRange: ['VMIDs for new replicas.'],
   sharedStorage: ['"skip" or "replicate" templates that nodes reach on shared storage.'],
 };
 
 /**
- * Appends a cluster entry, with comments if the file is YAML. Creates a missing file. Sets mode 0600.
+ * Appends clusters and families, with comments if the file is YAML. Creates a missing file. Sets mode 0600.
  *
  * @throws {ConfigError} If the existing file is not a valid clusters file.
  */
-export function appendCluster(file: string, entry: object): void {
+export function appendEntries(
+  file: string,
+  entries: Record<'clusters' | 'families', readonly object[]>,
+): void {
   const document = existsSync(file) ? readDocument(file) : createDocument();
   const list = findClusterList(document);
   if (!list || document.errors.length > 0)
     throw new ConfigError([{ where: file, message: 'has no valid list of clusters; run: hub config check' }]);
+  for (const entry of entries.clusters) appendEntry(document, list, entry);
+  if (entries.families.length > 0) {
+    // A file in the legacy format is only the list of clusters.
+    if (document.contents === list) document.contents = document.createNode({ clusters: list });
+    const families = findList(document, document.get('families')) ?? new YAMLSeq();
+    if (families.items.length === 0) document.set('families', families);
+    for (const entry of entries.families) appendEntry(document, families, entry);
+  }
+  saveDocument(file, document, privateFileMode);
+}
+
+function appendEntry(document: Document, list: YAMLSeq, entry: object): void {
   const node = document.createNode(entry);
   visit(node, {
     Pair: (_index, { key }) => {
@@ -60,7 +65,6 @@ export function appendCluster(file: string, entry: object): void {
   node.spaceBefore = list.items.length > 0;
   list.flow = false;
   list.add(node);
-  saveDocument(file, document, privateFileMode);
 }
 
 /**
@@ -102,7 +106,10 @@ function formatComment(lines: readonly string[] | undefined): string | null {
 }
 
 function findClusterList(document: Document): YAMLSeq | undefined {
-  const node = isSeq(document.contents) ? document.contents : document.get('clusters');
+  return findList(document, isSeq(document.contents) ? document.contents : document.get('clusters'));
+}
+
+function findList(document: Document, node: unknown): YAMLSeq | undefined {
   const list = isAlias(node) ? node.resolve(document) : node;
   return isSeq(list) ? list : undefined;
 }

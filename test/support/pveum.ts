@@ -1,5 +1,5 @@
 /**
- * Emulates enough of a shell and `pveum` to run the commands from the documentation and `hub doctor` against
+ * Emulates enough of a shell, `pveum` and `pvesm` to run the commands from the documentation and `hub doctor` against
  * the API. Unsupported commands throw, so that none is silently ignored.
  */
 import { z } from 'zod';
@@ -18,6 +18,8 @@ export interface ShellOutcome {
 }
 
 interface Command {
+  /** Defaults to `pveum`. */
+  readonly program?: string;
   readonly usage: readonly string[];
   readonly method: string;
   path(args: readonly string[]): string;
@@ -70,6 +72,14 @@ const commands: readonly Command[] = [
     parameters: ([path = '']) => ({ path }),
     options: ['users', 'tokens', 'groups', 'roles', 'propagate'],
   },
+  {
+    program: 'pvesm',
+    usage: ['add', '<type>', '<storage>'],
+    method: 'POST',
+    path: () => '/storage',
+    parameters: ([type = '', storage = '']) => ({ type, storage }),
+    options: ['path', 'content'],
+  },
 ];
 
 /** Formats permissions like `pveum user permissions`. */
@@ -78,6 +88,14 @@ function showPermissions(data: unknown): string {
     Object.entries(held ?? {}).map(([name, below]) => `${path} ${name}${below ? ' (*)' : ''}`),
   );
   return [...paths, "Permissions marked with '(*)' have the 'propagate' flag set."].join('\n');
+}
+
+/** Runs the Proxmox commands on a screen, as if they had been pasted into a shell. */
+export async function pasteCommands(screen: string, send: SendAsRoot): Promise<ShellOutcome[]> {
+  const outcomes: ShellOutcome[] = [];
+  for (const [line] of screen.replaceAll(/\\\r?\n/g, '').matchAll(/^ *pve\w+ .*/gm))
+    outcomes.push(await runShell(line, send));
+  return outcomes;
 }
 
 /** Runs a shell line. Supports `||`, `$(…)`, and pipes into `grep` and `tr`. */
@@ -123,7 +141,8 @@ async function runCommand([program, ...args]: readonly string[], send: SendAsRoo
   const command = commands.find(({ usage }) =>
     usage.every((word, index) => (word.startsWith('<') ? args[index] !== undefined : word === args[index])),
   );
-  if (program !== 'pveum' || !command) throw new Error(`no such command: ${program} ${args.join(' ')}`);
+  if (!command || program !== (command.program ?? 'pveum'))
+    throw new Error(`no such command: ${program} ${args.join(' ')}`);
   const { usage, method, path, parameters, options = [], show } = command;
   const provided = usage.flatMap((word, index) => (word.startsWith('<') ? [args[index] ?? ''] : []));
   const sent = { ...parameters?.(provided), ...readOptions(args.slice(usage.length), options) };

@@ -10,6 +10,8 @@ export { createDownloader, type Downloader } from './discovery/download.ts';
 export type { ImageRelease } from './discovery/release.ts';
 export { buildStepHandler } from './handlers/build-step.ts';
 export { listOperatorBuilds } from './handlers/job.ts';
+export { supportsImport } from './plan/placement.ts';
+export { checkPreconditions } from './preflight.ts';
 export { publishRecipeHash } from './provenance.ts';
 export { listSources } from './requests.ts';
 export { createBuildJobs, restoreBuilds, type BuildService } from './service.ts';

@@ -15,6 +15,7 @@ import { findKind } from '../storage/kinds.ts';
 import { describeThinPool } from '../storage/thin-pool.ts';
 import { readFileFormat } from '../storage/volume-names.ts';
 import { isBaseInUse } from '../storage/volumes.ts';
+import { storageSchema } from '../world/schema.ts';
 import { type ApiCall, forkWorker, type Handlers, waitForTask } from './call.ts';
 
 const base = '/nodes/{node}/storage';
@@ -22,6 +23,7 @@ const emptyZvolBytes = 56 * 1024;
 
 export const storageHandlers: Handlers = {
   'GET /storage': listDefinitions,
+  'POST /storage': createDirectoryStorage,
   'GET /storage/{storage}': ({ cluster, parameters }) =>
     describeDefinition(
       cluster,
@@ -45,6 +47,15 @@ function getState(call: ApiCall): object {
   if (!storage) throw parameterError({ storage: 'No such storage.' });
   const { storage: _id, used_fraction: _fraction, ...state } = describeState(call, storage);
   return state;
+}
+
+function createDirectoryStorage({ cluster, parameters }: ApiCall): object {
+  const id = parameters.require('storage');
+  if (cluster.storages.has(id))
+    throw serverError(`create storage failed: storage ID '${id}' already defined`);
+  const content = parameters.text('content')?.split(',');
+  cluster.setStorage(storageSchema.parse({ id, type: 'dir', path: parameters.require('path'), content }));
+  return { storage: id, type: 'dir' };
 }
 
 function listDefinitions({ cluster, identity, parameters }: ApiCall): object[] {

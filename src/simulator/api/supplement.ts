@@ -43,6 +43,12 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
     ...listGuestInterfaces(),
     ...listHa(),
     ...listNetworks(),
+    define('POST /storage', needs('/storage', 'Datastore.Allocate'), {
+      storage: { ...requiredText, format: 'pve-storage-id' },
+      type: { ...requiredText, enum: ['dir'] },
+      path: requiredText,
+      content: text,
+    }),
     define('GET /nodes/{node}/certificates/info', all, { node }, proxied),
     define('GET /nodes/{node}/capabilities/qemu/machines', all, { node }, proxied),
     define('GET /nodes/{node}/disks/lvmthin', needs('/', 'Sys.Audit'), { node }, proxied),

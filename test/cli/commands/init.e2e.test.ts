@@ -6,7 +6,7 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { poolSchema } from '../../../src/simulator/world/schema.ts';
 import { openCliEnvironment } from '../../field/support/cli-environment.ts';
-import { logIn, runShell } from '../../support/pveum.ts';
+import { logIn, pasteCommands, runShell } from '../../support/pveum.ts';
 import { createTempFolder, runHubInProcess, startHub } from '../support.ts';
 import { startOnTerminal } from '../terminal.ts';
 
@@ -63,14 +63,15 @@ describe('if a template is named like a replica', () => {
 
   test('`hub init` trusts it outside the trusted pool if the user agrees', async () => {
     const { folder, flags, scan } = await openWithClaim();
-    const terminal = startOnTerminal([...flags, '--template=debian-12', '--trusted-pool=templates'], {
-      folder,
-      environment: { PVE_TOKEN: token },
-    });
-    for (const prompt of ['VMID range', 'on shared storage']) await terminal.respond(prompt, enter);
+    const terminal = startOnTerminal(
+      [...flags, '--use=templates', '--template=debian-12', '--trusted-pool=templates'],
+      {
+        folder,
+        environment: { PVE_TOKEN: token },
+      },
+    );
+    for (const prompt of ['How do your tools', 'VMID range']) await terminal.respond(prompt, enter);
     await terminal.respond('Trust these templates', down + enter);
-    await terminal.waitFor('nothing to copy');
-    await terminal.respond('Accept this plan?', enter);
     expect(await terminal.exitCode).toBe(0);
     expect(await scan()).toMatchObject([{ isReplica: true, sourceVmid: 9000 }]);
   });
@@ -81,13 +82,9 @@ describe('in a terminal', () => {
     const { scenario, folder, file, server } = await openCluster();
     const send = await logIn(scenario);
     const runPrintedCommands = async (screen: string) => {
-      let output = '';
-      for (const [command] of screen.matchAll(/(?<=^ {2})pveum .*/gm)) {
-        const result = await runShell(command, send);
-        expect(result.code, command).toBe(0);
-        output = result.output;
-      }
-      return output;
+      const outcomes = await pasteCommands(screen, send);
+      expect(outcomes.filter(({ code }) => code !== 0)).toEqual([]);
+      return outcomes.at(-1)?.output ?? '';
     };
     const terminal = startOnTerminal(['init'], { folder });
     await terminal.respond('Address of', `127.0.0.1:1${enter}`);
@@ -96,6 +93,7 @@ describe('in a terminal', () => {
     await terminal.waitFor(server.fingerprint);
     await terminal.respond('list this fingerprint?', down + enter);
     await terminal.respond('Cluster ID', `lab${enter}`);
+    await terminal.respond('What do you want', `${down} ${enter}`);
     const created = await runPrintedCommands(await terminal.waitFor('API token:'));
     const { value: secret } = z.object({ value: z.string() }).parse(JSON.parse(created));
     await runShell('pveum acl modify /vms -user template-hub@pve -role PVEAuditor', send);
@@ -106,20 +104,23 @@ describe('in a terminal', () => {
     expect(diagnosis).toMatch(/✗ +privileges +VM\.Clone/);
     await runPrintedCommands(diagnosis);
     await terminal.respond('Some checks failed', enter);
+    await terminal.respond('How do your tools', down + enter);
     await terminal.respond('Which templates', down + enter);
     await terminal.respond('Templates to copy', ` ${enter}`);
     await terminal.respond('Trust only', ` ${enter}`);
     await terminal.respond('VMID range', `5000-5999${enter}`);
-    await terminal.respond('on shared storage', enter);
     expect(await terminal.waitFor('Accept this plan?')).toMatch(/pve2\/local-lvm +8\.0 GiB/);
     expect(readdirSync(folder)).toEqual([]);
-    await terminal.respond('Accept this plan?', down + enter);
+    await terminal.respond('Accept this plan?', enter);
 
     expect(await terminal.exitCode).toBe(0);
     expect(terminal.output()).not.toMatch(new RegExp(`${secret}|${wrongSecret}`));
     expect(statSync(file).mode & 0o777).toBe(0o600);
     expect(parse(readFileSync(file, 'utf8')).clusters).toMatchObject([
-      { trust: { pools: ['templates'] }, replication: { templates: { include: { names: ['debian-12'] } } } },
+      {
+        trust: { pools: ['templates'] },
+        replication: { templates: { include: { names: ['debian-12'] } }, namePattern: '<name>' },
+      },
     ]);
     expect(scenario.state().counts.clones).toBe(0);
 
@@ -141,16 +142,19 @@ describe('in a terminal', () => {
   ])('`hub init` exits without saving on %s', async (_name, key) => {
     const { folder, flags } = await openCluster();
     const terminal = startOnTerminal(flags, { folder, environment: { PVE_TOKEN: token } });
-    await terminal.respond('Which templates', key);
+    await terminal.respond('What do you want', key);
     expect(await terminal.exitCode).toBe(130);
     expect(readdirSync(folder)).toEqual([]);
   });
 
   test('`hub init` pauses replication if the user declines a revised plan', async () => {
     const { folder, file, flags } = await openCluster();
-    const terminal = startOnTerminal(flags, { folder, environment: { PVE_TOKEN: token } });
-    for (const decision of [down + down + enter, enter]) {
-      for (const prompt of ['Which templates', 'Trust only', 'VMID range', 'on shared storage'])
+    const terminal = startOnTerminal([...flags, '--use=templates', '--select-by=vmid'], {
+      folder,
+      environment: { PVE_TOKEN: token },
+    });
+    for (const decision of [down + down + enter, down + enter]) {
+      for (const prompt of ['Which templates', 'Trust only', 'VMID range'])
         await terminal.respond(prompt, enter);
       await terminal.respond('Accept this plan?', decision);
     }
@@ -203,7 +207,7 @@ describe('in non-interactive mode', () => {
 
   test('`hub init` lists the privileges required to deploy classes', async () => {
     const { init } = await openCluster();
-    expect((await init(['--yes'], { PVE_TOKEN: '' })).stdout).toContain('VM.Config.Network');
+    expect((await init(['--print-commands', '--use=classes'])).stdout).toContain('VM.Config.Network');
   });
 
   test.each<[string, string[], Record<string, string>, number]>([

@@ -1,16 +1,20 @@
 import { Option, type Command } from 'commander';
+import { imagePresetNames } from '../../../features/families/index.ts';
 import type { CliContext } from '../../context.ts';
 import type { InitOptions } from './prompts.ts';
 
 const help = `
-Creates clusters.yaml or adds a cluster to the existing clusters file. Changes
-nothing in Proxmox. With --yes or --paused there are no prompts, and the API
-token is read from PVE_TOKEN or from the file named by PVE_TOKEN_FILE.
+Creates clusters.yaml or adds a cluster to the existing clusters file. For a
+cluster that is already in the file, it adds cloud images or prepares classes.
+Changes nothing in Proxmox, but prints the commands that do. With --yes or
+--paused there are no prompts, and the API token is read from PVE_TOKEN or from
+the file named by PVE_TOKEN_FILE.
 
 Examples:
   hub init
+  hub init --address pve1.example.org --image debian-13 --print-commands
   PVE_TOKEN_FILE=token.txt hub init --id lab --address pve1.example.org \\
-    --fingerprint AB:CD:... --template 'debian-*' --yes
+    --fingerprint AB:CD:... --image debian-13 --ssh-key admin.pub --yes
 `;
 
 export function registerInit(program: Command, context: CliContext): void {
@@ -20,6 +24,27 @@ export function registerInit(program: Command, context: CliContext): void {
     .option('--address <host>', 'host[:port] or URL of a node; separate several nodes with commas')
     .option('--fingerprint <sha256>', 'expected certificate fingerprint of each node')
     .option('--id <id>', 'ID for the cluster (default: cluster1, cluster2, ...)')
+    .addOption(
+      new Option('--use <goal...>', 'what to set up (default: templates)').choices([
+        'templates',
+        'images',
+        'classes',
+      ]),
+    )
+    .option('--print-commands', 'only print the Proxmox commands that create the API token')
+    .addOption(
+      new Option('--select-by <key>', 'how your tools find templates; by VMID by default').choices([
+        'vmid',
+        'name',
+        'unique-name',
+        'tag',
+      ]),
+    )
+    .addOption(new Option('--image <preset...>', 'distributions to build').choices(imagePresetNames))
+    .option('--mirror <url>', "replace the publisher's root URL of the distributions")
+    .option('--user <name>', "login user of clones (default: the image's user)")
+    .option('--ssh-key <key...>', "the user's public SSH keys, or their files")
+    .option('--bridge <name>', 'network bridge of clones (default: vmbr0, if every node has it)')
     .option('--template <name...>', 'names or patterns of the templates to replicate (default: all)')
     .option('--trusted-pool <pool...>', 'use only originals in these pools (default: any original)')
     .option(

@@ -6,7 +6,6 @@ import type { ClusterConfig } from '../../../config/config.ts';
 import { ConfigError, type ConfigIssue } from '../../../config/errors.ts';
 import { addClusterSecrets, requireSecrets } from '../../../config/secret-sources.ts';
 import {
-  buildAccountCommands,
   diagnoseCluster,
   withDiagnosticClient,
   withDuplicateClusterGuard,
@@ -16,14 +15,15 @@ import { replicationPolicySchema } from '../../../features/replication/index.ts'
 import { formatToken } from '../../../lib/account.ts';
 import { abortable } from '../../../lib/concurrency.ts';
 import { formatEndpoint, listEndpointAliases, type NodeEndpoint } from '../../../lib/endpoint.ts';
+import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
 import { TransportError } from '../../../proxmox/http/transport.ts';
 import { readLoginPageVersion } from '../../../proxmox/login-page.ts';
-import { classPrivileges, studentRole } from '../../../proxmox/privileges.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
 import { writeBlocks } from '../../output/writer.ts';
 import { areAllExpected, fetchFingerprints } from '../clusters/pin.ts';
 import { printDiagnosis } from '../doctor.ts';
-import { printWarnings, promptChoice, promptText, type SetupContext } from './prompts.ts';
+import { account, checkGoals, chooseGoals, formatSetupCommands } from './goals.ts';
+import { printWarnings, promptChoice, promptText, type Goal, type SetupContext } from './prompts.ts';
 
 /** The connection keys of an entry in the clusters file. */
 export interface ConnectionEntry {
@@ -38,7 +38,12 @@ interface Server {
   readonly fingerprints: string[];
 }
 
-const account = { user: 'template-hub@pve', id: 'hub' };
+export interface Connection {
+  readonly cluster: ClusterConfig;
+  /** Undefined if the clusters file already has the cluster. */
+  readonly entry?: ConnectionEntry;
+  readonly goals: ReadonlySet<Goal>;
+}
 
 /** Parses a cluster address, which may be a URL copied from the browser. */
 const addressSchema = z
@@ -66,22 +71,49 @@ const tokenSchema = z
 export async function connectCluster(
   context: SetupContext,
   existing: readonly ClusterConfig[],
-): Promise<ConnectionEntry> {
-  const server = await promptServer(context, existing);
+): Promise<Connection> {
+  const server = await promptServer(context);
+  const addresses = new Set(server.endpoints.map((endpoint) => formatEndpoint(endpoint).toLowerCase()));
+  const known = existing.find((cluster) =>
+    listEndpointAliases(cluster).some((alias) => addresses.has(alias.toLowerCase())),
+  );
+  if (known) return reconnectCluster(context, known);
   await confirmFingerprints(context, server.fingerprints);
   const id = await promptId(context, existing);
+  const version = await readVersion(context, server);
+  const goals = await chooseGoals(context, version);
   const host = unwrapSingle(server.endpoints.map(formatEndpoint));
   const fingerprint = unwrapSingle(server.fingerprints);
   const provided = requireSecrets(context)['PVE_TOKEN'] || undefined;
-  if (provided === undefined) await printAccountCommands(context, id, server);
+  if (provided === undefined) await printAccountCommands(context, goals, version);
   let token = await promptToken(context, provided);
   for (;;) {
     const entry = { id, host, fingerprint, token };
-    const checks = await runChecks(context, toClusterConfig(context, entry), existing);
-    const action = await chooseNextAction(context, checks);
-    if (action === 'continue') return entry;
+    const connection = { cluster: toClusterConfig(context, entry), entry, goals };
+    const checks = await runChecks(context, connection, existing);
+    const action = await chooseNextAction(context, checks, { canChangeToken: true });
+    if (action === 'continue') return connection;
     if (action === 'token') token = await promptToken(context, undefined);
   }
+}
+
+async function reconnectCluster(context: SetupContext, cluster: ClusterConfig): Promise<Connection> {
+  if ((context.options.id ?? cluster.id) !== cluster.id)
+    throw new UsageError(
+      `--address is already in the clusters file as ${cluster.id}. Use that ID, or omit --id.`,
+    );
+  writeBlocks(context, ['', `This is cluster ${cluster.id}. Its connection and policy stay as they are.`]);
+  const connection = { cluster, goals: await chooseGoals(context) };
+  for (;;) {
+    const checks = await runChecks(context, connection, []);
+    if ((await chooseNextAction(context, checks)) === 'continue') return connection;
+  }
+}
+
+/** Prints only the commands, for scripts. No secret is sent, so the certificate needs no confirmation. */
+export async function printCommandsOnly(context: SetupContext): Promise<void> {
+  const version = await readVersion(context, await promptServer(context));
+  writeBlocks(context, formatSetupCommands(await chooseGoals(context, version), version ?? '9'));
 }
 
 /** Validates an entry as the server will when it reads the file. @throws {ConfigError} */
@@ -98,17 +130,13 @@ export function toClusterConfig(context: SetupContext, entry: ConnectionEntry): 
   return cluster;
 }
 
-async function promptServer(context: SetupContext, existing: readonly ClusterConfig[]): Promise<Server> {
-  const known = new Set(existing.flatMap(listEndpointAliases).map((alias) => alias.toLowerCase()));
+async function promptServer(context: SetupContext): Promise<Server> {
   const provided = context.options.address;
   const endpoints = await promptText(context, {
     message: 'Address of a Proxmox VE node, such as pve1.example.org',
     option: '--address',
     provided,
-    schema: addressSchema.refine(
-      (list) => list.every((endpoint) => !known.has(formatEndpoint(endpoint).toLowerCase())),
-      'is already in the clusters file; edit the file to change that cluster',
-    ),
+    schema: addressSchema,
   });
   const [first, ...alternatives] = endpoints;
   try {
@@ -118,7 +146,7 @@ async function promptServer(context: SetupContext, existing: readonly ClusterCon
     const message = `Cannot connect to ${endpoints.map(formatEndpoint).join(', ')}: ${error.message}. Check the address, the port and the firewall.`;
     if (provided !== undefined) throw new CommandFailed('UNREACHABLE', message, { cause: error });
     printWarnings(context, [message]);
-    return promptServer(context, existing);
+    return promptServer(context);
   }
 }
 
@@ -157,14 +185,21 @@ function promptId(context: SetupContext, existing: readonly ClusterConfig[]): Pr
   });
 }
 
+function readVersion(
+  context: SetupContext,
+  { endpoints, fingerprints }: Server,
+): Promise<string | undefined> {
+  const tls = { mode: 'fingerprint', sha256: fingerprints } as const;
+  return readLoginPageVersion({ clusterId: endpoints[0].host, ...endpoints[0], tls }, context);
+}
+
 async function printAccountCommands(
   context: SetupContext,
-  clusterId: string,
-  { endpoints, fingerprints }: Server,
+  goals: ReadonlySet<Goal>,
+  detected: string | undefined,
 ): Promise<void> {
-  const tls = { mode: 'fingerprint', sha256: fingerprints } as const;
   const version =
-    (await readLoginPageVersion({ clusterId, ...endpoints[0], tls }, context)) ??
+    detected ??
     (await promptChoice(context, 'Which Proxmox VE version does the cluster run?', [
       ['9', 'Proxmox VE 9'],
       ['8', 'Proxmox VE 8'],
@@ -172,12 +207,12 @@ async function printAccountCommands(
     ]));
   writeBlocks(context, [
     '',
-    `To create an API token on Proxmox VE ${version}, run as root on any node:`,
+    `Paste this into a root shell on one node of the Proxmox VE ${version} cluster:`,
     '',
-    ...buildAccountCommands(account, version).map((command) => `  ${command}`),
+    ...formatSetupCommands(goals, version).map((line) => `  ${line}`),
     '',
-    'This role covers replication. Classes also need the privileges of',
-    `${studentRole} and ${classPrivileges.join(', ')}.`,
+    'If you already have a token, enter it instead. If you pasted this before and',
+    `lost the secret, first run: pveum user token remove ${account.user} ${account.id}`,
     '',
   ]);
 }
@@ -189,28 +224,37 @@ function promptToken(context: SetupContext, provided: string | undefined): Promi
 
 async function runChecks(
   context: SetupContext,
-  cluster: ClusterConfig,
+  { cluster, goals }: Connection,
   existing: readonly ClusterConfig[],
 ): Promise<CheckResult[]> {
   writeBlocks(context, ['', 'Checking the cluster...']);
   const comparable = existing.filter(({ token, password }) => token ?? password);
   const all = await withDuplicateClusterGuard([...comparable, cluster], context, (guard) =>
-    withDiagnosticClient(cluster, { ...context, guard }, (client) =>
-      abortable(diagnoseCluster(cluster, client), context.signal),
-    ),
+    withDiagnosticClient(cluster, { ...context, guard }, async (client) => {
+      const general = await abortable(diagnoseCluster(cluster, client), context.signal);
+      if (general.some(isConnectionFailure)) return general;
+      return [...general, ...((await ignoreProxmoxError(checkGoals(client, cluster, goals))) ?? [])];
+    }),
   );
   // These findings depend on choices that come later. The plan review reports them.
   const checks = all.filter(
     ({ subject, severity }) =>
       subject !== 'trust' && subject !== 'vmids' && (subject !== 'templates' || severity === 'ERROR'),
   );
-  printDiagnosis({ clusterId: cluster.id, checks }, context);
+  const findings = checks.filter(({ subject, severity }) => subject === 'connection' || severity !== 'OK');
+  printDiagnosis({ clusterId: cluster.id, checks: findings }, context);
   return checks;
 }
 
-async function chooseNextAction(
+function isConnectionFailure({ subject, severity }: CheckResult): boolean {
+  return subject === 'connection' && severity === 'ERROR';
+}
+
+/** Asks how to go on if a check failed. @throws {CommandFailed} `CHECKS_FAILED` in an unattended setup. */
+export async function chooseNextAction(
   context: SetupContext,
   checks: readonly CheckResult[],
+  { canChangeToken = false } = {},
 ): Promise<'continue' | 'retry' | 'token'> {
   const failed = checks.filter(({ severity }) => severity === 'ERROR');
   if (failed.length === 0) return 'continue';
@@ -221,11 +265,11 @@ async function chooseNextAction(
     );
   const retry = ['retry', 'Check again'] as const;
   const token = ['token', 'Enter another token'] as const;
-  return failed.some(({ subject }) => subject === 'connection')
+  return canChangeToken && failed.some(isConnectionFailure)
     ? promptChoice(context, 'The connection check failed.', [token, retry])
     : promptChoice(context, 'Some checks failed. Apply the fixes above, then check again.', [
         retry,
-        token,
+        ...(canChangeToken ? [token] : []),
         ['continue', 'Continue anyway'],
       ]);
 }

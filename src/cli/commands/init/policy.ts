@@ -11,14 +11,45 @@ import { formatBytes, pluralize } from '../../output/format.ts';
 import { createTable } from '../../output/table.ts';
 import { styled } from '../../output/text.ts';
 import { writeBlocks, type Block } from '../../output/writer.ts';
-import { promptChoice, promptList, promptText, type SetupContext } from './prompts.ts';
+import {
+  promptChoice,
+  promptList,
+  promptText,
+  type Goal,
+  type Lookup,
+  type SetupContext,
+} from './prompts.ts';
 
 /** The policy keys of an entry in the clusters file. */
 export interface PolicyEntry {
   readonly trust?: { readonly pools: string[] };
   readonly replication: Required<Pick<ReplicationPolicy, 'mode' | 'vmidRange' | 'sharedStorage'>> & {
     readonly templates?: { readonly include: { readonly names: string[] } };
+    readonly namePattern?: string;
+    readonly tags?: { readonly copy: true };
   };
+}
+
+/** Matches the templates of every cloud image family, which are named `<family>-YYYYMMDD.N`. */
+export const builtTemplates = '*-20??????.*';
+
+const lookupSettings = {
+  vmid: {},
+  name: { namePattern: '<name>' },
+  'unique-name': { namePattern: '<name>-<node>' },
+  tag: { tags: { copy: true } },
+} as const;
+
+export async function chooseLookup(context: SetupContext): Promise<Lookup> {
+  return (
+    context.options.selectBy ??
+    promptChoice(context, 'How do your tools find the template to clone?', [
+      ['vmid', 'By VMID, or I clone in the web interface'],
+      ['name', 'By a name that is the same on every node (Terraform, Packer)'],
+      ['unique-name', 'By a name that is unique in the cluster (Ansible, Vagrant)'],
+      ['tag', 'By tag, on the target node'],
+    ])
+  );
 }
 
 const rangeSchema = z
@@ -36,14 +67,17 @@ const rangeSchema = z
 export async function choosePolicy(
   context: SetupContext,
   observation: ClusterObservation,
-  defaultRange: VmidRange,
+  { defaultRange, goals, lookup }: { defaultRange: VmidRange; goals: ReadonlySet<Goal>; lookup: Lookup },
 ): Promise<PolicyEntry> {
   const { options } = context;
   const { sources } = buildClusterModel({ observation, rows: [], running: [] });
   const vmids = new Set(sources.map(({ vmid }) => vmid));
   const originals = observation.templates.filter(({ vmid }) => vmids.has(vmid));
-  const names = options.template ?? (await promptTemplates(context, originals));
-  const pools = options.trustedPool ?? (await promptPools(context, originals));
+  const chosen =
+    options.template ?? (goals.has('templates') ? await promptTemplates(context, originals) : []);
+  const names = chosen && goals.has('images') ? [...chosen, builtTemplates] : chosen;
+  const usesOriginals = goals.has('templates') || goals.has('classes');
+  const pools = options.trustedPool ?? (await promptPools(context, usesOriginals ? originals : []));
   const vmidRange = await promptText(context, {
     message: 'VMID range for replicas',
     option: '--vmid-range',
@@ -51,17 +85,23 @@ export async function choosePolicy(
     defaultValue: `${defaultRange.first}-${defaultRange.last}`,
     schema: rangeSchema,
   });
+  const hasShared = observation.storages.some(
+    ({ shared, content }) => shared && (content.includes('images') || content.includes('rootdir')),
+  );
   const sharedStorage =
     options.sharedStorage ??
-    (await promptChoice(context, 'Replicate templates that are on shared storage, such as Ceph or NFS?', [
-      ['skip', 'No, nodes can clone them from the shared storage'],
-      ['replicate', 'Yes, give each node its own copy'],
-    ]));
+    (hasShared && names?.length !== 0
+      ? await promptChoice(context, 'Replicate templates that are on shared storage, such as Ceph or NFS?', [
+          ['skip', 'No, nodes can clone them from the shared storage'],
+          ['replicate', 'Yes, give each node its own copy'],
+        ])
+      : 'skip');
   return {
     trust: pools.length > 0 ? { pools } : undefined,
     replication: {
-      mode: names ? 'SELECTED' : 'ALL_NODES',
-      templates: names && { include: { names } },
+      mode: names ? (names.length > 0 ? 'SELECTED' : 'ON_DEMAND') : 'ALL_NODES',
+      templates: names?.length ? { include: { names } } : undefined,
+      ...lookupSettings[lookup],
       vmidRange,
       sharedStorage,
     },
@@ -144,7 +184,7 @@ export function describePlanSize(
   { steps, placements, storageUse }: Plan,
   { storages }: ClusterObservation,
 ): Block[] {
-  if (steps.length === 0) return ['', [styled('bold', 'Plan: nothing to copy now')]];
+  if (steps.length === 0) return [];
   const formatTotal = (copies: Plan['steps']) =>
     formatBytes(copies.reduce((sum, { bytes }) => sum + bytes, 0));
   const names = new Map(placements.map(({ sourceVmid, sourceName }) => [sourceVmid, sourceName]));
@@ -189,7 +229,7 @@ export function listPlanWarnings(
     messages.add(
       `The VMID range has ${pluralize(free, 'free VMID')}, but the plan needs ${plan.steps.length}. Choose a wider range.`,
     );
-  if (!trust)
+  if (!trust && plan.steps.length > 0)
     messages.add(
       'No trusted pools are set, so templates created by any Proxmox user can be replicated. See docs/guides/trusted-templates.md.',
     );

@@ -1,12 +1,26 @@
 import * as clack from '@clack/prompts';
 import type { z } from 'zod';
+import type { ImagePresetName } from '../../../features/families/index.ts';
 import { toPrintable } from '../../../telemetry/printable.ts';
 import type { CliContext } from '../../context.ts';
 import { InterruptedError, UsageError } from '../../errors.ts';
 import { createNote, styled } from '../../output/text.ts';
 import { writeBlocks } from '../../output/writer.ts';
 
+export type Goal = 'templates' | 'images' | 'classes';
+
+/** How the user's tools find the template to clone. */
+export type Lookup = 'vmid' | 'name' | 'unique-name' | 'tag';
+
 export interface InitOptions {
+  readonly use?: Goal[];
+  readonly printCommands?: boolean;
+  readonly selectBy?: Lookup;
+  readonly image?: ImagePresetName[];
+  readonly mirror?: string;
+  readonly user?: string;
+  readonly sshKey?: string[];
+  readonly bridge?: string;
   readonly address?: string;
   readonly fingerprint?: string;
   readonly id?: string;
@@ -54,7 +68,7 @@ export async function promptText<Value>(context: SetupContext, prompt: TextPromp
       ? clack.password({ ...common, message, validate, clearOnError: true })
       : clack.text({ ...common, message, validate, defaultValue, placeholder: defaultValue });
   const text = provided ?? (context.isInteractive ? await show(context, read) : defaultValue);
-  if (!text)
+  if (text === undefined)
     throw new UsageError(
       `${option} is required. Set it, or run "hub init" in a terminal without --yes and --paused.`,
     );
@@ -69,7 +83,7 @@ export async function promptChoice<const Value>(
   message: string,
   choices: readonly [readonly [Value, string], ...(readonly [Value, string])[]],
 ): Promise<Value> {
-  const options = choices.map(([, label], value) => ({ value, label }));
+  const options = choices.map(([, label], value) => ({ value, label: toPrintable(label) }));
   const index = context.isInteractive
     ? await show(context, (common) => clack.select({ ...common, message, options }))
     : 0;
@@ -77,14 +91,18 @@ export async function promptChoice<const Value>(
   return value;
 }
 
-/** Prompts for several values. The labels may contain untrusted text. */
-export async function promptList(
+/** Prompts for several values. The default is `initialValues`. The labels may contain untrusted text. */
+export async function promptList<Value extends string>(
   context: SetupContext,
-  { labels, ...prompt }: { message: string; labels: ReadonlyMap<string, string>; required: boolean },
-): Promise<string[]> {
-  if (!context.isInteractive || labels.size === 0) return [];
+  prompt: { message: string; labels: ReadonlyMap<Value, string>; required: boolean; initialValues?: Value[] },
+): Promise<Value[]> {
+  const { labels, initialValues = [] } = prompt;
+  if (!context.isInteractive || labels.size === 0) return initialValues;
   const options = [...labels].map(([value, label]) => ({ value, label: toPrintable(label) }));
-  return show(context, (common) => clack.multiselect({ ...common, ...prompt, options }));
+  const chosen = await show(context, (common) =>
+    clack.multiselect<string>({ ...common, ...prompt, options }),
+  );
+  return [...labels.keys()].filter((value) => chosen.includes(value));
 }
 
 export function printWarnings(context: CliContext, messages: readonly string[]): void {

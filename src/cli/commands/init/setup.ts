@@ -1,103 +1,194 @@
+/** Runs `hub init`. Nothing is written before the last step, so an interrupted setup leaves nothing behind. */
 import { accessSync, constants, existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { chooseClustersFile } from '../../../config/clusters-file.ts';
 import { readSingleCluster } from '../../../config/clusters.ts';
-import type { ClusterConfig } from '../../../config/config.ts';
-import { appendCluster } from '../../../config/file-editor.ts';
+import type { ClusterConfig, Config } from '../../../config/config.ts';
+import { appendEntries } from '../../../config/file-editor.ts';
 import { loadDatabaseUrl } from '../../../config/loader.ts';
 import { planInitialRun, scanForDoctor, withDiagnosticClient } from '../../../features/doctor/index.ts';
-import { listOverrideWarnings, validatePolicy } from '../../../features/replication/index.ts';
-/** Runs `hub init`. Nothing is written before the last step, so an interrupted setup leaves nothing behind. */
+import { familySchema, type FamilySpec } from '../../../features/families/index.ts';
+import {
+  listOverrideWarnings,
+  validatePolicy,
+  type ReplicationPolicy,
+} from '../../../features/replication/index.ts';
 import { readDefaultRange } from '../../../guests/index.ts';
-import { previewProof } from '../../../inventory/proof/verification.ts';
+import type { ClusterObservation } from '../../../inventory/observation.ts';
+import { previewProof, type StoreReader } from '../../../inventory/proof/verification.ts';
 import { abortable } from '../../../lib/concurrency.ts';
+import { quoteShell } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
 import { writeBlocks } from '../../output/writer.ts';
 import { loadSettings, overrideEnvironment } from '../../settings.ts';
 import { createStoreReader, readStoredPolicies } from '../doctor.ts';
-import { connectCluster, toClusterConfig, type ConnectionEntry } from './connection.ts';
 import {
+  connectCluster,
+  printCommandsOnly,
+  toClusterConfig,
+  type Connection,
+  type ConnectionEntry,
+} from './connection.ts';
+import { checkFamilies, chooseFamilies } from './images.ts';
+import {
+  builtTemplates,
+  chooseLookup,
   choosePolicy,
   chooseTrustedCopies,
   describePlanSize,
   listPlanWarnings,
-  type PolicyEntry,
 } from './policy.ts';
-import { printWarnings, promptChoice, type InitOptions, type SetupContext } from './prompts.ts';
+import {
+  printWarnings,
+  promptChoice,
+  type Goal,
+  type InitOptions,
+  type Lookup,
+  type SetupContext,
+} from './prompts.ts';
 import { findService, startService } from './service.ts';
 
-/** Connects a cluster, reviews its first plan and adds the cluster to the clusters file. */
+/** The user's choices. The entries are as they will be written in the clusters file. */
+interface Choices {
+  /** Undefined if the file already has the cluster. */
+  readonly entry?: object;
+  readonly families: readonly object[];
+  readonly policy: ReplicationPolicy;
+  readonly trust: ClusterConfig['trust'];
+}
+
+/** Connects a cluster, reviews its first plan and adds the cluster and its families to the clusters file. */
 export async function runSetup(options: InitOptions, cli: CliContext): Promise<void> {
-  const isInteractive = !options.yes && !options.paused;
+  const isInteractive = !options.yes && !options.paused && !options.printCommands;
   if (isInteractive && !(cli.stdin?.isTTY && cli.stdout.isTTY))
     throw new UsageError('Cannot prompt without a terminal. Pass --yes or --paused; see: hub init --help');
   const context = { ...cli, options, isInteractive };
+  if (options.printCommands) return printCommandsOnly(context);
   const { file } = chooseClustersFile(overrideEnvironment(cli.environment, options), cli.folder);
   const service = findService(context, file);
-  const existing = readExistingClusters(context, file);
+  const existing = readExistingEntries(context, file);
   accessSync(dirname(file), constants.W_OK);
   writeBlocks(context, [
-    `This setup adds a cluster to ${file}.`,
-    'The setup changes nothing in Proxmox. Press Ctrl-C to exit without saving.',
+    `This setup writes ${file}.`,
+    'It changes nothing in Proxmox. Press Ctrl-C to exit without saving.',
   ]);
 
-  const connection = await connectCluster(context, existing);
-  const { trust, trustedCopies, replication, paused } = await withDiagnosticClient(
-    toClusterConfig(context, connection),
-    context,
-    (client) => reviewPolicy(context, client, connection),
+  const connection = await connectCluster(context, existing.clusters);
+  const { entry, families, policy } = await withDiagnosticClient(connection.cluster, context, (client) =>
+    collectChoices(context, client, { ...connection, existing: parseFamilies(existing.families) }),
   );
   context.signal.throwIfAborted();
-  appendCluster(file, {
-    ...connection,
-    trust,
-    trusted_copies: trustedCopies,
-    replication: { paused, ...replication },
-  });
+  const isChanged = entry !== undefined || families.length > 0;
+  if (isChanged) appendEntries(file, { clusters: entry ? [entry] : [], families });
 
   writeBlocks(context, [
     '',
-    `Saved cluster ${connection.id} in ${file}.`,
-    paused
-      ? 'Replication is paused. To start it, remove "paused: true" from the file.'
-      : 'Replication begins when the server starts.',
+    isChanged ? `Saved cluster ${connection.cluster.id} in ${file}.` : 'The clusters file needs no change.',
+    ...describeNextSteps(connection, parseFamilies(families), policy),
   ]);
   if (service) return startService(context, service);
   writeBlocks(context, [
-    `Start the server with: hub serve${options.clusters ? ` --clusters ${options.clusters}` : ''}`,
-    ...(existing.length > 0 ? ['If the server is already running, restart it or send it SIGHUP.'] : []),
+    '',
+    `Start the server with: hub serve${options.clusters ? ` --clusters ${quoteShell(options.clusters)}` : ''}`,
+    ...(existing.clusters.length > 0
+      ? ['If the server is already running, restart it or send it SIGHUP.']
+      : []),
   ]);
 }
 
-function readExistingClusters(context: SetupContext, file: string): readonly ClusterConfig[] {
+function describeNextSteps(
+  { goals, entry }: Connection,
+  families: readonly FamilySpec[],
+  { paused, mode, namePattern }: ReplicationPolicy,
+): string[] {
+  const lines = paused
+    ? ['Replication and builds are paused until you remove "paused: true" from the file.']
+    : [];
+  if (entry && !paused && mode !== 'ON_DEMAND' && goals.has('templates'))
+    lines.push(
+      'The server copies your templates to every node when it starts.',
+      `The copies are named ${namePattern}.`,
+    );
+  if (families.length > 0)
+    lines.push(
+      'The server downloads, builds and tests each image, copies it to every node',
+      'and checks daily for a newer one. After a few minutes, clone this name:',
+      ...families.map(
+        ({ name, aliases, channels }) =>
+          `  ${aliases['latest']}${channels === 'tags' ? ` (or the tags ${name} and channel-latest)` : ''}`,
+      ),
+      `To see the progress, run: hub family show ${families[0]?.name}`,
+    );
+  if (goals.has('classes')) lines.push('Create a class in the dashboard, or with: hub class create');
+  return lines;
+}
+
+function parseFamilies(entries: readonly unknown[] = []): FamilySpec[] {
+  return entries.map((entry) => familySchema.parse(entry));
+}
+
+function readExistingEntries(context: SetupContext, file: string): Pick<Config, 'clusters' | 'families'> {
   // Offline mode makes credentials optional: they may exist only in the environment of the service.
-  if (existsSync(file)) return loadSettings(context, { clusters: file, offline: true }).clusters;
-  if (!readSingleCluster(context.environment)) return [];
+  if (existsSync(file)) return loadSettings(context, { clusters: file, offline: true });
+  if (!readSingleCluster(context.environment)) return { clusters: [] };
   throw new UsageError(
     'PVE_HOST defines a cluster, which a clusters file would replace. Unset PVE_HOST, then run "hub init" for each cluster. Keep the existing cluster ID (PVE_CLUSTER_ID, or cluster1).',
   );
 }
 
-/** Collects a policy and shows its plan, until the user accepts or declines the plan. */
-async function reviewPolicy(
+async function collectChoices(
   context: SetupContext,
   client: ProxmoxClient,
-  connection: ConnectionEntry,
-): Promise<PolicyEntry & Pick<ClusterConfig, 'trustedCopies'> & { paused: boolean }> {
+  { cluster, entry, goals, existing }: Connection & { existing: readonly FamilySpec[] },
+): Promise<Choices> {
   const scan = await abortable(scanForDoctor(client), context.signal);
   if (!scan.reachable)
     throw new CommandFailed(
       'UNREACHABLE',
       `Cannot list the templates, so nothing was saved: ${scan.failure?.message ?? 'Proxmox returned no data'}`,
     );
-  const entry = await choosePolicy(context, scan, await readDefaultRange(client, context.signal));
-  const cluster = toClusterConfig(context, { ...connection, ...entry });
+  const isAsked = goals.has('images') || (entry !== undefined && goals.has('templates'));
+  const lookup = await chooseLookup({ ...context, isInteractive: context.isInteractive && isAsked });
+  const families = goals.has('images')
+    ? await chooseFamilies(context, { client, scan, lookup, existing })
+    : [];
   const readStore = createStoreReader({ databaseUrl: loadDatabaseUrl(context) }, context.folder);
   // The database keeps the stored policy of a cluster that was configured before with the same ID.
-  const stored = await readStoredPolicies(readStore);
-  const policy = stored.get(cluster.id) ?? validatePolicy(entry.replication);
+  const stored = (await readStoredPolicies(readStore)).get(cluster.id);
+  const choices = entry
+    ? await reviewPolicy(context, client, { connection: entry, scan, goals, lookup, readStore, stored })
+    : { policy: stored ?? validatePolicy(cluster.replication ?? {}), trust: cluster.trust };
+  const { mode, templates } = choices.policy;
+  if (families.length > 0 && mode !== 'ALL_NODES' && !templates.include?.names.includes(builtTemplates))
+    printWarnings(context, [
+      `The cluster's policy may not copy the new templates. Set its mode to SELECTED, and add "${builtTemplates}" to templates.include.names.`,
+    ]);
+  await checkFamilies(context, client, { ...choices, families: parseFamilies(families) });
+  return { ...choices, families };
+}
+
+interface PolicyInput {
+  readonly connection: ConnectionEntry;
+  readonly scan: ClusterObservation;
+  readonly goals: ReadonlySet<Goal>;
+  readonly lookup: Lookup;
+  readonly readStore: StoreReader;
+  readonly stored: ReplicationPolicy | undefined;
+}
+
+/** Collects a policy and shows its plan, until the user accepts or declines the plan. */
+async function reviewPolicy(
+  context: SetupContext,
+  client: ProxmoxClient,
+  input: PolicyInput,
+): Promise<Omit<Choices, 'families'>> {
+  const { connection, scan, readStore, stored } = input;
+  const defaultRange = await readDefaultRange(client, context.signal);
+  const entry = await choosePolicy(context, scan, { ...input, defaultRange });
+  const cluster = toClusterConfig(context, { ...connection, ...entry });
+  const policy = stored ?? validatePolicy(entry.replication);
   const trustedCopies = await chooseTrustedCopies(context, scan, await previewProof(scan, { readStore }));
   const observation = await previewProof({ ...scan, trust: cluster.trust }, { readStore, trustedCopies });
   const plan = await abortable(planInitialRun(client, { observation, policy }), context.signal);
@@ -106,13 +197,20 @@ async function reviewPolicy(
     ...listOverrideWarnings(cluster, policy),
     ...listPlanWarnings(plan, observation, entry),
   ]);
-  if (!context.isInteractive) return { ...entry, trustedCopies, paused: context.options.paused ?? false };
-
-  const decision = await promptChoice(context, 'Accept this plan?', [
-    ['pause', 'No, save the cluster with replication paused'],
-    ['accept', 'Yes, replicate when the server starts'],
-    ['change', 'Change my choices'],
-  ]);
-  if (decision === 'change') return reviewPolicy({ ...context, options: {} }, client, connection);
-  return { ...entry, trustedCopies, paused: decision === 'pause' };
+  const decision =
+    plan.steps.length === 0 && !plan.blocker
+      ? 'accept'
+      : await promptChoice(context, 'Accept this plan?', [
+          ['accept', 'Yes, replicate when the server starts'],
+          ['pause', 'No, save the cluster with replication paused'],
+          ['change', 'Change my choices'],
+        ]);
+  if (decision === 'change') return reviewPolicy({ ...context, options: {} }, client, input);
+  const paused = context.options.paused ?? decision === 'pause';
+  const replication = { paused, ...entry.replication };
+  return {
+    entry: { ...connection, trust: entry.trust, trusted_copies: trustedCopies, replication },
+    policy: { ...policy, paused },
+    trust: cluster.trust,
+  };
 }

@@ -1,0 +1,93 @@
+/** What the user wants to do with a cluster, and the Proxmox commands that prepare the cluster for it. */
+import type { ClusterConfig } from '../../../config/config.ts';
+import { supportsImport } from '../../../features/builds/index.ts';
+import {
+  buildAccountCommands,
+  readGrantCommands,
+  reportOn,
+  type CheckResult,
+} from '../../../features/doctor/index.ts';
+import { validatePolicy } from '../../../features/replication/index.ts';
+import { parseToken } from '../../../lib/account.ts';
+import { quoteShell, wrapShell } from '../../../lib/shell.ts';
+import type { ProxmoxClient } from '../../../proxmox/client.ts';
+import { findMissingGuestPrivileges } from '../../../proxmox/endpoints/access.ts';
+import { listStorageDefinitions } from '../../../proxmox/endpoints/storages.ts';
+import { classPrivileges, requiredTo, studentRole } from '../../../proxmox/privileges.ts';
+import { promptList, type Goal, type SetupContext } from './prompts.ts';
+
+/** The API token that the printed commands create. */
+export const account = { user: 'template-hub@pve', id: 'hub' };
+
+export const stagingStorage = 'template-hub';
+
+/** @param version - The Proxmox VE version, if known. */
+export async function chooseGoals(context: SetupContext, version?: string): Promise<ReadonlySet<Goal>> {
+  const { use, image, template } = context.options;
+  const labels = new Map<Goal, string>([
+    ['templates', 'Copy my existing templates to every node'],
+    ['images', 'Build templates from cloud images (Debian, Ubuntu, ...)'],
+    ['classes', 'Deploy classes, with a VM for each student'],
+  ]);
+  if (version !== undefined && !supportsImport(version)) labels.delete('images');
+  const initialValues = [...labels.keys()].filter((goal) => goal !== 'classes');
+  const message = 'What do you want to do?';
+  const chosen =
+    use ??
+    (context.isInteractive
+      ? await promptList(context, { message, labels, required: true, initialValues })
+      : (['templates'] as const));
+  const goals = new Set<Goal>(chosen);
+  if (image) goals.add('images');
+  if (template) goals.add('templates');
+  return goals;
+}
+
+/** Returns the lines that prepare a stock cluster. The token comes last, so that its secret stays on the screen. */
+export function formatSetupCommands(goals: ReadonlySet<Goal>, version: string): string[] {
+  const features = new Set<'builds' | 'classes'>(goals.has('classes') ? ['classes'] : []);
+  if (goals.has('images')) features.add('builds');
+  const staging = goals.has('images') ? buildStagingCommands(account.user) : [];
+  return buildAccountCommands(account, version, features)
+    .toSpliced(-1, 0, ...staging)
+    .flatMap((command) => wrapShell(command, 76));
+}
+
+/**
+ * Each node creates the directory when it activates the storage. The role replaces the inherited ones on that
+ * path, and has every storage privilege that they have.
+ */
+function buildStagingCommands(user: string): string[] {
+  return [
+    `pvesm add dir ${stagingStorage} --path /var/lib/${stagingStorage}-staging --content import,iso`,
+    `pveum acl modify /storage/${stagingStorage} -user ${quoteShell(user)} -role PVEDatastoreAdmin`,
+  ];
+}
+
+/** Checks what builds and classes need beyond replication, so that an existing account is fixed with one paste. */
+export async function checkGoals(
+  client: ProxmoxClient,
+  { token, user = 'root@pam', replication }: ClusterConfig,
+  goals: ReadonlySet<Goal>,
+): Promise<CheckResult[]> {
+  const checks: CheckResult[] = [];
+  const { pool } = validatePolicy(replication ?? {});
+  const path = pool === undefined ? '/vms' : `/pool/${pool}`;
+  for (const [goal, purpose, privileges, roles] of [
+    ['images', 'building templates', requiredTo.buildTemplates, []],
+    ['classes', 'deploying classes', classPrivileges, [studentRole]],
+  ] as const) {
+    const missing = goals.has(goal)
+      ? await findMissingGuestPrivileges(client, { pool, privileges, roles })
+      : [];
+    if (missing.length === 0) continue;
+    const commands = await readGrantCommands(client, { path, privileges: missing, below: true, purpose });
+    checks.push(reportOn(goal).fail('PRIVILEGE_MISSING', `privileges for ${purpose} are missing`, commands));
+  }
+  if (!goals.has('images')) return checks;
+  const storages = await listStorageDefinitions(client);
+  if (storages.some(({ content, disabled }) => content.includes('import') && !disabled)) return checks;
+  const commands = buildStagingCommands(parseToken(token?.reveal() ?? '')?.user ?? user);
+  const message = 'no visible storage accepts downloaded images';
+  return [...checks, reportOn('images').fail('IMPORT_STORAGE_MISSING', message, commands)];
+}

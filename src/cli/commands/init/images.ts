@@ -1,0 +1,148 @@
+/** The part of the setup that defines a family for each chosen distribution. */
+import { z } from 'zod';
+import type { ClusterConfig } from '../../../config/config.ts';
+import { checkPreconditions } from '../../../features/builds/index.ts';
+import { scanForDoctor } from '../../../features/doctor/index.ts';
+import {
+  defineImageFamily,
+  familySchema,
+  imagePresetNames,
+  imagePresets,
+  type FamilySpec,
+  type ImagePresetName,
+} from '../../../features/families/index.ts';
+import { sanitizeGuestName, type ReplicationPolicy } from '../../../features/replication/index.ts';
+import { listOnlineNodes, type ClusterObservation } from '../../../inventory/observation.ts';
+import { abortable } from '../../../lib/concurrency.ts';
+import type { ProxmoxClient } from '../../../proxmox/client.ts';
+import { listBridges } from '../../../proxmox/endpoints/nodes.ts';
+import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
+import { UsageError } from '../../errors.ts';
+import { writeBlocks } from '../../output/writer.ts';
+import { readSshKeys } from '../../ssh-keys.ts';
+import { printDiagnosis } from '../doctor.ts';
+import { chooseNextAction } from './connection.ts';
+import { stagingStorage } from './goals.ts';
+import {
+  printWarnings,
+  promptChoice,
+  promptList,
+  promptText,
+  type Lookup,
+  type SetupContext,
+} from './prompts.ts';
+
+interface ImageInput {
+  readonly client: ProxmoxClient;
+  readonly scan: ClusterObservation;
+  readonly lookup: Lookup;
+  /** The families that the clusters file already defines. */
+  readonly existing: readonly FamilySpec[];
+}
+
+/** Returns the entries for `families` in the clusters file, omitting images that the cluster already builds. */
+export async function chooseFamilies(context: SetupContext, input: ImageInput): Promise<object[]> {
+  const { client, lookup, existing } = input;
+  const { options } = context;
+  const cluster = client.clusterId;
+  const isNew = (image: ImagePresetName) =>
+    !existing.some(({ source }) => source?.image === image && source.cluster === cluster);
+  const labels = new Map(imagePresetNames.filter(isNew).map((image) => [image, imagePresets[image].title]));
+  const initialValues = (['debian-13'] as const).filter(isNew);
+  const chosen =
+    options.image ??
+    (await promptList(context, { message: 'Distributions', labels, required: false, initialValues }));
+  const images = [...new Set(chosen)].filter(isNew);
+  if (images.length === 0) return [];
+  const user = await promptText(context, {
+    message: "Login user of new VMs (empty: the distribution's, such as debian)",
+    option: '--user',
+    provided: options.user,
+    defaultValue: '',
+    schema: z.string().regex(/^([a-z_][\w.-]{0,31})?$/, 'must be a Linux user name, such as alice'),
+  });
+  const login = { user, sshKeys: await promptSshKeys(context), bridge: await promptBridge(context, input) };
+  return images.map((image) => {
+    const name = existing.some((family) => family.name === image) ? `${image}-${cluster}` : image;
+    const { source, ...rest } = defineImageFamily(name, { image, cluster, mirror: options.mirror, ...login });
+    const family = {
+      name,
+      source: lookup === 'tag' ? { ...source, options: { ...source.options, tags: name } } : source,
+      keep: rest.keep,
+      channels: lookup === 'tag' ? 'tags' : undefined,
+      aliases: lookup === 'unique-name' ? { latest: `${sanitizeGuestName(name)}-<node>` } : undefined,
+    };
+    const issue = familySchema.safeParse(family).error?.issues[0];
+    if (issue) throw new UsageError(`Cannot add family ${name}: ${issue.path.join('.')} ${issue.message}`);
+    return family;
+  });
+}
+
+async function promptSshKeys(context: SetupContext): Promise<string> {
+  const provided = context.options.sshKey;
+  if (provided) return (await Promise.all(provided.map(readSshKeys))).join('\n');
+  const text = await promptText(context, {
+    message: 'Public SSH key of that user, or its file (empty: set it on each clone)',
+    option: '--ssh-key',
+    provided,
+    defaultValue: '',
+    schema: z.string().trim(),
+  });
+  try {
+    return text && (await readSshKeys(text));
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    printWarnings(context, [error.message]);
+    return promptSshKeys(context);
+  }
+}
+
+/** Offers the bridges that every online node has. */
+async function promptBridge(context: SetupContext, { client, scan }: ImageInput) {
+  if (context.options.bridge) return context.options.bridge;
+  const lists = await Promise.all(
+    listOnlineNodes(scan).map((node) => ignoreProxmoxError(listBridges(client, node))),
+  );
+  const [first, ...others] = [...new Set(lists.flatMap((list) => list ?? []))]
+    .filter((name) => lists.every((list) => list?.includes(name) ?? true))
+    .sort((a, b) => Number(b === 'vmbr0') - Number(a === 'vmbr0') || a.localeCompare(b));
+  if (first === undefined || others.length === 0) return first;
+  return promptChoice(context, 'Network bridge of new VMs', [
+    [first, first],
+    ...others.map((name) => [name, name] as const),
+  ]);
+}
+
+/**
+ * Makes the checks that precede a build, so that the first build does not fail on something that can be fixed now.
+ *
+ * @throws {CommandFailed} `CHECKS_FAILED` in an unattended setup.
+ */
+export async function checkFamilies(
+  context: SetupContext,
+  client: ProxmoxClient,
+  input: Pick<ClusterConfig, 'trust'> & { families: readonly FamilySpec[]; policy: ReplicationPolicy },
+): Promise<void> {
+  const { families, policy, trust } = input;
+  const { clock, signal } = context;
+  if (families.length === 0) return;
+  writeBlocks(context, ['', 'Checking that the cluster can build the templates...']);
+  for (let attempt = 1; ; attempt += 1) {
+    const observation = { ...(await abortable(scanForDoctor(client), signal)), trust };
+    // Nodes report a new storage as active only with their next status update.
+    const staging = observation.storages.filter(({ name }) => name === stagingStorage);
+    if (attempt < 4 && staging.length > 0 && !staging.some(({ active }) => active)) {
+      await clock.sleep(5000, signal);
+      continue;
+    }
+    const results = await Promise.all(
+      families.flatMap(({ name: family, source }) =>
+        source ? [checkPreconditions({ client, family, source, policy, observation, signal })] : [],
+      ),
+    );
+    const found = results.flatMap((result) => result.checks);
+    const checks = [...new Map(found.map((check) => [check.message, check])).values()];
+    if (checks.length > 0) printDiagnosis({ clusterId: client.clusterId, checks }, context);
+    if ((await chooseNextAction(context, checks)) === 'continue') return;
+  }
+}

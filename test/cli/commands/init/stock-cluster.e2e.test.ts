@@ -1,0 +1,127 @@
+/** From a freshly installed cluster to a usable template, using only what `hub init` prints. */
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { z } from 'zod';
+import { createSimulatedImage } from '../../../../src/simulator/images.ts';
+import { createSimulator } from '../../../../src/simulator/simulator.ts';
+import { worldSchema } from '../../../../src/simulator/world/schema.ts';
+import { startMirror } from '../../../features/builds/support/mirror.ts';
+import { startFastClock } from '../../../support/idle-clock.ts';
+import { logIn, pasteCommands } from '../../../support/pveum.ts';
+import { createTempFolder, runHubInProcess, startHub } from '../../support.ts';
+import { startOnTerminal } from '../../terminal.ts';
+
+vi.setConfig({ testTimeout: 240_000 });
+
+const [enter, down] = ['\r', '\u001B[B'];
+const nodes = ['pve1', 'pve2', 'pve3'];
+const sshKey = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8g alice@desk';
+const withValue = z.object({ value: z.string() });
+
+/** Starts three nodes with the installer's storages, and with no guest, role, token or user other than root. */
+async function openStockCluster(version: string) {
+  const cluster = {
+    id: 'lab',
+    name: 'lab',
+    version,
+    nodes: nodes.map((name) => ({ name, bridges: ['vmbr0', 'vmbr1'] })),
+    storages: [
+      { id: 'local', type: 'dir', path: '/var/lib/vz', content: ['iso', 'vztmpl', 'backup'] },
+      { id: 'local-lvm', type: 'lvmthin', options: { vgname: 'pve', thinpool: 'data' } },
+    ],
+    users: [{ id: 'root@pam', password: 'secret' }],
+  };
+  const { clock, stop } = startFastClock(50);
+  const world = worldSchema.parse({ clusters: [cluster] });
+  const simulator = createSimulator({ world, clock, random: Math.random });
+  const mirror = await startMirror();
+  await mirror.publish('debian-13', { image: createSimulatedImage({ name: 'debian' }), date: new Date() });
+  const { folder, remove } = createTempFolder();
+  onTestFinished(async () => {
+    await Promise.all([simulator.close(), mirror.close()]);
+    await stop();
+    remove();
+  });
+  const [server] = await simulator.listen({ host: '127.0.0.1', port: 0 });
+  if (!server) throw new Error('the simulator has no address');
+  const listGuests = () => simulator.state().clusters[0]?.guests ?? [];
+
+  /** Pastes the commands, expects each to succeed, and returns the output of the last one. */
+  async function paste(screen: string): Promise<string> {
+    const outcomes = await pasteCommands(screen, await logIn({ simulator }));
+    expect(outcomes.filter(({ code }) => code !== 0)).toEqual([]);
+    return outcomes.at(-1)?.output ?? '';
+  }
+
+  /** Starts the server and waits until each node has its template. Returns a CLI for that server. */
+  async function serve(nameOn: (node: string) => string) {
+    const hub = startHub(['serve', '--port=0', '--json'], { folder, environment: { DASHBOARD: 'false' } });
+    onTestFinished(async () => {
+      hub.kill();
+      await hub.ended;
+    });
+    const [, url = ''] = await hub.waitFor(/^\{"url":"(.*)"\}$/);
+    const listNodes = () =>
+      listGuests().flatMap(({ name, node, template }) => (template && name === nameOn(node) ? node : []));
+    await expect.poll(() => listNodes().sort(), { timeout: 90_000 }).toEqual(nodes);
+    return (...args: string[]) => runHubInProcess([...args, '--server', url], { folder });
+  }
+
+  const flags = ['init', `--address=${server.url}`, `--fingerprint=${server.fingerprint}`];
+  return { folder, server, mirror, flags, listGuests, paste, serve };
+}
+
+test('the dialog leads to Debian 13 on every node with one paste', async () => {
+  const { folder, server, mirror, listGuests, paste, serve } = await openStockCluster('8.4.21');
+  const terminal = startOnTerminal(['init', `--mirror=${mirror.url}`], { folder });
+  await terminal.respond('Address of', `${server.host}:${server.port}${enter}`);
+  await terminal.respond('list this fingerprint?', down + enter);
+  for (const prompt of ['Cluster ID', 'What do you want']) await terminal.respond(prompt, enter);
+  const screen = await terminal.waitFor('API token:');
+  const block = screen.slice(screen.indexOf('Paste this'));
+  expect(block.split(/\r?\n/).filter((line) => line.length > 80)).toEqual([]);
+  expect(block).not.toContain('TemplateHubClasses');
+  await terminal.respond('API token:', withValue.parse(JSON.parse(await paste(block))).value + enter);
+  for (const prompt of ['How do your tools', 'Distributions']) await terminal.respond(prompt, enter);
+  await terminal.respond('Login user', `alice${enter}`);
+  await terminal.respond('Public SSH key', sshKey + enter);
+  await terminal.respond('Network bridge', down + enter);
+  await terminal.respond('VMID range', enter);
+  expect(await terminal.waitFor('Start the server')).toMatch(/^ {2}debian-13\r?$/m);
+  expect(await terminal.exitCode).toBe(0);
+
+  const hub = await serve(() => 'debian-13');
+  for (const { config } of listGuests())
+    expect(config).toMatchObject({
+      ciuser: 'alice',
+      sshkeys: expect.stringContaining('ssh-ed25519'),
+      net0: expect.stringContaining('bridge=vmbr1'),
+    });
+  expect((await hub('replicate', 'status', '--json')).stdout).toMatch(/^(?!.*FAILED).*"BUILD"/s);
+  expect(await hub('status')).toMatchObject({ code: 0 });
+});
+
+test('an unattended setup for classes deploys and starts a class', async () => {
+  const { folder, mirror, flags, listGuests, paste, serve } = await openStockCluster('9.2.11');
+  const args = [...flags, '--use=classes', '--image=debian-13', `--mirror=${mirror.url}`];
+  const { stdout } = await runHubInProcess([...args, '--print-commands'], { folder });
+  expect(stdout).toMatch(/^((pve| {2}).*\n)+$/);
+  const environment = { PVE_TOKEN: withValue.parse(JSON.parse(await paste(stdout))).value };
+  const outcome = await runHubInProcess([...args, '--select-by=unique-name', '--yes'], {
+    folder,
+    environment,
+  });
+  expect(outcome).toMatchObject({ code: 0, stderr: '' });
+
+  const hub = await serve((node) => `debian-13-${node}`);
+  for (const command of [
+    'create Go --cluster=cluster1 --source=debian-13@latest --students=2',
+    'deploy Go',
+    'start Go',
+  ])
+    expect(await hub('class', ...command.split(' '))).toMatchObject({ code: 0 });
+  expect(
+    listGuests()
+      .flatMap(({ name, running }) => (running ? name : []))
+      .sort(),
+  ).toEqual(['Go-1', 'Go-2']);
+});
