@@ -123,5 +123,5 @@ test('an unattended setup for classes deploys and starts a class', async () => {
     listGuests()
       .flatMap(({ name, running }) => (running ? name : []))
       .sort(),
-  ).toEqual(['Go-1', 'Go-2']);
+  ).toEqual(['Go-1', 'Go-2', 'Go-teacher']);
 });
