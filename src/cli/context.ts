@@ -4,7 +4,7 @@ import type { Readable, Writable } from 'node:stream';
 import type { TemplateHubOptions } from '../app/main.ts';
 import type { Environment } from '../config/environment.ts';
 import { systemClock, type Clock, type Random } from '../lib/clock.ts';
-import type { CommandHintOptions } from '../telemetry/command-hints.ts';
+import { installation, type CommandHintOptions } from '../telemetry/command-hints.ts';
 import { InterruptedError } from './errors.ts';
 
 /** An output stream that may be a terminal. */
@@ -54,7 +54,8 @@ export function createProcessContext(): CliContext {
 /** Returns the command name to show in hints, based on the path that was used to start the CLI. */
 export function detectCommandName(script: string): string {
   const name = basename(script);
-  return name === 'hub' || name === 'template-hub' ? name : 'npm run -s hub --';
+  if (name === 'hub' || name === 'template-hub') return name;
+  return installation.isCheckout ? 'npm run -s hub --' : 'template-hub';
 }
 
 export function waitForAbort(signal: AbortSignal): Promise<void> {

@@ -13,17 +13,19 @@ const packageRoot = import.meta.dirname.replace(/([\\/]dist)?[\\/]src[\\/]config
 const header = [
   `yaml-language-server: $schema=${join(packageRoot, 'clusters.schema.json')}`,
   'Template Hub configuration. Keep this file private: it contains API tokens.',
-  'After a change, run "hub config check", then restart the server or send SIGHUP.',
+  'After a change, run "template-hub config check", then restart the server or send SIGHUP.',
 ];
 
 const keyComments: Readonly<Record<string, readonly string[]>> = {
   host: ['Address of a node, or a list of nodes for failover.'],
   fingerprint: [
-    'After a certificate renewal, run: hub cluster pin <id> --replace',
+    'After a certificate renewal, run: template-hub cluster pin <id> --replace',
     'If a public certificate authority signed the certificate, you can remove this key.',
   ],
   trust: ['Only originals in these pools are replicated.'],
-  trusted_copies: ['The first scan trusts only these existing copies. Use "hub template adopt" for others.'],
+  trusted_copies: [
+    'The first scan trusts only these existing copies. Use "template-hub template adopt" for others.',
+  ],
   paused: ['Nothing is copied while "paused" is true.'],
   mode: ['ALL_NODES, SELECTED (requires templates.include) or ON_DEMAND.'],
   names: ['Template names, with the wildcards * and ?. Cloud image builds match *-20??????.*'],

@@ -30,17 +30,22 @@ export const cliCommandNames = [
   'completion',
 ] as const;
 
-/** Options for CLI commands suggested in messages. `ownCommand` is the CLI invocation (default: `hub`). */
+/** Options for CLI commands suggested in messages. `ownCommand` is the CLI invocation. */
 export interface CommandHintOptions {
   readonly ownCommand?: string;
 }
+
+/** Whether the sources run directly. Every installation is compiled. */
+export const installation = { isCheckout: import.meta.filename.endsWith('.ts') };
 
 const hints = new RegExp(`(?<![\\w./-])hub(?=\\s+(?:${cliCommandNames.join('|')})\\b)`, 'g');
 
 /**
  * Rewrites hints such as `hub scan` to match how the CLI was invoked, for example `template-hub scan`.
- * Messages are stored and transmitted with `hub`, because the invocation is known only at display time.
+ * Messages are written and stored with `hub`, because the invocation is known only at display time.
  */
-export function rewriteCommandHints(text: string, { ownCommand = 'hub' }: CommandHintOptions): string {
+export function rewriteCommandHints(text: string, options: CommandHintOptions = {}): string {
+  // Every installation provides `template-hub`, but Debian gives the name `hub` to another program.
+  const { ownCommand = installation.isCheckout ? 'hub' : 'template-hub' } = options;
   return ownCommand === 'hub' ? text : text.replaceAll(hints, ownCommand);
 }

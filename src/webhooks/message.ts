@@ -1,4 +1,5 @@
 import type { HubEvent, TemplateChange, WebhookFormat } from '../../prisma/generated/sqlite/client.ts';
+import { rewriteCommandHints } from '../telemetry/command-hints.ts';
 import {
   describeChange,
   describeEvent,
@@ -39,19 +40,8 @@ export function createChangeMessage(delivery: DeliveryRef, change: TemplateChang
 
 /** Builds the webhook message for an event, such as a finished run or an unreachable cluster. */
 export function createEventMessage(delivery: DeliveryRef, event: HubEvent): WebhookMessage {
-  const {
-    id: databaseId,
-    at,
-    kind,
-    clusterId,
-    runId,
-    outcome,
-    code,
-    message,
-    family,
-    version,
-    channel,
-  } = event;
+  const { id: databaseId, at, kind, clusterId, runId, outcome, code, family, version, channel } = event;
+  const message = event.message && rewriteCommandHints(event.message);
   const data = {
     databaseId,
     at: at.toISOString(),
@@ -64,7 +54,7 @@ export function createEventMessage(delivery: DeliveryRef, event: HubEvent): Webh
     ...(family === null ? {} : { family, version, channel }),
     ...(kind.startsWith('PROBLEM_') && { problem: parseEventProblem(event) }),
   };
-  return createMessage(delivery, kind, describeEvent(event), { change: null, data });
+  return createMessage(delivery, kind, describeEvent({ ...event, message }), { change: null, data });
 }
 
 /** Builds a message for testing a receiver. */

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { HubEvent, TemplateChange } from '../../prisma/generated/sqlite/client.ts';
 import type { ChangeKind, HubEventKind, WebhookFormat } from '../../prisma/generated/sqlite/enums.ts';
+import { rewriteCommandHints } from '../telemetry/command-hints.ts';
 
 /** A human-readable description of a change or event. */
 export interface Notification {
@@ -94,7 +95,7 @@ const problemSchema = z.looseObject({
   title: z.string(),
   severity: z.string(),
   nodes: z.array(z.string()),
-  commands: z.array(z.string()),
+  commands: z.array(z.string().transform((command) => rewriteCommandHints(command))),
 });
 
 /** Parses the `problem` column of a problem event. */

@@ -29,7 +29,7 @@ export function SignIn({ onSignedIn }: { onSignedIn: () => void }) {
             value={token}
             onInput={({ currentTarget }) => setToken(currentTarget.value)}
           />
-          <small id="hint">Create a token with “hub token create”. Tokens start with thub_.</small>
+          <small id="hint">Use the token from the setup, or run “template-hub token create”.</small>
         </label>
         {failure !== undefined && (
           <p class="notice bad" role="alert">

@@ -11,7 +11,7 @@ import type { GraphqlContext } from '../context.ts';
 import { RequestError } from '../errors.ts';
 import { parseGlobalId } from '../ids.ts';
 import { pageSize } from '../reads/pagination.ts';
-import { auditPlugin, idempotencyPlugin } from './plugins.ts';
+import { auditPlugin, commandHintsPlugin, idempotencyPlugin } from './plugins.ts';
 
 /** Assumed length of an unpaginated list in cost estimates. */
 const listCost = 5;
@@ -42,7 +42,15 @@ export const builder = new SchemaBuilder<{
   };
 }>({
   // The first plugin wraps the others, so the audit log sees denied mutations and unmodified inputs.
-  plugins: [auditPlugin, ScopeAuthPlugin, idempotencyPlugin, ComplexityPlugin, RelayPlugin, PrismaPlugin],
+  plugins: [
+    auditPlugin,
+    ScopeAuthPlugin,
+    idempotencyPlugin,
+    commandHintsPlugin,
+    ComplexityPlugin,
+    RelayPlugin,
+    PrismaPlugin,
+  ],
   defaultFieldNullability: false,
   // Scopes authorize actions. Row visibility is enforced by the caller's scoped store.
   scopeAuth: {

@@ -4,6 +4,7 @@ import type { GraphQLFieldResolver } from 'graphql';
 import { z } from 'zod';
 import type { AuditResult } from '../../access/audit-log.ts';
 import { isValidIdempotencyKey } from '../../store/idempotency.ts';
+import { rewriteCommandHints } from '../../telemetry/command-hints.ts';
 import type { GraphqlContext } from '../context.ts';
 import { RequestError } from '../errors.ts';
 
@@ -25,6 +26,7 @@ declare global {
   namespace PothosSchemaTypes {
     interface Plugins<Types extends SchemaTypes> {
       audit: AuditPlugin<Types>;
+      commandHints: CommandHintsPlugin<Types>;
       idempotency: IdempotencyPlugin<Types>;
     }
   }
@@ -86,3 +88,22 @@ class IdempotencyPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
 
 export const idempotencyPlugin = 'idempotency';
 SchemaBuilder.registerPlugin(idempotencyPlugin, IdempotencyPlugin);
+
+/** Names of the fields that may suggest a command. Editable text, such as a cloud-config, must stay unchanged. */
+const adviceFields = /^(commands?|remedy|reason|warnings|error|message|detail)$|(Message|Detail)$/;
+
+/** Makes suggested commands name the installed CLI. */
+class CommandHintsPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
+  override wrapResolve(resolve: Resolver<Types>, field: PothosOutputFieldConfig<Types>): Resolver<Types> {
+    return adviceFields.test(field.name) ? (...args) => rewriteAdvice(resolve(...args)) : resolve;
+  }
+}
+
+export const commandHintsPlugin = 'commandHints';
+SchemaBuilder.registerPlugin(commandHintsPlugin, CommandHintsPlugin);
+
+function rewriteAdvice(value: unknown): unknown {
+  if (value instanceof Promise) return value.then(rewriteAdvice);
+  if (Array.isArray(value)) return value.map(rewriteAdvice);
+  return typeof value === 'string' ? rewriteCommandHints(value) : value;
+}

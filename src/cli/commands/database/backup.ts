@@ -58,6 +58,9 @@ async function restore(file: string, options: SettingOptions, context: CliContex
   if (options.json) return writeJson(context.stdout, { database, file, ...restored });
   const { templates, bytes, pending, kept } = restored;
   const summary = `${pluralize(templates, 'template')}, ${formatBytes(bytes)}`;
+  const start = context.environment['SERVICE_ENVIRONMENT_FILE']
+    ? 'systemctl start template-hub'
+    : 'hub serve';
   const lines = [
     `Restored ${database} from ${file}: ${summary}.`,
     ...(kept === undefined ? [] : [`Moved the previous database to ${kept}`]),
@@ -65,7 +68,7 @@ async function restore(file: string, options: SettingOptions, context: CliContex
     'Promotions made after the backup are lost. Grace periods restart, and the',
     'removal of existing builds needs approval. See: hub removal list',
     'Tokens and webhooks were restored from the backup. The next scan will detect',
-    'any changes on the clusters. Start the server with: hub serve',
+    `any changes on the clusters. Start the server with: ${start}`,
   ];
   for (const line of lines) writeLine(context.stdout, line);
 }

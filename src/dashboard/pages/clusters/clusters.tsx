@@ -43,7 +43,10 @@ export function ClustersPage() {
           <FirstSteps />
         ) : (
           <>
-            <PageHeader title="Clusters" description="To add a cluster, run “hub init” on the server." />
+            <PageHeader
+              title="Clusters"
+              description="To add a cluster, run “template-hub init” on the server."
+            />
             <DataTable
               label="Clusters"
               rows={clusters}

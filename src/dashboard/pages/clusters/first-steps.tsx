@@ -7,7 +7,7 @@ export function FirstSteps() {
   return (
     <>
       <h1>No clusters configured</h1>
-      <p>Connect your first cluster in two steps.</p>
+      <p>Connect your first cluster in two steps. With the Debian package, “template-hub init” does both.</p>
       <ol class="steps">
         <li>
           <p>{initInstruction}</p>

@@ -92,7 +92,7 @@ function Commands(variables: ResolveVariables) {
             </p>
             <h3>Look up the current VMID</h3>
             <Snippet
-              text={`hub template resolve ${family}@${channel} --cluster ${clusterId} --node ${node}`}
+              text={`template-hub template resolve ${family}@${channel} --cluster ${clusterId} --node ${node}`}
               label="hub"
             />
             <Snippet text={`curl -H 'Accept: text/plain' '${url}'`} label="curl" />
