@@ -56,9 +56,11 @@ export function inspectFile(bytes: Buffer, format: string): Pick<WorldVolume, 'i
   return { image, system, file: { checksums, virtualSize } };
 }
 
-function readSeed(bytes: Buffer): 'powers-off' | 'keeps-running' | undefined {
+function readSeed(bytes: Buffer): NonNullable<WorldVolume['file']>['seed'] {
   if (!bytes.includes('cidata') && !bytes.includes('CIDATA')) return undefined;
-  return bytes.includes('power_state') && !bytes.includes('no-such-package') ? 'powers-off' : 'keeps-running';
+  if (!bytes.includes('power_state') || bytes.includes('no-such-package')) return 'keeps-running';
+  const startsAgent = /(start|--now)[\s",-]+qemu-guest-agent|qemu-guest-agent\S*[\s",-]+--now/;
+  return startsAgent.test(bytes.toString('latin1')) ? 'needs-agent' : 'powers-off';
 }
 
 function isQcow2(bytes: Buffer): boolean {

@@ -110,6 +110,7 @@ describe('a guest with a seed', () => {
     ['the image hangs', { behavior: 'hangs' }],
     ['cloud-init fails', { behavior: 'cloud-init-error' }],
     ['a package is unknown', { text: `${seed}\npackages: [no-such-package]` }],
+    ['the agent has no port', { text: `${seed}\nruncmd: [systemctl enable --now qemu-guest-agent]` }],
     ['the seed has no power_state', { text: 'cidata' }],
     ['the ISO has another label', { text: 'power_state' }],
     ['a cloud-init drive is also attached', { config: { ide2: 'tank:cloudinit' } }],

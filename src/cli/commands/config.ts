@@ -1,6 +1,11 @@
 import type { Command } from 'commander';
 import type { Config } from '../../config/config.ts';
-import { familySchema, formatFamily, hideCloudConfig } from '../../features/families/index.ts';
+import {
+  familySchema,
+  formatFamily,
+  hideCloudConfig,
+  listSourceWarnings,
+} from '../../features/families/index.ts';
 import { listOverrideWarnings } from '../../features/replication/index.ts';
 import { formatEndpoint } from '../../lib/endpoint.ts';
 import { redactUrl } from '../../lib/url-redaction.ts';
@@ -33,6 +38,10 @@ async function checkConfig(options: SettingOptions, context: CliContext): Promis
   const warnings = [
     ...config.warnings,
     ...clusters.flatMap((cluster) => listOverrideWarnings(cluster, stored?.get(cluster.id))),
+    ...(config.families ?? []).flatMap((family) => {
+      const { name, source } = familySchema.parse(family);
+      return source ? listSourceWarnings(source).map((warning) => `family ${name}: source.${warning}`) : [];
+    }),
   ];
   if (options.json) return writeJson(context.stdout, { clusters: clusters.length, warnings });
   for (const warning of warnings) writeLine(context.stdout, `warning: ${warning}`);

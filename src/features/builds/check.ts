@@ -1,7 +1,15 @@
 /** Determines what a build of a family would do now. Both BUILD runs and `checkFamilySource` use this. */
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { getCluster, type Lease } from '../../jobs/index.ts';
-import { isRevoked, recoverRevocations, type ImageSource } from '../families/index.ts';
+import type { Problem } from '../../lib/problem.ts';
+import { reportOn } from '../doctor/index.ts';
+import {
+  findFatalCommands,
+  listSourceWarnings,
+  isRevoked,
+  recoverRevocations,
+  type ImageSource,
+} from '../families/index.ts';
 import { readPolicy, scanOnce, type ReplicationRuntime } from '../replication/index.ts';
 import { discoverRelease } from './discovery/discover.ts';
 import type { Downloader } from './discovery/download.ts';
@@ -58,7 +66,8 @@ export async function checkSource(context: BuildContext, request: CheckRequest):
     url: release?.url,
     signal,
   });
-  const result = { ...preflight, family, release, observation };
+  const checks = [...checkRecipe(source), ...preflight.checks];
+  const result = { ...preflight, checks, family, release, observation };
   if (found instanceof DiscoveryError)
     return { ...result, decision: { action: 'BLOCKED', code: found.code, message: found.message } };
 
@@ -68,7 +77,7 @@ export async function checkSource(context: BuildContext, request: CheckRequest):
     isKeyedRecipeHash(engine.store.vault, build.recipeHash, recipeHash) ? { ...build, recipeHash } : build,
   );
   const decision = decideBuild({ ...request, release: found, recipeHash, clusterId: cluster.id, builds });
-  const failures = preflight.checks.filter(({ severity }) => severity === 'ERROR');
+  const failures = checks.filter(({ severity }) => severity === 'ERROR');
   const [first] = failures;
   if (decision.action !== 'BUILD' || first === undefined) return { ...result, decision };
   const message = failures
@@ -77,6 +86,17 @@ export async function checkSource(context: BuildContext, request: CheckRequest):
     )
     .join('\n');
   return { ...result, decision: { action: 'BLOCKED', code: first.code, message } };
+}
+
+/** A family that an earlier release stored can have commands that are now refused. */
+function checkRecipe(source: ImageSource): Problem[] {
+  const { warn, fail } = reportOn('builds');
+  return [
+    ...findFatalCommands(source).map(({ path, message }) =>
+      fail('INVALID_CLOUD_CONFIG', `source.${path.join('.')} ${message}`),
+    ),
+    ...listSourceWarnings(source).map((message) => warn('SETTING_INEFFECTIVE', `source.${message}`)),
+  ];
 }
 
 async function discover(

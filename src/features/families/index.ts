@@ -8,6 +8,12 @@
 
 export { createAliasFollower, readAliasDemands } from './alias-demands.ts';
 export { readLinkGaps, readVersionBlockers, type VersionBlocker } from './coverage.ts';
+export {
+  findFatalCommands,
+  listSourceWarnings,
+  needsCustomization,
+  usesGuestAgent,
+} from './customization.ts';
 export { parseFamily, recordConfiguredFamilies, type FamilyMember, type SavedFamily } from './definitions.ts';
 export { FamilyError } from './errors.ts';
 export {

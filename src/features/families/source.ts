@@ -231,6 +231,14 @@ const sourceFields = z.strictObject({
     .default([]),
   /** Cloud-config to apply once during the build, as a mapping or as text. It may hold secrets, so it is never shown or logged. */
   cloudConfig: cloudConfigSchema.optional(),
+  /** The address of the build's guests on a network without DHCP, in the format of `ipconfig0`. Clones do not inherit it. */
+  buildAddress: checkedText((text) => {
+    const [, address, gateway = '0.0.0.0'] = /^ip=([^,]+)(?:,gw=(.+))?$/.exec(text) ?? [];
+    const isValid = z.cidrv4().safeParse(address).success && z.ipv4().safeParse(gateway).success;
+    return isValid
+      ? undefined
+      : 'must be an IPv4 address and gateway, such as "ip=192.0.2.10/24,gw=192.0.2.1"';
+  }).optional(),
   /** Whether a clone must boot before the build becomes a version. */
   bootTest: z.boolean().default(true),
   /** The time limit for each boot, in minutes. */

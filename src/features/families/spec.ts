@@ -2,6 +2,7 @@ import { RE2JS, RE2JSSyntaxException } from 're2js';
 import { z } from 'zod';
 import { vmidSchema } from '../../lib/vmid.ts';
 import { sanitizeGuestName } from '../replication/index.ts';
+import { findFatalCommands } from './customization.ts';
 import { isVersionOrder } from './plan/versions.ts';
 import { imageSourceSchema } from './source.ts';
 
@@ -146,7 +147,10 @@ const definitionSchema = z.strictObject({
 
 type Definition = z.output<typeof definitionSchema>;
 
-function checkSelection(family: Definition, context: z.RefinementCtx): void {
+/** The rules that a stored family need not meet, so that it can be shown and corrected. */
+function checkDefinition(family: Definition, context: z.RefinementCtx): void {
+  for (const { path, message } of family.source ? findFatalCommands(family.source) : [])
+    context.addIssue({ code: 'custom', path: ['source', ...path], message });
   for (const key of ['originals', 'version'] as const) {
     if ((family[key] === undefined) !== (family.source === undefined)) continue;
     const message = family.source
@@ -180,7 +184,7 @@ function applyDefaults({
 }
 
 /** A family definition, as used in the clusters file and the API. */
-export const familySchema = definitionSchema.superRefine(checkSelection).transform(applyDefaults);
+export const familySchema = definitionSchema.superRefine(checkDefinition).transform(applyDefaults);
 
 export type FamilySpec = z.output<typeof familySchema>;
 /** A family definition before defaults are applied. */

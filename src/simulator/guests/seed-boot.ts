@@ -1,6 +1,7 @@
 import type { Cluster } from '../engine/cluster.ts';
 import { isCdrom, isCloudinit, listBootDrives, readBootOrder } from '../engine/drives.ts';
 import type { Guest } from '../engine/guests.ts';
+import { parseProperties } from '../engine/property-string.ts';
 
 /** Milliseconds from the start of a guest until cloud-init has applied the seed. */
 export const seedTime = 60_000;
@@ -24,7 +25,10 @@ export async function applySeed(cluster: Cluster, guest: Guest): Promise<boolean
   disk.system = { behavior, seeded: 'started' };
   // With two `cidata` drives, cloud-init may read the wrong one.
   const isAmbiguous = seeds.length > 1 || drives.some(isCloudinit);
-  if (behavior !== 'boots' || isAmbiguous || seeds[0] !== 'powers-off') return false;
+  // The agent's service binds to a virtio port that exists only if the option is on.
+  const hasPort = parseProperties(config.get('agent') ?? '', 'enabled').get('enabled') === '1';
+  const succeeds = seeds[0] === 'powers-off' || (seeds[0] === 'needs-agent' && hasPort);
+  if (behavior !== 'boots' || isAmbiguous || !succeeds) return false;
   await cluster.clock.sleep(seedTime);
   if (guest.pid !== pid) return false;
   disk.system = { behavior, seeded: 'finished' };

@@ -184,7 +184,7 @@ export const volumeSchema = z.object({
       checksums: z.record(z.string(), z.string()),
       virtualSize: bytesSchema.optional(),
       /** What a guest does with the file, if it is a cloud-init seed. */
-      seed: z.enum(['powers-off', 'keeps-running']).optional(),
+      seed: z.enum(['powers-off', 'needs-agent', 'keeps-running']).optional(),
     })
     .optional(),
   /** The name of the base volume, if this is a linked clone. */

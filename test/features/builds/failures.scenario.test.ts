@@ -153,6 +153,29 @@ test('the boot test requires the completion marker that the customization writes
   expect(bootTest).toMatch(new RegExp(`cat ${marker} .* != ${id} `));
 });
 
+test('a cloud-config that starts the guest agent builds with its own address, which the template does not keep', async () => {
+  const seeds: string[] = [];
+  const ipconfig0 = 'ip=127.0.5.10/24';
+  const lab = await openBuildLab({
+    source: {
+      cloudConfig: { packages: ['qemu-guest-agent'], runcmd: ['systemctl enable --now qemu-guest-agent'] },
+      buildAddress: 'ip=127.0.5.99/24',
+      options: { ipconfig0, nameserver: '127.0.5.1' },
+    },
+    injectFaults: (transport) => (request) => {
+      if (request.upload) seeds.push(Buffer.from(request.upload).toString());
+      return transport(request);
+    },
+  });
+
+  expect((await lab.check()).checks).toMatchObject([{ code: 'SETTING_INEFFECTIVE', severity: 'WARNING' }]);
+  expect(await lab.build()).toMatchObject({ outcome: 'SUCCEEDED' });
+  const devices = seeds.map((seed) => /mac_address: "(.+)"[^]*127\.0\.5\.99/.exec(seed)?.[1]);
+  expect(devices).toEqual([expect.any(String), expect.any(String)]);
+  expect(devices[0]).not.toBe(devices[1]);
+  expect(lab.state().guests[0]?.config).toMatchObject({ agent: '1', ipconfig0 });
+});
+
 describe('if the publisher releases another image during a build', () => {
   const isPlanned = (lab: Lab) => () => lab.mirror.requests.some((url) => url.endsWith('.qcow2'));
 

@@ -32,8 +32,8 @@ import {
 } from '../../../proxmox/endpoints/guest-tasks.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
+import { needsCustomization } from '../../families/index.ts';
 import { cloudInitDrive, systemDrive } from '../plan/changes.ts';
-import { needsCustomization } from '../plan/recipe.ts';
 import { formatProvenance, hasProvenance, readProvenance } from '../provenance.ts';
 import { createBootTestSeed, createCustomizationSeed } from '../seed/cloud-init.ts';
 import {
@@ -189,8 +189,12 @@ async function customize(job: BuildJob): Promise<StepRow> {
   const { client, signal } = job;
   const { recipe, timeoutMinutes } = job.plan;
   const guest = await requireVm(job);
-  const seed = createCustomizationSeed({ ...recipe, instanceId: getCustomizationId(job) });
-  const message = `Customization did not succeed within ${timeoutMinutes} minutes: the VM did not boot, or cloud-init reported an error. Check source.packages, source.cloudConfig and the VM's network access (DHCP is required), or increase source.timeoutMinutes. The VM's console shows the cause during a build.`;
+  const seed = createCustomizationSeed({
+    ...recipe,
+    options: guest.config.options,
+    instanceId: getCustomizationId(job),
+  });
+  const message = `Customization did not succeed within ${timeoutMinutes} minutes: the VM did not boot, or cloud-init reported an error. Check source.packages, source.cloudConfig and the VM's network access (DHCP, or source.buildAddress), or increase source.timeoutMinutes. The VM's console shows the cause during a build.`;
   await bootWithSeed(job, { role: 'vm', guest, seed, timeout: { code: 'CUSTOMIZATION_FAILED', message } });
   await job.watch.confirm(job.step, guest);
   await updateGuestConfig(client, guest.address, { remove: [cloudInitDrive], signal });
@@ -204,6 +208,8 @@ async function testBoot(job: BuildJob): Promise<StepRow> {
     await requireVm(job);
     const seed = createBootTestSeed({
       instanceId: `${job.build.token}-test`,
+      options: guest.config.options,
+      buildAddress: job.plan.recipe.buildAddress,
       customizationId: needsCustomization(job.plan.recipe) ? getCustomizationId(job) : undefined,
     });
     const message = `The boot test did not succeed within ${job.plan.timeoutMinutes} minutes: the clone did not boot, or cloud-init reported an error. Check the image and source.options, or increase source.timeoutMinutes. The clone's console shows the cause during a build.`;

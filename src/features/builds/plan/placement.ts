@@ -18,9 +18,9 @@ import { isTrusted, type TrustRule } from '../../../lib/trust.ts';
 import { parseHostRequirements } from '../../../proxmox/guests/host-requirements.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import { reportOn, type PrivilegeRequirement } from '../../doctor/index.ts';
-import type { ImageSource } from '../../families/index.ts';
+import { needsCustomization, type ImageSource } from '../../families/index.ts';
 import { findNodeExclusion, type ReplicationPolicy } from '../../replication/index.ts';
-import { createRecipe, needsCustomization } from './recipe.ts';
+import { createRecipe } from './recipe.ts';
 
 const report = reportOn('builds');
 

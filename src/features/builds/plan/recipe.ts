@@ -2,7 +2,8 @@
 import { hash } from 'node:crypto';
 import { z } from 'zod';
 import { compareStrings } from '../../../lib/compare.ts';
-import { imagePresets, type ImageSource } from '../../families/index.ts';
+import { imagePresets, needsCustomization, usesGuestAgent, type ImageSource } from '../../families/index.ts';
+import { listCloneDefaults } from './first-boot.ts';
 
 const optionValues = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]));
 
@@ -13,13 +14,16 @@ export const recipeSchema = z.object({
   packages: z.array(z.string()),
   cloudConfig: z.record(z.string(), z.unknown()).optional(),
   bootTest: z.boolean(),
+  buildAddress: z.string().optional(),
+  /** Set only if earlier releases built something else from the same settings, so that other recipes keep their hash. */
+  revision: z.int().optional(),
 });
 
 export type Recipe = z.output<typeof recipeSchema>;
 
 /** Applies the defaults that let a cloud image boot, and then the source's overrides. */
 export function createRecipe(source: ImageSource): Recipe {
-  const { image, diskGiB, packages, cloudConfig, bootTest } = source;
+  const { image, diskGiB, packages, cloudConfig, bootTest, buildAddress } = source;
   const { sshkeys, ...overrides } = source.options;
   const preset = image && imagePresets[image];
   const options = {
@@ -35,22 +39,26 @@ export function createRecipe(source: ImageSource): Recipe {
     serial0: 'socket',
     vga: 'serial0',
     // Clients wait for an agent that is enabled but not installed.
-    agent: preset?.hasGuestAgent === true || packages.includes('qemu-guest-agent'),
+    agent: preset?.hasGuestAgent === true || usesGuestAgent(source),
     ipconfig0: 'ip=dhcp',
     // By default, every clone would upgrade its packages and so differ from the tested version.
     ciupgrade: false,
     ...overrides,
     ...(sshkeys && { sshkeys: encodeURIComponent([sshkeys].flat().join('\n')) }),
   };
-  return { options, diskGiB, packages, cloudConfig, bootTest };
-}
-
-/** Returns whether the VM must be booted to apply packages or a cloud-config. */
-export function needsCustomization({
-  packages,
-  cloudConfig = {},
-}: Pick<Recipe, 'packages' | 'cloudConfig'>): boolean {
-  return packages.length > 0 || Object.keys(cloudConfig).length > 0;
+  const { ciuser } = source.options;
+  const isRevised = ciuser
+    ? needsCustomization(source)
+    : Object.keys(listCloneDefaults(cloudConfig ?? {}, ciuser)).length > 0;
+  return {
+    options,
+    diskGiB,
+    packages,
+    cloudConfig,
+    bootTest,
+    buildAddress,
+    ...(isRevised && { revision: 2 }),
+  };
 }
 
 /** Hashes a recipe or a source to 16 hexadecimal digits. The order of object keys does not matter. */

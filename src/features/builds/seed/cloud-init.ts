@@ -5,7 +5,9 @@ import { stringify } from 'yaml';
 import type { z } from 'zod';
 import { binarySchema } from '../../../lib/cloud-config.ts';
 import { HubError } from '../../../lib/hub-error.ts';
+import { quoteShell } from '../../../lib/shell.ts';
 import { mergedKeysSchema } from '../../families/index.ts';
+import { chooseDefaultUser, listCloneDefaults } from '../plan/first-boot.ts';
 import { createIso } from './iso.ts';
 
 /** Holds the instance ID of the last customization that ran to its end. */
@@ -67,21 +69,35 @@ truncate --size=0 /etc/machine-id
 sync
 fstrim --all || true`;
 
+/** The files in which cloud-init's network renderers store an address. A clone's first boot writes its own. */
+const REMOVE_ADDRESS = `rm -f /etc/netplan/50-cloud-init.yaml /etc/network/interfaces.d/50-cloud-init* \\
+  /etc/systemd/network/10-cloud-init-* /etc/NetworkManager/system-connections/cloud-init-* \\
+  /etc/sysconfig/network-scripts/ifcfg-eth0 /etc/udev/rules.d/70-persistent-net.rules`;
+
+interface SeedInput {
+  /** cloud-init instance ID: letters, digits and hyphens. Use a different one for each boot. */
+  readonly instanceId: string;
+  /** The guest's Proxmox options, of which `ciuser`, `net0`, `nameserver` and `searchdomain` are used. */
+  readonly options?: Readonly<Record<string, string | undefined>>;
+  /** The guest's address during this boot, as `ip=<CIDR>[,gw=<address>]`. By default, the guest uses DHCP. */
+  readonly buildAddress?: string | undefined;
+}
+
 /**
  * Creates the seed ISO that customizes an image. If cloud-init reports no error and every `bootcmd` and `runcmd` entry
  * succeeds, the guest removes its machine ID, SSH host keys, random seed and cloud-init state, and powers itself off.
  *
- * @param input.instanceId - cloud-init instance ID: letters, digits and hyphens. Use a different one for each boot.
  * @param input.packages - Installed in addition to the packages in `cloudConfig`.
  * @param input.cloudConfig - The user's cloud-config. Its `power_state` and `package_reboot_if_required` are ignored.
  *   The ISO contains it in clear text.
  * @throws {HubError} `INVALID_CLOUD_CONFIG` if `bootcmd`, `runcmd` or `packages` is not a valid list.
  */
-export function createCustomizationSeed(input: {
-  instanceId: string;
-  packages: readonly string[];
-  cloudConfig?: Readonly<Record<string, unknown>> | undefined;
-}): Uint8Array {
+export function createCustomizationSeed(
+  input: SeedInput & {
+    packages: readonly string[];
+    cloudConfig?: Readonly<Record<string, unknown>> | undefined;
+  },
+): Uint8Array {
   const parsed = mergedKeysSchema.safeParse(input.cloudConfig ?? {});
   if (!parsed.success) {
     const paths = parsed.error.issues.map((issue) => issue.path.join('.')).join(', ');
@@ -92,8 +108,19 @@ export function createCustomizationSeed(input: {
     );
   }
   const packages = [...new Set([...input.packages, ...(parsed.data.packages ?? [])])];
-  return createSeed(input.instanceId, {
-    ...input.cloudConfig,
+  const { cloudConfig = {}, options: { ciuser } = {} } = input;
+  const defaults = listCloneDefaults(cloudConfig, ciuser);
+  const finalSteps = [
+    // Written last, because the later stages of this boot would read the file, too.
+    Object.keys(defaults).length > 0 &&
+      `printf %s ${quoteShell(toYaml(defaults))} >/etc/cloud/cloud.cfg.d/95-template-hub.cfg`,
+    input.buildAddress && REMOVE_ADDRESS,
+    CLEAN_UP,
+    `echo ${input.instanceId} >${COMPLETION_MARKER}`,
+  ];
+  return createSeed(input, {
+    ...cloudConfig,
+    ...chooseDefaultUser(cloudConfig, ciuser),
     // The cloud-init schema rejects an empty list.
     packages: packages.length > 0 ? packages : undefined,
     // cloud-init forgets the errors of the previous boot. The guest is about to power off anyway.
@@ -101,10 +128,7 @@ export function createCustomizationSeed(input: {
     apt_reboot_if_required: undefined,
     bootcmd: stopAtFirstFailure('bootcmd', parsed.data.bootcmd),
     runcmd: stopAtFirstFailure('runcmd', parsed.data.runcmd),
-    power_state: powerOffAfter(
-      'customization',
-      `${CLEAN_UP}\necho ${input.instanceId} >${COMPLETION_MARKER}`,
-    ),
+    power_state: powerOffAfter('customization', finalSteps.filter(Boolean).join('\n')),
   });
 }
 
@@ -112,11 +136,10 @@ export function createCustomizationSeed(input: {
  * Creates the seed ISO for a boot test, which needs no Internet access. The guest powers itself off if cloud-init runs
  * all stages without an error.
  *
- * @param input.instanceId - cloud-init instance ID. Use a different one for each boot.
  * @param input.customizationId - Instance ID of a customization that must have run to its end. A QEMU process that is
  *   killed during the customization looks like a power-off, so only this test can detect the interruption.
  */
-export function createBootTestSeed(input: { instanceId: string; customizationId?: string }): Uint8Array {
+export function createBootTestSeed(input: SeedInput & { customizationId?: string }): Uint8Array {
   const checkCustomization =
     input.customizationId === undefined
       ? ''
@@ -124,7 +147,7 @@ export function createBootTestSeed(input: { instanceId: string; customizationId?
   echo "The customization of this image did not run to its end."
   exit 1
 fi`;
-  return createSeed(input.instanceId, {
+  return createSeed(input, {
     // An image can enable these in its own configuration.
     package_update: false,
     package_upgrade: false,
@@ -178,11 +201,31 @@ exit 1
 }
 
 /** @see https://docs.cloud-init.io/en/latest/reference/datasources/nocloud.html */
-function createSeed(instanceId: string, cloudConfig: Record<string, unknown>): Uint8Array {
+function createSeed(input: SeedInput, cloudConfig: Record<string, unknown>): Uint8Array {
+  const { instanceId, buildAddress } = input;
   return createIso('cidata', [
     { name: 'meta-data', content: Buffer.from(toYaml({ 'instance-id': instanceId })) },
     { name: 'user-data', content: Buffer.from(`#cloud-config\n${toYaml(cloudConfig)}`) },
+    ...(buildAddress
+      ? [{ name: 'network-config', content: Buffer.from(toYaml(describeNetwork(input))) }]
+      : []),
   ]);
+}
+
+/** @see https://docs.cloud-init.io/en/latest/reference/network-config-format-v1.html */
+function describeNetwork({ buildAddress = '', options = {} }: SeedInput): unknown {
+  const [address, gateway] = buildAddress.replace('ip=', '').split(',gw=');
+  const list = (key: string) => options[key]?.match(/[^\s,;]+/g) ?? undefined;
+  const subnet = {
+    type: 'static',
+    address,
+    gateway,
+    dns_nameservers: list('nameserver'),
+    dns_search: list('searchdomain'),
+  };
+  // The interface's name depends on the image, so cloud-init finds it by its MAC address and renames it.
+  const mac = /(?:[\da-f]{2}:){5}[\da-f]{2}/.exec(options['net0']?.toLowerCase() ?? '')?.[0];
+  return { version: 1, config: [{ type: 'physical', name: 'eth0', mac_address: mac, subnets: [subnet] }] };
 }
 
 /** cloud-init reads YAML 1.1, in which unquoted strings such as `no`, `0644` and `12:30` are not strings. */

@@ -50,3 +50,13 @@ test('importing requires Proxmox VE 8.4', () => {
     true,
   ]);
 });
+
+test('only a recipe whose result differs from that of release 0.2.0 has a new hash', () => {
+  const storedKeys = (source: object) => Object.keys(JSON.parse(JSON.stringify(recipeOf(source))) as object);
+  const original = ['options', 'diskGiB', 'packages', 'bootTest'];
+  expect(storedKeys({ packages: ['git'] })).toEqual(original);
+  expect(storedKeys({ options: { ciuser: 'admin' } })).toEqual(original);
+  expect(recipeOf({ cloudConfig: { runcmd: ['true'] } }).revision).toBeUndefined();
+  expect(recipeOf({ cloudConfig: { password: 'a' } }).revision).toBe(2);
+  expect(recipeOf({ packages: ['git'], options: { ciuser: 'admin' } }).revision).toBe(2);
+});
