@@ -6,7 +6,10 @@ import { binarySchema } from '../../lib/cloud-config.ts';
 import { listShellCommands } from '../../lib/shell-commands.ts';
 import { mergedKeysSchema, type ImageSource } from './source.ts';
 
-type Customization = Pick<ImageSource, 'packages' | 'cloudConfig'>;
+interface Customization {
+  readonly packages: readonly string[];
+  readonly cloudConfig?: Readonly<Record<string, unknown>> | undefined;
+}
 
 /** Returns whether the VM must be booted to apply packages or a cloud-config. */
 export function needsCustomization({ packages, cloudConfig = {} }: Customization): boolean {

@@ -32,7 +32,8 @@ export function chooseDefaultUser(config: CloudConfig, ciuser: string | undefine
   const isNeeded = ['users', 'password', 'chpasswd', 'ssh_authorized_keys', 'ssh_import_id'].some(
     (key) => key in config,
   );
-  return isNeeded ? {} : { users: [] };
+  // The schema of cloud-init 22 rejects an empty list, but accepts an entry that lists no names.
+  return isNeeded ? {} : { users: [[]] };
 }
 
 /** The keys whose modules would apply the image's default on a clone. They need no network and hold no password. */

@@ -4,8 +4,8 @@ import { chooseDefaultUser, listCloneDefaults } from '../../../../src/features/b
 type Case = [config: Record<string, unknown>, ciuser: string | undefined, expected: object];
 
 test.for<Case>([
-  [{}, undefined, { users: [] }],
-  [{ runcmd: ['curl http://127.0.0.1/linux/debian', 'echo hello ubuntu'] }, undefined, { users: [] }],
+  [{}, undefined, { users: [[]] }],
+  [{ runcmd: ['curl http://127.0.0.1/linux/debian', 'echo hello ubuntu'] }, undefined, { users: [[]] }],
   [{ runcmd: ['usermod -aG docker ubuntu'] }, undefined, {}],
   [{ runcmd: [['chown', '-R', 'debian:debian', '/srv']] }, 'admin', {}],
   [{ write_files: [{ path: '/home/rocky/.vimrc' }] }, undefined, {}],

@@ -52,7 +52,8 @@ test('importing requires Proxmox VE 8.4', () => {
 });
 
 test('only a recipe whose result differs from that of release 0.2.0 has a new hash', () => {
-  const storedKeys = (source: object) => Object.keys(JSON.parse(JSON.stringify(recipeOf(source))) as object);
+  const storedKeys = (source: object) =>
+    Object.entries(recipeOf(source)).flatMap(([key, value]) => (value === undefined ? [] : key));
   const original = ['options', 'diskGiB', 'packages', 'bootTest'];
   expect(storedKeys({ packages: ['git'] })).toEqual(original);
   expect(storedKeys({ options: { ciuser: 'admin' } })).toEqual(original);

@@ -99,7 +99,7 @@ function buildAndClone(settings: object, inspect: string): unknown[] {
     boots,
     inspect: `show() { echo "$1: '$2'"; }
 mode() { show "$1" "$(stat -c %a "$1")"; }
-account() { show "$1" "$(id -u "$1" 2>/dev/null && passwd -S "$1" | cut -d' ' -f2)"; }
+account() { show "$1" "$({ id -u "$1" && passwd -S "$1" | cut -d' ' -f2; } | xargs)"; }
 contains() { show "$1" "$(cat $2 2>/dev/null | grep -c "$1")"; }
 ${inspect}`,
   };
