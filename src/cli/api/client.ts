@@ -88,19 +88,21 @@ export async function mutate<Payload, Input>(
   input: NoInfer<Input>,
 ): Promise<Payload> {
   const withErrors: TadaDocumentNode<{ payload: Payload & { userErrors: UserError[] } }, { input: Input }> =
-    parse(print(document).replace(/payload:[^{]*\{/, '$& userErrors { code message command }'));
+    parse(print(document).replace(/payload:[^{]*\{/, '$& userErrors { code message command commands }'));
   const { payload } = await api.request(withErrors, { input });
   throwOnUserErrors(payload.userErrors);
   return payload;
 }
 
-type UserError = Readonly<Record<'code' | 'message', string>> & { readonly command?: string | null };
+type UserError = Readonly<Record<'code' | 'message', string>> & { readonly command?: string | null; readonly commands?: readonly string[] };
 
 /** Throws `CommandFailed` if a mutation returned user errors. The code is taken from the first error. */
 export function throwOnUserErrors(errors: readonly UserError[]): void {
   const [first] = errors;
   const message = errors.map((error) => error.message).join('\n');
-  if (first) throw new CommandFailed(first.code, message).suggest(first.command ?? undefined);
+  if (!first) return;
+  const error = new CommandFailed(first.code, message).suggest(first.command ?? undefined);
+  throw Object.assign(error, { commands: first.commands });
 }
 
 interface Page<Row> {

@@ -72,6 +72,7 @@ export const userErrorFields = graphql(`
     code
     field
     message
+    commands
   }
 `);
 
@@ -84,8 +85,11 @@ export function UserErrors({ errors }: { errors: readonly FieldError[] }) {
   if (errors.length === 0) return null;
   return (
     <ul class="notice bad" role="alert" ref={revealInDialog}>
-      {errors.map(({ message, field }) => (
-        <li key={`${field?.join('.')} ${message}`}>{message}</li>
+      {errors.map(({ message, field, commands = [] }) => (
+        <li key={`${field?.join('.')} ${message}`}>
+{message}
+{commands.length > 0 && <Snippet text={commands.join('\n')} label="commands for a Proxmox node" />}
+</li>
       ))}
     </ul>
   );

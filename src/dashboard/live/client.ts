@@ -41,6 +41,7 @@ export async function send<Data, Variables extends AnyVariables>(
 export interface FieldError {
   readonly field: readonly string[] | null;
   readonly message: string;
+  readonly commands?: readonly string[];
 }
 
 type WithErrors<Payload> = Payload & { readonly userErrors: readonly FieldError[] };
@@ -56,7 +57,7 @@ export async function mutate<Payload, Input>(
   input: NoInfer<Input>,
 ): Promise<WithErrors<Payload>> {
   const withErrors: TadaDocumentNode<{ payload: WithErrors<Payload> }, { input: Input }> = parse(
-    print(document).replace(/payload:[^{]*\{/, '$& userErrors { field message }'),
+    print(document).replace(/payload:[^{]*\{/, '$& userErrors { field message commands }'),
   );
   return (await send(withErrors, { input })).payload;
 }

@@ -1,5 +1,5 @@
-import { readClusterFacts } from '../../inventory/cluster-facts.ts';
 /** Checks whether a cluster can build a family's image, without changing anything. */
+import { readClusterFacts } from '../../inventory/cluster-facts.ts';
 import { toRegularName } from '../../inventory/lineage/incomplete-name.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
 import { readSizes } from '../../inventory/storage-sizes.ts';
@@ -11,7 +11,7 @@ import { getNodeVersion } from '../../proxmox/endpoints/nodes.ts';
 import { getUrlSize } from '../../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { newGuestPath, requiredTo } from '../../proxmox/privileges.ts';
-import { readGrantCommands, reportOn, type PrivilegeRequirement } from '../doctor/index.ts';
+import { readGrant, reportOn, type PrivilegeRequirement } from '../doctor/index.ts';
 import type { ImageSource } from '../families/index.ts';
 import type { ReplicationPolicy } from '../replication/index.ts';
 import { listStagingFiles } from './handlers/staging.ts';
@@ -79,8 +79,14 @@ export async function checkPreconditions(input: PreflightInput): Promise<Preflig
     const message = `Proxmox VE ${version} cannot import cloud images. Upgrade to 8.4 or newer`;
     return { checks: [fail('VERSION_UNSUPPORTED', message)] };
   }
-  if ('failure' in result) return { checks: [result.failure] };
-  const checks = [...(await checkPlacement(input, result.placement)), ...result.checks];
+  const draft = placement ?? { pool: source.pool ?? input.policy.pool };
+  const checks = [
+    ...('failure' in result ? [result.failure] : result.checks),
+    ...(await checkPrivileges(input, draft)),
+    ...(await checkPool(input, draft)),
+    ...(placement ? await checkStagingFiles(input, placement) : []),
+    ...checkUnfinishedGuests(input),
+  ];
   return { checks, placement: checks.some(({ severity }) => severity === 'ERROR') ? undefined : placement };
 }
 
@@ -102,35 +108,30 @@ async function readImageSize({
   return ignoreProxmoxError(getUrlSize(client, draft.placement.node, { url, signal }));
 }
 
-async function checkPlacement(input: PreflightInput, placement: BuildPlacement): Promise<Problem[]> {
-  const checks: Problem[] = [];
-  for (const requirement of listBuildRequirements(placement))
-    checks.push(...(await checkPrivileges(input, requirement, placement)));
-  return [
-    ...checks,
-    ...(await checkPool(input, placement)),
-    ...(await checkStagingFiles(input, placement)),
-    ...checkUnfinishedGuests(input),
-  ];
-}
-
+/** Reports all required privileges as one problem, and each optional privilege as a note. */
 async function checkPrivileges(
-  { client, signal }: PreflightInput,
-  requirement: PrivilegeRequirement,
-  { imports, seeds = imports }: BuildPlacement,
+  { client, source, signal }: PreflightInput,
+  placement: Partial<BuildPlacement>,
 ): Promise<Problem[]> {
-  const { path, purpose, optional } = requirement;
-  const held = await readHeld(client, path, signal);
-  const missing = requirement.privileges.filter((privilege) => !held.has(privilege));
-  if (missing.length === 0) return [];
-  const message = `The Proxmox account lacks ${missing.join(', ')} on ${path}, which is needed for ${purpose}`;
-  const storage = optional ? [imports, seeds].find(({ name }) => path === `/storage/${name}`) : undefined;
-  if (storage && !isStagingOnly(storage)) {
-    const advice = `That privilege would also allow deleting everything else on ${storage.name}. Delete the files manually, or set source.importStorage to a storage that holds only "import" and "iso" content`;
-    return [note('PRIVILEGE_MISSING', `${message}. ${advice}`)];
+  const missing: PrivilegeRequirement[] = [];
+  for (const requirement of listBuildRequirements(source, placement)) {
+    const held = await readHeld(client, requirement.path, signal);
+    const privileges = requirement.privileges.filter((privilege) => !held.has(privilege));
+    if (privileges.length > 0) missing.push({ ...requirement, privileges });
   }
-  const commands = await readGrantCommands(client, requirement);
-  return [(optional ? note : fail)('PRIVILEGE_MISSING', message, commands)];
+  const groups = Map.groupBy(missing, ({ optional, path }) => optional && path);
+  const problems = [...groups].map(async ([optionalPath, needs]) => {
+    const list = needs.map(({ privileges, path }) => `${privileges.join(', ')} on ${path}`).join(' and ');
+    const message = `For ${needs[0]?.purpose}, the Proxmox account needs ${list}`;
+    const storage = [placement.imports, placement.seeds].find((item) => optionalPath === `/storage/${item?.name}`);
+    if (storage && !isStagingOnly(storage)) {
+      const advice = `That privilege would also allow deleting everything else on ${storage.name}. Delete the files manually, or set source.importStorage to a storage that holds only "import" and "iso" content`;
+      return note('PRIVILEGE_MISSING', `${message}. ${advice}`);
+    }
+    const { commands, cause } = await readGrant(client, needs);
+    return (optionalPath ? note : fail)('PRIVILEGE_MISSING', message + cause, commands);
+  });
+  return Promise.all(problems);
 }
 
 function readHeld(client: ProxmoxClient, path: string, signal?: AbortSignal): Promise<Set<string>> {
@@ -139,7 +140,7 @@ function readHeld(client: ProxmoxClient, path: string, signal?: AbortSignal): Pr
   return readPrivileges(client, paths, signal);
 }
 
-async function checkPool({ client, signal }: PreflightInput, { pool }: BuildPlacement): Promise<Problem[]> {
+async function checkPool({ client, signal }: PreflightInput, { pool }: Partial<BuildPlacement>): Promise<Problem[]> {
   // Without Pool.Audit, the list omits existing pools.
   if (pool === undefined || !(await readHeld(client, `/pool/${pool}`, signal)).has(requiredTo.readPools))
     return [];

@@ -1,7 +1,8 @@
 /** Checks the Proxmox privileges that student guests need, before any guest is created or deleted. */
+import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { findMissingGuestPrivileges, type GuestNeeds } from '../../proxmox/endpoints/access.ts';
 import { requiredTo, studentRole } from '../../proxmox/privileges.ts';
-import { readGrantCommands } from '../doctor/index.ts';
+import { readGrant } from '../doctor/index.ts';
 import { getRetryingClient, type ClassContext, type DeployableClass } from './context.ts';
 import { ClassError } from './errors.ts';
 import { parseSavedIdentity, type GuestIdentity } from './identity.ts';
@@ -9,7 +10,9 @@ import { parseClassSettings } from './model.ts';
 import type { ClassFacts } from './plan/facts.ts';
 import type { GuestPlan } from './plan/types.ts';
 
-type PlannedStudents = Pick<GuestPlan, 'create'> & Pick<ClassFacts, 'roster'>;
+type PlannedStudents = Pick<ClassFacts, 'roster'> & {
+  readonly create: readonly Partial<GuestPlan['create'][number]>[];
+};
 
 /** Returns the privileges and roles required to create a guest with this identity. */
 export function toGuestNeeds({ macAddresses, acl, pool }: GuestIdentity): GuestNeeds {
@@ -35,6 +38,7 @@ export async function assertStudentPrivileges(
 ): Promise<void> {
   const client = getRetryingClient(context, classRow.clusterId);
   const needs = [...resetNeeds, ...(await listNeeds(context, classRow, plan))];
+  const missing = [];
   for (const [pool, group] of Map.groupBy(needs, (need) => need.pool ?? classRow.pool ?? undefined)) {
     const privileges = await findMissingGuestPrivileges(client, {
       vmid: group[0]?.vmid,
@@ -42,16 +46,22 @@ export async function assertStudentPrivileges(
       privileges: group.flatMap((need) => need.privileges),
       roles: group.flatMap((need) => need.roles),
     });
-    if (privileges.length === 0) continue;
-    const path = pool === undefined ? '/vms' : `/pool/${pool}`;
-    const purpose =
-      resetNeeds.length > 0
-        ? 'reset the VMs and keep their MAC addresses and permissions'
-        : 'set up the student VMs and their permissions';
-    const commands = await readGrantCommands(client, { path, privileges, purpose, below: !pool });
-    const message = `Cannot ${purpose}: the Proxmox account lacks ${privileges.join(', ')} on ${path}. Ask a Proxmox administrator to run:`;
-    throw new ClassError('PRIVILEGE_MISSING', [message, ...commands].join('\n'));
+    missing.push({ path: pool === undefined ? '/vms' : `/pool/${pool}`, privileges });
   }
+  await assertNoneMissing(client, missing);
+}
+
+/** @throws {ClassError} `PRIVILEGE_MISSING`, with the commands that grant the privileges. */
+export async function assertNoneMissing(
+  client: ProxmoxClient,
+  needs: readonly { path: string; privileges: string[] }[],
+): Promise<void> {
+  const missing = needs.flatMap((need) => (need.privileges.length > 0 ? { ...need, feature: 'classes' as const } : []));
+  if (missing.length === 0) return;
+  const { commands, cause } = await readGrant(client, missing);
+  const list = missing.map(({ privileges, path }) => `${privileges.join(', ')} on ${path}`).join(' and ');
+  const message = `For classes, the Proxmox account needs ${list}${cause}.`;
+  throw Object.assign(new ClassError('PRIVILEGE_MISSING', message), { commands });
 }
 
 async function listNeeds(

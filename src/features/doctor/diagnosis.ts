@@ -19,10 +19,9 @@ import {
 import { checkClocks, readNodeTimes } from './checks/clocks.ts';
 import {
   listRequirements,
-  listRolePrivileges,
   listTemplateRequirements,
 } from './checks/privilege-requirements.ts';
-import { checkPrivileges, readAccount, readAccountPrivileges } from './checks/privileges.ts';
+import { checkPrivileges } from './checks/privileges.ts';
 import { checkReplicaNames, checkVmids, diagnosePlan, scanForDoctor } from './checks/replicas.ts';
 import {
   checkStorages,
@@ -139,11 +138,7 @@ async function diagnosePrivileges(context: DiagnosisContext): Promise<CheckResul
       roles: [studentRole],
     }),
   });
-  const requirements = [...general, ...special];
-  const account = readAccount(cluster);
-  const paths = [...new Set(requirements.map(({ path }) => path))];
-  const held = await readAccountPrivileges(client, account, paths);
-  return checkPrivileges({ requirements, held, account, rolePrivileges: listRolePrivileges(version) });
+  return checkPrivileges(client, [...general, ...special], version);
 }
 
 async function diagnoseVmids({ client, policy, observation }: DiagnosisContext): Promise<CheckResult[]> {

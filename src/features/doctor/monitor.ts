@@ -9,7 +9,7 @@ import {
   type RecordedScan,
   type ReplicationPolicy,
 } from '../replication/index.ts';
-import { readGrantCommands } from './checks/privileges.ts';
+import { readGrant } from './checks/privileges.ts';
 import { findLowStorages, findMissingFeaturePrivileges, type FeatureUse } from './checks/readiness.ts';
 
 const privilegeIntervalMs = 10 * 60_000;
@@ -50,7 +50,7 @@ export function createReadinessMonitor(sources: {
   };
 }
 
-/** @param known - Findings whose commands can be reused, because building them takes several requests. */
+/** @param known - Findings that can be reused, because building their commands takes several requests. */
 async function checkPrivileges(
   { client, signal }: RecordedScan,
   { use, pool }: { use: FeatureUse; pool?: string },
@@ -60,10 +60,10 @@ async function checkPrivileges(
   const findings = [...Map.groupBy(missing, ({ purpose }) => purpose)].map(async ([feature, needs]) => {
     const list = needs.map(({ privileges, path }) => `${privileges.join(', ')} on ${path}`).join(' and ');
     const message = `For ${feature}, the Proxmox account needs ${list}`;
-    const commands =
-      known.find((finding) => finding.message === message)?.commands ??
-      (await Promise.all(needs.map((need) => readGrantCommands(client, need)))).flat();
-    const details = { subject: `privileges for ${feature}`, title: 'Privilege missing', message, commands };
+    const earlier = known.find((finding) => `${finding.message}. `.startsWith(`${message}. `));
+    if (earlier) return earlier;
+    const { commands, cause } = await readGrant(client, needs);
+    const details = { subject: `privileges for ${feature}`, title: 'Privilege missing', message: message + cause, commands };
     return { kind: 'BLOCKED', code: 'PRIVILEGE_MISSING', ...details } as const;
   });
   return Promise.all(findings);

@@ -55,7 +55,7 @@ const codes = {
   OFFLINE: 'This server is in offline mode and does not contact Proxmox.',
   POOL_NOT_FOUND: 'The resource pool does not exist.',
   PRIVILEGE_MISSING:
-    'The Proxmox account lacks a privilege. The error message includes the commands that grant the privilege.',
+    'The Proxmox account lacks a privilege. The `commands` of the error grant it.',
   PROBLEM_NOT_FOUND: 'No open problem has that key.',
   PROXMOX_FAILURE: 'A Proxmox request failed or was rejected. No work was started.',
   REMOVAL_NOT_ALLOWED: 'The template cannot currently be removed.',
@@ -90,6 +90,7 @@ export interface UserErrorShape {
   readonly field: readonly string[] | null;
   readonly message: string;
   readonly command?: string;
+  readonly commands?: readonly string[];
 }
 
 const UserErrorCodeRef = defineEnum('UserErrorCode', {
@@ -107,6 +108,10 @@ export const UserError = builder.objectRef<UserErrorShape>('UserError').implemen
     }),
     message: t.exposeString('message', { description: 'Description of the error and how to fix it.' }),
     command: t.exposeString('command', { nullable: true, description: 'A related CLI command, if any.' }),
+    commands: t.stringList({
+      description: 'Commands that fix the cause, to be run as root on a Proxmox node.',
+      resolve: ({ commands = [] }) => commands,
+    }),
   }),
 });
 
@@ -234,12 +239,12 @@ async function runMutation<Result>(
     return { result: await work(), userErrors: [] };
   } catch (error) {
     if (!(error instanceof HubError) || !isUserErrorCode(error.code)) throw error;
-    const { code, command } = error;
+    const { code, command, commands } = error;
     const path = findField(error, code);
     const isId = (path?.[1] === 'classId' || path?.[1] === 'runId') && withId.safeParse(args).success;
     const field = isId ? ['input', 'id'] : path;
     const messages = error instanceof RosterError ? error.issues : [error.message];
-    return { result: null, userErrors: messages.map((message) => ({ code, field, message, command })) };
+    return { result: null, userErrors: messages.map((message) => ({ code, field, message, command, commands })) };
   }
 }
 

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
+import { ignoreProxmoxError } from '../errors.ts';
 import { buildPath, get, type CallOptions } from '../http/call.ts';
 import { flag, maybe, names, nothing, sortedListOf, sortKeys, text } from '../lenient-schemas.ts';
 import { newGuestPath, requiredTo } from '../privileges.ts';
@@ -135,6 +136,30 @@ function listRoles(
 ): Promise<{ id: string; privileges: string[] }[]> {
   return client.call(get('/access/roles', rolesResponse, options));
 }
+
+const userResponse = z.object({
+  groups: maybe(z.array(text)),
+  tokens: maybe(z.record(z.string(), z.object({ privsep: maybe(flag) }))),
+});
+
+/** Reads the caller's privileges and, if it has Sys.Audit on /access, the ACL from which they result. */
+export async function readAccountAccess(client: ProxmoxClient) {
+  const [user = '', token] = (client.account ?? 'root@pam').split(/!(?=[^@]*$)/);
+  const held = await getPermissions(client);
+  const details =
+    held['/access']?.[requiredTo.readCluster] === undefined
+      ? undefined
+      : await ignoreProxmoxError(client.call(get(buildPath('access', 'users', user), userResponse)));
+  const acl = details && {
+    entries: await listAcl(client),
+    roles: await listRoles(client),
+    groups: details.groups ?? [],
+    isSeparated: details.tokens?.[token ?? '']?.privsep ?? true,
+  };
+  return { user, token, held, acl };
+}
+
+export type AccountAccess = Awaited<ReturnType<typeof readAccountAccess>>;
 
 const poolsResponse = sortedListOf(
   z.object({ poolid: text }).transform(({ poolid }) => poolid),

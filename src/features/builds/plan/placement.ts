@@ -216,35 +216,27 @@ export function supportsImport(version: string): boolean {
   return major > 8 || (major === 8 && minor >= 4);
 }
 
-/** Lists the privileges that a build needs. Only the privilege to delete staging files is optional. */
-export function listBuildRequirements({
-  node,
-  disks,
-  imports,
-  seeds,
-  pool,
-}: BuildPlacement): PrivilegeRequirement[] {
-  const guest = [...requiredTo.buildTemplates, ...(seeds ? [requiredTo.startGuests] : [])];
-  const staging = [...new Set([imports.name, seeds?.name ?? imports.name])];
-  const require = (path: string, privileges: readonly string[], purpose: string) => ({
-    path,
-    privileges,
-    purpose,
-    below: path === '/vms',
-  });
+/**
+ * Lists the privileges that a build needs, as far as its placement is known. Only the privilege to delete staging
+ * files is optional.
+ */
+export function listBuildRequirements(
+  source: ImageSource,
+  { node = source.node, disks, imports, seeds, pool }: Partial<BuildPlacement>,
+): PrivilegeRequirement[] {
+  const boots = source.bootTest || needsCustomization(source);
+  const guest = [...requiredTo.buildTemplates, ...(boots ? [requiredTo.startGuests] : [])];
+  const staging = new Set([imports, seeds].flatMap((storage) => (storage ? `/storage/${storage.name}` : [])));
+  const require = (path: string, privileges: readonly string[]) =>
+    ({ path, privileges, purpose: 'builds', feature: 'builds', below: path === '/vms' }) as const;
+  const purpose = 'deleting staging files after a build';
   return [
-    require(pool === undefined ? '/vms' : `/pool/${pool}`, guest, 'creating and testing the VM'),
-    ...(pool === undefined
-      ? []
-      : [require(`/pool/${pool}`, [requiredTo.readPools], 'seeing that the template is in the pool')]),
-    require(`/nodes/${node}`, requiredTo.downloadImages, 'downloading the image and monitoring the node'),
-    require(`/storage/${disks.name}`, [requiredTo.allocateDisks], 'importing the disk'),
-    ...staging.flatMap((name) => [
-      require(`/storage/${name}`, [requiredTo.storeStagingFiles], 'storing staging files'),
-      {
-        ...require(`/storage/${name}`, [requiredTo.manageVolumes], 'deleting staging files after a build'),
-        optional: true,
-      },
+    pool === undefined ? require('/vms', guest) : require(`/pool/${pool}`, [...guest, requiredTo.readPools]),
+    require(node === undefined ? '/nodes' : `/nodes/${node}`, requiredTo.downloadImages),
+    ...(disks ? [require(`/storage/${disks.name}`, [requiredTo.allocateDisks])] : []),
+    ...[...staging].flatMap((path) => [
+      require(path, [requiredTo.storeStagingFiles]),
+      { path, privileges: [requiredTo.manageVolumes], purpose, below: false, optional: true },
     ]),
   ];
 }

@@ -130,11 +130,23 @@ export async function planMachines(
   added: readonly RosterStudent[] = [],
 ): Promise<GuestPlan> {
   const changed = { ...classRow, settings: mergeClassSettings(classRow, overrides) };
-  await checkPool(context, classRow);
   const stored = await loadClassFacts(context, changed);
   const facts = { ...stored, roster: [...(stored.roster ?? []), ...added] };
   const { students, removedStudents: removed, teacherMachine } = parseClassSettings(changed);
-  const plan = planDeployment(facts, { students, removed, teacher: teacherMachine });
+  let plan: GuestPlan;
+  try {
+    await checkPool(context, classRow);
+    plan = planDeployment(facts, { students, removed, teacher: teacherMachine });
+  } catch (error) {
+    if (!(error instanceof ClassError)) throw error;
+    // Missing privileges are reported too, so that one attempt shows both obstacles.
+    const create = [{ number: 1 }, ...facts.roster].map(({ number }) => ({ number, role: 'STUDENT' }) as const);
+    await assertStudentPrivileges(context, changed, { create, roster: facts.roster }).catch((other: unknown) => {
+      if (other instanceof ClassError)
+        Object.assign(error, { message: `${error.message}\n${other.message}`, commands: other.commands });
+    });
+    throw error;
+  }
   await assertStudentPrivileges(context, changed, { ...plan, roster: facts.roster });
   return addPendingRemovals(plan, facts.pendingRemovals);
 }

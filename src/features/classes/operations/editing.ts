@@ -24,6 +24,7 @@ import {
 import { findStudent, isCreatedGuest, readMachines } from '../machines.ts';
 import { mergeClassSettings, parseClassSettings, type ClassRow, type MachineRow } from '../model.ts';
 import { validateStudent } from '../roster.ts';
+import { assertNoneMissing } from '../privileges.ts';
 import { assertNodesExist } from './creation.ts';
 import { findLastRun } from './submission.ts';
 
@@ -128,9 +129,6 @@ async function findAclPath(
       `${prefix} because the guest was not created for this class. Change the permissions in Proxmox.`,
     );
   const missing = await findMissingGuestPrivileges(client, { vmid, privileges: [], roles: [studentRole] });
-  if (missing.length === 0) return `/vms/${vmid}`;
-  throw new ClassError(
-    'PRIVILEGE_MISSING',
-    `${prefix}: the Proxmox account lacks ${missing.join(', ')}. Grant the privileges (see docs/installation.md#additional-privileges).`,
-  );
+  await assertNoneMissing(client, [{ path: `/vms/${vmid}`, privileges: missing }]);
+  return `/vms/${vmid}`;
 }

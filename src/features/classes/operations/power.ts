@@ -105,7 +105,7 @@ function describeError({ code, message }: ProxmoxError): Omit<PowerResult, 'mach
   if (code !== 'FORBIDDEN') return { outcome: 'FAILED', message };
   return {
     outcome: 'FAILED',
-    message: `The Proxmox account lacks ${requiredTo.startGuests}. Grant the privilege (see docs/installation.md#additional-privileges).`,
+    message: `The Proxmox account lacks ${requiredTo.startGuests}. "hub doctor" prints the commands that grant it.`,
   };
 }
 

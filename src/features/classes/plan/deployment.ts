@@ -261,7 +261,7 @@ export function listPrivilegeWarnings(
   if (!spec.start || create.length === 0 || !lacksGuestPrivilege(cluster, requiredTo.startGuests, location))
     return [];
   return [
-    `The student VMs will be created but not started, because the Proxmox account lacks ${requiredTo.startGuests}. Grant the privilege (see docs/installation.md#additional-privileges).`,
+    `The student VMs will be created but not started, because the Proxmox account lacks ${requiredTo.startGuests}. "hub doctor" prints the commands that grant it.`,
   ];
 }
 

@@ -1,8 +1,25 @@
-/** Builds the `pveum` commands that grant the documented roles. */
+/**
+ * Builds the `pveum` commands that grant the documented roles. The commands never remove a privilege, which takes
+ * care: an ACL entry replaces the roles that its path inherits, and a user's entry replaces those of its groups.
+ *
+ * @see Proxmox VE Administration Guide, "Permission Management", "Inheritance"
+ */
 import type { TokenId } from '../../../lib/account.ts';
 import { quoteShell } from '../../../lib/shell.ts';
+import type { AccountAccess, AclEntry } from '../../../proxmox/endpoints/access.ts';
 import { requiredTo, roles, studentRole } from '../../../proxmox/privileges.ts';
+import type { PrivilegeRequirement } from './privilege-requirements.ts';
 
+type Need = Pick<PrivilegeRequirement, 'path' | 'privileges' | 'feature'>;
+type Holder = Pick<AclEntry, 'type' | 'id'>;
+
+export interface Grant {
+  readonly commands: string[];
+  /** A sentence to append to the problem's message, with its leading period. Empty unless the token is the cause. */
+  readonly cause: string;
+}
+
+const baseRole = 'TemplateHub';
 const featureRoles = { builds: ['TemplateHubBuilds'], classes: ['TemplateHubClasses', studentRole] };
 
 /**
@@ -14,22 +31,133 @@ export function buildAccountCommands(
   version: string,
   features: ReadonlySet<'builds' | 'classes'> = new Set(),
 ): string[] {
-  const names = ['TemplateHub', ...[...features].sort().flatMap((feature) => featureRoles[feature])];
+  const names = [baseRole, ...[...features].sort().flatMap((feature) => featureRoles[feature])];
   return [
-    ...Object.entries(roles).flatMap(([name, privileges]) =>
-      names.includes(name) ? defineRole(name, privileges, version) : [],
-    ),
+    ...defineRoles(names, version),
     `pveum user add ${quoteShell(user)}`,
-    `pveum acl modify / -user ${quoteShell(user)} -role ${names.join(',')}`,
+    assign({ type: 'user', id: user }, '/', names),
     `pveum user token add ${quoteShell(user)} ${quoteShell(id)} --privsep 0`,
   ];
 }
 
-/** An existing role is extended, never redefined, because an administrator may have added to it. */
-function defineRole(name: string, privileges: readonly string[], version: string): string {
-  const known = privileges.filter(
-    (name) => name !== requiredTo.useBridges || Number.parseInt(version, 10) >= 8,
+/** Builds the commands that grant the missing privileges, on the paths where the account's roles already are. */
+export function buildGrant(missing: readonly Need[], access: AccountAccess, version: string): Grant {
+  const { user, token, acl } = access;
+  if (acl === undefined) return grantWithoutAcl(missing, access, version);
+  const holders: Holder[] = user === 'root@pam' ? [] : [{ type: 'user', id: user }];
+  if (token !== undefined && acl.isSeparated) holders.push({ type: 'token', id: `${user}!${token}` });
+  const entries = holders.flatMap((holder) => missing.flatMap((need) => planEntries(holder, need, acl)));
+  const groups = Map.groupBy(entries, ({ id, path, propagate }) => `${id} ${path} ${propagate}`);
+  const assignments = [...groups.values()].flatMap((group) =>
+    group.slice(0, 1).map(({ path, propagate, ...holder }) => {
+      const names = group.map(({ role }) => role);
+      return assign(holder, path, names) + (propagate ? '' : ' -propagate 0');
+    }),
   );
-  const list = `-privs "${known.join(' ')}"`;
-  return `pveum role add ${name} ${list} || pveum role modify ${name} -append 1 ${list}`;
+  const added = entries.flatMap(({ role, isKept }) => (isKept ? [] : role));
+  return {
+    commands: [...defineRoles(added, version), ...assignments],
+    cause: entries.some(({ type }) => type === 'token')
+      ? '. The token has privilege separation, so it needs roles of its own'
+      : '',
+  };
+}
+
+/** Lists the ACL entries that give a user or token the privileges, and those that keep its other roles in effect. */
+function planEntries(
+  holder: Holder,
+  { path, privileges, feature }: Need,
+  acl: NonNullable<AccountAccess['acl']>,
+): (AclEntry & { isKept?: boolean })[] {
+  const isOwn = ({ type, id }: Holder) => type === holder.type && id === holder.id;
+  const findEffective = (target: string): AclEntry[] => {
+    const applicable = acl.entries
+      .filter((entry) => isOwn(entry) || (holder.type === 'user' && acl.groups.includes(entry.id)))
+      .filter(({ path: at, propagate }) => at === target || (propagate && target.startsWith(toChild(at))))
+      .toSorted((a, b) => b.path.length - a.path.length);
+    const deepest = applicable.filter((entry) => entry.path === applicable[0]?.path);
+    return deepest.some(isOwn) ? deepest.filter(isOwn) : deepest;
+  };
+  const allows = (role: string, privilege: string) =>
+    acl.roles.some(({ id, privileges: held }) => id === role && held.includes(privilege));
+  const effective = [findEffective(path), findEffective(`${toChild(path)}*`)];
+  const lacking = privileges.filter((name) =>
+    effective.some((entries) => !entries.some(({ role }) => allows(role, name))),
+  );
+  const grant = (at: string, names: readonly string[]) => {
+    if (names.length === 0) return [];
+    const kept = [...findEffective(at), ...findEffective(`${toChild(at)}*`)]
+      .filter((entry) => !(isOwn(entry) && entry.path === at))
+      .map((entry) => ({ ...entry, isKept: true }));
+    const wanted = names.map((role) => ({ role, propagate: true }));
+    // An entry that does not propagate comes first, so that a later one for the same role wins.
+    const sorted = [...kept, ...wanted].toSorted((a, b) => Number(a.propagate) - Number(b.propagate));
+    return sorted.map((entry) => ({ ...entry, ...holder, path: at }));
+  };
+  const documented = chooseRoles({ path, privileges: lacking, feature });
+  const others = lacking.filter((name) => !documented.some((role) => defines(role, name) || allows(role, name)));
+  const smallest = acl.roles
+    .filter(({ id }) => others.length > 0 && others.every((name) => allows(id, name)))
+    .toSorted((a, b) => a.privileges.length - b.privileges.length)[0];
+  // A privilege outside the documented roles, such as that to delete volumes, is granted only where it is needed.
+  return [...grant(effective[0]?.[0]?.path ?? '/', documented), ...grant(path, smallest ? [smallest.id] : [])];
+}
+
+function toChild(path: string): string {
+  return path === '/' ? path : `${path}/`;
+}
+
+function defines(role: string, privilege: string): boolean {
+  return Object.entries(roles).some(([name, held]) => name === role && held.includes(privilege));
+}
+
+function chooseRoles({ privileges, feature }: Need): string[] {
+  const others = privileges.filter((name) => !defines(baseRole, name));
+  return [
+    ...(others.length < privileges.length ? [baseRole] : []),
+    ...(feature && others.length > 0 ? featureRoles[feature] : []),
+  ];
+}
+
+/**
+ * Grants the roles on `/` to an account that may not read the ACL. The base role allows reading it, so the next
+ * diagnosis finds any deeper entry that hides the roles.
+ */
+function grantWithoutAcl(missing: readonly Need[], { user, token, held }: AccountAccess, version: string): Grant {
+  const names = [baseRole, ...missing.flatMap(chooseRoles)];
+  const account = quoteShell(user);
+  const isEmpty = Object.keys(held).length === 0;
+  const toUser = assign({ type: 'user', id: user }, '/', names);
+  const unless = (path: string, pattern: string) =>
+    `pveum user permissions ${account} --path ${path} | grep -qE '${pattern}' || ${toUser}`;
+  // The user's roles on `/` may come from a group, which another group adds to and an entry for the user would replace.
+  const forUser = held['/']
+    ? [
+        'pveum group add template-hub || pveum group modify template-hub',
+        `pveum user modify ${account} -groups template-hub -append 1`,
+        assign({ type: 'group', id: 'template-hub' }, '/', names),
+        unless('/access', requiredTo.readCluster),
+      ]
+    : [token === undefined ? toUser : unless('/', '[A-Za-z][.][A-Z]')];
+  const commands = [...defineRoles(names, version), ...(user === 'root@pam' ? [] : forUser)];
+  if (token === undefined) return { commands, cause: '' };
+  if (!isEmpty) return { commands: [...commands, assign({ type: 'token', id: `${user}!${token}` }, '/', names)], cause: '' };
+  return {
+    commands: [`pveum user token modify ${account} ${quoteShell(token)} --privsep 0`, ...(user === 'root@pam' ? [] : commands)],
+    cause: '. The token has no privileges at all: it has privilege separation, or its user has no role',
+  };
+}
+
+function assign({ type, id }: Holder, path: string, names: readonly string[]): string {
+  const list = [...new Set(names)].map(quoteShell).join(',');
+  return `pveum acl modify ${quoteShell(path)} -${type} ${quoteShell(id)} -role ${list}`;
+}
+
+/** An existing role is extended, never redefined, because an administrator may have added to it. */
+function defineRoles(names: readonly string[], version: string): string[] {
+  const exists = (name: string) => name !== requiredTo.useBridges || Number.parseInt(version, 10) >= 8;
+  return Object.entries(roles).flatMap(([name, privileges]) => {
+    const list = `-privs "${privileges.filter(exists).join(' ')}"`;
+    return names.includes(name) ? `pveum role add ${name} ${list} || pveum role modify ${name} -append 1 ${list}` : [];
+  });
 }

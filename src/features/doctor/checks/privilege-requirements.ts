@@ -10,6 +10,8 @@ export interface PrivilegeRequirement {
   readonly below: boolean;
   /** The operation that needs the privileges. */
   readonly purpose: string;
+  /** The feature whose documented role has the privileges that replication does not need. */
+  readonly feature?: 'builds' | 'classes';
   /** Whether replication works without the privileges. */
   readonly optional?: boolean;
   /** Whether the feature that needs the privileges is not in use, so that their absence is no problem. */
@@ -54,23 +56,13 @@ export function listRequirements(input: RequirementInput): PrivilegeRequirement[
     {
       path: input.pool === undefined ? '/vms' : `/pool/${input.pool}`,
       privileges: [...new Set([...classPrivileges, ...(input.studentAccess ?? [])])],
-      below: true,
-      purpose:
-        'starting, snapshotting, resetting and assigning student VMs (for classes, see docs/installation.md#additional-privileges)',
+      below: input.pool === undefined,
+      purpose: 'classes',
+      feature: 'classes',
       unused: !input.hasClasses,
       optional: true,
     },
   ];
-}
-
-/** Lists the privileges in the minimal Proxmox role that Template Hub needs. */
-export function listRolePrivileges(version: string): string[] {
-  const input = { version, storages: ['any'], storagesHidden: false, templates: [] };
-  return [...new Set(listRequirements(input).flatMap(toRolePrivileges))];
-}
-
-function toRolePrivileges({ privileges, path, optional }: PrivilegeRequirement): readonly string[] {
-  return optional && path !== '/pool' ? [] : privileges;
 }
 
 /**

@@ -93,6 +93,7 @@ export function findMissingFeaturePrivileges(
     );
     for (const privilege of privileges) known.add(privilege);
     const scope = path === '/vms' && pool ? { path: `/pool/${pool}`, below: false } : { path, below: true };
-    return privileges.length === 0 ? [] : { ...scope, privileges, purpose };
+    const feature = purpose === 'builds' || purpose === 'classes' ? purpose : undefined;
+    return privileges.length === 0 ? [] : { ...scope, privileges, purpose, feature };
   });
 }
