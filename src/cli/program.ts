@@ -107,11 +107,12 @@ const fileErrorHints = new Map([
 ]);
 
 function printError(
-  { code, message: reason, command }: HubError,
+  { code, message: reason, command, commands: fix = [] }: HubError,
   asJson: boolean,
   { stderr }: CliContext,
 ): void {
-  const message = command ? `${reason.replace(/\.$/, '')}. See: ${command}` : reason;
+  const cause = command ? `${reason.replace(/\.$/, '')}. See: ${command}` : reason;
+  const message = [cause, ...(fix.length > 0 ? ['Run on a Proxmox node:'] : []), ...fix].join('\n');
   if (asJson) writeJson(stderr, { error: { code, message: rewriteCommandHints(message, stderr) } });
   else writeText(stderr, message);
 }

@@ -37,7 +37,9 @@ describe('a running VM without VM.PowerMgmt', { timeout: 120_000 }, () => {
     await run(old);
     const { code, stderr } = await scenario.hub('class', 'reset', '1', '1', '--yes');
     expect(code).toBe(1);
-    expect(stderr).toMatch(/^pveum role add .*VM\.PowerMgmt.*\npveum acl modify \/vms -user 'hub@pve'/m);
+    expect(stderr).toMatch(
+      /VM\.PowerMgmt.*\n.*\npveum role add TemplateHubClasses .*\npveum acl modify \/ -user 'hub@pve' -role TemplateHubClasses,PVEVMUser$/m,
+    );
     expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true }]);
     await grant('VM.PowerMgmt VM.Config.Network');
     expect((await scenario.hub('class', 'reset', '1', '1', '--yes')).code).toBe(0);

@@ -5,11 +5,11 @@ import { z } from 'zod';
 import { createTemplateHub, type TemplateHub } from '../../src/app/main.ts';
 import { createLocalApi } from '../../src/cli/api/local.ts';
 import { loadConfig } from '../../src/config/loader.ts';
-import { listRolePrivileges } from '../../src/features/doctor/checks/privilege-requirements.ts';
 import { familySchema } from '../../src/features/families/index.ts';
 import { listProblems } from '../../src/features/status/index.ts';
 import { announceDelayMs } from '../../src/features/status/transitions.ts';
 import { computeOverallState, type Problem } from '../../src/lib/problem.ts';
+import { roles } from '../../src/proxmox/privileges.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
 import { createTestConfig } from '../support/config.ts';
 import { logIn, runShell } from '../support/pveum.ts';
@@ -97,7 +97,7 @@ const failures: Failure[] = [
   {
     name: 'a privilege that was removed',
     cause: async (lab) => {
-      const privileges = listRolePrivileges('8.4');
+      const privileges = roles.TemplateHub;
       const role = { id: 'TemplateHub', privileges: privileges.filter((name) => name !== 'VM.Migrate') };
       await lab.apply({ do: 'set-role', cluster: 'lab', role });
       await lab.add(9001, 'web');

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { listRolePrivileges } from '../../src/features/doctor/checks/privilege-requirements.ts';
+import { roles } from '../../src/proxmox/privileges.ts';
 import type { WorldCluster } from '../../src/simulator/world/schema.ts';
 import { logIn, runShell } from '../support/pveum.ts';
 import { openCliEnvironment, type CliEnvironment } from './support/cli-environment.ts';
@@ -44,7 +44,7 @@ describe("the README's commands", () => {
 
   it('define the same role that the "doctor" command suggests', () => {
     const privileges = /-privs "([^"]*)"/.exec(readmeCommands[0] ?? '')?.[1]?.split(' ') ?? [];
-    expect(privileges.toSorted()).toEqual(listRolePrivileges('8.4.21').toSorted());
+    expect(privileges.toSorted()).toEqual(roles.TemplateHub.toSorted());
   });
 });
 

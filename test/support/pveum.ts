@@ -58,6 +58,25 @@ const commands: readonly Command[] = [
     show: (data) => JSON.stringify(data),
   },
   {
+    usage: ['user', 'token', 'modify', '<userid>', '<tokenid>'],
+    method: 'PUT',
+    path: ([user = '', token]) => `/access/users/${encodeURIComponent(user)}/token/${token}`,
+    options: ['privsep'],
+  },
+  {
+    // The simulator has no list of groups, so their members are taken from the users.
+    usage: ['group', 'list'],
+    method: 'GET',
+    path: () => '/access/users',
+    parameters: () => ({ full: '1' }),
+    show: (data) =>
+      z
+        .array(z.object({ userid: z.string(), groups: z.string() }))
+        .parse(data)
+        .flatMap(({ userid, groups }) => (groups ? `${groups} ${userid}` : []))
+        .join('\n'),
+  },
+  {
     usage: ['user', 'permissions', '<userid>'],
     method: 'GET',
     path: () => '/access/permissions',
@@ -128,6 +147,10 @@ function runFilter(args: readonly string[], input: string): ShellOutcome {
   const [name, first, second = ''] = args;
   if (name === 'tr' && first === '\\n' && second === ' ')
     return { code: 0, output: input.replaceAll('\n', ' ') };
+  if (name === 'grep' && (first === '-qE' || first === '-qF')) {
+    const isFound = first === '-qF' ? input.includes(second) : new RegExp(second, 'm').test(input);
+    return { code: isFound ? 0 : 1, output: '' };
+  }
   if (name !== 'grep' || (first !== '-E' && first !== '-oE'))
     throw new Error(`no such filter: ${args.join(' ')}`);
   const found = input.split('\n').flatMap((line) => {

@@ -94,7 +94,10 @@ export async function mutate<Payload, Input>(
   return payload;
 }
 
-type UserError = Readonly<Record<'code' | 'message', string>> & { readonly command?: string | null; readonly commands?: readonly string[] };
+type UserError = Readonly<Record<'code' | 'message', string>> & {
+  readonly command?: string | null;
+  readonly commands?: readonly string[];
+};
 
 /** Throws `CommandFailed` if a mutation returned user errors. The code is taken from the first error. */
 export function throwOnUserErrors(errors: readonly UserError[]): void {

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { Advice, Snippet } from '../components/snippet.tsx';
 import { showToast } from '../components/toasts.tsx';
 import { RequestError, type FieldError } from '../live/client.ts';
 import { graphql } from '../live/graphql.ts';
@@ -87,9 +88,9 @@ export function UserErrors({ errors }: { errors: readonly FieldError[] }) {
     <ul class="notice bad" role="alert" ref={revealInDialog}>
       {errors.map(({ message, field, commands = [] }) => (
         <li key={`${field?.join('.')} ${message}`}>
-{message}
-{commands.length > 0 && <Snippet text={commands.join('\n')} label="commands for a Proxmox node" />}
-</li>
+          {message.includes('\n') ? <Advice message={message} /> : message}
+          {commands.length > 0 && <Snippet text={commands.join('\n')} label="commands for a Proxmox node" />}
+        </li>
       ))}
     </ul>
   );

@@ -80,11 +80,7 @@ export async function checkSource(context: BuildContext, request: CheckRequest):
   const failures = checks.filter(({ severity }) => severity === 'ERROR');
   const [first] = failures;
   if (decision.action !== 'BUILD' || first === undefined) return { ...result, decision };
-  const message = failures
-    .flatMap(({ message: text, remedy }) =>
-      remedy ? [`${text}. Run on a Proxmox node:`, ...remedy.commands] : text,
-    )
-    .join('\n');
+  const message = failures.map((failure) => failure.message).join('\n');
   return { ...result, decision: { action: 'BLOCKED', code: first.code, message } };
 }
 

@@ -123,7 +123,9 @@ async function checkPrivileges(
   const problems = [...groups].map(async ([optionalPath, needs]) => {
     const list = needs.map(({ privileges, path }) => `${privileges.join(', ')} on ${path}`).join(' and ');
     const message = `For ${needs[0]?.purpose}, the Proxmox account needs ${list}`;
-    const storage = [placement.imports, placement.seeds].find((item) => optionalPath === `/storage/${item?.name}`);
+    const storage = [placement.imports, placement.seeds].find(
+      (item) => optionalPath === `/storage/${item?.name}`,
+    );
     if (storage && !isStagingOnly(storage)) {
       const advice = `That privilege would also allow deleting everything else on ${storage.name}. Delete the files manually, or set source.importStorage to a storage that holds only "import" and "iso" content`;
       return note('PRIVILEGE_MISSING', `${message}. ${advice}`);
@@ -140,7 +142,10 @@ function readHeld(client: ProxmoxClient, path: string, signal?: AbortSignal): Pr
   return readPrivileges(client, paths, signal);
 }
 
-async function checkPool({ client, signal }: PreflightInput, { pool }: Partial<BuildPlacement>): Promise<Problem[]> {
+async function checkPool(
+  { client, signal }: PreflightInput,
+  { pool }: Partial<BuildPlacement>,
+): Promise<Problem[]> {
   // Without Pool.Audit, the list omits existing pools.
   if (pool === undefined || !(await readHeld(client, `/pool/${pool}`, signal)).has(requiredTo.readPools))
     return [];

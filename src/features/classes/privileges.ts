@@ -56,7 +56,9 @@ export async function assertNoneMissing(
   client: ProxmoxClient,
   needs: readonly { path: string; privileges: string[] }[],
 ): Promise<void> {
-  const missing = needs.flatMap((need) => (need.privileges.length > 0 ? { ...need, feature: 'classes' as const } : []));
+  const missing = needs.flatMap((need) =>
+    need.privileges.length > 0 ? { ...need, feature: 'classes' as const } : [],
+  );
   if (missing.length === 0) return;
   const { commands, cause } = await readGrant(client, missing);
   const list = missing.map(({ privileges, path }) => `${privileges.join(', ')} on ${path}`).join(' and ');

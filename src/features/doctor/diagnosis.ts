@@ -17,10 +17,7 @@ import {
   type ReplicationPolicy,
 } from '../replication/index.ts';
 import { checkClocks, readNodeTimes } from './checks/clocks.ts';
-import {
-  listRequirements,
-  listTemplateRequirements,
-} from './checks/privilege-requirements.ts';
+import { listRequirements, listTemplateRequirements } from './checks/privilege-requirements.ts';
 import { checkPrivileges } from './checks/privileges.ts';
 import { checkReplicaNames, checkVmids, diagnosePlan, scanForDoctor } from './checks/replicas.ts';
 import {

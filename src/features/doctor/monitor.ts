@@ -63,7 +63,12 @@ async function checkPrivileges(
     const earlier = known.find((finding) => `${finding.message}. `.startsWith(`${message}. `));
     if (earlier) return earlier;
     const { commands, cause } = await readGrant(client, needs);
-    const details = { subject: `privileges for ${feature}`, title: 'Privilege missing', message: message + cause, commands };
+    const details = {
+      subject: `privileges for ${feature}`,
+      title: 'Privilege missing',
+      message: message + cause,
+      commands,
+    };
     return { kind: 'BLOCKED', code: 'PRIVILEGE_MISSING', ...details } as const;
   });
   return Promise.all(findings);

@@ -54,8 +54,7 @@ const codes = {
   NO_QUORUM: 'The cluster has no quorum.',
   OFFLINE: 'This server is in offline mode and does not contact Proxmox.',
   POOL_NOT_FOUND: 'The resource pool does not exist.',
-  PRIVILEGE_MISSING:
-    'The Proxmox account lacks a privilege. The `commands` of the error grant it.',
+  PRIVILEGE_MISSING: 'The Proxmox account lacks a privilege. The `commands` of the error grant it.',
   PROBLEM_NOT_FOUND: 'No open problem has that key.',
   PROXMOX_FAILURE: 'A Proxmox request failed or was rejected. No work was started.',
   REMOVAL_NOT_ALLOWED: 'The template cannot currently be removed.',
@@ -244,7 +243,10 @@ async function runMutation<Result>(
     const isId = (path?.[1] === 'classId' || path?.[1] === 'runId') && withId.safeParse(args).success;
     const field = isId ? ['input', 'id'] : path;
     const messages = error instanceof RosterError ? error.issues : [error.message];
-    return { result: null, userErrors: messages.map((message) => ({ code, field, message, command, commands })) };
+    return {
+      result: null,
+      userErrors: messages.map((message) => ({ code, field, message, command, commands })),
+    };
   }
 }
 

@@ -64,9 +64,7 @@ describe('hub doctor', () => {
     expect(stdout).toMatch(/^! {2}storages +thick \(lvm\) does not support linked clones/m);
     expect(stdout).toMatch(/^✓ {2}time /m);
     expect(stdout).toMatch(/^✓ {2}certificate +valid until \d{4}-\d\d-\d\d$/m);
-    expect(stdout).toMatch(
-      /^ {2}pveum acl modify \/sdn\/zones\/localnetwork -user 'hub@pve' -role TemplateHub-sdn-zones-localnetwork-more$/m,
-    );
+    expect(stdout).toMatch(/^ {2}pveum acl modify \/ -user 'hub@pve' -role TemplateHub$/m);
   });
 
   it('passes once the missing privilege is granted', async () => {

@@ -1,8 +1,10 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { listRolePrivileges } from '../../../src/features/doctor/checks/privilege-requirements.ts';
+import { z } from 'zod';
 import { formatCloneState, readCloneState } from '../../../src/guests/step-state.ts';
 import { addVolumeAdvice } from '../../../src/guests/volumes.ts';
 import { listClusterResources } from '../../../src/proxmox/endpoints/cluster-resources.ts';
+import { roles } from '../../../src/proxmox/privileges.ts';
+import { logIn, runShell } from '../../support/pveum.ts';
 import { openClassEnvironment } from './support/class-environment.ts';
 import { clusterId, user } from './support/class-world.ts';
 
@@ -63,7 +65,7 @@ async function openClass({ type, key, storage, config }: (typeof sources)[number
     restrict: async (...more: string[]) => {
       await simulator.control({
         do: 'set-role',
-        role: { id: 'Hub', privileges: [...listRolePrivileges('8'), ...more] },
+        role: { id: 'Hub', privileges: [...roles.TemplateHub, ...more] },
       });
       await simulator.control({ do: 'set-acl', acl: { path: '/vms', id: user, role: 'Hub' } });
     },
@@ -175,8 +177,11 @@ describe('a reset', () => {
     await simulator.control({ do: 'set-guest', vmid, running: true });
     await restrict();
     const error: unknown = await reset(1).catch((cause: unknown) => cause);
-    expect(error).toMatchObject({ code: 'PRIVILEGE_MISSING' });
-    await restrict(...(/pveum role add \S+ -privs "([^"]+)"/.exec(String(error))?.[1] ?? '').split(' '));
+    const { commands } = z
+      .object({ code: z.literal('PRIVILEGE_MISSING'), commands: z.array(z.string()) })
+      .parse(error);
+    const asRoot = await drive(logIn({ simulator }));
+    for (const command of commands) expect(await drive(runShell(command, asRoot))).toMatchObject({ code: 0 });
     expect((await reset(1)).outcome).toBe('SUCCEEDED');
     expect(identify(1)).toEqual(before);
   });

@@ -145,11 +145,23 @@ async function listFailed(lab: Lab, replication?: object): Promise<string[]> {
     .map(({ message }) => message);
 }
 
+/** Does by hand what no command can do safely for a group member that may not read the ACL. */
+async function followGroupAdvice(lab: Lab, replication?: object): Promise<void> {
+  if (!(await listFailed(lab, replication)).some((message) => message.includes('is in a group'))) return;
+  const entries = z
+    .array(z.object({ path: z.string(), ugid: z.string(), propagate: z.number() }))
+    .parse((await lab.call('GET', '/access/acl')).data);
+  const isOwn = entries.some(({ path, ugid, propagate }) => path === '/' && ugid === user && propagate);
+  const holder: Record<string, string> = isOwn ? { users: user } : { groups: 'admins' };
+  await lab.call('PUT', '/access/acl', { body: { path: '/', roles: 'TemplateHub', ...holder } });
+}
+
 /** Runs the suggested commands until no check fails, asserting that no privilege is lost. */
 async function followAll(lab: Lab, replication?: object, rounds = 4): Promise<string[]> {
   for (let round = 0; round < rounds; round += 1) {
     const before = await listPrivileges(lab);
     await followAdvice(lab, replication);
+    if (round === 1) await followGroupAdvice(lab, replication);
     const after = await listPrivileges(lab);
     expect([...before].filter((privilege) => !after.has(privilege))).toEqual([]);
     if ((await listFailed(lab, replication)).length === 0) return [];
@@ -208,6 +220,32 @@ describe('running the commands that doctor suggests', () => {
     const lab = new Lab(buildCluster({ roles: [readmeRole], acl, ...changes }));
     expect(await listFailed(lab)).not.toEqual([]);
     expect(await followAll(lab)).toEqual([]);
+  });
+
+  const listAdvice = async (acl: Acl[]) => {
+    const checks = await diagnose(new Lab(buildCluster({ roles: [readmeRole], acl })));
+    return checks.filter(({ subject, severity }) => subject === 'privileges' && severity !== 'OK');
+  };
+
+  it('names privilege separation as the only problem of a token without roles, and fixes it at once', async () => {
+    const acl = [grant('/', 'TemplateHub')];
+    expect(await listAdvice(acl)).toMatchObject([
+      {
+        message: expect.stringContaining('privilege separation'),
+        remedy: { commands: expect.arrayContaining([`pveum user token modify '${user}' hub --privsep 0`]) },
+      },
+    ]);
+    expect(await followAll(new Lab(buildCluster({ roles: [readmeRole], acl })), {}, 1)).toEqual([]);
+  });
+
+  it('reports exactly the missing privileges, and only warns about an optional one', async () => {
+    const privileges = readmeRole.privileges.filter((name) => !['VM.Clone', 'Pool.Audit'].includes(name));
+    const acl = [grant('/', 'TemplateHub'), grantToken('/', 'TemplateHub')];
+    const checks = await diagnose(new Lab(buildCluster({ roles: [{ ...readmeRole, privileges }], acl })));
+    expect(checks.filter(({ subject, remedy }) => subject === 'privileges' && remedy)).toMatchObject([
+      { severity: 'ERROR', message: expect.stringMatching(/^VM\.Clone missing/) },
+      { severity: 'WARNING', message: expect.stringMatching(/^Pool\.Audit missing/) },
+    ]);
   });
 
   it('grants the missing privileges if the policy creates replicas in a pool', async () => {

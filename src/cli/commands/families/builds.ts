@@ -210,6 +210,12 @@ async function buildFamily(
           ]
         : [...describeRuns(runs), `Built version ${version}. See: hub family show ${name}`],
     );
+  } else if (build?.outcome === 'FAILED' && build.stepsTotal === 0) {
+    // A run stores only the causes of its failure.
+    const { check } = await mutate(api, checkDocument, { family: name });
+    const commands = check?.preconditions.flatMap((item) => (item.isBlocking ? item.commands : [])) ?? [];
+    if (commands.length > 0)
+      writeBlocks(context, ['Run on a Proxmox node:', ...commands.map((line) => `  ${line}`)]);
   }
   return runs;
 }

@@ -15,6 +15,7 @@ import { canActEverywhereAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { durationColumn } from '../runs/step-table.tsx';
 import { buildDocument, type Build, type CloudImage, type Provenance, type Source } from './documents.ts';
+import { SourcePreview } from './source-editor.tsx';
 
 /** Shows when the image of the `latest` version was published, and whether the image is stale. */
 export function ImageAge({ source }: { source: Pick<Source, 'publishedAt' | 'isStale'> }) {
@@ -60,6 +61,7 @@ export function SourceCard({ family, source }: { family: string; source: Source 
       {lastRun?.stepsTotal === 0 && lastRun.errorMessage !== null && (
         <div class="notice bad">
           <Advice message={lastRun.errorMessage} />
+          {canActEverywhereAs('OPERATOR') && <SourcePreview definition={family} isSaved />}
         </div>
       )}
     </Card>

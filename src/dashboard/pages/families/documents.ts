@@ -170,8 +170,8 @@ export const buildDocument = graphql(
 
 export const checkSourceDocument = graphql(
   `
-    mutation CheckFamilySource($rules: String!) {
-      result: checkFamilySource(input: { rules: $rules }) {
+    mutation CheckFamilySource($input: CheckFamilySourceInput!) {
+      result: checkFamilySource(input: $input) {
         check {
           action
           version

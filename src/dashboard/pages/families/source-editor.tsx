@@ -69,15 +69,17 @@ function toLabels(value: string, options: readonly (readonly [string, string])[]
 }
 
 /**
- * Checks an unsaved definition on request. Unlike other previews, it does not load as the user types, because
+ * Checks a definition on request, or the family of that name if `isSaved`. Unlike other previews, it does not load as the user types, because
  * a check contacts the publisher and scans the cluster.
  */
-export function SourcePreview({ definition }: { definition: string | undefined }) {
+export function SourcePreview({ definition, isSaved }: { definition: string | undefined; isSaved?: true }) {
   const [request, setRequest] = useState<{ rules: string | undefined; attempt: number }>();
   const isCurrent = definition !== undefined && request?.rules === definition;
   const { plan, errors, isLoading } = usePreview(isCurrent ? { ...request, rules: definition } : undefined, {
     load: async ({ rules }) => {
-      const { check, userErrors } = (await send(checkSourceDocument, { rules })).result;
+      const { check, userErrors } = (
+        await send(checkSourceDocument, { input: isSaved ? { family: rules } : { rules } })
+      ).result;
       return { plan: check, errors: userErrors };
     },
     delay: 0,
@@ -91,7 +93,9 @@ export function SourcePreview({ definition }: { definition: string | undefined }
           <p>
             {isLoading
               ? 'Checking the source…'
-              : 'Check the source to find and verify the newest image, and to see whether the cluster can build it. The check builds nothing.'}
+              : isSaved
+                ? 'Check the source to see the commands that fix this.'
+                : 'Check the source to find and verify the newest image, and to see whether the cluster can build it. The check builds nothing.'}
           </p>
         )}
       </div>
@@ -109,8 +113,7 @@ export function SourcePreview({ definition }: { definition: string | undefined }
 
 function CheckResult({ check }: { check: SourceCheck }) {
   const { action, version, reason, node, storage, image } = check;
-  // If preconditions block the build, the reason already lists them.
-  const others = check.preconditions.filter(({ message }) => !reason?.includes(message));
+  const isExplained = check.preconditions.some(({ message }) => reason?.includes(message));
   return (
     <>
       {reason === null ? (
@@ -120,11 +123,13 @@ function CheckResult({ check }: { check: SourceCheck }) {
             : `Version ${version} already has this image and these settings.`}
         </p>
       ) : (
-        <div class="notice bad">
-          <Advice message={reason} />
-        </div>
+        !isExplained && (
+          <div class="notice bad">
+            <Advice message={reason} />
+          </div>
+        )
       )}
-      {others.map(({ isBlocking, message, commands }) => (
+      {check.preconditions.map(({ isBlocking, message, commands }) => (
         <div key={message} class={isBlocking ? 'notice bad' : 'notice warn'}>
           <p>{message}</p>
           {commands.length > 0 && <Snippet text={commands.join('\n')} label={commands.join('; ')} />}

@@ -140,11 +140,15 @@ export async function planMachines(
   } catch (error) {
     if (!(error instanceof ClassError)) throw error;
     // Missing privileges are reported too, so that one attempt shows both obstacles.
-    const create = [{ number: 1 }, ...facts.roster].map(({ number }) => ({ number, role: 'STUDENT' }) as const);
-    await assertStudentPrivileges(context, changed, { create, roster: facts.roster }).catch((other: unknown) => {
-      if (other instanceof ClassError)
-        Object.assign(error, { message: `${error.message}\n${other.message}`, commands: other.commands });
-    });
+    const create = [{ number: 1 }, ...facts.roster].map(
+      ({ number }) => ({ number, role: 'STUDENT' }) as const,
+    );
+    await assertStudentPrivileges(context, changed, { create, roster: facts.roster }).catch(
+      (other: unknown) => {
+        if (other instanceof ClassError)
+          Object.assign(error, { message: `${error.message}\n${other.message}`, commands: other.commands });
+      },
+    );
     throw error;
   }
   await assertStudentPrivileges(context, changed, { ...plan, roster: facts.roster });

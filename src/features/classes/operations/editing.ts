@@ -23,8 +23,8 @@ import {
 } from '../input.ts';
 import { findStudent, isCreatedGuest, readMachines } from '../machines.ts';
 import { mergeClassSettings, parseClassSettings, type ClassRow, type MachineRow } from '../model.ts';
-import { validateStudent } from '../roster.ts';
 import { assertNoneMissing } from '../privileges.ts';
+import { validateStudent } from '../roster.ts';
 import { assertNodesExist } from './creation.ts';
 import { findLastRun } from './submission.ts';
 

@@ -15,7 +15,7 @@ type Holder = Pick<AclEntry, 'type' | 'id'>;
 
 export interface Grant {
   readonly commands: string[];
-  /** A sentence to append to the problem's message, with its leading period. Empty unless the token is the cause. */
+  /** A sentence to append to the problem's message, with its leading period. Usually empty. */
   readonly cause: string;
 }
 
@@ -95,12 +95,17 @@ function planEntries(
     return sorted.map((entry) => ({ ...entry, ...holder, path: at }));
   };
   const documented = chooseRoles({ path, privileges: lacking, feature });
-  const others = lacking.filter((name) => !documented.some((role) => defines(role, name) || allows(role, name)));
+  const others = lacking.filter(
+    (name) => !documented.some((role) => defines(role, name) || allows(role, name)),
+  );
   const smallest = acl.roles
     .filter(({ id }) => others.length > 0 && others.every((name) => allows(id, name)))
     .toSorted((a, b) => a.privileges.length - b.privileges.length)[0];
   // A privilege outside the documented roles, such as that to delete volumes, is granted only where it is needed.
-  return [...grant(effective[0]?.[0]?.path ?? '/', documented), ...grant(path, smallest ? [smallest.id] : [])];
+  return [
+    ...grant(effective[0]?.[0]?.path ?? '/', documented),
+    ...grant(path, smallest ? [smallest.id] : []),
+  ];
 }
 
 function toChild(path: string): string {
@@ -123,28 +128,33 @@ function chooseRoles({ privileges, feature }: Need): string[] {
  * Grants the roles on `/` to an account that may not read the ACL. The base role allows reading it, so the next
  * diagnosis finds any deeper entry that hides the roles.
  */
-function grantWithoutAcl(missing: readonly Need[], { user, token, held }: AccountAccess, version: string): Grant {
+function grantWithoutAcl(
+  missing: readonly Need[],
+  { user, token, held }: AccountAccess,
+  version: string,
+): Grant {
   const names = [baseRole, ...missing.flatMap(chooseRoles)];
   const account = quoteShell(user);
-  const isEmpty = Object.keys(held).length === 0;
-  const toUser = assign({ type: 'user', id: user }, '/', names);
-  const unless = (path: string, pattern: string) =>
-    `pveum user permissions ${account} --path ${path} | grep -qE '${pattern}' || ${toUser}`;
-  // The user's roles on `/` may come from a group, which another group adds to and an entry for the user would replace.
-  const forUser = held['/']
-    ? [
-        'pveum group add template-hub || pveum group modify template-hub',
-        `pveum user modify ${account} -groups template-hub -append 1`,
-        assign({ type: 'group', id: 'template-hub' }, '/', names),
-        unless('/access', requiredTo.readCluster),
-      ]
-    : [token === undefined ? toUser : unless('/', '[A-Za-z][.][A-Z]')];
-  const commands = [...defineRoles(names, version), ...(user === 'root@pam' ? [] : forUser)];
-  if (token === undefined) return { commands, cause: '' };
-  if (!isEmpty) return { commands: [...commands, assign({ type: 'token', id: `${user}!${token}` }, '/', names)], cause: '' };
+  // An entry for the user would replace the roles of its groups, so the user must have no group or no role on `/`.
+  const guard = held['/']
+    ? `pveum group list | grep -qF ${account}`
+    : `pveum user permissions ${account} --path / | grep -qE '[A-Za-z][.][A-Z]'`;
+  const forUser =
+    user === 'root@pam' ? [] : [`${guard} || ${assign({ type: 'user', id: user }, '/', names)}`];
+  if (token !== undefined && Object.keys(held).length === 0)
+    return {
+      commands: [
+        `pveum user token modify ${account} ${quoteShell(token)} --privsep 0`,
+        ...forUser.flatMap((command) => [...defineRoles(names, version), command]),
+      ],
+      cause: '. The token has no privileges at all: it has privilege separation, or its user has no role',
+    };
+  const forToken = token === undefined ? [] : [assign({ type: 'token', id: `${user}!${token}` }, '/', names)];
   return {
-    commands: [`pveum user token modify ${account} ${quoteShell(token)} --privsep 0`, ...(user === 'root@pam' ? [] : commands)],
-    cause: '. The token has no privileges at all: it has privilege separation, or its user has no role',
+    commands: [...defineRoles(names, version), ...forUser, ...forToken],
+    cause: held['/']
+      ? `. If ${user} is in a group, also add the role ${baseRole} to its permission on /`
+      : '',
   };
 }
 
@@ -158,6 +168,8 @@ function defineRoles(names: readonly string[], version: string): string[] {
   const exists = (name: string) => name !== requiredTo.useBridges || Number.parseInt(version, 10) >= 8;
   return Object.entries(roles).flatMap(([name, privileges]) => {
     const list = `-privs "${privileges.filter(exists).join(' ')}"`;
-    return names.includes(name) ? `pveum role add ${name} ${list} || pveum role modify ${name} -append 1 ${list}` : [];
+    return names.includes(name)
+      ? `pveum role add ${name} ${list} || pveum role modify ${name} -append 1 ${list}`
+      : [];
   });
 }

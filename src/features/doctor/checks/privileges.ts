@@ -28,7 +28,7 @@ export async function checkPrivileges(
     const where = below ? `${path} and below` : path;
     if (need.unused || !access) return pass(`${list} on ${where} would be needed only for ${purpose}`);
     const { commands, cause } = buildGrant(optional ? [need] : required, access, version);
-    const message = `${list} missing on ${where}: needed for ${purpose}${cause}`;
+    const message = `${list} missing on ${where}: needed for ${purpose}${optional || need === required[0] ? cause : ''}`;
     return (optional ? warn : fail)('PRIVILEGE_MISSING', message, commands);
   });
   if (required.length === 0) return [pass('all privileges required for replication are granted'), ...checks];

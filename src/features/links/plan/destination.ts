@@ -135,9 +135,15 @@ function findTokenBlocker(
     cloudinit: observed.details.disks.some(({ cloudinit }) => cloudinit),
   };
   const missing = findMissingPrivileges(listRequiredPrivileges(guest, version), permissions);
-  if (missing.length > 0)
-    return { code: 'PRIVILEGE_MISSING', message: describeMissingPrivileges(missing, link.to) };
-  return findOptionBlocker(observed, { clusterId: link.to, version, permissions, removed: prepare.remove });
+  const other = findOptionBlocker(observed, {
+    clusterId: link.to,
+    version,
+    permissions,
+    removed: prepare.remove,
+  });
+  if (missing.length === 0) return other;
+  const message = describeMissingPrivileges(missing, link, permissions);
+  return { code: 'PRIVILEGE_MISSING', message: other ? `${other.message}. ${message}` : message };
 }
 
 /**

@@ -1,3 +1,5 @@
+import { parseToken } from '../../../lib/account.ts';
+import { quoteShell } from '../../../lib/shell.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import { mapName } from '../link.ts';
@@ -53,7 +55,14 @@ export function findMissingPrivileges<Needed extends RequiredPrivilege>(
 }
 
 /** Formats a message with the missing privileges and the command that grants them. */
-export function describeMissingPrivileges(missing: readonly RequiredPrivilege[], to: string): string {
+export function describeMissingPrivileges(
+  missing: readonly RequiredPrivilege[],
+  { to, token }: LinkPlanInput['link'],
+  permissions: Permissions = {},
+): string {
+  const id = parseToken(token.reveal());
+  if (id && Object.values(permissions).every((granted) => Object.keys(granted).length === 0))
+    return `The link's token has no privileges in cluster ${to}: its user lacks the role TemplateHubLink on /, or it has privilege separation. To turn that off, run on a node of that cluster: pveum user token modify ${quoteShell(id.user)} ${quoteShell(id.id)} --privsep 0`;
   const list = missing.map(({ path, privilege }) => `${privilege} on ${path}`).join(', ');
   const privileges = [...new Set(missing.map(({ privilege }) => privilege))].sort().join(' ');
   return `The link's token is missing privileges in cluster ${to}: ${list}. To grant them, run this command on a node of that cluster: pveum role modify TemplateHubLink -privs "${privileges}" -append 1`;
@@ -79,7 +88,8 @@ export function checkLinkEndpoints({ link, source, target }: LinkPlanInput): Lin
   const needed = listRequiredPrivileges(guest, target.observation.version);
   return target.endpoints.map(({ entry, node, permissions, error }) => {
     const missing = findMissingPrivileges(needed, permissions);
-    const privilegeError = missing.length > 0 ? describeMissingPrivileges(missing, link.to) : undefined;
+    const privilegeError =
+      missing.length > 0 ? describeMissingPrivileges(missing, link, permissions) : undefined;
     return { address: `${entry.host}:${entry.port}`, node, error: error ?? privilegeError };
   });
 }

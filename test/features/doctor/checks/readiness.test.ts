@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { listRolePrivileges } from '../../../../src/features/doctor/checks/privilege-requirements.ts';
 import {
   findLowStorages,
   findMissingFeaturePrivileges,
 } from '../../../../src/features/doctor/checks/readiness.ts';
 import { replicationPolicySchema, type PlanFinding } from '../../../../src/features/replication/index.ts';
 import type { ObservedStorage } from '../../../../src/inventory/observation.ts';
+import { roles } from '../../../../src/proxmox/privileges.ts';
 
 describe('findLowStorages', () => {
   const base = {
@@ -59,9 +59,7 @@ describe('findLowStorages', () => {
 describe('findMissingFeaturePrivileges', () => {
   const unused = { replication: false, links: false, builds: false, classes: false };
   const grant = (...without: string[]) =>
-    Object.fromEntries(
-      listRolePrivileges('8.4').flatMap((name) => (without.includes(name) ? [] : [[name, true]])),
-    );
+    Object.fromEntries(roles.TemplateHub.flatMap((name) => (without.includes(name) ? [] : [[name, true]])));
   const standard = { '/': grant(), '/nodes': grant(), '/storage': grant(), '/vms': grant() };
   const noMigrate = { ...standard, '/vms': grant('VM.Migrate') };
 
