@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { roles } from '../../../src/proxmox/privileges.ts';
+import { logIn, runShell } from '../../support/pveum.ts';
 import { buildCluster, buildPrivileges, openBuildLab } from './support/build-lab.ts';
 
 const withoutPrivilege = (missing: string) => ({
@@ -48,6 +50,21 @@ test.each([
     expect(check?.remedy?.commands?.join('\n') ?? '').toContain(command);
   },
 );
+
+test('one check reports a missing import storage and all privileges, which its commands grant', async () => {
+  const cluster = buildCluster({ storages: [disks], roles: [{ id: 'Builder', privileges: roles.TemplateHub }] });
+  const lab = await openBuildLab({ clusters: [cluster] });
+  const diagnose = () => lab.drive(lab.builds().diagnose('lab'));
+  const checks = await diagnose();
+  expect(checks).toMatchObject([{ code: 'IMPORT_STORAGE_MISSING' }, { code: 'PRIVILEGE_MISSING' }]);
+
+  await lab.environment.simulator.control({ do: 'set-user', user: { id: 'root@pam', password: 'secret' } });
+  const asRoot = await lab.drive(logIn(lab.environment));
+  const commands = checks[1]?.remedy?.commands ?? [];
+  expect(commands).toHaveLength(2);
+  for (const command of commands) expect(await lab.drive(runShell(command, asRoot))).toMatchObject({ code: 0 });
+  expect(await diagnose()).toMatchObject([{ code: 'IMPORT_STORAGE_MISSING' }]);
+});
 
 test('checking an unsaved definition reports the image and the placement without building', async () => {
   const lab = await openBuildLab({ layout: 'rocky-9' });

@@ -172,7 +172,7 @@ describe('a reset', () => {
   });
 
   it('is rejected until the privileges in the suggested command are granted', async () => {
-    const { restrict, reset, identify, simulator, vmid } = await openClass();
+    const { restrict, reset, identify, simulator, vmid, drive } = await openClass();
     const before = identify(1);
     await simulator.control({ do: 'set-guest', vmid, running: true });
     await restrict();
@@ -180,6 +180,7 @@ describe('a reset', () => {
     const { commands } = z
       .object({ code: z.literal('PRIVILEGE_MISSING'), commands: z.array(z.string()) })
       .parse(error);
+    await simulator.control({ do: 'set-user', user: { id: 'root@pam', password: 'secret' } });
     const asRoot = await drive(logIn({ simulator }));
     for (const command of commands) expect(await drive(runShell(command, asRoot))).toMatchObject({ code: 0 });
     expect((await reset(1)).outcome).toBe('SUCCEEDED');

@@ -1,4 +1,5 @@
 /** The source, builds and provenance of a family that is built from a cloud image. */
+import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { ActionButton } from '../../actions/action.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
@@ -15,7 +16,6 @@ import { canActEverywhereAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { durationColumn } from '../runs/step-table.tsx';
 import { buildDocument, type Build, type CloudImage, type Provenance, type Source } from './documents.ts';
-import { SourcePreview } from './source-editor.tsx';
 
 /** Shows when the image of the `latest` version was published, and whether the image is stale. */
 export function ImageAge({ source }: { source: Pick<Source, 'publishedAt' | 'isStale'> }) {
@@ -27,7 +27,8 @@ export function ImageAge({ source }: { source: Pick<Source, 'publishedAt' | 'isS
   );
 }
 
-export function SourceCard({ family, source }: { family: string; source: Source }) {
+/** @param check - Shown below the error of a build that could not start, to find the commands that fix it. */
+export function SourceCard({ family, source, check }: { family: string; source: Source; check: VNode }) {
   const { image, clusterId, lastRun } = source;
   const clusterNames = useClusterNames();
   const isActive = lastRun !== null && lastRun.status !== 'FINISHED';
@@ -61,7 +62,7 @@ export function SourceCard({ family, source }: { family: string; source: Source 
       {lastRun?.stepsTotal === 0 && lastRun.errorMessage !== null && (
         <div class="notice bad">
           <Advice message={lastRun.errorMessage} />
-          {canActEverywhereAs('OPERATOR') && <SourcePreview definition={family} isSaved />}
+          {canActEverywhereAs('OPERATOR') && check}
         </div>
       )}
     </Card>

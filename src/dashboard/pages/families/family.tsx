@@ -32,6 +32,7 @@ import {
 import { FamilySheet, type FamilyAction } from './family-sheet.tsx';
 import { TemplateResolver } from './resolver.tsx';
 import { describeCoverage, VersionTable, VersionTag } from './versions.tsx';
+import { SourcePreview } from './source-editor.tsx';
 import './families.css';
 
 /** Shows the channels, versions, rules and channel history of a family. */
@@ -93,7 +94,7 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
         </p>
       ))}
       <div class="grid">
-        {source && <SourceCard family={name} source={source} />}
+        {source && <SourceCard family={name} source={source} check={<SourcePreview definition={name} isSaved />} />}
         {channels.map((channel) => (
           <ChannelCard key={channel.name} family={family} channel={channel} start={setAction} />
         ))}
