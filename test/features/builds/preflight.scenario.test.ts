@@ -52,7 +52,10 @@ test.each([
 );
 
 test('one check reports a missing import storage and all privileges, which its commands grant', async () => {
-  const cluster = buildCluster({ storages: [disks], roles: [{ id: 'Builder', privileges: roles.TemplateHub }] });
+  const cluster = buildCluster({
+    storages: [disks],
+    roles: [{ id: 'Builder', privileges: roles.TemplateHub }],
+  });
   const lab = await openBuildLab({ clusters: [cluster] });
   const diagnose = () => lab.drive(lab.builds().diagnose('lab'));
   const checks = await diagnose();
@@ -62,7 +65,8 @@ test('one check reports a missing import storage and all privileges, which its c
   const asRoot = await lab.drive(logIn(lab.environment));
   const commands = checks[1]?.remedy?.commands ?? [];
   expect(commands).toHaveLength(2);
-  for (const command of commands) expect(await lab.drive(runShell(command, asRoot))).toMatchObject({ code: 0 });
+  for (const command of commands)
+    expect(await lab.drive(runShell(command, asRoot))).toMatchObject({ code: 0 });
   expect(await diagnose()).toMatchObject([{ code: 'IMPORT_STORAGE_MISSING' }]);
 });
 

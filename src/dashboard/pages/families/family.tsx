@@ -31,8 +31,8 @@ import {
 } from './family-form.ts';
 import { FamilySheet, type FamilyAction } from './family-sheet.tsx';
 import { TemplateResolver } from './resolver.tsx';
-import { describeCoverage, VersionTable, VersionTag } from './versions.tsx';
 import { SourcePreview } from './source-editor.tsx';
+import { describeCoverage, VersionTable, VersionTag } from './versions.tsx';
 import './families.css';
 
 /** Shows the channels, versions, rules and channel history of a family. */
@@ -94,7 +94,9 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
         </p>
       ))}
       <div class="grid">
-        {source && <SourceCard family={name} source={source} check={<SourcePreview definition={name} isSaved />} />}
+        {source && (
+          <SourceCard family={name} source={source} check={<SourcePreview definition={name} isSaved />} />
+        )}
         {channels.map((channel) => (
           <ChannelCard key={channel.name} family={family} channel={channel} start={setAction} />
         ))}

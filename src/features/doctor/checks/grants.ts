@@ -113,7 +113,9 @@ function toChild(path: string): string {
 }
 
 function defines(role: string, privilege: string): boolean {
-  return Object.entries<readonly string[]>(roles).some(([name, held]) => name === role && held.includes(privilege));
+  return Object.entries<readonly string[]>(roles).some(
+    ([name, held]) => name === role && held.includes(privilege),
+  );
 }
 
 function chooseRoles({ privileges, feature }: Need): string[] {
