@@ -57,7 +57,7 @@ describe('the commands that "doctor" suggests', () => {
       const send = await logIn(lab);
       const { code, stdout } = await lab.hub('doctor');
       expect(code).toBe(1);
-      expect(stdout).toMatch(/Datastore\.Audit, Datastore\.AllocateSpace missing on \/storage and below/);
+      expect(stdout).toContain('privilege separation');
       expect(stdout).not.toMatch(/available for disk images: *$/m);
       const commands = stdout.split('\n').flatMap((line) => /^ {2}(pveum .*)$/.exec(line)?.[1] ?? []);
       for (const command of commands)

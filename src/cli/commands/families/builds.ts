@@ -210,12 +210,14 @@ async function buildFamily(
           ]
         : [...describeRuns(runs), `Built version ${version}. See: hub family show ${name}`],
     );
-  } else if (build?.outcome === 'FAILED' && build.stepsTotal === 0) {
+  }
+  if (build?.outcome === 'FAILED' && build.stepsTotal === 0) {
     // A run stores only the causes of its failure.
     const { check } = await mutate(api, checkDocument, { family: name });
     const commands = check?.preconditions.flatMap((item) => (item.isBlocking ? item.commands : [])) ?? [];
+    const message = `${build.errorMessage}\nFamily ${name} is saved but not built. After the fix, run: hub family build ${name}`;
     if (commands.length > 0)
-      writeBlocks(context, ['Run on a Proxmox node:', ...commands.map((line) => `  ${line}`)]);
+      throw Object.assign(new CommandFailed('RUN_NOT_SUCCEEDED', message), { commands });
   }
   return runs;
 }

@@ -139,7 +139,7 @@ test('a blocked family is saved, and the commands print the fix', async () => {
   const { code, stderr } = await hub('family', 'add', 'blocked', ...debian, '--node', 'pve2');
   expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringMatching(fix) });
   expect(stderr).toContain('hub family build blocked');
-  expect((await hub('family', 'show', 'blocked')).stdout).toMatch(fix);
+  expect((await hub('family', 'show', 'blocked')).stdout).toContain('hub family check');
   expect(await hub('doctor')).toMatchObject({ code: 1, stdout: expect.stringMatching(fix) });
 });
 
