@@ -3,7 +3,7 @@ import type { ClusterConfig } from '../../../config/config.ts';
 import { supportsImport } from '../../../features/builds/index.ts';
 import {
   buildAccountCommands,
-  readGrantCommands,
+  readGrant,
   reportOn,
   type CheckResult,
 } from '../../../features/doctor/index.ts';
@@ -73,16 +73,17 @@ export async function checkGoals(
   const checks: CheckResult[] = [];
   const { pool } = validatePolicy(replication ?? {});
   const path = pool === undefined ? '/vms' : `/pool/${pool}`;
-  for (const [goal, purpose, privileges, roles] of [
-    ['images', 'building templates', requiredTo.buildTemplates, []],
-    ['classes', 'deploying classes', classPrivileges, [studentRole]],
+  for (const [goal, feature, privileges, roles] of [
+    ['images', 'builds', requiredTo.buildTemplates, []],
+    ['classes', 'classes', classPrivileges, [studentRole]],
   ] as const) {
     const missing = goals.has(goal)
       ? await findMissingGuestPrivileges(client, { pool, privileges, roles })
       : [];
     if (missing.length === 0) continue;
-    const commands = await readGrantCommands(client, { path, privileges: missing, below: true, purpose });
-    checks.push(reportOn(goal).fail('PRIVILEGE_MISSING', `privileges for ${purpose} are missing`, commands));
+    const { commands, cause } = await readGrant(client, [{ path, privileges: missing, feature }]);
+    const message = `privileges for ${feature} are missing${cause}`;
+    checks.push(reportOn(goal).fail('PRIVILEGE_MISSING', message, commands));
   }
   if (!goals.has('images')) return checks;
   const storages = await listStorageDefinitions(client);
