@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 
 const hereDocument = /^(.*?)(?<!<)<<-?\s*["'\\]?(\w+)["']?(.*)\n[^]*?^\s*\2$/gm;
 /** Function names and `case` patterns look like commands. */
-const label = /[\w-]+ *\(\)|(?<=\bcase .* in\s+|;;\s*)[^()\n;]+\)/g;
+const label = /(?<![\w-])[\w-]+ *\(\)|(?<=\bcase .* in\s+|;;\s*)[^()\n;]+\)/g;
 const token = /#.*|[;&|()`\n]|(?:=\([^)]*\)|"(?:\\[^]|[^"\\])*"|'[^']*'|\\.|[^\s;&|()`"'\\])+/g;
 /** Keywords and programs that run the rest of their arguments. */
 const wrapper =

@@ -118,6 +118,7 @@ const hosts = `${undone}, because Proxmox has cloud-init rewrite /etc/hosts; edi
 const identity = 'is removed after the customization, so that every clone gets its own identity';
 const network =
   'does not configure the network; use options.ipconfig0 for clones and buildAddress for the build';
+const jinjaVariable = /\{\{-? *(v1\.|ds\.|merged_\w*cfg|(local_hostname|instance_id|distro\w*)\b)/;
 const undoneFiles = [
   [/^\/etc\/hosts$/, hosts],
   [/^\/etc\/hostname$/, hostName],
@@ -149,6 +150,12 @@ export function listSourceWarnings(source: ImageSource): string[] {
     config['manage_etc_hosts'] !== undefined &&
       config['manage_etc_hosts'] !== true &&
       `cloudConfig.manage_etc_hosts ${hosts}`,
+    // In a mapping, the "## template: jinja" header is lost as a comment.
+    ...Object.keys(config).map(
+      (key) =>
+        jinjaVariable.test(JSON.stringify(config[key])) &&
+        `cloudConfig.${key} has a Jinja variable, which is not replaced; use "cloud-init query" in a command`,
+    ),
     'ssh_keys' in config && `cloudConfig.ssh_keys ${identity}`,
     'network' in config && `cloudConfig.network ${network}`,
     ...listFiles(source).map(({ path }, index) => {

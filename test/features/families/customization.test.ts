@@ -131,6 +131,8 @@ test.for<[object, string[]]>([
     { cloudConfig: { hostname: 'a', ssh_keys: {}, network: {} } },
     ['cloudConfig.hostname', 'cloudConfig.ssh_keys', 'cloudConfig.network'],
   ],
+  [script('echo {{ v1.distro }}'), ['cloudConfig.write_files']],
+  [run('docker ps --format "{{ .ID }}"'), []],
   [{ cloudConfig: { manage_etc_hosts: false } }, ['cloudConfig.manage_etc_hosts']],
   [script('127.0.0.2 a', { path: '/etc/hosts' }), ['cloudConfig.write_files[0]']],
   [run('cat /etc/hosts', 'echo 127.0.0.2 a >> /etc/hosts'), ['cloudConfig.runcmd[1]']],
