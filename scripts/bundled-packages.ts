@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 
 /** gql.tada requires this peer for its editor plugin and CLI, but does not load it at run time. */
-export const developmentPeer = 'typescript';
+const developmentPeer = 'typescript';
 
 const names = z.record(z.string(), z.string()).default({});
 const entrySchema = z.looseObject({

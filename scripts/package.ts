@@ -1,59 +1,48 @@
 /**
- * `npm run package [-- <folder>]`: writes the installable tarball from a staging copy of the build.
- *
- * Dependencies are bundled because npm ignores the `overrides` of an installed package. Only the staged manifest has
- * `bundleDependencies`: `npm install` never finishes in a project that both bundles and overrides a dependency.
+ * `npm run package [-- <folder>]`: writes the Debian package, the OCI image and `SHA256SUMS` to the folder, by
+ * default `release/`. With `--image-root`, writes only the image's root file system, which the Dockerfile copies.
  */
-import { execFileSync } from 'node:child_process';
-import { cpSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { z } from 'zod';
+import { parseArgs } from 'node:util';
 import manifest from '../package.json' with { type: 'json' };
-import { developmentPeer, readBundledPackages } from './bundled-packages.ts';
+import { buildDebianPackage } from './package/debian.ts';
+import { buildImage, completeImageRoot } from './package/image.ts';
+import { requirePrograms, run } from './package/programs.ts';
+import { checkout, writeTree } from './package/tree.ts';
 
-const root = join(import.meta.dirname, '..');
-const ranges = z.record(z.string(), z.string()).optional();
-const dependencySchema = z.looseObject({
-  dependencies: ranges,
-  optionalDependencies: ranges,
-  peerDependencies: ranges,
-});
-/** C sources, source maps, and Prisma's compilers for other databases. */
-const unused = [
-  'node_modules/better-sqlite3/{binding.gyp,deps,src}',
-  'node_modules/@prisma/client/runtime/*{.map,cockroachdb,mysql,sqlserver,compiler_fast,edge}*',
-];
-
-const staging = mkdtempSync(join(tmpdir(), 'template-hub-package-'));
+process.umask(0o022);
+const scratch = mkdtempSync(join(tmpdir(), 'template-hub-package-'));
 try {
-  const packages = [...readBundledPackages(root).keys()];
-  for (const path of [...manifest.files, 'README.md', 'LICENSE', ...packages])
-    cpSync(join(root, path), join(staging, path), { recursive: true, verbatimSymlinks: true, force: false });
-  for (const path of globSync(unused, { cwd: staging })) rmSync(join(staging, path), { recursive: true });
-  for (const path of packages) applyOverrides(join(staging, path, 'package.json'));
-  const { scripts: _scripts, devDependencies: _tools, overrides: _overrides, ...published } = manifest;
-  writeJson(join(staging, 'package.json'), { ...published, bundleDependencies: true });
-  execFileSync('npm', ['pack', '--loglevel=error', '--pack-destination', resolve(process.argv[2] ?? root)], {
-    cwd: staging,
-    stdio: 'inherit',
-    timeout: 600_000,
-    killSignal: 'SIGKILL',
-  });
+  const { values, positionals } = parseArgs({ options: { 'image-root': { type: 'boolean' } }, allowPositionals: true });
+  await writePackages(resolve(positionals[0] ?? join(checkout, 'release')), values['image-root'] === true);
+} catch (error) {
+  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+  process.exitCode = 1;
 } finally {
-  rmSync(staging, { recursive: true });
+  rmSync(scratch, { recursive: true });
 }
 
-/** Makes a staged dependency accept the bundled versions, so that a later `npm install` adds no second copy. */
-function applyOverrides(file: string): void {
-  const dependency = dependencySchema.parse(JSON.parse(readFileSync(file, 'utf8')));
-  for (const group of [dependency.dependencies, dependency.optionalDependencies, dependency.peerDependencies])
-    for (const [name, version] of Object.entries(manifest.overrides))
-      if (group?.[name]) group[name] = version;
-  delete dependency.peerDependencies?.[developmentPeer];
-  writeJson(file, dependency);
-}
+async function writePackages(folder: string, isRootOnly: boolean): Promise<void> {
+  if (process.platform !== 'linux' || process.arch !== 'x64')
+    throw new Error('The packages can be built only on Debian or Ubuntu for x86-64. Run from the checkout instead.');
+  requirePrograms({ 'dpkg-deb': 'dpkg', ...(!isRootOnly && { umoci: 'umoci' }) });
+  run('npm', ['run', '-s', 'build'], { cwd: checkout });
 
-function writeJson(file: string, content: object): void {
-  writeFileSync(file, `${JSON.stringify(content, null, 2)}\n`);
+  const debianRoot = join(scratch, 'debian');
+  const imageRoot = isRootOnly ? folder : join(scratch, 'image');
+  await writeTree(debianRoot, scratch);
+  cpSync(debianRoot, imageRoot, { recursive: true });
+  completeImageRoot(imageRoot);
+  if (isRootOnly) return;
+
+  const debian = `template-hub_${manifest.version}_amd64.deb`;
+  const image = `template-hub_${manifest.version}_amd64.oci.tar`;
+  mkdirSync(folder, { recursive: true });
+  buildDebianPackage(debianRoot, join(folder, debian));
+  buildImage(imageRoot, join(folder, image), scratch);
+  writeFileSync(join(folder, 'SHA256SUMS'), run('sha256sum', [debian, image], { cwd: folder }));
+  for (const path of [join(folder, debian), join(folder, image)])
+    process.stdout.write(`${path} (${(statSync(path).size / 1e6).toFixed(1)} MB)\n`);
 }

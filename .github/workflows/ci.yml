@@ -11,7 +11,11 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 60
+    # .ci/run installs Debian packages, and the package check needs root and mount namespaces.
+    container:
+      image: node:${{ matrix.node }}-bookworm
+      options: --privileged --init
     strategy:
       fail-fast: false
       matrix:
@@ -21,12 +25,7 @@ jobs:
         with:
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-node@v5
-        with:
-          node-version: ${{ matrix.node }}
-          cache: npm
-      # The runner image includes the other prerequisites.
-      - run: sudo apt-get update && sudo apt-get install --yes pgbouncer nginx prometheus
+      - run: git config --global --add safe.directory '*'
       - run: .ci/run
         env:
           SCHEMA_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}

@@ -64,6 +64,6 @@ it('the docs never suggest installing the unrelated template-hub package from np
     .flatMap(
       (name) => readFileSync(join(root, name), 'utf8').match(/npm (?:install|i|add) .*template-hub.*/g) ?? [],
     );
-  expect(commands.length).toBeGreaterThan(1);
-  for (const command of commands) expect(command).toMatch(/ \.\/template-hub-[\d.]+\.tgz\b/);
+  expect(commands.length).toBeGreaterThan(0);
+  for (const command of commands) expect(command).toMatch(/^npm install \.\.\/template-hub\s/);
 });

@@ -1,4 +1,4 @@
-/** Checks that the files in examples/deploy match the application's commands and settings. */
+/** Checks that the files in examples/deploy and the systemd unit match the application's commands and settings. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -9,11 +9,11 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import manifest from '../../package.json' with { type: 'json' };
+import { imageConfig } from '../../scripts/package/image.ts';
 import { createProcessContext } from '../../src/cli/context.ts';
 import { createProgram } from '../../src/cli/program.ts';
 import { settingNames } from '../../src/config/environment.ts';
 import { loadConfig } from '../../src/config/loader.ts';
-import { withSecrets } from '../../src/config/secret-sources.ts';
 
 const examples = join(import.meta.dirname, '..', '..', 'examples', 'deploy');
 const read = (name: string) => readFileSync(join(examples, name), 'utf8');
@@ -84,30 +84,34 @@ describe('Dockerfile', () => {
   const find = (word: string) =>
     instructions.filter((line) => line.startsWith(`${word} `)).map((line) => line.slice(word.length + 1));
 
-  it('copies only from earlier build stages and sets USER in the final stage', () => {
-    const stages = find('FROM').map((args) => args.split(' AS ')[1]);
-    expect(stages).toEqual(['build', 'install', undefined]);
-    const sources = find('COPY').flatMap((args) => /--from=(\w+)/.exec(args)?.[1] ?? []);
-    expect(sources).toEqual(['build', 'install']);
-    expect(instructions.findIndex((line) => line.startsWith('USER'))).toBeGreaterThan(
-      instructions.lastIndexOf(
-        find('FROM')
-          .map((args) => `FROM ${args}`)
-          .at(-1) ?? '',
-      ),
+  it('copies only the packaged tree from the build stage into an empty image', () => {
+    expect(find('FROM').map((args) => args.split(' AS ')[1] ?? args)).toEqual(['build', 'scratch']);
+    expect(find('RUN').at(-1)).toContain('npm run package -- --image-root /image');
+    const finalStage = instructions.slice(instructions.indexOf('FROM scratch'));
+    expect(finalStage).toEqual(expect.arrayContaining(['COPY --from=build /image /', 'USER 1000:1000']));
+  });
+
+  it('has the same configuration as the released image', () => {
+    const { uid, port, volume, entrypoint, command, environment } = imageConfig;
+    const variables = Object.entries(environment).map((pair) => pair.join('='));
+    expect(instructions).toEqual(
+      expect.arrayContaining([
+        `ENV ${variables.join(' ')}`,
+        `USER ${uid}:${uid}`,
+        `EXPOSE ${port}`,
+        `VOLUME ${volume}`,
+        `WORKDIR ${volume}`,
+        `ENTRYPOINT ["${entrypoint}"]`,
+        `CMD ["${command}"]`,
+      ]),
     );
   });
 
-  it('runs a valid command with valid settings as a non-root user', () => {
-    expect(find('USER')).toEqual(['node']);
-    const [entry] = z.array(z.string()).parse(JSON.parse(find('ENTRYPOINT')[0] ?? ''));
-    expect(Object.keys(manifest.bin)).toContain(entry);
-    const [command] = z.array(z.string()).parse(JSON.parse(find('CMD')[0] ?? ''));
-    expect(commands).toContain(command);
-    const pairs = (find('ENV')[0] ?? '').split(' ').map((pair) => pair.split('='));
-    const { NODE_ENV: _node, PATH: _path, ...settings } = Object.fromEntries(pairs);
-    expectSettings({ ...z.record(z.string(), z.string()).parse(settings), API_TOKEN: strong });
-    expect(find('VOLUME')).toEqual(['/data']);
+  it('runs a valid command with valid settings', () => {
+    expect(Object.keys(manifest.bin)).toContain(imageConfig.entrypoint);
+    expect(commands).toContain(imageConfig.command);
+    const { NODE_ENV: _node, PATH: _path, ...settings } = imageConfig.environment;
+    expectSettings({ ...settings, API_TOKEN: strong });
   });
 
   it('defines a health check that passes only if /livez returns 200', async () => {
@@ -138,30 +142,11 @@ describe('Dockerfile', () => {
 });
 
 describe('template-hub.service', () => {
-  const text = read('template-hub.service');
-  const all = (key: string) =>
-    [...text.matchAll(new RegExp(`^${key}=(.*)$`, 'gm'))].map(([, value]) => value ?? '');
+  const text = read('../../scripts/package/debian/template-hub.service');
 
-  it('uses valid settings and credential names', () => {
-    const pairs = all('Environment').flatMap((line) => line.split(' ').map((pair) => pair.split('=')));
-    expectSettings(z.record(z.string(), z.string()).parse(Object.fromEntries(pairs)));
-    expect(Object.fromEntries(pairs)).toMatchObject({
-      CLUSTERS_FILE: '%d/clusters.json',
-      DATABASE_URL: 'file:%S/template-hub/template-hub.db',
-    });
-    const credentials = all('LoadCredential').map((line) => line.split(':')[0] ?? '');
-    expect(credentials).toEqual(['api_token', 'clusters.json']);
-    writeFileSync(join(folder, 'api_token'), `${strong}\n`, { mode: 0o600 });
-    const environment = { CREDENTIALS_DIRECTORY: folder };
-    expect(withSecrets({ environment, folder, issues: [], openFiles: [] })['API_TOKEN']).toBe(strong);
-    const [program, command = ''] = all('ExecStart')[0]?.split(' ') ?? [];
-    expect(program).toBe(`/opt/template-hub/bin/${Object.keys(manifest.bin)[1]}`);
-    expect(commands).toContain(command);
-  });
-
-  it('runs as a dynamic user that can write only to its state directory', () => {
+  it('runs as a system user that can write only to its state directory', () => {
     for (const line of [
-      'DynamicUser=yes',
+      'User=template-hub',
       'ProtectSystem=strict',
       'StateDirectory=template-hub',
       'ProtectHome=yes',

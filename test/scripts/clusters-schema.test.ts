@@ -3,15 +3,10 @@ import { Ajv } from 'ajv';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import schema from '../../clusters.schema.json' with { type: 'json' };
-import manifest from '../../package.json' with { type: 'json' };
 import { legacyClusters } from '../cli/support.ts';
 
 const validate = new Ajv({ allowUnionTypes: true }).compile(schema);
 const cluster = { id: 'lab', host: 'pve1' };
-
-test('the npm package includes the JSON Schema for the clusters file', () => {
-  expect(manifest.files).toContain('clusters.schema.json');
-});
 
 test('the clusters file schema accepts the examples in the documentation', () => {
   const examples = globSync('docs/**/*.md').flatMap(

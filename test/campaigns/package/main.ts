@@ -1,88 +1,215 @@
 /**
- * `npm run -s package:check`: builds the package, installs it into an empty prefix and runs it. Prints
- * `PACKAGE ok` on success. This takes minutes, so it is part of `.ci/run` but not of `npm test`.
+ * `npm run -s package:check [-- <folder>]`: installs the Debian package into a fresh Debian root, runs, upgrades and
+ * removes it, and starts the OCI image. Without a folder, it first builds both with fast compression. Prints
+ * `PACKAGE ok` on success. It needs root and takes minutes, so it is part of `.ci/run` but not of `npm test`.
  */
-import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import assert from 'node:assert/strict';
+import { appendFileSync, chmodSync, cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
+import { join, resolve } from 'node:path';
+import { parseEnv } from 'node:util';
 import { z } from 'zod';
+import manifest from '../../../package.json' with { type: 'json' };
+import { requirePrograms, run } from '../../../scripts/package/programs.ts';
+import { runtimePath } from '../../../scripts/package/runtime.ts';
+import { applicationPath, checkout } from '../../../scripts/package/tree.ts';
+import { type Command, findFreePort, runInRoot, withServer } from './root.ts';
 
-const root = join(import.meta.dirname, '..', '..', '..');
-const folder = mkdtempSync(join(tmpdir(), 'hub-package-'));
-const prefix = join(folder, 'prefix');
-const installed = join(prefix, 'lib', 'node_modules', 'template-hub');
-/** PATH without the checkout's tools. The current Node comes first, because the system's may be too old. */
-const searchPath = [
-  dirname(process.execPath),
-  ...(process.env['PATH'] ?? '').split(delimiter).filter((path) => !path.includes('node_modules')),
-].join(delimiter);
-
-const settledSchema = z.object({ originals: z.int().positive(), replicas: z.int().positive() });
-const statsSchema = z.object({
-  totalTemplates: z.int(),
-  originalTemplates: z.int(),
-  replicaTemplates: z.int(),
+const maxPackageBytes = 60e6;
+const token = '3f9a1c7e5b2d8f4061a9c3e7b5d2f8a4';
+const clustersFile = '/etc/template-hub/clusters.yaml';
+const environmentFile = '/etc/template-hub/environment';
+const statsSchema = z.object({ originalTemplates: z.int().positive(), replicaTemplates: z.int().positive() });
+const bundleSchema = z.object({
+  process: z.object({
+    args: z.array(z.string()),
+    env: z.array(z.string()),
+    cwd: z.string(),
+    user: z.object({ uid: z.int().positive(), gid: z.int().positive() }),
+  }),
 });
 
+requirePrograms({ debootstrap: 'debootstrap', lintian: 'lintian', umoci: 'umoci', unshare: 'util-linux' });
+assert.equal(process.getuid?.(), 0, 'The package check installs into a chroot. Run it as root.');
+
+const scratch = mkdtempSync(join(tmpdir(), 'hub-package-'));
+const root = join(scratch, 'debian');
+const artifacts = resolve(process.argv[2] ?? join(scratch, 'release'));
+const debian = join(artifacts, `template-hub_${manifest.version}_amd64.deb`);
+const port = await findFreePort();
+const asRoot = (...args: string[]) => runInRoot({ root, args });
+const read = (path: string) => readFileSync(join(root, path), 'utf8');
+
 try {
-  check();
+  if (!process.argv[2])
+    run('npm', ['run', '-s', 'package', '--', artifacts], {
+      cwd: checkout,
+      env: { ...process.env, DPKG_DEB_COMPRESSOR_LEVEL: '1' },
+    });
+  await step('checksums, size and lintian', checkArtifacts);
+  await step('library', checkLibrary);
+  await step('debootstrap', createRoot);
+  await step('installation', checkInstallation);
+  await withServer(
+    { root, args: ['template-hub', 'simulator', '--world=small', '--speed=50', `--write-clusters=${clustersFile}`] },
+    () => assert.match(read(clustersFile), /token/),
+    async () => {
+      await step('service', checkService);
+      await step('upgrade', checkUpgrade);
+      await step('image', checkImage);
+    },
+  );
+  await step('removal', checkRemoval);
   process.stdout.write('PACKAGE ok\n');
 } finally {
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(scratch, { recursive: true, force: true });
 }
 
-function check(): void {
-  run('npm', ['run', 'package', '--', folder], root);
-  const [file] = readdirSync(folder).filter((name) => name.endsWith('.tgz'));
-  if (file === undefined) fail('npm run package wrote no package');
-  const install = ['install', '--global', '--prefix', prefix, '--offline', '--no-audit', '--no-fund'];
-  run('npm', [...install, '--loglevel=error', join(folder, file)], folder);
-  checkDependencyTree();
-  for (const command of ['hub', 'template-hub']) run(join(prefix, 'bin', command), ['--version'], folder);
-  tryDemo();
-  const library =
+async function step(name: string, check: () => unknown): Promise<void> {
+  await check();
+  process.stderr.write(`package: ${name} ok\n`);
+}
+
+function checkArtifacts(): void {
+  run('sha256sum', ['--check', 'SHA256SUMS'], { cwd: artifacts });
+  assert.ok(statSync(debian).size <= maxPackageBytes, `${debian} is larger than ${maxPackageBytes} bytes`);
+  run('lintian', ['--allow-root', '--fail-on=error', debian]);
+}
+
+/** Programs use the library from a built checkout, as docs/reference/library.md describes. */
+function checkLibrary(): void {
+  const cwd = join(scratch, 'project');
+  mkdirSync(cwd);
+  run('npm', ['install', '--prefix', cwd, '--offline', '--no-audit', checkout], { cwd });
+  const program =
     "const { openStore } = await import('template-hub'); await (await openStore({ url: 'file:hub.db' })).close();";
-  run(process.execPath, ['--input-type=module', '--eval', library], join(prefix, 'lib'));
+  run(process.execPath, ['--input-type=module', '--eval', program], { cwd });
 }
 
-/** Checks that the package has no build tools and only one copy of better-sqlite3. */
-function checkDependencyTree(): void {
-  const absent = ['prisma', '@prisma/dev', 'typescript', 'vitest', 'elkjs'].map(
-    (name) => `node_modules/${name}`,
+function createRoot(): void {
+  const suite = parseEnv(readFileSync('/etc/os-release', 'utf8'))['VERSION_CODENAME'] ?? '';
+  const query = ['indextargets', '--no-release-info', '--format', '$(REPO_URI)', `Release: ${suite}`, 'Component: main'];
+  const [mirror] = /^https?:\S+/m.exec(run('apt-get', query)) ?? [];
+  assert.ok(mirror, `apt has no HTTP mirror for "${suite}". Add one to /etc/apt/sources.list.`);
+  run('unshare', ['--mount', 'debootstrap', '--variant=minbase', suite, root, mirror]);
+  assert.equal(asRoot('sh', '-c', 'command -v node nodejs || true'), '');
+}
+
+function install(file: string): void {
+  cpSync(file, join(root, 'tmp', 'package.deb'));
+  asRoot('dpkg', '--install', '/tmp/package.deb');
+}
+
+function checkInstallation(): void {
+  writeFileSync(join(root, 'usr/bin/hub'), 'GitHub client');
+  install(debian);
+  assert.equal(asRoot('dpkg', '--verify', 'template-hub'), '');
+  assert.ok(asRoot('template-hub', '--version').includes(manifest.version));
+  assert.equal(
+    asRoot('stat', '--format=%U:%G %a', '/etc/template-hub', '/var/lib/template-hub'),
+    'root:template-hub 2750\ntemplate-hub:template-hub 700\n',
   );
-  for (const name of [...absent, 'node_modules/@prisma/adapter-better-sqlite3/node_modules', 'test', 'bench'])
-    if (existsSync(join(installed, name))) fail(`The package must not contain ${name}`);
-}
-
-function tryDemo(): void {
-  const program = join(prefix, 'bin', 'template-hub');
-  const dataDir = join(folder, 'demo');
-  mkdirSync(dataDir);
-  const demo = ['demo', '--exit-when-settled', '--json', '--port', '0', '--data-dir', dataDir];
-  const settled = settledSchema.parse(JSON.parse(run(program, demo, folder)));
-  const database = `file:${join(dataDir, 'template-hub.db')}`;
-  const stats = statsSchema.parse(
-    JSON.parse(run(program, ['stats', '--json', '--database', database], folder)),
+  for (const path of ['clusters.schema.json', 'node/licenses/nodejs/LICENSE', 'dist/dashboard/licenses.md'])
+    assert.notEqual(read(join(applicationPath, path)), '');
+  for (const name of ['prisma', 'typescript', 'vitest', '@prisma/adapter-better-sqlite3/node_modules'])
+    assert.ok(!existsSync(join(root, applicationPath, 'node_modules', name)), `The package contains ${name}`);
+  // Some dependencies are loaded on demand, so running the server does not prove that they survived the pruning.
+  const imports = Object.keys(manifest.dependencies).map((name) =>
+    name === '@prisma/client' ? `${name}/runtime/client` : name,
   );
-  if (stats.originalTemplates !== settled.originals || stats.replicaTemplates !== settled.replicas)
-    fail(`demo and stats disagree: ${JSON.stringify({ settled, stats })}`);
+  const program = `for (const name of ${JSON.stringify(imports)}) await import(name);`;
+  runInRoot({ root, cwd: applicationPath, args: [`${runtimePath}/bin/node`, '--input-type=module', '--eval', program] });
 }
 
-function run(command: string, args: readonly string[], cwd: string): string {
-  const { HOME = folder, NODE_EXTRA_CA_CERTS } = process.env;
-  const environment = { PATH: searchPath, HOME, ...(NODE_EXTRA_CA_CERTS && { NODE_EXTRA_CA_CERTS }) };
-  const { status, stdout, stderr, error } = spawnSync(command, args, {
-    cwd,
-    env: environment,
-    encoding: 'utf8',
-    timeout: 600_000,
-    killSignal: 'SIGKILL',
+/** The command of the installed unit, with its user and working directory. */
+function readUnit(): Command {
+  const unit = read('/usr/lib/systemd/system/template-hub.service');
+  const get = (key: string) => z.string().parse(new RegExp(`^${key}=(.*)$`, 'm').exec(unit)?.[1]);
+  const user = { uid: Number(asRoot('id', '-u', get('User'))), gid: Number(asRoot('id', '-g', get('User'))) };
+  return { root, user, args: get('ExecStart').split(' '), cwd: get('WorkingDirectory') };
+}
+
+async function request(path: string, body?: object): Promise<Response> {
+  const response = await fetch(`http://127.0.0.1:${port}${path}`, {
+    headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json', accept: '*/*' },
+    ...(body && { method: 'POST', body: JSON.stringify(body) }),
   });
-  if (status === 0) return stdout;
-  return fail(`${command} ${args.join(' ')}: ${error?.message ?? status}\n${stdout}${stderr}`);
+  assert.equal(response.status, 200, path);
+  return response;
 }
 
-function fail(reason: string): never {
-  throw new Error(reason);
+/** Fails unless the server knows both originals and replicas. */
+async function expectReplicas(): Promise<void> {
+  const response = await request('/graphql', { query: '{ stats { originalTemplates replicaTemplates } }' });
+  z.object({ data: z.object({ stats: statsSchema }) }).parse(await response.json());
+}
+
+async function checkPages(): Promise<void> {
+  const [script] = /assets\/[^"]+\.js/.exec(await (await request('/')).text()) ?? [];
+  for (const path of [`/${script}`, '/graphiql', '/readyz']) await (await request(path)).arrayBuffer();
+}
+
+function readStats() {
+  return statsSchema.parse(JSON.parse(asRoot('template-hub', 'stats', '--json')));
+}
+
+async function checkService(): Promise<void> {
+  const settings = `# Settings\nPORT=1\n\nAPI_TOKEN="${token}"\nLOG_LEVEL=invalid\nPORT=${port}`;
+  writeFileSync(join(root, environmentFile), settings);
+  for (const file of [clustersFile, environmentFile]) chmodSync(join(root, file), 0o640);
+  // The caller's variable must win over the file's.
+  await withServer({ ...readUnit(), environment: { LOG_LEVEL: 'info' } }, expectReplicas, checkPages);
+  appendFileSync(join(root, environmentFile), '\nLOG_LEVEL=info\n');
+  readStats();
+}
+
+/** Lists the owner, mode and checksum of everything that the administrator would lose. */
+function describeData(): string {
+  const folders = ['/etc/template-hub', '/var/lib/template-hub', '/usr/bin/hub'];
+  return asRoot('find', ...folders, '-printf', '%p %u:%g %m\n', '-type', 'f', '-exec', 'md5sum', '{}', ';');
+}
+
+async function checkUpgrade(): Promise<void> {
+  const unpacked = join(scratch, 'next');
+  run('dpkg-deb', ['--raw-extract', debian, unpacked]);
+  run('sed', ['--in-place', 's/^Version: .*/&+next/', join(unpacked, 'DEBIAN', 'control')]);
+  run('dpkg-deb', ['-Znone', '--build', unpacked, `${unpacked}.deb`]);
+  const before = describeData();
+  install(`${unpacked}.deb`);
+  assert.match(asRoot('dpkg-query', '--show', 'template-hub'), /\+next$/m);
+  assert.equal(describeData(), before);
+  // Offline, the replicas can come only from the kept database.
+  await withServer({ ...readUnit(), environment: { OFFLINE: 'true' } }, expectReplicas, checkPages);
+}
+
+async function checkImage(): Promise<void> {
+  const layout = join(scratch, 'layout');
+  const bundle = join(scratch, 'bundle');
+  mkdirSync(layout);
+  run('tar', ['--extract', '--file', debian.replace(/deb$/, 'oci.tar')], { cwd: layout });
+  run('umoci', ['unpack', '--image', `${layout}:template-hub:${manifest.version}`, bundle]);
+  const { env, ...command } = bundleSchema.parse(JSON.parse(readFileSync(join(bundle, 'config.json'), 'utf8'))).process;
+  const imageRoot = join(bundle, 'rootfs');
+  // What a container runtime would mount.
+  mkdirSync(join(imageRoot, 'proc'));
+  cpSync(join(root, clustersFile), join(imageRoot, 'config', 'clusters.json'));
+  chmodSync(join(imageRoot, 'config', 'clusters.json'), 0o644);
+  const overrides = { HOST: '127.0.0.1', PORT: String(port), API_TOKEN: token };
+  const environment = { ...z.record(z.string(), z.string()).parse(parseEnv(env.join('\n'))), ...overrides };
+  await withServer({ ...command, root: imageRoot, environment }, expectReplicas, checkPages);
+  assert.ok(existsSync(join(imageRoot, 'data', 'template-hub.db')));
+}
+
+function checkRemoval(): void {
+  const stats = readStats();
+  const before = describeData();
+  for (const action of ['--remove', '--purge']) {
+    asRoot('dpkg', action, 'template-hub');
+    for (const path of [applicationPath, '/usr/bin/template-hub'])
+      assert.ok(!existsSync(join(root, path)), `${path} remains after dpkg ${action}`);
+    assert.equal(describeData(), before);
+  }
+  install(debian);
+  assert.deepEqual(readStats(), stats);
+  assert.equal(read('/usr/bin/hub'), 'GitHub client');
 }
