@@ -15,7 +15,11 @@ const built = join(root, 'dist', 'dashboard');
 
 if (process.argv.includes('--force') || isStale(join(built, 'index.html.br'), [source, docs])) {
   const { build } = await import('vite');
-  await build({ configFile: join(source, 'vite.config.ts'), logLevel: 'warn', build: { license: { fileName: 'licenses.md' } } });
+  await build({
+    configFile: join(source, 'vite.config.ts'),
+    logLevel: 'warn',
+    build: { license: { fileName: 'licenses.md' } },
+  });
   for (const file of listFiles(built)) {
     const content = readFileSync(file);
     writeFileSync(`${file}.gz`, gzipSync(content, { level: 9 }));

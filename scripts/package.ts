@@ -15,7 +15,10 @@ import { checkout, writeTree } from './package/tree.ts';
 process.umask(0o022);
 const scratch = mkdtempSync(join(tmpdir(), 'template-hub-package-'));
 try {
-  const { values, positionals } = parseArgs({ options: { 'image-root': { type: 'boolean' } }, allowPositionals: true });
+  const { values, positionals } = parseArgs({
+    options: { 'image-root': { type: 'boolean' } },
+    allowPositionals: true,
+  });
   await writePackages(resolve(positionals[0] ?? join(checkout, 'release')), values['image-root'] === true);
 } catch (error) {
   process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
@@ -26,7 +29,9 @@ try {
 
 async function writePackages(folder: string, isRootOnly: boolean): Promise<void> {
   if (process.platform !== 'linux' || process.arch !== 'x64')
-    throw new Error('The packages can be built only on Debian or Ubuntu for x86-64. Run from the checkout instead.');
+    throw new Error(
+      'The packages can be built only on Debian or Ubuntu for x86-64. Run from the checkout instead.',
+    );
   requirePrograms({ 'dpkg-deb': 'dpkg', ...(!isRootOnly && { umoci: 'umoci' }) });
   run('npm', ['run', '-s', 'build'], { cwd: checkout });
 

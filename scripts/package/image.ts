@@ -1,5 +1,13 @@
 /** Builds the container image: the shared tree and the C library, without a shell or a package manager. */
-import { chmodSync, cpSync, mkdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  cpSync,
+  mkdirSync,
+  readFileSync,
+  realpathSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import manifest from '../../package.json' with { type: 'json' };
@@ -36,15 +44,24 @@ export function completeImageRoot(root: string): void {
   for (const folder of ['etc', 'tmp', 'usr/bin', 'var/lib/dpkg/status.d'])
     mkdirSync(join(root, folder), { recursive: true });
   chmodSync(join(root, 'tmp'), 0o1777);
-  const libraries = listLibraries(join(root, runtimePath, 'bin', 'node')).filter((path) => !path.startsWith(root));
+  const libraries = listLibraries(join(root, runtimePath, 'bin', 'node')).filter(
+    (path) => !path.startsWith(root),
+  );
   for (const path of libraries) copy(path);
   const hasSystemGcc = libraries.some((path) => path.includes('libstdc++'));
   for (const name of hasSystemGcc ? ['libc6', 'libgcc-s1', 'libstdc++6'] : ['libc6']) {
     copy(`/usr/share/doc/${name}/copyright`);
     // Vulnerability scanners read this directory in images that have no dpkg.
-    writeFileSync(join(root, 'var/lib/dpkg/status.d', name), run('dpkg-query', ['--status', `${name}:amd64`]));
+    writeFileSync(
+      join(root, 'var/lib/dpkg/status.d', name),
+      run('dpkg-query', ['--status', `${name}:amd64`]),
+    );
   }
-  for (const path of ['/etc/os-release', '/usr/share/common-licenses/LGPL-2.1', '/usr/share/common-licenses/GPL-3'])
+  for (const path of [
+    '/etc/os-release',
+    '/usr/share/common-licenses/LGPL-2.1',
+    '/usr/share/common-licenses/GPL-3',
+  ])
     copy(path);
   writeFileSync(join(root, 'etc/passwd'), `root:x:0:0::/:\ntemplate-hub:x:${uid}:${uid}::${volume}:\n`);
   writeFileSync(join(root, 'etc/group'), `root:x:0:\ntemplate-hub:x:${uid}:\n`);
@@ -82,7 +99,9 @@ export function buildImage(root: string, file: string, scratch: string): void {
 
   // Without the containerd image store, `docker load` reads only this file.
   const read = (path: string): unknown => JSON.parse(readFileSync(join(layout, path), 'utf8'));
-  const { config, layers } = manifestSchema.parse(read(indexSchema.parse(read('index.json')).manifests[0].digest));
+  const { config, layers } = manifestSchema.parse(
+    read(indexSchema.parse(read('index.json')).manifests[0].digest),
+  );
   const entry = { Config: config.digest, RepoTags: [name], Layers: layers.map(({ digest }) => digest) };
   writeFileSync(join(layout, 'manifest.json'), JSON.stringify([entry]));
   const members = ['oci-layout', 'index.json', 'manifest.json', 'blobs'];

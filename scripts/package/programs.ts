@@ -25,5 +25,7 @@ export function run(program: string, args: readonly string[], options: SpawnSync
   });
   if (status === 0) return stdout;
   const output = [stdout, stderr].join('');
-  throw new Error(`${program} ${args.join(' ')} failed: ${error?.message ?? status}\n${output}`, { cause: error });
+  throw new Error(`${program} ${args.join(' ')} failed: ${error?.message ?? status}\n${output}`, {
+    cause: error,
+  });
 }

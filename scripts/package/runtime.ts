@@ -73,7 +73,9 @@ export async function addOfficialBuild(target: string, build: typeof officialBui
   const { url, sha256, folder } = build;
   const response = await fetch(url, { signal: AbortSignal.timeout(600_000) }).catch(() => undefined);
   if (!response?.ok)
-    throw new Error(`Cannot download ${url}. Check the connection, or install micromamba to use conda-forge.`);
+    throw new Error(
+      `Cannot download ${url}. Check the connection, or install micromamba to use conda-forge.`,
+    );
   const input = Buffer.from(await response.arrayBuffer());
   const actual = createHash('sha256').update(input).digest('hex');
   if (actual !== sha256) throw new Error(`The SHA-256 of ${url} is ${actual}, but ${sha256} is pinned.`);

@@ -30,7 +30,10 @@ it('pins the same Node version for conda-forge and nodejs.org', () => {
 it('takes only the binary and its license from an official build', async () => {
   const cwd = join(folder, 'verified');
   await addOfficialBuild(cwd, createArchive());
-  expect(globSync(['bin/*', 'lib', 'licenses/*/*'], { cwd }).toSorted()).toEqual(['bin/node', 'licenses/nodejs/LICENSE']);
+  expect(globSync(['bin/*', 'lib', 'licenses/*/*'], { cwd }).toSorted()).toEqual([
+    'bin/node',
+    'licenses/nodejs/LICENSE',
+  ]);
   expect(readFileSync(join(cwd, 'licenses/nodejs/LICENSE'), 'utf8')).toBe('LICENSE');
 });
 

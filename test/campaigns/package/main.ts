@@ -4,7 +4,18 @@
  * `PACKAGE ok` on success. It needs root and takes minutes, so it is part of `.ci/run` but not of `npm test`.
  */
 import assert from 'node:assert/strict';
-import { appendFileSync, chmodSync, cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  chmodSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
@@ -51,7 +62,10 @@ try {
   await step('debootstrap', createRoot);
   await step('installation', checkInstallation);
   await withServer(
-    { root, args: ['template-hub', 'simulator', '--world=small', '--speed=50', `--write-clusters=${clustersFile}`] },
+    {
+      root,
+      args: ['template-hub', 'simulator', '--world=small', '--speed=50', `--write-clusters=${clustersFile}`],
+    },
     () => assert.match(read(clustersFile), /token/),
     async () => {
       await step('service', checkService);
@@ -88,7 +102,14 @@ function checkLibrary(): void {
 
 function createRoot(): void {
   const suite = parseEnv(readFileSync('/etc/os-release', 'utf8'))['VERSION_CODENAME'] ?? '';
-  const query = ['indextargets', '--no-release-info', '--format', '$(REPO_URI)', `Release: ${suite}`, 'Component: main'];
+  const query = [
+    'indextargets',
+    '--no-release-info',
+    '--format',
+    '$(REPO_URI)',
+    `Release: ${suite}`,
+    'Component: main',
+  ];
   const [mirror] = /^https?:\S+/m.exec(run('apt-get', query)) ?? [];
   assert.ok(mirror, `apt has no HTTP mirror for "${suite}". Add one to /etc/apt/sources.list.`);
   run('unshare', ['--mount', 'debootstrap', '--variant=minbase', suite, root, mirror]);
@@ -118,7 +139,11 @@ function checkInstallation(): void {
     name === '@prisma/client' ? `${name}/runtime/client` : name,
   );
   const program = `for (const name of ${JSON.stringify(imports)}) await import(name);`;
-  runInRoot({ root, cwd: applicationPath, args: [`${runtimePath}/bin/node`, '--input-type=module', '--eval', program] });
+  runInRoot({
+    root,
+    cwd: applicationPath,
+    args: [`${runtimePath}/bin/node`, '--input-type=module', '--eval', program],
+  });
 }
 
 /** The command of the installed unit, with its user and working directory. */
@@ -188,7 +213,9 @@ async function checkImage(): Promise<void> {
   mkdirSync(layout);
   run('tar', ['--extract', '--file', debian.replace(/deb$/, 'oci.tar')], { cwd: layout });
   run('umoci', ['unpack', '--image', `${layout}:template-hub:${manifest.version}`, bundle]);
-  const { env, ...command } = bundleSchema.parse(JSON.parse(readFileSync(join(bundle, 'config.json'), 'utf8'))).process;
+  const { env, ...command } = bundleSchema.parse(
+    JSON.parse(readFileSync(join(bundle, 'config.json'), 'utf8')),
+  ).process;
   const imageRoot = join(bundle, 'rootfs');
   // What a container runtime would mount.
   mkdirSync(join(imageRoot, 'proc'));

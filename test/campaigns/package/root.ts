@@ -31,12 +31,17 @@ export function runInRoot(command: Command): string {
 }
 
 /** Starts a server, waits until `check` passes, and requires a clean exit after SIGTERM. Returns the result of `use`. */
-export async function withServer<T>(command: Command, check: () => unknown, use: () => T): Promise<Awaited<T>> {
+export async function withServer<T>(
+  command: Command,
+  check: () => unknown,
+  use: () => T,
+): Promise<Awaited<T>> {
   const { flags, env } = toUnshare(command);
   const child = spawn('unshare', flags, { env, stdio: ['ignore', 'pipe', 'pipe'] });
   const closed = once(child, 'close');
   let output = '';
-  for (const stream of [child.stdout, child.stderr]) stream.on('data', (text: Buffer) => (output += text.toString()));
+  for (const stream of [child.stdout, child.stderr])
+    stream.on('data', (text: Buffer) => (output += text.toString()));
   try {
     await retry(check, () => child.exitCode === null && child.signalCode === null);
     const result = await use();
