@@ -64,7 +64,7 @@ try {
   await withServer(
     {
       root,
-      args: ['template-hub', 'simulator', '--world=small', '--speed=50', `--write-clusters=${clustersFile}`],
+      args: ['template-hub', 'simulator', '--world=demo', '--speed=50', `--write-clusters=${clustersFile}`],
     },
     () => assert.match(read(clustersFile), /token/),
     async () => {
