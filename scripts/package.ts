@@ -38,7 +38,7 @@ async function writePackages(folder: string, isRootOnly: boolean): Promise<void>
   const debianRoot = join(scratch, 'debian');
   const imageRoot = isRootOnly ? folder : join(scratch, 'image');
   await writeTree(debianRoot, scratch);
-  cpSync(debianRoot, imageRoot, { recursive: true });
+  cpSync(debianRoot, imageRoot, { recursive: true, verbatimSymlinks: true });
   completeImageRoot(imageRoot);
   if (isRootOnly) return;
 

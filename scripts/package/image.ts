@@ -65,6 +65,10 @@ export function completeImageRoot(root: string): void {
     copy(path);
   writeFileSync(join(root, 'etc/passwd'), `root:x:0:0::/:\ntemplate-hub:x:${uid}:${uid}::${volume}:\n`);
   writeFileSync(join(root, 'etc/group'), `root:x:0:\ntemplate-hub:x:${uid}:\n`);
+  // There is no `env` to find Node.
+  const program = join(root, applicationPath, 'bin', 'template-hub.js');
+  writeFileSync(program, readFileSync(program, 'utf8').replace(/^#!.*/, `#!${runtimePath}/bin/node`));
+  chmodSync(program, 0o755);
   symlinkSync(`${applicationPath}/bin/template-hub.js`, join(root, 'usr/bin/template-hub'));
 }
 

@@ -185,7 +185,8 @@ async function checkService(): Promise<void> {
   // The caller's variable must win over the file's.
   await withServer({ ...readUnit(), environment: { LOG_LEVEL: 'info' } }, expectReplicas, checkPages);
   appendFileSync(join(root, environmentFile), '\nLOG_LEVEL=info\n');
-  readStats();
+  // Printed commands must work here, where `hub` is another program.
+  assert.match(asRoot('template-hub', 'backup', '/tmp/backup.db'), / template-hub restore /);
 }
 
 /** Lists the owner, mode and checksum of everything that the administrator would lose. */
