@@ -79,3 +79,22 @@ test('creates a family from a preset and follows its builds', { timeout: 120_000
   await expectAccessible('families');
   expect(dashboard.violations).toEqual([]);
 });
+
+test('shows the commands that fix a blocked build as a code block', { timeout: 120_000 }, async () => {
+  const mirror = await startMirror();
+  onTestFinished(() => mirror.close());
+  await mirror.publish('debian-13', { image: createSimulatedImage({ name: 'debian' }), date: new Date() });
+  const clusters = world.clusters.map((cluster) => ({ ...cluster, storages: cluster.storages.slice(1) }));
+  const dashboard = await openDashboard({ world: { ...world, clusters }, speed: 200 });
+  onTestFinished(() => dashboard.close());
+  const page = await dashboard.open('/families?new=yes');
+  await page.getByLabel('Origin of the templates').selectOption('image');
+  await page.getByLabel('Mirror URL').fill(mirror.url);
+  await page.getByLabel('Distribution').selectOption('debian-13');
+  await page.getByLabel('Cluster', { exact: true }).selectOption('lab');
+  await page.getByRole('button', { name: 'Create family' }).last().click();
+
+  const source = page.getByRole('region', { name: 'Source' });
+  await source.getByRole('button', { name: 'Check source' }).click();
+  expect(await source.locator('pre').textContent()).toMatch(/^pvesm add dir /);
+});
