@@ -60,10 +60,12 @@ export function SourceCard({ family, source, check }: { family: string; source: 
       {isActive && <RunProgress run={lastRun} />}
       {/* If the run had a step, the table of builds shows the error. */}
       {lastRun?.stepsTotal === 0 && lastRun.errorMessage !== null && (
-        <div class="notice bad">
-          <Advice message={lastRun.errorMessage} />
+        <>
+          <div class="notice bad">
+            <Advice message={lastRun.errorMessage} />
+          </div>
           {canActEverywhereAs('OPERATOR') && check}
-        </div>
+        </>
       )}
     </Card>
   );
