@@ -1,52 +1,71 @@
 /**
- * `npm run -s pictures`: takes the README's dashboard screenshots from the demo. Requires Chromium on the
- * PATH or in CHROMIUM.
+ * `npm run -s pictures`: replicates a simulated cluster and takes the README's dashboard screenshots. Requires
+ * Chromium on the PATH or in CHROMIUM.
  */
-import { spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { spawn, type ChildProcess } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { createInterface } from 'node:readline';
+import { z } from 'zod';
 import { openBrowser } from '../test/browser/open-browser.ts';
 
 const root = join(import.meta.dirname, '..');
-const port = '18081';
-const url = `http://127.0.0.1:${port}`;
 const folder = mkdtempSync(join(tmpdir(), 'template-hub-pictures-'));
-const command = [join(root, 'src', 'cli', 'main.ts'), 'demo', '--port', port, '--data-dir', folder];
-const demo = spawn(process.execPath, command, { stdio: 'ignore' });
+const clustersFile = join(folder, 'clusters.json');
+const token = randomUUID();
+const children: ChildProcess[] = [];
 const browser = await openBrowser();
 try {
-  await waitForServer();
+  const mirror = await start(
+    'simulator --world demo --speed 50 --write-clusters clusters.json',
+    /mirror +(\S+)/,
+  );
+  // The world's second cluster has an offline node.
+  const clusters = z
+    .array(z.unknown())
+    .parse(JSON.parse(readFileSync(clustersFile, 'utf8')))
+    .slice(0, 1);
+  const families = [{ name: 'debian-13', source: { image: 'debian-13', cluster: 'alpha', mirror } }];
+  writeFileSync(clustersFile, JSON.stringify({ clusters, families }));
+  const url = await start('serve --port 0', /(http:\/\/127\.0\.0\.1:\d+)/);
+
+  const page = await browser.newPage({
+    viewport: { width: 1400, height: 680 },
+    deviceScaleFactor: 1.5,
+    extraHTTPHeaders: { authorization: `Bearer ${token}` },
+  });
+  page.setDefaultTimeout(120_000);
+  await page.goto(`${url}/templates`);
+  await page.getByText('3 of 3').nth(3).waitFor();
+  await page.getByRole('table').getByText('latest').waitFor();
+  await page.getByText(/\d+ runs?\b/).waitFor({ state: 'hidden' });
   for (const colorScheme of ['light', 'dark'] as const) {
-    const context = await browser.newContext({
-      colorScheme,
-      viewport: { width: 1280, height: 760 },
-      deviceScaleFactor: 1.5,
-    });
-    const page = await context.newPage();
-    await page.goto(`${url}/templates`);
-    // Wait until the page shows both finished and running copies.
-    await page.locator('.cell.state-PRESENT').nth(1).waitFor({ timeout: 60_000 });
-    await sleep(1000);
+    await page.emulateMedia({ colorScheme });
+    await page.reload();
+    await page.getByText('3 of 3').nth(3).waitFor();
+    await page.getByText('Live', { exact: true }).waitFor();
     await page.screenshot({ path: join(root, 'docs', `dashboard-${colorScheme}.png`) });
-    await context.close();
   }
 } finally {
   await browser.close();
-  demo.kill('SIGTERM');
-  await new Promise((resolve) => demo.once('exit', resolve));
+  for (const child of children.toReversed()) if (child.kill('SIGTERM')) await once(child, 'exit');
   rmSync(folder, { recursive: true, force: true });
 }
 
-async function waitForServer(): Promise<void> {
-  for (let tries = 0; tries < 100; tries += 1) {
-    const isLive = await fetch(`${url}/livez`).then(
-      ({ ok }) => ok,
-      () => false,
-    );
-    if (isLive) return;
-    await sleep(200);
+/** Starts a command and returns the first group of the first output line that matches `pattern`. */
+async function start(command: string, pattern: RegExp): Promise<string> {
+  const child = spawn(process.execPath, [join(root, 'src', 'cli', 'main.ts'), ...command.split(' ')], {
+    cwd: folder,
+    env: { PATH: process.env['PATH'], API_TOKEN: token },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  children.push(child);
+  for await (const line of createInterface(child.stdout)) {
+    const match = pattern.exec(line)?.[1];
+    if (match !== undefined) return match;
   }
-  throw new Error('The demo did not start within 20 seconds');
+  throw new Error(`"hub ${command}" ended before it printed its address`);
 }

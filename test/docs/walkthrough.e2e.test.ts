@@ -9,6 +9,7 @@ import { createTempFolder, runHubInProcess, startHub, type RunningHub } from '..
 
 const timeout = 240_000;
 const documentedUrl = 'http://127.0.0.1:8080';
+const documentedMirror = 'http://127.0.0.1:8008';
 const serverUrl = /http:\/\/127\.0\.0\.1:\d+/;
 
 /** The test run already depends on the npm commands. `test/field/readme-role.e2e.test.ts` runs the `pveum` commands. */
@@ -50,6 +51,10 @@ function openTerminal() {
   let url = '';
   let address = '';
   let fingerprint = '';
+  let mirror = '';
+  /** The versions that builds printed, and the VMIDs that lookups printed, in order. */
+  const versions = new Set<string>();
+  const resolved: string[] = [];
   onTestFinished(async () => {
     for (const child of processes) child.kill('SIGKILL');
     await Promise.all(processes.map((child) => child.ended));
@@ -59,15 +64,19 @@ function openTerminal() {
   async function startServer(args: string[]): Promise<void> {
     const child = startHub([...args, '--port', '0'], options);
     processes.push(child);
-    if (args[0] === 'simulator')
+    if (args[0] === 'simulator') {
       [, address = '', fingerprint = ''] = await child.waitFor(/^alpha +(\S+) +fingerprint (\S+)/);
-    else [url] = await child.waitFor(serverUrl);
+      [, mirror = ''] = await child.waitFor(/mirror +(\S+)/);
+    } else [url] = await child.waitFor(serverUrl);
     if (args[0] === 'demo') await child.waitFor(/Ctrl-C/);
   }
 
   /** Runs a command, asserts that it succeeds, and returns its output. */
   async function run(command: string): Promise<string> {
-    const [program, ...args] = command.split(' ');
+    const [program, ...args] = command
+      .replace(documentedMirror, mirror)
+      .replace(/\$\(date -u \+%Y%m%d\)\.(\d)/, (_, number) => [...versions][number - 1] ?? '')
+      .split(' ');
     if (program === 'export') {
       Object.assign(environment, Object.fromEntries(args.map((assignment) => assignment.split('='))));
       return '';
@@ -96,6 +105,8 @@ function openTerminal() {
     }
     const { code, stdout, stderr } = await runHubInProcess(args, options);
     expect(code, `${command}\n${stdout}${stderr}`).toBe(0);
+    for (const version of stdout.match(/\b\d{8}\.\d+/g) ?? []) versions.add(version);
+    if (command.startsWith('hub template resolve')) resolved.push(stdout);
     return stdout;
   }
 
@@ -112,24 +123,26 @@ function openTerminal() {
     return JSON.parse(await run(`hub stats --cluster ${clusterId} --json --server ${url}`));
   }
 
-  return { folder: directory.folder, run, follow, readStats };
+  return { folder: directory.folder, run, follow, readStats, resolved };
 }
 
 const replicated = { originalTemplates: 3, replicaTemplates: 6 };
 
-test.each([
-  ['docs/getting-started.md', undefined, replicated],
+test('the tutorial replicates templates, builds a cloud image and rolls it back', { timeout }, async () => {
+  const terminal = openTerminal();
+  await terminal.follow(readBlocks('docs/getting-started.md'));
+  const [first, second, rolledBack] = terminal.resolved;
+  expect(first).toMatch(/^\d+\n$/);
+  expect(second).not.toBe(first);
+  expect(rolledBack).toBe(first);
+});
+
+test("the README's demo replicates a simulated cluster", { timeout }, async () => {
+  const terminal = openTerminal();
+  await terminal.follow(readBlocks('README.md', 'Try it without Proxmox'));
   // The demo adds two more Debian versions and builds a cloud image.
-  ['README.md', 'Quick start', { originalTemplates: 6, replicaTemplates: 12 }],
-])(
-  'the commands in %s replicate a simulated cluster and print the documented output',
-  { timeout },
-  async (file, heading, stats) => {
-    const terminal = openTerminal();
-    await terminal.follow(readBlocks(file, heading));
-    expect(await terminal.readStats('alpha')).toMatchObject(stats);
-  },
-);
+  expect(await terminal.readStats('alpha')).toMatchObject({ originalTemplates: 6, replicaTemplates: 12 });
+});
 
 test('the manual setup connects a new cluster and replicates its templates', { timeout }, async () => {
   const terminal = openTerminal();

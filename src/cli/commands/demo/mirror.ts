@@ -19,7 +19,7 @@ export interface DemoMirror {
 const name = 'debian-13-genericcloud-amd64';
 
 /** Starts a mirror with an image that is dated `now`. Its digest never changes, so a restart builds nothing. */
-export async function startDemoMirror(now: Date): Promise<DemoMirror> {
+export async function startDemoMirror(now: Date, listenPort = 0): Promise<DemoMirror> {
   const image = createSimulatedImage({ name });
   const version = `${now.toISOString().slice(0, 10).replaceAll('-', '')}-1`;
   const upload = {
@@ -37,7 +37,7 @@ export async function startDemoMirror(now: Date): Promise<DemoMirror> {
     const { status, body } = read(request.url);
     response.writeHead(status, { 'content-length': body.length }).end(body);
   });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
+  await once(server.listen(listenPort, '127.0.0.1'), 'listening');
   const { port } = z.object({ port: z.number() }).parse(server.address());
   return {
     url: `http://127.0.0.1:${port}`,

@@ -26,14 +26,14 @@ Example: run the simulator in one terminal and the server in another
 export function registerSimulator(program: Command, context: CliContext): void {
   program
     .command('simulator')
-    .description('run a local Proxmox VE API simulator')
+    .description('run a local Proxmox VE API simulator and a Debian 13 image mirror')
     .requiredOption(
       '--world <world>',
       'clusters to simulate: a YAML or JSON file, or one of the presets demo, small, classroom, two-sites, 32-nodes',
     )
     .option(
       '--port <number>',
-      'first port to listen on (each cluster takes the next port), or 0 for any free ports',
+      'first port to listen on (each cluster and then the mirror take the next port), or 0 for any free ports',
       parsePortArgument,
       0,
     )
@@ -53,12 +53,16 @@ function parseSpeed(text: string): number {
 async function serveSimulator(options: SimulatorOptions, context: CliContext): Promise<void> {
   const { findWorld, readWorld } = await import('../../../simulator/world/schema.ts');
   const { startSimulator } = await import('../../../simulator/simulator.ts');
+  const { startDemoMirror } = await import('./mirror.ts');
   const { random, folder, stdout } = context;
   const isName = /^[\w-]+$/.test(options.world);
   const world = await readWorld(isName ? findWorld(options.world) : resolve(folder, options.world));
   const clock = createScaledClock(context.clock, options.speed);
   const running = await startSimulator({ world, host: '127.0.0.1', port: options.port, clock, random });
+  let mirror;
   try {
+    const mirrorPort = options.port && options.port + running.addresses.length;
+    mirror = await startDemoMirror(new Date(context.clock.now()), mirrorPort);
     if (options.writeClusters !== undefined) {
       const entries = simulatedClusterConfigs(world, running.addresses).map(toClusterEntry);
       writeFileSync(resolve(folder, options.writeClusters), `${JSON.stringify(entries, undefined, 2)}\n`, {
@@ -71,12 +75,15 @@ async function serveSimulator(options: SimulatorOptions, context: CliContext): P
       url,
       fingerprint,
     }));
-    if (options.json) writeJson(stdout, { addresses });
-    else
+    if (options.json) writeJson(stdout, { addresses, mirror: mirror.url });
+    else {
       for (const { cluster, node, url, fingerprint } of addresses)
         writeLine(stdout, `${node ? `${cluster}/${node}` : cluster}  ${url}  fingerprint ${fingerprint}`);
+      writeLine(stdout, `Debian 13 mirror  ${mirror.url}`);
+    }
     await waitForAbort(context.signal);
   } finally {
+    await mirror?.close();
     await running.close();
   }
 }
