@@ -13,7 +13,7 @@ export interface RuleFormat<Rules> {
   readonly schema: z.ZodType<Rules>;
   /** The name of the rules in messages, such as `policy`. */
   readonly subject: string;
-  /** Path of the guide that lists the settings. */
+  /** Path of the page that lists the settings. */
   readonly guide: string;
 }
 

@@ -7,7 +7,9 @@ import { HubEventKind } from '../../prisma/generated/sqlite/enums.ts';
 import { createEventMessage, createChangeMessage } from '../../src/webhooks/message.ts';
 import { captureHeaders } from './support/capture-headers.ts';
 
-const page = readFileSync(join(import.meta.dirname, '..', '..', 'docs', 'guides', 'webhooks.md'), 'utf8');
+const page = ['guides', 'reference']
+  .map((folder) => readFileSync(join(import.meta.dirname, '..', '..', 'docs', folder, 'webhooks.md'), 'utf8'))
+  .join('\n');
 const find = (pattern: RegExp) => pattern.exec(page)?.[1] ?? '';
 const secret = find(/secret: "(.*?)"/);
 const headers = Object.fromEntries(

@@ -27,7 +27,7 @@ interface RulesRequest {
 const rulesFormat = {
   schema: linkRulesSchema,
   subject: 'link rules',
-  guide: 'docs/guides/cross-cluster-replication.md',
+  guide: 'docs/reference/links.md',
 };
 
 const examples = `

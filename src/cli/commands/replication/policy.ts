@@ -28,7 +28,7 @@ interface PolicyOptions extends ApiOptions {
 const policyFormat = {
   schema: replicationPolicySchema,
   subject: 'policy',
-  guide: 'docs/guides/replication-policies.md',
+  guide: 'docs/reference/replication.md',
 };
 
 const setExamples = `
