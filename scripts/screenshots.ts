@@ -37,10 +37,10 @@ try {
     deviceScaleFactor: 1.5,
     extraHTTPHeaders: { authorization: `Bearer ${token}` },
   });
-  page.setDefaultTimeout(120_000);
+  page.setDefaultTimeout(60_000);
   await page.goto(`${url}/templates`);
   await page.getByText('3 of 3').nth(3).waitFor();
-  await page.getByRole('table').getByText('latest').waitFor();
+  await page.getByRole('grid').getByText('latest').waitFor();
   await page.getByText(/\d+ runs?\b/).waitFor({ state: 'hidden' });
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme });
