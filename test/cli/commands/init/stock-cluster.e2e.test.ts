@@ -1,4 +1,6 @@
 /** From a freshly installed cluster to a usable template, using only what `hub init` prints. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
 import { createSimulatedImage } from '../../../../src/simulator/images.ts';
@@ -124,4 +126,23 @@ test('an unattended setup for classes deploys and starts a class', async () => {
       .flatMap(({ name, running }) => (running ? name : []))
       .sort(),
   ).toEqual(['Go-1', 'Go-2', 'Go-teacher']);
+});
+
+test('a second run adds cloud images and classes to an existing token with one paste', async () => {
+  const { folder, mirror, flags, paste } = await openStockCluster('9.2.11');
+  const { stdout } = await runHubInProcess([...flags, '--print-commands'], { folder });
+  expect(stdout).not.toMatch(/pvesm|TemplateHubBuilds/);
+  const environment = { PVE_TOKEN: withValue.parse(JSON.parse(await paste(stdout))).value };
+  expect(await runHubInProcess([...flags, '--yes'], { folder, environment })).toMatchObject({ code: 0 });
+
+  const more = ['--use=classes', '--image=debian-13', `--mirror=${mirror.url}`, '--select-by=tag', '--yes'];
+  const init = () => runHubInProcess([...flags, ...more], { folder, environment: { COLUMNS: '80' } });
+  const refused = await init();
+  expect(refused.code).toBe(1);
+  await paste(refused.stdout);
+  expect(await init()).toMatchObject({ code: 0 });
+  const saved = readFileSync(join(folder, 'clusters.yaml'), 'utf8');
+  expect(saved).toMatch(/image: debian-13[^]*channels: tags/);
+  expect(await init()).toMatchObject({ code: 0 });
+  expect(readFileSync(join(folder, 'clusters.yaml'), 'utf8')).toBe(saved);
 });
