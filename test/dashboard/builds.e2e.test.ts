@@ -46,7 +46,13 @@ test('creates a family from a preset and follows its builds', { timeout: 120_000
   await page.getByLabel('Mirror URL').fill(mirror.url);
   await page.getByLabel('Distribution').selectOption('debian-13');
   await page.getByLabel('Cluster', { exact: true }).selectOption('lab');
-  await page.getByLabel('Versions to keep').fill('3');
+  expect(await page.getByLabel('Versions to keep').inputValue()).toBe('3');
+  await page.getByLabel('Login user').fill('admin');
+  await page.getByLabel('SSH public keys').fill('-----BEGIN OPENSSH PRIVATE KEY-----');
+  await page.locator('.field-error').waitFor();
+  await page
+    .getByLabel('SSH public keys')
+    .fill('ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA');
   await press('Check source');
   await page.getByText(first.url).waitFor();
   await expectAccessible('editor');

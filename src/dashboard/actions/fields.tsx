@@ -67,6 +67,7 @@ interface TextFieldProps extends FieldBinding<string> {
   readonly type?: 'text' | 'time' | 'url' | 'date';
   readonly inputMode?: 'numeric' | 'decimal';
   readonly isRequired?: boolean;
+  readonly isMultiline?: boolean;
   /** Autocomplete suggestions. */
   readonly choices?: readonly string[];
 }
@@ -74,20 +75,23 @@ interface TextFieldProps extends FieldBinding<string> {
 export function TextField(props: TextFieldProps) {
   const { name, label, hint, value, change, type = 'text', inputMode, isRequired, choices } = props;
   const id = useId();
+  const onInput = ({ currentTarget }: { currentTarget: { value: string } }) => change(currentTarget.value);
+  const shared = {
+    id,
+    value,
+    onInput,
+    required: isRequired,
+    autocomplete: 'off',
+    'aria-describedby': `${id}-more`,
+  };
   return (
     <div class="field">
       <label for={id}>{label}</label>
-      <input
-        id={id}
-        type={type}
-        inputMode={inputMode}
-        required={isRequired}
-        autocomplete="off"
-        list={choices && `${id}-choices`}
-        aria-describedby={`${id}-more`}
-        value={value}
-        onInput={({ currentTarget }) => change(currentTarget.value)}
-      />
+      {props.isMultiline ? (
+        <textarea {...shared} rows={3} spellcheck={false} />
+      ) : (
+        <input {...shared} type={type} inputMode={inputMode} list={choices && `${id}-choices`} />
+      )}
       {choices && (
         <datalist id={`${id}-choices`}>
           {choices.map((choice) => (

@@ -1,5 +1,6 @@
 /** The `source` of a family: where its cloud image comes from, and how a template is built from the image. */
 import { isAbsolute } from 'node:path';
+import { unescape } from 'node:querystring';
 import { z } from 'zod';
 import { isLoopbackAddress } from '../../lib/address-rule.ts';
 import { parseCloudConfig } from '../../lib/cloud-config.ts';
@@ -70,6 +71,8 @@ const proxmoxId = z
 const sshKeys = z
   .string()
   .trim()
+  // `qm config` shows the keys URL-encoded.
+  .overwrite((text) => (/\s/.test(text) ? text : unescape(text).trim()))
   .min(1, 'must not be empty')
   .refine((text) => !isPrivateKey(text), 'must contain public keys, not a private key')
   .refine((text) => text === '' || /\s/.test(text), 'must be plain text, such as "ssh-ed25519 AAAA…"');
@@ -92,22 +95,40 @@ const keySchema = z
   })
   .refine(({ url, file }) => url === undefined || file === undefined, 'must not have both "url" and "file"');
 
+/** Also accepts Proxmox's spellings, and converts them so that the spelling does not change the recipe. */
+const flag = z.union(
+  [z.boolean(), z.literal([0, 1]).transform(Boolean), z.stringbool()],
+  'must be true, false, 1 or 0',
+);
+
+function wholeNumber(range: z.ZodInt) {
+  const digits = z.string().regex(/^\d+$/, 'must be a whole number').transform(Number);
+  return z.union([range, digits.pipe(range)], 'must be a whole number');
+}
+
 /** The Proxmox VM options that an API token can set and that a build does not manage itself. */
 const optionsSchema = z.strictObject({
   cpu: line.optional(),
-  cores: z.int().min(1).max(1024).optional(),
-  sockets: z.int().min(1).max(64).optional(),
+  cores: wholeNumber(z.int().min(1).max(1024)).optional(),
+  sockets: wholeNumber(z.int().min(1).max(64)).optional(),
   /** Memory in MiB. */
-  memory: z.int().min(16).optional(),
+  memory: z
+    .preprocess(
+      (value) => (typeof value === 'string' ? value.replace(/^current=/, '') : value),
+      wholeNumber(z.int().min(16)),
+    )
+    .optional(),
   /** Minimum memory in MiB. 0 disables the balloon device. */
-  balloon: z.int().min(0).optional(),
-  numa: z.boolean().optional(),
+  balloon: wholeNumber(z.int().min(0)).optional(),
+  numa: flag.optional(),
   /** Whether to use hardware virtualization. Turn it off on nodes that are VMs without nested virtualization. */
-  kvm: z.boolean().optional(),
+  kvm: flag.optional(),
+  /** The firmware. With `ovmf` (UEFI), the template gets an EFI disk without Secure Boot keys. */
+  bios: z.enum(['seabios', 'ovmf'], 'must be "seabios" or "ovmf" (UEFI)').optional(),
   machine: line.optional(),
   vga: line.optional(),
   /** Whether Proxmox uses the guest agent, or a Proxmox value such as `1,fstrim_cloned_disks=1`. */
-  agent: z.union([z.boolean(), line]).optional(),
+  agent: z.union([line, flag], 'must be true, false, 1, 0 or a value such as "enabled=1"').optional(),
   ostype: line.optional(),
   /** The network device, such as `virtio,bridge=vmbr0,tag=20`. */
   net0: line.optional(),
@@ -119,7 +140,7 @@ const optionsSchema = z.strictObject({
   ipconfig0: line.optional(),
   nameserver: line.optional(),
   searchdomain: line.optional(),
-  ciupgrade: z.boolean().optional(),
+  ciupgrade: flag.optional(),
 });
 
 /** An entry is a shell script or an argument list. cloud-init skips null entries. */

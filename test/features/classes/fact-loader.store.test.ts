@@ -214,3 +214,9 @@ describe('class lookup', () => {
     await expect(findClass(store.prisma, 4711)).rejects.toMatchObject({ code: 'CLASS_NOT_FOUND' });
   });
 });
+
+it('findOriginal suggests a scan for a template that no scan has found', async () => {
+  await expect(findOriginal(store.prisma, { clusterId, vmid: 900 })).rejects.toMatchObject({
+    command: 'hub scan',
+  });
+});

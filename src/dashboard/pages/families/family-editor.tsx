@@ -15,6 +15,7 @@ import {
   toRulesForm,
   toRulesJson,
   versionSourceLabels,
+  withOrigin,
   type RulesForm,
 } from './family-form.ts';
 import { SourceFields, SourcePreview } from './source-editor.tsx';
@@ -118,9 +119,7 @@ function RuleFields({ form, isNew, change }: RuleFieldsProps) {
   const bind = bindForm(form, change, ruleFieldTexts);
   const order = form['version.order'];
   const isBuilt = form.origin === 'image';
-  // As on the server, only originals that Template Hub has built are deleted by default.
-  const changeOrigin = (origin: RulesForm['origin']) =>
-    change({ ...form, origin, removeOriginals: origin === 'image' });
+  const changeOrigin = (origin: RulesForm['origin']) => change(withOrigin(form, origin));
   return (
     <div class="family-rules">
       <Card title="Templates">

@@ -7,6 +7,11 @@ interface SourceRules {
   readonly image?: string;
   readonly mirror?: string;
   readonly packages?: readonly string[];
+  readonly options?: {
+    readonly ciuser?: string;
+    readonly sshkeys?: string | readonly string[];
+    readonly net0?: string;
+  };
 }
 
 /**
@@ -58,6 +63,7 @@ export function toRulesForm(json?: string) {
     'source.cluster': source?.cluster ?? '',
     'source.mirror': source?.mirror ?? '',
     'source.packages': source?.packages?.join(', ') ?? '',
+    ...toLoginForm(source?.options),
     'originals.names': list('names'),
     'originals.tags': list('tags'),
     'originals.pools': list('pools'),
@@ -73,6 +79,24 @@ export function toRulesForm(json?: string) {
     removeOriginals,
     graceDays: String(rules.graceDays),
   };
+}
+
+const bridgeProperty = /(?<=^|,)bridge=([^,]*)/;
+
+/** The field for `net0` holds only the bridge. */
+function toLoginForm({ ciuser = '', sshkeys = '', net0 = '' }: SourceRules['options'] = {}) {
+  return {
+    'source.options.ciuser': ciuser,
+    'source.options.sshkeys': [sshkeys].flat().join('\n'),
+    'source.options.net0': bridgeProperty.exec(net0)?.[1] ?? '',
+  };
+}
+
+/** Changes the origin of a new family, and applies the defaults that `hub family add` has for a cloud image. */
+export function withOrigin(form: RulesForm, origin: RulesForm['origin']): RulesForm {
+  const [before, after] = origin === 'image' ? ['', '3'] : ['3', ''];
+  const versions = form['keep.versions'] === before ? after : form['keep.versions'];
+  return { ...form, origin, removeOriginals: origin === 'image', 'keep.versions': versions };
 }
 
 /**
@@ -100,7 +124,20 @@ function toSource(form: RulesForm, stored: SourceRules | undefined): SourceRules
     image: form['source.image'] || undefined,
     mirror: form['source.mirror'].trim() || undefined,
     packages: parseList(form['source.packages']),
+    options: toOptions(form, stored?.options),
   };
+}
+
+/** Unchanged fields keep their stored spelling, because another one could cause a new build. */
+function toOptions(form: RulesForm, stored: SourceRules['options'] = {}): SourceRules['options'] {
+  const shown = toLoginForm(stored);
+  const read = (key: keyof typeof stored, convert = (text: string) => text) => {
+    const text = form[`source.options.${key}`].trim();
+    return text === shown[`source.options.${key}`] ? {} : { [key]: convert(text) || undefined };
+  };
+  const others = (stored.net0 ?? 'virtio').split(',').filter((property) => !bridgeProperty.test(property));
+  const toDevice = (bridge: string) => [...others, `bridge=${bridge || 'vmbr0'}`].join(',');
+  return { ...stored, ...read('ciuser'), ...read('sshkeys'), ...read('net0', toDevice) };
 }
 
 function toSelection(form: RulesForm) {
@@ -147,6 +184,12 @@ export const ruleFieldTexts: Readonly<Record<keyof RulesForm, readonly [string, 
     'Packages',
     'Optional. Separate names with commas, for example qemu-guest-agent, curl.',
   ],
+  'source.options.ciuser': ['Login user', 'Defaults to the user of the image, such as debian.'],
+  'source.options.sshkeys': [
+    'SSH public keys',
+    'One key per line. Without a key, set a login on each clone.',
+  ],
+  'source.options.net0': ['Network bridge', 'Defaults to vmbr0.'],
   'originals.names': [
     'Template names',
     'Separate values with commas and use * as a wildcard, for example debian-*.',

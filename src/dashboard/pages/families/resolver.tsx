@@ -8,7 +8,8 @@ import { compareNames } from '../../texts/format.ts';
 import { resolveDocument, familyRefreshOptions, type Family } from './documents.ts';
 
 /** Renders a form that looks up the VMID for a channel and node, and shows matching shell commands. */
-export function TemplateResolver({ family: { name: family, channels, versions } }: { family: Family }) {
+export function TemplateResolver(props: { family: Family }) {
+  const { name: family, channels, versions, source } = props.family;
   const targets = new Map<string, Pick<ResolveVariables, 'clusterId' | 'node'>>(
     versions.flatMap(({ originals }) =>
       originals.flatMap(({ clusterId, placements }) =>
@@ -41,6 +42,12 @@ export function TemplateResolver({ family: { name: family, channels, versions } 
         />
       </div>
       <Commands family={family} channel={channel} {...target} />
+      {source && (
+        <p>
+          cloud-init gives each clone the family's login user and SSH keys, and no password. To change the
+          login, use the clone's Cloud-Init tab or <code>qm set</code> before its first start.
+        </p>
+      )}
     </section>
   );
 }

@@ -56,6 +56,11 @@ export function SourceFields({ form, isNew, change }: SourceFieldsProps) {
           )}
         />
       </div>
+      <div class="columns">
+        <TextField {...bind('source.options.ciuser')} />
+        <TextField {...bind('source.options.net0')} />
+      </div>
+      <TextField {...bind('source.options.sshkeys')} isMultiline />
       {hasPreset && <TextField {...bind('source.mirror')} type="url" />}
       <TextField {...bind('source.packages')} />
       {!isNew && <small>Source settings that are not shown here are kept.</small>}

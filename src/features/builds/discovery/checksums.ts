@@ -62,18 +62,45 @@ export function findDigest(file: TextFile, name: string): string {
  * only if nothing else matches, because its content may change before Proxmox downloads it.
  *
  * @param alias - If set, only images with the same digest as this file are considered.
- * @throws {DiscoveryError} `IMAGE_NOT_FOUND` or `CHECKSUMS_INVALID`.
+ * @throws {DiscoveryError} `IMAGE_NOT_FOUND`, `PATTERN_AMBIGUOUS` or `CHECKSUMS_INVALID`.
  */
 export function findNewestImage(file: TextFile, pattern: string, alias?: string): ListedImage {
   const required = alias === undefined ? undefined : findDigest(file, alias);
-  const [first, ...others] = [...parseChecksums(file)]
+  const [first, ...others] = [...parseChecksums(nameBareDigest(file, pattern))]
     .filter(([name, digest]) => matchesGlob(pattern, name) && digest === (required ?? digest))
     .map(([name, digest]) => ({ name, digest, version: readVersion(pattern, name) }));
   if (first === undefined)
     throw notListed(file.url, `a file that matches "${pattern}"${alias ? ` and equals ${alias}` : ''}`);
+  assertOneVariant(pattern, [first, ...others]);
   return others.reduce(
     (newest, image) => (isOlderVersion(newest.version ?? '', image.version ?? '') ? image : newest),
     first,
+  );
+}
+
+/** Completes a file that holds only a digest, as Alpine publishes one beside each image. */
+function nameBareDigest(file: TextFile, pattern: string): TextFile {
+  const text = file.text.trim();
+  if (!/^(?:[\da-f]{64}){1,2}$/i.test(text)) return file;
+  if (/[*?]/.test(pattern))
+    throw invalid(file.url, "it has only a digest, so the pattern must be the image's exact file name");
+  return { ...file, text: `${text}  ${pattern}` };
+}
+
+/** Matches architectures that differ only in digits, words and commit hashes that act as versions, and other words. */
+const nameParts =
+  /(?<kept>x86[_-]64(?:_v\d)?|amd64(?:v\d)?|i[3-6]86|armv\d)|(?:latest|current|stable|alpha|beta|rc|[\da-f]{7,}|\d+[a-z]?)(?![a-z])|(?<word>[a-z]+)/gi;
+
+/** The alphabet must not choose between architectures or variants, because any of them might boot and be published. */
+function assertOneVariant(pattern: string, images: readonly ListedImage[]): void {
+  const toVariant = (name: string) =>
+    [...name.matchAll(nameParts)].flatMap(({ groups }) => groups?.['kept'] ?? groups?.['word'] ?? []).join();
+  const names = [...new Map(images.map(({ name }) => [toVariant(name), name])).values()];
+  if (names.length === 1) return;
+  const more = names.length > 10 ? ` and ${names.length - 10} more` : '';
+  throw new DiscoveryError(
+    'PATTERN_AMBIGUOUS',
+    `The pattern "${pattern}" matches images that differ in more than their version: ${names.slice(0, 10).join(', ')}${more}. Change source.pattern so that it names one architecture and variant.`,
   );
 }
 

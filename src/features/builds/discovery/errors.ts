@@ -5,6 +5,8 @@ type DiscoveryErrorCode =
   | 'MIRROR_UNREACHABLE'
   /** A file is missing on the server, or the checksum file does not list the image. */
   | 'IMAGE_NOT_FOUND'
+  /** The pattern matches several architectures or variants. */
+  | 'PATTERN_AMBIGUOUS'
   /** A checksum file or index is malformed, contradicts itself or has an impossible date. */
   | 'CHECKSUMS_INVALID'
   /** The signature is missing, or the pinned key did not sign this text. */

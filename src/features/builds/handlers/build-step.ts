@@ -18,7 +18,7 @@ import {
   requireVmid,
   type PresentGuest,
 } from '../../../guests/index.ts';
-import { fingerprintGeneration } from '../../../inventory/lineage/generation.ts';
+import { fingerprintGeneration, isCopiedDisk } from '../../../inventory/lineage/generation.ts';
 /** The phases of a BUILD step. The guest becomes a template only after its boot test, so nothing untested is served. */
 import { toIncompleteName } from '../../../inventory/lineage/incomplete-name.ts';
 import { StepFailure, type PhaseHandler, type StepHandler, type StepRow } from '../../../jobs/index.ts';
@@ -33,7 +33,7 @@ import {
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
 import { needsCustomization } from '../../families/index.ts';
-import { cloudInitDrive, systemDrive } from '../plan/changes.ts';
+import { cloudInitDrive, efiDrive, efiOptions, systemDrive } from '../plan/changes.ts';
 import { formatProvenance, hasProvenance, readProvenance } from '../provenance.ts';
 import { createBootTestSeed, createCustomizationSeed } from '../seed/cloud-init.ts';
 import {
@@ -170,8 +170,14 @@ async function configure(job: BuildJob): Promise<StepRow> {
   const guest = await requireVm(job);
   const { address, config } = guest;
   await updateGuestConfig(client, address, { set: recipe.options, signal });
+  const { size = 0, volume } = config.disks.find(({ drive }) => drive === systemDrive) ?? {};
+  if (recipe.options['bios'] === 'ovmf' && !(efiDrive in config.options)) {
+    // A raw disk, the default on file storages, would prevent snapshots of full clones.
+    const format = volume?.endsWith('.qcow2') ? ',format=qcow2' : '';
+    const set = { [efiDrive]: `${job.plan.diskStorage}:1,${efiOptions}${format}` };
+    await updateGuestConfig(client, address, { set, signal });
+  }
   await setBootOrder(job, guest);
-  const size = config.disks.find(({ drive }) => drive === systemDrive)?.size ?? 0;
   if (size < recipe.diskGiB * 1024 ** 3)
     await runTask(
       job,
@@ -277,12 +283,10 @@ async function convert(job: BuildJob): Promise<StepRow> {
       });
     await setBootOrder(job, guest);
   }
-  // Proxmox sets the template flag first, so an interrupted conversion must be completed for the disk.
-  if (!config.disks.some(({ base }) => base)) {
-    const upid = await convertToTemplate(client, address, {
-      disk: config.template ? systemDrive : undefined,
-      signal,
-    });
+  // Proxmox sets the template flag first, so an interrupted conversion must be completed for each disk.
+  const plain = config.disks.filter((disk) => isCopiedDisk(disk) && !disk.base).map(({ drive }) => drive);
+  for (const disk of config.template ? plain : [undefined]) {
+    const upid = await convertToTemplate(client, address, { disk, signal });
     if (upid !== null) await runTask(job, upid);
   }
   const template = await requireVm(job);

@@ -86,6 +86,7 @@ function describeConfigChange(job: BuildJob, role: GuestRole, { address, config 
     diskStorage: plan.diskStorage,
     volume: state[role]?.volume,
     seed: role === 'clone' || step.phase === 'CUSTOMIZING' ? getSeedVolume(job) : undefined,
+    efiOwner: plan.recipe.options['bios'] === 'ovmf' ? address.vmid : undefined,
   });
   if (step.phase !== 'IMPORTING' && !(systemDrive in config.options)) changed.push(systemDrive);
   return changed.length === 0 ? undefined : `its configuration differs in ${changed.join(', ')}`;

@@ -6,6 +6,10 @@ import type { Recipe } from './recipe.ts';
 export const systemDrive = 'scsi0';
 /** Holds the seed during a build, and the Proxmox cloud-init drive afterwards. A guest must not have both. */
 export const cloudInitDrive = 'scsi1';
+export const efiDrive = 'efidisk0';
+
+/** Without enrolled keys, Secure Boot is off, so that images without a signed boot loader also start. */
+export const efiOptions = 'efitype=4m,pre-enrolled-keys=0';
 
 export interface ExpectedGuest {
   /** The options that the build has written. If omitted, only the drives are compared. */
@@ -15,6 +19,8 @@ export interface ExpectedGuest {
   readonly volume?: string;
   /** The volume ID of the seed, while the guest may have one. */
   readonly seed?: string;
+  /** The VMID that must own the EFI disk, if the guest may have one. */
+  readonly efiOwner?: number;
 }
 
 /** Options that Proxmox maintains, that identify the guest, or that do not affect what a clone runs. */
@@ -49,10 +55,22 @@ export function findChangedOptions(
     return written !== undefined && normalize(written) === normalize(value);
   };
   const keys = Object.keys({ ...options, ...expected.options });
+  if (expected.options?.['bios'] === 'ovmf' && !(efiDrive in options)) keys.push(efiDrive);
   return keys.filter((key) => !isExpected(key)).sort();
 }
 
-function isExpectedDisk(disk: Disk, { diskStorage, volume, seed }: ExpectedGuest): boolean {
+function isExpectedDisk(disk: Disk, { diskStorage, volume, seed, efiOwner }: ExpectedGuest): boolean {
+  if (disk.drive === efiDrive) {
+    // Proxmox rewrites the size, and newer versions record the Microsoft certificates.
+    const settings = Object.entries(disk.options).filter(
+      ([key]) => !['size', 'format', 'ms-cert'].includes(key),
+    );
+    return (
+      disk.storage === diskStorage &&
+      new RegExp(`[:/](?:vm|base)-${efiOwner}-[^/]+$`).test(disk.volume ?? '') &&
+      normalize(settings.map((setting) => setting.join('=')).join(',')) === efiOptions
+    );
+  }
   if (disk.drive === cloudInitDrive)
     return disk.cloudinit ? disk.storage === diskStorage : seed !== undefined && disk.volume === seed;
   return (

@@ -87,8 +87,13 @@ test('`hub family check` tries a preset without saving a family', async () => {
 });
 
 test('`hub family add` builds and replicates a version, and only once', async () => {
-  const added = await hub('family', 'add', 'debian', ...debian, '--package', 'curl', '--package', 'git');
-  expect(added).toMatchObject({ code: 0, stderr: '' });
+  const keyFile = join(temp.folder, 'id.pub');
+  const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA a@b';
+  writeFileSync(keyFile, `${key}\n`);
+  const settings = ['--package', 'curl', '--package', 'git', '--user', 'admin', '--ssh-key', keyFile];
+  expect(await hub('family', 'add', 'debian', ...debian, ...settings)).toMatchObject({ code: 0, stderr: '' });
+  const config = { ciuser: 'admin', sshkeys: encodeURIComponent(key) };
+  expect(simulator.simulator.state().clusters[0]?.guests.at(-1)).toMatchObject({ config });
   expect(await hub('template', 'resolve', 'debian', '--node', 'pve2')).toMatchObject({ code: 0 });
   expect((await hub('family', 'show', 'debian')).stdout).toMatch(
     /\(stale\)[^]*ready .*latest[^]*sha512:[\da-f]{128}\n[^]*passed/,

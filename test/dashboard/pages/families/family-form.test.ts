@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { toRulesForm, toRulesJson } from '../../../../src/dashboard/pages/families/family-form.ts';
+import {
+  toRulesForm,
+  toRulesJson,
+  withOrigin,
+} from '../../../../src/dashboard/pages/families/family-form.ts';
+import { defineImageFamily } from '../../../../src/features/families/image-family.ts';
 import { familySchema, formatFamily, hideCloudConfig } from '../../../../src/features/families/spec.ts';
 
 const rules = familySchema.parse({
@@ -27,13 +32,39 @@ describe('family form', () => {
     const settings = {
       packages: ['curl'],
       bootTest: false,
-      options: { cores: 4 },
+      options: { cores: 4, net0: 'e1000,bridge=vmbr1,tag=20', sshkeys: ['ssh-rsa AAAA', 'ssh-rsa BBBB'] },
       cloudConfig: { runcmd: [] },
     };
     const spec = familySchema.parse({ name: 'built', source: { cluster: 'lab', ...location, ...settings } });
     const stored = formatFamily(hideCloudConfig(spec));
     const saved = toRulesJson({ ...toRulesForm(stored), 'keep.versions': '2' }, stored);
     expect(JSON.parse(saved)).toEqual({ ...JSON.parse(stored), keep: { versions: 2 } });
+  });
+
+  it.each([
+    { user: '', sshKeys: '', bridge: '' },
+    { user: 'admin', sshKeys: 'ssh-rsa AAAA', bridge: 'vmbr1' },
+  ])('creates the same family as the CLI from %j', (login) => {
+    const json = toRulesJson({
+      ...withOrigin(toRulesForm(), 'image'),
+      name: 'a',
+      'source.cluster': 'lab',
+      'source.image': 'debian-13',
+      'source.options.ciuser': login.user,
+      'source.options.sshkeys': login.sshKeys,
+      'source.options.net0': login.bridge,
+    });
+    expect(familySchema.parse(JSON.parse(json))).toEqual(
+      familySchema.parse(defineImageFamily('a', { cluster: 'lab', image: 'debian-13', ...login })),
+    );
+  });
+
+  it('changes the bridge without losing the VLAN, and clears the user', () => {
+    const options = { ciuser: 'admin', net0: 'virtio,bridge=vmbr1,tag=20' };
+    const stored = JSON.stringify({ name: 'a', source: { options }, keep: {} });
+    const changes = { 'source.options.ciuser': '', 'source.options.net0': 'vmbr2' };
+    const saved: unknown = JSON.parse(toRulesJson({ ...toRulesForm(stored), ...changes }, stored));
+    expect(saved).toHaveProperty('source.options', { net0: 'virtio,tag=20,bridge=vmbr2' });
   });
 
   it('does not drop a retention limit that is not a number', () => {

@@ -59,6 +59,15 @@ describe('findNewestImage', () => {
     ['x-*.img', ['x-1.9.img', 'x-1.10.img', 'x-2.img.xz', 'yx-3.img'], 'x-1.10.img', '1.10'],
     ['x-*.img', ['x-9-latest.img', 'x-9-20260101.img', 'x-stable.img'], 'x-9-20260101.img', '9-20260101'],
     ['x-9.*.img', ['x-9.8-20260101.img', 'x-9.8-20260101.1.img'], 'x-9.8-20260101.1.img', '9.8-20260101.1'],
+    ['x-*.img', ['x-1-r9.img', 'x-1-r10.img'], 'x-1-r10.img', '1-r10'],
+    ['x-*.img', ['x-1-fe01b2c.img', 'x-2-0a9d8e7.img'], 'x-2-0a9d8e7.img', '2-0a9d8e7'],
+    ['x-*.img', ['x-1-rc1.img', 'x-1b.img', 'x-2.img'], 'x-2.img', '2'],
+    [
+      'x-*.img',
+      ['x-Snapshot20260101.img', 'x-Snapshot20260102.img'],
+      'x-Snapshot20260102.img',
+      'Snapshot20260102',
+    ],
     ['x*.img', ['x-latest.img'], 'x-latest.img', null],
     ['x-16.img', ['x-16.img'], 'x-16.img', null],
   ])('chooses the newest match of %s in %j', (pattern, names, name, version) => {
@@ -67,6 +76,26 @@ describe('findNewestImage', () => {
         name,
         version,
       });
+  });
+
+  test.each([
+    ['noble-server-cloudimg-amd64.img', 'noble-server-cloudimg-s390x.img'],
+    ['noble-server-cloudimg-arm64.img', 'noble-server-cloudimg-armhf.img'],
+    ['noble-server-cloudimg-amd64.img', 'noble-server-cloudimg-amd64v3.img'],
+    ['Rocky-9-GenericCloud-Base-9.7-20251123.2.img', 'Rocky-9-GenericCloud-LVM-9.7-20251123.2.img'],
+    ['AlmaLinux-10-GenericCloud-10.2-20260526.0.img', 'AlmaLinux-10-GenericCloud-ext4-10.2-20260526.0.img'],
+    ['alpine-3.24-x86.img', 'alpine-3.24-x86_64.img'],
+    ['x-1.x86_64.img', 'x-2.x86_64_v2.img'],
+  ])('refuses to choose between %s and %s, and lists them', (...names) => {
+    const find = () => findNewestImage(file(...names.map((name) => `${a}  ${name}`)), '*.img');
+    expect(find).toThrow(failure('PATTERN_AMBIGUOUS'));
+    for (const name of names) expect(find).toThrow(name);
+  });
+
+  test('accepts a bare digest only for an exact file name', () => {
+    const bare = file(a + b, '');
+    expect(findNewestImage(bare, 'x-1.img')).toMatchObject({ name: 'x-1.img', digest: `sha512:${a}${b}` });
+    expect(() => findNewestImage(bare, 'x-*.img')).toThrow(failure('CHECKSUMS_INVALID'));
   });
 
   test('chooses the dated name that has the digest of an alias', () => {

@@ -60,3 +60,21 @@ test.each([
   ['ide2', 'local:iso/seed.iso,media=cdrom'],
   ['unused0', 'fast:700/vm-700-disk-1.qcow2'],
 ])('%s: %s is a change', (key, value) => expect(compare({ [key]: value })).toEqual([key]));
+
+const efiDisk = 'fast:700/base-700-disk-1.qcow2,efitype=4m,pre-enrolled-keys=0';
+
+test.each([
+  [`${efiDisk},size=528K`, []],
+  [`${efiDisk},size=4M`, []],
+  [efiDisk.replace('keys=0', 'keys=1'), ['efidisk0']],
+  [efiDisk.replace('fast', 'slow'), ['efidisk0']],
+  [efiDisk.replaceAll('700', '701'), ['efidisk0']],
+  [undefined, ['efidisk0']],
+])('the EFI disk %s of a UEFI build changes %j', (efidisk0, changed) => {
+  const options = { ...template, bios: 'ovmf', ...(efidisk0 && { efidisk0 }) };
+  const uefi = { ...expected, options: { ...expected.options, bios: 'ovmf' }, efiOwner: 700 };
+  expect(findChangedOptions({ options, disks: parseDisks(options) }, uefi)).toEqual(changed);
+});
+
+test('an EFI disk is a change to a BIOS build', () =>
+  expect(compare({ efidisk0: efiDisk })).toEqual(['efidisk0']));

@@ -61,3 +61,39 @@ test('only a recipe whose result differs from that of release 0.2.0 has a new ha
   expect(recipeOf({ cloudConfig: { password: 'a' } }).revision).toBe(2);
   expect(recipeOf({ packages: ['git'], options: { ciuser: 'admin' } }).revision).toBe(2);
 });
+
+test.each([
+  [
+    { agent: 1, numa: 1, kvm: 0, ciupgrade: 0 },
+    { agent: true, numa: true, kvm: false },
+  ],
+  [
+    { numa: '1', kvm: 'no', ciupgrade: 'off' },
+    { numa: true, kvm: false },
+  ],
+  [
+    { cores: '4', sockets: '2', balloon: '0', memory: '512' },
+    { cores: 4, sockets: 2, balloon: 0, memory: 512 },
+  ],
+  [{ memory: 'current=512' }, { memory: 512 }],
+  [{ sshkeys: 'ssh-ed25519%20AAAA%2B%20a%40b%0A' }, { sshkeys: 'ssh-ed25519 AAAA+ a@b' }],
+])("Proxmox's spelling %j makes the same recipe as %j", (options, plain) =>
+  expect(recipeOf({ options })).toEqual(recipeOf({ options: plain })),
+);
+
+test.each(['1', 'yes', 'enabled=1,fstrim_cloned_disks=1'])(
+  'the recipe keeps the text of agent: %j',
+  (agent) => expect(recipeOf({ options: { agent } }).options['agent']).toBe(agent),
+);
+
+test.each([
+  { numa: 2 },
+  { agent: 2 },
+  { kvm: 'maybe' },
+  { cores: '0' },
+  { cores: '' },
+  { memory: '2G' },
+  { bios: 'uefi' },
+])('the option %j is refused', (options) =>
+  expect(() => recipeOf({ options })).toThrow(Object.keys(options).join()),
+);
