@@ -20,7 +20,6 @@ export function createStubServices(): Services {
       cancel: reach,
       pause: reach,
       plan: reach,
-      progress: reach,
       removeReplicas: reach,
       request: reach,
       resetPolicy: reach,

@@ -224,8 +224,7 @@ export interface PlanRow extends LineageRow, Omit<IntegrityRow, keyof CopyTimes>
   reopenedAt: Date | null;
   /** The guest's creation time. Proxmox does not record it for containers. */
   builtAt: Date | null;
-  /** The template's stored state: PRESENT, MISSING, OUTDATED or ORPHANED. */
-  state: string;
+  state: NonNullable<LineageRow['state']>;
 }
 
 /** An unfinished step. Its `vmid` is null until it has claimed one. */

@@ -167,7 +167,7 @@ builder.objectField(CopyLimits.output, 'scalesWithNodes', (t) =>
   }),
 );
 
-export const QuietHours = defineOptionTypes('QuietHours', shape.quietHours.unwrap().element, {
+const QuietHours = defineOptionTypes('QuietHours', shape.quietHours.unwrap().element, {
   description: 'A recurring time window during which no new copy operations are started.',
   fields: {
     from: { description: 'Time of day at which the window starts, such as 22:30.' },

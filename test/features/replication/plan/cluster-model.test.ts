@@ -55,6 +55,6 @@ it('the cluster model does not count removal steps as copies in progress', () =>
   const running = [
     { ...step, kind: 'REPLICA' },
     { ...step, kind: 'REMOVE', targetNode: 'pve3' },
-  ];
+  ] as const;
   expect([...buildClusterModel(input(cluster(), { running })).running.keys()]).toEqual(['100/pve2']);
 });
