@@ -125,6 +125,6 @@ export function row(vmid: number, overrides: Partial<PlanRow> = {}): PlanRow {
     state: 'PRESENT',
     isReplica: false,
     isClassTemplate: false,
-  };
+  } as const;
   return { vmid, ...plain, ...nothing, ...overrides };
 }
