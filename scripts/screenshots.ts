@@ -37,7 +37,7 @@ try {
     deviceScaleFactor: 1.5,
     extraHTTPHeaders: { authorization: `Bearer ${token}` },
   });
-  page.setDefaultTimeout(60_000);
+  page.setDefaultTimeout(180_000);
   await page.goto(`${url}/templates`);
   await page.getByText('3 of 3').nth(3).waitFor();
   await page.getByRole('grid').getByText('latest').waitFor();
