@@ -2,7 +2,7 @@ import { InvalidArgumentError, type Command } from 'commander';
 import { toPrintable } from '../../../telemetry/printable.ts';
 import { mutate } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
-import { graphql } from '../../api/graphql.ts';
+import { graphql, mutation } from '../../api/graphql.ts';
 import { parsePositiveInt, parseVmidArgument } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
@@ -114,21 +114,9 @@ function parseRange(text: string): CreateOptions['vmids'] {
   throw new InvalidArgumentError('Expected a range of VMIDs such as 10000-10099.');
 }
 
-const createDocument = graphql(
-  `
-    mutation ($input: CreateClassInput!) {
-      payload: createClass(input: $input) {
-        class {
-          databaseId
-        }
-        plan {
-          ...ClassPlanFields
-        }
-      }
-    }
-  `,
-  [classPlanFields],
-);
+const createDocument = graphql(mutation('createClass', 'class { databaseId } plan { ...ClassPlanFields }'), [
+  classPlanFields,
+]);
 
 async function createClass(name: string, options: CreateOptions, context: CliContext): Promise<void> {
   const { cluster, source, teacher, students, node, pool, pattern, teacherMachine, start } = options;

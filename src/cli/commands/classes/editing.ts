@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { mutate } from '../../api/client.ts';
 import type { ApiOptions } from '../../api/connection.ts';
-import { graphql } from '../../api/graphql.ts';
+import { graphql, mutation } from '../../api/graphql.ts';
 import { parsePositiveInt, parseVmidArgument } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
@@ -33,41 +33,10 @@ interface TemplateOptions extends ApiOptions {
   readonly dryRun?: boolean;
 }
 
-const classDocument = graphql(`
-  mutation ($input: UpdateClassInput!) {
-    payload: updateClass(input: $input) {
-      __typename
-    }
-  }
-`);
-
-const studentDocument = graphql(`
-  mutation ($input: UpdateStudentInput!) {
-    payload: updateStudent(input: $input) {
-      __typename
-    }
-  }
-`);
-
-const attachDocument = graphql(`
-  mutation ($input: AttachClassMachineInput!) {
-    payload: attachClassMachine(input: $input) {
-      __typename
-    }
-  }
-`);
-
-const templateDocument = graphql(`
-  mutation ($input: RegisterClassTemplateInput!) {
-    payload: registerClassTemplate(input: $input) {
-      template {
-        vmid
-        name
-        node
-      }
-    }
-  }
-`);
+const classDocument = graphql(mutation('updateClass', '__typename'));
+const studentDocument = graphql(mutation('updateStudent', '__typename'));
+const attachDocument = graphql(mutation('attachClassMachine', '__typename'));
+const templateDocument = graphql(mutation('registerClassTemplate', 'template { vmid name node }'));
 
 /** Registers `hub class edit` and `edit-student`. */
 export function registerClassEditing(group: Command, context: CliContext): void {

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import type { ApiOptions } from '../../api/connection.ts';
-import { graphql, type ResultOf } from '../../api/graphql.ts';
+import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
 import { parsePositiveInt } from '../../arguments.ts';
 import { confirmByName } from '../../confirmation.ts';
 import type { CliContext } from '../../context.ts';
@@ -38,60 +38,11 @@ const classRunFields = graphql(
   [classFields, classPlanFields, runFields],
 );
 
-const deployDocument = graphql(
-  `
-    mutation ($input: DeployClassInput!) {
-      payload: deployClass(input: $input) {
-        ...ClassRunFields
-      }
-    }
-  `,
-  [classRunFields],
-);
-
-const addDocument = graphql(
-  `
-    mutation ($input: AddStudentsInput!) {
-      payload: addStudents(input: $input) {
-        ...ClassRunFields
-      }
-    }
-  `,
-  [classRunFields],
-);
-
-const resetDocument = graphql(
-  `
-    mutation ($input: ResetStudentInput!) {
-      payload: resetStudent(input: $input) {
-        ...ClassRunFields
-      }
-    }
-  `,
-  [classRunFields],
-);
-
-const deleteDocument = graphql(
-  `
-    mutation ($input: DeleteClassInput!) {
-      payload: deleteClass(input: $input) {
-        ...ClassRunFields
-      }
-    }
-  `,
-  [classRunFields],
-);
-
-const removeDocument = graphql(
-  `
-    mutation ($input: RemoveStudentsInput!) {
-      payload: removeStudents(input: $input) {
-        ...ClassRunFields
-      }
-    }
-  `,
-  [classRunFields],
-);
+const deployDocument = graphql(mutation('deployClass', '...ClassRunFields'), [classRunFields]);
+const addDocument = graphql(mutation('addStudents', '...ClassRunFields'), [classRunFields]);
+const resetDocument = graphql(mutation('resetStudent', '...ClassRunFields'), [classRunFields]);
+const deleteDocument = graphql(mutation('deleteClass', '...ClassRunFields'), [classRunFields]);
+const removeDocument = graphql(mutation('removeStudents', '...ClassRunFields'), [classRunFields]);
 
 type OperationPayload = ResultOf<typeof classRunFields>;
 

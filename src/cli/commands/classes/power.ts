@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { mutate } from '../../api/client.ts';
 import type { ApiOptions } from '../../api/connection.ts';
-import { graphql, type ResultOf } from '../../api/graphql.ts';
+import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed } from '../../errors.ts';
 import { formatState, pluralize } from '../../output/format.ts';
@@ -9,21 +9,9 @@ import { createTable } from '../../output/table.ts';
 import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
 import { addClassCommand, collectNumbers, withClass } from './arguments.ts';
 
-const powerDocument = graphql(`
-  mutation ($input: SetClassPowerInput!) {
-    payload: setClassPower(input: $input) {
-      results {
-        machine {
-          number
-          name
-          vmid
-        }
-        outcome
-        message
-      }
-    }
-  }
-`);
+const powerDocument = graphql(
+  mutation('setClassPower', 'results { machine { number name vmid } outcome message }'),
+);
 
 const actions = [
   ['START', 'start the VMs of a class'],

@@ -7,7 +7,7 @@ import {
 } from '../../../features/families/index.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
-import { graphql, type InputOf } from '../../api/graphql.ts';
+import { graphql, mutation, type InputOf } from '../../api/graphql.ts';
 import { parsePositiveInt } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
@@ -173,18 +173,7 @@ async function addFamily(name: string, options: AddOptions, context: CliContext)
   if (wait) assertRunsSucceeded(runs);
 }
 
-const buildDocument = graphql(
-  `
-    mutation ($input: BuildFamilyInput!) {
-      payload: buildFamily(input: $input) {
-        run {
-          ...RunFields
-        }
-      }
-    }
-  `,
-  [runFields],
-);
+const buildDocument = graphql(mutation('buildFamily', 'run { ...RunFields }'), [runFields]);
 
 /** Queues a build, follows it and prints the result. Returns the build run, then the runs that replicated it. */
 async function buildFamily(
@@ -222,18 +211,7 @@ async function buildFamily(
   return runs;
 }
 
-const checkDocument = graphql(
-  `
-    mutation ($input: CheckFamilySourceInput!) {
-      payload: checkFamilySource(input: $input) {
-        check {
-          ...CheckFields
-        }
-      }
-    }
-  `,
-  [checkFields],
-);
+const checkDocument = graphql(mutation('checkFamilySource', 'check { ...CheckFields }'), [checkFields]);
 
 const sourcesDocument = graphql(`
   {

@@ -5,7 +5,7 @@ import { inlineCloudConfig } from '../../../config/families.ts';
 import { describeError } from '../../../lib/hub-error.ts';
 import { mutate } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
-import { graphql, type ResultOf } from '../../api/graphql.ts';
+import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed } from '../../errors.ts';
 import { formatEnum } from '../../output/format.ts';
@@ -115,13 +115,7 @@ async function saveFamily(file: string, options: SaveOptions, context: CliContex
 }
 
 async function removeFamily(name: string, options: ApiOptions, context: CliContext): Promise<void> {
-  const document = graphql(`
-    mutation ($input: RemoveFamilyInput!) {
-      payload: removeFamily(input: $input) {
-        name
-      }
-    }
-  `);
+  const document = graphql(mutation('removeFamily', 'name'));
   await withApi(options, { ...context, needsClusters: true }, (api) => mutate(api, document, { name }));
   if (options.json) writeJson(context.stdout, { name });
   else writeBlocks(context, [`Removed family ${name}. Its templates were kept.`]);

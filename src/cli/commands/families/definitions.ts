@@ -1,19 +1,7 @@
 import { mutate, type ApiClient } from '../../api/client.ts';
-import { graphql } from '../../api/graphql.ts';
+import { graphql, mutation } from '../../api/graphql.ts';
 
-const saveDocument = graphql(`
-  mutation ($input: SaveFamilyInput!) {
-    payload: saveFamily(input: $input) {
-      members {
-        clusterId
-        vmid
-        name
-        version
-        claimedBy
-      }
-    }
-  }
-`);
+const saveDocument = graphql(mutation('saveFamily', 'members { clusterId vmid name version claimedBy }'));
 
 /** Creates or replaces a family, and returns the originals that match it. */
 export async function requestSave(api: ApiClient, definition: unknown, dryRun = false) {

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
-import { graphql, type InputOf, type ResultOf } from '../../api/graphql.ts';
+import { graphql, mutation, type InputOf, type ResultOf } from '../../api/graphql.ts';
 import { confirmByName } from '../../confirmation.ts';
 import type { CliContext } from '../../context.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
@@ -83,31 +83,10 @@ function addMoveOptions(command: Command): Command {
   );
 }
 
-const promoteDocument = graphql(`
-  mutation ($input: PromoteVersionInput!) {
-    payload: promoteVersion(input: $input) {
-      moved {
-        family
-        channel
-        fromVersion
-        toVersion
-      }
-    }
-  }
-`);
-
-const rollbackDocument = graphql(`
-  mutation ($input: RollbackChannelInput!) {
-    payload: rollbackChannel(input: $input) {
-      moved {
-        family
-        channel
-        fromVersion
-        toVersion
-      }
-    }
-  }
-`);
+const promoteDocument = graphql(mutation('promoteVersion', 'moved { family channel fromVersion toVersion }'));
+const rollbackDocument = graphql(
+  mutation('rollbackChannel', 'moved { family channel fromVersion toVersion }'),
+);
 
 /**
  * Requires confirmation to create a channel, because a mistyped channel would exempt its version from
@@ -148,18 +127,7 @@ async function revokeVersion(
   options: MoveOptions,
   context: CliContext,
 ): Promise<void> {
-  const document = graphql(`
-    mutation ($input: RevokeVersionInput!) {
-      payload: revokeVersion(input: $input) {
-        revocation {
-          version
-          from
-          channels
-          classIds
-        }
-      }
-    }
-  `);
+  const document = graphql(mutation('revokeVersion', 'revocation { version from channels classIds }'));
   const input = { ...target, reason: options.reason ?? '', dryRun: options.dryRun ?? false };
   const payload = await withApi(options, { ...context, needsClusters: true }, (api) =>
     mutate(api, document, input),
@@ -177,21 +145,8 @@ async function revokeVersion(
   ]);
 }
 
-const unrevokeDocument = graphql(`
-  mutation ($input: UnrevokeVersionInput!) {
-    payload: unrevokeVersion(input: $input) {
-      name
-    }
-  }
-`);
-
-const removeChannelDocument = graphql(`
-  mutation ($input: RemoveChannelInput!) {
-    payload: removeChannel(input: $input) {
-      name
-    }
-  }
-`);
+const unrevokeDocument = graphql(mutation('unrevokeVersion', 'name'));
+const removeChannelDocument = graphql(mutation('removeChannel', 'name'));
 
 async function applyChange(
   send: (api: ApiClient) => Promise<ResultOf<typeof unrevokeDocument>['payload']>,

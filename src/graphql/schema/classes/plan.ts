@@ -5,47 +5,43 @@ import type {
   PlannedGuestRemoval,
   IncompleteGuest,
 } from '../../../features/classes/index.ts';
-import { builder } from '../builder.ts';
+import { builder, defineEnum } from '../builder.ts';
 
-const ClassGuestRole = builder.enumType('ClassGuestRole', {
+const ClassGuestRole = defineEnum('ClassGuestRole', {
   description: 'Role of a guest in a class.',
   values: {
-    TEACHER: { description: 'The teacher VM.' },
-    BASE: { description: 'A base template from which student VMs are cloned.' },
-    STUDENT: { description: 'A student VM.' },
-  } as const,
+    TEACHER: 'The teacher VM.',
+    BASE: 'A base template from which student VMs are cloned.',
+    STUDENT: 'A student VM.',
+  },
 });
 
-const ClassTransfer = builder.enumType('ClassTransfer', {
+const ClassTransfer = defineEnum('ClassTransfer', {
   description: 'Method used to place a guest on its target node.',
   values: {
-    SAME_NODE: { description: 'The guest is cloned from a template on the target node.' },
-    TARGET: { description: 'The guest is cloned directly to the target node over shared storage.' },
-    MIGRATE: { description: 'The guest is cloned on another node and then migrated to the target node.' },
-  } as const,
+    SAME_NODE: 'The guest is cloned from a template on the target node.',
+    TARGET: 'The guest is cloned directly to the target node over shared storage.',
+    MIGRATE: 'The guest is cloned on another node and then migrated to the target node.',
+  },
 });
 
-const ClassKeepReason = builder.enumType('ClassKeepReason', {
+const ClassKeepReason = defineEnum('ClassKeepReason', {
   description: 'Reason why a guest that belongs to a class is not removed.',
   values: {
-    NOT_MANAGED: { description: 'Template Hub did not create the guest.' },
-    NO_LONGER_MANAGED: {
-      description:
-        "The marker that identifies the guest's class is missing from its Proxmox description, or the guest was converted to or from a template.",
-    },
-    STILL_IN_USE: { description: 'This guest is required by another guest that is not being removed.' },
-    ALREADY_GONE: { description: 'The guest no longer exists.' },
-    NODE_OFFLINE: { description: "The guest's node is offline." },
-    PROTECTED: { description: 'The guest has protection enabled.' },
-    HA_MANAGED: { description: 'The guest is managed by Proxmox HA.' },
-    REPLICATION_JOB: { description: 'The guest has a Proxmox storage replication job.' },
-    HAS_LINKED_CLONES: { description: 'Linked clones depend on this guest.' },
-    RUNNING: { description: 'The guest is running.' },
-    FORBIDDEN: {
-      description: 'The Proxmox account does not have a privilege that is required to remove the guest.',
-    },
-    LOCKED: { description: 'The guest is locked.' },
-  } as const,
+    NOT_MANAGED: 'Template Hub did not create the guest.',
+    NO_LONGER_MANAGED:
+      "The marker that identifies the guest's class is missing from its Proxmox description, or the guest was converted to or from a template.",
+    STILL_IN_USE: 'This guest is required by another guest that is not being removed.',
+    ALREADY_GONE: 'The guest no longer exists.',
+    NODE_OFFLINE: "The guest's node is offline.",
+    PROTECTED: 'The guest has protection enabled.',
+    HA_MANAGED: 'The guest is managed by Proxmox HA.',
+    REPLICATION_JOB: 'The guest has a Proxmox storage replication job.',
+    HAS_LINKED_CLONES: 'Linked clones depend on this guest.',
+    RUNNING: 'The guest is running.',
+    FORBIDDEN: 'The Proxmox account does not have a privilege that is required to remove the guest.',
+    LOCKED: 'The guest is locked.',
+  },
 });
 
 const PlannedClassGuest = builder.objectRef<PlannedGuest>('PlannedClassGuest').implement({

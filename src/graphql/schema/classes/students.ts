@@ -1,6 +1,6 @@
 import type { ClassMachine } from '../../../../prisma/generated/sqlite/client.ts';
 import type { PowerResult } from '../../../features/classes/index.ts';
-import { builder } from '../builder.ts';
+import { builder, defineEnum } from '../builder.ts';
 import { confirmDescription, defineInput, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
 import {
@@ -41,23 +41,23 @@ const RemoveStudentsInput = defineInput('removeStudents', (t) => ({
 
 const RemoveStudentsPayload = defineClassPayload('RemoveStudentsPayload');
 
-const PowerAction = builder.enumType('PowerAction', {
+const PowerAction = defineEnum('PowerAction', {
   description: 'A change to the power state of a VM.',
   values: {
-    START: { description: 'Starts the VM.' },
-    SHUTDOWN: { description: 'Requests a graceful shutdown from the operating system.' },
-    STOP: { description: 'Powers off the VM immediately. Unsaved data is lost.' },
-  } as const,
+    START: 'Starts the VM.',
+    SHUTDOWN: 'Requests a graceful shutdown from the operating system.',
+    STOP: 'Powers off the VM immediately. Unsaved data is lost.',
+  },
 });
 
-const PowerOutcome = builder.enumType('PowerOutcome', {
+const PowerOutcome = defineEnum('PowerOutcome', {
   description: 'Outcome of a power action for one VM.',
   values: {
-    DONE: { description: 'The Proxmox task succeeded.' },
-    UNCHANGED: { description: 'The VM was already in the requested state.' },
-    PENDING: { description: 'The Proxmox task is still running, or its result is unknown.' },
-    FAILED: { description: 'The action failed or was not possible.' },
-  } as const,
+    DONE: 'The Proxmox task succeeded.',
+    UNCHANGED: 'The VM was already in the requested state.',
+    PENDING: 'The Proxmox task is still running, or its result is unknown.',
+    FAILED: 'The action failed or was not possible.',
+  },
 });
 
 const PowerResultRef = builder.objectRef<PowerResult>('PowerResult').implement({

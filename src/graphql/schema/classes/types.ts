@@ -5,7 +5,7 @@ import type { ClassFailure } from '../../../features/status/index.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { replacedById, requireIdArgument } from '../../ids.ts';
 import { pageComplexity, resolvePage } from '../../reads/pagination.ts';
-import { builder } from '../builder.ts';
+import { builder, defineEnum } from '../builder.ts';
 import { splitList } from '../conversions.ts';
 import { ClassState, MachineRole, MachineState } from '../enums.ts';
 import { nodeOptions } from '../fields.ts';
@@ -17,13 +17,13 @@ const byNumber: Prisma.ClassMachineOrderByWithRelationInput[] = [{ number: 'asc'
 
 const maxRecentRuns = 20;
 
-const PowerState = builder.enumType('PowerState', {
+const PowerState = defineEnum('PowerState', {
   description: 'Power state of a VM.',
   values: {
-    RUNNING: { description: 'The VM is running.' },
-    STOPPED: { description: 'The VM is stopped.' },
-    UNKNOWN: { description: 'The VM does not exist, or its node cannot be reached.' },
-  } as const,
+    RUNNING: 'The VM is running.',
+    STOPPED: 'The VM is stopped.',
+    UNKNOWN: 'The VM does not exist, or its node cannot be reached.',
+  },
 });
 
 const ClassFailureRef = builder.objectRef<ClassFailure>('ClassFailure').implement({
