@@ -127,6 +127,8 @@ export const faultSchema = z.discriminatedUnion('kind', [
     where: z.enum(['same-node', 'other-node']).default('other-node'),
     times,
   }),
+  /** Makes the guest's operating system ignore shutdown requests, so that they time out. */
+  z.object({ kind: z.literal('ignores-shutdown'), vmid: z.int() }),
   /** Locks the guest, as a backup would, until the fault is disabled. */
   z.object({ kind: z.literal('guest-locked'), vmid: z.int(), lock: z.string().default('backup') }),
 ]);

@@ -30,9 +30,9 @@ export interface Marker {
   vmid: number;
   /** VMID of the source, which is an original or a class base, never a replica. */
   source: number;
-  /** The source's generation when copying started: 16 hexadecimal digits, or `unknownGeneration`. */
+  /** The source's generation when copying started, `unknownGeneration`, or a `formatPublishedGeneration`. */
   generation: string;
-  /** The build ID: 16 hexadecimal digits. Undefined in markers written by earlier releases. */
+  /** The build ID, in the format of a generation. Undefined in markers written by earlier releases. */
   build?: string;
   classId?: number;
   /** The transfer that brought the guest from another cluster; undefined for local copies. */
@@ -61,7 +61,7 @@ export const legacyToken = 'legacy';
 export const maxDescriptionLength = 8192;
 
 const markerLine =
-  /^(template-hub: v1 kind=([a-z-]+) vmid=([1-9]\d{2,8}) source=([1-9]\d{2,8}) generation=([0-9a-f]{16})(?: build=([0-9a-f]{16}))?(?: class=([1-9]\d{0,8}))?(?: from=([A-Za-z0-9][\w.-]{0,49}) to=([A-Za-z0-9][\w.-]{0,49}) via=([1-9]\d{2,8}) at=(\d{1,11}))? token=([A-Za-z0-9_-]{1,64})(?: guest=([0-9a-f]{16}))?(?: sig=([0-9a-f]{32}))?) check=([0-9a-f]{8})$/;
+  /^(template-hub: v1 kind=([a-z-]+) vmid=([1-9]\d{2,8}) source=([1-9]\d{2,8}) generation=([0-9a-f]{16}|published-[\w-]{1,24})(?: build=([0-9a-f]{16}|published-[\w-]{1,24}))?(?: class=([1-9]\d{0,8}))?(?: from=([A-Za-z0-9][\w.-]{0,49}) to=([A-Za-z0-9][\w.-]{0,49}) via=([1-9]\d{2,8}) at=(\d{1,11}))? token=([A-Za-z0-9_-]{1,64})(?: guest=([0-9a-f]{16}))?(?: sig=([0-9a-f]{32}))?) check=([0-9a-f]{8})$/;
 
 const anyMarkerLine = /^\s*template-hub: v\d/;
 

@@ -31,13 +31,14 @@ export const controlStepSchema = z.discriminatedUnion('do', [
   z.object({ do: z.literal('wait-all-tasks') }),
   /** Broadcasts statistics immediately instead of at the next 10 s interval. */
   z.object({ do: z.literal('broadcast'), cluster }),
-  /** Sets the amount of data on a guest's disk, and therefore the amount transferred when it is copied. */
+  /** Sets the amount of data on a guest's disk, which is what a copy transfers, or its content label. */
   z.object({
     do: z.literal('write-data'),
     cluster,
     vmid,
     disk: z.string().default('scsi0'),
-    bytes: bytesSchema,
+    bytes: bytesSchema.optional(),
+    image: z.string().optional(),
   }),
   /** Changes a guest's configuration (null removes a key) or power state, without validation. */
   z.object({

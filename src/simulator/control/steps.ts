@@ -86,9 +86,12 @@ function applyStep(cluster: Cluster, step: ClusterStep): void {
       return setNode(cluster, step);
     case 'expire-tickets':
       return cluster.tickets.expireAll();
-    case 'write-data':
-      findDisk(cluster, step).volume.data = step.bytes;
+    case 'write-data': {
+      const { volume } = findDisk(cluster, step);
+      volume.data = step.bytes ?? Math.max(volume.data, 1);
+      volume.image = step.image ?? volume.image;
       return;
+    }
     case 'set-guest':
       return setGuest(cluster, step);
     case 'add-guest':

@@ -60,7 +60,8 @@ export async function shutDownGuest(
   await withGuestLock(call, { type: guest.type, vmid: guest.vmid }, async () => {
     if (!guest.running) return;
     requireUnlocked(guest);
-    const responds = hasSystem(call.cluster, guest) && timeout * 1000 >= shutdownTime;
+    const ignores = call.cluster.faults.find('ignores-shutdown', ({ vmid }) => vmid === guest.vmid);
+    const responds = !ignores && hasSystem(call.cluster, guest) && timeout * 1000 >= shutdownTime;
     await call.worker.sleep(responds ? shutdownTime : timeout * 1000);
     if (!responds && !force) throw serverError('VM quit/powerdown failed - got timeout');
     setRunning(call.cluster, guest, false);

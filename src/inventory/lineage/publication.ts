@@ -1,0 +1,20 @@
+/**
+ * A published base is a copy of a class's teacher VM. Its source VMID still names the class's original, but its
+ * source generation and its build ID name the publication, so it never counts as a copy of that original.
+ */
+import { hash } from 'node:crypto';
+
+/**
+ * Returns the source generation of a publication's bases, such as `published-2-1f0c93ab`.
+ *
+ * @param unique - Distinguishes the publication from other classes and failed attempts, such as a step's token.
+ */
+export function formatPublishedGeneration(revision: number, unique: string): string {
+  return `published-${revision}-${hash('sha256', unique).slice(0, 8)}`;
+}
+
+/** Returns the revision in a source generation or build ID, or undefined if it does not name a publication. */
+export function parsePublishedRevision(generation: string | null | undefined): number | undefined {
+  const revision = /^published-(\d+)-/.exec(generation ?? '')?.[1];
+  return revision === undefined ? undefined : Number(revision);
+}
