@@ -3,7 +3,7 @@ import type { AccessScope } from '../store/access-scope.ts';
 
 /** Roles in ascending order. Each role includes the permissions of the preceding ones. */
 export const roles = [AccessRole.VIEWER, AccessRole.OPERATOR, AccessRole.ADMIN] as const;
-export type Role = (typeof roles)[number];
+export type Role = AccessRole;
 
 /** The identity and permissions of a client, independent of how it authenticated. */
 export interface Caller {
@@ -48,7 +48,8 @@ export function canManage(caller: Caller, { ownerId }: { ownerId: string | null 
 
 /** Checks whether the caller has the required role or a higher one. */
 export function hasRole({ role }: Pick<Caller, 'role'>, needed: Role): boolean {
-  return roles.indexOf(role) >= roles.indexOf(needed);
+  const order: readonly Role[] = roles;
+  return order.indexOf(role) >= order.indexOf(needed);
 }
 
 /** Describes a caller's permissions for error messages, for example `the role VIEWER`. */

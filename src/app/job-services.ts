@@ -197,6 +197,7 @@ function createJobHandlers(
       CLASS_DEPLOY: classRun,
       CLASS_STUDENTS: classRun,
       CLASS_RESET: classRun,
+      CLASS_PUBLISH: classRun,
       CLASS_DELETE: classRun,
     },
   };

@@ -69,6 +69,7 @@ function createEngine({ store, clients, clock }: TestServer, random: Random, ste
         REMOVAL: run,
         CLASS_DEPLOY: run,
         CLASS_STUDENTS: run,
+        CLASS_PUBLISH: run,
         CLASS_RESET: run,
         CLASS_DELETE: run,
         BUILD: run,

@@ -22,7 +22,7 @@ const sessionDocument = graphql(`
   }
 `);
 
-const roles = ['VIEWER', 'OPERATOR', 'ADMIN'] as const;
+const roles = ['TEACHER', 'VIEWER', 'OPERATOR', 'ADMIN'] as const;
 type Role = (typeof roles)[number];
 
 /** The current user and server information. Refetched after sign-in and when a cluster changes. */

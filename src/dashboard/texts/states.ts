@@ -68,6 +68,7 @@ export const runKindLabels: Readonly<Record<RunRow['kind'], string>> = {
   CLASS_DEPLOY: 'Class deployment',
   CLASS_STUDENTS: 'Class expansion',
   CLASS_RESET: 'Student VM reset',
+  CLASS_PUBLISH: 'Class publication',
   CLASS_DELETE: 'Class deletion',
   BUILD: 'Image build',
 };

@@ -59,6 +59,7 @@ export const RunKind = defineEnum<stored.RunKind>('RunKind', {
     CLASS_DEPLOY: 'Creates the VMs of a class.',
     CLASS_STUDENTS: 'Changes the number of student VMs in a class.',
     CLASS_RESET: 'Recreates student VMs.',
+    CLASS_PUBLISH: 'Makes new base templates from the teacher VM of a class.',
     CLASS_DELETE: 'Removes the VMs of a class.',
     BUILD: 'Checks the source of a family for a new cloud image, and builds a template from it.',
   },

@@ -1,7 +1,7 @@
 import { errors, jwtVerify, type JWTPayload } from 'jose';
 import { LRUCache } from 'lru-cache';
 import { z } from 'zod';
-import { roles, type Caller, type Role } from '../../access/caller.ts';
+import { roles, type Caller } from '../../access/caller.ts';
 import { hashSecret } from '../../access/token.ts';
 import type { OidcConfig } from '../../config/oidc.ts';
 import type { Clock } from '../../lib/clock.ts';
@@ -135,7 +135,7 @@ export function authorizeIdentity(
   { name, subject, groups, clusters }: OidcIdentity,
   { roles: valuesOf, roleClaim, clustersClaim }: OidcConfig,
 ): IdentityAuthorization {
-  const role = roles.findLast((item: Role) => valuesOf[item].some((value) => groups.includes(value)));
+  const role = roles.findLast((item) => valuesOf[item].some((value) => groups.includes(value)));
   if (!role)
     return {
       reason: `Access denied: no value of your "${roleClaim}" claim maps to a role. Contact an administrator.`,

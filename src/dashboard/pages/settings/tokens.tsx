@@ -109,6 +109,7 @@ export function Tokens({ isCreating, setCreating }: CreationProps) {
 
 export const roleLabels: Readonly<Record<ApiToken['role'], string>> = {
   VIEWER: 'Viewer: read-only access',
+  TEACHER: 'Teacher: can manage only their own classes',
   OPERATOR: 'Operator: can read, scan, replicate and deploy',
   ADMIN: 'Administrator: full access, including policies and removals',
 };

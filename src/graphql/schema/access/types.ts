@@ -8,8 +8,10 @@ import { builder, defineEnum } from '../builder.ts';
 import { nodeOptions } from '../fields.ts';
 
 export const AccessRole = defineEnum<stored.AccessRole>('AccessRole', {
-  description: 'A permission level. ADMIN includes OPERATOR, which includes VIEWER.',
+  description:
+    'A permission level. ADMIN includes OPERATOR, which includes VIEWER. TEACHER does not include VIEWER.',
   values: {
+    TEACHER: 'Can create and manage its own classes, and list the templates and channels that they can use.',
     VIEWER: 'Has read-only access.',
     OPERATOR: 'Can read data, scan clusters, replicate templates and deploy classes.',
     ADMIN:
