@@ -2,6 +2,7 @@
 import type { Prisma, Template } from '../../prisma/generated/sqlite/client.ts';
 import type { Database } from '../store/database.ts';
 import { findCloneRefusal, readRevocations } from './cloneable.ts';
+import { wherePublished } from './lineage/publication.ts';
 import { isSameCluster, listCopyConditions } from './lineage/relatives.ts';
 
 /** Identifies a cluster. As in the REST API, `clusterId` takes precedence over `clusterIp`. */
@@ -49,7 +50,7 @@ const attachedReplica: Prisma.TemplateWhereInput = {
 
 /**
  * Lists the templates with an exact name and the replicas of originals with that name, sorted by ID. Class
- * templates do not count as replicas.
+ * templates do not count as replicas, and a published base never answers to the name of an original.
  */
 export async function findTemplatesByName(
   prisma: Database,
@@ -61,7 +62,8 @@ export async function findTemplatesByName(
     select: { vmid: true, clusterId: true, clusterIp: true },
   });
   const replicas = listCopyConditions(originals).map((copy) => ({ ...attachedReplica, ...copy }));
-  return findServable(prisma, { ...inCluster, OR: [{ name }, ...replicas] });
+  const named = originals.length > 0 ? { name, NOT: wherePublished } : { name };
+  return findServable(prisma, { ...inCluster, OR: [named, ...replicas] });
 }
 
 /** The locations of an original and its replicas. */

@@ -1,7 +1,10 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { releaseBases } from '../../src/features/classes/bases.ts';
 import { findUsableOriginal } from '../../src/features/classes/source.ts';
 import { createFamilyService } from '../../src/features/families/index.ts';
 import { reconcileFamilies } from '../../src/features/families/reconciler.ts';
+import { findDependentBlocker } from '../../src/guests/preconditions/dependents.ts';
+import { formatPublishedGeneration } from '../../src/inventory/lineage/publication.ts';
 import { startHub, type StartedHub } from '../server/start-hub.ts';
 import { ManualClock } from '../support/manual-clock.ts';
 
@@ -74,4 +77,30 @@ test('a build is not returned by lookups or used for new classes once its revoca
   expect(await lookUp()).toEqual({ nearest: null, named: [], distribution: null });
   for (const vmid of [9000, 100])
     await expect(findClassSource(vmid)).rejects.toMatchObject({ code: 'SOURCE_NOT_USABLE' });
+});
+
+test("a published base with the original's name is no copy of it, also after its class is deleted", async () => {
+  const { prisma } = hub.store;
+  const { id: classId } = await prisma.class.create({ data: { name: 'Linux', clusterId } });
+  const generation = formatPublishedGeneration(1, 'token');
+  const data = { isClassTemplate: true, classId, sourceGeneration: generation, buildId: generation };
+  await prisma.template.updateMany({ where: { vmid: 100 }, data });
+  await releaseBases(prisma, classId);
+
+  const original = { vmid: 9000 };
+  expect(await lookUp()).toEqual({
+    nearest: original,
+    named: [original],
+    distribution: { nodes: [original] },
+  });
+  const { data: related } = await hub.query(`{
+    all: templates { nodes { sourceVmid isClassTemplate source { vmid } replicas { vmid } } }
+    copies: templates(where: { source: { vmid: { eq: 9000 } } }) { nodes { vmid } }
+  }`);
+  expect(related).toMatchObject({
+    all: { nodes: [{ replicas: [] }, { sourceVmid: 9000, isClassTemplate: true, source: null }] },
+    copies: { nodes: [] },
+  });
+  expect(await findDependentBlocker(prisma, { clusterId, vmid: 9000 })).toBeUndefined();
+  await expect(findClassSource(100)).rejects.toMatchObject({ code: 'CLASS_TEMPLATE_AS_SOURCE' });
 });

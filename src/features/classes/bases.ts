@@ -1,3 +1,4 @@
+import { wherePublished } from '../../inventory/lineage/publication.ts';
 import { releasedBaseColumns } from '../../inventory/template-rows.ts';
 import type { Database } from '../../store/database.ts';
 import type { ClassRow, TemplateRow } from './model.ts';
@@ -28,11 +29,12 @@ export async function findManagedBaseVmids(
 
 /**
  * Turns the remaining bases of a deleted class back into ordinary templates. Their lineage markers no longer
- * apply, because a marker cannot turn a known original into a copy.
+ * apply, because a marker cannot turn a known original into a copy. Published bases stay class templates, so that
+ * a teacher's files are never replicated or served.
  */
 export async function releaseBases(database: Pick<Database, 'template'>, classId: number): Promise<void> {
   await database.template.updateMany({
-    where: { classId, isClassTemplate: true, state: { not: 'MISSING' } },
+    where: { classId, isClassTemplate: true, state: { not: 'MISSING' }, NOT: wherePublished },
     data: releasedBaseColumns,
   });
 }

@@ -93,9 +93,10 @@ async function lacksAliasHolder(
   { clusterId, node, vmid }: OriginalPlacements['original'],
 ): Promise<boolean> {
   const { ownNode = 0 } = (await readAliasDemands(prisma, clusterId)).get(vmid) ?? {};
-  const where = { clusterId, node, sourceVmid: vmid, isReplica: true, state: 'PRESENT' } as const;
+  const where = { clusterId, node, sourceVmid: vmid, isReplica: true, isClassTemplate: false };
   // A replica that is excluded from lookups does not carry an alias.
-  return (await prisma.template.count({ where: { ...where, integrity: 'VERIFIED' } })) < ownNode;
+  const served = { state: 'PRESENT', integrity: 'VERIFIED' } as const;
+  return (await prisma.template.count({ where: { ...where, ...served } })) < ownNode;
 }
 
 const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'title' | 'message'>>> = {

@@ -1,3 +1,4 @@
+import { wherePublished } from '../../inventory/lineage/publication.ts';
 import { finalPhases } from '../../jobs/index.ts';
 import type { Reason } from '../../lib/reason.ts';
 import type { Database } from '../../store/database.ts';
@@ -11,7 +12,13 @@ export async function findDependentBlocker(
   { clusterId, vmid }: { clusterId: string; vmid: number },
 ): Promise<Reason<DependentCode> | undefined> {
   const copies = await database.template.findMany({
-    where: { clusterId, sourceClusterId: null, sourceVmid: vmid, state: { not: 'MISSING' } },
+    where: {
+      clusterId,
+      sourceClusterId: null,
+      sourceVmid: vmid,
+      state: { not: 'MISSING' },
+      NOT: wherePublished,
+    },
     select: { vmid: true },
     orderBy: { vmid: 'asc' },
   });

@@ -9,6 +9,7 @@ import {
   type Marker,
   type MarkerTransfer,
 } from './marker.ts';
+import { isPublished } from './publication.ts';
 
 /** The lineage columns of a `Template` row. */
 export type LineageRow = Pick<TemplateRow, 'vmid' | 'name' | 'isReplica' | 'isClassTemplate' | 'classId'> &
@@ -38,7 +39,7 @@ export interface Lineage {
   origin?: RemoteOrigin;
   /** Whether a newer transferred copy exists. If so, this copy is treated as a replica of the newer copy. */
   renewed?: boolean;
-  /** Whether `sourceVmid` now belongs to an unrelated template, which makes this copy an orphan. */
+  /** Whether `sourceVmid` belongs to an unrelated template. This makes a copy an orphan, unless it is published. */
   sourceReused?: boolean;
 }
 
@@ -108,7 +109,8 @@ export function resolveLineage({
     trust,
   };
   for (const [vmid, lineage] of lineages) {
-    if (isSourceReused(vmid, lineage, index)) lineages.set(vmid, { ...lineage, sourceReused: true });
+    if (isPublished(lineage) || isSourceReused(vmid, lineage, index))
+      lineages.set(vmid, { ...lineage, sourceReused: true });
   }
   const chains = supersedeTransferredCopies(index);
   return new Map([...chains].map(([vmid, lineage]) => [vmid, flattenChain(lineage, chains)]));

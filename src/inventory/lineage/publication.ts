@@ -18,3 +18,11 @@ export function parsePublishedRevision(generation: string | null | undefined): n
   const revision = /^published-(\d+)-/.exec(generation ?? '')?.[1];
   return revision === undefined ? undefined : Number(revision);
 }
+
+/** Returns whether a row or a lineage describes a published base. */
+export function isPublished({ sourceGeneration }: { sourceGeneration?: string | null }): boolean {
+  return parsePublishedRevision(sourceGeneration) !== undefined;
+}
+
+/** Matches the `Template` rows of published bases. It can be negated, because it never evaluates to NULL. */
+export const wherePublished = { sourceGeneration: { startsWith: 'published-', not: null } } as const;

@@ -1,9 +1,17 @@
 import type { Prisma, Template } from '../../../prisma/generated/sqlite/client.ts';
+import { isPublished, wherePublished } from './publication.ts';
 
 /** The columns that relate a replica to its source. The two have no foreign key, because VMIDs are reused. */
 type Relative = Pick<
   Template,
-  'clusterId' | 'clusterIp' | 'vmid' | 'sourceVmid' | 'sourceClusterId' | 'isReplica' | 'state'
+  | 'clusterId'
+  | 'clusterIp'
+  | 'vmid'
+  | 'sourceVmid'
+  | 'sourceClusterId'
+  | 'sourceGeneration'
+  | 'isReplica'
+  | 'state'
 >;
 
 type ClusterNames = Pick<Template, 'clusterId' | 'clusterIp'>;
@@ -13,12 +21,13 @@ export function isSourceOf(source: Relative, copy: Relative): boolean {
   return !source.isReplica && copy.sourceClusterId === null && isCopiedFrom(copy, source);
 }
 
-/** Returns whether `replica` is a replica of `source`. Class templates count as replicas. */
+/** Returns whether `replica` is a replica of `source`. Class templates count, unless they are published. */
 export function isReplicaOf(replica: Relative, source: Relative): boolean {
   return replica.isReplica && isCopiedFrom(replica, source);
 }
 
 function isCopiedFrom(copy: Relative, source: Relative): boolean {
+  if (isPublished(copy)) return false;
   // An orphaned replica has lost its original, so a present template with that VMID is unrelated.
   const isReused = copy.state === 'ORPHANED' && source.state !== 'MISSING';
   return formatAddress(copy, copy.sourceVmid) === formatAddress(source, source.vmid) && !isReused;
@@ -39,11 +48,12 @@ function getClusterKey({ clusterId, clusterIp }: ClusterNames): string | null {
   return clusterId ?? clusterIp;
 }
 
-/** Builds one condition per cluster for the templates that name one of `sources` as their source. */
+/** Builds one condition per cluster for the copies of `sources`, which exclude published bases. */
 export function listCopyConditions(sources: readonly (ClusterNames & Pick<Template, 'vmid'>)[]) {
   return groupByCluster(sources).map(({ cluster, rows }) => ({
     ...cluster,
     sourceVmid: { in: [...new Set(rows.map(({ vmid }) => vmid))], not: null },
+    NOT: wherePublished,
   }));
 }
 

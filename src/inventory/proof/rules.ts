@@ -8,6 +8,7 @@ import {
   type Marker,
   type MarkerKind,
 } from '../lineage/marker.ts';
+import { isPublished } from '../lineage/publication.ts';
 import type { LineageProof } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 
@@ -130,7 +131,8 @@ export function proveTemplate(claim: Claim, evidence: Evidence): LineageProof & 
       unsigned: isLegacy ? toLegacyMarker(claim, row.sourceVmid ?? legacySource) : undefined,
     };
   }
-  if (!marker && legacySource !== undefined && evidence.pin === hashClaim(claim))
+  const isClassContent = isPublished({ sourceGeneration: claim.inherited?.generation });
+  if (!marker && !isClassContent && legacySource !== undefined && evidence.pin === hashClaim(claim))
     return { basis: 'name', unsigned: toLegacyMarker(claim, legacySource) };
   return {
     basis: 'none',

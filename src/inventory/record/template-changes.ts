@@ -5,6 +5,7 @@ import { resolveBuildId } from '../lineage/builds.ts';
 import { isReopenedSince } from '../lineage/generation.ts';
 import { isImportedVmidReused } from '../lineage/legacy.ts';
 import { resolveLineage, type FamilyLookup, type Lineage } from '../lineage/lineage.ts';
+import { isPublished } from '../lineage/publication.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import { findChangedColumns, toTemplateColumns, type RowContext, type ScannedColumns } from './columns.ts';
@@ -182,7 +183,7 @@ function computeState({
   const { role, sourceVmid, sourceGeneration, origin } = lineage;
   // A scan of this cluster cannot determine whether a transferred copy is up to date.
   if (origin !== undefined) return row?.state === 'OUTDATED' ? row.state : 'PRESENT';
-  if (lineage.sourceReused) return 'ORPHANED';
+  if (lineage.sourceReused) return role !== 'replica' && isPublished(lineage) ? 'PRESENT' : 'ORPHANED';
   // An orphaned class base stays orphaned while its source VMID is free.
   if (
     role === 'class-base' &&

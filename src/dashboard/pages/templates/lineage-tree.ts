@@ -54,7 +54,7 @@ export function buildLineage(rows: readonly LineageRow[]): Branch[] {
     const { sourceVmid } = base ?? row;
     const branch = find(clusterId, sourceVmid) ?? create(clusterId, sourceVmid);
     if (row.class) branch.classes.set(row.class.databaseId, row.class.name);
-    else branch.replicas.push(row);
+    else if (!row.isClassTemplate) branch.replicas.push(row);
   }
   const roots: Branch[] = [];
   for (const branch of branches) {

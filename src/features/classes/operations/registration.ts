@@ -9,6 +9,7 @@ import {
   unknownGeneration,
   type Marker,
 } from '../../../inventory/lineage/marker.ts';
+import { isPublished } from '../../../inventory/lineage/publication.ts';
 import { signMarker } from '../../../inventory/proof/signature.ts';
 import { toRowKind } from '../../../inventory/template-rows.ts';
 import { isTrusted, type TrustRule } from '../../../lib/trust.ts';
@@ -94,6 +95,10 @@ async function validateRegistration(
   await context.replicator?.scan(clusterId);
   const existingRow = await prisma.template.findFirst({ where: { clusterId, vmid }, orderBy: { id: 'asc' } });
   await rejectFamilyMember(prisma, registration);
+  if (existingRow && existingRow.state !== 'MISSING' && isPublished(existingRow)) {
+    const message = `Template ${vmid} was published from a teacher VM, so it is not a copy of template ${sourceVmid}. Choose another template.`;
+    throw new ClassError('SOURCE_NOT_USABLE', message, { field: ['vmid'] });
+  }
   const storedClassId = existingRow?.isClassTemplate === true ? existingRow.classId : null;
   // The marker of a registration stays in the notes when its class is deleted.
   const markedClassId = confirmed?.marker?.token === registeredToken ? undefined : confirmed?.marker?.classId;

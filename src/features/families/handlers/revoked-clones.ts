@@ -1,4 +1,5 @@
 import { isCloneOf, referencesBase } from '../../../guests/index.ts';
+import { isPublished } from '../../../inventory/lineage/publication.ts';
 import type { Clock } from '../../../lib/clock.ts';
 import { getGuestConfig, type GuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
@@ -81,7 +82,14 @@ async function readRevokedTemplates(
   database: Pick<Database, 'template'>,
   clusterId: string,
 ): Promise<RevokedTemplate[]> {
-  const select = { vmid: true, versionId: true, sourceVmid: true, builtAt: true, state: true } as const;
+  const select = {
+    vmid: true,
+    versionId: true,
+    sourceVmid: true,
+    sourceGeneration: true,
+    builtAt: true,
+    state: true,
+  } as const;
   const where = { clusterId, version: { revokedFrom: { not: null } } };
   const revoked = await database.template.findMany({ where, select, orderBy: { vmid: 'asc' } });
   const all = await database.template.findMany({ where: { clusterId }, select, orderBy: { vmid: 'asc' } });
@@ -97,7 +105,14 @@ async function readRevokedTemplates(
   const existing = new Set<number | null>(
     all.flatMap(({ vmid, state }) => (state === 'MISSING' ? [] : vmid)),
   );
-  const copies = all.filter(({ state, sourceVmid }) => state !== 'ORPHANED' || !existing.has(sourceVmid));
+  // A published base is never an orphan, but it inherits the creation time of the original that it descends from.
+  const descends = (base: (typeof all)[number]) =>
+    revoked.some(
+      ({ vmid, builtAt }) => vmid === base.sourceVmid && builtAt?.getTime() === base.builtAt?.getTime(),
+    );
+  const copies = all.filter((copy) =>
+    isPublished(copy) ? descends(copy) : copy.state !== 'ORPHANED' || !existing.has(copy.sourceVmid),
+  );
   // Entries added during the loop are visited too, because class bases can have replicas.
   for (const { vmid, versionId } of found)
     for (const copy of copies)

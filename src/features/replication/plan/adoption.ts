@@ -1,6 +1,7 @@
 import { acceptedBaseline } from '../../../inventory/drift.ts';
 import { formatOriginalToken, stripReplicaSuffix } from '../../../inventory/lineage/adoption.ts';
 import { registeredToken, unknownGeneration, type Marker } from '../../../inventory/lineage/marker.ts';
+import { isPublished } from '../../../inventory/lineage/publication.ts';
 import type { Claim } from '../../../inventory/proof/rules.ts';
 import { releasedBaseColumns, type TemplateRow } from '../../../inventory/template-rows.ts';
 import { JobError } from '../../../jobs/index.ts';
@@ -30,11 +31,30 @@ export function planAdoption(input: AdoptionInput): Adoption {
   const { row, asOriginal, asCopy } = input;
   const { integrity, integrityDetail } = row;
   if (asOriginal && asCopy) rejectAdoption(row, 'Adopt it either as an original or as a copy.');
-  if (asOriginal && isRegisteredBase(input))
-    return { columns: releasedBaseColumns, marker: input.claim.marker && null };
+  const { marker } = input.claim;
+  const isClassContent = isPublished(row) || isPublished({ sourceGeneration: marker?.generation });
+  if (isClassContent && (asOriginal || (integrity === 'UNVERIFIED' && !asCopy)))
+    rejectAdoption(
+      row,
+      'It was published from a teacher VM and cannot become an original. Delete it or, if it is unverified, keep it as a class base template (--as-copy).',
+    );
+  if (asOriginal && isRegisteredBase(input)) return { columns: releasedBaseColumns, marker: marker && null };
   if (integrity === 'UNTRUSTED')
     rejectAdoption(row, `${integrityDetail}. Move the template to a trusted pool or extend the trust rule.`);
   if (integrity === 'DISK_MISSING') rejectAdoption(row, `${integrityDetail}. Choose an intact template.`);
+  if (integrity === 'UNVERIFIED' && isClassContent && marker?.kind === 'class-base') {
+    const lineage = { sourceVmid: marker.source, sourceGeneration: marker.generation };
+    return {
+      columns: {
+        ...verified,
+        ...lineage,
+        isReplica: true,
+        isClassTemplate: true,
+        buildId: marker.generation,
+      },
+      marker: { ...marker, guest: input.claim.identity },
+    };
+  }
   if (integrity === 'UNVERIFIED')
     return asOriginal ? { columns: verified, marker: null } : acceptClaim(input);
   if (asOriginal) return replaceOriginal(input);

@@ -111,7 +111,8 @@ builder.prismaObjectFields('Template', (t) => ({
   }),
   replicas: t.prismaField({
     type: ['Template'],
-    description: 'Copies of this template, including class templates, sorted by database ID.',
+    description:
+      'Copies of this template, including class templates other than published ones, sorted by database ID.',
     resolve: (query, template, _args, { loaders }) => loaders.replicas.load({ template, query }),
   }),
 }));
