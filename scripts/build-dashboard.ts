@@ -13,7 +13,10 @@ const source = join(root, 'src', 'dashboard');
 const docs = join(root, 'docs');
 const built = join(root, 'dist', 'dashboard');
 
-if (process.argv.includes('--force') || isStale(join(built, 'index.html.br'), [source, docs])) {
+if (
+  process.argv.includes('--force') ||
+  isStale(join(built, 'index.html.br'), [source, join(root, 'src', 'lib'), docs])
+) {
   const { build } = await import('vite');
   await build({
     configFile: join(source, 'vite.config.ts'),

@@ -35,7 +35,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   proxmox: base,
   telemetry: ['lib'],
   lib: [],
-  dashboard: [],
+  dashboard: ['lib/text-decoding.ts'],
   simulator: ['lib'],
 };
 

@@ -3,19 +3,22 @@ import { HubError } from '../lib/hub-error.ts';
 
 const defaultMaxBytes = 10_000_000;
 
+/** Reads a user-specified UTF-8 file and strips any byte order mark. Throws like `readFileBytes`. */
+export function readTextFile(file: string, limit?: number): string {
+  return new TextDecoder().decode(readFileBytes(file, limit));
+}
+
 /**
- * Reads a user-specified UTF-8 file and strips any byte order mark. File system errors are not wrapped.
+ * Reads a user-specified file. File system errors are not wrapped.
  *
  * @throws {HubError} `NO_FILE` for a directory, or for a pipe or device that could block forever;
  * `FILE_TOO_LARGE` if the file exceeds `limit` bytes.
  */
-export function readTextFile(file: string, limit: number = defaultMaxBytes): string {
+export function readFileBytes(file: string, limit: number = defaultMaxBytes): Buffer {
   const handle = openSync(file, constants.O_RDONLY | constants.O_NONBLOCK);
   try {
     checkFile(fstatSync(handle), { file, limit });
-    return readUpTo(handle, limit)
-      .toString('utf8')
-      .replace(/^\uFEFF/, '');
+    return readUpTo(handle, limit);
   } finally {
     closeSync(handle);
   }

@@ -28,7 +28,7 @@ export type {
   PlannedGuestRemoval,
   RetainedGuest,
 } from './plan/types.ts';
-export { formatRoster } from './roster.ts';
+export { formatRoster, previewRoster, type Roster } from './roster.ts';
 export { createClassService, type ClassService } from './service.ts';
 export { findIncompleteGuests } from './state.ts';
 export { reconcileUntrackedGuests } from './untracked-guests.ts';

@@ -38,6 +38,14 @@ export const proxmoxUserSchema = z
   .regex(/^[^\s\p{Cc}:/,;!]+@[A-Za-z][\w.-]+$/u);
 /** CSV text with one student per line; see `parseRoster`. */
 const roster = z.string().max(500_000).optional();
+/** Overrides what is detected in a roster. A column is a heading, or a number starting at 1. */
+const rosterOptions = z.strictObject({
+  nameColumns: z.array(nonEmpty).max(20).optional(),
+  /** `none` or the empty string selects no column. */
+  userColumn: z.string().max(200).optional(),
+  realm: z.string().max(64).optional(),
+  hasHeader: z.boolean().optional(),
+});
 const ownerId = z
   .string()
   .regex(/^(token:[1-9]\d{0,8}|oidc:.+)$/, 'must be token:<ID> or oidc:<subject>')
@@ -70,6 +78,7 @@ export const createClassSchema = z.strictObject({
     .regex(/^[^@]+@[^@]+$/, 'must have the form family@channel')
     .optional(),
   roster,
+  rosterOptions: rosterOptions.optional(),
   ownerId,
   /** Display name of the owner. */
   owner: z.string().optional(),
@@ -104,6 +113,7 @@ export const addStudentsSchema = z
     /** Number of unnamed students to add. */
     count: z.int().min(1).max(maxStudents).optional(),
     roster,
+    rosterOptions: rosterOptions.optional(),
   })
   .refine((input) => (input.count === undefined) !== (input.roster === undefined), {
     path: ['count'],
@@ -186,6 +196,7 @@ export const attachMachineSchema = z.strictObject({
   assignedTo: nonEmpty.optional(),
 });
 
+export type RosterOptions = z.input<typeof rosterOptions>;
 export type CreateClassInput = z.input<typeof createClassSchema>;
 export type UpdateClassInput = z.input<typeof updateClassSchema>;
 export type UpdateStudentInput = z.input<typeof updateStudentSchema>;

@@ -2,9 +2,10 @@
 import { CsvError, parse } from 'csv-parse/sync';
 import { stringify } from 'csv-stringify/sync';
 import { RosterError } from './errors.ts';
-import { maxStudents, proxmoxUserSchema, studentNameSchema } from './input.ts';
+import { maxStudents, proxmoxUserSchema, studentNameSchema, type RosterOptions } from './input.ts';
 import type { ClassStatus } from './live-status.ts';
 import type { MachineRow } from './model.ts';
+import { chooseColumns, findHeader, toKey } from './roster-layout.ts';
 
 export type RosterEntry = Pick<MachineRow, 'assignedTo' | 'proxmoxUser'>;
 
@@ -20,32 +21,123 @@ interface CsvRow {
   cells: string[];
 }
 
-const nameHeader = /^(name|student|(student|full)[ _-]?name)$/i;
-const userHeader = /^(proxmox[ _-]?)?user[ _-]?(name|id)?$/i;
+/** How a roster was read. Column numbers start at 1. */
+export interface Roster {
+  hasHeader: boolean;
+  /** The heading or a placeholder for each column. */
+  columns: string[];
+  nameColumns: number[];
+  userColumn: number | null;
+  students: { assignedTo: string; proxmoxUser: string | null }[];
+  /** Skipped lines, and ignored columns that look like logins. */
+  warnings: string[];
+  /** Problems that make the roster invalid. */
+  issues: string[];
+}
+
+const maxColumns = 1000;
+const tooLong = `A class can have at most ${maxStudents} students. Split the roster.`;
+/** Rows that Canvas, Blackboard and spreadsheets add to the students, as `toKey` returns their names. */
+const nonStudent =
+  /^(pointspossible|studenttest|teststudent|total|summe|gesamt|anzahl|average)\d*$|previewuser$/;
 
 /**
- * Parses a roster: one student per line, with a name and optionally a Proxmox user. With a header row, columns
- * are selected by name and other columns are ignored.
+ * Parses a roster: one student per line, with a name and optionally a Proxmox user.
  *
  * @throws {RosterError} With one issue per invalid line.
  */
-export function parseRoster(text: string, { existing = [], users }: RosterRules = {}): RosterEntry[] {
-  const { rows, nameColumn, userColumn, width } = splitHeader(readRows(text));
-  if (rows.length === 0) throw new RosterError(['The roster is empty. Enter one student per line.']);
-  if (existing.length + rows.length > maxStudents)
-    throw new RosterError([`A class can have at most ${maxStudents} students. Split the roster.`]);
-  const entries = [...existing];
+export function parseRoster(text: string, options: RosterOptions & RosterRules = {}): RosterEntry[] {
+  const { students, issues } = interpret(text, options);
+  if (issues.length > 0) throw new RosterError(issues);
+  return students;
+}
+
+/** Describes how `parseRoster` reads a roster, also if the roster is invalid. */
+export function previewRoster(text: string, options: RosterOptions = {}): Roster {
+  try {
+    return interpret(text, options);
+  } catch (error) {
+    if (!(error instanceof RosterError)) throw error;
+    const empty = { columns: [], nameColumns: [], students: [], warnings: [] };
+    return { ...empty, hasHeader: false, userColumn: null, issues: [...error.issues] };
+  }
+}
+
+function interpret(text: string, { existing = [], users, ...options }: RosterOptions & RosterRules): Roster {
+  const all = readRows(text);
+  if (all.length > 2 * maxStudents) throw new RosterError([tooLong]);
+  const table = all.map(({ cells }) => cells);
+  const start = findHeader(table, options) + 1;
+  const header = table[start - 1];
+  const width = header?.length ?? Math.max(0, ...table.map((cells) => cells.findLastIndex(Boolean) + 1));
+  if (width > maxColumns) throw new RosterError([`A roster can have at most ${maxColumns} columns.`]);
+  const columns = Array.from({ length: width }, (_, index) => header?.[index] || `Column ${index + 1}`);
+  const hasHeader = header !== undefined;
+  const { names, user, logins } = chooseColumns(columns, table.slice(start), { ...options, hasHeader });
+  // Without headings or chosen columns, a third cell is probably a second student or part of a name.
+  const maxCells = hasHeader || options.nameColumns?.length || options.userColumn ? width : 2;
+  const warnings: string[] = [];
   const issues: string[] = [];
-  for (const { line, cells } of rows) {
-    const entry = { assignedTo: cells[nameColumn] ?? '', proxmoxUser: cells[userColumn] || null };
-    const issue = cells.slice(width).some((cell) => cell !== '')
-      ? 'The roster line has too many columns. Enter one student per line, and put a name that contains a comma in double quotes.'
-      : validateStudent(entry, { existing: entries, users });
+  const entries: (Roster['students'][number] & { otherLogins: string })[] = [];
+  for (const [index, { line, cells }] of all.entries()) {
+    if (index === start - 1) continue;
+    const assignedTo = names.flatMap((column) => cells[column] || []).join(' ');
+    const login = cells[user] ?? '';
+    const otherLogins = logins.map((column) => cells[column] ?? '').join('');
+    const reason =
+      index < start
+        ? 'is above the headings'
+        : header && findSkipReason(cells, header, { assignedTo, login });
+    if (reason) {
+      warnings.push(
+        `Line ${line} was skipped: ${JSON.stringify(assignedTo || cells.find(Boolean))} ${reason}.`,
+      );
+      continue;
+    }
+    const entry = { assignedTo, proxmoxUser: login ? appendRealm(login, options.realm) : null, otherLogins };
+    // Students of the same name can also be told apart by an ignored column, such as their email addresses.
+    const others = entries.filter((other) => login || !otherLogins || other.otherLogins === otherLogins);
+    const issue = cells.slice(maxCells).some(Boolean)
+      ? 'The roster line has too many columns. Choose the columns to use, or put a name that contains a comma in double quotes.'
+      : validateStudent(entry, { existing: [...existing, ...others], users });
     if (issue !== undefined) issues.push(`Line ${line}: ${issue}`);
     entries.push(entry);
   }
-  if (issues.length > 0) throw new RosterError(issues);
-  return entries.slice(existing.length);
+  if (entries.some(({ proxmoxUser }) => proxmoxUser?.includes('@') === false))
+    warnings.push('Some logins have no realm. Specify a realm to append, or choose another user column.');
+  if (entries.length === 0) issues.push('The roster is empty. Enter one student per line.');
+  const withoutUser = entries.filter(({ proxmoxUser, otherLogins }) => !proxmoxUser && otherLogins).length;
+  if (withoutUser > 0)
+    warnings.push(
+      `${withoutUser} of ${entries.length} students get no Proxmox user and cannot open their VM. If ${logins.map((column) => JSON.stringify(columns[column])).join(' or ')} holds their logins, choose it as the user column.`,
+    );
+  return {
+    hasHeader,
+    columns,
+    nameColumns: names.map((column) => column + 1),
+    userColumn: user === -1 ? null : user + 1,
+    students: entries.map(({ assignedTo, proxmoxUser }) => ({ assignedTo, proxmoxUser })),
+    warnings,
+    issues: existing.length + entries.length > maxStudents ? [tooLong] : issues,
+  };
+}
+
+/** Returns why a row below the headings is not a student. A row with a Proxmox user is never skipped. */
+function findSkipReason(
+  cells: readonly string[],
+  header: readonly string[],
+  { assignedTo, login }: { assignedTo: string; login: string },
+): string | undefined {
+  if (login.includes('@')) return undefined;
+  if (header.every((cell, index) => cell === cells[index])) return 'repeats the headings';
+  if (assignedTo === '' && login === '') return 'has no name';
+  return nonStudent.test(toKey(assignedTo)) ? 'is not a student' : undefined;
+}
+
+/** Appends the realm unless the login has one. A suffix with a dot is taken for the domain of an email address. */
+function appendRealm(login: string, realm = ''): string {
+  const suffix = `@${realm.trim().replace(/^@/, '')}`;
+  return suffix === '@' || login.endsWith(suffix) || /@[^.@]+$/.test(login) ? login : login + suffix;
 }
 
 /** Returns the reason why a student cannot be in a class, or undefined if the student is valid. */
@@ -74,21 +166,22 @@ function validateUser(user: string, { existing = [], users }: RosterRules): stri
   return undefined;
 }
 
-function readRows(text: string): CsvRow[] {
+function readRows(raw: string): CsvRow[] {
   const rows: CsvRow[] = [];
-  // Spreadsheets use tabs on the clipboard, and semicolons in locales with a decimal comma.
-  const unquoted = text.replaceAll(/"[^"]*"/g, '');
-  const delimiter = ['\t', ';'].find((candidate) => unquoted.includes(candidate)) ?? ',';
+  const lines = raw.replace(/^\uFEFF/, '').replaceAll(/\r\n?/g, '\n');
+  // Excel reads the delimiter from a first line such as `sep=;`.
+  const [hint = '', declared] = /^"?sep=([^"\n])"?[,;\t]*$/imy.exec(lines) ?? [];
+  const text = lines.slice(hint.length);
+  const delimiter = declared ?? detectDelimiter(text);
   try {
-    parse(text.replaceAll(/\r\n?/g, '\n'), {
+    parse(text, {
       delimiter,
-      bom: true,
       relax_column_count: true,
       relax_quotes: true,
       // Trimming a tab would drop an empty column.
       trim: delimiter !== '\t',
-      on_record: (cells, { lines }) => {
-        rows.push({ line: lines, cells: cells.map((cell) => cell.trim()) });
+      on_record: (cells, { lines: line }) => {
+        rows.push({ line, cells: cells.map((cell) => cell.trim()) });
         return null;
       },
     });
@@ -100,13 +193,15 @@ function readRows(text: string): CsvRow[] {
   return rows.filter(({ cells }) => cells.some((cell) => cell !== ''));
 }
 
-function splitHeader(rows: CsvRow[]) {
-  const header = rows[0]?.cells ?? [];
-  const nameColumn = header.findIndex((cell) => nameHeader.test(cell));
-  if (nameColumn === -1 || header.some((cell) => cell.includes('@')))
-    return { rows, nameColumn: 0, userColumn: 1, width: 2 };
-  const userColumn = header.findIndex((cell) => userHeader.test(cell));
-  return { rows: rows.slice(1), nameColumn, userColumn, width: header.length };
+/**
+ * Takes the delimiter from the first line that has one. Spreadsheets use tabs on the clipboard, and semicolons
+ * in locales with a decimal comma.
+ */
+function detectDelimiter(text: string): string {
+  const lines = text.replaceAll(/"[^"]*"/g, '').split('\n');
+  const line = lines.find((candidate) => /[\t;,]/.test(candidate)) ?? ',';
+  if (line.includes('\t')) return '\t';
+  return line.split(';').length >= line.split(',').length ? ';' : ',';
 }
 
 /** Formats students as CSV. A cell that a spreadsheet would evaluate as a formula is prefixed with `'`. */

@@ -1,6 +1,115 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import type { RosterOptions } from '../../../src/features/classes/input.ts';
 import { chooseAddress } from '../../../src/features/classes/live-status.ts';
-import { parseRoster } from '../../../src/features/classes/roster.ts';
+import { formatStudentName } from '../../../src/features/classes/plan/names.ts';
+import { parseRoster, previewRoster } from '../../../src/features/classes/roster.ts';
+import { decodeText } from '../../../src/lib/text-decoding.ts';
+
+const file = (name: string) => decodeText(readFileSync(new URL(`rosters/${name}`, import.meta.url)));
+const one = 'Student One|s01@school';
+const two = 'Student Two|s02@school';
+const skipped = (line: number) => `^Line ${line} `;
+
+/** A description, the text, the students as `name|user`, patterns for the warnings, and the options. */
+const exports: [string, string, string[], string[]?, RosterOptions?][] = [
+  ['a login column', file('login-column.csv'), [one, two]],
+  ['Canvas', file('canvas.csv'), ['One, Student|s01@school', 'Two, Student|s02@school'], [2, 5].map(skipped)],
+  ['Canvas with grades', file('canvas-graded.csv'), ['One, Student|s01@school'], [2, 3].map(skipped)],
+  ['one column', file('one-column.csv'), ['Student One', 'Student Two']],
+  ['the surname first', file('surname-first.csv'), ['A Eins', 'B Zwei']],
+  ['chosen columns', file('surname-first.csv'), ['Eins 10a', 'Zwei 10a'], [], { nameColumns: ['name', '3'] }],
+  ['Moodle', file('moodle.csv'), ['Student One', 'Student Two'], ['"Email address"']],
+  [
+    'email addresses as logins',
+    file('moodle.csv'),
+    ['Student One|s01@example.edu@sso', 'Student Two|s02@example.edu@sso'],
+    [],
+    { userColumn: 'Email address', realm: 'sso' },
+  ],
+  ['UTF-16', file('utf-16.txt'), [one]],
+  ['a semicolon in a cell', file('semicolon-in-cell.csv'), [one, two]],
+  ['two user columns', file('two-user-columns.csv'), [one]],
+  ['an appended realm', file('no-realm.csv'), [one, two], [], { realm: 'school' }],
+  [
+    'declined logins',
+    file('no-realm.csv'),
+    ['Student One', 'Student Two'],
+    ['"Username"'],
+    { userColumn: 'none' },
+  ],
+  ['some realms', 'A,a@pve\nB,b\nC,c@x.y', ['A|a@pve', 'B|b@x.y', 'C|c@x.y'], [], { realm: '@x.y' }],
+  [
+    'Blackboard',
+    '"Last Name"\t"First Name"\t"Username"\nOne\tStudent\ts01\nDoe_PreviewUser\tJo\tjo_previewuser',
+    [one],
+    [skipped(3)],
+    { realm: 'school' },
+  ],
+  [
+    'a sep line',
+    '\uFEFFsep=|\r\nName|Login\r\nA, B; C|a@pve\r\n|\r\nTotal: 1|',
+    ['A, B; C|a@pve'],
+    [skipped(5)],
+  ],
+  ['a title', 'Klasse 10a;;\n\nNachname;Vorname;Benutzername\nOne;Student;s01@school', [one], [skipped(1)]],
+  ['French headings', 'Nom;Prénom;Identifiant\nOne;Student;s01@school', [one]],
+  ['Spanish headings', 'Nombre,Apellido(s),Nombre de usuario\nStudent,One,s01@school', [one]],
+  ['repeated headings', 'Name\nA\nName\nB', ['A', 'B'], [skipped(3)]],
+  ['logins under an unknown heading', 'Name,Konto\nA,a@pve', ['A'], ['"Konto"']],
+  ['unknown headings', 'Nimi\nA', ['A'], [], { hasHeader: true }],
+  [
+    'chosen unknown headings',
+    'Tunnus,Nimi\na@pve,A',
+    ['A|a@pve'],
+    [],
+    { nameColumns: ['Nimi'], userColumn: '1' },
+  ],
+  ['a first student who looks like a heading', 'Nom\nA', ['Nom', 'A'], [], { hasHeader: false }],
+  ['chosen columns without headings', 'A,B,a@pve', ['A B'], ['"Column 3"'], { nameColumns: ['1', '2'] }],
+  ['namesakes with users', 'A,a@pve\nA,b@pve', ['A|a@pve', 'A|b@pve']],
+  ['namesakes with email addresses', 'Name,Email\nA,a@x.org\nA,b@x.org', ['A', 'A'], ['"Email"']],
+];
+
+test.each(exports)('a roster is read correctly: %s', (...[, text, students, warnings = [], options]) => {
+  const read = parseRoster(text, options).map((entry) => Object.values(entry).filter(Boolean).join('|'));
+  expect(read).toEqual(students);
+  expect(previewRoster(text, options).warnings).toEqual(
+    warnings.map((pattern): unknown => expect.stringMatching(pattern)),
+  );
+});
+
+test('the preview of an invalid roster still shows its columns', () => {
+  expect(previewRoster(file('no-realm.csv'))).toMatchObject({
+    columns: ['Name', 'Username'],
+    nameColumns: [1],
+    userColumn: 2,
+    issues: { length: 2 },
+  });
+});
+
+test.each(['0', '3', 'Login'])('the missing column %s is refused', (userColumn) => {
+  expect(() => parseRoster(file('no-realm.csv'), { userColumn })).toThrow(/no column/);
+});
+
+test.each([
+  ['UTF-8', Buffer.from('Zoë Šik')],
+  ['UTF-8 with a byte order mark', Buffer.from('\uFEFFZoë Šik')],
+  ['UTF-16 LE', Buffer.from('\uFEFFZoë Šik', 'utf16le')],
+  ['UTF-16 BE', Buffer.from('\uFEFFZoë Šik', 'utf16le').swap16()],
+  ['UTF-16 without a byte order mark', Buffer.from('Zoë Šik', 'utf16le')],
+  ['Windows-1252', Buffer.from('Zo\u00EB \u008Aik', 'latin1')],
+])('a file in %s is decoded', (_encoding, bytes) => {
+  expect(decodeText(bytes)).toBe('Zoë Šik');
+});
+
+test.each([
+  ['Łukasz Søren Đặng Işık Þór', 'Lukasz-Soren-Dang-Isik-Thor'],
+  ['Jörg Weiß', 'Jorg-Weiss'],
+  ['Иван 王', 'Ivan-Wang'],
+])('the VM name of %s is transliterated', (student, name) => {
+  expect(formatStudentName('<student>', { class: 'c', student, number: 1 })).toBe(name);
+});
 
 test.each([
   ['commas', '"Ng, Anna", anna@pve\n\n Ben '],
@@ -18,6 +127,8 @@ test.each([
   ['several names on one line', 'anna, ben, cleo', [1]],
   ['a user without a realm and a missing name', 'Anna,anna\n\n,ben@pve', [1, 3]],
   ['duplicates', 'Anna,a@pve\nBen,a@pve\nanna', [2, 3]],
+  ['a student who is listed twice', 'Name,Email\nA,a@x.org\nA,a@x.org', [3]],
+  ['a login without a name', 'Name,Login\n,a@pve', [2]],
   ['a list of users', 'Anna,"a@pve,root@pam"', [1]],
   ['mixed separators', 'Anna;a@pve\nBen,b@pve', [2]],
   ['an unclosed quote', 'Anna\n\n"Ben\nCleo', [3]],

@@ -1,19 +1,10 @@
-import { resolve } from 'node:path';
-import { text as readStream } from 'node:stream/consumers';
 import type { Command } from 'commander';
-import { readTextFile } from '../../../config/text-file.ts';
 import { didYouMean } from '../../../lib/suggestions.ts';
 import { collectPages, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql } from '../../api/graphql.ts';
 import { parsePositiveInt } from '../../arguments.ts';
-import type { CliContext } from '../../context.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
-
-export const rosterOption = [
-  '--roster <file>',
-  'CSV file with a name and optionally a Proxmox user per line; - for stdin',
-] as const;
 
 /** Adds a subcommand whose first argument is a class. */
 export function addClassCommand(group: Command, name: string, description: string): Command {
@@ -22,20 +13,6 @@ export function addClassCommand(group: Command, name: string, description: strin
 
 export function collectNumbers(text: string, before: readonly number[] | undefined): number[] {
   return [...(before ?? []), parsePositiveInt(text)];
-}
-
-export async function readRosterFile(
-  file: string | undefined,
-  { folder, stdin }: CliContext,
-): Promise<string | undefined> {
-  if (file === undefined) return undefined;
-  try {
-    return file === '-' && stdin ? await readStream(stdin) : readTextFile(resolve(folder, file));
-  } catch (error) {
-    throw new UsageError(
-      `Cannot read the roster ${file}: ${error instanceof Error ? error.message : String(error)}`,
-    );
-  }
 }
 
 const classNames = graphql(`

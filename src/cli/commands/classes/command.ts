@@ -6,16 +6,16 @@ import { graphql, mutation } from '../../api/graphql.ts';
 import { parsePositiveInt, parseVmidArgument } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
-import { addClassCommand, readRosterFile, rosterOption, withClass } from './arguments.ts';
+import { addClassCommand, withClass } from './arguments.ts';
 import { registerClassAttachments, registerClassEditing } from './editing.ts';
 import { registerClassOperations } from './operations.ts';
 import { registerClassPower } from './power.ts';
+import { addRosterOptions, withRoster, type RosterFlags } from './roster.ts';
 import { classPlanFields, describeClasses, describeClassPlan, listClasses, printClass } from './view.ts';
 
-interface CreateOptions extends ApiOptions {
+interface CreateOptions extends RosterFlags {
   readonly cluster: string;
   readonly source: { source: string } | { sourceVmid: number };
-  readonly roster?: string;
   readonly description?: string;
   readonly storage?: string;
   readonly snapshot?: string;
@@ -55,8 +55,8 @@ export function registerClass(program: Command, context: CliContext): void {
     .description('create a class without deploying its VMs')
     .argument('<name>', 'class name')
     .requiredOption('--cluster <id>', 'cluster to deploy to')
-    .requiredOption('--source <template>', 'VMID of an original template, or family@channel', parseSource)
-    .option(...rosterOption)
+    .requiredOption('--source <template>', 'VMID of an original template, or family@channel', parseSource);
+  addRosterOptions(create)
     .option('--description <text>', 'description of the class')
     .option('--teacher <name>', 'teacher name')
     .option('--students <number>', 'number of students', parsePositiveInt)
@@ -123,10 +123,11 @@ async function createClass(name: string, options: CreateOptions, context: CliCon
   const settings = { teacher, students, nodes: node, pool, namePattern: pattern, teacherMachine, start };
   const { description, storage, snapshot, tag: tags, vmids, fullClones: allowFullClones, dryRun } = options;
   const cloning = { storage, snapshot, tags, vmids, allowFullClones };
-  const roster = await readRosterFile(options.roster, context);
-  const input = { name, description, clusterId: cluster, roster, dryRun, ...source, ...settings, ...cloning };
+  const input = { name, description, clusterId: cluster, dryRun, ...source, ...settings, ...cloning };
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
-    const { class: created, plan } = await mutate(api, createDocument, input);
+    const { class: created, plan } = await withRoster({ api, flags: options, context }, (roster) =>
+      mutate(api, createDocument, { ...input, ...roster }),
+    );
     if (created) await printClass(api, String(created.databaseId), options, context);
     else if (options.json) writeJson(context.stdout, { plan });
     else if (plan) writeBlocks(context, describeClassPlan(plan));

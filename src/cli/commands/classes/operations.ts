@@ -8,7 +8,8 @@ import type { CliContext } from '../../context.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
 import { runFields } from '../replication/run-view.ts';
 import { addWatchOptions, followRuns, assertRunsSucceeded } from '../replication/run-watcher.ts';
-import { addClassCommand, collectNumbers, readRosterFile, rosterOption, withClass } from './arguments.ts';
+import { addClassCommand, collectNumbers, withClass } from './arguments.ts';
+import { addRosterOptions, withRoster, type RosterFlags } from './roster.ts';
 import { classFields, classPlanFields, describeClassPlan, findClass, describeClassDetails } from './view.ts';
 
 interface OperationOptions extends ApiOptions {
@@ -16,7 +17,6 @@ interface OperationOptions extends ApiOptions {
   readonly students?: number;
   readonly fullClones?: boolean;
   readonly refreshBase?: boolean;
-  readonly roster?: string;
   readonly yes?: boolean;
   readonly timeout?: number;
 }
@@ -68,13 +68,13 @@ export function registerClassOperations(group: Command, context: CliContext): vo
         mutate(api, deployDocument, { ...input, ...flags });
       return runOperation({ reference, send }, options, context);
     });
-  addOperation(group, 'add-students', 'add student VMs to a class')
+  addRosterOptions(addOperation(group, 'add-students', 'add student VMs to a class'))
     .argument('[count]', 'number of unnamed students to add', parsePositiveInt)
-    .option(...rosterOption)
-    .action(async (reference: string, count: number | undefined, options: OperationOptions) => {
-      const roster = await readRosterFile(options.roster, context);
+    .action((reference: string, count: number | undefined, options: OperationOptions & RosterFlags) => {
       const send: ClassOperation['send'] = (api, flags) =>
-        mutate(api, addDocument, { count, roster, ...flags });
+        withRoster({ api, flags: options, context }, (roster) =>
+          mutate(api, addDocument, { count, ...roster, ...flags }),
+        );
       return runOperation({ reference, send }, options, context);
     });
   addOperation(group, 'remove-students', 'remove students and delete their VMs')

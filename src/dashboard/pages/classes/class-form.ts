@@ -14,6 +14,7 @@ export interface ClassForm {
   readonly source: string;
   /** A roster or a number of students. */
   readonly students: string;
+  readonly rosterOptions: NonNullable<ClassInput['rosterOptions']>;
   readonly teacherMachine: boolean;
   readonly start: boolean;
   readonly allowFullClones: boolean;
@@ -33,6 +34,7 @@ export const emptyClass: ClassForm = {
   description: '',
   source: '',
   students: '',
+  rosterOptions: {},
   teacherMachine: true,
   start: false,
   allowFullClones: false,
@@ -62,6 +64,7 @@ export function toClassInput(
     source: channel ?? null,
     students: count,
     roster,
+    rosterOptions: form.rosterOptions,
     teacherMachine,
     start,
     allowFullClones,
@@ -81,12 +84,6 @@ export function parseStudents(text: string): { count: number | null; roster: str
   return { count: null, roster: text.trim() ? text : null };
 }
 
-/** Decodes a CSV file as UTF-8, or else as Windows-1252, which Excel writes by default. */
-export function decodeCsv(bytes: ArrayBuffer | Uint8Array): string {
-  const text = new TextDecoder().decode(bytes);
-  return text.includes('\u{FFFD}') ? new TextDecoder('windows-1252').decode(bytes) : text;
-}
-
 export const classFieldTexts: Readonly<Record<keyof ClassForm, readonly [string, string?]>> = {
   name: ['Name'],
   teacher: ['Teacher'],
@@ -96,6 +93,7 @@ export const classFieldTexts: Readonly<Record<keyof ClassForm, readonly [string,
     'Students',
     'One student per line: a name, and optionally a comma and the Proxmox user who gets access to the VM. For unnamed VMs, enter only the number of students.',
   ],
+  rosterOptions: ['Columns'],
   teacherMachine: ['Create a teacher VM'],
   start: ['Start student VMs after cloning'],
   allowFullClones: [

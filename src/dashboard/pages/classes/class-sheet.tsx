@@ -15,7 +15,7 @@ import {
   type ClassView,
 } from './documents.ts';
 import { formatVms, nameAssignee } from './labels.ts';
-import { RosterField } from './roster-field.tsx';
+import { RosterField, type RosterValue } from './roster-field.tsx';
 
 export interface ClassAction {
   readonly kind: 'deploy' | 'add' | 'reset' | 'remove' | 'delete';
@@ -66,6 +66,7 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
   const { kind, numbers = [] } = action;
   const [options, setOptions] = useState<Options>({
     students: '',
+    rosterOptions: {},
     refreshBase: false,
     allowFullClones: false,
   });
@@ -102,7 +103,7 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
       onClose={onClose}
     >
       {kind === 'add' && (
-        <RosterField value={options.students} change={(text) => setOptions({ ...options, students: text })} />
+        <RosterField value={options} change={(roster) => setOptions({ ...options, ...roster })} />
       )}
       {kind === 'reset' && renderOption('refreshBase')}
       {kind === 'deploy' && !classView.allowFullClones && renderOption('allowFullClones')}
@@ -110,8 +111,7 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
   );
 }
 
-interface Options {
-  readonly students: string;
+interface Options extends RosterValue {
   readonly refreshBase: boolean;
   readonly allowFullClones: boolean;
 }
@@ -126,11 +126,11 @@ interface ClassRequest {
 function request(
   { kind, numbers = [] }: ClassAction,
   { confirm, ...base }: ClassRequest,
-  { students, refreshBase, allowFullClones }: Options,
+  { students, rosterOptions, refreshBase, allowFullClones }: Options,
 ) {
   if (kind === 'deploy')
     return mutate(deployDocument, { ...base, allowFullClones: allowFullClones || undefined });
-  if (kind === 'add') return mutate(addDocument, { ...base, ...parseStudents(students) });
+  if (kind === 'add') return mutate(addDocument, { ...base, ...parseStudents(students), rosterOptions });
   if (kind === 'delete') return mutate(deleteDocument, { ...base, confirm });
   const input = { ...base, confirm, numbers: [...numbers] };
   return kind === 'remove' ? mutate(removeDocument, input) : mutate(resetDocument, { ...input, refreshBase });

@@ -99,7 +99,7 @@ function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
             />
             <TextField {...bind('teacher')} />
           </div>
-          <RosterField {...bind('students')} />
+          <RosterField value={form} change={(roster) => setForm({ ...form, ...roster })} />
           <CheckField {...bind('teacherMachine')} />
           <CheckField {...bind('start')} />
           <details>

@@ -1,43 +1,143 @@
 import { Upload } from 'lucide-preact';
 import { useId, useRef } from 'preact/hooks';
-import { FieldMessages, type FieldBinding } from '../../actions/fields.tsx';
-import { classFieldTexts, decodeCsv } from './class-form.ts';
+import { decodeText } from '../../../lib/text-decoding.ts';
+import { CheckField, ChecksField, FieldMessages, SelectField, TextField } from '../../actions/fields.tsx';
+import { usePreview } from '../../actions/use-preview.ts';
+import { Lines } from '../../components/plan-lines.tsx';
+import { send } from '../../live/client.ts';
+import { graphql, type VariablesOf } from '../../live/graphql.ts';
+import { pluralize } from '../../texts/format.ts';
+import { classFieldTexts, parseStudents, type ClassForm } from './class-form.ts';
+
+export type RosterValue = Pick<ClassForm, 'students' | 'rosterOptions'>;
+
+interface RosterProps {
+  readonly value: RosterValue;
+  change(value: RosterValue): void;
+}
+
+const previewQuery = graphql(`
+  query RosterPreview($roster: String!, $rosterOptions: RosterOptionsInput) {
+    rosterPreview(roster: $roster, rosterOptions: $rosterOptions) {
+      hasHeader
+      columns
+      nameColumns
+      userColumn
+      warnings
+      students {
+        name
+        proxmoxUser
+      }
+    }
+  }
+`);
 
 /** Renders the field for a roster, which can be typed, pasted or loaded from a CSV file. */
-export function RosterField({ value, change }: Pick<FieldBinding<string>, 'value' | 'change'>) {
+export function RosterField({ value, change }: RosterProps) {
   const id = useId();
   const picker = useRef<HTMLInputElement>(null);
   const [label, hint] = classFieldTexts.students;
   const load = async (input: HTMLInputElement) => {
     const file = input.files?.[0];
-    if (file) change(decodeCsv(await file.arrayBuffer()));
+    if (file) change({ students: decodeText(new Uint8Array(await file.arrayBuffer())), rosterOptions: {} });
     // Allow the same file to be chosen again after it has been corrected.
     input.value = '';
   };
   return (
-    <div class="field roster">
-      <label for={id}>{label}</label>
-      <textarea
-        id={id}
-        rows={8}
-        required
-        spellcheck={false}
-        placeholder={'Anna Berg, anna@pve\nBen Okafor'}
-        aria-describedby={`${id}-more`}
-        value={value}
-        onInput={({ currentTarget }) => change(currentTarget.value)}
+    <>
+      <div class="field roster">
+        <label for={id}>{label}</label>
+        <textarea
+          id={id}
+          rows={8}
+          required
+          spellcheck={false}
+          placeholder={'Anna Berg, anna@pve\nBen Okafor'}
+          aria-describedby={`${id}-more`}
+          value={value.students}
+          onInput={({ currentTarget }) => change({ ...value, students: currentTarget.value })}
+        />
+        <FieldMessages id={`${id}-more`} name="roster" hint={hint} />
+        <button type="button" onClick={() => picker.current?.click()}>
+          <Upload /> Import CSV
+        </button>
+        <input
+          ref={picker}
+          type="file"
+          accept=".csv,.tsv,.txt"
+          hidden
+          onChange={({ currentTarget }) => void load(currentTarget)}
+        />
+      </div>
+      <RosterPreview value={value} change={change} />
+    </>
+  );
+}
+
+async function fetchPreview(variables: VariablesOf<typeof previewQuery>) {
+  return { plan: (await send(previewQuery, variables)).rosterPreview, errors: [] };
+}
+
+/** Shows how the server reads the roster, and lets the user choose other columns and a realm. */
+function RosterPreview({ value: { students, rosterOptions }, change }: RosterProps) {
+  const { roster } = parseStudents(students);
+  const { plan } = usePreview(roster ? { roster, rosterOptions } : undefined, {
+    load: fetchPreview,
+    delay: 300,
+  });
+  const choose = (choice: RosterValue['rosterOptions']) =>
+    change({ students, rosterOptions: { ...rosterOptions, ...choice } });
+  if (!plan) return null;
+  // A chosen column can disappear when the text is edited.
+  if (plan.columns.length === 0)
+    return (
+      Object.keys(rosterOptions).length > 0 && (
+        <button type="button" onClick={() => change({ students, rosterOptions: {} })}>
+          Detect columns again
+        </button>
+      )
+    );
+  const labels = Object.fromEntries(plan.columns.map((column, index) => [String(index + 1), column]));
+  return (
+    <section aria-label="Roster preview">
+      <CheckField
+        name="hasHeader"
+        label="The list has a heading row"
+        value={rosterOptions.hasHeader ?? plan.hasHeader}
+        change={(hasHeader) => choose({ hasHeader })}
       />
-      <FieldMessages id={`${id}-more`} name="roster" hint={hint} />
-      <button type="button" onClick={() => picker.current?.click()}>
-        <Upload /> Import CSV
-      </button>
-      <input
-        ref={picker}
-        type="file"
-        accept=".csv,.tsv,.txt"
-        hidden
-        onChange={({ currentTarget }) => void load(currentTarget)}
+      <ChecksField
+        name="nameColumns"
+        label="Name columns"
+        labels={labels}
+        value={rosterOptions.nameColumns ?? plan.nameColumns.map(String)}
+        change={(columns) => choose({ nameColumns: columns.length > 0 ? [...columns] : null })}
       />
-    </div>
+      <div class="columns">
+        <SelectField<string>
+          name="userColumn"
+          label="Proxmox user column"
+          labels={{ ...labels, none: 'None (no access to the VMs)' }}
+          value={rosterOptions.userColumn ?? String(plan.userColumn ?? 'none')}
+          change={(userColumn) => choose({ userColumn })}
+        />
+        <TextField
+          name="realm"
+          label="Realm to append"
+          hint="For example, pve turns anna into anna@pve."
+          value={rosterOptions.realm ?? ''}
+          change={(realm) => choose({ realm })}
+        />
+      </div>
+      {plan.warnings.map((warning) => (
+        <p key={warning} class="notice warn">
+          {warning}
+        </p>
+      ))}
+      <p>{pluralize(plan.students.length, 'student')}:</p>
+      <Lines
+        items={plan.students.map(({ name, proxmoxUser }) => `${name} (${proxmoxUser ?? 'no Proxmox user'})`)}
+      />
+    </section>
   );
 }

@@ -31,7 +31,7 @@ export async function createClass(context: ClassContext, input: CreateClassInput
 /** Validates the input, resolves its source and roster, and applies the defaults that depend on the roster. */
 async function resolveInput(context: ClassContext, input: CreateClassInput) {
   const parsed = parseClassInput(createClassSchema, input);
-  const roster = await readRoster(getRetryingClient(context, parsed.clusterId), parsed.roster);
+  const roster = await readRoster(getRetryingClient(context, parsed.clusterId), parsed);
   const students = parsed.students ?? (roster.length || defaultStudents);
   assertCoversRoster(students, roster);
   const namePattern = parsed.namePattern ?? (roster.length > 0 ? '<class>-<student>' : '<class>-<n>');

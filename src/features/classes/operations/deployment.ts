@@ -60,7 +60,7 @@ export async function deployClass(context: ClassContext, input: DeployClassInput
 
 /** Creates guests for additional students, given as a number or as a roster. */
 export async function addStudents(context: ClassContext, input: AddStudentsInput): Promise<ClassResult> {
-  const { classId, count, roster, ...options } = parseClassInput(addStudentsSchema, input);
+  const { classId, count, roster, rosterOptions, ...options } = parseClassInput(addStudentsSchema, input);
   const classRow = await findDeployableClass(context.store.prisma, classId);
   const submission = { ...options, classRow, kind: 'CLASS_STUDENTS' } as const;
   // The roster of a repeated request is already stored, and would be rejected as a list of duplicates.
@@ -68,10 +68,14 @@ export async function addStudents(context: ClassContext, input: AddStudentsInput
   if (repeated) return repeated;
   const existing = await readMachines(context.store.prisma, classId);
   const lastNumber = findLastNumber(classRow, existing);
-  const added = await readRoster(getRetryingClient(context, classRow.clusterId), roster, {
-    existing,
-    lastNumber,
-  });
+  const added = await readRoster(
+    getRetryingClient(context, classRow.clusterId),
+    { roster, rosterOptions },
+    {
+      existing,
+      lastNumber,
+    },
+  );
   const overrides = { students: lastNumber + (count ?? added.length) };
   return submitClassRequest(context, {
     ...submission,
@@ -89,12 +93,12 @@ export async function addStudents(context: ClassContext, input: AddStudentsInput
  */
 export async function readRoster(
   client: ProxmoxClient,
-  text: string | undefined,
+  { roster: text, rosterOptions }: Pick<AddStudentsInput, 'roster' | 'rosterOptions'>,
   { existing = [], lastNumber = 0 }: { existing?: readonly MachineRow[]; lastNumber?: number } = {},
 ): Promise<RosterStudent[]> {
   if (text === undefined) return [];
-  const users = text.includes('@') ? await listAllUsers(client) : undefined;
-  return parseRoster(text, { existing, users }).map((entry, index) => ({
+  const users = text.includes('@') || rosterOptions?.realm ? await listAllUsers(client) : undefined;
+  return parseRoster(text, { ...rosterOptions, existing, users }).map((entry, index) => ({
     ...entry,
     number: lastNumber + index + 1,
   }));

@@ -1,3 +1,5 @@
+import anyAscii from 'any-ascii';
+
 /** Maximum length of a guest name, equal to that of a DNS label. */
 export const maxNameLength = 63;
 
@@ -82,25 +84,18 @@ function expandPattern(
 }
 
 function toLabel(text: string, maxLength: number): string {
-  return trimEnds(toAscii(text).replaceAll(/-*[^A-Za-z0-9-][^A-Za-z0-9]*/g, '-'))
+  return trimEnds(anyAscii(text).replaceAll(/-*[^A-Za-z0-9-][^A-Za-z0-9]*/g, '-'))
     .slice(0, maxLength)
     .replace(/-+$/, '');
 }
 
 /** Converts a string to a valid host name, dropping empty labels. */
 function toHostName(text: string): string {
-  const labels = toAscii(text)
+  const labels = anyAscii(text)
     .split('.')
     .map((label) => trimEnds(label.replaceAll(/[^A-Za-z0-9-]+/g, '-')))
     .filter((label) => label !== '');
   return labels.join('.');
-}
-
-function toAscii(text: string): string {
-  return text
-    .normalize('NFKD')
-    .replaceAll(/\p{Mark}/gu, '')
-    .replaceAll('ß', 'ss');
 }
 
 function trimEnds(text: string): string {

@@ -1,23 +1,23 @@
 import type { Class, ClassMachine, Template } from '../../../../prisma/generated/sqlite/client.ts';
 import { getCallerId } from '../../../access/caller.ts';
-import type { ClassPlan } from '../../../features/classes/index.ts';
+import type { ClassPlan, ClassResult } from '../../../features/classes/index.ts';
 import { builder } from '../builder.ts';
 import { MachineRole } from '../enums.ts';
 import { confirmDescription, dropNulls, defineInput, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
 import { TemplateRef } from '../templates/types.ts';
 import { ClassPlanRef } from './plan.ts';
+import { readRosterInput, rosterFields, RosterRef } from './roster.ts';
 import {
   classKeyFields,
+  ClassRunPayload,
   classRunFields,
   defineClassPayload,
   readClassInput,
   readRunInput,
+  type WithRoster,
 } from './shared.ts';
 import { ClassMachineRef, ClassRef } from './types.ts';
-
-const rosterDescription =
-  'CSV text with one student per line: a name and optionally a Proxmox user (`name@realm`), who is given access to the VM. Each invalid line is reported as a user error, and nothing is created.';
 
 const VmidRangeInput = builder.inputType('VmidRangeInput', {
   description: 'An inclusive range of VMIDs.',
@@ -39,7 +39,7 @@ const CreateClassInput = defineInput('createClass', (t) => ({
     description:
       'The template to clone, as `family@channel`. The channel is resolved once, when the class is created.',
   }),
-  roster: t.string({ description: rosterDescription }),
+  ...rosterFields(t),
   nodes: t.stringList({ description: 'Nodes that may host student VMs. Defaults to all nodes.' }),
   pool: t.string({ description: 'Existing Proxmox resource pool for the class VMs.' }),
   tags: t.stringList({ description: 'Proxmox tags for the class VMs.' }),
@@ -78,7 +78,14 @@ type CreateClassResult =
   | { readonly class: Class; readonly plan?: never }
   | { readonly plan: ClassPlan; readonly class?: never };
 
-const CreateClassPayload = definePayload<CreateClassResult>('CreateClassPayload', {
+const rosterField = {
+  type: RosterRef,
+  nullable: true,
+  description: 'How the roster was read. Show its warnings to the user. Null without a roster or on error.',
+  resolve: ({ result }: { result: WithRoster | null }) => result?.roster,
+} as const;
+
+const CreateClassPayload = definePayload<CreateClassResult & WithRoster>('CreateClassPayload', {
   description: 'The new class or, in a dry run, its deployment plan.',
   fields: (t) => ({
     class: t.field({
@@ -93,6 +100,7 @@ const CreateClassPayload = definePayload<CreateClassResult>('CreateClassPayload'
       description: 'The deployment plan. Set only in a dry run.',
       resolve: ({ result }) => result?.plan,
     }),
+    roster: t.field(rosterField),
   }),
 });
 
@@ -103,11 +111,12 @@ defineMutation('createClass', {
     'Creates a class and reserves its VMID range. Call `deployClass` to create its guests in Proxmox.',
   run: async ({ input }, context) => {
     const classes = requireService(context, 'classes');
-    const { dryRun, ...spec } = dropNulls(input);
-    if (dryRun) return { plan: await classes.previewClass(spec) };
+    const { roster, rosterOptions } = readRosterInput(input);
+    const { dryRun, ...spec } = { ...dropNulls(input), rosterOptions };
+    if (dryRun) return { roster, plan: await classes.previewClass(spec) };
     const ownerId = getCallerId(context.caller);
     const owner = ownerId === undefined ? {} : { ownerId, owner: context.caller.name };
-    return { class: await classes.createClass({ ...spec, ...owner }) };
+    return { roster, class: await classes.createClass({ ...spec, ...owner }) };
   },
 });
 
@@ -158,12 +167,15 @@ const AddStudentsInput = defineInput('addStudents', (t) => ({
   count: t.int({
     description: 'Number of unnamed students to add. Specify either this field or `roster`.',
   }),
-  roster: t.string({ description: rosterDescription }),
+  ...rosterFields(t),
   ...classRunFields(t),
 }));
 
 const DeployClassPayload = defineClassPayload('DeployClassPayload');
-const AddStudentsPayload = defineClassPayload('AddStudentsPayload');
+const AddStudentsPayload = definePayload<ClassResult & WithRoster>('AddStudentsPayload', {
+  interfaces: [ClassRunPayload],
+  fields: (t) => ({ roster: t.field(rosterField) }),
+});
 
 defineMutation('deployClass', {
   type: DeployClassPayload,
@@ -177,7 +189,11 @@ defineMutation('addStudents', {
   type: AddStudentsPayload,
   args: inputArgument(AddStudentsInput, 'The class and the students to add.'),
   description: 'Creates VMs for additional students.',
-  run: ({ input }, context) => requireService(context, 'classes').addStudents(readRunInput(input, context)),
+  run: async ({ input }, context) => {
+    const { roster, rosterOptions } = readRosterInput(input);
+    const request = { ...readRunInput(input, context), rosterOptions };
+    return { ...(await requireService(context, 'classes').addStudents(request)), roster };
+  },
 });
 
 const ResetStudentInput = defineInput('resetStudent', (t) => ({

@@ -1,4 +1,4 @@
-import type { ClassResult } from '../../../features/classes/index.ts';
+import type { ClassResult, Roster } from '../../../features/classes/index.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { parseIdArguments, replacedById } from '../../ids.ts';
 import { builder } from '../builder.ts';
@@ -45,36 +45,42 @@ export function readRunInput<Input extends ClassKey>(input: Input, { trigger }: 
   return { ...readClassInput(input), trigger };
 }
 
-const ClassRunPayload = builder.interfaceRef<MutationResult<ClassResult>>('ClassRunPayload').implement({
-  description: 'Result of a mutation that creates or removes the guests of a class.',
-  fields: (t) => ({
-    class: t.field({
-      type: ClassRef,
-      nullable: true,
-      description: 'The current state of the class. Null on error.',
-      resolve: ({ result }) => result?.class,
+export interface WithRoster {
+  readonly roster?: Roster | null;
+}
+
+export const ClassRunPayload = builder
+  .interfaceRef<MutationResult<ClassResult & WithRoster>>('ClassRunPayload')
+  .implement({
+    description: 'Result of a mutation that creates or removes the guests of a class.',
+    fields: (t) => ({
+      class: t.field({
+        type: ClassRef,
+        nullable: true,
+        description: 'The current state of the class. Null on error.',
+        resolve: ({ result }) => result?.class,
+      }),
+      plan: t.field({
+        type: ClassPlanRef,
+        nullable: true,
+        description: 'The planned changes. Null on error.',
+        resolve: ({ result }) => result?.plan,
+      }),
+      run: t.field({
+        type: ReplicationRunRef,
+        nullable: true,
+        description:
+          'The run that applies the planned changes to the class. Null in a dry run or if no changes are needed.',
+        resolve: ({ result }) => result?.run,
+      }),
+      userErrors: t.expose('userErrors', {
+        type: [UserError],
+        description: 'Errors the client can correct. Empty on success.',
+      }),
     }),
-    plan: t.field({
-      type: ClassPlanRef,
-      nullable: true,
-      description: 'The planned changes. Null on error.',
-      resolve: ({ result }) => result?.plan,
-    }),
-    run: t.field({
-      type: ReplicationRunRef,
-      nullable: true,
-      description:
-        'The run that applies the planned changes to the class. Null in a dry run or if no changes are needed.',
-      resolve: ({ result }) => result?.run,
-    }),
-    userErrors: t.expose('userErrors', {
-      type: [UserError],
-      description: 'Errors the client can correct. Empty on success.',
-    }),
-  }),
-});
+  });
 
 /** Defines the payload of a mutation that returns a class, a plan and a run. */
 export function defineClassPayload(name: string) {
-  return definePayload<ClassResult>(name, { interfaces: [ClassRunPayload], fields: () => ({}) });
+  return definePayload<ClassResult & WithRoster>(name, { interfaces: [ClassRunPayload], fields: () => ({}) });
 }

@@ -26,7 +26,8 @@ describe('formatStudentName', () => {
     ['<teacher>-<nnn>', 'x', 12, 'ada-012'],
     ['pc<n>.<class>', '-- C++ --', 1, 'pc1.C'],
     ['<class>-<n>', 'web--2024', 1, 'web--2024-1'],
-    ['<class>-<n>', '中文', 2, 'class-2'],
+    ['<class>-<n>', '中文', 2, 'ZhongWen-2'],
+    ['<class>-<n>', '???', 2, 'class-2'],
   ])(
     'expands the name pattern %s for the class %s into a valid host name',
     (pattern, className, number, name) => {

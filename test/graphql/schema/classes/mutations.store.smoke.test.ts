@@ -204,6 +204,25 @@ test('a dry run of createClass returns a preview and does not create the class',
   expect(await query('{ classes { id } }')).toEqual(before);
 });
 
+test('createClass applies the roster options and reports how the roster was read', async () => {
+  const roster = 'Last name,First name,Email\nBerg,Anna,anna@example.edu';
+  const input = {
+    name: 'Read',
+    clusterId,
+    sourceVmid: original,
+    roster,
+    rosterOptions: { nameColumns: ['1'] },
+  };
+  const { createClass } = await query(
+    'mutation ($input: CreateClassInput!) { createClass(input: $input) { class { csv } roster { nameColumns warnings } } }',
+    { input },
+  );
+  expect(createClass).toEqual({
+    class: { csv: expect.stringContaining('\n1,Berg,,') },
+    roster: { nameColumns: [1], warnings: [expect.stringContaining('"Email"')] },
+  });
+});
+
 // The first token turns on authentication, so this test must be the last one.
 test('an operator owns the class that they create, even after their token is rotated', async () => {
   const tokens = createTokenService(environment);

@@ -1,0 +1,85 @@
+/** The roster options of `hub class create` and `hub class add-students`. */
+import { resolve } from 'node:path';
+import { buffer } from 'node:stream/consumers';
+import type { Command } from 'commander';
+import { readFileBytes } from '../../../config/text-file.ts';
+import { decodeText } from '../../../lib/text-decoding.ts';
+import type { ApiClient } from '../../api/client.ts';
+import type { ApiOptions } from '../../api/connection.ts';
+import { graphql, type VariablesOf } from '../../api/graphql.ts';
+import type { CliContext } from '../../context.ts';
+import { UsageError } from '../../errors.ts';
+import { createNote } from '../../output/text.ts';
+import { writeBlocks } from '../../output/writer.ts';
+
+export interface RosterFlags extends ApiOptions {
+  readonly roster?: string;
+  readonly nameColumns?: string[];
+  readonly userColumn?: string;
+  readonly realm?: string;
+  readonly header?: boolean;
+}
+
+export function addRosterOptions(command: Command): Command {
+  return command
+    .option('--roster <file>', 'CSV file with a name and optionally a Proxmox user per line; - for stdin')
+    .option('--name-columns <list>', 'roster columns to join to a name, by heading or number', (list) =>
+      list.split(',').map((column) => column.trim()),
+    )
+    .option('--user-column <column>', 'roster column with the Proxmox users, or none')
+    .option('--realm <realm>', 'Proxmox realm to append to the logins in the roster')
+    .option('--header', 'the roster has a heading row (default: detected)')
+    .option('--no-header', 'the roster has no heading row');
+}
+
+const previewDocument = graphql(`
+  query ($roster: String!, $rosterOptions: RosterOptionsInput) {
+    rosterPreview(roster: $roster, rosterOptions: $rosterOptions) {
+      hasHeader
+      columns
+      nameColumns
+      userColumn
+      warnings
+    }
+  }
+`);
+
+/** Reads the roster file, prints how the server interprets it, and passes the roster fields to `send`. */
+export async function withRoster<Payload>(
+  { api, flags, context }: { api: ApiClient; flags: RosterFlags; context: CliContext },
+  send: (input: Partial<VariablesOf<typeof previewDocument>>) => Promise<Payload>,
+): Promise<Payload> {
+  const { roster: file, nameColumns, userColumn, realm, header: hasHeader } = flags;
+  const rosterOptions = { nameColumns, userColumn, realm, hasHeader };
+  if (file === undefined) {
+    if (Object.values(rosterOptions).every((value) => value === undefined)) return send({});
+    throw new UsageError('The column, header and realm options require --roster.');
+  }
+  const input = { roster: decodeText(await readRosterFile(file, context)), rosterOptions };
+  const { columns, warnings, ...used } = (await api.request(previewDocument, input)).rosterPreview;
+  if (columns.length === 0) return send(input);
+  const list = (numbers: readonly (number | null)[]) =>
+    numbers.map((number) => columns[(number ?? 0) - 1] ?? 'none').join(' + ');
+  const ignored = columns.filter((_, index) => ![...used.nameColumns, used.userColumn].includes(index + 1));
+  const lines = [
+    `${used.hasHeader ? '' : 'No heading row. '}Names: ${list(used.nameColumns)}. Proxmox users: ${list([used.userColumn])}.`,
+    ...(ignored.length > 0 ? [`Ignored columns: ${ignored.join(', ')}.`] : []),
+    'Adjust with --name-columns, --user-column, --realm or --[no-]header.',
+  ];
+  const notes = warnings.map((text) => createNote('warning:', text));
+  if (!flags.json) writeBlocks(context, [...lines.map((text) => createNote('roster: ', text)), ...notes, '']);
+  const payload = await send(input);
+  // With --json, the stderr of a failed command holds only the error.
+  if (flags.json) writeBlocks({ ...context, stdout: context.stderr }, notes);
+  return payload;
+}
+
+async function readRosterFile(file: string, { folder, stdin }: CliContext): Promise<Uint8Array> {
+  try {
+    return file === '-' && stdin ? await buffer(stdin) : readFileBytes(resolve(folder, file));
+  } catch (error) {
+    throw new UsageError(
+      `Cannot read the roster ${file}: ${error instanceof Error ? error.message : String(error)}`,
+    );
+  }
+}
