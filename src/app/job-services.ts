@@ -10,8 +10,7 @@ import {
 import {
   checkClassRetry,
   classBaseStepHandler,
-  classStudentStepHandler,
-  classTeacherStepHandler,
+  classMachineStepHandler,
   deleteGuestRecords,
   finishClassRun,
   isAttached,
@@ -158,7 +157,7 @@ function createPlanningHooks(options: JobServicesOptions, links: LinkContext): R
 const removalHooks: RemovalHooks = {
   // 1. The guest is inspected.
   isClaimed: isAttached,
-  // 2. The last checks run just before the delete request.
+  // 2. The last checks run just before the stop and delete requests.
   passGate: async (context, step, guest) => {
     await authorizeRemoval(context, step, guest);
     await saveStudentIdentity(context, step, guest);
@@ -186,8 +185,8 @@ function createJobHandlers(
       UPDATE: createUpdateStepHandler(createRemoteCopyAccess(links)),
       BUILD: buildStepHandler,
       CLASS_BASE: classBaseStepHandler,
-      CLASS_TEACHER: classTeacherStepHandler,
-      CLASS_STUDENT: classStudentStepHandler,
+      CLASS_TEACHER: classMachineStepHandler,
+      CLASS_STUDENT: classMachineStepHandler,
       REMOVE: createRemoveStepHandler(removalHooks),
     },
     runs: {

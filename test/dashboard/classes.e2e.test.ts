@@ -118,7 +118,7 @@ describe('a teacher', { timeout: 120_000 }, () => {
     await choose('Cleo', 'Reset VM');
     await sheet().getByText('All data on this VM will be deleted').waitFor();
     await confirm('Reset VM');
-    await page.getByRole('row', { name: /Student VM reset.*Succeeded/ }).waitFor(slow);
+    await page.getByRole('row', { name: /VM reset.*Succeeded/ }).waitFor(slow);
     expect(await exportCsv()).toMatchObject(before);
   });
 

@@ -8,7 +8,7 @@ import { defaultPolicy } from '../replication/index.ts';
 import { findManagedBaseVmids, readBases } from './bases.ts';
 import { getRetryingClient, refreshInventory, type ClassContext, type DeployableClass } from './context.ts';
 import { ClassError } from './errors.ts';
-import { hasTeacher, listReservedVmids, listStudents, syncMachines } from './machines.ts';
+import { findTeacher, listReservedVmids, listStudents, syncMachines } from './machines.ts';
 import { parseClassSettings, splitList } from './model.ts';
 import { inspectPendingRemovals } from './pending-removals.ts';
 import type { BaseFacts, ClassFacts, ClassSpec, NodeFacts, SourceFacts } from './plan/facts.ts';
@@ -54,7 +54,7 @@ export async function loadClassFacts(context: ClassContext, classRow: Deployable
     cluster,
     taken: new Set([...taken, ...claimed]),
     reservedVmids: listReservedVmids(machines),
-    teacherPresent: hasTeacher(machines),
+    teacher: findTeacher(machines),
     bases: (await readBaseFacts(prisma, classRow)).filter((base) => !isPendingRemoval(base)),
     students: listStudents(machines),
     roster: machines.flatMap(({ number, assignedTo, proxmoxUser }) =>
@@ -93,7 +93,7 @@ async function readOriginal(
 }
 
 function toClassSpec(classRow: DeployableClass): ClassSpec {
-  const { storage, snapshot, start, allowFullClones } = parseClassSettings(classRow);
+  const { storage, snapshot, start, allowFullClones, dhcp } = parseClassSettings(classRow);
   return {
     classId: classRow.id,
     name: classRow.name,
@@ -106,6 +106,7 @@ function toClassSpec(classRow: DeployableClass): ClassSpec {
     snapshot,
     start,
     allowFullClones,
+    dhcp,
   };
 }
 

@@ -1,7 +1,7 @@
 /**
- * A reset deletes a student's guest and clones a new guest with the same VMID. Unlike a snapshot rollback, this
+ * A reset deletes a guest and clones a new guest with the same VMID. Unlike a snapshot rollback, this
  * works on every storage and relies on nothing that the student can edit. Proxmox deletes a guest's permissions
- * with the guest, so they are stored in the student's row until the new guest has them.
+ * with the guest, so they are stored in the guest's row until the new guest has them.
  */
 import { z } from 'zod';
 import { hasFingerprint, readCloneState, type PresentGuest } from '../../guests/index.ts';
@@ -10,6 +10,7 @@ import { macAddress } from '../../inventory/settings.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { aclEntrySchema, listAcl } from '../../proxmox/endpoints/access.ts';
 import { listClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';
+import { getGuestStatus } from '../../proxmox/endpoints/guests.ts';
 import type { Database } from '../../store/database.ts';
 import type { MachineRow } from './model.ts';
 
@@ -18,6 +19,7 @@ const identitySchema = z.object({
   macAddresses: z.record(z.string(), z.string()),
   acl: z.array(aclEntrySchema),
   pool: z.string().optional(),
+  isRunning: z.boolean().optional(),
 });
 
 /** The properties, other than the VMID, that a reset preserves. */
@@ -40,7 +42,10 @@ export async function readIdentities(
 ): Promise<GuestIdentity[]> {
   const acl = await listAcl(client, { signal });
   const resources = await listClusterResources(client, { type: 'vm', signal });
-  return guests.map(({ address: { vmid }, config }) => ({
+  const statuses = await Promise.all(
+    guests.map(({ address }) => getGuestStatus(client, address, { signal })),
+  );
+  return guests.map(({ address: { vmid }, config }, index) => ({
     macAddresses: Object.fromEntries(
       Object.entries(config.options).flatMap(([key, value]) => {
         const address = /^net\d+$/.test(key) ? macProperty.exec(value)?.[0] : undefined;
@@ -49,6 +54,7 @@ export async function readIdentities(
     ),
     acl: acl.filter(({ path }) => path === `/vms/${vmid}`),
     pool: resources.guests.find((guest) => guest.vmid === vmid)?.pool,
+    isRunning: statuses[index]?.status === 'running',
   }));
 }
 

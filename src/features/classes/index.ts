@@ -9,11 +9,7 @@
 export { findClass } from './context.ts';
 export { ClassError, RosterError } from './errors.ts';
 export { finishClassRun, planPendingRemovals } from './handlers/class-run.ts';
-export {
-  classBaseStepHandler,
-  classStudentStepHandler,
-  classTeacherStepHandler,
-} from './handlers/class-steps.ts';
+export { classBaseStepHandler, classMachineStepHandler } from './handlers/class-steps.ts';
 export { deleteGuestRecords, isAttached } from './handlers/guest-records.ts';
 export { saveStudentIdentity } from './handlers/student-phases.ts';
 export type { CreateClassInput } from './input.ts';

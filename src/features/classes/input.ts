@@ -50,6 +50,16 @@ const ownerId = z
   .string()
   .regex(/^(token:[1-9]\d{0,8}|oidc:.+)$/, 'must be token:<ID> or oidc:<subject>')
   .optional();
+/** The empty string means nobody. */
+const teacherAccess = z
+  .string()
+  .trim()
+  .refine(
+    (id) => /^[\w.-]*$/.test(id) || proxmoxUserSchema.safeParse(id).success,
+    'must be a Proxmox user (name@realm) or group',
+  )
+  .transform((id) => id || null)
+  .optional();
 const studentNumbers = z.array(z.int().positive()).max(maxStudents);
 const students = z.int().min(0).max(maxStudents);
 const classId = z.int().positive();
@@ -96,6 +106,8 @@ export const createClassSchema = z.strictObject({
   snapshot: snapshotName.optional(),
   start: z.boolean().default(false),
   allowFullClones: z.boolean().default(false),
+  teacherAccess,
+  dhcp: z.boolean().optional(),
 });
 
 const runFields = { classId, trigger, dryRun: z.boolean().default(false), idempotencyKey: key };
@@ -123,14 +135,24 @@ export const addStudentsSchema = z
 /** The class name, required as confirmation if many guests would be removed. */
 const confirm = z.string().optional();
 
-export const resetStudentSchema = z.strictObject({
-  ...runFields,
-  confirm,
-  /** The student numbers of the guests to recreate. */
-  numbers: studentNumbers.min(1),
-  /** Whether to clone from an up-to-date base template, which is created if necessary. */
-  refreshBase: z.boolean().default(false),
-});
+export const resetStudentSchema = z
+  .strictObject({
+    ...runFields,
+    confirm,
+    /** Whether `confirm` is required however few guests are reset. */
+    mustConfirm: z.boolean().default(false),
+    /** The student numbers of the guests to recreate. */
+    numbers: studentNumbers.default([]),
+    /** Whether to recreate every student guest that was created for the class. */
+    all: z.boolean().default(false),
+    teacher: z.boolean().default(false),
+    /** Whether to clone from an up-to-date base template, which is created if necessary. */
+    refreshBase: z.boolean().default(false),
+  })
+  .refine(({ numbers, all, teacher }) => (numbers.length > 0 ? !all : all || teacher), {
+    path: ['numbers'],
+    message: 'specify either student numbers or all students, or the teacher VM',
+  });
 
 export const deleteClassSchema = z.strictObject({ ...runFields, confirm });
 
@@ -153,6 +175,8 @@ export const updateClassSchema = z.strictObject({
   nodes: z.array(node).max(64).optional(),
   start: z.boolean().optional(),
   allowFullClones: z.boolean().optional(),
+  teacherAccess,
+  dhcp: z.boolean().optional(),
   ownerId,
 });
 

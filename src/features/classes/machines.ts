@@ -7,7 +7,7 @@ import type { Store } from '../../store/store.ts';
 import { ClassError } from './errors.ts';
 import { matchesCreatedGuest } from './identity.ts';
 import { parseClassSettings, type ClassRow, type MachineRow } from './model.ts';
-import type { StudentFacts } from './plan/facts.ts';
+import type { MachineFacts, StudentFacts } from './plan/facts.ts';
 
 /**
  * Updates the node and state of each class guest from Proxmox. A guest is marked as missing only if Proxmox
@@ -159,8 +159,12 @@ export function listReservedVmids(machines: readonly MachineRow[]): Map<number, 
   );
 }
 
-export function hasTeacher(machines: readonly MachineRow[]): boolean {
-  return machines.some((machine) => machine.role === 'TEACHER' && machineExists(machine));
+/** Returns the teacher's guest if it exists, preferring one that was created for the class. */
+export function findTeacher(machines: readonly MachineRow[]): MachineFacts | undefined {
+  const rows = machines.filter((machine) => machine.role === 'TEACHER' && machineExists(machine));
+  const row = rows.find(({ managed }) => managed) ?? rows[0];
+  if (!row?.vmid) return undefined;
+  return { vmid: row.vmid, node: row.node ?? '', name: row.name ?? String(row.vmid), managed: row.managed };
 }
 
 /**

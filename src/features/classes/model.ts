@@ -24,6 +24,10 @@ const classSettingsSchema = z.object({
   start: z.boolean().default(false),
   /** Whether to fall back to full clones if the storage does not support linked clones. */
   allowFullClones: z.boolean().default(false),
+  /** The Proxmox user (`name@realm`) or group that gets access to the teacher's and the students' guests. */
+  teacherAccess: z.string().nullish(),
+  /** Whether new guests use DHCP in place of their source's static addresses. */
+  dhcp: z.boolean().optional(),
 });
 
 export type ClassSettings = z.output<typeof classSettingsSchema>;

@@ -15,11 +15,12 @@ type PlannedStudents = Pick<ClassFacts, 'roster'> & {
 };
 
 /** Returns the privileges and roles required to create a guest with this identity. */
-export function toGuestNeeds({ macAddresses, acl, pool }: GuestIdentity): GuestNeeds {
+export function toGuestNeeds({ macAddresses, acl, pool, isRunning }: GuestIdentity): GuestNeeds {
   const network = Object.keys(macAddresses).length > 0 ? [requiredTo.setMacAddresses] : [];
+  const power = isRunning ? [requiredTo.startGuests] : [];
   return {
     pool,
-    privileges: [requiredTo.createGuests, requiredTo.readGuests, ...network],
+    privileges: [requiredTo.createGuests, requiredTo.readGuests, ...network, ...power],
     roles: acl.map(({ role }) => role),
   };
 }
@@ -71,15 +72,21 @@ async function listNeeds(
   classRow: DeployableClass,
   { create, roster = [] }: PlannedStudents,
 ): Promise<GuestNeeds[]> {
-  const students = create.filter(({ role }) => role === 'STUDENT');
+  const students = create.filter(({ role }) => role !== 'BASE');
   if (students.length === 0) return [];
-  const rows = await store.prisma.classMachine.findMany({ where: { classId: classRow.id, role: 'STUDENT' } });
-  const isPlanned = (row: { number: number | null }) => students.some(({ number }) => number === row.number);
+  const rows = await store.prisma.classMachine.findMany({ where: { classId: classRow.id } });
+  const isPlanned = (row: { number: number | null }) =>
+    students.some(({ number }) => (number ?? null) === row.number);
+  const { snapshot, dhcp, teacherAccess } = parseClassSettings(classRow);
+  const hasUser = roster.filter(isPlanned).some(({ proxmoxUser }) => proxmoxUser !== null);
   return [
     {
-      vmid: students[0]?.vmid,
-      privileges: parseClassSettings(classRow).snapshot === undefined ? [] : [requiredTo.takeSnapshots],
-      roles: roster.filter(isPlanned).some(({ proxmoxUser }) => proxmoxUser !== null) ? [studentRole] : [],
+      vmid: students.find(({ vmid }) => vmid)?.vmid,
+      privileges: [
+        ...(snapshot ? [requiredTo.takeSnapshots] : []),
+        ...(dhcp ? [requiredTo.setMacAddresses] : []),
+      ],
+      roles: hasUser || teacherAccess ? [studentRole] : [],
     },
     ...rows
       .filter(isPlanned)

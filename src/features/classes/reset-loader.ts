@@ -5,16 +5,21 @@ import {
   inspectProvenVmid,
   type PresentGuest,
 } from '../../guests/index.ts';
-import { getGuestStatus } from '../../proxmox/endpoints/guests.ts';
-import { requiredTo } from '../../proxmox/privileges.ts';
 import { getRetryingClient, type ClassContext, type DeployableClass } from './context.ts';
 import { ClassError } from './errors.ts';
 import { loadClassFacts } from './fact-loader.ts';
 import { inspectClassGuest } from './guest-inspection.ts';
 import { matchesCreatedGuest, readIdentities } from './identity.ts';
 import { addPendingRemovals } from './plan/deletion.ts';
-import type { StudentFacts } from './plan/facts.ts';
-import { createResetError, findOlderBases, findStudent, planReset, type ResetRequest } from './plan/reset.ts';
+import type { MachineFacts } from './plan/facts.ts';
+import {
+  createResetError,
+  findOlderBases,
+  nameUser,
+  planReset,
+  selectMachines,
+  type ResetRequest,
+} from './plan/reset.ts';
 import type { GuestPlan } from './plan/types.ts';
 import { assertStudentPrivileges, toGuestNeeds } from './privileges.ts';
 
@@ -26,11 +31,11 @@ import { assertStudentPrivileges, toGuestNeeds } from './privileges.ts';
 export async function loadResetPlan(
   context: ClassContext,
   classRow: DeployableClass,
-  request: Pick<ResetRequest, 'numbers' | 'refreshBase'>,
+  request: ResetRequest,
 ): Promise<GuestPlan> {
   const client = getRetryingClient(context, classRow.clusterId);
   const facts = await loadClassFacts(context, classRow);
-  const students = request.numbers.map((number) => findStudent(facts, number));
+  const students = selectMachines(facts, request);
   const guests = await Promise.all(students.map((student) => readStudentGuest(context, classRow, student)));
   const bases = await Promise.all(
     findOlderBases(facts).map(
@@ -42,14 +47,7 @@ export async function loadResetPlan(
     inspections.set(guest.address.vmid, { status: 'OURS', fingerprint: fingerprintGuest(guest) });
   const plan = planReset(facts, { ...request, inspections });
 
-  const statuses = await Promise.all(guests.map(({ address }) => getGuestStatus(client, address)));
-  const needs = (await readIdentities(client, guests)).map(toGuestNeeds).map((need, index) => ({
-    ...need,
-    privileges: [
-      ...need.privileges,
-      ...(statuses[index]?.status === 'running' ? [requiredTo.startGuests] : []),
-    ],
-  }));
+  const needs = (await readIdentities(client, guests)).map(toGuestNeeds);
   await assertStudentPrivileges(context, classRow, { ...plan, roster: facts.roster }, needs);
   const blockers = await Promise.all(guests.map((guest) => checkRemoval({ client, guest, stop: true })));
   for (const [index, student] of students.entries()) {
@@ -62,7 +60,7 @@ export async function loadResetPlan(
 async function readStudentGuest(
   context: ClassContext,
   { id: classId, clusterId }: DeployableClass,
-  student: StudentFacts,
+  student: MachineFacts,
 ): Promise<PresentGuest> {
   const { store } = context;
   const { vmid, number } = student;
@@ -73,6 +71,6 @@ async function readStudentGuest(
   const isOwn =
     guest.marker?.classId === classId || (await matchesCreatedGuest(store.prisma, classId, guest));
   if (isOwn && !guest.config.template) return guest;
-  const message = `Cannot reset guest ${vmid} of student ${number} because it was replaced or converted to a template. If it is not needed, delete it in Proxmox and deploy the class.`;
+  const message = `Cannot reset guest ${vmid} of ${nameUser(number)} because it was replaced or converted to a template. If it is not needed, delete it in Proxmox and deploy the class.`;
   throw new ClassError('NOT_MANAGED', message, { field: ['numbers'] });
 }

@@ -50,7 +50,7 @@ export interface ClassService {
   registerClassTemplate(input: RegisterClassTemplateInput): Promise<TemplateRow | null>;
   /** Attaches an existing guest to a class. Deleting the class keeps the guest. */
   attachMachine(input: AttachMachineInput): Promise<MachineRow>;
-  /** Changes the settings or the owner of a class. Existing guests are not modified. */
+  /** Changes the settings or the owner of a class. On existing guests, only the teacher's access changes. */
   updateClass(input: UpdateClassInput): Promise<ClassRow>;
   /** Changes a student's name, or transfers access to the guest to another Proxmox user. */
   updateStudent(input: UpdateStudentInput): Promise<MachineRow>;

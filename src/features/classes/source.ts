@@ -11,6 +11,7 @@ import type { Database } from '../../store/database.ts';
 import type { DeployableClass } from './context.ts';
 import { ClassError } from './errors.ts';
 import type { TemplateRow } from './model.ts';
+import { listStaticAddresses } from './plan/addresses.ts';
 import type { DriveUse, SourceDrive, SourceFacts } from './plan/facts.ts';
 
 const mebibyte = 1024 ** 2;
@@ -166,6 +167,7 @@ async function describeTemplate(
     name: row.name,
     generation: fingerprintGeneration(kind, config, row.generation),
     drives: config.disks.flatMap(toDrive),
+    staticAddresses: listStaticAddresses(config.options),
     guest: { needs: parseHostRequirements(kind, config.options), disks: config.disks },
     baseVolumes: copied.length > 0 && copied.every(({ base }) => base),
     canLink: has,

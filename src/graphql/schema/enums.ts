@@ -58,7 +58,7 @@ export const RunKind = defineEnum<stored.RunKind>('RunKind', {
     REMOVAL: 'Removes replicas that are no longer needed.',
     CLASS_DEPLOY: 'Creates the VMs of a class.',
     CLASS_STUDENTS: 'Changes the number of student VMs in a class.',
-    CLASS_RESET: 'Recreates student VMs.',
+    CLASS_RESET: 'Recreates student VMs or the teacher VM.',
     CLASS_PUBLISH: 'Makes new base templates from the teacher VM of a class.',
     CLASS_DELETE: 'Removes the VMs of a class.',
     BUILD: 'Checks the source of a family for a new cloud image, and builds a template from it.',

@@ -228,7 +228,8 @@ export async function readReservedVmids(database: Database, clusterId: string): 
 async function readStudentVmids(database: Database, clusterId: string): Promise<number[]> {
   const inExistingClass = { class: { state: { not: 'DELETED' } } } as const;
   const rows = await database.classMachine.findMany({
-    where: { clusterId, role: 'STUDENT', ...inExistingClass },
+    // A teacher's VMID is reserved only during a reset.
+    where: { clusterId, OR: [{ role: 'STUDENT' }, { vmid: null }], ...inExistingClass },
     select: { vmid: true, reservedVmid: true },
   });
   const steps = await database.replicationStep.findMany({

@@ -8,8 +8,16 @@ import { formatCloneState, nextPhase, readCloneState, type CloneOptions } from '
 
 const emptyDrive = 'none,media=cdrom';
 
-/** Handles the PREPARING phase: updates the configuration of the copy, never of the source. */
-export async function configurePhase(context: StepContext, step: StepRow): Promise<StepRow> {
+/**
+ * Handles the PREPARING phase: updates the configuration of the copy, never of the source.
+ *
+ * @param adjust - Returns further options to set, which depend on the options that the copy has inherited.
+ */
+export async function configurePhase(
+  context: StepContext,
+  step: StepRow,
+  adjust?: (options: GuestConfig['options']) => CloneOptions['set'],
+): Promise<StepRow> {
   const guest = await findOwnGuest(context, step, ['qmconfig', 'qmclone', 'vzclone']);
   if (guest === undefined) return step;
   await verifyClone(context, step, guest);
@@ -20,7 +28,7 @@ export async function configurePhase(context: StepContext, step: StepRow): Promi
     const change = config.template ? undefined : computeChange(config, { ...recipe, set });
     if (change) await updateGuestConfig(client, address, { ...change, digest: config.digest, signal });
   };
-  await apply(recipe.set).catch(async (error: unknown) => {
+  await apply({ ...recipe.set, ...adjust?.(config.options) }).catch(async (error: unknown) => {
     const { tags, ...others } = recipe.set;
     if (!recipe.convert || tags === undefined || !isProxmoxError(error, 'FORBIDDEN')) throw error;
     await apply(others);

@@ -20,7 +20,7 @@ export interface Deletion {
    * runs after all other checks and returns the guest's current address.
    */
   original?: RetiredOriginal & { authorize(): Promise<GuestAddress> };
-  /** Runs after the blockers are checked, and throws if the guest must be kept. */
+  /** Runs before the stop request and before the delete request, and throws if the guest must be kept. */
   passGate?(): Promise<void>;
 }
 
@@ -47,6 +47,7 @@ export async function beginDeletion(
   if (blocker !== undefined) throw new StepFailure('leave', blocker);
   if (!original && (await getGuestStatus(client, guest.address, { signal })).status === 'running') {
     checkStopped(step, guest);
+    await deletion.passGate?.();
     return journal.writeStep(step, { upid: await stopGuest(client, guest.address, { signal }) });
   }
   if (guest.config.protection)

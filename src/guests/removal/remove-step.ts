@@ -50,7 +50,7 @@ export interface RemovalHooks {
    * @throws {StepFailure} If the original must be kept.
    */
   authorizeOriginal(context: StepContext, step: StepRow, original: RetiredOriginal): Promise<GuestAddress>;
-  /** Applies the removal gate just before the delete request. @throws {StepFailure} If the guest must be kept. */
+  /** Applies the removal gate before a stop or delete request. @throws {StepFailure} If the guest must be kept. */
   passGate(context: StepContext, step: StepRow, guest: PresentGuest): Promise<void>;
   onFailed(context: StepContext, step: StepRow, code: string): Promise<void>;
   readonly onRemoved: readonly ResultWriter[];

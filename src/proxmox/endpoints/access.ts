@@ -78,6 +78,13 @@ export async function listAllUsers(client: ProxmoxClient): Promise<Set<string> |
   return new Set(users.map(({ userid }) => userid));
 }
 
+const groupsResponse = z.array(z.object({ groupid: text, users: names }));
+
+/** Lists the groups that the caller may see, with their members. */
+export function listGroups(client: ProxmoxClient, options?: CallOptions) {
+  return client.call(get('/access/groups', groupsResponse, options));
+}
+
 /** An ACL entry, which assigns a role on a path to a user, group or API token. */
 export const aclEntrySchema = z.object({
   path: z.string(),

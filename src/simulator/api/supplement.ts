@@ -75,6 +75,7 @@ function listUsers(): object[] {
   const permission = { check: ['userid-group', ['User.Modify']] };
   const updatePermission = { check: ['userid-group', ['User.Modify'], 'groups_param', 'update'] };
   return [
+    define('GET /access/groups', all, {}),
     define('GET /access/users', all, { enabled: { ...flag, in: 'query' }, full: { ...flag, in: 'query' } }),
     define(
       'POST /access/users',

@@ -10,12 +10,23 @@ export function listRealms({ users }: AccessRegistry): string[] {
 }
 
 export const userHandlers: Handlers = {
+  'GET /access/groups': listGroups,
   'GET /access/users': listUsers,
   'POST /access/users': createUser,
   'GET /access/users/{userid}': getUser,
   'PUT /access/users/{userid}': updateUser,
   'DELETE /access/users/{userid}': deleteUser,
 };
+
+function listGroups({ cluster: { access, permissions }, identity }: ApiCall): object[] {
+  const privileges = ['User.Modify', 'Sys.Audit', 'Group.Allocate'];
+  return [...access.groups.keys()]
+    .filter((id) => privileges.some((name) => permissions.has(identity, `/access/groups/${id}`, name)))
+    .map((groupid) => {
+      const members = [...access.users.values()].filter(({ groups }) => groups.includes(groupid));
+      return { groupid, users: members.map(({ id }) => id).join(',') };
+    });
+}
 
 function listUsers(call: ApiCall): object[] {
   const { cluster, identity, parameters } = call;

@@ -28,6 +28,7 @@ const unauthorizedTime = 3000;
 /** Endpoints that return their rows in no defined order. */
 const unorderedLists = new Set([
   'GET /access/acl',
+  'GET /access/groups',
   'GET /access/roles',
   'GET /access/users',
   'GET /cluster/ha/resources',

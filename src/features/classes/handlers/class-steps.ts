@@ -7,7 +7,7 @@ import {
   withSourceFailover,
 } from '../../../guests/index.ts';
 import type { StepHandler } from '../../../jobs/index.ts';
-import { recordClassBase, recordClassMachine } from './guest-records.ts';
+import { recordClassBase } from './guest-records.ts';
 import {
   allocateStudentPhase,
   canStartStudent,
@@ -25,17 +25,11 @@ export const classBaseStepHandler: StepHandler = {
   },
 };
 
-/** Handles CLASS_TEACHER steps, which create the teacher's guest. */
-export const classTeacherStepHandler: StepHandler = {
-  ...cloneStepTraits,
-  phases: {
-    ...cloneStepPhases,
-    REGISTERING: createRegisterPhase(recordClassMachine),
-  },
-};
-
-/** Handles CLASS_STUDENT steps, which create a guest, optionally snapshot and start it, and grant access. */
-export const classStudentStepHandler: StepHandler = {
+/**
+ * Handles CLASS_TEACHER and CLASS_STUDENT steps, which create a guest, optionally snapshot and start it, and
+ * grant access.
+ */
+export const classMachineStepHandler: StepHandler = {
   ...cloneStepTraits,
   canStart: canStartStudent,
   phases: {

@@ -57,7 +57,7 @@ export async function recordClassMachine(database: Database, step: StepRow, now:
   }
 }
 
-/** Deletes the records of a removed guest. A reset keeps the student's row for the new guest. */
+/** Deletes the records of a removed guest. A reset keeps the row for the new guest. */
 export async function deleteGuestRecords(database: Database, step: StepRow): Promise<void> {
   const { clusterId, classId, vmid } = step;
   if (vmid === null) return;

@@ -158,7 +158,10 @@ function toRemovalSpec(
       halfMade: halfMade || undefined,
       after: after.map(tokenOf),
       fingerprint,
-      reset: successor && { baseVmid: successor.source?.vmid, pool: classRow.pool ?? undefined },
+      reset: successor && {
+        baseVmid: (successor.copy ?? successor.source)?.vmid,
+        pool: classRow.pool ?? undefined,
+      },
     },
   };
 }

@@ -1,4 +1,4 @@
-/** Phases that give a student's guest its VMID, MAC addresses and permissions. */
+/** Phases that give a student's or teacher's guest its VMID, MAC addresses and permissions. */
 import {
   assertPredecessorsDone,
   allocatePhase,
@@ -15,7 +15,6 @@ import {
 } from '../../../guests/index.ts';
 import { fingerprintMachine } from '../../../inventory/lineage/generation.ts';
 import { StepFailure, type StepContext, type StepRow } from '../../../jobs/index.ts';
-import { getAccountUser } from '../../../lib/account.ts';
 import { quoteShell } from '../../../lib/shell.ts';
 import {
   findMissingGuestPrivileges,
@@ -25,19 +24,21 @@ import {
 } from '../../../proxmox/endpoints/access.ts';
 import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
-import { studentRole } from '../../../proxmox/privileges.ts';
+import { findGroupProblem, isOwnUser, toAclEntry } from '../access.ts';
+import { findClass } from '../context.ts';
 import { applyMacAddresses, parseSavedIdentity, readIdentities } from '../identity.ts';
-import type { MachineRow } from '../model.ts';
+import { parseClassSettings, type ClassSettings, type MachineRow } from '../model.ts';
+import { switchToDhcp } from '../plan/addresses.ts';
 import { toGuestNeeds } from '../privileges.ts';
 import { findMachineRow, recordClassMachine } from './guest-records.ts';
 
 /**
- * Stores the identity of a guest that a reset is about to delete. Does nothing for other removals.
+ * Stores the identity of a guest that a reset is about to stop or delete. Does nothing for other removals.
  *
  * @throws {StepFailure} `SOURCE_GONE` or `FORBIDDEN` if the guest could not be created again.
  */
 export async function saveStudentIdentity(
-  { client, journal, signal }: StepContext,
+  { client, journal, signal, store }: StepContext,
   step: StepRow,
   guest: PresentGuest,
 ): Promise<void> {
@@ -48,7 +49,7 @@ export async function saveStudentIdentity(
     reset.baseVmid !== undefined &&
     (await inspectVmid(client, reset.baseVmid, signal)).state !== 'present'
   ) {
-    const message = `Guest ${vmid} was not reset because base template ${reset.baseVmid} no longer exists. Request the reset again.`;
+    const message = `Guest ${vmid} was not reset because template ${reset.baseVmid} no longer exists. Request the reset again.`;
     throw new StepFailure('leave', { code: 'SOURCE_GONE', message });
   }
   for (const identity of await readIdentities(client, [guest], signal)) {
@@ -58,7 +59,10 @@ export async function saveStudentIdentity(
       const message = `Guest ${vmid} was not reset because the Proxmox account lacks ${missing.join(', ')}. Request the reset again to see the commands that grant these privileges.`;
       throw new StepFailure('leave', { code: 'FORBIDDEN', message });
     }
-    const data = { reservedVmid: vmid, savedIdentity: JSON.stringify(identity) };
+    const row = await store.prisma.classMachine.findFirst({ where: { classId, vmid } });
+    // The reset itself may have stopped the guest since the previous call.
+    const isRunning = (row && parseSavedIdentity(row)?.isRunning) || identity.isRunning;
+    const data = { reservedVmid: vmid, savedIdentity: JSON.stringify({ ...identity, isRunning }) };
     await journal.transaction((database) =>
       database.classMachine.updateMany({ where: { classId, vmid }, data }),
     );
@@ -66,37 +70,45 @@ export async function saveStudentIdentity(
 }
 
 /**
- * Delays a step while an earlier step for the same student is rolled back, because both steps use the same
+ * Delays a step while an earlier step for the same guest is rolled back, because both steps use the same
  * VMID.
  */
 export function canStartStudent(step: StepRow, active: readonly StepRow[]): boolean {
+  if (step.kind === 'CLASS_TEACHER') return active.every(({ classId }) => classId !== step.classId);
   const { student } = readCloneState(step).recipe;
   return student === undefined || active.every((other) => readCloneState(other).recipe.student !== student);
 }
 
-/** Handles the PLANNED phase: claims the student's VMID and, after a reset, selects the old guest's pool. */
+/** Handles the PLANNED phase: claims the reserved VMID and, after a reset, selects the old pool and power state. */
 export async function allocateStudentPhase(context: StepContext, step: StepRow): Promise<StepRow> {
   const { client, store, signal } = context;
   const state = readCloneState(step);
-  if (state.recipe.student === undefined || step.vmid !== null) return allocatePhase(context, step);
-  await assertPredecessorsDone(context, step);
   const row = await findMachineRow(store.prisma, step);
+  const hasReservation = state.recipe.student !== undefined || row?.reservedVmid;
+  if (!hasReservation || step.vmid !== null) return allocatePhase(context, step);
+  await assertPredecessorsDone(context, step);
   if (row === null || row.state === 'PRESENT') {
-    const message = `${step.name} was not created because student ${state.recipe.student} already has a VM or has left the class.`;
+    const message = `${step.name} was not created because its user already has a VM or has left the class.`;
     throw new StepFailure('leave', { code: 'STATE_CHANGED', message });
   }
-  const saved = parseSavedIdentity(row)?.pool;
+  const { pool: saved, isRunning: start = state.recipe.start } = parseSavedIdentity(row) ?? {};
   const hasPool = saved !== undefined && (await listPools(client, { signal })).includes(saved);
-  const recipe = { ...state.recipe, ...(hasPool && { pool: saved }), vmid: row.reservedVmid ?? undefined };
+  const recipe = {
+    ...state.recipe,
+    ...(hasPool && { pool: saved }),
+    start,
+    vmid: row.reservedVmid ?? undefined,
+  };
   return allocatePhase(context, { ...step, parameters: formatCloneState({ ...state, recipe }) });
 }
 
-/** Handles the PREPARING phase. After a reset, first restores the old guest's MAC addresses. */
+/** Handles the PREPARING phase, which also restores the MAC addresses after a reset and switches to DHCP. */
 export async function configureStudentPhase(context: StepContext, step: StepRow): Promise<StepRow> {
   const { client, store, signal } = context;
   const row = await findMachineRow(store.prisma, step);
   const identity = row && parseSavedIdentity(row);
-  if (!identity) return configurePhase(context, step);
+  const adjust = (await readSettings(context, step)).dhcp ? switchToDhcp : undefined;
+  if (!identity) return configurePhase(context, step, adjust);
   const guest = await findOwnGuest(context, step, ['qmconfig', 'qmclone', 'vzclone']);
   if (guest === undefined) return step;
   const { address, config } = guest;
@@ -110,22 +122,33 @@ export async function configureStudentPhase(context: StepContext, step: StepRow)
     made: fingerprintGuest({ address, config: { ...config, options } }),
     machine: fingerprintMachine(options),
   });
-  return configurePhase(context, await context.journal.writeStep(step, { parameters }));
+  return configurePhase(context, await context.journal.writeStep(step, { parameters }), adjust);
+}
+
+async function readSettings({ store }: StepContext, { classId }: StepRow): Promise<ClassSettings> {
+  return parseClassSettings(await findClass(store.prisma, classId ?? 0));
 }
 
 /** Handles the REGISTERING phase: grants access to the finished guest, then records the guest. */
 export async function registerStudentPhase(context: StepContext, step: StepRow): Promise<StepRow> {
   const state = readCloneState(step);
   const row = await findMachineRow(context.store.prisma, step);
-  const entries = row ? listAclEntries(row, requireVmid(step)) : [];
+  const { teacherAccess } = await readSettings(context, step);
+  const holders = [row?.proxmoxUser, teacherAccess].flatMap((id) =>
+    id && !isOwnUser(context.client, id) ? id : [],
+  );
+  const entries = row ? listAclEntries(row, requireVmid(step), holders) : [];
   // After a crash, another guest may have the VMID. The student must not get access to that guest.
   if (entries.length > 0 && !(await findOwnGuest(context, step, []))) return step;
   const warnings = [];
   // An entry for Template Hub's own account may restrict that account, so it is added last.
-  const ownUser = getAccountUser(context.client.account ?? '');
-  const rank = ({ id }: AclEntry) => Number(getAccountUser(id) === ownUser);
+  const rank = ({ id }: AclEntry) => Number(isOwnUser(context.client, id));
   for (const entry of entries.toSorted((left, right) => rank(left) - rank(right))) {
-    const message = await grantAccess(context, entry);
+    const isTeacherGroup = entry.type === 'group' && entry.id === teacherAccess;
+    const problem = isTeacherGroup
+      ? await findGroupProblem(context.client, entry.id, context.signal)
+      : undefined;
+    const message = problem ?? (await grantAccess(context, entry));
     if (message !== undefined) warnings.push({ code: 'ACCESS_NOT_GRANTED', message });
   }
   if (row?.savedIdentity && row.reservedVmid !== step.vmid) {
@@ -135,13 +158,12 @@ export async function registerStudentPhase(context: StepContext, step: StepRow):
   return completeStep(context, step, { ...state, warnings, write: recordClassMachine });
 }
 
-function listAclEntries(row: MachineRow, vmid: number): AclEntry[] {
+function listAclEntries(row: MachineRow, vmid: number, holders: readonly string[]): AclEntry[] {
   const path = `/vms/${vmid}`;
   const saved = (parseSavedIdentity(row)?.acl ?? []).map((entry) => ({ ...entry, path }));
-  const { proxmoxUser } = row;
-  // An administrator may have given the student another role.
-  if (proxmoxUser === null || saved.some(({ id }) => id === proxmoxUser)) return saved;
-  return [...saved, { path, type: 'user', id: proxmoxUser, role: studentRole, propagate: true }];
+  // An administrator may have given the student or teacher another role.
+  const added = holders.filter((holder) => !saved.some(({ id }) => id === holder));
+  return [...saved, ...added.map((id) => toAclEntry(vmid, id))];
 }
 
 /** Adds an ACL entry. Returns a warning if its user, group, token or role does not exist. */

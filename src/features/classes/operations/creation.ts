@@ -4,6 +4,7 @@ import { listClusterResources } from '../../../proxmox/endpoints/cluster-resourc
 import { readTrustRule } from '../../../store/clusters.ts';
 import type { Database } from '../../../store/database.ts';
 import { lookUpTemplate } from '../../families/index.ts';
+import { assertTeacherAccess } from '../access.ts';
 import { getRetryingClient, type ClassContext } from '../context.ts';
 import { ClassError } from '../errors.ts';
 import { createClassSchema, parseClassInput, type CreateClassInput } from '../input.ts';
@@ -32,6 +33,7 @@ export async function createClass(context: ClassContext, input: CreateClassInput
 async function resolveInput(context: ClassContext, input: CreateClassInput) {
   const parsed = parseClassInput(createClassSchema, input);
   const roster = await readRoster(getRetryingClient(context, parsed.clusterId), parsed);
+  await assertTeacherAccess(getRetryingClient(context, parsed.clusterId), parsed.teacherAccess);
   const students = parsed.students ?? (roster.length || defaultStudents);
   assertCoversRoster(students, roster);
   const namePattern = parsed.namePattern ?? (roster.length > 0 ? '<class>-<student>' : '<class>-<n>');
@@ -91,8 +93,17 @@ export async function assertNodesExist(
 
 function toRow(input: ParsedInput, { first, last }: VmidRange) {
   const { name, teacher, description, clusterId, sourceVmid, pool, namePattern } = input;
-  const { students, teacherMachine, storage, snapshot, start, allowFullClones } = input;
-  const settings = { students, teacherMachine, storage, snapshot, start, allowFullClones };
+  const { students, teacherMachine, storage, snapshot, start, allowFullClones, teacherAccess, dhcp } = input;
+  const settings = {
+    students,
+    teacherMachine,
+    storage,
+    snapshot,
+    start,
+    allowFullClones,
+    teacherAccess,
+    dhcp,
+  };
   return {
     name,
     teacher,

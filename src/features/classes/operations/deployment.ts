@@ -1,3 +1,4 @@
+import { maxUnconfirmedRemovals } from '../../../guests/index.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { listAllUsers, listPools } from '../../../proxmox/endpoints/access.ts';
 import type { Database } from '../../../store/database.ts';
@@ -29,7 +30,8 @@ import {
 import { addPendingRemovals } from '../plan/deletion.ts';
 import { planDeployment } from '../plan/deployment.ts';
 import type { RosterStudent } from '../plan/facts.ts';
-import type { GuestPlan } from '../plan/types.ts';
+import { nameUser } from '../plan/reset.ts';
+import type { GuestPlan, PlannedGuest } from '../plan/types.ts';
 import { assertStudentPrivileges } from '../privileges.ts';
 import { loadResetPlan } from '../reset-loader.ts';
 import { parseRoster } from '../roster.ts';
@@ -179,17 +181,41 @@ async function checkPool(context: ClassContext, { pool, clusterId }: DeployableC
   throw new ClassError('POOL_NOT_FOUND', message, { field: ['pool'] });
 }
 
-/** Replaces the guests of the given students with fresh clones that keep the VMID, MAC and permissions. */
+/** Replaces guests with fresh clones that keep the VMID, MAC addresses, permissions and power state. */
 export async function resetStudent(context: ClassContext, input: ResetStudentInput): Promise<ClassResult> {
-  const { classId, numbers, refreshBase, confirm, ...options } = parseClassInput(resetStudentSchema, input);
+  const { classId, numbers, all, teacher, refreshBase, confirm, mustConfirm, ...options } = parseClassInput(
+    resetStudentSchema,
+    input,
+  );
   const classRow = await findDeployableClass(context.store.prisma, classId);
-  const unique = [...new Set(numbers)];
+  const request = { numbers: [...new Set(numbers)], all, teacher, refreshBase };
   return submitClassRequest(context, {
     ...options,
     classRow,
     kind: 'CLASS_RESET',
-    confirmed: { confirm },
-    request: { numbers: unique, refreshBase },
-    createPlan: () => loadResetPlan(context, classRow, { numbers: unique, refreshBase }),
+    request,
+    createPlan: async () => {
+      const plan = await loadResetPlan(context, classRow, request);
+      const guests = plan.create.filter(({ role }) => role !== 'BASE');
+      const limit = confirm === undefined && !mustConfirm ? maxUnconfirmedRemovals : 0;
+      if (options.dryRun || confirm === classRow.name || guests.length <= limit) return plan;
+      const lost = describeLostWork(guests, await readMachines(context.store.prisma, classId));
+      const message = `${lost} To continue, repeat the request with confirm: "${classRow.name}".`;
+      throw new ClassError('CONFIRMATION_NEEDED', message, { field: ['confirm'] });
+    },
+    // An earlier reset that failed may have saved a power state that no longer applies.
+    onAccepted: (database, { create }) =>
+      database.classMachine.updateMany({
+        where: { classId, vmid: { in: create.flatMap(({ vmid }) => vmid ?? []) } },
+        data: { savedIdentity: null },
+      }),
   });
+}
+
+function describeLostWork(guests: readonly PlannedGuest[], machines: readonly MachineRow[]): string {
+  const names = guests.map(({ number, name }) => {
+    const user = machines.find((row) => row.number === number)?.assignedTo ?? nameUser(number);
+    return `${user} (${name})`;
+  });
+  return `A reset permanently deletes all files and changes in the VMs of ${names.join(', ')}.`;
 }

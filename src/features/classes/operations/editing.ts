@@ -11,6 +11,7 @@ import {
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { studentRole } from '../../../proxmox/privileges.ts';
 import type { Database } from '../../../store/database.ts';
+import { assertTeacherAccess, isOwnUser, toAclEntry } from '../access.ts';
 import { findLiveClass, getRetryingClient, type ClassContext } from '../context.ts';
 import { ClassError } from '../errors.ts';
 import { parseSavedIdentity } from '../identity.ts';
@@ -28,22 +29,51 @@ import { validateStudent } from '../roster.ts';
 import { assertNodesExist } from './creation.ts';
 import { findLastRun } from './submission.ts';
 
-/** Changes the settings or the owner of a class. Makes no changes in Proxmox. */
-export async function updateClass({ store }: ClassContext, input: UpdateClassInput): Promise<ClassRow> {
-  const { classId, nodes, start, allowFullClones, ...columns } = parseClassInput(updateClassSchema, input);
-  return store.transaction(async (database) => {
+/** Changes the settings or the owner of a class. In Proxmox, only the teacher's access is changed. */
+export async function updateClass(context: ClassContext, input: UpdateClassInput): Promise<ClassRow> {
+  const { classId, nodes, start, allowFullClones, dhcp, teacherAccess, ...columns } = parseClassInput(
+    updateClassSchema,
+    input,
+  );
+  const { prisma } = context.store;
+  const existing = await findLiveClass(prisma, classId);
+  if (nodes) await assertNodesExist(prisma, { clusterId: existing.clusterId ?? '', nodes });
+  const owner = columns.ownerId && (await findOwnerName(prisma, columns.ownerId));
+  if (teacherAccess !== undefined) await setTeacherAccess(context, existing, teacherAccess);
+  return context.store.transaction(async (database) => {
     const classRow = await findLiveClass(database, classId);
-    if (nodes) await assertNodesExist(database, { clusterId: classRow.clusterId ?? '', nodes });
     const current = parseClassSettings(classRow);
     const settings = mergeClassSettings(classRow, {
       start: start ?? current.start,
       allowFullClones: allowFullClones ?? current.allowFullClones,
+      dhcp: dhcp ?? current.dhcp,
     });
-    const owner = columns.ownerId && (await findOwnerName(database, columns.ownerId));
     return database.class.update({
       where: { id: classId },
       data: { ...columns, owner, settings, nodes: nodes?.join(',') },
     });
+  });
+}
+
+/** Moves the teacher's access to all guests that were created for the class. Repeating a value grants it again. */
+async function setTeacherAccess(context: ClassContext, classRow: ClassRow, to: string | null): Promise<void> {
+  const { store } = context;
+  const from = parseClassSettings(classRow).teacherAccess;
+  if (!from && !to) return;
+  const client = getRetryingClient(context, classRow.clusterId);
+  await assertTeacherAccess(client, to);
+  await transferAccess(context, classRow, {
+    field: 'teacherAccess',
+    machines: await readMachines(store.prisma, classRow.id),
+    to,
+    getRevoked: ({ proxmoxUser }) => (from === proxmoxUser ? null : from),
+    save: () =>
+      store.transaction(async (database) => {
+        const settings = mergeClassSettings(await findLiveClass(database, classRow.id), {
+          teacherAccess: to,
+        });
+        await database.class.update({ where: { id: classRow.id }, data: { settings } });
+      }),
   });
 }
 
@@ -74,61 +104,88 @@ export async function updateStudent(context: ClassContext, input: UpdateStudentI
   if (issue !== undefined)
     throw new ClassError('INVALID_INPUT', issue, { field: [user ? 'proxmoxUser' : 'name'] });
   if (user || entry.proxmoxUser !== student.proxmoxUser)
-    await transferAccess(context, student, entry.proxmoxUser);
+    await transferAccess(context, classRow, {
+      field: 'proxmoxUser',
+      machines: [student],
+      to: entry.proxmoxUser,
+      getRevoked: ({ proxmoxUser }) =>
+        proxmoxUser === parseClassSettings(classRow).teacherAccess ? null : proxmoxUser,
+      save: () =>
+        prisma.classMachine.update({ where: { id: student.id }, data: { proxmoxUser: entry.proxmoxUser } }),
+    });
   return prisma.classMachine.update({ where: { id: student.id }, data: { assignedTo: name } });
 }
 
+interface AccessTransfer {
+  field: 'proxmoxUser' | 'teacherAccess';
+  machines: readonly MachineRow[];
+  /** The user or group that gets access. */
+  to: string | null;
+  /** Returns who loses access to a guest. A user who is both its student and the teacher keeps it. */
+  getRevoked(machine: MachineRow): string | null | undefined;
+  save(): Promise<unknown>;
+}
+
 /**
- * Replaces a student's Proxmox user. Revokes the old user's access, saves the new user, and then grants
- * access. If the request is interrupted, no unlisted user retains access and a retry is safe.
+ * Revokes the old access, saves the new user or group, and then grants access. If the request is interrupted,
+ * no unlisted user retains access and a retry is safe.
  */
 async function transferAccess(
   context: ClassContext,
-  student: MachineRow,
-  proxmoxUser: string | null,
+  classRow: ClassRow,
+  transfer: AccessTransfer,
 ): Promise<void> {
   const { prisma } = context.store;
-  const classRow = await findLiveClass(prisma, student.classId);
+  const { field, machines, to } = transfer;
   await findLastRun(prisma, classRow);
   const client = getRetryingClient(context, classRow.clusterId);
-  const path = await findAclPath(context, client, student);
-  const isRevoked = ({ id }: AclEntry) => id === student.proxmoxUser && id !== proxmoxUser;
-  for (const entry of path === undefined ? [] : await listAcl(client))
-    if (entry.path === path && isRevoked(entry)) await removeAclEntry(client, entry);
-  // Completing an interrupted reset must not restore the previous user's access.
-  const saved = parseSavedIdentity(student);
-  const savedIdentity =
-    saved && JSON.stringify({ ...saved, acl: saved.acl.filter((entry) => !isRevoked(entry)) });
-  await prisma.classMachine.update({ where: { id: student.id }, data: { proxmoxUser, savedIdentity } });
-  if (path === undefined || proxmoxUser === null) return;
+  const vmids = await listChangeableVmids(context, client, transfer);
+  const acl = vmids.length === 0 ? [] : await listAcl(client);
+  for (const machine of machines) {
+    const isRevoked = ({ id }: AclEntry) =>
+      id === transfer.getRevoked(machine) && id !== to && !isOwnUser(client, id);
+    for (const entry of vmids.includes(machine.vmid ?? 0) ? acl : [])
+      if (entry.path === `/vms/${machine.vmid}` && isRevoked(entry)) await removeAclEntry(client, entry);
+    // Completing an interrupted reset must not restore the previous access.
+    const saved = parseSavedIdentity(machine);
+    if (saved === undefined) continue;
+    const savedIdentity = JSON.stringify({ ...saved, acl: saved.acl.filter((entry) => !isRevoked(entry)) });
+    await prisma.classMachine.update({ where: { id: machine.id }, data: { savedIdentity } });
+  }
+  await transfer.save();
+  if (to === null || isOwnUser(client, to)) return;
   try {
-    await addAclEntry(client, { path, type: 'user', id: proxmoxUser, role: studentRole, propagate: false });
+    for (const vmid of vmids) await addAclEntry(client, { ...toAclEntry(vmid, to), propagate: false });
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
-    const message = `${proxmoxUser} was saved but has no access to the VM. Set the user again after fixing this error: ${error.message}`;
-    throw new ClassError('PROXMOX_FAILURE', message, { field: ['proxmoxUser'], cause: error });
+    const message = `${to} was saved but did not get access. Set it again after fixing this error: ${error.message}`;
+    throw new ClassError('PROXMOX_FAILURE', message, { field: [field], cause: error });
   }
 }
 
 /**
- * Returns the ACL path of a student's guest, or undefined if the guest does not exist.
+ * Returns the VMIDs of the guests that exist and were created for the class.
  *
- * @throws {ClassError} `NOT_MANAGED` or `PRIVILEGE_MISSING` if the guest's permissions cannot be changed.
+ * @throws {ClassError} `PRIVILEGE_MISSING`, or `NOT_MANAGED` if a student's own access cannot be changed.
  */
-async function findAclPath(
+async function listChangeableVmids(
   { store }: ClassContext,
   client: ProxmoxClient,
-  student: MachineRow,
-): Promise<string | undefined> {
-  const { vmid } = student;
-  if (vmid === null || (await isVmidFree(client, vmid))) return undefined;
-  const prefix = `Cannot change the permissions of guest ${vmid}`;
-  if (!(await isCreatedGuest(store, client, student)))
-    throw new ClassError(
-      'NOT_MANAGED',
-      `${prefix} because the guest was not created for this class. Change the permissions in Proxmox.`,
-    );
-  const missing = await findMissingGuestPrivileges(client, { vmid, privileges: [], roles: [studentRole] });
-  await assertNoneMissing(client, [{ path: `/vms/${vmid}`, privileges: missing }]);
-  return `/vms/${vmid}`;
+  { machines, field }: AccessTransfer,
+): Promise<number[]> {
+  const vmids = [];
+  for (const machine of machines) {
+    const { vmid } = machine;
+    if (vmid === null || (await isVmidFree(client, vmid))) continue;
+    if (await isCreatedGuest(store, client, machine)) vmids.push(vmid);
+    else if (field === 'proxmoxUser') {
+      const message = `Cannot change the permissions of guest ${vmid} because the guest was not created for this class. Change the permissions in Proxmox.`;
+      throw new ClassError('NOT_MANAGED', message);
+    }
+  }
+  for (const vmid of vmids) {
+    const missing = await findMissingGuestPrivileges(client, { vmid, privileges: [], roles: [studentRole] });
+    await assertNoneMissing(client, [{ path: `/vms/${vmid}`, privileges: missing }]);
+  }
+  return vmids;
 }

@@ -37,7 +37,7 @@ export function planDeployment(facts: ClassFacts, request: DeploymentRequest): G
     memory: facts.source.memory,
   });
   const bases = planBases(facts, { nodes: [...new Set(placed.nodes)], capabilities, refresh: false });
-  const teacher = request.teacher && !facts.teacherPresent ? [planTeacher(facts, capabilities, usable)] : [];
+  const teacher = request.teacher && !facts.teacher ? [planTeacher(facts, capabilities, usable)] : [];
   const students = nameGuests(facts, numbers).map((student, index) =>
     planStudent(facts, { ...student, node: placed.nodes[index] ?? '', full, choices: bases.choices }),
   );
@@ -147,7 +147,7 @@ export function planStudent(
   };
 }
 
-function planTeacher(
+export function planTeacher(
   facts: ClassFacts,
   capabilities: StorageCapabilities,
   usable: readonly NodeFacts[],
@@ -221,6 +221,7 @@ export function listWarnings(
 ): string[] {
   return [
     ...listDiskWarnings(facts),
+    ...listAddressWarnings(facts, create),
     ...listNodeWarnings(facts, create),
     ...listPrivilegeWarnings(facts, create),
     ...listMemoryWarnings(overcommitted),
@@ -232,6 +233,13 @@ export function listWarnings(
 function listDiskWarnings({ source: { drives, name, vmid } }: ClassFacts): string[] {
   if (drives.some(({ use }) => use === 'DISK')) return [];
   return [`${name} (${vmid}) has no disk, so the VMs of the class will be created without disks.`];
+}
+
+export function listAddressWarnings({ spec, source }: ClassFacts, create: readonly PlannedGuest[]): string[] {
+  if (spec.dhcp || create.length === 0 || !source.staticAddresses?.length) return [];
+  return [
+    `${source.name} has a static address (${source.staticAddresses.join(', ')}), so all VMs of the class will have the same address. Turn on DHCP for the class to avoid conflicts.`,
+  ];
 }
 
 /** Warns about nodes that are in maintenance or lack a resource, such as a bridge, that guests need to start. */
@@ -253,10 +261,7 @@ function listNodeWarnings(facts: ClassFacts, create: readonly PlannedGuest[]): s
   });
 }
 
-export function listPrivilegeWarnings(
-  { spec, cluster }: ClassFacts,
-  create: readonly PlannedGuest[],
-): string[] {
+function listPrivilegeWarnings({ spec, cluster }: ClassFacts, create: readonly PlannedGuest[]): string[] {
   const location = { pool: spec.pool, vmidRange: spec.vmids };
   if (!spec.start || create.length === 0 || !lacksGuestPrivilege(cluster, requiredTo.startGuests, location))
     return [];

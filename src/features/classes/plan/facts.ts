@@ -25,6 +25,7 @@ export interface ClassSpec {
   start: boolean;
   /** Whether to fall back to full clones if the storage does not support linked clones. */
   allowFullClones: boolean;
+  dhcp?: boolean;
 }
 
 export type DriveUse = 'DISK' | 'CLOUDINIT' | 'CD';
@@ -43,6 +44,8 @@ export interface SourceFacts extends SourceTemplate {
   kind: GuestKind;
   name: string;
   drives: readonly SourceDrive[];
+  /** See `listStaticAddresses`. */
+  staticAddresses?: readonly string[];
   /** Host resources that the original and its clones require. */
   guest: Omit<GuestRequirements, 'disks'> & { disks: readonly Disk[] };
   /** Whether every disk of the template is a Proxmox base volume (a read-only template disk). */
@@ -97,6 +100,9 @@ export interface StudentFacts {
   managed: boolean;
 }
 
+/** An existing student guest or, without a number, the teacher's guest. */
+export type MachineFacts = Omit<StudentFacts, 'number'> & { number?: number };
+
 /** A student on the roster, whose guest may not exist yet. */
 export interface RosterStudent {
   number: number;
@@ -116,7 +122,8 @@ export interface ClassFacts {
   taken: ReadonlySet<number>;
   /** The VMIDs reserved for students who currently have no guest, keyed by student number. */
   reservedVmids?: ReadonlyMap<number, number>;
-  teacherPresent: boolean;
+  /** The teacher's guest, if it exists. */
+  teacher?: MachineFacts;
   bases: readonly BaseFacts[];
   students: readonly StudentFacts[];
   roster?: readonly RosterStudent[];

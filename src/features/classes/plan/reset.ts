@@ -5,13 +5,14 @@ import { planRemovals, type ClassGuest } from './deletion.ts';
 import {
   decideFullClones,
   describeCopies,
-  listPrivilegeWarnings,
+  listAddressWarnings,
   planStudent,
+  planTeacher,
   assertCloneable,
   assertEnoughVmids,
   toNodeCapacity,
 } from './deployment.ts';
-import type { BaseFacts, ClassFacts, StudentFacts } from './facts.ts';
+import type { BaseFacts, ClassFacts, MachineFacts } from './facts.ts';
 import { findUsableNodes, placeStudents } from './placement.ts';
 import { addAlternatives } from './sources.ts';
 import { checkSpace, computeStorageCapabilities } from './storage.ts';
@@ -20,6 +21,9 @@ import type { GuestPlan, PlannedGuest } from './types.ts';
 export interface ResetRequest {
   /** The student numbers of the guests to recreate. */
   numbers: readonly number[];
+  /** Whether to recreate every student guest that was created for the class. */
+  all?: boolean;
+  teacher?: boolean;
   /** Whether to clone from an up-to-date base template, which is created if necessary. */
   refreshBase: boolean;
   /** Inspections of the old guests and outdated bases, by VMID. By default, a guest is removable. */
@@ -27,22 +31,31 @@ export interface ResetRequest {
 }
 
 /**
- * Plans a fresh guest with the same VMID for each student, on the same node if possible. The old guest is
+ * Plans a fresh guest with the same VMID for each selected guest, on the same node if possible. The old guest is
  * removed once the base for the new guest exists. Outdated bases that become unused are also removed.
  *
  * @throws {ClassError} `STUDENT_NOT_FOUND`, `NOT_MANAGED`, `COPY_NOT_POSSIBLE`, `NO_NODE`, `NO_SPACE`,
  * `RESET_BLOCKED`, `LINKED_CLONES_NOT_POSSIBLE` or `VMID_RANGE_TOO_SMALL`
  */
 export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
-  const { numbers, refreshBase, inspections = new Map() } = request;
-  const old = numbers.map((number) => findStudent(facts, number));
+  const { refreshBase, inspections = new Map() } = request;
+  const old = selectMachines(facts, request);
   const capabilities = computeStorageCapabilities(facts.spec, facts.source, facts.nodes);
   const full = decideFullClones(facts, capabilities);
-  const usable = new Set(findUsableNodes(facts, capabilities).map(({ name }) => name));
+  const usableNodes = findUsableNodes(facts, capabilities);
+  const usable = new Set(usableNodes.map(({ name }) => name));
   const targetNodes = old.map(({ node }) => (usable.has(node) ? node : chooseFallbackNode(facts, usable)));
-  const bases = planBases(facts, { nodes: [...new Set(targetNodes)], capabilities, refresh: refreshBase });
+  const studentNodes = targetNodes.filter((_node, index) => old[index]?.number !== undefined);
+  const bases = planBases(facts, { nodes: [...new Set(studentNodes)], capabilities, refresh: refreshBase });
   const students = old.map(({ number, name, vmid }, index) => ({
-    ...planStudent(facts, { number, name, node: targetNodes[index] ?? '', full, choices: bases.choices }),
+    ...(number === undefined
+      ? planTeacher(
+          facts,
+          capabilities,
+          usableNodes.filter((node) => node.name === targetNodes[index]),
+        )
+      : planStudent(facts, { number, name, node: targetNodes[index] ?? '', full, choices: bases.choices })),
+    name,
     vmid,
     after: [`remove-${vmid}`],
   }));
@@ -50,7 +63,7 @@ export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
   const create = addAlternatives(facts, capabilities, [...bases.create, ...students]);
   assertEnoughVmids(facts, bases.create.length);
   const replaced = old.map((student): ClassGuest => ({
-    role: 'STUDENT',
+    role: student.number === undefined ? 'TEACHER' : 'STUDENT',
     ...student,
     ...getInspection(inspections, student),
     after: students.filter(({ vmid }) => vmid === student.vmid).flatMap(({ baseKey }) => baseKey ?? []),
@@ -63,17 +76,17 @@ export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
     ...planRemovals(guests),
     warnings: [
       ...listMoveWarnings(old, targetNodes),
-      ...listPrivilegeWarnings(facts, create),
+      ...listAddressWarnings(facts, create),
       ...checkSpace(facts, create),
     ],
   };
 }
 
-function listMoveWarnings(old: readonly StudentFacts[], targetNodes: readonly string[]): string[] {
+function listMoveWarnings(old: readonly MachineFacts[], targetNodes: readonly string[]): string[] {
   return old.flatMap(({ number, node }, index) =>
     node === targetNodes[index]
       ? []
-      : `The VM of student ${number} moves to node ${targetNodes[index]} because the class cannot use node ${node} now.`,
+      : `The VM of ${nameUser(number)} moves to node ${targetNodes[index]} because the class cannot use node ${node} now.`,
   );
 }
 
@@ -94,19 +107,29 @@ function toGuest({ vmid, name }: BaseFacts, inspection: ClassGuestInspection & {
   return { role: 'BASE', vmid, name, managed: true, ...inspection };
 }
 
-export function createResetError({ number }: StudentFacts, reason: string): ClassError {
-  return new ClassError('RESET_BLOCKED', `Cannot reset the VM of student ${number}. ${reason}`, {
+/** Names the user of a guest in a message. The teacher has no number. */
+export function nameUser(number: number | undefined): string {
+  return number === undefined ? 'the teacher' : `student ${number}`;
+}
+
+export function createResetError({ number }: MachineFacts, reason: string): ClassError {
+  return new ClassError('RESET_BLOCKED', `Cannot reset the VM of ${nameUser(number)}. ${reason}`, {
     field: ['numbers'],
   });
 }
 
-/** Returns the guest to reset. @throws {ClassError} `STUDENT_NOT_FOUND`, `RESET_BLOCKED` or `NOT_MANAGED` */
-export function findStudent({ students, nodes }: ClassFacts, number: number): StudentFacts {
-  const student = students.find((other) => other.number === number);
+/** Returns the guests to reset. @throws {ClassError} `STUDENT_NOT_FOUND`, `RESET_BLOCKED` or `NOT_MANAGED` */
+export function selectMachines(facts: ClassFacts, { numbers, all, teacher }: ResetRequest): MachineFacts[] {
+  const selected = all ? facts.students.flatMap(({ managed, number }) => (managed ? number : [])) : numbers;
+  return [...(teacher ? [undefined] : []), ...selected].map((number) => findMachine(facts, number));
+}
+
+function findMachine({ students, teacher, nodes }: ClassFacts, number: number | undefined): MachineFacts {
+  const student = number === undefined ? teacher : students.find((other) => other.number === number);
   if (student === undefined) {
     throw new ClassError(
       'STUDENT_NOT_FOUND',
-      `The class has no VM for student ${number}. Deploy the class to create missing VMs.`,
+      `The class has no VM for ${nameUser(number)}. Deploy the class to create missing VMs.`,
       {
         field: ['numbers'],
       },
@@ -115,7 +138,7 @@ export function findStudent({ students, nodes }: ClassFacts, number: number): St
   if (nodes.some(({ name, state }) => name === student.node && state !== 'ONLINE'))
     throw createResetError(student, `Node ${student.node} is offline. Try again when it is online.`);
   if (student.managed) return student;
-  const message = `Cannot reset guest ${student.vmid} of student ${number} because Template Hub did not create it.`;
+  const message = `Cannot reset guest ${student.vmid} of ${nameUser(number)} because Template Hub did not create it.`;
   throw new ClassError('NOT_MANAGED', message, { field: ['numbers'] });
 }
 
@@ -127,7 +150,7 @@ function chooseFallbackNode(facts: ClassFacts, usable: ReadonlySet<string>): str
 /** Returns the outdated base templates that will have no linked clones after the reset. */
 function findUnusedBases(
   facts: ClassFacts,
-  reset: { old: readonly StudentFacts[]; students: readonly PlannedGuest[] },
+  reset: { old: readonly MachineFacts[]; students: readonly PlannedGuest[] },
 ): BaseFacts[] {
   const replaced = new Set(reset.old.map(({ vmid }) => vmid));
   const stillUsed = new Set([

@@ -19,6 +19,11 @@ import {
 } from './shared.ts';
 import { ClassMachineRef, ClassRef } from './types.ts';
 
+const teacherAccessDescription =
+  'Proxmox user (`name@realm`) or group that gets the PVEVMUser role on the teacher VM and all student VMs.';
+const dhcpDescription =
+  'Whether new and reset VMs use DHCP in place of the static addresses of their source.';
+
 const VmidRangeInput = builder.inputType('VmidRangeInput', {
   description: 'An inclusive range of VMIDs.',
   fields: (t) => ({
@@ -67,6 +72,8 @@ const CreateClassInput = defineInput('createClass', (t) => ({
   allowFullClones: t.boolean({
     description: 'Whether to allow full clones if the storage does not support linked clones.',
   }),
+  teacherAccess: t.string({ description: teacherAccessDescription }),
+  dhcp: t.boolean({ description: dhcpDescription }),
   dryRun: t.boolean({
     defaultValue: false,
     description: 'Whether to return the deployment plan without creating the class.',
@@ -134,6 +141,10 @@ const UpdateClassInput = builder.inputType('UpdateClassInput', {
     allowFullClones: t.boolean({
       description: 'Whether to allow full clones if the storage does not support linked clones.',
     }),
+    teacherAccess: t.string({
+      description: `${teacherAccessDescription} An empty string revokes the access.`,
+    }),
+    dhcp: t.boolean({ description: dhcpDescription }),
     ownerId: t.string({
       description: 'The new owner, as `token:<database ID>` or `oidc:<subject>`. Requires the ADMIN role.',
     }),
@@ -147,7 +158,8 @@ const UpdateClassPayload = definePayload<Class>('UpdateClassPayload', {
 defineMutation('updateClass', {
   type: UpdateClassPayload,
   args: inputArgument(UpdateClassInput, 'The class to update and its new settings.'),
-  description: 'Changes the settings or the owner of a class. Existing VMs are not modified.',
+  description:
+    'Changes the settings or the owner of a class. On existing VMs, only the access of the teacher changes.',
   run: ({ input }, context) => requireService(context, 'classes').updateClass(readClassInput(input)),
 });
 
@@ -198,16 +210,17 @@ defineMutation('addStudents', {
 
 const ResetStudentInput = defineInput('resetStudent', (t) => ({
   ...classKeyFields(t),
-  numbers: t.intList({
-    required: true,
-    description: 'The student numbers that identify which VMs to reset.',
+  numbers: t.intList({ description: 'The student numbers that identify which VMs to reset.' }),
+  all: t.boolean({ description: 'Whether to reset every student VM, instead of those in `numbers`.' }),
+  teacher: t.boolean({
+    description: 'Whether to reset the teacher VM, to the latest publication or else the original template.',
   }),
   refreshBase: t.boolean({
     defaultValue: false,
     description:
       'Whether to create the new VMs from the current contents of the original template. A new base template is created if needed.',
   }),
-  confirm: t.string({ description: confirmDescription('the class') }),
+  confirm: t.string({ description: `${confirmDescription('the class')} The TEACHER role always needs it.` }),
   ...classRunFields(t),
 }));
 
@@ -224,8 +237,12 @@ defineMutation('resetStudent', {
   type: ResetStudentPayload,
   args: inputArgument(ResetStudentInput, 'The student VMs to reset.'),
   description:
-    'Replaces the selected student VMs with fresh clones. Each old VM is deleted first, with all its data, so that the new VM can keep the VMID.',
-  run: ({ input }, context) => requireService(context, 'classes').resetStudent(readRunInput(input, context)),
+    'Replaces the selected VMs with fresh clones. Each old VM is deleted with all its data. The new VM keeps its VMID, MAC addresses, permissions and power state.',
+  run: ({ input }, context) =>
+    requireService(context, 'classes').resetStudent({
+      ...readRunInput(input, context),
+      mustConfirm: context.caller.role === 'TEACHER',
+    }),
 });
 
 defineMutation('deleteClass', {

@@ -77,6 +77,18 @@ export const ClassMachineRef = builder.prismaNode('ClassMachine', {
       description: 'Current power state. Selecting this field queries Proxmox.',
       resolve: async (machine, _args, context) => (await readStatus(machine, context))?.power ?? 'UNKNOWN',
     }),
+    powerReason: t.string({
+      nullable: true,
+      select: { id: true, classId: true, clusterId: true, node: true, state: true },
+      description: 'Why the power state of a created VM is unknown. Selecting this field queries Proxmox.',
+      resolve: async (machine, _args, context) => {
+        const { clusterId, node: name, state } = machine;
+        if (state !== 'PRESENT' || !clusterId || !name || (await readStatus(machine, context))) return null;
+        return (await context.prisma.node.count({ where: { clusterId, name, state: 'OFFLINE' } })) > 0
+          ? `Node ${name} is offline.`
+          : `Node ${name} is unreachable, or the VM no longer exists.`;
+      },
+    }),
     ipAddress: t.string({
       nullable: true,
       select: { id: true, classId: true },
@@ -202,6 +214,17 @@ builder.prismaObjectFields('Class', (t) => ({
     description: 'Whether full clones are allowed if the storage does not support linked clones.',
     select: { settings: true },
     resolve: (row) => parseClassSettings(row).allowFullClones,
+  }),
+  teacherAccess: t.string({
+    nullable: true,
+    description: 'Proxmox user or group that has access to the teacher VM and all student VMs.',
+    select: { settings: true },
+    resolve: (row) => parseClassSettings(row).teacherAccess,
+  }),
+  dhcp: t.boolean({
+    description: 'Whether new and reset VMs use DHCP in place of static addresses.',
+    select: { settings: true },
+    resolve: (row) => parseClassSettings(row).dhcp ?? false,
   }),
   failures: t.field({
     type: [ClassFailureRef],

@@ -62,7 +62,6 @@ export function createClassFacts(change: Partial<ClassFacts> = {}): ClassFacts {
     cluster: unknownFacts,
     policy: { reservePercent: 10 },
     taken: new Set([9000]),
-    teacherPresent: false,
     bases: [],
     students: [],
     pendingRemovals: [],
@@ -105,7 +104,13 @@ export function applyPlan(facts: ClassFacts, plan: GuestPlan): ClassFacts {
   return {
     ...facts,
     taken: new Set([...facts.taken, ...vmids.values()].filter((vmid) => !removed.has(vmid))),
-    teacherPresent: facts.teacherPresent || of('TEACHER').length > 0,
+    teacher:
+      of('TEACHER').map(({ key, node, name }) => ({
+        vmid: vmids.get(key) ?? 0,
+        node,
+        name,
+        managed: true,
+      }))[0] ?? facts.teacher,
     bases: [
       ...facts.bases.filter(({ vmid }) => !removed.has(vmid)),
       ...of('BASE').map(({ key, node, name }) => ({
