@@ -47,6 +47,7 @@ export function buildClassWorld({
           { id: 'thick', type: 'lvm', content: ['images'], total: 4000 * gibibyte },
         ],
         pools: [{ id: 'lab-pool' }],
+        groups: [{ id: 'staff' }],
         users: [{ id: user, password }],
         acl: [{ path: '/', type: 'user', id: user, role: 'Administrator' }],
         guests: [
