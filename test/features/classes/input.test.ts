@@ -26,7 +26,12 @@ it.each([
   ],
   ['deployClass', deployClassSchema, baseInput, { dryRun: false }],
   ['addStudents', addStudentsSchema, { ...baseInput, count: 1 }, { dryRun: false }],
-  ['resetStudent', resetStudentSchema, { ...baseInput, numbers: [1] }, { dryRun: false, refreshBase: false }],
+  [
+    'resetStudent',
+    resetStudentSchema,
+    { ...baseInput, numbers: [1] },
+    { dryRun: false, refreshBase: false, all: false, teacher: false, mustConfirm: false },
+  ],
   ['deleteClass', deleteClassSchema, baseInput, { dryRun: false }],
   [
     'registerClassTemplate',

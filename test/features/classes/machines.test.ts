@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { hasTeacher, listStudents } from '../../../src/features/classes/machines.ts';
+import { findTeacher, listStudents } from '../../../src/features/classes/machines.ts';
 import type { MachineRow } from '../../../src/features/classes/model.ts';
 
 const student: MachineRow = {
@@ -47,14 +47,14 @@ it.each<[string, Partial<MachineRow>, object | undefined]>([
   else expect(found).toMatchObject(expected);
 });
 
-it('hasTeacher ignores teacher VMs that are missing or not yet created', () => {
+it('findTeacher ignores teacher VMs that are missing or not yet created', () => {
   const teacher: MachineRow = { ...student, role: 'TEACHER', number: null };
-  expect(hasTeacher([student, teacher])).toBe(true);
-  expect(hasTeacher([student])).toBe(false);
+  expect(findTeacher([student, teacher])).toMatchObject({ vmid: teacher.vmid });
+  expect(findTeacher([student])).toBeUndefined();
   expect(
-    hasTeacher([
+    findTeacher([
       { ...teacher, state: 'MISSING' },
       { ...teacher, vmid: null },
     ]),
-  ).toBe(false);
+  ).toBeUndefined();
 });
