@@ -45,6 +45,7 @@ const settings: Record<keyof Settings, string> = {
   OIDC_ROLE_CLAIM: 'Name or dotted path of the claim that determines the role.',
   OIDC_ADMINS: 'Claim values that grant the admin role.',
   OIDC_OPERATORS: 'Claim values that grant the operator role.',
+  OIDC_TEACHERS: 'Claim values that grant the teacher role.',
   OIDC_VIEWERS: 'Claim values that grant the viewer role.',
   OIDC_CLUSTERS_CLAIM: 'Claim that lists the cluster IDs a user may access, or `*` for all.',
   REQUESTS_PER_MINUTE: 'Request rate limit per client. `0` disables the limit.',

@@ -1,9 +1,9 @@
 import { AccessRole } from '../../prisma/generated/sqlite/enums.ts';
 import type { AccessScope } from '../store/access-scope.ts';
 
-/** Roles in ascending order. Each role includes the permissions of the preceding ones. */
-export const roles = [AccessRole.VIEWER, AccessRole.OPERATOR, AccessRole.ADMIN] as const;
-export type Role = AccessRole;
+/** Roles in order of precedence. Each includes the preceding ones, except that TEACHER does not include VIEWER. */
+export const roles = [AccessRole.VIEWER, AccessRole.TEACHER, AccessRole.OPERATOR, AccessRole.ADMIN] as const;
+export type Role = (typeof roles)[number];
 
 /** The identity and permissions of a client, independent of how it authenticated. */
 export interface Caller {
@@ -36,20 +36,19 @@ export function getActorName(caller: Caller): string | undefined {
  * Returns an identity that survives token rotation and changes of the display name. Returns undefined for the
  * built-in administrators, which do not represent one person.
  */
-export function getCallerId({ tokenId, subject }: Caller): string | undefined {
+export function getCallerId({ tokenId, subject }: Pick<Caller, 'tokenId' | 'subject'>): string | undefined {
   if (tokenId !== null) return `token:${tokenId}`;
   return subject === undefined ? undefined : `oidc:${subject}`;
 }
 
-/** Checks whether the caller is an administrator, or an operator who owns the resource. */
+/** Checks whether the caller is an administrator, or a teacher or operator who owns the resource. */
 export function canManage(caller: Caller, { ownerId }: { ownerId: string | null }): boolean {
-  return hasRole(caller, ownerId === getCallerId(caller) ? 'OPERATOR' : 'ADMIN');
+  return hasRole(caller, ownerId === getCallerId(caller) ? 'TEACHER' : 'ADMIN');
 }
 
-/** Checks whether the caller has the required role or a higher one. */
+/** Checks whether the caller has the required role or one that includes it. */
 export function hasRole({ role }: Pick<Caller, 'role'>, needed: Role): boolean {
-  const order: readonly Role[] = roles;
-  return order.indexOf(role) >= order.indexOf(needed);
+  return role === 'TEACHER' ? needed === role : roles.indexOf(role) >= roles.indexOf(needed);
 }
 
 /** Describes a caller's permissions for error messages, for example `the role VIEWER`. */
@@ -66,8 +65,9 @@ export function isHubAdmin(caller: Pick<Caller, 'role' | 'clusters'>): boolean {
 }
 
 /** Returns a cache key shared by all callers with the same permissions. */
-export function accessScopeKey({ role, clusters }: Pick<Caller, 'role' | 'clusters'>): string {
-  return clusters === null ? role : `${role} ${JSON.stringify(clusters.toSorted())}`;
+export function accessScopeKey(caller: Omit<Caller, 'name'>): string {
+  const { clusters, ownerId } = getAccessScope(caller);
+  return JSON.stringify([caller.role, clusters?.toSorted(), ownerId]);
 }
 
 /** The identity used on public routes. It has no access to any cluster. */
@@ -77,7 +77,8 @@ export function canAccessCluster({ clusters }: Pick<Caller, 'clusters'>, cluster
   return clusters === null || clusters.includes(clusterId);
 }
 
-/** Returns the clusters and global resources that a caller may read. */
-export function getAccessScope(caller: Pick<Caller, 'role' | 'clusters'>): AccessScope {
-  return { clusters: caller.clusters, hub: isHubAdmin(caller) };
+/** Returns the clusters, classes and global resources that a caller may read. */
+export function getAccessScope(caller: Omit<Caller, 'name'>): AccessScope {
+  const ownerId = caller.role === 'TEACHER' ? (getCallerId(caller) ?? 'nobody') : undefined;
+  return { clusters: caller.clusters, hub: isHubAdmin(caller), ownerId };
 }

@@ -59,6 +59,7 @@ const settingReaders: { readonly [Name in keyof Settings]: (config: Config) => S
   OIDC_ROLE_CLAIM: ({ oidc }) => oidc?.roleClaim,
   OIDC_ADMINS: ({ oidc }) => oidc?.roles.ADMIN,
   OIDC_OPERATORS: ({ oidc }) => oidc?.roles.OPERATOR,
+  OIDC_TEACHERS: ({ oidc }) => oidc?.roles.TEACHER,
   OIDC_VIEWERS: ({ oidc }) => oidc?.roles.VIEWER,
   OIDC_CLUSTERS_CLAIM: ({ oidc }) => oidc?.clustersClaim,
 };

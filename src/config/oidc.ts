@@ -15,7 +15,7 @@ export interface OidcConfig {
   /** Name or dotted path of the claim that determines the user's role. */
   readonly roleClaim: string;
   /** The claim values that grant each role. */
-  readonly roles: Readonly<Record<'VIEWER' | 'OPERATOR' | 'ADMIN', readonly string[]>>;
+  readonly roles: Readonly<Record<'VIEWER' | 'TEACHER' | 'OPERATOR' | 'ADMIN', readonly string[]>>;
   /** The claim that lists the clusters a user may access. By default, users can access all clusters. */
   readonly clustersClaim?: string;
 }
@@ -35,6 +35,7 @@ export const oidcFields = {
   OIDC_ROLE_CLAIM: optionalString().transform((text) => text ?? 'roles'),
   OIDC_ADMINS: commaListField(),
   OIDC_OPERATORS: commaListField(),
+  OIDC_TEACHERS: commaListField(),
   OIDC_VIEWERS: commaListField(),
   OIDC_CLUSTERS_CLAIM: optionalString(),
 };
@@ -47,7 +48,7 @@ export function validateOidcSettings(settings: OidcSettings, issues: ConfigIssue
   const { OIDC_ISSUER: issuer, OIDC_AUDIENCE: audience, OIDC_CLIENT_ID: client } = settings;
   const { OIDC_ADMINS: admins, OIDC_OPERATORS: operators, OIDC_VIEWERS: viewers } = settings;
   const hasClientOrAudience = client !== undefined || audience.length > 0;
-  const hasRoles = admins.length + operators.length + viewers.length > 0;
+  const hasRoles = admins.length + operators.length + settings.OIDC_TEACHERS.length + viewers.length > 0;
   if (issuer === undefined) {
     if (hasClientOrAudience || hasRoles)
       issues.push({
@@ -64,7 +65,7 @@ export function validateOidcSettings(settings: OidcSettings, issues: ConfigIssue
   if (!hasRoles)
     issues.push({
       where: 'OIDC_ADMINS',
-      message: `no roles are mapped; set OIDC_ADMINS, OIDC_OPERATORS or OIDC_VIEWERS to values of the claim "${settings.OIDC_ROLE_CLAIM}"`,
+      message: `no roles are mapped; set OIDC_ADMINS, OIDC_OPERATORS, OIDC_TEACHERS or OIDC_VIEWERS to values of the claim "${settings.OIDC_ROLE_CLAIM}"`,
     });
 }
 
@@ -79,6 +80,7 @@ export function buildOidcConfig(settings: OidcSettings): OidcConfig | undefined 
     roleClaim: settings.OIDC_ROLE_CLAIM,
     roles: {
       VIEWER: settings.OIDC_VIEWERS,
+      TEACHER: settings.OIDC_TEACHERS,
       OPERATOR: settings.OIDC_OPERATORS,
       ADMIN: settings.OIDC_ADMINS,
     },

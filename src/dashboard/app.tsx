@@ -1,11 +1,13 @@
 import type { ComponentType } from 'preact';
 import { LocationProvider, Route, Router, useLocation } from 'preact-iso/router';
+import { useEffect } from 'preact/hooks';
 import { usePageTitle } from './components/hooks.ts';
-import { NotFound } from './components/query-result.tsx';
+import { NotFound, QueryResult } from './components/query-result.tsx';
 import { Layout } from './layout/layout.tsx';
 import { pages as sections } from './layout/pages.ts';
 import { SignIn } from './layout/sign-in.tsx';
 import { isSignedOut } from './live/connection.ts';
+import { canOpen, isTeacher, session } from './live/session.ts';
 import { withBasePath } from './live/urls.ts';
 import { ChangesPage } from './pages/changes/changes.tsx';
 import { ClassPage } from './pages/classes/class.tsx';
@@ -50,7 +52,14 @@ export function App({ reopen }: { reopen: () => void }) {
   return (
     <LocationProvider scope={scope}>
       <Layout>
-        <Routes />
+        {/* The role decides which pages may load their data. */}
+        {session.state.value.data ? (
+          <Routes />
+        ) : (
+          <QueryResult result={{ ...session.state.value, refetch: session.refetch }}>
+            {() => null}
+          </QueryResult>
+        )}
       </Layout>
       {isSignedOut.value && <SignIn onSignedIn={reopen} />}
     </LocationProvider>
@@ -63,18 +72,28 @@ function Routes() {
   return (
     <Router>
       {[...pages].map(([pattern, page]) => (
-        <Route key={`${pattern} ${path}`} path={withBasePath(pattern)} component={page} />
+        <Route
+          key={`${pattern} ${path}`}
+          path={withBasePath(pattern)}
+          component={canOpen(pattern) ? page : GoToClasses}
+        />
       ))}
       <Route default component={NotFoundPage} />
     </Router>
   );
 }
 
+function GoToClasses() {
+  const { route } = useLocation();
+  useEffect(() => route(withBasePath('/classes'), true), []);
+  return null;
+}
+
 function NotFoundPage() {
   usePageTitle('Page not found');
   return (
     <NotFound text="Page not found">
-      <a href="/">Go to the overview</a>
+      {isTeacher.value ? <a href="/classes">Go to your classes</a> : <a href="/">Go to the overview</a>}
     </NotFound>
   );
 }

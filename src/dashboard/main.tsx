@@ -5,6 +5,7 @@ import { render } from 'preact';
 import { App } from './app.tsx';
 import { applyColorScheme } from './layout/color-scheme.ts';
 import { startLiveUpdates } from './live/feed.ts';
+import { canOpen } from './live/session.ts';
 import { installLinkResolver } from './live/urls.ts';
 import './styles/base.css';
 import './styles/parts.css';
@@ -13,7 +14,7 @@ import './styles/table.css';
 import './styles/pages.css';
 import './styles/forms.css';
 
-installLinkResolver();
+installLinkResolver(canOpen);
 applyColorScheme();
 const feed = startLiveUpdates();
 const container = document.querySelector('#app');

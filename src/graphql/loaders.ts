@@ -119,7 +119,9 @@ export function createLoaders({ store, services, clock }: LoaderOptions): Loader
       return new Map(clusters.map(({ id, measures }) => [id, measures]));
     }, {}),
     placements: createLoader<number, Placement[]>(
-      (ids) => readPlacements(store.prisma, { id: { in: [...ids] } }),
+      // Placements are read with raw SQL, which would show teachers the steps and decisions of replication.
+      async (ids) =>
+        store.scope?.ownerId ? new Map() : readPlacements(store.prisma, { id: { in: [...ids] } }),
       [],
     ),
     change: createIdLoader((rows) => store.prisma.templateChange.findMany(rows)),

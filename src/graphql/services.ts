@@ -1,7 +1,12 @@
 import { canManage, hasRole, isHubAdmin, type Caller } from '../access/caller.ts';
 import type { TokenService } from '../access/token-service.ts';
 import type { BuildService } from '../features/builds/index.ts';
-import { findClass, type ClassService, type CreateClassInput } from '../features/classes/index.ts';
+import {
+  findClass,
+  findOriginal,
+  type ClassService,
+  type CreateClassInput,
+} from '../features/classes/index.ts';
 import type { Doctor } from '../features/doctor/index.ts';
 import type { FamilyService } from '../features/families/index.ts';
 import type { Link, LinkKey, LinkService } from '../features/links/index.ts';
@@ -208,6 +213,7 @@ export interface AccessGuard {
   /**
    * Checks that the caller may use the cluster, pool and VMIDs of a new class. Trusted pools and VMIDs require
    * the ADMIN role, because a class VM that is converted to a template there can become a trusted original.
+   * Teachers cannot choose VMIDs or a source that is hidden from them, because errors would reveal other classes.
    */
   readonly requireClassLocation: (input: CreateClassInput) => Promise<CreateClassInput>;
   /** Checks that the caller may manage the class. Throws `CLASS_NOT_FOUND` or `FORBIDDEN`. */
@@ -248,6 +254,15 @@ function createAccessGuard({ caller, store }: { caller: Caller; store: Store }):
     },
     requireClassLocation: async (input) => {
       const rule = await readTrustRule(store.prisma, requireCluster(input.clusterId));
+      if (caller.role === 'TEACHER') {
+        const { clusterId, sourceVmid: vmid, vmids } = input;
+        if (vmids)
+          throw new RequestError(
+            'FORBIDDEN',
+            'Teachers cannot choose VMIDs. Omit the range to get a free one.',
+          );
+        if (vmid !== undefined) await findOriginal(store.prisma, { clusterId, vmid });
+      }
       if (hasRole(caller, 'ADMIN') || !rule || !includesTrustedLocation(rule, input)) return input;
       throw new RequestError(
         'FORBIDDEN',

@@ -1,3 +1,4 @@
+import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
 import type { Table } from './tables.ts';
 
 /** The clusters and global resources that a caller may access. */
@@ -6,6 +7,8 @@ export interface AccessScope {
   readonly clusters: readonly string[] | null;
   /** Whether global resources, such as webhooks and tokens, are accessible. */
   readonly hub: boolean;
+  /** For a teacher, the owner of the accessible classes. Other callers may read every class. */
+  readonly ownerId?: string;
 }
 
 /** The rows of a table that a caller may read: all, none, or those whose `column` is in `values`. */
@@ -30,10 +33,46 @@ export function getTableScope(
   { model, columns }: Pick<Table, 'model' | 'columns'>,
   scope: AccessScope,
 ): TableScope {
+  if (scope.ownerId !== undefined && !getTeacherCondition(model, scope)) return 'none';
   if (crossClusterModels.has(model)) return 'all';
   const column = model === 'Cluster' ? 'id' : 'clusterId';
   if (!columns.has(column) || model === hubOwnedModel) return scope.hub ? 'all' : 'none';
   return scope.clusters === null ? 'all' : { column, values: scope.clusters };
+}
+
+/**
+ * Returns the condition that a teacher's rows meet in addition to their table scope: they belong to the teacher's
+ * classes, or can be the source of a class. The target of a required relation of such a row is always accessible.
+ *
+ * @returns Undefined if the caller is not a teacher, or if teachers cannot read the model.
+ */
+export function getTeacherCondition(model: string, { ownerId, clusters }: AccessScope): object | undefined {
+  if (ownerId === undefined) return undefined;
+  const owned = { class: { ownerId } };
+  const source: Prisma.TemplateWhereInput = {
+    clusterId: clusters ? { in: [...clusters] } : { not: null },
+    classId: null,
+    isClassTemplate: false,
+    isReplica: false,
+    state: { not: 'MISSING' },
+    integrity: 'VERIFIED',
+    version: { isNot: { revokedFrom: { not: null }, revokesLater: false } },
+  };
+  const version = { templates: { some: source } };
+  const conditions: Partial<Record<string, object>> = {
+    Cluster: {},
+    Node: {},
+    Class: { ownerId },
+    ClassMachine: owned,
+    LeftoverGuest: owned,
+    ReplicationRun: owned,
+    ReplicationStep: { run: owned },
+    Template: { OR: [owned, source] },
+    Family: { versions: { some: version } },
+    FamilyVersion: version,
+    FamilyChannel: { version },
+  };
+  return conditions[model];
 }
 
 /**

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
-import { getTableScope, type TableScope, type AccessScope } from './access-scope.ts';
+import { getTableScope, getTeacherCondition, type TableScope, type AccessScope } from './access-scope.ts';
 import type { Store } from './store.ts';
 import type { Relation, Tables } from './tables.ts';
 
@@ -36,9 +36,13 @@ function createScopedClient(prisma: PrismaClient, context: ScopeContext): Prisma
               `Cannot run ${operation}: a store that is restricted to a caller's access scope is read-only`,
             );
           const filter = getRowFilter(model, context);
-          // A caller with access to all clusters may read every related row.
-          if (context.scope.clusters === null) return query(applyRowFilter(args, filter));
-          const nested = scopeRelations(args, model, context);
+          const { clusters, ownerId } = context.scope;
+          // Except for a teacher, a caller with access to all clusters may read every related row.
+          if (clusters === null && ownerId === undefined) return query(applyRowFilter(args, filter));
+          const nested = addCondition(
+            scopeRelations(args, model, context),
+            getTeacherCondition(model, context.scope),
+          );
           // Prisma batches `findUnique` calls only if they filter by key alone, so check the row afterwards.
           // An inaccessible row falls through to the filtered query, which reports it as missing.
           if (operation.startsWith('findUnique')) {
@@ -60,8 +64,9 @@ function createScopedClient(prisma: PrismaClient, context: ScopeContext): Prisma
  * and selections itself, but a relation filter in `where` must include them.
  */
 export function getScopeCondition({ tables, scope }: Store, model: string): object[] {
-  const filter = scope ? getRowFilter(model, { tables, scope }) : 'all';
-  return filter === 'all' ? [] : [{ [filter.column]: { in: [...filter.values] } }];
+  if (!scope) return [];
+  const conditions = [toCondition(getRowFilter(model, { tables, scope })), getTeacherCondition(model, scope)];
+  return conditions.filter((condition) => condition !== undefined);
 }
 
 const selectionSchema = z.looseObject({
@@ -110,14 +115,17 @@ function scopeRelations<Args extends object>(args: Args, model: string, context:
 }
 
 function scopeRelation(
-  { model, isList }: Relation,
+  { model, isList, nullable }: Relation,
   requested: unknown,
   context: ScopeContext,
 ): SelectionArgs {
-  const inner = scopeRelations(requested === true ? {} : selectionSchema.parse(requested), model, context);
+  const inner = addCondition(
+    scopeRelations(requested === true ? {} : selectionSchema.parse(requested), model, context),
+    isList || nullable ? getTeacherCondition(model, context.scope) : undefined,
+  );
   const filter = getRowFilter(model, context);
   if (isList) return applyRowFilter(inner, filter);
-  // Prisma cannot filter to-one relations, so select the column that `hideInaccessibleRelations` checks.
+  // Prisma cannot filter required to-one relations, so select the column that `hideInaccessibleRelations` checks.
   return selectScopeColumn(inner, filter);
 }
 
@@ -149,11 +157,18 @@ const whereSchema = z.looseObject({ AND: z.unknown().optional() });
 /** A filter that limits a query to accessible rows. An empty `values` list matches no rows. */
 export type RowFilter = Exclude<TableScope, 'none'>;
 
-/** Adds a row filter to the `where` clause of a Prisma query. */
+function toCondition(filter: RowFilter): object | undefined {
+  return filter === 'all' ? undefined : { [filter.column]: { in: [...filter.values] } };
+}
+
 function applyRowFilter<Args extends object>(args: Args, filter: RowFilter): Args {
-  if (filter === 'all') return args;
+  return addCondition(args, toCondition(filter));
+}
+
+/** Adds a condition to the `where` clause of a Prisma query. */
+function addCondition<Args extends object>(args: Args, restriction: object | undefined): Args {
+  if (!restriction) return args;
   const requested = whereSchema.parse(Reflect.get(args, 'where') ?? {});
-  const restriction = { [filter.column]: { in: [...filter.values] } };
   const before = requested.AND === undefined ? [] : [requested.AND].flat();
   return { ...args, where: { ...requested, AND: [...before, restriction] } };
 }

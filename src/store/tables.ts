@@ -12,6 +12,7 @@ export interface Relation {
   /** The related Prisma model. */
   readonly model: string;
   readonly isList: boolean;
+  readonly nullable: boolean;
   /** Whether the foreign key is in this model rather than in the related one. */
   readonly hasForeignKey: boolean;
 }
@@ -69,7 +70,12 @@ function readFields({ fields, primaryKey }: z.output<typeof modelSchema>) {
   const relations = new Map<string, Relation>();
   for (const { name, type, kind, isList, isRequired, relationFromFields } of fields) {
     if (kind === 'object')
-      relations.set(name, { model: type, isList, hasForeignKey: relationFromFields.length > 0 });
+      relations.set(name, {
+        model: type,
+        isList,
+        nullable: !isRequired,
+        hasForeignKey: relationFromFields.length > 0,
+      });
     else columns.set(name, { type, nullable: !isRequired });
   }
   const key = primaryKey?.fields ?? fields.filter(({ isId }) => isId).map(({ name }) => name);

@@ -79,12 +79,13 @@ describe('validateToken', () => {
 });
 
 describe('roles', () => {
-  it('each role includes the lower roles but not the higher ones', () => {
+  it('each role includes the lower roles, except that a teacher is not a viewer', () => {
     const table = roles.map((role) => roles.map((needed) => hasRole({ role }, needed)));
     expect(table).toEqual([
-      [true, false, false],
-      [true, true, false],
-      [true, true, true],
+      [true, false, false, false],
+      [false, true, false, false],
+      [true, true, true, false],
+      [true, true, true, true],
     ]);
   });
 
@@ -94,15 +95,17 @@ describe('roles', () => {
     expect(isHubAdmin({ role: 'OPERATOR', clusters: null })).toBe(false);
   });
 
-  it('accessScopeKey returns the same key for two callers only if they have the same role and clusters', () => {
+  it('accessScopeKey returns the same key for two callers only if they have the same role and clusters, and are not different teachers', () => {
     const scope = fc.record({
       role: fc.constantFrom(...roles),
+      tokenId: fc.constantFrom(1, 2),
       clusters: fc.option(fc.uniqueArray(fc.constantFrom('a', 'b', 'a,b', '"', 'c'))),
     });
     fc.assert(
       fc.property(scope, scope, (first, second) => {
         const isSame =
           first.role === second.role &&
+          (first.role !== 'TEACHER' || first.tokenId === second.tokenId) &&
           JSON.stringify(first.clusters?.toSorted()) === JSON.stringify(second.clusters?.toSorted());
         expect(accessScopeKey(first) === accessScopeKey(second)).toBe(isSame);
       }),
@@ -120,8 +123,8 @@ test.each([
   (model, names, expected) => {
     const column = { type: 'String', nullable: false };
     const table = { model, columns: new Map(names.map((name) => [name, column])) };
-    expect(getTableScope(table, getAccessScope({ role: 'ADMIN', clusters: ['lab'] }))).toEqual(expected);
-    expect(getTableScope(table, getAccessScope({ role: 'ADMIN', clusters: null }))).toBe('all');
+    expect(getTableScope(table, getAccessScope({ ...localAdmin, clusters: ['lab'] }))).toEqual(expected);
+    expect(getTableScope(table, getAccessScope(localAdmin))).toBe('all');
   },
 );
 

@@ -26,6 +26,7 @@ it('the configuration loader parses the OIDC settings, including group names wit
     ...validSettings,
     OIDC_AUDIENCE: 'urn:hub',
     OIDC_CLIENT_SECRET: 'hidden',
+    OIDC_TEACHERS: 'faculty',
     OIDC_VIEWERS: 'Domain Users, guests,',
     OIDC_CLUSTERS_CLAIM: 'clusters',
   });
@@ -34,7 +35,7 @@ it('the configuration loader parses the OIDC settings, including group names wit
     audience: ['urn:hub'],
     client: { id: 'hub', scope: 'openid profile email' },
     roleClaim: 'roles',
-    roles: { VIEWER: ['Domain Users', 'guests'], OPERATOR: [], ADMIN: ['hub-admins'] },
+    roles: { VIEWER: ['Domain Users', 'guests'], TEACHER: ['faculty'], OPERATOR: [], ADMIN: ['hub-admins'] },
     clustersClaim: 'clusters',
   });
   expect(JSON.stringify(oidc)).not.toContain('hidden');

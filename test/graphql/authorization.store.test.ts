@@ -27,12 +27,23 @@ const requiredAccess: Readonly<Record<string, 'cluster' | 'hubAdmin'>> = {
   WebhookDelivery: 'hubAdmin',
 };
 
+/** The Node types that a teacher can read: all objects, or only those of its own classes. */
+const teacherAccess: Readonly<Record<string, 'all' | 'own'>> = {
+  Class: 'own',
+  ClassMachine: 'own',
+  Cluster: 'all',
+  ClusterNode: 'all',
+  ReplicationRun: 'own',
+  ReplicationStep: 'own',
+  Template: 'own',
+};
+
 const schema = createSchema();
 const nodeInterface = assertInterfaceType(schema.getType('Node'));
 const nodeTypes = schema.getPossibleTypes(nodeInterface).map(({ name }) => name);
 const callers = roles.flatMap((role) =>
-  [null, ['cluster1'], ['cluster2'], ['cluster1', 'cluster2'], []].map((clusters) =>
-    createCaller(role, clusters),
+  [null, ['cluster1'], ['cluster2'], ['cluster1', 'cluster2'], []].flatMap((clusters) =>
+    [undefined, 'owner', 'colleague'].map((subject) => ({ ...createCaller(role, clusters), subject })),
   ),
 );
 const source = { sourceClusterId: 'cluster2', sourceNode: 'far', sourceVmid: 8001, sourceGeneration: 'g1' };
@@ -57,6 +68,8 @@ beforeAll(async () => {
   const webhook = await prisma.webhook.create({ data: { url: 'http://127.0.0.1/', secret: 'x', clusterId } });
   const expiresAt = new Date(clock.now() + 3_600_000);
   await prisma.replicationStep.updateMany({ ...inCluster, data: remote });
+  await prisma.class.update({ where: { id: classId }, data: { ownerId: 'oidc:owner' } });
+  await prisma.replicationRun.update({ where: { id: runId }, data: { classId } });
   rows = {
     ApiToken: (await createTokenService({ store, clock }).create({ name: 'a', role: 'VIEWER', expiresAt }))
       .row,
@@ -136,7 +149,11 @@ describe('authorization', () => {
           requiredAccess[type] === 'cluster'
             ? (caller.clusters?.includes('cluster1') ?? true)
             : isUnrestrictedAdmin(caller);
-        const node = isAllowed ? { __typename: type, id: globalId(type) } : null;
+        const isHidden =
+          caller.role === 'TEACHER' &&
+          teacherAccess[type] !== 'all' &&
+          !(teacherAccess[type] === 'own' && caller.subject === 'owner');
+        const node = isAllowed && !isHidden ? { __typename: type, id: globalId(type) } : null;
         expect(await run(nodeQuery(type, '__typename id'), caller), caller.name).toEqual({ data: { node } });
       }
     },

@@ -98,7 +98,12 @@ export function registerToken(program: Command, context: CliContext): void {
     .command('create')
     .description('create a token and print its secret')
     .argument('<name>', 'name that describes who uses the token or what it is for')
-    .option('--role <role>', 'role to grant: viewer, operator or admin', createEnumParser(roles), 'VIEWER')
+    .option(
+      '--role <role>',
+      'role to grant: viewer, teacher, operator or admin',
+      createEnumParser(roles),
+      'VIEWER',
+    )
     .option('--cluster <id...>', 'restrict the token to these clusters')
     .option('--expires <duration>', 'lifetime, such as 12h or 30d (default: 90d)', parseDurationArgument)
     .addHelpText('after', createHelp);

@@ -9,6 +9,7 @@ import {
   Server,
   Settings,
 } from 'lucide-preact';
+import { canOpen } from '../live/session.ts';
 
 /** The dashboard's top-level pages. Pressing `g` and then a page's `letter` key opens that page. */
 export const pages = [
@@ -22,3 +23,8 @@ export const pages = [
   { path: '/changes', name: 'Activity', letter: 'h', Icon: History, group: 'System' },
   { path: '/settings', name: 'Administration', letter: 's', Icon: Settings, group: 'System' },
 ] as const;
+
+/** Lists the pages that the user may open. */
+export function listPages() {
+  return pages.filter(({ path }) => canOpen(path));
+}

@@ -3,6 +3,7 @@ import { useRef, useState } from 'preact/hooks';
 import { Sheet } from '../components/sheet.tsx';
 import { graphql, type ResultOf } from '../live/graphql.ts';
 import { useAllPages, useQuery } from '../live/queries.ts';
+import { canOpen } from '../live/session.ts';
 import { withBasePath } from '../live/urls.ts';
 import { nameRun } from '../texts/states.ts';
 import { pages } from './pages.ts';
@@ -94,7 +95,9 @@ export function SearchDialog({ onClose }: { onClose: () => void }) {
     ...(lastData.current && text ? toSearchResults(lastData.current) : []),
     ...(index && text ? listIndexedItems(index, classes) : []),
   ];
-  const results = candidates.filter((result) => matchesText(result) || result.id?.toString() === text);
+  const results = candidates.filter(
+    (result) => canOpen(result.path) && (matchesText(result) || result.id?.toString() === text),
+  );
   const goToFirst = (event: SubmitEvent) => {
     event.preventDefault();
     const [first] = results;

@@ -4,7 +4,7 @@ import { useEffect } from 'preact/hooks';
 import { Fact } from '../components/fact.tsx';
 import { Sheet } from '../components/sheet.tsx';
 import { withBasePath } from '../live/urls.ts';
-import { pages } from './pages.ts';
+import { listPages, pages } from './pages.ts';
 import { SearchDialog } from './search.tsx';
 
 /** Matches the focusable link or checkbox of each list row. */
@@ -100,7 +100,10 @@ const shortcutDescriptions = [
 ] as const;
 
 function ShortcutHelp({ onClose }: { onClose: () => void }) {
-  const keys = [...shortcutDescriptions, ...pages.map(({ letter, name }) => [`g ${letter}`, name] as const)];
+  const keys = [
+    ...shortcutDescriptions,
+    ...listPages().map(({ letter, name }) => [`g ${letter}`, name] as const),
+  ];
   const toggle = () => {
     shortcutsDisabled.value = !shortcutsDisabled.value;
     if (shortcutsDisabled.value) localStorage.setItem(storageKey, 'yes');

@@ -6,15 +6,14 @@ import icon from '../icon.svg';
 import { printMainQuery } from '../live/queries.ts';
 import { hasGraphiql } from '../live/session.ts';
 import { withBasePath } from '../live/urls.ts';
-import { pages } from './pages.ts';
+import { listPages } from './pages.ts';
 import { overlay } from './shortcuts.tsx';
-
-const groups = [...Map.groupBy(pages, ({ group }) => group)];
 
 /** Renders the main navigation. */
 export function Sidebar() {
   const { path } = useLocation();
   const [section] = path.slice(withBasePath('/').length).split('/');
+  const groups = [...Map.groupBy(listPages(), ({ group }) => group)];
   return (
     <nav class="sidebar" aria-label="Pages">
       <a class="brand" href="/">

@@ -22,7 +22,7 @@ const sessionDocument = graphql(`
   }
 `);
 
-const roles = ['TEACHER', 'VIEWER', 'OPERATOR', 'ADMIN'] as const;
+const roles = ['VIEWER', 'TEACHER', 'OPERATOR', 'ADMIN'] as const;
 type Role = (typeof roles)[number];
 
 /** The current user and server information. Refetched after sign-in and when a cluster changes. */
@@ -44,7 +44,14 @@ export function canActEverywhereAs(role: Role): boolean {
   return canActAs(role) && sessionData.value?.viewer.clusterIds === null;
 }
 
-export const hasGraphiql = computed(() => sessionData.value?.server.graphiql === true);
+export const isTeacher = computed(() => sessionData.value?.viewer.role === 'TEACHER');
+
+/** Returns whether the user may open a root-relative path. Teachers have only their classes and the runs of those. */
+export function canOpen(path: string): boolean {
+  return !isTeacher.value || /^\/(classes|runs\/|assets\/|auth\/)/.test(path);
+}
+
+export const hasGraphiql = computed(() => sessionData.value?.server.graphiql === true && !isTeacher.value);
 
 /** Exchanges a token for a browser session. Returns an error message, or undefined on success. */
 export async function signIn(token: string): Promise<string | undefined> {

@@ -13,15 +13,18 @@ export function toAbsoluteUrl(path: string): string {
   return location.origin + withBasePath(path);
 }
 
-/** Makes every rendered link of the form `/path` or `?query` work under the base path. Call once at startup. */
-export function installLinkResolver(): void {
+/**
+ * Makes every rendered link of the form `/path` or `?query` work under the base path, and shows it as text if
+ * the user cannot open it. Call once at startup.
+ */
+export function installLinkResolver(canOpen: (path: string) => boolean): void {
   const basePath = withBasePath('/');
   const next = options.vnode;
   options.vnode = (vnode: VNode) => {
     const { type, props } = vnode;
     if (type === 'a' && 'href' in props && typeof props.href === 'string') {
       const { href } = props;
-      if (/^\/(?!\/)/.test(href)) props.href = basePath + href.slice(1);
+      if (/^\/(?!\/)/.test(href)) props.href = canOpen(href) ? basePath + href.slice(1) : undefined;
       else if (href.startsWith('?')) props.href = location.pathname + href;
     }
     next?.(vnode);

@@ -28,3 +28,4 @@ export { formatRoster, previewRoster, type Roster } from './roster.ts';
 export { createClassService, type ClassService } from './service.ts';
 export { findIncompleteGuests } from './state.ts';
 export { reconcileUntrackedGuests } from './untracked-guests.ts';
+export { findOriginal } from './source.ts';

@@ -6,12 +6,11 @@ import ScopeAuthPlugin from '@pothos/plugin-scope-auth';
 import { GraphQLBigInt, GraphQLDateTime, GraphQLJSON } from 'graphql-scalars';
 import type PrismaTypes from '../../../prisma/generated/pothos/types.ts';
 import { getDatamodel } from '../../../prisma/generated/pothos/types.ts';
-import { describeCaller, hasRole, isHubAdmin } from '../../access/caller.ts';
+import { hasRole, isHubAdmin } from '../../access/caller.ts';
 import type { GraphqlContext } from '../context.ts';
-import { RequestError } from '../errors.ts';
 import { parseGlobalId } from '../ids.ts';
 import { pageSize } from '../reads/pagination.ts';
-import { auditPlugin, commandHintsPlugin, idempotencyPlugin } from './plugins.ts';
+import { auditPlugin, commandHintsPlugin, denyField, idempotencyPlugin, teacherPlugin } from './plugins.ts';
 
 /** Assumed length of an unpaginated list in cost estimates. */
 const listCost = 5;
@@ -20,8 +19,8 @@ const listCost = 5;
 export const builder = new SchemaBuilder<{
   Context: GraphqlContext;
   AuthScopes: {
-    /** Whether the caller may scan clusters, replicate templates and deploy classes. */
-    operator: boolean;
+    /** Whether the caller is an operator, or a teacher, whom `teacherPlugin` limits to the class mutations. */
+    writer: boolean;
     /** Whether the caller is an operator of all clusters, and so may move channels and revoke versions. */
     hubOperator: boolean;
     /** Whether the caller is an administrator, and so may set policies and remove guests. */
@@ -44,6 +43,7 @@ export const builder = new SchemaBuilder<{
   // The first plugin wraps the others, so the audit log sees denied mutations and unmodified inputs.
   plugins: [
     auditPlugin,
+    teacherPlugin,
     ScopeAuthPlugin,
     idempotencyPlugin,
     commandHintsPlugin,
@@ -55,17 +55,12 @@ export const builder = new SchemaBuilder<{
   // Scopes authorize actions. Row visibility is enforced by the caller's scoped store.
   scopeAuth: {
     authScopes: ({ caller }) => ({
-      operator: hasRole(caller, 'OPERATOR'),
+      writer: hasRole(caller, 'TEACHER'),
       hubOperator: caller.clusters === null && hasRole(caller, 'OPERATOR'),
       admin: hasRole(caller, 'ADMIN'),
       hubAdmin: isHubAdmin(caller),
     }),
-    unauthorizedError: (_parent, { caller, clientAddress, audit }, { fieldName, parentType }) => {
-      // The audit plugin already records denied mutations.
-      if (parentType.name !== 'Mutation')
-        audit?.recordDenial({ caller, clientAddress, action: fieldName, code: 'FORBIDDEN' });
-      return new RequestError('FORBIDDEN', `Access to ${fieldName} is denied for ${describeCaller(caller)}.`);
-    },
+    unauthorizedError: (_parent, context, info) => denyField(context, info),
   },
   prisma: { client: (context) => context.prisma, dmmf: getDatamodel(), onUnusedQuery: null },
   // The plugin only declares costs. execution/limits.ts enforces them before execution.
@@ -112,7 +107,7 @@ builder.addScalarType('DateTime', GraphQLDateTime);
 builder.addScalarType('JSON', GraphQLJSON);
 builder.queryType({ description: 'Read operations.' });
 builder.mutationType({
-  authScopes: { operator: true },
+  authScopes: { writer: true },
   description:
     'Write operations. Each mutation takes one input object. Errors that the client can correct are returned in `userErrors`.',
 });

@@ -1,12 +1,14 @@
 import { hash } from 'node:crypto';
 import SchemaBuilder, { BasePlugin, type PothosOutputFieldConfig, type SchemaTypes } from '@pothos/core';
-import type { GraphQLFieldResolver } from 'graphql';
+import type { GraphQLFieldResolver, GraphQLResolveInfo } from 'graphql';
 import { z } from 'zod';
 import type { AuditResult } from '../../access/audit-log.ts';
+import { describeCaller } from '../../access/caller.ts';
 import { isValidIdempotencyKey } from '../../store/idempotency.ts';
 import { rewriteCommandHints } from '../../telemetry/command-hints.ts';
 import type { GraphqlContext } from '../context.ts';
 import { RequestError } from '../errors.ts';
+import { isTeacherField } from './teacher-fields.ts';
 
 /** The parts of a mutation payload that the audit log records. */
 const payload = z.object({
@@ -28,6 +30,7 @@ declare global {
       audit: AuditPlugin<Types>;
       commandHints: CommandHintsPlugin<Types>;
       idempotency: IdempotencyPlugin<Types>;
+      teacher: TeacherPlugin<Types>;
     }
   }
 }
@@ -63,6 +66,37 @@ function toErrorOutcome(error: unknown): AuditResult {
   const code = error instanceof RequestError ? String(error.extensions['code']) : 'INTERNAL_SERVER_ERROR';
   return { outcome: code === 'FORBIDDEN' ? 'DENIED' : 'FAILED', code };
 }
+
+/** Records that access to a field was denied, and returns the error for the client. */
+export function denyField(
+  { caller, clientAddress, audit }: GraphqlContext,
+  { fieldName, parentType }: GraphQLResolveInfo,
+): RequestError {
+  // The audit plugin already records denied mutations.
+  if (parentType.name !== 'Mutation')
+    audit?.recordDenial({ caller, clientAddress, action: fieldName, code: 'FORBIDDEN' });
+  return new RequestError('FORBIDDEN', `Access to ${fieldName} is denied for ${describeCaller(caller)}.`);
+}
+
+/** Denies teachers every field that `isTeacherField` does not allow. */
+class TeacherPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
+  override wrapResolve(resolve: Resolver<Types>, field: PothosOutputFieldConfig<Types>): Resolver<Types> {
+    if (isTeacherField(this.buildCache.getTypeConfig(field.parentType).name, field.name)) return resolve;
+    return (parent, args, context, info) => {
+      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Plugins are generic, but only our builder uses this one.
+      const request = context as GraphqlContext;
+      if (request.caller.role === 'TEACHER') throw denyField(request, info);
+      return resolve(parent, args, context, info);
+    };
+  }
+
+  override wrapSubscribe(subscribe: Resolver<Types> | undefined, field: PothosOutputFieldConfig<Types>) {
+    return subscribe && this.wrapResolve(subscribe, field);
+  }
+}
+
+export const teacherPlugin = 'teacher';
+SchemaBuilder.registerPlugin(teacherPlugin, TeacherPlugin);
 
 const keyedArguments = z.object({
   input: z.looseObject({ idempotencyKey: z.string().refine(isValidIdempotencyKey) }),

@@ -1,6 +1,7 @@
 import type { PrismaClient } from '../../../prisma/generated/sqlite/client.ts';
-import { canAccessCluster, type Caller } from '../../access/caller.ts';
+import { canAccessCluster, getAccessScope, type Caller } from '../../access/caller.ts';
 import type { FeedEntry, FeedEntryKind } from '../../store/change-feed.ts';
+import { createScopedStore } from '../../store/scoped-store.ts';
 import type { Store } from '../../store/store.ts';
 import type { StepSnapshot } from './step-change-tracker.ts';
 
@@ -43,6 +44,7 @@ export async function findActivity(query: ActivityQuery): Promise<Activity> {
   const changed =
     after === undefined ? undefined : await store.changes.read({ after, until, limit: maxChanges });
   if (!changed) return incomplete;
+  if (caller.role === 'TEACHER') return { ...empty, complete: true, ...(await findOwnRuns(query, changed)) };
   const families = await findFamilies(store, caller, listIds(changed, 'Family'));
   if (!families) return incomplete;
   const visible = changed.filter((entry) => entry.kind !== 'Family' && isVisible(entry, caller));
@@ -65,6 +67,18 @@ export async function findActivity(query: ActivityQuery): Promise<Activity> {
     stepIds,
     changeIds,
   };
+}
+
+/** Returns the changed runs and steps of a teacher's classes. Other changes must not even cause a message. */
+async function findOwnRuns({ store, caller }: ActivityQuery, changed: readonly FeedEntry[]) {
+  const { prisma } = createScopedStore(store, getAccessScope(caller));
+  const query = (kind: FeedEntryKind) => ({
+    where: { id: { in: listIds(changed, kind) } },
+    select: { id: true },
+  });
+  const runs = await prisma.replicationRun.findMany(query('ReplicationRun'));
+  const steps = await prisma.replicationStep.findMany(query('ReplicationStep'));
+  return { runIds: runs.map(({ id }) => id), stepIds: steps.map(({ id }) => id) };
 }
 
 /** Returns whether there is anything to send to a subscriber. */

@@ -73,6 +73,12 @@ function addAuthenticationHooks(
       );
       if (wait !== undefined) return sendDenial(request, reply, tooManyRequests(wait));
       if (!isAuthenticated) return sendDenial(request, reply, result.denied);
+      if (result.caller.role === 'TEACHER' && !teacherRoutes.has(request.routeOptions.url))
+        return sendDenial(
+          request,
+          reply,
+          replyError(403, 'Teachers can use only the dashboard and /graphql.'),
+        );
       next();
     };
     if (request.url === livePath || request.url === readyPath) {
@@ -93,6 +99,9 @@ function addAuthenticationHooks(
     });
   });
 }
+
+/** The routes that teachers may use in addition to the public ones. */
+const teacherRoutes: ReadonlySet<string | undefined> = new Set(['/graphql', '/auth/session']);
 
 /** Maps an HTTP status to the error code that is recorded in the audit log. */
 const denialCodes: Readonly<Record<number, string>> = {

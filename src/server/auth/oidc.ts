@@ -130,7 +130,7 @@ export function identityFromClaims(claims: OidcClaims, config: OidcConfig): Oidc
   };
 }
 
-/** Determines a user's role and permitted clusters. If several roles match, the highest is used. */
+/** Determines a user's role and permitted clusters. If several roles match, the last in `roles` is used. */
 export function authorizeIdentity(
   { name, subject, groups, clusters }: OidcIdentity,
   { roles: valuesOf, roleClaim, clustersClaim }: OidcConfig,

@@ -63,6 +63,14 @@ export const queries: Readonly<Record<string, RequestBuilder<string>>> = {
   webhooks: () => '{ webhooks { url clusterId } }',
 };
 
+/** Replacements for the queries that select fields which teachers cannot read. */
+export const teacherQueries: Readonly<Record<string, RequestBuilder<string>>> = {
+  cluster: ({ clusterId }) => `{ cluster(clusterId: "${clusterId}") { clusterId nodes { name } } }`,
+  clusters: () => '{ clusters(includeRemoved: true) { clusterId nodes { name } } }',
+  families: () => '{ families { name channels { name version } versions { originals { clusterId } } } }',
+  family: ({ clusterId }) => `{ family(name: "family-of-${clusterId}") { name versions { name } } }`,
+};
+
 /** One input per Mutation field. */
 export const mutations: Readonly<Record<string, RequestBuilder<Record<string, unknown>>>> = {
   acknowledgeProblem: ({ problemKey }) => ({ key: problemKey }),

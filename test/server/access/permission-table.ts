@@ -3,12 +3,20 @@ import { join } from 'node:path';
 import { z } from 'zod';
 
 const permission = z.enum(['yes', 'no', 'anyone']);
-const row = z.tuple([z.string(), permission, permission, permission, z.enum(['all', 'scoped', 'no'])]);
+const row = z.tuple([
+  z.string(),
+  permission,
+  permission,
+  permission,
+  permission,
+  z.enum(['all', 'scoped', 'no']),
+]);
 
 /** The documented permissions of a query, mutation, subscription or route. */
 export interface PermissionRow {
   readonly action: string;
   readonly VIEWER: z.output<typeof permission>;
+  readonly TEACHER: z.output<typeof permission>;
   readonly OPERATOR: z.output<typeof permission>;
   readonly ADMIN: z.output<typeof permission>;
   /** The access of a cluster-restricted token that has the required role. */
@@ -25,10 +33,10 @@ export function readPermissionTable(): PermissionRow[] {
     ...text.slice(text.indexOf('## Routes and operations')).matchAll(/^\| `([^`]+)` +\|(.*)\|$/gm),
   ];
   return lines.map(([, action, cells = '']) => {
-    const [name, VIEWER, OPERATOR, ADMIN, limited] = row.parse([
+    const [name, VIEWER, TEACHER, OPERATOR, ADMIN, limited] = row.parse([
       action,
       ...cells.split('|').map((cell) => cell.trim()),
     ]);
-    return { action: name, VIEWER, OPERATOR, ADMIN, limited };
+    return { action: name, VIEWER, TEACHER, OPERATOR, ADMIN, limited };
   });
 }

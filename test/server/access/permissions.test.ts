@@ -8,7 +8,7 @@ import { startIssuer, type TestIssuer } from '../../support/issuer.ts';
 import { createOidcConfig } from '../auth/oidc-config.ts';
 import { startHub, type StartedHub } from '../start-hub.ts';
 import { apiToken, createCallers, type TestCaller } from './callers.ts';
-import { mutations, queries, routes, subscriptions } from './documents.ts';
+import { mutations, queries, routes, subscriptions, teacherQueries } from './documents.ts';
 import { addAccessFixtures, type AccessFixtures } from './fixtures.ts';
 import { readPermissionTable, type PermissionRow } from './permission-table.ts';
 import { stubErrorCode, createStubServices } from './stub-services.ts';
@@ -29,6 +29,13 @@ beforeAll(async () => {
     cluster1: await addAccessFixtures(hub.store, 'cluster1'),
     cluster2: await addAccessFixtures(hub.store, 'cluster2'),
   };
+  for (const { clusterId, classId, runId: id, templateId } of Object.values(fixtures)) {
+    // Teachers see only the runs of classes, and the families that have an original outside any class.
+    const { prisma } = hub.store;
+    await prisma.replicationRun.update({ where: { id }, data: { classId } });
+    const { versionId } = await prisma.template.findUniqueOrThrow({ where: { id: templateId } });
+    await prisma.template.create({ data: { name: 'source', vmid: 4713, clusterId, versionId } });
+  }
   const url = 'https://example.org/cluster1';
   await hub.store.prisma.webhook.create({ data: { url, secret: 'of the receiver', clusterId: 'cluster1' } });
   const event = { at: new Date(), actor: 'an admin user', action: 'replicate' };
@@ -75,6 +82,11 @@ function expectedAccess(caller: TestCaller, row: PermissionRow): 'unknown' | 'no
   return caller.clusters ? row.limited : 'all';
 }
 
+/** Makes a teacher the owner of every class and run. teachers.store.test.ts covers those of other owners. */
+async function assignToTeacher({ role, ownerId }: TestCaller): Promise<void> {
+  if (role === 'TEACHER') await hub.store.prisma.class.updateMany({ data: { ownerId } });
+}
+
 function listRows(kind: string): PermissionRow[] {
   return table.filter(({ action }) =>
     kind === '/' ? action.startsWith('/') : action.startsWith(`${kind}.`),
@@ -114,15 +126,21 @@ describe('the documented permission table', () => {
 });
 
 test.each(listRows('Query'))('the query $action enforces its documented permissions', async (row) => {
-  const write = queries[fieldOf(row)];
   // Presets are the same for every installation, so they mention no cluster.
   const content = fieldOf(row) === 'imagePresets' ? /debian-13/ : /cluster[12]|an admin/;
   for (const caller of callers) {
     const expected = expectedAccess(caller, row);
+    const write =
+      (caller.role === 'TEACHER' ? teacherQueries[fieldOf(row)] : undefined) ?? queries[fieldOf(row)];
+    await assignToTeacher(caller);
     for (const fixture of [fixtures.cluster1, fixtures.cluster2]) {
       const { data, code } = await sendOperation(caller, write?.(fixture) ?? '');
       if (expected === 'unknown') expect(code, caller.name).toBe('UNAUTHENTICATED');
-      else if (expected === 'no') expect([code, data], caller.name).toEqual(['FORBIDDEN', 'null']);
+      else if (expected === 'no')
+        expect([code, data], caller.name).toEqual([
+          'FORBIDDEN',
+          expect.stringMatching(/^(null|\{"\w+":null\})$/),
+        ]);
       else if (expected === 'all') expect(data, caller.name).toMatch(content);
       else expect(data, caller.name).not.toMatch(/cluster1|10\.220\.15/);
       if (expected === 'scoped' && fixture === fixtures.cluster2) expect(data).toMatch(/cluster2/);
@@ -154,14 +172,19 @@ test.each(listRows('Mutation'))('the mutation $action enforces its documented pe
   }
 });
 
-describe('an operator', () => {
+describe('an operator or teacher', () => {
   const runMutations = ['cancelReplicationRun', 'retryReplicationRun'];
   const classMutations = Object.keys(mutations).filter(
     (field) => /Class|Student/.test(field) && field !== 'createClass',
   );
 
-  /** Sends a mutation as each operator, and returns the distinct error codes. */
-  async function mutate(field: string, owner: (caller: TestCaller) => string | null, extra = {}) {
+  /** Sends a mutation as each caller with a role, and returns the distinct error codes. */
+  async function mutate(
+    field: string,
+    owner: (caller: TestCaller) => string | null,
+    extra = {},
+    callerRole = 'OPERATOR',
+  ) {
     const { classId, clusterId } = fixtures.cluster2;
     const { id: runId } = await hub.store.prisma.replicationRun.create({
       data: { clusterId, classId, trigger: 'MUTATION', status: 'FINISHED', kind: 'CLASS_DELETE' },
@@ -170,7 +193,7 @@ describe('an operator', () => {
     const document = `mutation ($input: ${type}!) { payload: ${field}(input: $input) { userErrors { code } } }`;
     const input = { ...mutations[field]?.({ ...fixtures.cluster2, runId }), ...extra };
     const codes = new Set<string | undefined>();
-    for (const caller of callers.filter(({ role }) => role === 'OPERATOR')) {
+    for (const caller of callers.filter(({ role }) => role === callerRole)) {
       await hub.store.prisma.class.updateMany({ data: { ownerId: owner(caller) } });
       const { code, data } = await sendOperation(caller, document, { input });
       codes.add(code ?? payload.parse(JSON.parse(data)).payload.userErrors[0]?.code);
@@ -182,6 +205,10 @@ describe('an operator', () => {
     'cannot call %s on a class owned by another user',
     async (field) => {
       expect(await mutate(field, () => 'oidc:colleague')).toEqual(['FORBIDDEN']);
+      const isAllowed = table.find(({ action }) => action === `Mutation.${field}`)?.TEACHER === 'yes';
+      expect(await mutate(field, () => 'oidc:colleague', {}, 'TEACHER')).toEqual([
+        isAllowed ? expect.stringMatching(/^(CLASS|RUN)_NOT_FOUND$/) : 'FORBIDDEN',
+      ]);
     },
   );
 
@@ -194,9 +221,10 @@ describe('an operator', () => {
   });
 
   test('cannot change the owner of a class', async () => {
-    expect(await mutate('updateClass', ({ ownerId }) => ownerId ?? null, { ownerId: 'token:1' })).toEqual([
-      'FORBIDDEN',
-    ]);
+    for (const role of ['OPERATOR', 'TEACHER'])
+      expect(
+        await mutate('updateClass', ({ ownerId }) => ownerId ?? null, { ownerId: 'token:1' }, role),
+      ).toEqual(['FORBIDDEN']);
   });
 });
 
@@ -205,11 +233,17 @@ test.each(listRows('Subscription'))(
   async (row) => {
     for (const caller of callers) {
       const expected = expectedAccess(caller, row);
+      await assignToTeacher(caller);
       for (const fixture of [fixtures.cluster1, fixtures.cluster2]) {
         const query = subscriptions[fieldOf(row)]?.(fixture);
         const isVisible = expected === 'all' || (expected === 'scoped' && fixture === fixtures.cluster2);
-        const { status, text } = await firstEvents(caller, query ?? '', isVisible ? fixture.clusterId : '');
+        const { status, text } = await firstEvents(
+          caller,
+          query ?? '',
+          isVisible ? fixture.clusterId : expected === 'no' ? 'FORBIDDEN' : '',
+        );
         if (expected === 'unknown') expect(status, caller.name).toBe(401);
+        else if (expected === 'no') expect(text, caller.name).toMatch(/^(?!.*cluster[12]).*FORBIDDEN/s);
         else if (expected === 'all') expect(text, caller.name).toMatch(fixture.clusterId);
         else expect(text, caller.name).not.toMatch(/cluster1/);
         if (expected === 'scoped' && fixture === fixtures.cluster2) expect(text).toMatch(/cluster2/);

@@ -12,7 +12,7 @@ export function createOidcConfig(
     audience: [audience],
     client: { id: client.id, secret: new Secret(client.secret), scope: 'openid profile' },
     roleClaim: 'groups',
-    roles: { VIEWER: ['staff'], OPERATOR: ['hub operators'], ADMIN: ['hub-admins'] },
+    roles: { VIEWER: ['staff'], TEACHER: ['faculty'], OPERATOR: ['hub operators'], ADMIN: ['hub-admins'] },
     clustersClaim: 'clusters',
     ...changes,
   };

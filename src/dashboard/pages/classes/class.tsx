@@ -41,7 +41,7 @@ function ClassDetails({ classView, refetch }: { classView: ClassView; refetch: (
   const { name, description, state, runs } = classView;
   const [query, change] = useSearchParams();
   const [opened, open] = useState<ClassDialog>();
-  const canManage = canActAs('OPERATOR') && classView.canManage && state !== 'DELETED';
+  const canManage = canActAs('TEACHER') && classView.canManage && state !== 'DELETED';
   const dialog = opened ?? (query['deploy'] && canManage ? { kind: 'deploy' as const } : undefined);
   const close = () => {
     open(undefined);
@@ -57,7 +57,7 @@ function ClassDetails({ classView, refetch }: { classView: ClassView; refetch: (
         description={description}
         actions={canManage && <ClassActions state={state} open={open} />}
       />
-      {canActAs('OPERATOR') && !classView.canManage && (
+      {canActAs('TEACHER') && !classView.canManage && (
         <p class="notice">Only the owner of this class or an administrator can change it.</p>
       )}
       {state === 'DRAFT' && <p class="notice">The VMs of this class are created when you deploy it.</p>}

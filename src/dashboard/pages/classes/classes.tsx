@@ -50,9 +50,9 @@ const emptyTitles = { active: 'No classes yet', deleted: 'No deleted classes' };
 export function ClassesPage() {
   const [query, change] = useSearchParams();
   const result = useAllPages(classesDocument, ['classes']);
-  if (query['new'] && canActAs('OPERATOR')) return <NewClass />;
+  if (query['new'] && canActAs('TEACHER')) return <NewClass />;
   const view = query['view'] === 'deleted' ? 'deleted' : 'active';
-  const create = canActAs('OPERATOR') && (
+  const create = canActAs('TEACHER') && (
     <button type="button" class="primary" onClick={() => change({ new: 'yes' })}>
       <Plus /> New class
     </button>

@@ -15,8 +15,9 @@ import { QueryResult } from '../../components/query-result.tsx';
 import { mutate } from '../../live/client.ts';
 import type { TemplateRow } from '../../live/fragments.ts';
 import { useLiveQuery } from '../../live/queries.ts';
+import { isTeacher } from '../../live/session.ts';
 import { withBasePath } from '../../live/urls.ts';
-import { useClusterNames } from '../../live/use-clusters.ts';
+import { useClusterNames, useClusters } from '../../live/use-clusters.ts';
 import { originalsQuery } from '../templates/originals.ts';
 import { useReleases } from '../templates/releases.ts';
 import { NoTemplates } from '../templates/template-list.tsx';
@@ -45,10 +46,10 @@ export function NewClass() {
 function useSources(originals: readonly TemplateRow[]) {
   const releases = useReleases();
   const clusterNames = useClusterNames();
-  const toSource = ({ id, name, vmid, placements, ...row }: TemplateRow, channel?: string) => {
+  const toSource = ({ id, name, vmid, ...row }: TemplateRow, channel?: string) => {
     const clusterId = row.clusterId ?? '';
     const label = `${channel ?? name} (${channel ? name : vmid}, ${clusterNames[clusterId] ?? clusterId})`;
-    return { id: channel ? `${channel} ${clusterId}` : id, label, clusterId, vmid, channel, placements };
+    return { id: channel ? `${channel} ${clusterId}` : id, label, clusterId, vmid, channel };
   };
   const channels = originals.flatMap((row) => {
     const release = releases.get(row.id);
@@ -65,7 +66,8 @@ function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
   const bind = bindForm(form, setForm, classFieldTexts);
   const source = sources.find(({ id }) => id === form.source) ?? sources[0];
   const names = sources.map(({ id, label }) => [id, label]);
-  const nodes = source?.placements.map(({ node }) => [node, node]) ?? [];
+  const cluster = useClusters()?.clusters.find(({ clusterId }) => clusterId === source?.clusterId);
+  const nodes = cluster?.nodes.map(({ name }) => [name, name]) ?? [];
 
   const input = source && toClassInput(form, source);
   const preview = usePreview(form.students.trim() ? input : undefined, {
@@ -113,8 +115,8 @@ function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
               <TextField {...bind('pool')} />
               <TextField {...bind('tags')} />
               <TextField {...bind('snapshot')} />
-              <TextField {...bind('vmids.first')} inputMode="numeric" />
-              <TextField {...bind('vmids.last')} inputMode="numeric" />
+              {!isTeacher.value && <TextField {...bind('vmids.first')} inputMode="numeric" />}
+              {!isTeacher.value && <TextField {...bind('vmids.last')} inputMode="numeric" />}
             </div>
           </details>
         </div>

@@ -48,7 +48,8 @@ export function patchRun(
 }
 
 /** Returns the role that is required to cancel or retry a run. */
-export function getControlRole({ kind }: Pick<RunRow, 'kind'>): 'OPERATOR' | 'ADMIN' {
+export function getControlRole({ kind }: Pick<RunRow, 'kind'>): 'TEACHER' | 'OPERATOR' | 'ADMIN' {
+  if (kind.startsWith('CLASS_')) return 'TEACHER';
   return kind === 'REMOVAL' ? 'ADMIN' : 'OPERATOR';
 }
 
@@ -60,7 +61,7 @@ export function countRetryableSteps(steps: readonly Pick<StepRow, 'phase'>[]): n
 /** Returns whether a run has finished with retryable steps and the user is allowed to retry them. */
 export function canRetry(
   run: Pick<RunRow, 'status' | 'kind'> & { readonly steps: readonly Pick<StepRow, 'phase'>[] },
-  hasRole: (role: 'OPERATOR' | 'ADMIN') => boolean,
+  hasRole: (role: ReturnType<typeof getControlRole>) => boolean,
 ): boolean {
   const isRetryable = run.status === 'FINISHED' && countRetryableSteps(run.steps) > 0;
   return isRetryable && hasRole(getControlRole(run));

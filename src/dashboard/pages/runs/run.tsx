@@ -13,7 +13,7 @@ import { showToast } from '../../components/toasts.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
-import { session, canActAs } from '../../live/session.ts';
+import { session, canActAs, isTeacher } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { formatBytes, pluralize } from '../../texts/format.ts';
 import { formatSteps, nameRun, outcomeLabels, triggerLabels } from '../../texts/states.ts';
@@ -53,7 +53,7 @@ function RunNotFound() {
   usePageTitle('Run not found');
   return (
     <NotFound text="Run not found">
-      <a href="/runs">All runs</a>
+      {isTeacher.value ? <a href="/classes">All classes</a> : <a href="/runs">All runs</a>}
     </NotFound>
   );
 }
@@ -64,7 +64,9 @@ function RunDetails({ run }: { run: RunView }) {
     <>
       <PageHeader
         title={title}
-        breadcrumbs={[{ name: 'Runs', href: '/runs' }]}
+        breadcrumbs={[
+          isTeacher.value ? { name: 'Classes', href: '/classes' } : { name: 'Runs', href: '/runs' },
+        ]}
         badges={<RunState run={run} />}
         actions={<RunActions run={run} />}
       />

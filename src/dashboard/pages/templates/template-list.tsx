@@ -7,6 +7,7 @@ import { QueryResult } from '../../components/query-result.tsx';
 import { Age } from '../../components/time.tsx';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
+import { canOpen } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { compareNames, formatBytes } from '../../texts/format.ts';
 import { getTemplatePath, TemplateTag } from './template-tag.tsx';
@@ -88,7 +89,7 @@ function sortByName(rows: readonly ListRow[], direction: 'ASC' | 'DESC'): ListRo
 }
 
 export function NoTemplates() {
-  const action = (
+  const action = canOpen('/clusters') && (
     <a class="button" href="/clusters">
       View clusters
     </a>

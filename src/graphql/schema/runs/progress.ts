@@ -135,9 +135,10 @@ builder.prismaObjectField('ReplicationRun', 'waitingFor', (t) =>
     select: { id: true, status: true },
     description:
       'The reason why the run is waiting. Null if the run has finished, is executing or is about to start.',
-    resolve: ({ id, status }, _args, context) => {
-      if (status === 'FINISHED') return null;
-      return context.loaders.runWait.load(id);
+    resolve: async ({ id, status }, _args, { loaders, caller }) => {
+      const wait = status === 'FINISHED' ? null : await loaders.runWait.load(id);
+      if (caller.role !== 'TEACHER' || wait?.reason !== 'OTHER_RUN') return wait;
+      return { reason: wait.reason, message: 'The cluster is busy. This run starts when it is free' };
     },
   }),
 );
