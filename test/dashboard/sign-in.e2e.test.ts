@@ -15,9 +15,9 @@ describe('dashboard with token authentication', { timeout: 120_000 }, () => {
   });
   afterAll(() => dashboard.close());
 
-  async function createViewer(name: string): Promise<string> {
+  async function createViewer(name: string, role = 'VIEWER'): Promise<string> {
     const expiresAt = new Date(Date.now() + 3_600_000).toISOString();
-    const query = `mutation { createToken(input: { name: "${name}", role: VIEWER, expiresAt: "${expiresAt}" }) { token } }`;
+    const query = `mutation { createToken(input: { name: "${name}", role: ${role}, expiresAt: "${expiresAt}" }) { token } }`;
     const response = await fetch(`${dashboard.url}/graphql`, {
       method: 'POST',
       headers: { 'content-type': 'application/json', authorization: `Bearer ${apiToken}` },
@@ -52,6 +52,41 @@ describe('dashboard with token authentication', { timeout: 120_000 }, () => {
       const names = await page.locator('main').getByRole('button').allInnerTexts();
       expect.soft(names.join(), path).not.toMatch(/scan|pause|cancel|retry|new class|replicate|diagnostics/i);
     }
+    await page.context().close();
+  });
+
+  test('shows a teacher only classes, without denied requests or links to other pages', async () => {
+    const page = await signIn('/', await createViewer('Ada', 'TEACHER'));
+    const expectOnlyClassLinks = async () => {
+      const paths = await page.locator('a[href^="/"]').evaluateAll((links) => links.map((link) => link.getAttribute('href')));
+      expect(paths.filter((path) => !/^\/(classes|runs\/\d|assets\/)/.test(path ?? ''))).toEqual([]);
+      await page.screenshot({ path: `/tmp/role-${n++}.png` }); // SHOT
+    };
+    let n = 0; // SHOT
+    await page.getByRole('button', { name: 'New class' }).first().waitFor();
+    await expectOnlyClassLinks(); // SHOT
+    await page.getByRole('button', { name: 'New class' }).first().click();
+    await page.getByLabel('Name', { exact: true }).fill('Networks');
+    await page.getByLabel('Students').first().fill('2');
+    await page.getByText('Advanced options').click(); // SHOT
+    await page.waitForTimeout(2000); // SHOT
+    await expectOnlyClassLinks();
+    await page.getByRole('button', { name: 'Create class' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: /^Deploy/ }).click();
+    await page.getByRole('dialog').waitFor({ state: 'hidden' });
+    await page.waitForTimeout(3000); // SHOT
+    await expectOnlyClassLinks();
+    await page.locator('main a[href^="/runs/"]').first().click();
+    await page.getByRole('heading', { name: 'Summary' }).waitFor();
+    await expectOnlyClassLinks();
+    await page.goto(`${dashboard.url}/settings`);
+    await page.getByRole('link', { name: 'Networks' }).waitFor();
+    await page.keyboard.press('Control+k');
+    await page.getByLabel('Name, VMID or run ID').fill('e');
+    await page.getByRole('dialog').getByRole('link', { name: /^Networks/ }).first().waitFor();
+    await expectOnlyClassLinks();
+    const where = { actor: 'Ada', outcome: 'DENIED' } as const;
+    expect(await dashboard.hub().store.prisma.auditEvent.findMany({ where })).toEqual([]);
     await page.context().close();
   });
 
