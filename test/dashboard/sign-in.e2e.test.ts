@@ -58,23 +58,22 @@ describe('dashboard with token authentication', { timeout: 120_000 }, () => {
   test('shows a teacher only classes, without denied requests or links to other pages', async () => {
     const page = await signIn('/', await createViewer('Ada', 'TEACHER'));
     const expectOnlyClassLinks = async () => {
-      const paths = await page.locator('a[href^="/"]').evaluateAll((links) => links.map((link) => link.getAttribute('href')));
+      const paths = await page
+        .locator('a[href^="/"]')
+        .evaluateAll((links) => links.map((link) => link.getAttribute('href')));
       expect(paths.filter((path) => !/^\/(classes|runs\/\d|assets\/)/.test(path ?? ''))).toEqual([]);
-      await page.screenshot({ path: `/tmp/role-${n++}.png` }); // SHOT
     };
-    let n = 0; // SHOT
     await page.getByRole('button', { name: 'New class' }).first().waitFor();
-    await expectOnlyClassLinks(); // SHOT
     await page.getByRole('button', { name: 'New class' }).first().click();
     await page.getByLabel('Name', { exact: true }).fill('Networks');
     await page.getByLabel('Students').first().fill('2');
-    await page.getByText('Advanced options').click(); // SHOT
-    await page.waitForTimeout(2000); // SHOT
     await expectOnlyClassLinks();
     await page.getByRole('button', { name: 'Create class' }).click();
-    await page.getByRole('dialog').getByRole('button', { name: /^Deploy/ }).click();
+    await page
+      .getByRole('dialog')
+      .getByRole('button', { name: /^Deploy/ })
+      .click();
     await page.getByRole('dialog').waitFor({ state: 'hidden' });
-    await page.waitForTimeout(3000); // SHOT
     await expectOnlyClassLinks();
     await page.locator('main a[href^="/runs/"]').first().click();
     await page.getByRole('heading', { name: 'Summary' }).waitFor();
@@ -83,7 +82,11 @@ describe('dashboard with token authentication', { timeout: 120_000 }, () => {
     await page.getByRole('link', { name: 'Networks' }).waitFor();
     await page.keyboard.press('Control+k');
     await page.getByLabel('Name, VMID or run ID').fill('e');
-    await page.getByRole('dialog').getByRole('link', { name: /^Networks/ }).first().waitFor();
+    await page
+      .getByRole('dialog')
+      .getByRole('link', { name: /^Networks/ })
+      .first()
+      .waitFor();
     await expectOnlyClassLinks();
     const where = { actor: 'Ada', outcome: 'DENIED' } as const;
     expect(await dashboard.hub().store.prisma.auditEvent.findMany({ where })).toEqual([]);

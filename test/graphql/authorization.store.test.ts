@@ -43,7 +43,10 @@ const nodeInterface = assertInterfaceType(schema.getType('Node'));
 const nodeTypes = schema.getPossibleTypes(nodeInterface).map(({ name }) => name);
 const callers = roles.flatMap((role) =>
   [null, ['cluster1'], ['cluster2'], ['cluster1', 'cluster2'], []].flatMap((clusters) =>
-    (role === 'TEACHER' ? [undefined, 'owner', 'colleague'] : [undefined]).map((subject) => ({ ...createCaller(role, clusters), subject })),
+    (role === 'TEACHER' ? [undefined, 'owner', 'colleague'] : [undefined]).map((subject) => ({
+      ...createCaller(role, clusters),
+      subject,
+    })),
   ),
 );
 const source = { sourceClusterId: 'cluster2', sourceNode: 'far', sourceVmid: 8001, sourceGeneration: 'g1' };

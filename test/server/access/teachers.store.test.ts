@@ -111,7 +111,10 @@ function listSelections(type: GraphQLNamedType | undefined, depth: number, leaf:
   const leaves = fields.filter((field) => isLeafType(getNamedType(field.type)));
   const relations = depth === 0 ? [] : fields.filter((field) => !leaves.includes(field));
   return [
-    `{ __typename ${leaves.map(({ name }) => name).filter((name) => leaf.test(name)).join(' ')} }`,
+    `{ __typename ${leaves
+      .map(({ name }) => name)
+      .filter((name) => leaf.test(name))
+      .join(' ')} }`,
     ...relations.flatMap((field) =>
       listSelections(getNamedType(field.type), depth - 1, leaf).map((inner) => `{ ${field.name} ${inner} }`),
     ),
@@ -148,7 +151,9 @@ test('a type becomes reachable for teachers only after a review of this list', (
       .filter((name) => !/(Payload|Edge|Connection)$/.test(name))
       .toSorted()
       .join(' '),
-  ).toMatchInlineSnapshot(`"Activity Class ClassFailure ClassMachine ClassPlan Cluster ClusterNode Family FamilyChannel FamilyVersion IncompleteGuest KeptClassGuest LeftoverGuest Mutation PageInfo Placement PlannedClassGuest PlannedClassRemoval PowerResult Query ReplicationRun ReplicationStep RunWait Server Subscription Template TemplateChange UserError Viewer"`);
+  ).toMatchInlineSnapshot(
+    `"Activity Class ClassFailure ClassMachine ClassPlan Cluster ClusterNode Family FamilyChannel FamilyVersion IncompleteGuest KeptClassGuest LeftoverGuest Mutation PageInfo Placement PlannedClassGuest PlannedClassRemoval PowerResult Query ReplicationRun ReplicationStep RunWait Server Subscription Template TemplateChange UserError Viewer"`,
+  );
 });
 
 test('a teacher lists its own class and only the sources that it may use', async () => {
