@@ -1,5 +1,6 @@
 import { listStorageNames } from '../lineage/generation.ts';
 import type { Lineage } from '../lineage/lineage.ts';
+import { isPublished } from '../lineage/publication.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
 import { toRowKind, type TemplateRow } from '../template-rows.ts';
 
@@ -66,6 +67,8 @@ function toLineageColumns(
     return isPlain ? {} : { ...originalColumns, sourceVmid: null, sourceNode: null, sourceGeneration: null };
   }
   const owners = marked && registered !== true ? classIds : activeClassIds;
+  // After a lost database, another class can have the marker's class ID, and must not get the teacher's files.
+  const claimed = isPublished(lineage) && classId !== row?.classId ? [] : [classId, row?.classId];
   return {
     // The legacy contract also flags a class base as a replica, so marked class bases have both flags.
     isReplica: role === 'replica' || marked || row?.isReplica === true,
@@ -77,7 +80,7 @@ function toLineageColumns(
       row?.sourceNode ??
       null,
     sourceGeneration: sourceGeneration ?? null,
-    classId: [classId, row?.classId].find((id) => typeof id === 'number' && owners.has(id)) ?? null,
+    classId: claimed.find((id) => typeof id === 'number' && owners.has(id)) ?? null,
   };
 }
 

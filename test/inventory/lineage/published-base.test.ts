@@ -23,8 +23,8 @@ const stored = [
 function scan(vmid: number, templates: ObservedTemplate[], rows: TemplateRow[]) {
   const gone = templates.some((item) => item.vmid === 100) ? [] : [100];
   const ids = {
-    classIds: new Set<number>(),
-    activeClassIds: new Set<number>(),
+    classIds: new Set([5]),
+    activeClassIds: new Set([5]),
     clusterIds: new Set(['lab']),
   };
   const observation = observe({ at: 1000, templates, gone });
@@ -54,6 +54,14 @@ describe.each<[string, ObservedTemplate[]]>([
       buildId: generation,
     });
   });
+});
+
+it.each([
+  ['stays with its class', 5],
+  ['does not join a new class that has the same ID after a lost database', null],
+])('a published base %s', (_rule, classId) => {
+  const rows = stored.map((row) => (row.vmid === 101 ? { ...row, classId } : row));
+  expect(scan(101, [original, base], rows)).toMatchObject({ classId });
 });
 
 it('a disk that the teacher added does not make a diskless original look damaged', () => {
