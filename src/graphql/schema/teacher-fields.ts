@@ -3,7 +3,7 @@
  * classes. A field that is added to one of these types is denied until it is listed. The scoped store restricts rows.
  */
 const teacherFields: Readonly<Partial<Record<string, string>>> = {
-  Query: `class classes classesConnection cluster clusters families family node previewRoster replicationRun
+  Query: `class classes classesConnection cluster clusters families family node rosterPreview replicationRun
     replicationRuns server template templates viewer`,
   Mutation: `addStudents cancelReplicationRun createClass deleteClass deployClass publishClass removeStudents
     resetStudent retryReplicationRun setClassPower updateClass updateStudent`,
