@@ -7,7 +7,12 @@ import type {
   Template,
   TemplateChange,
 } from '../../prisma/generated/sqlite/client.ts';
-import { findIncompleteGuests, type ClassStatus, type IncompleteGuest } from '../features/classes/index.ts';
+import {
+  findIncompleteGuests,
+  readRevisions,
+  type ClassStatus,
+  type IncompleteGuest,
+} from '../features/classes/index.ts';
 import {
   readPlacements,
   readRunWaits,
@@ -84,6 +89,8 @@ export interface Loaders {
   readonly runWait: DataLoader<number, RunWait | null>;
   /** Loads the live status of a class's VMs from Proxmox, by class ID. */
   readonly classStatus: DataLoader<number, ClassStatus | undefined>;
+  /** Loads the revision of a class's VM, by row ID. */
+  readonly machineRevision: DataLoader<number, number | null>;
   readonly classFailures: DataLoader<number, ClassFailure[]>;
   readonly incompleteGuests: DataLoader<number, IncompleteGuest[]>;
 }
@@ -136,6 +143,7 @@ export function createLoaders({ store, services, clock }: LoaderOptions): Loader
       const load = async (id: number) => [id, await services.classes?.readStatus(id)] as const;
       return new Map(await Promise.all([...new Set(ids)].map(load)));
     }, undefined),
+    machineRevision: createLoader<number, number | null>((ids) => readRevisions(store.prisma, ids), null),
     classFailures: createLoader<number, ClassFailure[]>((ids) => readClassFailures(store.prisma, ids), []),
     incompleteGuests: createLoader<number, IncompleteGuest[]>(
       async (ids) => Map.groupBy(await findIncompleteGuests(store.prisma, ...ids), ({ classId }) => classId),

@@ -179,6 +179,7 @@ function guardClasses(inner: ClassService, caller: Caller, guard: AccessGuard): 
     removeStudents: async (input) => inner.removeStudents(await requireClass(input)),
     setPower: async (input) => inner.setPower(await requireClass(input)),
     deployClass: async (input) => inner.deployClass(await requireClass(input)),
+    publishClass: async (input) => inner.publishClass(await requireClass(input)),
     addStudents: async (input) => inner.addStudents(await requireClass(input)),
     resetStudent: async (input) => inner.resetStudent(await requireClass(input)),
     deleteClass: async (input) => inner.deleteClass(await requireClass(input)),

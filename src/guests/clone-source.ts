@@ -99,6 +99,8 @@ async function findGeneration(
   { address, config }: Guest,
 ): Promise<string> {
   const { store } = context;
+  // A capture checks the teacher VM itself, before and after the copy.
+  if (readCloneState(step).recipe.capture && step.sourceGeneration !== null) return step.sourceGeneration;
   const marker = parseMarker(config.description, address.vmid);
   if (address.vmid === step.sourceVmid) {
     // A class base is exempt: its students depend on it, so it could not be replaced after a harmless task.

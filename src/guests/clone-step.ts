@@ -22,13 +22,13 @@ export const cloneStepTraits: Omit<StepHandler, 'phases'> = {
 };
 
 /** The phases shared by the steps that clone a guest within a cluster. Each step adds its final phases. */
-export const cloneStepPhases: StepHandler['phases'] = {
+export const cloneStepPhases = {
   PLANNED: allocatePhase,
   CLONING: withSourceFailover(clonePhase),
   PREPARING: withSourceFailover(configurePhase),
   MIGRATING: withSourceFailover(migratePhase),
   ROLLING_BACK: rollbackPhase,
-};
+} satisfies StepHandler['phases'];
 
 /**
  * Releases the step's VMID and prevents the step from choosing it again. If a leftover volume caused the

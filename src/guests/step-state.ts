@@ -95,6 +95,8 @@ export const cloneOptionsSchema = z.object({
     .optional(),
   /** Token of the step that creates the source guest. */
   sourceStep: z.string().optional(),
+  /** Whether the step publishes a class's teacher VM, which is `cloneSourceVmid`, as `sourceGeneration`. */
+  capture: z.boolean().optional(),
   /** The templates that the step can clone, the planned source first. By default, the source is fixed. */
   sources: z.array(sourceRouteSchema).optional(),
   /** Digest of the settings and CD media that the copy must have (see `digestContent`). */
@@ -182,6 +184,10 @@ const cloneStateSchema = z.object({
   /** Identity of a class guest, which survives snapshot rollbacks (see `fingerprintMachine`). */
   machine: z.string().optional(),
   write: diskWriteSchema.optional(),
+  /** Whether a capture must start the teacher VM again, how often it was started before, and whether it stayed off. */
+  teacher: z
+    .object({ mustStart: z.boolean(), starts: z.int(), isCaptured: z.boolean().optional() })
+    .optional(),
   /** VMIDs of the sources from which this step failed to copy. */
   failedSources: z.array(z.int()).optional(),
   /** Fingerprints of the finished template. Set only if other steps may clone that template. */

@@ -72,6 +72,7 @@ const taskNames: readonly (readonly [string, string])[] = [
   ['snapshot', 'snapshot'],
   ['start', 'start'],
   ['stop', 'stop'],
+  ['shutdown', 'shutdown'],
   ['download', 'download'],
   ['imgcopy', 'upload'],
   ['imgdel', 'file deletion'],

@@ -1,4 +1,4 @@
-import { wherePublished } from '../../inventory/lineage/publication.ts';
+import { parsePublishedRevision, wherePublished } from '../../inventory/lineage/publication.ts';
 import { releasedBaseColumns } from '../../inventory/template-rows.ts';
 import type { Database } from '../../store/database.ts';
 import type { ClassRow, TemplateRow } from './model.ts';
@@ -37,4 +37,30 @@ export async function releaseBases(database: Pick<Database, 'template'>, classId
     where: { classId, isClassTemplate: true, state: { not: 'MISSING' }, NOT: wherePublished },
     data: releasedBaseColumns,
   });
+}
+
+/** Returns the revision that each of the given teacher and student guests was cloned from, by row ID. */
+export async function readRevisions(
+  database: Database,
+  ids: readonly number[],
+): Promise<Map<number, number>> {
+  const machines = await database.classMachine.findMany({
+    where: { id: { in: [...ids] }, state: 'PRESENT' },
+  });
+  const classId = { in: [...new Set(machines.map((machine) => machine.classId))] };
+  const select = { classId: true, vmid: true, sourceGeneration: true } as const;
+  const bases = await database.template.findMany({ where: { classId, isClassTemplate: true }, select });
+  // The teacher's guest is an independent copy, so it can outlive its base.
+  const steps = await database.replicationStep.findMany({
+    where: { classId, kind: 'CLASS_TEACHER', phase: 'DONE' },
+    select,
+    orderBy: { finishedAt: 'desc' },
+  });
+  return new Map(
+    machines.map(({ id, role, ...row }) => {
+      const [sources, vmid] = role === 'TEACHER' ? [steps, row.vmid] : [bases, row.baseVmid];
+      const source = sources.find((other) => other.classId === row.classId && other.vmid === vmid);
+      return [id, parsePublishedRevision(source?.sourceGeneration) ?? 0];
+    }),
+  );
 }

@@ -18,6 +18,7 @@ export type ClassErrorCode =
   | 'POOL_NOT_FOUND'
   | 'COPY_NOT_POSSIBLE'
   | 'PRIVILEGE_MISSING'
+  | 'PUBLISH_BLOCKED'
   | 'RESET_BLOCKED'
   | 'NO_NODE'
   | 'NO_SPACE'

@@ -13,21 +13,27 @@ import { parseClassSettings, splitList } from './model.ts';
 import { inspectPendingRemovals } from './pending-removals.ts';
 import type { BaseFacts, ClassFacts, ClassSpec, NodeFacts, SourceFacts } from './plan/facts.ts';
 import { listNodeStorages } from './plan/storage.ts';
-import { assertSameSource, readSource, readFallbackSource } from './source.ts';
+import { assertSameSource, readSource, readFallbackSource, readPublishedSource } from './source.ts';
 
 /**
  * Scans the cluster and loads the input for planning a class.
  *
+ * @param readOtherSource - Replaces the class's source, which is its latest publication or else its original.
  * @throws {ClassError} `CLUSTER_NOT_FOUND`, `CLUSTER_UNREACHABLE`, `NO_QUORUM`, `SOURCE_NOT_FOUND` or
  * `CLASS_TEMPLATE_AS_SOURCE`
  */
-export async function loadClassFacts(context: ClassContext, classRow: DeployableClass): Promise<ClassFacts> {
+export async function loadClassFacts(
+  context: ClassContext,
+  classRow: DeployableClass,
+  readOtherSource?: () => Promise<SourceFacts>,
+): Promise<ClassFacts> {
   const { prisma } = context.store;
   const { clusterId } = classRow;
   const client = getRetryingClient(context, clusterId);
   await refreshInventory(context, clusterId);
   const policy = (await context.replicator.readPolicies([clusterId])).get(clusterId)?.policy ?? defaultPolicy;
-  const source = await readOriginal(context, client, { ...classRow, copyFrom: policy.copyFrom });
+  const source = await (readOtherSource?.() ??
+    readClassSource(context, client, { ...classRow, copyFrom: policy.copyFrom }));
   const nodes = await readNodes(prisma, clusterId);
   const cluster = await readClusterFacts({
     client,
@@ -64,13 +70,19 @@ export async function loadClassFacts(context: ClassContext, classRow: Deployable
   };
 }
 
-/** Reads the original template or, if it is missing or unusable, one of the class's base templates. */
-async function readOriginal(
+/** Reads the latest publication, or the original. If the original is missing or unusable, reads one of the bases. */
+async function readClassSource(
   { store: { prisma } }: ClassContext,
   client: ProxmoxClient,
   { copyFrom, ...classRow }: DeployableClass & { copyFrom: 'any' | 'originals' },
 ): Promise<SourceFacts> {
   const bases = await readBases(prisma, classRow);
+  const { publication: generation } = parseClassSettings(classRow);
+  if (generation !== undefined) {
+    const nodes = await prisma.node.findMany({ where: { clusterId: classRow.clusterId, state: 'ONLINE' } });
+    const online = bases.filter(({ node }) => nodes.some(({ name }) => name === node));
+    return readPublishedSource(client, { vmid: classRow.sourceVmid, generation, online });
+  }
   // A base is orphaned if an unrelated template has taken the VMID of its original.
   const orphan = bases.find(
     ({ state, sourceVmid }) => state === 'ORPHANED' && sourceVmid === classRow.sourceVmid,

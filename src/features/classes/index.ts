@@ -6,6 +6,7 @@
  * class are removed; a guest whose removal is blocked is tracked in `guests/leftovers/` until it is gone.
  */
 
+export { readRevisions } from './bases.ts';
 export { findClass } from './context.ts';
 export { ClassError, RosterError } from './errors.ts';
 export { finishClassRun, planPendingRemovals } from './handlers/class-run.ts';

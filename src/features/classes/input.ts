@@ -117,6 +117,8 @@ export const deployClassSchema = z.strictObject({
   /** Total number of students. Defaults to the number stored with the class. */
   students: students.optional(),
   allowFullClones: z.boolean().optional(),
+  /** Whether to create only the teacher's guest. */
+  teacherOnly: z.boolean().default(false),
 });
 
 export const addStudentsSchema = z
@@ -153,6 +155,8 @@ export const resetStudentSchema = z
     path: ['numbers'],
     message: 'specify either student numbers or all students, or the teacher VM',
   });
+
+export const publishClassSchema = z.strictObject({ ...runFields, confirm });
 
 export const deleteClassSchema = z.strictObject({ ...runFields, confirm });
 
@@ -229,6 +233,7 @@ export type SetPowerInput = z.input<typeof setPowerSchema>;
 export type DeployClassInput = z.input<typeof deployClassSchema>;
 export type AddStudentsInput = z.input<typeof addStudentsSchema>;
 export type ResetStudentInput = z.input<typeof resetStudentSchema>;
+export type PublishClassInput = z.input<typeof publishClassSchema>;
 export type DeleteClassInput = z.input<typeof deleteClassSchema>;
 export type RegisterClassTemplateInput = z.input<typeof registerClassTemplateSchema>;
 export type AttachMachineInput = z.input<typeof attachMachineSchema>;

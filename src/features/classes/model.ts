@@ -16,6 +16,10 @@ const classSettingsSchema = z.object({
   removedStudents: z.array(z.int()).optional(),
   /** Whether to create a guest for the teacher. */
   teacherMachine: z.boolean().default(true),
+  /** Whether the student guests wait for the first publication. */
+  teacherOnly: z.boolean().optional(),
+  /** The source generation of the latest publication's bases (see `formatPublishedGeneration`). */
+  publication: z.string().optional(),
   /** Storage for the teacher's guest and the base templates. Defaults to the original's storage. */
   storage: z.string().optional(),
   /** Name of the initial snapshot taken of each student guest. */

@@ -7,6 +7,7 @@ import type {
   CreateClassInput,
   DeleteClassInput,
   DeployClassInput,
+  PublishClassInput,
   RegisterClassTemplateInput,
   RemoveStudentsInput,
   ResetStudentInput,
@@ -22,6 +23,7 @@ import { deleteClass, removeStudents } from './operations/deletion.ts';
 import { addStudents, deployClass, resetStudent } from './operations/deployment.ts';
 import { updateClass, updateStudent } from './operations/editing.ts';
 import { setPower, type PowerResult } from './operations/power.ts';
+import { publishClass } from './operations/publication.ts';
 import { registerClassTemplate } from './operations/registration.ts';
 import type { ClassResult } from './operations/submission.ts';
 import type { ClassPlan } from './plan/types.ts';
@@ -37,6 +39,8 @@ export interface ClassService {
   previewClass(input: CreateClassInput): Promise<ClassPlan>;
   /** Creates any missing base templates, teacher guest and student guests. Also used to repair a class. */
   deployClass(input: DeployClassInput): Promise<ClassResult>;
+  /** Makes new base templates from the teacher's guest, and creates the missing student guests from them. */
+  publishClass(input: PublishClassInput): Promise<ClassResult>;
   /** Deploys the class with additional students. */
   addStudents(input: AddStudentsInput): Promise<ClassResult>;
   /** Replaces the guests of the given students with fresh clones. */
@@ -72,6 +76,7 @@ export function createClassService(context: ClassServiceOptions): ClassService {
     createClass: (input) => mapProxmoxErrors(() => createClass(requireOnline(context), input)),
     previewClass: (input) => mapProxmoxErrors(() => previewClass(requireOnline(context), input)),
     deployClass: (input) => mapProxmoxErrors(() => deployClass(requireOnline(context), input)),
+    publishClass: (input) => mapProxmoxErrors(() => publishClass(requireOnline(context), input)),
     addStudents: (input) => mapProxmoxErrors(() => addStudents(requireOnline(context), input)),
     resetStudent: (input) => mapProxmoxErrors(() => resetStudent(requireOnline(context), input)),
     deleteClass: (input) => mapProxmoxErrors(() => deleteClass(requireOnline(context), input)),

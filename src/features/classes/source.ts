@@ -5,6 +5,7 @@ import { readSettings } from '../../inventory/settings.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getGuestConfig, hasCloneFeature } from '../../proxmox/endpoints/guest-config.ts';
+import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
 import { parseHostRequirements } from '../../proxmox/guests/host-requirements.ts';
 import type { Database } from '../../store/database.ts';
@@ -153,11 +154,44 @@ function toReplica({ vmid, node, storageNames }: PlacedRow, generation: string) 
   return { vmid, node, generation, storageNames };
 }
 
-async function describeTemplate(
+/**
+ * Reads a publication from its bases, which take the place of the original.
+ *
+ * @throws {ClassError} `SOURCE_NOT_FOUND` if no base of the publication can be cloned.
+ */
+export async function readPublishedSource(
   client: ProxmoxClient,
-  row: PlacedRow,
+  { vmid, generation, online }: { vmid: number; generation: string; online: readonly PlacedRow[] },
+): Promise<SourceFacts> {
+  const bases = online.filter(
+    (row) => row.sourceGeneration === generation && row.integrity !== 'DISK_MISSING',
+  );
+  const verified = bases.filter(({ integrity }) => integrity === 'VERIFIED');
+  const first = verified[0] ?? bases[0];
+  if (first === undefined) {
+    const message = `No base template of the latest publication is available. Bring its node back online, or publish the class again.`;
+    throw new ClassError('SOURCE_NOT_FOUND', message);
+  }
+  return {
+    ...(await describeTemplate(client, first)),
+    vmid,
+    generation,
+    replicas: verified.map((row) => toReplica(row, generation)),
+    substitute: toReplica(first, generation),
+    publication: 'EXISTING',
+  };
+}
+
+function describeTemplate(client: ProxmoxClient, row: PlacedRow) {
+  return describeGuest(client, toAddress(row), row);
+}
+
+/** Reads what a plan needs to know about the guest that it copies. */
+export async function describeGuest(
+  client: ProxmoxClient,
+  guest: GuestAddress,
+  row: Pick<TemplateRow, 'name' | 'generation'>,
 ): Promise<SourceFacts & { generation: string }> {
-  const guest = toAddress(row);
   const { kind } = guest;
   const config = await getGuestConfig(client, guest);
   const has = await hasCloneFeature(client, guest);

@@ -1,7 +1,7 @@
 import { readPendingRemovals } from '../../guests/index.ts';
 import type { Database } from '../../store/database.ts';
 import { findManagedBaseVmids, readBases } from './bases.ts';
-import type { ClassRow, ClassState } from './model.ts';
+import { parseClassSettings, type ClassRow, type ClassState } from './model.ts';
 import type { IncompleteGuest } from './plan/types.ts';
 
 /**
@@ -35,8 +35,11 @@ export async function computeDeletionState(
 }
 
 export async function computeDeploymentState(database: Database, classId: number): Promise<ClassState> {
+  const { teacherOnly } = parseClassSettings(
+    await database.class.findUniqueOrThrow({ where: { id: classId } }),
+  );
   const missing = await database.classMachine.count({
-    where: { classId, state: { in: ['PLANNED', 'MISSING'] } },
+    where: { classId, state: { in: ['PLANNED', 'MISSING'] }, role: teacherOnly ? 'TEACHER' : undefined },
   });
   return missing + (await countLeftovers(database, classId)) === 0 ? 'READY' : 'DEGRADED';
 }

@@ -26,6 +26,7 @@ const fixes: Readonly<Record<string, string>> = {
 const nextActions: Readonly<Record<string, string>> = {
   NOT_STARTED: 'start the VMs',
   ACCESS_NOT_GRANTED: "set the student's Proxmox user again",
+  CLASS_PUBLISH: 'publish the class again',
   CLASS_RESET: 'reset the VMs again',
   CLASS_DELETE: 'delete the class again',
 };

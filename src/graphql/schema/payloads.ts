@@ -57,6 +57,7 @@ const codes = {
   PRIVILEGE_MISSING: 'The Proxmox account lacks a privilege. The `commands` of the error grant it.',
   PROBLEM_NOT_FOUND: 'No open problem has that key.',
   PROXMOX_FAILURE: 'A Proxmox request failed or was rejected. No work was started.',
+  PUBLISH_BLOCKED: 'The class has no teacher VM, or that VM is locked.',
   REMOVAL_NOT_ALLOWED: 'The template cannot currently be removed.',
   RESET_BLOCKED:
     'No VM was reset, because a reset recreates each VM and one of the VMs cannot currently be deleted.',

@@ -136,6 +136,9 @@ async function resolveSource(context: StepContext, step: StepRow): Promise<Parti
   if (token === undefined) return { cloneSourceVmid, cloneSourceNode, method, parameters };
   const sourceStep = await context.store.prisma.replicationStep.findUnique({ where: { token } });
   if (sourceStep?.phase === 'DONE' && sourceStep.vmid !== null) {
+    // A copy of another base keeps the original as its source.
+    if (step.kind === 'CLASS_BASE')
+      return { cloneSourceVmid: sourceStep.vmid, cloneSourceNode: sourceStep.targetNode };
     return {
       sourceVmid: sourceStep.vmid,
       sourceNode: sourceStep.targetNode,

@@ -24,7 +24,7 @@ it.each([
       allowFullClones: false,
     },
   ],
-  ['deployClass', deployClassSchema, baseInput, { dryRun: false }],
+  ['deployClass', deployClassSchema, baseInput, { dryRun: false, teacherOnly: false }],
   ['addStudents', addStudentsSchema, { ...baseInput, count: 1 }, { dryRun: false }],
   [
     'resetStudent',

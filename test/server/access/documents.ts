@@ -86,6 +86,7 @@ export const mutations: Readonly<Record<string, RequestBuilder<Record<string, un
   deleteClass: ({ classId }) => ({ classId }),
   deleteWebhook: () => ({ id: '1' }),
   deployClass: ({ classId }) => ({ classId }),
+  publishClass: ({ classId }) => ({ classId }),
   diagnoseCluster: ({ clusterId }) => ({ clusterId }),
   pauseReplication: ({ clusterId }) => ({ clusterId }),
   planLinks: ({ clusterId }) => ({ fromClusterId: clusterId }),

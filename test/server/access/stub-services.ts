@@ -35,6 +35,7 @@ export function createStubServices(): Services {
       deleteClass: reach,
       deployClass: reach,
       previewClass: reach,
+      publishClass: reach,
       registerClassTemplate: reach,
       readStatus: reach,
       removeStudents: reach,

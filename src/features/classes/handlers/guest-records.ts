@@ -8,7 +8,7 @@ import {
 } from '../../../guests/index.ts';
 import type { StepRow } from '../../../jobs/index.ts';
 import type { Database } from '../../../store/database.ts';
-import type { MachineRow } from '../model.ts';
+import { mergeClassSettings, type MachineRow } from '../model.ts';
 import { toPendingRemoval } from '../pending-removals.ts';
 
 /** Returns the database row of the guest that a step creates. Ignores manually attached guests. */
@@ -83,7 +83,16 @@ export async function recordClassBase(database: Database, step: StepRow, now: Da
   const { clusterId, vmid } = step;
   if (vmid !== null) await clearVmidReferences(database, { clusterId, vmid });
   await incrementGeneration(database, step);
+  if (readCloneState(step).recipe.capture) await recordPublication(database, step);
   await recordCreatedTemplate(database, step, { now, isClassTemplate: true, detail: 'class base' });
+}
+
+/** Puts a publication in force. Bases that are missing on other nodes can now be copied from its first base. */
+async function recordPublication(database: Database, { classId, sourceGeneration }: StepRow): Promise<void> {
+  const where = { id: classId ?? 0 };
+  const change = { publication: sourceGeneration ?? undefined, teacherOnly: false };
+  const settings = mergeClassSettings(await database.class.findUniqueOrThrow({ where }), change);
+  await database.class.update({ where, data: { settings } });
 }
 
 /**

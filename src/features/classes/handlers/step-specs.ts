@@ -79,9 +79,19 @@ function toCreateSpec(classRow: ClassRow, guest: PlannedGuest, context: SpecCont
     recipe: {
       ...toCloneOptions(classRow, guest, context),
       student: guest.number,
-      after: guest.after?.map(tokenOf),
+      capture: guest.capture,
+      after: [...(guest.after ?? []), ...listEarlierCopies(guest, plan)].map(tokenOf),
     },
   };
+}
+
+/** A container is locked while it is copied, so the other clones of a new base wait for the copies of that base. */
+function listEarlierCopies(guest: PlannedGuest, { guestKind, create }: GuestPlan): string[] {
+  if (guestKind !== 'lxc' || guest.baseKey === undefined) return [];
+  const earlier = create.slice(0, create.indexOf(guest));
+  return earlier
+    .filter(({ role, baseKey }) => role === 'BASE' && baseKey === guest.baseKey)
+    .map(({ key }) => key);
 }
 
 function toCloneOptions(

@@ -19,7 +19,13 @@ import {
   type RemoveStudentsInput,
 } from '../input.ts';
 import { findStudent, readMachines, syncMachines } from '../machines.ts';
-import { mergeClassSettings, parseClassSettings, type ClassRow, type MachineRow } from '../model.ts';
+import {
+  mergeClassSettings,
+  parseClassSettings,
+  type ClassRow,
+  type MachineRow,
+  type TemplateRow,
+} from '../model.ts';
 import { inspectPendingRemovals, toPendingRemoval } from '../pending-removals.ts';
 import { planDeletion, type ClassGuest } from '../plan/deletion.ts';
 import type { GuestPlan } from '../plan/types.ts';
@@ -62,7 +68,12 @@ export async function removeStudents(
       const students = numbers.map((number) => findStudent(machines, number));
       const inspected = await Promise.all(students.map((student) => inspectMachine(client, student)));
       const guestKind = (await isContainer(context, classRow)) ? 'lxc' : 'qemu';
-      return planDeletion({ guestKind, guests: inspected.flat() });
+      const { publication } = parseClassSettings(classRow);
+      const remaining = machines.filter((machine) => !students.includes(machine));
+      const isSuperseded = ({ vmid, sourceGeneration }: TemplateRow) =>
+        sourceGeneration !== publication && remaining.every(({ baseVmid }) => baseVmid !== vmid);
+      const bases = publication ? await inspectBases(context, client, classRow, isSuperseded) : [];
+      return planDeletion({ guestKind, guests: [...inspected.flat(), ...bases] });
     },
     onAccepted: (database, plan) =>
       recordRemovedStudents(database, plan, { classId, numbers, now: new Date(context.clock.now()) }),
@@ -130,12 +141,13 @@ async function inspectBases(
   context: ClassContext,
   client: ProxmoxClient,
   classRow: ClassRow,
+  isSelected: (base: TemplateRow) => boolean = () => true,
 ): Promise<ClassGuest[]> {
   const { prisma } = context.store;
   const managedVmids = await findManagedBaseVmids(prisma, classRow.id);
   const rows = await readBases(prisma, classRow);
   return Promise.all(
-    rows.map(async ({ vmid, node, name }): Promise<ClassGuest> => {
+    rows.filter(isSelected).map(async ({ vmid, node, name }): Promise<ClassGuest> => {
       const inspection = await inspectClassGuest(client, { vmid, classId: classRow.id });
       return {
         role: 'BASE',

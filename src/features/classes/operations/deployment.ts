@@ -2,6 +2,7 @@ import { maxUnconfirmedRemovals } from '../../../guests/index.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { listAllUsers, listPools } from '../../../proxmox/endpoints/access.ts';
 import type { Database } from '../../../store/database.ts';
+import { readBases } from '../bases.ts';
 import {
   findDeployableClass,
   getRetryingClient,
@@ -40,13 +41,19 @@ import { findRepeatedResult, submitClassRequest, type ClassResult } from './subm
 
 /** Queues a run that creates the guests of a class that do not exist yet. */
 export async function deployClass(context: ClassContext, input: DeployClassInput): Promise<ClassResult> {
-  const { classId, students, allowFullClones, ...options } = parseClassInput(deployClassSchema, input);
+  const { classId, students, allowFullClones, teacherOnly, ...options } = parseClassInput(
+    deployClassSchema,
+    input,
+  );
   const classRow = await findDeployableClass(context.store.prisma, classId);
   const settings = parseClassSettings(classRow);
   const overrides = {
     students: students === undefined ? settings.students : students + (settings.removedStudents?.length ?? 0),
     allowFullClones: allowFullClones ?? settings.allowFullClones,
+    teacherMachine: teacherOnly || settings.teacherMachine,
+    teacherOnly,
   };
+  const hasBases = (await readBases(context.store.prisma, classRow)).length > 0;
   const planned = await context.store.prisma.classMachine.findMany({ where: { classId, state: 'PLANNED' } });
   if (students !== undefined) assertCoversRoster(overrides.students, planned);
   return submitClassRequest(context, {
@@ -54,7 +61,8 @@ export async function deployClass(context: ClassContext, input: DeployClassInput
     classRow,
     kind: 'CLASS_DEPLOY',
     request: overrides,
-    settings: overrides,
+    // A class that already serves its students does not go back to waiting.
+    settings: { ...overrides, teacherOnly: teacherOnly && !hasBases && !settings.publication },
     createPlan: () => planMachines(context, classRow, overrides),
     onNoChanges: (database) => markDeployed(database, classRow),
   });
@@ -69,7 +77,12 @@ export async function addStudents(context: ClassContext, input: AddStudentsInput
   const repeated = await findRepeatedResult(context, submission);
   if (repeated) return repeated;
   const existing = await readMachines(context.store.prisma, classId);
-  const lastNumber = findLastNumber(classRow, existing);
+  const settings = parseClassSettings(classRow);
+  // Unnamed students have no rows until their guests are planned.
+  const lastNumber = Math.max(
+    findLastNumber(classRow, existing),
+    settings.teacherOnly ? settings.students : 0,
+  );
   const added = await readRoster(
     getRetryingClient(context, classRow.clusterId),
     { roster, rosterOptions },
@@ -138,11 +151,11 @@ export async function planMachines(
   const changed = { ...classRow, settings: mergeClassSettings(classRow, overrides) };
   const stored = await loadClassFacts(context, changed);
   const facts = { ...stored, roster: [...(stored.roster ?? []), ...added] };
-  const { students, removedStudents: removed, teacherMachine } = parseClassSettings(changed);
+  const { students, removedStudents: removed, teacherMachine, teacherOnly } = parseClassSettings(changed);
   let plan: GuestPlan;
   try {
     await checkPool(context, classRow);
-    plan = planDeployment(facts, { students, removed, teacher: teacherMachine });
+    plan = planDeployment(facts, { students: teacherOnly ? 0 : students, removed, teacher: teacherMachine });
   } catch (error) {
     if (!(error instanceof ClassError)) throw error;
     // Missing privileges are reported too, so that one attempt shows both obstacles.

@@ -31,8 +31,9 @@ export interface BaseRequest {
  */
 export function planBases(facts: ClassFacts, { nodes, capabilities, refresh }: BaseRequest): BasePlan {
   const online = new Set(facts.nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name));
+  const acceptsOlder = !refresh && !facts.source.publication;
   const eligible = facts.bases.filter(
-    (base) => online.has(base.node) && !base.damaged && (!refresh || isCurrentBase(facts, base)),
+    (base) => online.has(base.node) && !base.damaged && (acceptsOlder || isCurrentBase(facts, base)),
   );
   const choices = new Map<string, BaseChoice>();
   const planned = new Map<string, PlannedGuest>();
@@ -57,6 +58,7 @@ export function planBases(facts: ClassFacts, { nodes, capabilities, refresh }: B
  * Returns whether a base matches the original's current generation. An unknown generation counts as a match.
  */
 export function isCurrentBase({ source }: Pick<ClassFacts, 'source'>, base: BaseFacts): boolean {
+  if (source.publication) return base.sourceGeneration === source.generation;
   return (
     base.sourceGeneration === undefined ||
     source.generation === undefined ||
@@ -104,7 +106,7 @@ export function planCopy(source: SourceFacts, capabilities: StorageCapabilities,
     const message = `Cannot clone the class's original template to node ${node} because the template no longer exists, was revoked or is not verified. Student VMs can still be cloned from the existing base templates.`;
     throw new ClassError('SOURCE_NOT_FOUND', message);
   }
-  if (source.node === node) return { transfer: 'SAME_NODE' };
+  if (source.node === node) return { transfer: 'SAME_NODE', copy: source.substitute };
   const localReplica = source.replicas.find((replica) => replica.node === node);
   if (localReplica !== undefined) return { transfer: 'SAME_NODE', copy: localReplica };
   return { transfer: capabilities.copyToTarget ? 'TARGET' : 'MIGRATE', copy: source.substitute };

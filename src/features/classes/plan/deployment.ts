@@ -36,7 +36,8 @@ export function planDeployment(facts: ClassFacts, request: DeploymentRequest): G
     count: numbers.length,
     memory: facts.source.memory,
   });
-  const bases = planBases(facts, { nodes: [...new Set(placed.nodes)], capabilities, refresh: false });
+  const nodes = [...new Set([...listPublicationNodes(facts, usable), ...placed.nodes])];
+  const bases = planBases(facts, { nodes, capabilities, refresh: false });
   const teacher = request.teacher && !facts.teacher ? [planTeacher(facts, capabilities, usable)] : [];
   const students = nameGuests(facts, numbers).map((student, index) =>
     planStudent(facts, { ...student, node: placed.nodes[index] ?? '', full, choices: bases.choices }),
@@ -51,6 +52,13 @@ export function planDeployment(facts: ClassFacts, request: DeploymentRequest): G
     ...checkSpace(facts, create),
   ];
   return { ...describeCopies(facts, capabilities), create, remove: [], attempt: [], keep: [], warnings };
+}
+
+/** Lists the nodes that get a base of a new publication: first the teacher VM's node, then those with students. */
+function listPublicationNodes({ source, students }: ClassFacts, usable: readonly NodeFacts[]): string[] {
+  if (source.publication !== 'NEW') return [];
+  const used = usable.filter(({ name }) => students.some(({ node }) => node === name));
+  return [source.node, ...used.map(({ name }) => name)];
 }
 
 /**
@@ -291,7 +299,7 @@ function listSnapshotWarnings({ spec }: ClassFacts, { unlinkable }: StorageCapab
 
 function listGenerationWarnings(facts: ClassFacts, create: readonly PlannedGuest[]): string[] {
   const old = facts.bases.filter((base) => !isCurrentBase(facts, base));
-  if (old.length === 0 || !create.some(({ role }) => role === 'BASE')) return [];
+  if (old.length === 0 || facts.source.publication || !create.some(({ role }) => role === 'BASE')) return [];
   return [
     `The original template was rebuilt after the class was deployed, so the new base templates will differ from the existing base templates (${old.map(({ vmid }) => vmid).join(', ')}).`,
   ];

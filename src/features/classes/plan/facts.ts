@@ -63,6 +63,11 @@ export interface SourceFacts extends SourceTemplate {
    * content are those of this replica.
    */
   substitute?: SourceTemplate;
+  /**
+   * Set if the content is the class's own. `substitute` is then the teacher VM (NEW) or a published base
+   * (EXISTING), `replicas` are the published bases, and only `vmid` refers to the original.
+   */
+  publication?: 'NEW' | 'EXISTING';
   content?: InheritedContent;
   /** Whether the original template was deleted. If so, the other fields describe a base template. */
   gone: boolean;

@@ -123,7 +123,8 @@ function findClassBlocker(
   node: string,
 ): Reason<ReasonCode> | undefined {
   const { spec, source, bases } = facts;
-  const hasLocalTemplate = [source, ...source.replicas, ...bases].some((template) => template.node === node);
+  const templates = [source, ...source.replicas, ...(source.publication ? [] : bases)];
+  const hasLocalTemplate = templates.some((template) => template.node === node);
   const migrates = !hasLocalTemplate && !capabilities.copyToTarget && !capabilities.linkToTarget;
   const request = {
     guest: source.guest,

@@ -68,8 +68,7 @@ export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
     ...getInspection(inspections, student),
     after: students.filter(({ vmid }) => vmid === student.vmid).flatMap(({ baseKey }) => baseKey ?? []),
   }));
-  const unusedBases = findUnusedBases(facts, { old, students });
-  const guests = [...replaced, ...unusedBases.map((base) => toGuest(base, getInspection(inspections, base)))];
+  const guests = [...replaced, ...listUnusedBases(facts, { old, students }, inspections)];
   return {
     ...describeCopies(facts, capabilities),
     create,
@@ -148,10 +147,11 @@ function chooseFallbackNode(facts: ClassFacts, usable: ReadonlySet<string>): str
 }
 
 /** Returns the outdated base templates that will have no linked clones after the reset. */
-function findUnusedBases(
+export function listUnusedBases(
   facts: ClassFacts,
   reset: { old: readonly MachineFacts[]; students: readonly PlannedGuest[] },
-): BaseFacts[] {
+  inspections: ResetRequest['inspections'] = new Map(),
+): ClassGuest[] {
   const replaced = new Set(reset.old.map(({ vmid }) => vmid));
   const stillUsed = new Set([
     ...facts.students.filter(({ vmid }) => !replaced.has(vmid)).map(({ baseVmid }) => baseVmid),
@@ -159,5 +159,7 @@ function findUnusedBases(
   ]);
   const unknown = facts.students.some(({ vmid, baseVmid }) => baseVmid === undefined && !replaced.has(vmid));
   if (unknown) return [];
-  return findOlderBases(facts).filter(({ vmid }) => !stillUsed.has(vmid));
+  return findOlderBases(facts)
+    .filter(({ vmid }) => !stillUsed.has(vmid))
+    .map((base) => toGuest(base, getInspection(inspections, base)));
 }

@@ -14,6 +14,7 @@ export function addAlternatives(
   capabilities: StorageCapabilities,
   planned: readonly PlannedGuest[],
 ): PlannedGuest[] {
+  if (facts.source.publication === 'NEW') return copyFromFirstBase(planned);
   const create = planned.map((guest) => {
     if (guest.role === 'STUDENT' || !canLinkFrom(facts, guest.copy ?? facts.source)) return guest;
     return { ...guest, viaLink: true, bytes: guest.transfer === 'MIGRATE' ? guest.bytes : 0 };
@@ -41,6 +42,14 @@ export function addAlternatives(
     if (!guest.copy) return guest;
     return { ...guest, alternatives: guest.copy.vmid === vmid ? [] : [original] };
   });
+}
+
+/** Copies the teacher VM only once, so that it is soon available again and all nodes get the same content. */
+function copyFromFirstBase([first, ...others]: readonly PlannedGuest[]): PlannedGuest[] {
+  if (first === undefined) return [];
+  const redirect = (guest: PlannedGuest) =>
+    guest.role === 'BASE' ? { ...guest, copy: undefined, baseKey: first.key } : guest;
+  return [{ ...first, capture: true }, ...others.map(redirect)];
 }
 
 /** Returns whether a linked clone of the original, a replica or a planned base is as good as a full clone. */

@@ -52,6 +52,8 @@ export interface PlannedGuest {
   baseKey?: string;
   /** A replica to clone in place of `source`. */
   copy?: SourceTemplate;
+  /** Whether `copy` is the teacher VM, which is shut down for the copy. */
+  capture?: boolean;
   alternatives?: AlternativeSource[];
   /** Bytes to be copied; 0 for linked clones. */
   bytes: number;

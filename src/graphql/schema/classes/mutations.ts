@@ -171,6 +171,9 @@ const DeployClassInput = defineInput('deployClass', (t) => ({
   allowFullClones: t.boolean({
     description: 'Whether to allow full clones. Omit this field to keep the current setting.',
   }),
+  teacherOnly: t.boolean({
+    description: 'Whether to create only the teacher VM. The student VMs then wait for `publishClass`.',
+  }),
   ...classRunFields(t),
 }));
 
@@ -195,6 +198,20 @@ defineMutation('deployClass', {
   description:
     'Creates the missing guests of a class: base templates, the teacher VM and student VMs. Student VMs are linked clones by default. Call this mutation again to repair a degraded class.',
   run: ({ input }, context) => requireService(context, 'classes').deployClass(readRunInput(input, context)),
+});
+
+const PublishClassInput = defineInput('publishClass', (t) => ({
+  ...classKeyFields(t),
+  confirm: t.string({ description: 'The name of the class. Required except in a dry run.' }),
+  ...classRunFields(t),
+}));
+
+defineMutation('publishClass', {
+  type: defineClassPayload('PublishClassPayload'),
+  args: inputArgument(PublishClassInput, 'The class to publish.'),
+  description:
+    'Makes the next revision of the base templates from the teacher VM, which is shut down for the copy, and creates the missing student VMs. Existing student VMs change only when they are reset.',
+  run: ({ input }, context) => requireService(context, 'classes').publishClass(readRunInput(input, context)),
 });
 
 defineMutation('addStudents', {

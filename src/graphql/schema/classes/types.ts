@@ -2,6 +2,7 @@ import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
 import { canManage } from '../../../access/caller.ts';
 import { formatRoster, parseClassSettings } from '../../../features/classes/index.ts';
 import type { ClassFailure } from '../../../features/status/index.ts';
+import { parsePublishedRevision } from '../../../inventory/lineage/publication.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { replacedById, requireIdArgument } from '../../ids.ts';
 import { pageComplexity, resolvePage } from '../../reads/pagination.ts';
@@ -102,6 +103,12 @@ export const ClassMachineRef = builder.prismaNode('ClassMachine', {
       description:
         'URL of the Proxmox console, which requires a Proxmox login. Selecting this field queries Proxmox.',
       resolve: async (machine, _args, context) => (await readStatus(machine, context))?.consoleUrl,
+    }),
+    revision: t.int({
+      nullable: true,
+      select: { id: true },
+      description: 'The revision that the VM was cloned from (see `Class.revision`). Null without a VM.',
+      resolve: ({ id }, _args, { loaders }) => loaders.machineRevision.load(id),
     }),
     baseVmid: t.exposeInt('baseVmid', {
       nullable: true,
@@ -204,6 +211,12 @@ builder.prismaObjectFields('Class', (t) => ({
     select: { ownerId: true },
     description: 'Whether the caller may change the class, as its owner or as an administrator.',
     resolve: (row, _args, context) => canManage(context.caller, row),
+  }),
+  revision: t.int({
+    description:
+      'The revision that new and reset VMs get: 0 is the original template, and 1 is the first publication.',
+    select: { settings: true },
+    resolve: (row) => parsePublishedRevision(parseClassSettings(row).publication) ?? 0,
   }),
   start: t.boolean({
     description: 'Whether student VMs are started after creation.',

@@ -1,0 +1,224 @@
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { readRevisions } from '../../../src/features/classes/bases.ts';
+import type { ClassResult } from '../../../src/features/classes/operations/submission.ts';
+import { createClassService } from '../../../src/features/classes/service.ts';
+import { createTestEnvironment, silentLogger } from '../../support/environment/environment.ts';
+import { buildClassWorld, clusterId } from './support/class-world.ts';
+
+const vm = {
+  type: 'qemu',
+  key: 'scsi0',
+  storage: 'thin',
+  config: { net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0' },
+} as const;
+const container = {
+  type: 'lxc',
+  key: 'rootfs',
+  storage: 'thin',
+  config: { net0: 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:00:01' },
+} as const;
+const sources = [vm, container, { ...vm, storage: 'nas' }] as const;
+
+/** Deploys only the teacher VM of a class with three students on two nodes, and starts that VM. */
+async function openClass({ type, key, storage, config }: (typeof sources)[number] = vm) {
+  const world = buildClassWorld({ nodes: 2 });
+  const disks = [{ key, storage, size: '1G', data: '500M' }];
+  world.clusters[0]?.guests?.push({
+    vmid: 9001,
+    node: 'pve1',
+    name: 'lab',
+    template: true,
+    type,
+    config,
+    disks,
+  });
+  const environment = await createTestEnvironment({ world, runAtStart: false, isTrusted: false });
+  onTestFinished(() => environment.close());
+  const { simulator, random, store } = environment;
+  const drive = async <Result>(promise: Promise<Result>) => environment.drive(promise).then(() => promise);
+  const boot = async () => {
+    const server = environment.boot();
+    await drive(server.replicator.start());
+    return { ...server, classes: createClassService({ ...server, random, logger: silentLogger }) };
+  };
+  const server = await boot();
+  const { classes, replicator } = server;
+  await drive(replicator.scan(clusterId));
+  const roster = 'Ada\nBob\nEve';
+  const { id: classId } = await drive(
+    classes.createClass({ name: 'Linux', clusterId, sourceVmid: 9001, roster }),
+  );
+  const request = { classId, trigger: 'MUTATION', confirm: 'Linux' } as const;
+  const submit = async (result: Promise<ClassResult>) => (await drive(result)).run?.id ?? 0;
+  const finish = async (result: Promise<ClassResult>) =>
+    (await drive(replicator.finished(await submit(result)))).outcome;
+  await finish(classes.deployClass({ classId, trigger: 'MUTATION', teacherOnly: true }));
+  const cluster = () => simulator.state().clusters[0];
+  const guests = () => cluster()?.guests.filter(({ vmid }) => vmid >= 10_000) ?? [];
+  const teacher = () => guests().find(({ name }) => name === 'Linux-teacher');
+  const vmid = teacher()?.vmid ?? 0;
+  const write = (image: string) => simulator.control({ do: 'write-data', vmid, disk: key, image });
+  await simulator.control({ do: 'set-guest', vmid, running: true });
+  await write('week 1');
+  const readStudents = () =>
+    store.prisma.classMachine.findMany({ where: { role: 'STUDENT' }, orderBy: { number: 'asc' } });
+  return {
+    ...server,
+    environment,
+    simulator,
+    request,
+    vmid,
+    boot,
+    drive,
+    submit,
+    finish,
+    cluster,
+    guests,
+    teacher,
+    write,
+    publish: () => finish(classes.publishClass(request)),
+    bases: () => guests().filter(({ template }) => template),
+    readState: async () => (await store.prisma.class.findUnique({ where: { id: classId } }))?.state,
+    readErrors: async () =>
+      (await store.prisma.replicationStep.findMany({ where: { kind: 'CLASS_BASE', phase: 'FAILED' } })).map(
+        ({ errorCode }) => errorCode,
+      ),
+    /** Returns the revision and the disk content of each student's VM. */
+    readContents: async () => {
+      const students = await readStudents();
+      const revisions = await readRevisions(
+        store.prisma,
+        students.map(({ id }) => id),
+      );
+      const readImage = (owner: number | null) =>
+        cluster()?.volumes.find((volume) => volume.vmid === owner)?.image;
+      return students.map((student) => `${revisions.get(student.id)}: ${readImage(student.vmid)}`);
+    },
+    /** Advances the clock until the server has passed a checkpoint. */
+    reach: (runId: number, isThere: (points: readonly string[]) => boolean) => {
+      const from = server.lifetime.points.length;
+      return environment.drive(replicator.finished(runId), () => isThere(server.lifetime.points.slice(from)));
+    },
+  };
+}
+
+const firstRevision = ['1: week 1', '1: week 1', '1: week 1'];
+const hasSent = (action: string) => (points: readonly string[]) =>
+  points.some((point) => point.startsWith('after POST') && point.endsWith(action));
+
+describe('publishing the teacher VM', () => {
+  it.each(sources)('gives each revision of a $type guest on $storage to the students', async (source) => {
+    const room = await openClass(source);
+    const { classes, request, simulator, vmid } = room;
+    expect(room.guests()).toHaveLength(1);
+    expect(await room.readState()).toBe('READY');
+    const perRevision = source.storage === 'nas' ? 1 : 2;
+
+    const edits = { onboot: '1', protection: '1', tags: 'mine' };
+    await simulator.control({ do: 'set-guest', vmid, config: edits });
+    expect(await room.publish()).toBe('SUCCEEDED');
+    expect(await room.readContents()).toEqual(firstRevision);
+    expect(room.teacher()).toMatchObject({ running: true, template: false, config: edits });
+    for (const { config } of room.bases()) {
+      expect(Object.keys(config).filter((key) => key in edits)).toEqual([]);
+      expect(JSON.stringify(config)).not.toContain('kind=teacher');
+    }
+
+    await room.write('week 2');
+    await simulator.control({ do: 'set-guest', vmid, running: false, config: { protection: null } });
+    await simulator.control({ do: 'remove-guest', vmid: 9001 });
+    expect(await room.publish()).toBe('SUCCEEDED');
+    expect(room.teacher()?.running).toBe(false);
+    expect(await room.finish(classes.resetStudent({ ...request, numbers: [1] }))).toBe('SUCCEEDED');
+    expect(await room.readContents()).toEqual(['2: week 2', '1: week 1', '1: week 1']);
+    expect(room.bases()).toHaveLength(2 * perRevision);
+
+    expect(await room.finish(classes.resetStudent({ ...request, numbers: [2], teacher: true }))).toBe(
+      'SUCCEEDED',
+    );
+    expect(room.cluster()?.volumes.find((volume) => volume.vmid === vmid)?.image).toBe('week 2');
+    expect(await room.publish()).toBe('SUCCEEDED');
+    await room.finish(classes.resetStudent({ ...request, numbers: [1, 2] }));
+    await room.finish(classes.removeStudents({ ...request, numbers: [3] }));
+    expect(room.bases()).toHaveLength(perRevision);
+    expect(await room.finish(classes.deleteClass(request))).toBe('SUCCEEDED');
+    expect(room.guests()).toEqual([]);
+    expect(room.cluster()?.volumes.filter((volume) => (volume.vmid ?? 0) >= 10_000)).toEqual([]);
+  });
+
+  it.each(['shutdown', 'clone', 'start'])(
+    'resumes after a crash that follows the %s request',
+    async (action) => {
+      const room = await openClass();
+      const runId = await room.submit(room.classes.publishClass(room.request));
+      await room.simulator.control({
+        do: 'fault-on',
+        fault: { kind: 'cut-connection', when: 'after', method: 'POST', path: `${action}$`, times: 1 },
+      });
+      await room.reach(runId, hasSent(action));
+      room.lifetime.kill();
+      const { replicator } = await room.boot();
+      expect((await room.drive(replicator.finished(runId))).outcome).toBe('SUCCEEDED');
+      expect(await room.readContents()).toEqual(firstRevision);
+      expect(room.teacher()?.running).toBe(true);
+      expect(room.guests()).toHaveLength(6);
+    },
+  );
+
+  it.each(['shutdown', 'clone'])(
+    'starts the VM again if cancelled during the %s, and can be retried',
+    async (action) => {
+      const room = await openClass();
+      const { replicator, drive } = room;
+      const runId = await room.submit(room.classes.publishClass(room.request));
+      await room.reach(runId, hasSent(action));
+      await drive(replicator.cancel(runId));
+      expect((await drive(replicator.finished(runId))).outcome).toBe('CANCELLED');
+      expect(room.guests()).toMatchObject([{ vmid: room.vmid, running: true }]);
+      await drive(replicator.finished((await drive(replicator.retry(runId, 'MUTATION'))).id));
+      expect(await room.readContents()).toEqual(firstRevision);
+      expect(room.teacher()?.running).toBe(true);
+    },
+  );
+
+  it('discards the copy of a VM that was started in the meantime', async () => {
+    const room = await openClass();
+    const runId = await room.submit(room.classes.publishClass(room.request));
+    await room.reach(runId, hasSent('clone'));
+    await room.simulator.control({ do: 'set-guest', vmid: room.vmid, running: true });
+    await room.drive(room.replicator.finished(runId));
+    expect(await room.readErrors()).toContain('SOURCE_CHANGED');
+    expect(room.guests()).toMatchObject([{ vmid: room.vmid, running: true }]);
+  });
+
+  it('keeps the previous revision if the VM does not shut down', async () => {
+    const room = await openClass();
+    const { classes, request, vmid } = room;
+    await room.publish();
+    await room.finish(classes.removeStudents({ ...request, numbers: [1, 2, 3] }));
+    const bases = room.bases();
+    await room.write('week 2');
+    await room.simulator.control({ do: 'fault-on', fault: { kind: 'ignores-shutdown', vmid } });
+    expect(await room.publish()).toBe('FAILED');
+    expect(await room.readErrors()).toEqual(['SHUTDOWN_FAILED']);
+    await room.finish(classes.addStudents({ classId: request.classId, trigger: 'MUTATION', count: 1 }));
+    expect(await room.readContents()).toEqual(['1: week 1']);
+    expect(room.bases()).toEqual(bases);
+    expect(room.teacher()?.running).toBe(true);
+  });
+
+  it("refuses without confirmation, and refuses another guest with the teacher's VMID and notes", async () => {
+    const room = await openClass();
+    const { classes, request, simulator, vmid, drive } = room;
+    await expect(drive(classes.publishClass({ ...request, confirm: undefined }))).rejects.toMatchObject({
+      code: 'CONFIRMATION_NEEDED',
+    });
+    const config = { description: room.teacher()?.config['description'] ?? '' };
+    await simulator.control({ do: 'remove-guest', vmid });
+    await simulator.control({
+      do: 'add-guest',
+      guest: { vmid, node: 'pve1', name: 'Linux-teacher', config },
+    });
+    await expect(room.publish()).rejects.toMatchObject({ code: 'NOT_MANAGED' });
+  });
+});
