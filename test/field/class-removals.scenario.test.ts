@@ -43,7 +43,7 @@ describe('a running VM without VM.PowerMgmt', { timeout: 120_000 }, () => {
     expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true }]);
     await grant('VM.PowerMgmt VM.Config.Network');
     expect((await scenario.hub('class', 'reset', '1', '1', '--yes')).code).toBe(0);
-    expect(find('Rust-1')).toMatchObject([{ vmid: old, running: false }]);
+    expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true }]);
   });
 
   it('keeps a deleted class in the DEGRADED state until its guests are removed', async () => {

@@ -68,6 +68,20 @@ describe("the teacher's access", () => {
     expect(acl()).toEqual([]);
   });
 
+  it("is independent of the same user's access as a student", async () => {
+    const { classes, request, drive, acl, machines, setAccess } = await openClass({
+      teacherAccess: 'ada@pve',
+    });
+    const setUser = (number: number, proxmoxUser: string) =>
+      drive(classes.updateStudent({ classId: request.classId, number, proxmoxUser }));
+    await setUser(1, 'ada@pve');
+    await setUser(1, '');
+    expect(acl()).toHaveLength(3);
+    await setUser(2, 'ada@pve');
+    await setAccess('');
+    expect(acl()).toEqual([`/vms/${machines()[2]?.vmid} ada@pve`]);
+  });
+
   it('is refused for unknown names, and never restricts the account of Template Hub', async () => {
     const { simulator, acl, setAccess } = await openClass({ teacherAccess: user });
     await simulator.control({

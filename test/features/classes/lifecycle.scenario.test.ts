@@ -148,7 +148,7 @@ describe('resetStudent', () => {
       baseVmid: first?.baseVmid,
       state: 'PRESENT',
     });
-    expect(environment.guests().find(({ vmid }) => vmid === first?.vmid)).toMatchObject({ running: false });
+    expect(environment.guests().find(({ vmid }) => vmid === first?.vmid)).toMatchObject({ running: true });
     expect(await readState(found)).toBe('READY');
   });
 

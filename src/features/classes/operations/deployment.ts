@@ -219,7 +219,11 @@ export async function resetStudent(context: ClassContext, input: ResetStudentInp
     // An earlier reset that failed may have saved a power state that no longer applies.
     onAccepted: (database, { create }) =>
       database.classMachine.updateMany({
-        where: { classId, vmid: { in: create.flatMap(({ vmid }) => vmid ?? []) } },
+        where: {
+          classId,
+          vmid: { in: create.flatMap(({ vmid }) => vmid ?? []) },
+          savedIdentity: { not: null },
+        },
         data: { savedIdentity: null },
       }),
   });

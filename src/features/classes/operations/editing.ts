@@ -39,7 +39,9 @@ export async function updateClass(context: ClassContext, input: UpdateClassInput
   const existing = await findLiveClass(prisma, classId);
   if (nodes) await assertNodesExist(prisma, { clusterId: existing.clusterId ?? '', nodes });
   const owner = columns.ownerId && (await findOwnerName(prisma, columns.ownerId));
-  if (teacherAccess !== undefined) await setTeacherAccess(context, existing, teacherAccess);
+  // Repeating the current value grants the access again.
+  if (teacherAccess || (teacherAccess === null && parseClassSettings(existing).teacherAccess))
+    await transferAccess(context, existing, teacherAccess);
   return context.store.transaction(async (database) => {
     const classRow = await findLiveClass(database, classId);
     const current = parseClassSettings(classRow);
@@ -52,28 +54,6 @@ export async function updateClass(context: ClassContext, input: UpdateClassInput
       where: { id: classId },
       data: { ...columns, owner, settings, nodes: nodes?.join(',') },
     });
-  });
-}
-
-/** Moves the teacher's access to all guests that were created for the class. Repeating a value grants it again. */
-async function setTeacherAccess(context: ClassContext, classRow: ClassRow, to: string | null): Promise<void> {
-  const { store } = context;
-  const from = parseClassSettings(classRow).teacherAccess;
-  if (!from && !to) return;
-  const client = getRetryingClient(context, classRow.clusterId);
-  await assertTeacherAccess(client, to);
-  await transferAccess(context, classRow, {
-    field: 'teacherAccess',
-    machines: await readMachines(store.prisma, classRow.id),
-    to,
-    getRevoked: ({ proxmoxUser }) => (from === proxmoxUser ? null : from),
-    save: () =>
-      store.transaction(async (database) => {
-        const settings = mergeClassSettings(await findLiveClass(database, classRow.id), {
-          teacherAccess: to,
-        });
-        await database.class.update({ where: { id: classRow.id }, data: { settings } });
-      }),
   });
 }
 
@@ -104,88 +84,83 @@ export async function updateStudent(context: ClassContext, input: UpdateStudentI
   if (issue !== undefined)
     throw new ClassError('INVALID_INPUT', issue, { field: [user ? 'proxmoxUser' : 'name'] });
   if (user || entry.proxmoxUser !== student.proxmoxUser)
-    await transferAccess(context, classRow, {
-      field: 'proxmoxUser',
-      machines: [student],
-      to: entry.proxmoxUser,
-      getRevoked: ({ proxmoxUser }) =>
-        proxmoxUser === parseClassSettings(classRow).teacherAccess ? null : proxmoxUser,
-      save: () =>
-        prisma.classMachine.update({ where: { id: student.id }, data: { proxmoxUser: entry.proxmoxUser } }),
-    });
+    await transferAccess(context, classRow, entry.proxmoxUser, student);
   return prisma.classMachine.update({ where: { id: student.id }, data: { assignedTo: name } });
 }
 
-interface AccessTransfer {
-  field: 'proxmoxUser' | 'teacherAccess';
-  machines: readonly MachineRow[];
-  /** The user or group that gets access. */
-  to: string | null;
-  /** Returns who loses access to a guest. A user who is both its student and the teacher keeps it. */
-  getRevoked(machine: MachineRow): string | null | undefined;
-  save(): Promise<unknown>;
-}
-
 /**
- * Revokes the old access, saves the new user or group, and then grants access. If the request is interrupted,
- * no unlisted user retains access and a retry is safe.
+ * Replaces a student's Proxmox user or, without `student`, the teacher's user or group. Revokes the old access,
+ * saves the new name, and then grants access. If the request is interrupted, no unlisted user retains access and
+ * a retry is safe.
  */
 async function transferAccess(
   context: ClassContext,
   classRow: ClassRow,
-  transfer: AccessTransfer,
+  to: string | null,
+  student?: MachineRow,
 ): Promise<void> {
   const { prisma } = context.store;
-  const { field, machines, to } = transfer;
   await findLastRun(prisma, classRow);
   const client = getRetryingClient(context, classRow.clusterId);
-  const vmids = await listChangeableVmids(context, client, transfer);
-  const acl = vmids.length === 0 ? [] : await listAcl(client);
-  for (const machine of machines) {
-    const isRevoked = ({ id }: AclEntry) =>
-      id === transfer.getRevoked(machine) && id !== to && !isOwnUser(client, id);
-    for (const entry of vmids.includes(machine.vmid ?? 0) ? acl : [])
-      if (entry.path === `/vms/${machine.vmid}` && isRevoked(entry)) await removeAclEntry(client, entry);
+  if (!student) await assertTeacherAccess(client, to);
+  const machines = student ? [student] : await readMachines(prisma, classRow.id);
+  const vmids = [];
+  for (const machine of machines) vmids.push(await findChangeableVmid(context, client, machine, !student));
+  const acl = vmids.some(Boolean) ? await listAcl(client) : [];
+  const { teacherAccess } = parseClassSettings(classRow);
+  for (const [index, machine] of machines.entries()) {
+    const from = student ? student.proxmoxUser : teacherAccess;
+    // A user who is both the guest's student and the teacher still needs the access.
+    const isKept = from === to || machine.proxmoxUser === teacherAccess;
+    const isRevoked = ({ id }: AclEntry) => id === from && !isKept && !isOwnUser(client, id);
+    for (const entry of acl)
+      if (entry.path === `/vms/${vmids[index]}` && isRevoked(entry)) await removeAclEntry(client, entry);
     // Completing an interrupted reset must not restore the previous access.
     const saved = parseSavedIdentity(machine);
     if (saved === undefined) continue;
     const savedIdentity = JSON.stringify({ ...saved, acl: saved.acl.filter((entry) => !isRevoked(entry)) });
     await prisma.classMachine.update({ where: { id: machine.id }, data: { savedIdentity } });
   }
-  await transfer.save();
+  await context.store.transaction(async (database) => {
+    if (student)
+      return database.classMachine.update({ where: { id: student.id }, data: { proxmoxUser: to } });
+    const settings = mergeClassSettings(await findLiveClass(database, classRow.id), { teacherAccess: to });
+    return database.class.update({ where: { id: classRow.id }, data: { settings } });
+  });
   if (to === null || isOwnUser(client, to)) return;
   try {
-    for (const vmid of vmids) await addAclEntry(client, { ...toAclEntry(vmid, to), propagate: false });
+    for (const vmid of vmids)
+      if (vmid) await addAclEntry(client, { ...toAclEntry(vmid, to), propagate: false });
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
     const message = `${to} was saved but did not get access. Set it again after fixing this error: ${error.message}`;
-    throw new ClassError('PROXMOX_FAILURE', message, { field: [field], cause: error });
+    throw new ClassError('PROXMOX_FAILURE', message, {
+      field: [student ? 'proxmoxUser' : 'teacherAccess'],
+      cause: error,
+    });
   }
 }
 
 /**
- * Returns the VMIDs of the guests that exist and were created for the class.
+ * Returns the VMID of a guest, or undefined if the guest does not exist.
  *
- * @throws {ClassError} `PRIVILEGE_MISSING`, or `NOT_MANAGED` if a student's own access cannot be changed.
+ * @param skipsOthers - Whether a guest that was not created for the class counts as not existing.
+ * @throws {ClassError} `NOT_MANAGED` or `PRIVILEGE_MISSING` if the guest's permissions cannot be changed.
  */
-async function listChangeableVmids(
+async function findChangeableVmid(
   { store }: ClassContext,
   client: ProxmoxClient,
-  { machines, field }: AccessTransfer,
-): Promise<number[]> {
-  const vmids = [];
-  for (const machine of machines) {
-    const { vmid } = machine;
-    if (vmid === null || (await isVmidFree(client, vmid))) continue;
-    if (await isCreatedGuest(store, client, machine)) vmids.push(vmid);
-    else if (field === 'proxmoxUser') {
-      const message = `Cannot change the permissions of guest ${vmid} because the guest was not created for this class. Change the permissions in Proxmox.`;
-      throw new ClassError('NOT_MANAGED', message);
-    }
+  machine: MachineRow,
+  skipsOthers: boolean,
+): Promise<number | undefined> {
+  const { vmid } = machine;
+  if (vmid === null || (await isVmidFree(client, vmid))) return undefined;
+  if (!(await isCreatedGuest(store, client, machine))) {
+    if (skipsOthers) return undefined;
+    const message = `Cannot change the permissions of guest ${vmid} because the guest was not created for this class. Change the permissions in Proxmox.`;
+    throw new ClassError('NOT_MANAGED', message);
   }
-  for (const vmid of vmids) {
-    const missing = await findMissingGuestPrivileges(client, { vmid, privileges: [], roles: [studentRole] });
-    await assertNoneMissing(client, [{ path: `/vms/${vmid}`, privileges: missing }]);
-  }
-  return vmids;
+  const missing = await findMissingGuestPrivileges(client, { vmid, privileges: [], roles: [studentRole] });
+  await assertNoneMissing(client, [{ path: `/vms/${vmid}`, privileges: missing }]);
+  return vmid;
 }
