@@ -97,7 +97,7 @@ it('the output of `hub token create` fits in 80 columns', async () => {
 });
 
 it.each([
-  [['token', 'create', 'x', '--role', 'king'], 2, /Expected viewer, operator or admin/],
+  [['token', 'create', 'x', '--role', 'king'], 2, /Expected viewer, teacher, operator or admin/],
   [['token', 'create', 'x', '--cluster', 'lba'], 1, /Unknown cluster "lba"; did you mean "lab"\?/],
   [['token', 'revoke', '4711'], 1, /Token 4711 does not exist/],
 ])('the command %j reports which argument is invalid', async (args, code, message) => {
