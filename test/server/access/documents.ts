@@ -49,6 +49,7 @@ export const queries: Readonly<Record<string, RequestBuilder<string>>> = {
   replicationRuns: () => '{ replicationRuns { totalCount nodes { clusterId steps { name } } } }',
   resolveTemplate: ({ clusterId }) =>
     `{ resolveTemplate(family: "family-of-${clusterId}", channel: "1", clusterId: "${clusterId}") { vmid clusterId template ${templateFields} reasonCode } }`,
+  rosterPreview: () => '{ rosterPreview(roster: "an admin") { students { name } } }',
   server: () => '{ server { version mode } clusters { clusterId } }',
   servers: () => '{ servers { host clusters { clusterId } } clusters { clusterId } }',
   stats: () => '{ stats { totalTemplates templatesByCluster { clusterId } templatesByNode { node } } }',

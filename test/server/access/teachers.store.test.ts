@@ -152,7 +152,7 @@ test('a type becomes reachable for teachers only after a review of this list', (
       .toSorted()
       .join(' '),
   ).toMatchInlineSnapshot(
-    `"Activity Class ClassFailure ClassMachine ClassPlan Cluster ClusterNode Family FamilyChannel FamilyVersion IncompleteGuest KeptClassGuest LeftoverGuest Mutation PageInfo Placement PlannedClassGuest PlannedClassRemoval PowerResult Query ReplicationRun ReplicationStep RunWait Server Subscription Template TemplateChange UserError Viewer"`,
+    `"Activity Class ClassFailure ClassMachine ClassPlan Cluster ClusterNode Family FamilyChannel FamilyVersion IncompleteGuest KeptClassGuest LeftoverGuest Mutation PageInfo Placement PlannedClassGuest PlannedClassRemoval PowerResult Query ReplicationRun ReplicationStep Roster RosterEntry RunWait Server Subscription Template TemplateChange UserError Viewer"`,
   );
 });
 
