@@ -121,6 +121,24 @@ describe('a reset of the whole class', () => {
     expect(bases).toMatchObject([{ state: 'PRESENT' }]);
   });
 
+  it('gives every VM the latest publication, with DHCP in place of its static address', async () => {
+    const room = await openClass({ teacherAccess: 'staff' });
+    const { simulator, classes, request, machines, finish, drive } = room;
+    const vmid = machines()[0]?.vmid ?? 0;
+    await simulator.control({ do: 'set-guest', vmid, config: { cores: '3', ipconfig1: 'ip6=::1/64' } });
+    const { plan } = await drive(classes.publishClass({ ...request, dryRun: true }));
+    expect(plan.warnings).toContainEqual(expect.stringContaining('::1/64'));
+    await finish(classes.publishClass({ ...request, confirm: 'Linux' }));
+    await simulator.control({ do: 'set-guest', vmid, config: { cores: '4' } });
+    await drive(classes.updateClass({ classId: request.classId, dhcp: true }));
+    const before = room.acl();
+    expect((await room.reset({ all: true, teacher: true })).outcome).toBe('SUCCEEDED');
+    const config = { cores: '3', ipconfig0: 'ip=dhcp', ipconfig1: 'ip6=dhcp' };
+    expect(machines()).toMatchObject([{ vmid, config }, { config }, { config }]);
+    expect(room.acl()).toEqual(before);
+    expect((await finish(classes.publishClass({ ...request, confirm: 'Linux' }))).outcome).toBe('SUCCEEDED');
+  });
+
   it('starts a running teacher VM again when a deployment completes the reset', async () => {
     const { simulator, classes, request, machines, reset, finish, plan } = await openClass({});
     expect(plan.warnings).toEqual([expect.stringContaining('127.0.5.10/24')]);
