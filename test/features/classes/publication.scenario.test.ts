@@ -1,7 +1,10 @@
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { assert, describe, expect, it, onTestFinished } from 'vitest';
 import { readRevisions } from '../../../src/features/classes/bases.ts';
 import type { ClassResult } from '../../../src/features/classes/operations/submission.ts';
 import { createClassService } from '../../../src/features/classes/service.ts';
+import { updateGuestConfig } from '../../../src/proxmox/endpoints/guest-config.ts';
+import { createSnapshot } from '../../../src/proxmox/endpoints/guest-tasks.ts';
+import { waitForTask } from '../../../src/proxmox/tasks/polling.ts';
 import { createTestEnvironment, silentLogger } from '../../support/environment/environment.ts';
 import { buildClassWorld, clusterId } from './support/class-world.ts';
 
@@ -180,6 +183,34 @@ describe('publishing the teacher VM', () => {
       expect(room.teacher()?.running).toBe(true);
     },
   );
+
+  it('publishes a VM with new notes, another disk, a snapshot and a local ISO', async () => {
+    const room = await openClass();
+    const { simulator, vmid, drive } = room;
+    const client = room.clients.get(clusterId);
+    assert(client);
+    const address = { kind: 'qemu', node: 'pve1', vmid } as const;
+    await drive(updateGuestConfig(client, address, { set: { description: 'Mine', scsi1: 'thin:1' } }));
+    await drive(
+      waitForTask(client, { upid: await drive(createSnapshot(client, address, { snapname: 'before' })) }),
+    );
+    await simulator.control({ do: 'set-guest', vmid, config: { ide2: 'data:iso/debian.iso,media=cdrom' } });
+    expect(await room.publish()).toBe('SUCCEEDED');
+    expect(await room.readContents()).toEqual(firstRevision);
+    const config = { ide2: 'none,media=cdrom', scsi1: expect.stringContaining('base-') as string };
+    expect(room.bases()).toMatchObject([{ config }, { config }]);
+    expect(room.teacher()?.config['ide2']).toContain('debian.iso');
+  });
+
+  it('publishes nothing if the thin pool fills up', async () => {
+    const room = await openClass();
+    const runId = await room.submit(room.classes.publishClass(room.request));
+    await room.reach(runId, hasSent('clone'));
+    await room.simulator.control({ do: 'fault-on', fault: { kind: 'storage-full', storage: 'thin' } });
+    expect((await room.drive(room.replicator.finished(runId))).outcome).toBe('FAILED');
+    expect(room.guests()).toMatchObject([{ vmid: room.vmid, running: true }]);
+    expect(await room.readState()).toBe('READY');
+  });
 
   it('discards the copy of a VM that was started in the meantime', async () => {
     const room = await openClass();

@@ -38,7 +38,10 @@ const taskTypes = ['shutdown', 'start', 'clone'];
 /** Wraps the CLONING phase: shuts the teacher VM down before each clone request. */
 export function withTeacherShutdown(clone: PhaseHandler): PhaseHandler {
   return async (context, step) => {
-    if (!readCloneState(step).recipe.capture) return clone(context, step);
+    const { recipe, teacher } = readCloneState(step);
+    if (!recipe.capture) return clone(context, step);
+    // The check of an earlier, discarded copy does not apply to this one.
+    if (teacher?.isCaptured) return saveState(context, step, { teacher: { ...teacher, isCaptured: false } });
     const { client, store, signal } = context;
     try {
       const isPending = step.upid === null && (await isVmidFree(client, requireVmid(step), signal));
