@@ -10,6 +10,7 @@ import { planFamilyRuns } from './families/plan.ts';
 import { planLinks } from './links/plan-links.ts';
 import { runMultiServerCampaign } from './multi-server/run.ts';
 import { replaySequence, runPeopleCampaign } from './people/campaign.ts';
+import { describeCrashes, planPublishingRuns } from './publishing/plan.ts';
 import { scenarios } from './scenarios.ts';
 import { killServers } from './server-kills/kill-servers.ts';
 import { planSourceRuns } from './sources/run.ts';
@@ -18,6 +19,7 @@ import { planRuns, planTwoServers, type PlannedRun, type RunPlan } from './suppo
 import { executeInPool } from './support/pool.ts';
 
 const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] [--classes] [--two-servers] [--scenario NAME] [--only INDEX]
+       npm run -s fault -- --publishing [--runs 30] [--seed 1] [--share 0.2]
        npm run -s fault -- --families [--runs 100] [--seed 1]
        npm run -s fault -- --builds [--runs 100] [--seed 1] [--share 0.2]
        npm run -s fault -- --links [--runs 300] [--seed 1] [--share 0.2]
@@ -29,6 +31,7 @@ const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] 
 --families     simulate 13 weeks of builds, and check every result of resolveTemplate
 --builds       build cloud images while servers crash, tasks fail and users interfere
 --links        replicate between clusters while servers crash and transfers fail
+--publishing   run only the third of --classes in which a teacher publishes and resets VMs
 --people       mix human actions with runs and crashes, and check what is served and deleted
 --shrink N     with --people, shrink the first N failing sequences
 --replay ACTIONS  with --people, repeat a sequence from a failure report and print each action
@@ -43,6 +46,7 @@ const { values } = parseArgs({
     share: { type: 'string', default: '0.2' },
     scenario: { type: 'string', default: 'replication' },
     classes: { type: 'boolean', default: false },
+    publishing: { type: 'boolean', default: false },
     families: { type: 'boolean', default: false },
     builds: { type: 'boolean', default: false },
     links: { type: 'boolean', default: false },
@@ -59,7 +63,7 @@ const { values } = parseArgs({
   },
 });
 
-const campaign = (['families', 'links', 'builds'] as const).find((name) => values[name]);
+const campaign = (['families', 'links', 'builds', 'publishing'] as const).find((name) => values[name]);
 const names = campaign ? [] : values.classes ? ['classes', 'classes-shared'] : [values.scenario];
 const [runs, seed, share, workers] = [values.runs, values.seed, values.share, values.workers].map(Number);
 if (
@@ -83,7 +87,13 @@ const sourceRuns =
   workload === undefined || values['two-servers']
     ? []
     : planSourceRuns(workload, { runs: Math.floor(runs / 10), seed });
-const otherRuns = runs - sourceRuns.length;
+const publishingShare = values.publishing ? 1 : values.classes && !values['two-servers'] ? 1 / 3 : 0;
+const publishingRuns = await planPublishingRuns({
+  runs: Math.floor(runs * publishingShare),
+  seed,
+  share: share ?? 0.2,
+});
+const otherRuns = runs - sourceRuns.length - publishingRuns.length;
 const plan: RunPlan = values.families
   ? await planFamilyRuns({ runs: runs ?? 1, seed: seed ?? 1 })
   : values.links
@@ -101,7 +111,7 @@ for (const [index, scenario] of names.entries()) {
     plan.sites.push(...planned.sites);
   }
 }
-plan.runs.push(...sourceRuns);
+plan.runs.push(...sourceRuns, ...publishingRuns);
 const chosen = plan.runs.filter((_, index) => values.only === undefined || index === Number(values.only));
 const processes = chosen.filter(({ kind }) => kind === 'process').length;
 const aims = plan.runs.flatMap((run) =>
@@ -126,6 +136,8 @@ await executeInPool(chosen, {
   onReport: report,
   fail: createFailedReport,
 });
+if (publishingRuns.length > 0)
+  printLine(`crashes while publishing: ${describeCrashes(reports.flatMap(({ killedAt }) => killedAt))}`);
 const sum = sumReports(reports);
 const lost = sum.lost + sum.forgotten;
 if (values.families)

@@ -1,6 +1,7 @@
 import { runBuilds } from '../builds/run.ts';
 import { runFamilies } from '../families/run.ts';
 import { runLinks } from '../links/run-links.ts';
+import { runPublishing } from '../publishing/run.ts';
 import { findScenario } from '../scenarios.ts';
 import { runSourceFault } from '../sources/run.ts';
 import { emptyViolations } from './audit.ts';
@@ -28,6 +29,7 @@ export async function executePlannedRun(run: PlannedRun): Promise<RunReport> {
     if (run.kind === 'links') return await retryUntilKilled(run, (seed) => runLinks({ ...run, seed }));
     if (run.kind === 'source') return toReport(await runSourceFault(run));
     if (run.kind === 'builds') return toReport(await runBuilds(run));
+    if (run.kind === 'publishing') return toReport(await runPublishing(run));
     if (run.kind === 'quarter') return toReport(await runFamilies(run));
     return toReport(await runTwoServers({ seed: run.seed, scenario: findScenario(run.scenario) }));
   } catch (error) {

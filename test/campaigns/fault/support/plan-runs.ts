@@ -2,6 +2,7 @@ import { createRandom } from '../../../features/replication/support/random.ts';
 import type { KillPoint } from '../../../support/environment/server-lifetime.ts';
 import type { BuildRun } from '../builds/run.ts';
 import type { LinkRun } from '../links/link-run.ts';
+import type { PublishingRun } from '../publishing/run.ts';
 import { findScenario, listVariants } from '../scenarios.ts';
 import type { SourceRun } from '../sources/run.ts';
 import { runInProcess } from './run-in-process.ts';
@@ -14,6 +15,7 @@ export type PlannedRun =
   | ({ kind: 'links' } & Omit<LinkRun, 'observe' | 'trace'>)
   | SourceRun
   | BuildRun
+  | PublishingRun
   | { kind: 'quarter'; seed: number; killAt: readonly KillPoint[] }
   | { kind: 'process'; scenario: string; seed: number; share: number; killAfterMs: number };
 
