@@ -56,7 +56,7 @@ describe('a roster', () => {
 
   it('gives each VM a unique host name', async () => {
     const { classId } = await deploy('Zoë\nZoe\n李明');
-    expect((await students(classId)).map(({ name }) => name)).toEqual(['go-Zoe', 'go-Zoe-2', 'go-3']);
+    expect((await students(classId)).map(({ name }) => name)).toEqual(['go-Zoe', 'go-Zoe-2', 'go-LiMing']);
   });
 
   it('does not reuse the number or VMID of a removed student', async () => {
