@@ -3,8 +3,8 @@ import { readFile } from 'node:fs/promises';
 import { parse } from 'csv-parse/sync';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { z } from 'zod';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
+import { createToken, signIn } from './support/tokens.ts';
 
 const names =
   'Anna Ben Cleo Dev Émile Farah Gus Hana Ivo Jin Kai Lena Mo Nia Omar Pia Quinn Rosa Sam Tara Uma Vik Wen Yara Zoë'.split(
@@ -24,36 +24,13 @@ describe('a teacher', { timeout: 120_000 }, () => {
   beforeAll(async () => {
     dashboard = await openDashboard({ speed: 500, config: { families: [family] } });
     await dashboard.hub().replicator?.settled();
-    adminToken = await createToken('admin', 'ADMIN');
-    page = await signIn('grace', '/classes');
+    adminToken = await createToken(dashboard, { name: 'admin', role: 'ADMIN' });
+    page = await signInAs('grace', '/classes');
   });
   afterAll(() => dashboard.close());
 
-  async function createToken(name: string, role: string): Promise<string> {
-    const expiresAt = new Date(Date.now() + 3_600_000).toISOString();
-    const query = `mutation { createToken(input: { name: "${name}", role: ${role}, expiresAt: "${expiresAt}" }) { token } }`;
-    const headers = {
-      'content-type': 'application/json',
-      ...(adminToken && { authorization: `Bearer ${adminToken}` }),
-    };
-    const response = await fetch(`${dashboard.url}/graphql`, {
-      method: 'POST',
-      headers,
-      body: JSON.stringify({ query }),
-    });
-    const schema = z.object({ data: z.object({ createToken: z.object({ token: z.string() }) }) });
-    return schema.parse(await response.json()).data.createToken.token;
-  }
-
-  async function signIn(name: string, path: string): Promise<Page> {
-    const opened = await dashboard.open(path);
-    await opened
-      .getByRole('dialog')
-      .locator('input')
-      .fill(await createToken(name, 'OPERATOR'));
-    await opened.keyboard.press('Enter');
-    return opened;
-  }
+  const signInAs = async (name: string, path: string) =>
+    signIn(dashboard, path, await createToken(dashboard, { name, role: 'OPERATOR', adminToken }));
 
   const sheet = () => page.getByRole('dialog');
   const press = (name: string) => page.getByRole('button', { name, exact: true }).first().click();
@@ -140,7 +117,7 @@ describe('a teacher', { timeout: 120_000 }, () => {
   });
 
   test("sees no action buttons for another teacher's class", async () => {
-    const other = await signIn('alan', '/classes/1');
+    const other = await signInAs('alan', '/classes/1');
     await other.getByText('Only the owner of this class').waitFor();
     expect(await other.getByRole('button', { name: /actions|start all|reset|add students/i }).count()).toBe(
       0,
@@ -172,6 +149,7 @@ describe('a teacher', { timeout: 120_000 }, () => {
     await page.getByLabel('Template or channel').selectOption('debian@latest alpha');
     await page.getByLabel('Students', { exact: true }).fill('2');
     await press('Create class');
+    await press('Deploy all VMs');
     await confirm('Deploy');
     await page.getByRole('alert').getByText(message).waitFor(slow);
     await row('Student 1').getByText('Failed').waitFor();

@@ -89,6 +89,7 @@ describe('hub class', { timeout: 60_000 }, () => {
     for (const args of [
       ['delete', '1'],
       ['reset', '1', '2'],
+      ['publish', '1'],
     ]) {
       const { code, stdout, stderr } = await hub('class', ...args);
       expect([code, stdout]).toEqual([2, '']);
@@ -105,6 +106,25 @@ describe('hub class', { timeout: 60_000 }, () => {
     const before = await readStudents();
     expect(await onTerminal('class', 'reset', '1', '2', '--server', url)('Rust-2')).toMatch(/✓.* Rust-2 →/);
     expect((await readStudents())[1]?.vmid).toBe(before[1]?.vmid);
+  });
+
+  it('names whose work a reset deletes, and requires a selection', async () => {
+    expect((await hub('class', 'reset', '1', '--all', '--teacher')).stderr).toMatch(
+      /the teacher, student 1, student 2, and student 3/,
+    );
+    expect((await hub('class', 'reset', '1', '--yes')).code).toBe(2);
+  });
+
+  it('publishes the teacher VM and shows which students are behind', async () => {
+    expect(await runJson('class', 'publish', '1', '--yes')).toMatchObject({ class: { revision: 1 } });
+    await runJson('class', 'reset', '1', '2', '--yes');
+    expect(await readStudents()).toMatchObject([{ revision: 0 }, { revision: 1 }, { revision: 0 }]);
+    expect((await hub('class', 'show', '1')).stdout).toMatch(/^student +1 .* 0 behind/m);
+    const [header = '', ...lines] = (await hub('class', 'export', '1')).stdout.trim().split('\n');
+    const column = header.split(',').indexOf('Revision');
+    expect(lines.map((line) => line.split(',')[column])).toEqual(['0', '1', '0']);
+    await runJson('class', 'reset', '1', '--all', '--yes');
+    expect(await readStudents()).toMatchObject([{ revision: 1 }, { revision: 1 }, { revision: 1 }]);
   });
 
   it('deletes a class without deleting the original templates', async () => {

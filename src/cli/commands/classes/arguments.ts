@@ -6,6 +6,13 @@ import { graphql } from '../../api/graphql.ts';
 import { parsePositiveInt } from '../../arguments.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
 
+export const teacherAccessOption = [
+  '--teacher-access <id>',
+  'Proxmox user (name@realm) or group with access to all VMs of the class',
+] as const;
+
+export const dhcpOption = ['--dhcp', "use DHCP instead of the template's static IP addresses"] as const;
+
 /** Adds a subcommand whose first argument is a class. */
 export function addClassCommand(group: Command, name: string, description: string): Command {
   return addApiOptions(group.command(name).description(description).argument('<class>', 'class name or ID'));

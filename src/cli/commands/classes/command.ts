@@ -6,7 +6,7 @@ import { graphql, mutation } from '../../api/graphql.ts';
 import { parsePositiveInt, parseVmidArgument } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
-import { addClassCommand, withClass } from './arguments.ts';
+import { addClassCommand, dhcpOption, teacherAccessOption, withClass } from './arguments.ts';
 import { registerClassAttachments, registerClassEditing } from './editing.ts';
 import { registerClassOperations } from './operations.ts';
 import { registerClassPower } from './power.ts';
@@ -24,6 +24,8 @@ interface CreateOptions extends RosterFlags {
   readonly fullClones?: boolean;
   readonly dryRun?: boolean;
   readonly teacher?: string;
+  readonly teacherAccess?: string;
+  readonly dhcp?: boolean;
   readonly students?: number;
   readonly node?: string[];
   readonly pool?: string;
@@ -35,7 +37,8 @@ interface CreateOptions extends RosterFlags {
 const createExample = `
 Example:
   hub class create "Rust 101" --cluster lab --source 9000 --roster students.csv
-  hub class deploy "Rust 101"
+  hub class deploy "Rust 101" --teacher-only
+  hub class publish "Rust 101"
 `;
 
 export function registerClass(program: Command, context: CliContext): void {
@@ -59,11 +62,13 @@ export function registerClass(program: Command, context: CliContext): void {
   addRosterOptions(create)
     .option('--description <text>', 'description of the class')
     .option('--teacher <name>', 'teacher name')
+    .option(...teacherAccessOption)
     .option('--students <number>', 'number of students', parsePositiveInt)
     .option('--node <name...>', 'nodes for student VMs (default: all)')
     .option('--pool <id>', 'resource pool for the VMs')
     .option('--pattern <pattern>', 'name pattern for student VMs, such as <class>-<nn>')
     .option('--start', 'start student VMs after creating them')
+    .option(...dhcpOption)
     .option('--no-teacher-machine', 'do not create a teacher VM')
     .option('--storage <id>', 'storage for the teacher VM and base templates')
     .option('--snapshot <name>', 'name of the snapshot to take of each new student VM')
@@ -122,7 +127,8 @@ async function createClass(name: string, options: CreateOptions, context: CliCon
   const { cluster, source, teacher, students, node, pool, pattern, teacherMachine, start } = options;
   const settings = { teacher, students, nodes: node, pool, namePattern: pattern, teacherMachine, start };
   const { description, storage, snapshot, tag: tags, vmids, fullClones: allowFullClones, dryRun } = options;
-  const cloning = { storage, snapshot, tags, vmids, allowFullClones };
+  const { dhcp, teacherAccess } = options;
+  const cloning = { storage, snapshot, tags, vmids, allowFullClones, dhcp, teacherAccess };
   const input = { name, description, clusterId: cluster, dryRun, ...source, ...settings, ...cloning };
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
     const { class: created, plan } = await withRoster({ api, flags: options, context }, (roster) =>

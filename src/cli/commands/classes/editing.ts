@@ -5,12 +5,14 @@ import { graphql, mutation } from '../../api/graphql.ts';
 import { parsePositiveInt, parseVmidArgument } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
-import { addClassCommand, withClass } from './arguments.ts';
+import { addClassCommand, dhcpOption, teacherAccessOption, withClass } from './arguments.ts';
 import { printClass } from './view.ts';
 
 interface EditOptions extends ApiOptions {
   readonly name?: string;
   readonly teacher?: string;
+  readonly teacherAccess?: string;
+  readonly dhcp?: boolean;
   readonly description?: string;
   readonly node?: string[];
   readonly allNodes?: boolean;
@@ -43,11 +45,14 @@ export function registerClassEditing(group: Command, context: CliContext): void 
   addClassCommand(group, 'edit', 'change the settings or the owner of a class')
     .option('--name <name>', 'class name')
     .option('--teacher <name>', 'teacher name')
+    .option(...teacherAccessOption)
     .option('--description <text>', 'description of the class')
     .option('--node <name...>', 'nodes for new student VMs')
     .option('--all-nodes', 'allow new student VMs on all nodes')
     .option('--start', 'start student VMs after creating them')
     .option('--no-start', 'leave new student VMs stopped')
+    .option(...dhcpOption)
+    .option('--no-dhcp', "keep the template's IP addresses in new VMs")
     .option('--full-clones', 'allow full clones if linked clones are not possible')
     .option('--no-full-clones', 'require linked clones')
     .option('--owner <id>', 'new owner, as token:<ID> or oidc:<subject>')
@@ -56,7 +61,11 @@ export function registerClassEditing(group: Command, context: CliContext): void 
         const { name, teacher, description, start, fullClones: allowFullClones, owner: ownerId } = options;
         const nodes = options.allNodes ? [] : options.node;
         const input = { id, name, teacher, description, nodes, start, allowFullClones, ownerId };
-        await mutate(api, classDocument, input);
+        await mutate(api, classDocument, {
+          ...input,
+          teacherAccess: options.teacherAccess,
+          dhcp: options.dhcp,
+        });
         await printClass(api, id, options, context);
       }),
     );

@@ -3,19 +3,30 @@ import { mutate, type ApiClient } from '../../api/client.ts';
 import type { ApiOptions } from '../../api/connection.ts';
 import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
 import { parsePositiveInt } from '../../arguments.ts';
-import { confirmByName } from '../../confirmation.ts';
+import { confirmByName, type Confirmation } from '../../confirmation.ts';
 import type { CliContext } from '../../context.ts';
+import { UsageError } from '../../errors.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
 import { runFields } from '../replication/run-view.ts';
 import { addWatchOptions, followRuns, assertRunsSucceeded } from '../replication/run-watcher.ts';
 import { addClassCommand, collectNumbers, withClass } from './arguments.ts';
 import { addRosterOptions, withRoster, type RosterFlags } from './roster.ts';
-import { classFields, classPlanFields, describeClassPlan, findClass, describeClassDetails } from './view.ts';
+import {
+  classFields,
+  classPlanFields,
+  describeClassPlan,
+  findClass,
+  describeClassDetails,
+  type ClassView,
+} from './view.ts';
 
 interface OperationOptions extends ApiOptions {
   readonly dryRun?: boolean;
   readonly students?: number;
   readonly fullClones?: boolean;
+  readonly teacherOnly?: boolean;
+  readonly all?: boolean;
+  readonly teacher?: boolean;
   readonly refreshBase?: boolean;
   readonly yes?: boolean;
   readonly timeout?: number;
@@ -39,6 +50,7 @@ const classRunFields = graphql(
 );
 
 const deployDocument = graphql(mutation('deployClass', '...ClassRunFields'), [classRunFields]);
+const publishDocument = graphql(mutation('publishClass', '...ClassRunFields'), [classRunFields]);
 const addDocument = graphql(mutation('addStudents', '...ClassRunFields'), [classRunFields]);
 const resetDocument = graphql(mutation('resetStudent', '...ClassRunFields'), [classRunFields]);
 const deleteDocument = graphql(mutation('deleteClass', '...ClassRunFields'), [classRunFields]);
@@ -53,20 +65,31 @@ interface ClassOperation {
     api: ApiClient,
     flags: { id: string; confirm?: string; dryRun: boolean },
   ) => Promise<OperationPayload>;
-  /** Student numbers identifying the VMs to delete. An empty list deletes every VM in the class. */
-  readonly removes?: readonly number[];
+  /** Describes the consequences that the user must confirm, and the names that confirm them. */
+  readonly describe?: (classView: ClassView) => Omit<Confirmation, 'options'>;
 }
 
-/** Registers `hub class deploy`, `add-students`, `remove-students`, `reset` and `delete`. */
+/** Registers `hub class deploy`, `publish`, `add-students`, `remove-students`, `reset` and `delete`. */
 export function registerClassOperations(group: Command, context: CliContext): void {
   addOperation(group, 'deploy', "create a class's missing VMs; safe to repeat")
+    .option('--teacher-only', 'create only the teacher VM, to prepare and publish it')
     .option('--students <number>', 'change the number of students', parsePositiveInt)
     .option('--full-clones', 'allow full clones if linked clones are not possible')
     .action((reference: string, options: OperationOptions) => {
-      const input = { students: options.students, allowFullClones: options.fullClones };
+      const input = {
+        students: options.students,
+        allowFullClones: options.fullClones,
+        teacherOnly: options.teacherOnly,
+      };
       const send: ClassOperation['send'] = (api, flags) =>
         mutate(api, deployDocument, { ...input, ...flags });
       return runOperation({ reference, send }, options, context);
+    });
+  addOperation(group, 'publish', 'shut down the teacher VM and publish it to the students')
+    .option(...yesOption)
+    .action((reference: string, options: OperationOptions) => {
+      const send: ClassOperation['send'] = (api, flags) => mutate(api, publishDocument, flags);
+      return runOperation({ reference, send, describe: describePublication }, options, context);
     });
   addRosterOptions(addOperation(group, 'add-students', 'add student VMs to a class'))
     .argument('[count]', 'number of unnamed students to add', parsePositiveInt)
@@ -82,22 +105,27 @@ export function registerClassOperations(group: Command, context: CliContext): vo
     .option(...yesOption)
     .action((reference: string, numbers: number[], options: OperationOptions) => {
       const send: ClassOperation['send'] = (api, flags) => mutate(api, removeDocument, { numbers, ...flags });
-      return runOperation({ reference, send, removes: numbers }, options, context);
+      return runOperation({ reference, send, describe: describeLoss({ numbers }) }, options, context);
     });
-  addOperation(group, 'reset', 'replace student VMs with fresh clones')
-    .argument('<number...>', 'student numbers', collectNumbers)
+  addOperation(group, 'reset', 'replace VMs with fresh clones of the latest revision')
+    .argument('[number...]', 'student numbers', collectNumbers)
+    .option('--all', 'reset the VMs of all students')
+    .option('--teacher', 'reset the teacher VM')
     .option('--refresh-base', "rebuild the class's base template from the current original template")
     .option(...yesOption)
     .action((reference: string, numbers: number[], options: OperationOptions) => {
-      const input = { numbers, refreshBase: options.refreshBase ?? false };
+      const { all, teacher, refreshBase } = options;
+      if (numbers.length === 0 && !all && !teacher)
+        throw new UsageError('Specify student numbers, --all or --teacher.');
+      const input = { numbers, all, teacher, refreshBase };
       const send: ClassOperation['send'] = (api, flags) => mutate(api, resetDocument, { ...input, ...flags });
-      return runOperation({ reference, send, removes: numbers }, options, context);
+      return runOperation({ reference, send, describe: describeLoss(input) }, options, context);
     });
   addOperation(group, 'delete', 'delete a class and the guests created for it')
     .option(...yesOption)
     .action((reference: string, options: OperationOptions) => {
       const send: ClassOperation['send'] = (api, flags) => mutate(api, deleteDocument, flags);
-      return runOperation({ reference, send, removes: [] }, options, context);
+      return runOperation({ reference, send, describe: describeDeletion }, options, context);
     });
 }
 
@@ -128,23 +156,43 @@ interface Invocation {
   readonly context: CliContext;
 }
 
-/** Asks the user to confirm a destructive operation. Returns the class name for the `confirm` input. */
+/** Asks the user to confirm an operation. Returns the class name for the `confirm` input. */
 async function confirmOperation(
   api: ApiClient,
   id: string,
   operation: ClassOperation,
   { options, context }: Invocation,
 ): Promise<string | undefined> {
-  const { removes } = operation;
-  if (removes === undefined || options.dryRun) return undefined;
-  const { name, machines } = await findClass(api, id);
-  const students = removes.map((number) => machines.find((machine) => machine.number === number)?.name);
-  const [only, ...others] = students.flatMap((student) => student ?? []);
-  const guests = removes.length === 0 ? 'all guests created for' : `${students.length} of the student VMs in`;
-  const action = `delete the data of ${guests} class ${name}`;
-  const names = only !== undefined && others.length === 0 ? [name, only] : [name];
-  await confirmByName({ options, action, names }, context);
-  return name;
+  if (operation.describe === undefined || options.dryRun) return undefined;
+  const classView = await findClass(api, id);
+  await confirmByName({ options, ...operation.describe(classView) }, context);
+  return classView.name;
+}
+
+function describePublication({ name }: ClassView) {
+  const action = `shut down the teacher VM and give its files, machine ID and SSH host keys to every student in class ${name}`;
+  return { action, names: [name] };
+}
+
+function describeDeletion({ name }: ClassView) {
+  return { action: `delete the data of all guests created for class ${name}`, names: [name] };
+}
+
+/** Names the people whose VMs are deleted. If there is only one VM, its name also confirms. */
+function describeLoss({ numbers, all, teacher }: { numbers: number[]; all?: boolean; teacher?: boolean }) {
+  return ({ name, machines }: ClassView) => {
+    const selected = machines.filter(({ role, number, vmid }) =>
+      role === 'TEACHER' ? teacher : number !== null && (numbers.includes(number) || (all && vmid !== null)),
+    );
+    const people = selected.map(({ role, number, assignedTo }) =>
+      role === 'TEACHER' ? 'the teacher' : (assignedTo ?? `student ${number}`),
+    );
+    const action = `delete the work of ${new Intl.ListFormat('en').format(people) || 'nobody'} in class ${name}`;
+    return {
+      action,
+      names: [name, ...(selected.length === 1 ? selected.flatMap((vm) => vm.name ?? []) : [])],
+    };
+  };
 }
 
 async function printOutcome(

@@ -72,6 +72,9 @@ export const classFields = graphql(
       teacher
       state
       owner
+      teacherAccess
+      dhcp
+      revision
       sourceVmid
       sourceName
       pool
@@ -97,6 +100,7 @@ export const classFields = graphql(
         assignedTo
         proxmoxUser
         baseVmid
+        revision
       }
       ...LeftoverFields
     }
@@ -172,6 +176,7 @@ const detailsDocument = graphql(
         status: machines {
           databaseId
           power
+          powerReason
           ipAddress
           consoleUrl
         }
@@ -259,6 +264,7 @@ export function describeClassDetails(classView: Awaited<ReturnType<typeof findCl
     machine.vmid,
     machine.node,
     formatState(machine.power === 'RUNNING' || machine.power === 'STOPPED' ? machine.power : machine.state),
+    classView.revision > 0 ? formatRevision(machine, classView) : null,
     machine.assignedTo,
     machine.proxmoxUser,
     machine.ipAddress,
@@ -271,13 +277,15 @@ export function describeClassDetails(classView: Awaited<ReturnType<typeof findCl
       ? [
           '',
           createTable(
-            ['role', 'n', 'name', 'vmid', 'node', 'state', 'assigned to', 'user', 'ip address'],
+            ['role', 'n', 'name', 'vmid', 'node', 'state', 'revision', 'assigned to', 'user', 'ip address'],
             rows,
             ['user', 'name', 'node'],
           ),
         ]
       : []),
     `${pluralize(countExisting(classView), 'VM')}, ${pluralize(bases.length, 'base')}${missing > 0 ? `, ${pluralize(missing, 'VM')} to deploy` : ''}`,
+    ...describeRevisions(classView),
+    ...[...new Set(classView.machines.flatMap(({ powerReason }) => powerReason ?? []))].map(warningLine),
     ...classView.failures.flatMap(({ runId, guests, message, remedy }) => [
       warningLine(
         `Run ${runId}${guests.length > 0 ? `, ${pluralize(guests.length, 'guest')}` : ''}: ${message}`,
@@ -286,6 +294,33 @@ export function describeClassDetails(classView: Awaited<ReturnType<typeof findCl
     ]),
     ...leftoverWarnings(classView),
   ];
+}
+
+type Machine = ClassView['machines'][number];
+
+function isBehind({ role, revision }: Machine, latest: ClassView): boolean {
+  return role === 'STUDENT' && revision !== null && revision < latest.revision;
+}
+
+function formatRevision(machine: Machine, classView: ClassView): Cell {
+  if (machine.role === 'TEACHER' || machine.revision === null) return null;
+  return isBehind(machine, classView)
+    ? styled('yellow', `${machine.revision} behind`)
+    : String(machine.revision);
+}
+
+/** Says how the teacher VM or its latest revision reaches the students who do not have it. */
+function describeRevisions(classView: ClassView): Block[] {
+  const { databaseId, state, revision, machines } = classView;
+  const behind = machines.filter((machine) => isBehind(machine, classView)).length;
+  const created = machines.filter(({ vmid }) => vmid !== null).map(({ role }) => role);
+  if (behind > 0)
+    return [
+      `${pluralize(behind, 'VM is', 'VMs are')} behind revision ${revision}. To update, run: hub class reset ${databaseId} <number...>`,
+    ];
+  return state === 'READY' && revision === 0 && created.join() === 'TEACHER'
+    ? [`Waiting to be published. Prepare the teacher VM, then run: hub class publish ${databaseId}`]
+    : [];
 }
 
 /** Formats a class plan with one line per action. */

@@ -9,6 +9,7 @@ export type ClassInput = Required<Omit<VariablesOf<typeof createClassDocument>['
 export interface ClassForm {
   readonly name: string;
   readonly teacher: string;
+  readonly teacherAccess: string;
   readonly description: string;
   /** Key of the selected source template or channel. */
   readonly source: string;
@@ -17,6 +18,7 @@ export interface ClassForm {
   readonly rosterOptions: NonNullable<ClassInput['rosterOptions']>;
   readonly teacherMachine: boolean;
   readonly start: boolean;
+  readonly dhcp: boolean;
   readonly allowFullClones: boolean;
   readonly nodes: readonly string[];
   readonly storage: string;
@@ -31,12 +33,14 @@ export interface ClassForm {
 export const emptyClass: ClassForm = {
   name: '',
   teacher: '',
+  teacherAccess: '',
   description: '',
   source: '',
   students: '',
   rosterOptions: {},
   teacherMachine: true,
   start: false,
+  dhcp: false,
   allowFullClones: false,
   nodes: [],
   storage: '',
@@ -53,11 +57,12 @@ export function toClassInput(
   form: ClassForm,
   { clusterId, vmid, channel }: { clusterId: string; vmid: number; channel?: string },
 ): ClassInput {
-  const { teacherMachine, start, allowFullClones } = form;
+  const { teacherMachine, start, dhcp, allowFullClones } = form;
   const { count, roster } = parseStudents(form.students);
   return {
     name: form.name.trim(),
     teacher: form.teacher.trim() || null,
+    teacherAccess: form.teacherAccess.trim() || null,
     description: form.description.trim() || null,
     clusterId,
     sourceVmid: channel ? null : vmid,
@@ -67,6 +72,7 @@ export function toClassInput(
     rosterOptions: form.rosterOptions,
     teacherMachine,
     start,
+    dhcp,
     allowFullClones,
     nodes: form.nodes.length > 0 ? [...form.nodes] : null,
     storage: form.storage.trim() || null,
@@ -87,6 +93,10 @@ export function parseStudents(text: string): { count: number | null; roster: str
 export const classFieldTexts: Readonly<Record<keyof ClassForm, readonly [string, string?]>> = {
   name: ['Name'],
   teacher: ['Teacher'],
+  teacherAccess: [
+    'Teacher’s Proxmox user or group',
+    'For example ada@pve or tutors. Gets access to the teacher VM and all student VMs.',
+  ],
   description: ['Description'],
   source: ['Template or channel'],
   students: [
@@ -94,8 +104,9 @@ export const classFieldTexts: Readonly<Record<keyof ClassForm, readonly [string,
     'One student per line: a name, and optionally a comma and the Proxmox user who gets access to the VM. For unnamed VMs, enter only the number of students.',
   ],
   rosterOptions: ['Columns'],
-  teacherMachine: ['Create a teacher VM'],
+  teacherMachine: ['Create a teacher VM', 'You can prepare this VM and publish it to the students.'],
   start: ['Start student VMs after cloning'],
+  dhcp: ['Use DHCP', 'New VMs use DHCP instead of the template’s static IP addresses.'],
   allowFullClones: [
     'Allow full clones if the storage does not support linked clones',
     'Full clones take more time and disk space.',

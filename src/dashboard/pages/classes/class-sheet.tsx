@@ -9,6 +9,7 @@ import {
   addDocument,
   deleteDocument,
   deployDocument,
+  publishDocument,
   removeDocument,
   resetDocument,
   type ClassPlan,
@@ -18,9 +19,11 @@ import { formatVms, nameAssignee } from './labels.ts';
 import { RosterField, type RosterValue } from './roster-field.tsx';
 
 export interface ClassAction {
-  readonly kind: 'deploy' | 'add' | 'reset' | 'remove' | 'delete';
+  readonly kind: 'deploy' | 'deployTeacher' | 'publish' | 'add' | 'reset' | 'remove' | 'delete';
   /** Numbers of the students to reset or remove. */
   readonly numbers?: readonly number[];
+  /** Whether to reset the teacher VM. */
+  readonly teacher?: boolean;
 }
 
 interface ClassSheetProps {
@@ -37,14 +40,20 @@ const optionLabels = {
   refreshBase: 'Use the current contents of the source template',
 };
 
-/** Texts of the class dialogs. The argument lists the names of the affected students. */
+/** Texts of the class dialogs. The arguments are the names of the affected VMs' users, and the class. */
 const classDialogTexts = {
   deploy: () => ({ title: 'Deploy class', start: 'Deploy', success: 'Deployment requested.' }),
+  deployTeacher: () => ({ title: 'Deploy teacher VM', start: 'Deploy', success: 'Deployment requested.' }),
+  publish: (_names: readonly string[], { revision }: ClassView) => ({
+    title: `Publish revision ${revision + 1} to students`,
+    start: 'Shut down and publish',
+    success: 'Publication started.',
+  }),
   add: () => ({ title: 'Add students', start: 'Add students', success: 'Students added.' }),
-  reset: (names: readonly string[]) => ({
+  reset: (names: readonly string[], { revision }: ClassView) => ({
     title: names.length === 1 ? `Reset the VM of ${names[0]}` : `Reset ${formatVms(names.length)}`,
     start: `Reset ${formatVms(names.length)}`,
-    warning: `All data on ${names.length === 1 ? 'this VM' : 'these VMs'} will be deleted, including snapshots. The VMID, MAC address and permissions are kept.`,
+    warning: `The work of ${new Intl.ListFormat('en').format(names)} will be lost. All data on ${names.length === 1 ? 'this VM' : 'these VMs'} will be deleted, including snapshots, and replaced with ${revision > 0 ? `revision ${revision}` : 'the template’s contents'}. The VMID, MAC address, permissions and power state are kept.`,
     success: 'Reset started.',
   }),
   remove: (names: readonly string[]) => ({
@@ -71,12 +80,14 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
     allowFullClones: false,
   });
   const students = classView.students.filter(({ number }) => number !== null && numbers.includes(number));
+  const names = [...(action.teacher ? ['the teacher'] : []), ...students.map(nameAssignee)];
   const submit = async ({ dryRun, idempotencyKey, confirm }: ActionRequest) => {
     if (kind === 'add' && !options.students.trim()) return { plan: null, userErrors: [] };
     const input = {
       id: classView.id,
       dryRun,
-      confirm,
+      // The dialog itself is the confirmation. `nameToConfirm` decides when the name must also be typed.
+      confirm: kind === 'publish' || kind === 'reset' ? classView.name : confirm,
       idempotencyKey: dryRun ? null : idempotencyKey,
     };
     const { plan, run, userErrors } = await request(action, input, options);
@@ -92,7 +103,7 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
   );
   return (
     <ActionSheet<ClassPlan | null>
-      {...classDialogTexts[kind](students.map(nameAssignee))}
+      {...classDialogTexts[kind](names, classView)}
       inputs={[options]}
       submit={submit}
       hasWork={(plan) => plan !== null}
@@ -105,7 +116,7 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
       {kind === 'add' && (
         <RosterField value={options} change={(roster) => setOptions({ ...options, ...roster })} />
       )}
-      {kind === 'reset' && renderOption('refreshBase')}
+      {kind === 'reset' && classView.revision === 0 && renderOption('refreshBase')}
       {kind === 'deploy' && !classView.allowFullClones && renderOption('allowFullClones')}
     </ActionSheet>
   );
@@ -124,16 +135,20 @@ interface ClassRequest {
 }
 
 function request(
-  { kind, numbers = [] }: ClassAction,
+  { kind, numbers = [], teacher }: ClassAction,
   { confirm, ...base }: ClassRequest,
   { students, rosterOptions, refreshBase, allowFullClones }: Options,
 ) {
   if (kind === 'deploy')
     return mutate(deployDocument, { ...base, allowFullClones: allowFullClones || undefined });
+  if (kind === 'deployTeacher') return mutate(deployDocument, { ...base, teacherOnly: true });
+  if (kind === 'publish') return mutate(publishDocument, { ...base, confirm });
   if (kind === 'add') return mutate(addDocument, { ...base, ...parseStudents(students), rosterOptions });
   if (kind === 'delete') return mutate(deleteDocument, { ...base, confirm });
   const input = { ...base, confirm, numbers: [...numbers] };
-  return kind === 'remove' ? mutate(removeDocument, input) : mutate(resetDocument, { ...input, refreshBase });
+  return kind === 'remove'
+    ? mutate(removeDocument, input)
+    : mutate(resetDocument, { ...input, teacher, refreshBase });
 }
 
 const roleLabels: Readonly<Record<ClassPlan['create'][number]['role'], string>> = {
@@ -145,15 +160,20 @@ const roleLabels: Readonly<Record<ClassPlan['create'][number]['role'], string>> 
 /** Lists the guests that a class operation would reset, create, remove or keep. */
 export function ClassPlanLines({ plan }: { plan: ClassPlan }) {
   const { keep, rollBack, warnings } = plan;
-  // A reset is planned as the removal and creation of the same student VM.
+  // A reset is planned as the removal and creation of the same VM.
   const reset = plan.remove.filter(({ name }) =>
-    plan.create.some((guest) => guest.role === 'STUDENT' && guest.name === name),
+    plan.create.some((guest) => guest.role !== 'BASE' && guest.name === name),
   );
   const remove = plan.remove.filter((guest) => !reset.includes(guest));
   const create = plan.create.filter(({ name }) => !reset.some((guest) => guest.name === name));
   const bytes = create.reduce((sum, guest) => sum + Number(guest.bytes), 0);
   return (
     <>
+      {warnings.map((warning) => (
+        <p key={warning} class="notice warn">
+          {warning}
+        </p>
+      ))}
       {plan.create.length + remove.length + rollBack.length === 0 && (
         <p>No guests would be created or removed.</p>
       )}
@@ -173,11 +193,6 @@ export function ClassPlanLines({ plan }: { plan: ClassPlan }) {
         <p>{pluralize(rollBack.length, 'partially created guest')} would be deleted:</p>
       )}
       <Lines items={rollBack.map(formatGuest)} />
-      {warnings.map((warning) => (
-        <p key={warning} class="notice warn">
-          {warning}
-        </p>
-      ))}
     </>
   );
 }

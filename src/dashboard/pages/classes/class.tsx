@@ -13,10 +13,10 @@ import { canActAs } from '../../live/session.ts';
 import { pluralize } from '../../texts/format.ts';
 import { runKindLabels } from '../../texts/states.ts';
 import { RunTable } from '../runs/runs.tsx';
-import { ClassSheet } from './class-sheet.tsx';
+import { ClassSheet, type ClassAction } from './class-sheet.tsx';
 import { classDocument, type ClassView } from './documents.ts';
 import { EditClassSheet, EditStudentSheet } from './edit-sheets.tsx';
-import { classStateLabels } from './labels.ts';
+import { classStateLabels, wasCreated } from './labels.ts';
 import './classes.css';
 import { Students, type ClassDialog } from './students.tsx';
 
@@ -43,6 +43,7 @@ function ClassDetails({ classView, refetch }: { classView: ClassView; refetch: (
   const [opened, open] = useState<ClassDialog>();
   const canManage = canActAs('TEACHER') && classView.canManage && state !== 'DELETED';
   const dialog = opened ?? (query['deploy'] && canManage ? { kind: 'deploy' as const } : undefined);
+  const nextStep = describeNextStep(classView);
   const close = () => {
     open(undefined);
     change({ deploy: undefined });
@@ -55,12 +56,12 @@ function ClassDetails({ classView, refetch }: { classView: ClassView; refetch: (
         breadcrumbs={[{ name: 'Classes', href: '/classes' }]}
         badges={<ClassTag state={state} />}
         description={description}
-        actions={canManage && <ClassActions state={state} open={open} />}
+        actions={canManage && <ClassActions classView={classView} open={open} />}
       />
       {canActAs('TEACHER') && !classView.canManage && (
         <p class="notice">Only the owner of this class or an administrator can change it.</p>
       )}
-      {state === 'DRAFT' && <p class="notice">The VMs of this class are created when you deploy it.</p>}
+      {canManage && nextStep && <p class="notice">{nextStep}</p>}
       <Failures failures={classView.failures} />
       {runs
         .filter(({ outcome }) => outcome === null)
@@ -91,27 +92,46 @@ function renderDialog(dialog: ClassDialog, classView: ClassView, close: () => vo
   return <ClassSheet classView={classView} action={dialog} onClose={close} />;
 }
 
-function ClassActions({ state, open }: { state: ClassView['state']; open: (dialog: ClassDialog) => void }) {
-  const isIncomplete = state === 'DRAFT' || state === 'DEGRADED';
+/** Returns whether the class has a teacher VM to prepare, and nothing has reached the students yet. */
+function isPreparing({ hasTeacherMachine, revision, students }: ClassView): boolean {
+  return hasTeacherMachine && revision === 0 && !students.some(wasCreated);
+}
+
+function describeNextStep(classView: ClassView): string | undefined {
+  const { state, teacherMachine } = classView;
+  if (state === 'DRAFT')
+    return classView.hasTeacherMachine
+      ? 'Deploy the teacher VM to prepare it for the students, or deploy all VMs to give them the template as it is.'
+      : 'The VMs of this class are created when you deploy it.';
+  return state === 'READY' && teacherMachine?.state === 'PRESENT' && isPreparing(classView)
+    ? 'Waiting to be published. Prepare the teacher VM, then publish it to create the student VMs.'
+    : undefined;
+}
+
+function ClassActions({ classView, open }: { classView: ClassView; open: (dialog: ClassDialog) => void }) {
+  const isIncomplete = classView.state === 'DRAFT' || classView.state === 'DEGRADED';
+  const canPublish = classView.teacherMachine?.state === 'PRESENT';
+  const isEarly = isPreparing(classView);
   const deploy = () => open({ kind: 'deploy' });
+  const renderButton = (kind: ClassAction['kind'], label: string, isPrimary = false) => (
+    <button type="button" class={isPrimary ? 'primary' : undefined} onClick={() => open({ kind })}>
+      {label}
+    </button>
+  );
   return (
     <>
       <Menu
         label="More actions"
         items={[
           { label: 'Edit class', select: () => open({ kind: 'edit' }) },
-          !isIncomplete && { label: 'Recreate missing VMs', select: deploy },
+          !isIncomplete && { label: isEarly ? 'Deploy all VMs' : 'Recreate missing VMs', select: deploy },
           { label: 'Delete class', isDestructive: true, select: () => open({ kind: 'delete' }) },
         ]}
       />
-      <button type="button" onClick={() => open({ kind: 'add' })}>
-        Add students
-      </button>
-      {isIncomplete && (
-        <button type="button" class="primary" onClick={deploy}>
-          Deploy
-        </button>
-      )}
+      {renderButton('add', 'Add students')}
+      {isIncomplete && renderButton('deploy', isEarly ? 'Deploy all VMs' : 'Deploy', !isEarly)}
+      {isIncomplete && isEarly && !canPublish && renderButton('deployTeacher', 'Deploy teacher VM', true)}
+      {canPublish && renderButton('publish', 'Publish to students', isEarly || !isIncomplete)}
     </>
   );
 }
@@ -142,11 +162,13 @@ function Failures({ failures }: Pick<ClassView, 'failures'>) {
 function Facts({ classView }: { classView: ClassView }) {
   const { teacher, owner, cluster, sourceName, sourceVmid, vmidFirst, vmidLast, pool, tags, nodes } =
     classView;
+  const { teacherAccess, revision, dhcp } = classView;
   const clusterId = encodeURIComponent(cluster?.clusterId ?? '');
   return (
     <Card title="Details">
       <dl class="facts">
         {teacher && <Fact name="Teacher">{teacher}</Fact>}
+        {teacherAccess && <Fact name="Teacher access">{teacherAccess}</Fact>}
         {owner && <Fact name="Owner">{owner}</Fact>}
         {cluster && (
           <Fact name="Cluster">
@@ -158,6 +180,8 @@ function Facts({ classView }: { classView: ClassView }) {
             <a href={`/templates/${clusterId}/${sourceVmid}`}>{sourceName ?? sourceVmid}</a>
           </Fact>
         )}
+        {revision > 0 && <Fact name="Latest revision">{revision}</Fact>}
+        {dhcp && <Fact name="IP addresses">DHCP</Fact>}
         {vmidFirst !== null && <Fact name="VMIDs">{`${vmidFirst}–${vmidLast}`}</Fact>}
         {pool && <Fact name="Pool">{pool}</Fact>}
         {tags.length > 0 && <Fact name="Tags">{tags.join(', ')}</Fact>}

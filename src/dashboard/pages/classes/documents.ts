@@ -12,6 +12,7 @@ const machineFields = graphql(`
     state
     assignedTo
     proxmoxUser
+    revision
   }
 `);
 
@@ -36,6 +37,10 @@ export const classDocument = graphql(
         canManage
         start
         allowFullClones
+        teacherAccess
+        dhcp
+        revision
+        hasTeacherMachine
         failures {
           code
           message
@@ -132,6 +137,17 @@ export const deployDocument = graphql(
   `
     mutation Deploy($input: DeployClassInput!) {
       payload: deployClass(input: $input) {
+        ...ClassRunFields
+      }
+    }
+  `,
+  [classRunFields],
+);
+
+export const publishDocument = graphql(
+  `
+    mutation Publish($input: PublishClassInput!) {
+      payload: publishClass(input: $input) {
         ...ClassRunFields
       }
     }
@@ -238,6 +254,7 @@ export const statusDocument = graphql(`
       machines {
         id
         power
+        powerReason
         ipAddress
         consoleUrl
       }

@@ -7,13 +7,15 @@ import { classFieldTexts } from './class-form.ts';
 import { updateClassDocument, updateStudentDocument, type ClassView, type Machine } from './documents.ts';
 
 export function EditClassSheet({ classView, onClose }: { classView: ClassView; onClose: () => void }) {
-  const { id, name, teacher, description, nodes, start, allowFullClones } = classView;
+  const { id, name, teacher, teacherAccess, description, nodes, start, dhcp, allowFullClones } = classView;
   const [form, setForm] = useState({
     name,
     teacher: teacher ?? '',
+    teacherAccess: teacherAccess ?? '',
     description: description ?? '',
     nodes: nodes.join(', '),
     start,
+    dhcp,
     allowFullClones,
   });
   const bind = bindForm(form, setForm, classFieldTexts);
@@ -25,12 +27,14 @@ export function EditClassSheet({ classView, onClose }: { classView: ClassView; o
     <FormSheet title="Edit class" start="Save class" success="Class saved." action={save} onClose={onClose}>
       <TextField {...bind('name')} isRequired />
       <TextField {...bind('teacher')} />
+      <TextField {...bind('teacherAccess')} />
       <TextField {...bind('description')} />
       <TextField
         {...bind('nodes')}
         hint="Comma-separated. Leave empty to use all nodes. Existing VMs are not moved."
       />
       <CheckField {...bind('start')} />
+      <CheckField {...bind('dhcp')} />
       <CheckField {...bind('allowFullClones')} />
     </FormSheet>
   );

@@ -15,4 +15,7 @@ export const classStateLabels: Readonly<
   DELETED: ['Deleted', ''],
 };
 
+/** Returns whether a VM exists in Proxmox, or did until it went missing. */
+export const wasCreated = ({ state }: Machine) => state !== 'PLANNED';
+
 export const formatVms = (count: number) => (count === 1 ? 'VM' : pluralize(count, 'VM'));

@@ -79,8 +79,9 @@ function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
   const create = async () => {
     if (!input) return [];
     const payload = await mutate(createClassDocument, input);
-    // Open the deploy dialog on the page of the new class.
-    if (payload.class) route(withBasePath(`/classes/${payload.class.databaseId}?deploy=yes`));
+    // With a teacher VM, the page of the new class offers two ways to deploy. Otherwise, open the dialog.
+    const search = form.teacherMachine ? '' : '?deploy=yes';
+    if (payload.class) route(withBasePath(`/classes/${payload.class.databaseId}${search}`));
     return payload.userErrors;
   };
   const submit = (event: SubmitEvent) => {
@@ -101,9 +102,11 @@ function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
             />
             <TextField {...bind('teacher')} />
           </div>
+          <TextField {...bind('teacherAccess')} />
           <RosterField value={form} change={(roster) => setForm({ ...form, ...roster })} />
           <CheckField {...bind('teacherMachine')} />
           <CheckField {...bind('start')} />
+          <CheckField {...bind('dhcp')} />
           <details>
             <summary>Advanced options</summary>
             <TextField {...bind('description')} />

@@ -5,15 +5,18 @@ import { DataTable, type Column } from '../../components/data-table.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { EmptyState } from '../../components/page.tsx';
 import { send } from '../../live/client.ts';
+import { pluralize } from '../../texts/format.ts';
 import { downloadFile } from '../changes/export.ts';
 import type { ClassAction } from './class-sheet.tsx';
 import { csvDocument, type ClassView, type Machine, type MachineStatus } from './documents.ts';
-import { formatVms, nameAssignee } from './labels.ts';
+import { formatVms, nameAssignee, wasCreated } from './labels.ts';
 import { isStudent, ShutdownSheet, usePower } from './power.tsx';
 
 interface Row extends Machine, Partial<Omit<MachineStatus, 'id'>> {
   /** Whether the latest run failed for this VM. */
   readonly hasFailed: boolean;
+  /** Whether a student's VM has an older revision than the latest publication. */
+  readonly isBehind: boolean;
 }
 
 /** The dialogs of the class page. */
@@ -39,6 +42,7 @@ export function Students({ classView, canManage, open }: StudentsProps) {
     ...machine,
     ...statuses.get(machine.id),
     hasFailed: failed.has(machine.name ?? ''),
+    isBehind: machine.role === 'STUDENT' && (machine.revision ?? Infinity) < classView.revision,
   }));
   const controls: Controls = {
     open,
@@ -59,11 +63,16 @@ export function Students({ classView, canManage, open }: StudentsProps) {
   return (
     <div class="class-students">
       {error && <p class="notice warn">Cannot update the power states and IP addresses: {error.message}</p>}
+      <Notices rows={rows} revision={classView.revision} />
       <UserErrors errors={errors} />
       <DataTable
         label="Students"
         rows={rows}
-        columns={[...columns, actions]}
+        columns={
+          classView.revision > 0
+            ? [...columns.toSpliced(2, 0, revisionColumn), actions]
+            : [...columns, actions]
+        }
         getKey={({ id }) => id}
         hasFilter
         selection={canManage ? selection : undefined}
@@ -97,6 +106,37 @@ export function Students({ classView, canManage, open }: StudentsProps) {
   );
 }
 
+/** Explains which VMs are behind the latest revision, and why a VM has no power state. */
+function Notices({ rows, revision }: { rows: readonly Row[]; revision: number }) {
+  const behind = rows.filter(({ isBehind }) => isBehind).length;
+  const reasons = new Set(rows.flatMap(({ powerReason }) => powerReason ?? []));
+  return (
+    <>
+      {behind > 0 && (
+        <p class="notice">
+          {pluralize(behind, 'student VM is', 'student VMs are')} behind revision {revision}. A VM gets the
+          latest revision when it is reset.
+        </p>
+      )}
+      {[...reasons].map((reason) => (
+        <p key={reason} class="notice warn">
+          {reason}
+        </p>
+      ))}
+    </>
+  );
+}
+
+// The value includes "behind" so that the filter finds these VMs.
+const formatRevision = ({ role, revision, isBehind }: Row) =>
+  role === 'TEACHER' || revision === null ? null : `Revision ${revision}${isBehind ? ', behind' : ''}`;
+
+const revisionColumn: Column<Row> = {
+  name: 'Revision',
+  value: formatRevision,
+  render: (row) => <span class={row.isBehind ? 'tag warn' : undefined}>{formatRevision(row)}</span>,
+};
+
 const columns: readonly Column<Row>[] = [
   { name: 'Student', value: nameAssignee },
   {
@@ -119,7 +159,7 @@ type VmState = Machine['state'] | MachineStatus['power'] | 'FAILED';
 const vmStateLabels: Readonly<Record<VmState, readonly [label: string, variant: string]>> = {
   RUNNING: ['Running', 'good'],
   STOPPED: ['Stopped', ''],
-  UNKNOWN: ['Unknown', ''],
+  UNKNOWN: ['Unreachable', 'warn'],
   PRESENT: ['Created', ''],
   PLANNED: ['Not created', ''],
   FAILED: ['Failed', 'bad'],
@@ -147,7 +187,7 @@ interface Controls extends Pick<StudentsProps, 'open'> {
 
 interface BulkActionsProps {
   readonly rows: readonly Row[];
-  /** IDs of the selected rows. Without a selection, the power buttons apply to all VMs. */
+  /** IDs of the selected rows. Without a selection, power actions apply to all VMs and a reset to all students. */
   readonly keys: ReadonlySet<string>;
   readonly controls: Controls;
 }
@@ -156,7 +196,7 @@ function BulkActions({ rows, keys, controls: { start, shutDown, open } }: BulkAc
   const selected: Machine[] = rows.filter(({ id }) => keys.has(id));
   const isAll = selected.length === 0;
   const targets = (isAll ? rows : selected).filter(canSetPower);
-  const numbers = selected.filter(isStudent).map(({ number }) => number);
+  const resets = (isAll ? rows.filter((row) => isStudent(row)) : selected).filter(wasCreated);
   return (
     <>
       <button type="button" disabled={targets.length === 0} onClick={() => start(targets)}>
@@ -168,13 +208,18 @@ function BulkActions({ rows, keys, controls: { start, shutDown, open } }: BulkAc
       <button
         type="button"
         class="danger"
-        disabled={numbers.length === 0}
-        onClick={() => open({ kind: 'reset', numbers })}
+        disabled={resets.length === 0}
+        onClick={() => open(toReset(resets))}
       >
-        <RotateCcw /> {numbers.length === 0 ? 'Reset selected' : `Reset ${formatVms(numbers.length)}`}
+        <RotateCcw /> {isAll ? 'Reset all students' : `Reset ${formatVms(resets.length)}`}
       </button>
     </>
   );
+}
+
+function toReset(machines: readonly Machine[]): ClassAction {
+  const numbers = machines.filter(isStudent).map(({ number }) => number);
+  return { kind: 'reset', numbers, teacher: machines.some(({ role }) => role === 'TEACHER') };
 }
 
 function RowActions({ row, controls }: { row: Row; controls: Controls | undefined }) {
@@ -202,17 +247,18 @@ function listMenuItems(row: Row, { start, shutDown, open }: Controls) {
     canSetPower(row) && row.power !== 'RUNNING' && { label: 'Start VM', select: () => start([row]) },
     canSetPower(row) && row.power !== 'STOPPED' && { label: 'Shut down VM', select: () => shutDown([row]) },
   ];
-  if (!isStudent(row)) return power;
-  const numbers = [row.number];
+  const reset = isAddressable(row) &&
+    wasCreated(row) && { label: 'Reset VM', isDestructive: true, select: () => open(toReset([row])) };
+  if (!isStudent(row)) return [...power, reset];
   return [
     ...power,
     { label: 'Edit student', select: () => open({ kind: 'editStudent', student: row }) },
-    row.state !== 'PLANNED' && {
-      label: 'Reset VM',
+    reset,
+    {
+      label: 'Remove student',
       isDestructive: true,
-      select: () => open({ kind: 'reset', numbers }),
+      select: () => open({ kind: 'remove', numbers: [row.number] }),
     },
-    { label: 'Remove student', isDestructive: true, select: () => open({ kind: 'remove', numbers }) },
   ];
 }
 

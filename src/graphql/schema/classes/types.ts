@@ -218,6 +218,11 @@ builder.prismaObjectFields('Class', (t) => ({
     select: { settings: true },
     resolve: (row) => parsePublishedRevision(parseClassSettings(row).publication) ?? 0,
   }),
+  hasTeacherMachine: t.boolean({
+    description: 'Whether the class includes a teacher VM, even if that VM has not been deployed yet.',
+    select: { settings: true },
+    resolve: (row) => parseClassSettings(row).teacherMachine,
+  }),
   start: t.boolean({
     description: 'Whether student VMs are started after creation.',
     select: { settings: true },
