@@ -86,9 +86,9 @@ test(
       .locator('[type=file]')
       .setInputFiles({ name: 'moodle.csv', mimeType: 'text/csv', buffer: Buffer.from(moodleExport) });
     await page.getByLabel('Proxmox user column').selectOption({ label: 'Email address' });
-  await page.getByLabel('Realm to append').fill('pve');
-  await page.getByText('Anna Berg (s1@example.edu@pve)').waitFor();
-  await page.getByText('guests would be created').waitFor();
+    await page.getByLabel('Realm to append').fill('pve');
+    await page.getByText('Anna Berg (s1@example.edu@pve)').waitFor();
+    await page.getByText('guests would be created').waitFor();
     await press('Create class');
 
     await press('Deploy teacher VM');

@@ -205,7 +205,10 @@ function detectDelimiter(text: string): string {
 }
 
 /** Formats students as CSV. A cell that a spreadsheet would evaluate as a formula is prefixed with `'`. */
-export function formatRoster(students: readonly MachineRow[], status: ClassStatus | undefined): string {
+export function formatRoster(
+  students: readonly (MachineRow & { revision?: number | null })[],
+  status: ClassStatus | undefined,
+): string {
   const header = [
     'Number',
     'Name',
@@ -216,10 +219,12 @@ export function formatRoster(students: readonly MachineRow[], status: ClassStatu
     'Power',
     'IP address',
     'Console',
+    'Revision',
   ];
-  const rows = students.map(({ id, number, assignedTo, proxmoxUser, name, vmid, node }) => {
+  const rows = students.map(({ id, number, assignedTo, proxmoxUser, name, vmid, node, revision }) => {
     const { power = 'UNKNOWN', ipAddress, consoleUrl } = status?.get(id) ?? {};
-    return [number, assignedTo, proxmoxUser, name, vmid, node, power.toLowerCase(), ipAddress, consoleUrl];
+    const vm = [name, vmid, node, power.toLowerCase(), ipAddress, consoleUrl, revision];
+    return [number, assignedTo, proxmoxUser, ...vm];
   });
   // A spreadsheet that splits at semicolons or tabs ignores the quotes, so a cell can also start within a value.
   const string = (value: string) => value.replaceAll(/[;\t](?=[\s"]*[-=+@－＝＋＠])/g, "$&'");

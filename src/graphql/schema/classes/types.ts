@@ -258,7 +258,11 @@ builder.prismaObjectFields('Class', (t) => ({
         where: { classId: id, role: 'STUDENT' },
         orderBy: byNumber,
       });
-      return formatRoster(students, await loaders.classStatus.load(id));
+      const rows = students.map(async (row) => ({
+        ...row,
+        revision: await loaders.machineRevision.load(row.id),
+      }));
+      return formatRoster(await Promise.all(rows), await loaders.classStatus.load(id));
     },
   }),
 }));
