@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
 import { createTokenService } from '../../../../src/access/token-service.ts';
 import { createHubServer, type HubServer } from '../../../../src/server/server.ts';
@@ -224,6 +224,26 @@ test('createClass applies the roster options and reports how the roster was read
 });
 
 // The first token turns on authentication, so this test must be the last one.
+test('gives the reason why the power state of a VM is unknown', async () => {
+  const id = await create('Offline');
+  const { deployClass } = await query(
+    'mutation ($id: ID!) { deployClass(input: { id: $id }) { run { databaseId } userErrors { code } } }',
+    { id },
+  );
+  await finish(deployClass);
+  await environment.simulator.control({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve2' } });
+  onTestFinished(async () => void (await environment.simulator.control({ do: 'fault-off' })));
+  const result = await query('query ($id: ID!) { class(id: $id) { students { node power powerReason } } }', {
+    id,
+  });
+  expect(result['class']).toEqual({
+    students: expect.arrayContaining([
+      { node: 'pve1', power: 'STOPPED', powerReason: null },
+      { node: 'pve2', power: 'UNKNOWN', powerReason: expect.stringContaining('pve2') as unknown },
+    ]) as unknown,
+  });
+});
+
 test('an operator owns the class that they create, even after their token is rotated', async () => {
   const tokens = createTokenService(environment);
   const { row, text } = await tokens.create({
