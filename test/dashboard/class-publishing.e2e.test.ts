@@ -117,7 +117,7 @@ test(
     );
     await expect
       .poll(() => rows('Revision 2').getByRole('rowheader').allInnerTexts())
-      .toEqual(selected.map(({ name }) => name));
+      .toEqual(selected.map(({ name, email }) => `${name}\n${email}@pve`));
     expect(await rows('Revision 1, behind').count()).toBe(20);
     // The teacher has access to 26 VMs, and each student to one.
     expect(readCluster().acl).toHaveLength(before.acl.length + 26 + 25);

@@ -116,6 +116,7 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
       {kind === 'add' && (
         <RosterField value={options} change={(roster) => setOptions({ ...options, ...roster })} />
       )}
+      {kind === 'publish' && <p>Existing student VMs keep their contents until you reset them.</p>}
       {kind === 'reset' && classView.revision === 0 && renderOption('refreshBase')}
       {kind === 'deploy' && !classView.allowFullClones && renderOption('allowFullClones')}
     </ActionSheet>

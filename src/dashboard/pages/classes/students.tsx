@@ -138,7 +138,16 @@ const revisionColumn: Column<Row> = {
 };
 
 const columns: readonly Column<Row>[] = [
-  { name: 'Student', value: nameAssignee },
+  {
+    name: 'Student',
+    value: (row) => `${nameAssignee(row)} ${row.proxmoxUser ?? ''}`,
+    render: (row) => (
+      <>
+        {nameAssignee(row)}
+        {row.proxmoxUser && <small class="minor">{row.proxmoxUser}</small>}
+      </>
+    ),
+  },
   {
     name: 'Status',
     value: (row) => describeStatus(row)[0],
@@ -151,7 +160,6 @@ const columns: readonly Column<Row>[] = [
   { name: 'VM name', value: ({ name }) => name, isMinor: true },
   { name: 'Node', value: ({ node }) => node, isMinor: true },
   { name: 'IP address', value: ({ ipAddress }) => ipAddress },
-  { name: 'Proxmox user', value: ({ proxmoxUser }) => proxmoxUser, isMinor: true },
 ];
 
 type VmState = Machine['state'] | MachineStatus['power'] | 'FAILED';
