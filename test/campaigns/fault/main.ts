@@ -127,7 +127,7 @@ if (names.length > 0) {
   const used = Map.groupBy(chosen, (run) => ('scenario' in run ? run.scenario : run.kind));
   printLine([...used].map(([name, { length }]) => `${name}: ${length} runs`).join(', '));
 }
-printLine(`${covered} of ${plan.sites.length} await sites are targeted by a kill`);
+if (plan.sites.length > 0) printLine(`${covered} of ${plan.sites.length} await sites are targeted by a kill`);
 
 const reports: RunReport[] = [];
 await executeInPool(chosen, {

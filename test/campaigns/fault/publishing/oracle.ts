@@ -129,7 +129,9 @@ export class PublishingOracle {
     const content = this.#readContent(vm);
     if (reported !== this.revision || content !== this.#revisions[reported])
       this.report('wrongResolutions', `new ${name} of revision ${reported} has "${content}"`);
-    await this.edit(name);
+    if (seen !== undefined && vm.running !== seen.running && !(mayStayOff && seen.running))
+      this.report('lost', `power state of ${name} after a reset`);
+    await this.edit(name, name === students[0] ? true : undefined);
   }
 
   async #checkBases(original: number, isReady: boolean): Promise<void> {

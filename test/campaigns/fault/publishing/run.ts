@@ -67,7 +67,10 @@ export async function runPublishing(run: PublishingRun): Promise<FaultRunResult>
     share,
     cluster: clusterId,
     control: simulator.control,
-    tasks: [[/\/shutdown$/, 'qmshutdown']],
+    tasks: [
+      [/\/shutdown$/, 'qmshutdown'],
+      [/\/start$/, 'qmstart'],
+    ],
     onFault: (request) => tracker.excuse(request),
   });
   const term = new Term(run, environment, tracker);
