@@ -74,6 +74,8 @@ export class PublishingOracle {
     const content = `${this.#readContent(vm)} > edit ${this.#edits} in ${name}`;
     const { control } = this.#environment.simulator;
     await control({ do: 'write-data', vmid, image: content });
+    // A control step starts any VM, so the owner first removes what interference added and no node provides.
+    await control({ do: 'set-guest', vmid, config: { hostpci0: null, hookscript: null } });
     if (running !== undefined && running !== vm.running) await control({ do: 'set-guest', vmid, running });
     this.#seen.set(name, { vmid, smbios: vm.config['smbios1'], content, running: running ?? vm.running });
   }

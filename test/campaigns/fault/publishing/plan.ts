@@ -2,6 +2,7 @@ import { createRandom } from '../../../features/replication/support/random.ts';
 import { runPublishing, type PublishingRun } from './run.ts';
 
 const storages = ['local-lvm', 'local-zfs', 'shared'] as const;
+const cancellable = ['shutdown', 'capture', 'restart', 'conversion', 'copy'];
 /** Each run crashes in every fourth phase, so four runs cover all phases. */
 const stride = 4;
 
@@ -17,9 +18,6 @@ export async function planPublishingRuns(options: {
   const calm = { seed, share: 0, running: [true, true, true], crashes: {} };
   const { points } = await runPublishing({ kind: 'publishing', storage: 'local-lvm', ...calm });
   const phases = [...Map.groupBy(points, (phase) => phase)].filter(([phase]) => phase !== '');
-  const cancellable = phases
-    .map(([phase]) => phase)
-    .filter((phase) => /^publication.*(?<!request)$/.test(phase));
   return Array.from({ length: runs }, (_, index): PublishingRun => {
     // The first checkpoint of a phase is the hardest: Proxmox has accepted a request, and nothing is recorded.
     const crashes = Object.fromEntries(
@@ -27,9 +25,12 @@ export async function planPublishingRuns(options: {
         .filter((_phase, position) => (position + index) % stride === 0)
         .map(([phase, { length }]) => [phase, random() < 1 / 3 ? 1 : 1 + Math.floor(random() * length)]),
     );
+    const phase = cancellable[Math.floor(index / 2) % cancellable.length];
+    const cancelIn = index % 2 === 1 ? `publication ${1 + Math.floor(random() * 3)}: ${phase}` : undefined;
+    const needsRunning = (target: string) => target in crashes || target === cancelIn;
     const running = [1, 2, 3].map(
       (n) =>
-        `publication ${n}: shutdown` in crashes || `publication ${n}: restart` in crashes || random() < 1 / 3,
+        [`publication ${n}: shutdown`, `publication ${n}: restart`].some(needsRunning) || random() < 1 / 3,
     );
     return {
       kind: 'publishing',
@@ -38,7 +39,7 @@ export async function planPublishingRuns(options: {
       share,
       running,
       crashes,
-      ...(index % 2 === 1 && { cancelIn: cancellable[Math.floor(random() * cancellable.length)] }),
+      cancelIn,
       ...(index % 5 === 2 && { hangsIn: `publication ${running.indexOf(true) + 1}` }),
     };
   });
