@@ -20,7 +20,9 @@ export function EditClassSheet({ classView, onClose }: { classView: ClassView; o
   });
   const bind = bindForm(form, setForm, classFieldTexts);
   const save = async () => {
-    const input = { ...form, id, nodes: parseList(form.nodes) };
+    // Setting the access needs every VM's node to be online, which the other settings do not.
+    const access = form.teacherAccess === (teacherAccess ?? '') ? null : form.teacherAccess.trim();
+    const input = { ...form, id, nodes: parseList(form.nodes), teacherAccess: access };
     return (await mutate(updateClassDocument, input)).userErrors;
   };
   return (

@@ -157,8 +157,7 @@ const columns: readonly Column<Row>[] = [
     },
   },
   { name: 'VMID', value: ({ vmid }) => vmid, isNumeric: true },
-  { name: 'VM name', value: ({ name }) => name, isMinor: true },
-  { name: 'Node', value: ({ node }) => node, isMinor: true },
+  { name: 'VM', value: ({ name, node }) => (name && node ? `${name} on ${node}` : name), isMinor: true },
   { name: 'IP address', value: ({ ipAddress }) => ipAddress },
 ];
 
