@@ -187,7 +187,7 @@ function describeLoss({ numbers, all, teacher }: { numbers: number[]; all?: bool
     const people = selected.map(({ role, number, assignedTo }) =>
       role === 'TEACHER' ? 'the teacher' : (assignedTo ?? `student ${number}`),
     );
-    const action = `delete the work of ${new Intl.ListFormat('en').format(people) || 'nobody'} in class ${name}`;
+    const action = `delete the work of ${new Intl.ListFormat('en').format(people) || 'the selected students'} in class ${name}`;
     return {
       action,
       names: [name, ...(selected.length === 1 ? selected.flatMap((vm) => vm.name ?? []) : [])],

@@ -5,7 +5,7 @@ import type { CliContext } from '../../context.ts';
 import { CommandFailed } from '../../errors.ts';
 import { formatBytes, formatState, pluralize } from '../../output/format.ts';
 import { createTable, toDateCell, type Cell } from '../../output/table.ts';
-import { styled, type Line } from '../../output/text.ts';
+import { createNote, styled, type Line } from '../../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
 
 /** GraphQL fragment that selects a class's partially created guests and its guests awaiting deletion. */
@@ -324,7 +324,7 @@ function describeRevisions(classView: ClassView): Block[] {
 }
 
 /** Formats a class plan with one line per action. */
-export function describeClassPlan(plan: ClassPlanView): string[] {
+export function describeClassPlan(plan: ClassPlanView): Block[] {
   const create = plan.create.map((guest) => {
     const cloneType = guest.full ? `full clone, ${formatBytes(guest.bytes)}` : 'linked clone';
     return `  create  ${guest.role.toLowerCase()} ${guest.name ?? ''} on ${guest.node} (${cloneType})`;
@@ -342,7 +342,7 @@ export function describeClassPlan(plan: ClassPlanView): string[] {
     ...remove,
     ...rollBack,
     ...keep,
-    ...plan.warnings.map((warning) => `  warning: ${warning}`),
+    ...plan.warnings.map((warning) => createNote('  warning:', warning)),
   ];
   return lines.length > 0 ? lines : ['  nothing to do'];
 }
