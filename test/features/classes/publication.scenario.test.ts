@@ -253,3 +253,19 @@ describe('publishing the teacher VM', () => {
     await expect(room.publish()).rejects.toMatchObject({ code: 'NOT_MANAGED' });
   });
 });
+
+it('a deployment removes the old bases whose last VMs were deleted in Proxmox', async () => {
+  const { publish, write, guests, bases, simulator, finish, classes, request, readContents } =
+    await openClass();
+  await publish();
+  const old = bases().map(({ vmid }) => vmid);
+  await write('week 2');
+  await publish();
+  for (const { vmid } of guests().filter(({ name, template }) => !template && name !== 'Linux-teacher'))
+    await simulator.control({ do: 'remove-guest', vmid });
+  expect(await finish(classes.deployClass({ classId: request.classId, trigger: 'MUTATION' }))).toBe(
+    'SUCCEEDED',
+  );
+  expect(await readContents()).toEqual(['2: week 2', '2: week 2', '2: week 2']);
+  expect(bases().filter(({ vmid }) => old.includes(vmid))).toEqual([]);
+});

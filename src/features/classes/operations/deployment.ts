@@ -11,6 +11,7 @@ import {
 } from '../context.ts';
 import { ClassError } from '../errors.ts';
 import { loadClassFacts } from '../fact-loader.ts';
+import { inspectClassGuest } from '../guest-inspection.ts';
 import {
   addStudentsSchema,
   deployClassSchema,
@@ -30,7 +31,8 @@ import {
 } from '../model.ts';
 import { addPendingRemovals } from '../plan/deletion.ts';
 import { planDeployment } from '../plan/deployment.ts';
-import type { RosterStudent } from '../plan/facts.ts';
+import type { ClassFacts, RosterStudent } from '../plan/facts.ts';
+import { listUnusedBases } from '../plan/reset.ts';
 import { nameUser } from '../plan/reset.ts';
 import type { GuestPlan, PlannedGuest } from '../plan/types.ts';
 import { assertStudentPrivileges } from '../privileges.ts';
@@ -171,7 +173,26 @@ export async function planMachines(
     throw error;
   }
   await assertStudentPrivileges(context, changed, { ...plan, roster: facts.roster });
-  return addPendingRemovals(plan, facts.pendingRemovals);
+  return addPendingRemovals(plan, [
+    ...facts.pendingRemovals,
+    ...(await inspectOldBases(context, changed, facts)),
+  ]);
+}
+
+/** Finds the bases of earlier revisions whose last guest went in a failed reset, or was deleted in Proxmox. */
+async function inspectOldBases(context: ClassContext, classRow: DeployableClass, facts: ClassFacts) {
+  const { publication } = parseClassSettings(classRow);
+  const client = getRetryingClient(context, classRow.clusterId);
+  const bases = publication
+    ? facts.bases.filter(({ sourceGeneration }) => sourceGeneration !== publication)
+    : [];
+  return Promise.all(
+    listUnusedBases({ ...facts, bases }, { old: [], students: [] }).map(async (base) => ({
+      ...base,
+      ...(await inspectClassGuest(client, { vmid: base.vmid, classId: classRow.id })),
+      node: base.node,
+    })),
+  );
 }
 
 /**
