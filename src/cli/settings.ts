@@ -72,14 +72,18 @@ export function overrideEnvironment(environment: Environment, options: SettingOp
  *
  * @throws {ConfigError} Listing every validation issue.
  */
-export function loadSettings(context: CliContext, options: SettingOptions = {}): Config {
+export function loadSettings(
+  context: CliContext,
+  options: SettingOptions = {},
+  family = familySchema,
+): Config {
   const environment = overrideEnvironment(context.environment, options);
   try {
     return loadConfig({
       environment,
       folder: context.folder,
       replication: replicationPolicySchema,
-      family: familySchema,
+      family,
       linkRules: linkRulesSchema,
     });
   } catch (error) {

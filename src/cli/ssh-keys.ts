@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
-import { isPrivateKey } from '../features/families/index.ts';
+import { arePublicKeys, isPrivateKey } from '../features/families/index.ts';
 import { UsageError } from './errors.ts';
 
 /** An OpenSSH key type and a blob, which starts with the length of that type. */
@@ -19,8 +19,8 @@ export async function readSshKeys(value: string): Promise<string> {
   if (isPrivateKey(text))
     throw new UsageError('This is a private SSH key. Use the public key, whose file name ends in .pub.');
   const keys = text.split('\n').flatMap((line) => (/^\s*(#|$)/.test(line) ? [] : line.trim()));
-  if (keys.length > 0 && keys.every((key) => publicKey.test(key))) return keys.join('\n');
+  if (keys.length > 0 && arePublicKeys(text)) return keys.join('\n');
   throw new UsageError(
-    'The SSH key must be a public key, such as "ssh-ed25519 AAAA…", or a readable file of such keys.',
+    'The SSH key must be a complete public key, such as "ssh-ed25519 AAAA…", or a readable file of such keys.',
   );
 }

@@ -5,6 +5,10 @@ import { expect, onTestFinished, test } from 'vitest';
 import { UsageError } from '../../src/cli/errors.ts';
 import { readSshKeys } from '../../src/cli/ssh-keys.ts';
 
+const ed25519 = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8g';
+const ecdsa =
+  'ecdsa-sha2-nistp256 AAAAE2VjZHNhLXNoYTItbmlzdHAyNTYAAAAIbmlzdHAyNTYAAABBBAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4fICEiIyQlJicoKSorLC0uLzAxMjM0NTY3ODk6Ozw9Pj8=';
+
 async function toFile(text: string): Promise<string> {
   const directory = await mkdtemp(join(tmpdir(), 'ssh-keys-'));
   onTestFinished(() => rm(directory, { recursive: true }));
@@ -13,7 +17,7 @@ async function toFile(text: string): Promise<string> {
 }
 
 test('reads public keys from text and from a file', async () => {
-  const keys = ['ssh-ed25519 AAAAC3Nz a@b', 'no-pty ecdsa-sha2-nistp256 AAAAE2Vj'];
+  const keys = [`${ed25519} a@b`, `no-pty ${ecdsa}`];
   const text = `# Staff\r\n${keys.join('\r\n\r\n')}\r\n`;
   expect(await readSshKeys(text)).toBe(keys.join('\n'));
   expect(await readSshKeys(await toFile(text))).toBe(keys.join('\n'));
@@ -22,7 +26,9 @@ test('reads public keys from text and from a file', async () => {
 test.each([
   '-----BEGIN OPENSSH PRIVATE KEY-----\nhunter2',
   'PuTTY-User-Key-File-3: ssh-ed25519\nAAAAhunter2',
-  'ssh-ed25519 AAAAC3Nz\nhunter2',
+  `${ed25519}\nhunter2`,
+  ed25519.slice(0, -1),
+  ecdsa.slice(0, -8),
   'hunter2',
   '',
 ])('refuses %j without repeating it', async (text) => {

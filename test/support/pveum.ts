@@ -64,17 +64,16 @@ const commands: readonly Command[] = [
     options: ['privsep'],
   },
   {
-    // The simulator has no list of groups, so their members are taken from the users.
-    usage: ['group', 'list'],
-    method: 'GET',
-    path: () => '/access/users',
-    parameters: () => ({ full: '1' }),
-    show: (data) =>
-      z
-        .array(z.object({ userid: z.string(), groups: z.string() }))
-        .parse(data)
-        .flatMap(({ userid, groups }) => (groups ? `${groups} ${userid}` : []))
-        .join('\n'),
+    usage: ['group', 'add', '<groupid>'],
+    method: 'POST',
+    path: () => '/access/groups',
+    parameters: ([groupid = '']) => ({ groupid }),
+  },
+  {
+    usage: ['user', 'modify', '<userid>'],
+    method: 'PUT',
+    path: ([user = '']) => `/access/users/${encodeURIComponent(user)}`,
+    options: ['append', 'groups'],
   },
   {
     usage: ['user', 'permissions', '<userid>'],
@@ -138,7 +137,7 @@ async function substitute(line: string, send: SendAsRoot): Promise<string> {
 
 async function runPipe(text: string, send: SendAsRoot): Promise<ShellOutcome> {
   const [first = '', ...filters] = splitOutside(text, '|');
-  let outcome = await runCommand(splitArguments(first), send);
+  let outcome = await runCommand(splitArguments(first.replace(' 2>/dev/null', '')), send);
   for (const filter of filters) outcome = runFilter(splitArguments(filter), outcome.output);
   return outcome;
 }

@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import type { Config } from '../../config/config.ts';
 import {
+  buildableFamilySchema,
   familySchema,
   formatFamily,
   hideCloudConfig,
@@ -29,7 +30,7 @@ export function registerConfig(program: Command, context: CliContext): void {
 }
 
 async function checkConfig(options: SettingOptions, context: CliContext): Promise<void> {
-  const config = loadSettings(context, options);
+  const config = loadSettings(context, options, buildableFamilySchema);
   const { clusters } = config;
   const hasPolicies = clusters.some(({ replication }) => replication !== undefined);
   const stored = hasPolicies

@@ -4,7 +4,7 @@ import { getCluster, type Lease } from '../../jobs/index.ts';
 import type { Problem } from '../../lib/problem.ts';
 import { reportOn } from '../doctor/index.ts';
 import {
-  findFatalCommands,
+  findFatalSettings,
   listSourceWarnings,
   isRevoked,
   recoverRevocations,
@@ -84,11 +84,11 @@ export async function checkSource(context: BuildContext, request: CheckRequest):
   return { ...result, decision: { action: 'BLOCKED', code: first.code, message } };
 }
 
-/** A family that an earlier release stored can have commands that are now refused. */
+/** A family from the clusters file or from an earlier release can have settings that the API refuses. */
 function checkRecipe(source: ImageSource): Problem[] {
   const { warn, fail } = reportOn('builds');
   return [
-    ...findFatalCommands(source).map(({ path, message }) =>
+    ...findFatalSettings(source).map(({ path, message }) =>
       fail('INVALID_CLOUD_CONFIG', `source.${path.join('.')} ${message}`),
     ),
     ...listSourceWarnings(source).map((message) => warn('SETTING_INEFFECTIVE', `source.${message}`)),

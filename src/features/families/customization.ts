@@ -4,7 +4,7 @@ import { gunzipSync } from 'node:zlib';
 import { z } from 'zod';
 import { binarySchema } from '../../lib/cloud-config.ts';
 import { listShellCommands } from '../../lib/shell-commands.ts';
-import { mergedKeysSchema, type ImageSource } from './source.ts';
+import { arePublicKeys, mergedKeysSchema, type ImageSource } from './source.ts';
 
 interface Customization {
   readonly packages: readonly string[];
@@ -99,8 +99,8 @@ const fatalCommands = [
   ],
 ] as const;
 
-/** Lists the entries of `cloudConfig` with which a build cannot succeed. Paths are relative to the source. */
-export function findFatalCommands(source: ImageSource): { path: (string | number)[]; message: string }[] {
+/** Lists the settings with which a build cannot succeed. Paths are relative to the source. */
+export function findFatalSettings(source: ImageSource): { path: (string | number)[]; message: string }[] {
   const isAgentOff = /(^|,)(enabled=)?(0|false|no|off)(,|$)/.test(String(source.options.agent));
   const issues = listBuildCommands(source).flatMap(({ path, line }) => {
     const message =
@@ -109,6 +109,8 @@ export function findFatalCommands(source: ImageSource): { path: (string | number
         : fatalCommands.find(([pattern]) => pattern.test(line))?.[1];
     return message === undefined ? [] : [{ path: ['cloudConfig', ...path], message }];
   });
+  if (!arePublicKeys([source.options.sshkeys ?? []].flat().join('\n')))
+    issues.push({ path: ['options', 'sshkeys'], message: 'must be complete public keys, one per line' });
   return [...new Map(issues.map((issue) => [issue.path.join(), issue])).values()];
 }
 

@@ -8,6 +8,7 @@ import { reconcileFamilies } from './reconciler.ts';
 import type { FamilyContext } from './releases.ts';
 import { canJoinFamily, findFamily, lockFamilies, readFamilies, readOriginals } from './repository.ts';
 import {
+  buildableFamilySchema,
   familySchema,
   formatFamily,
   restoreCloudConfig,
@@ -123,7 +124,7 @@ export async function parseFamily(
 }
 
 function parseSpec(family: unknown): FamilySpec {
-  const parsed = familySchema.safeParse(family);
+  const parsed = buildableFamilySchema.safeParse(family);
   if (parsed.success) return parsed.data;
   const [issue] = parsed.error.issues;
   const field = issue?.path.map(String) ?? [];

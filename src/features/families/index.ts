@@ -9,7 +9,7 @@
 export { createAliasFollower, readAliasDemands } from './alias-demands.ts';
 export { readLinkGaps, readVersionBlockers, type VersionBlocker } from './coverage.ts';
 export {
-  findFatalCommands,
+  findFatalSettings,
   listSourceWarnings,
   needsCustomization,
   usesGuestAgent,
@@ -43,6 +43,7 @@ export { createFamilyService, type FamilyService } from './service.ts';
 export {
   findImageFormat,
   imageSourceSchema,
+  arePublicKeys,
   isPrivateKey,
   isRemoteHttp,
   mergedKeysSchema,
@@ -55,7 +56,14 @@ export {
   type BuildView,
   type SourceStatus,
 } from './source-status.ts';
-export { familySchema, formatFamily, hideCloudConfig, parseStoredFamily, type FamilySpec } from './spec.ts';
+export {
+  buildableFamilySchema,
+  familySchema,
+  formatFamily,
+  hideCloudConfig,
+  parseStoredFamily,
+  type FamilySpec,
+} from './spec.ts';
 export { createTagReconciler } from './tags/reconciler.ts';
 export {
   listVisibleChannelMoves,

@@ -48,6 +48,17 @@ export function isPrivateKey(text: string): boolean {
   return /PRIVATE KEY|PuTTY-User-Key-File/.test(text);
 }
 
+/** Returns whether each line is a comment or a public key whose fields are complete (RFC 4253, section 6.6). */
+export function arePublicKeys(text: string): boolean {
+  return (text.match(/^\s*[^#\s].*/gm) ?? []).every((key) => {
+    const blob = Buffer.from(/(?:^|\s)(?:ssh|ecdsa|sk)-\S+\s+(AAAA\S+)/.exec(key)?.[1] ?? '', 'base64');
+    let end = 0;
+    while (end + 4 <= blob.length) end += 4 + blob.readUInt32BE(end);
+    // Ed25519 keys are the shortest. Certificates have fields without a length.
+    return blob.length >= 51 && (end === blob.length || key.includes('-cert-v01@'));
+  });
+}
+
 function checkedText(validate: (value: string) => string | undefined) {
   return z
     .string()

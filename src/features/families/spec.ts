@@ -2,7 +2,7 @@ import { RE2JS, RE2JSSyntaxException } from 're2js';
 import { z } from 'zod';
 import { vmidSchema } from '../../lib/vmid.ts';
 import { sanitizeGuestName } from '../replication/index.ts';
-import { findFatalCommands } from './customization.ts';
+import { findFatalSettings } from './customization.ts';
 import { isVersionOrder } from './plan/versions.ts';
 import { imageSourceSchema } from './source.ts';
 
@@ -149,8 +149,6 @@ type Definition = z.output<typeof definitionSchema>;
 
 /** The rules that a stored family need not meet, so that it can be shown and corrected. */
 function checkDefinition(family: Definition, context: z.RefinementCtx): void {
-  for (const { path, message } of family.source ? findFatalCommands(family.source) : [])
-    context.addIssue({ code: 'custom', path: ['source', ...path], message });
   for (const key of ['originals', 'version'] as const) {
     if ((family[key] === undefined) !== (family.source === undefined)) continue;
     const message = family.source
@@ -185,6 +183,12 @@ function applyDefaults({
 
 /** A family definition, as used in the clusters file and the API. */
 export const familySchema = definitionSchema.superRefine(checkDefinition).transform(applyDefaults);
+
+/** Also refuses a family whose builds would fail. The server loads such a family, and blocks only its builds. */
+export const buildableFamilySchema = familySchema.superRefine(({ source }, context) => {
+  for (const { path, message } of source ? findFatalSettings(source) : [])
+    context.addIssue({ code: 'custom', path: ['source', ...path], message });
+});
 
 export type FamilySpec = z.output<typeof familySchema>;
 /** A family definition before defaults are applied. */

@@ -76,6 +76,7 @@ function listUsers(): object[] {
   const updatePermission = { check: ['userid-group', ['User.Modify'], 'groups_param', 'update'] };
   return [
     define('GET /access/groups', all, {}),
+    define('POST /access/groups', needs('/access/groups', 'Group.Allocate'), { groupid: requiredText }),
     define('GET /access/users', all, { enabled: { ...flag, in: 'query' }, full: { ...flag, in: 'query' } }),
     define(
       'POST /access/users',

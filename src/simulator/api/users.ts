@@ -11,6 +11,7 @@ export function listRealms({ users }: AccessRegistry): string[] {
 
 export const userHandlers: Handlers = {
   'GET /access/groups': listGroups,
+  'POST /access/groups': createGroup,
   'GET /access/users': listUsers,
   'POST /access/users': createUser,
   'GET /access/users/{userid}': getUser,
@@ -26,6 +27,13 @@ function listGroups({ cluster: { access, permissions }, identity }: ApiCall): ob
       const members = [...access.users.values()].filter(({ groups }) => groups.includes(groupid));
       return { groupid, users: members.map(({ id }) => id).join(',') };
     });
+}
+
+function createGroup({ cluster: { access }, parameters }: ApiCall): null {
+  const id = parameters.require('groupid');
+  if (access.groups.has(id)) throw serverError(`create group failed: group '${id}' already exists`);
+  access.setGroup(id);
+  return null;
 }
 
 function listUsers(call: ApiCall): object[] {

@@ -212,6 +212,7 @@ describe('in non-interactive mode', () => {
 
   test.each<[string, string[], Record<string, string>, number]>([
     ['without a terminal', [], {}, 2],
+    ['apply only to new cloud images', ['--yes', '--user=alice'], {}, 2],
     ['fingerprint does not match', ['--yes', `--fingerprint=${'AB'.repeat(32)}`], {}, 1],
     ['checks failed', ['--yes'], { PVE_TOKEN: wrongSecret }, 1],
     ['--address must be', ['--yes', '--address=http://pve1/'], {}, 2],

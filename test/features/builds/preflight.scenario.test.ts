@@ -70,6 +70,15 @@ test('one check reports a missing import storage and all privileges, which its c
   expect(await diagnose()).toMatchObject([{ code: 'IMPORT_STORAGE_MISSING' }]);
 });
 
+test('a stored family with a refused cloud-config is blocked before anything is downloaded', async () => {
+  const lab = await openBuildLab();
+  const spec = JSON.stringify(lab.define({ cloudConfig: { runcmd: ['reboot'] } }));
+  await lab.environment.store.prisma.family.update({ where: { name: 'linux' }, data: { spec } });
+
+  expect(await lab.build()).toMatchObject({ outcome: 'FAILED', errorCode: 'INVALID_CLOUD_CONFIG' });
+  expect(lab.countTasks('download')).toBe(0);
+});
+
 test('checking an unsaved definition reports the image and the placement without building', async () => {
   const lab = await openBuildLab({ layout: 'rocky-9' });
 

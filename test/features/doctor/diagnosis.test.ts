@@ -145,23 +145,11 @@ async function listFailed(lab: Lab, replication?: object): Promise<string[]> {
     .map(({ message }) => message);
 }
 
-/** Does by hand what no command can do safely for a group member that may not read the ACL. */
-async function followGroupAdvice(lab: Lab, replication?: object): Promise<void> {
-  if (!(await listFailed(lab, replication)).some((message) => message.includes('is in a group'))) return;
-  const entries = z
-    .array(z.object({ path: z.string(), ugid: z.string(), propagate: z.number() }))
-    .parse((await lab.call('GET', '/access/acl')).data);
-  const isOwn = entries.some(({ path, ugid, propagate }) => path === '/' && ugid === user && propagate);
-  const holder: Record<string, string> = isOwn ? { users: user } : { groups: 'admins' };
-  await lab.call('PUT', '/access/acl', { body: { path: '/', roles: 'TemplateHub', ...holder } });
-}
-
 /** Runs the suggested commands until no check fails, asserting that no privilege is lost. */
 async function followAll(lab: Lab, replication?: object, rounds = 4): Promise<string[]> {
   for (let round = 0; round < rounds; round += 1) {
     const before = await listPrivileges(lab);
     await followAdvice(lab, replication);
-    if (round === 1) await followGroupAdvice(lab, replication);
     const after = await listPrivileges(lab);
     expect([...before].filter((privilege) => !after.has(privilege))).toEqual([]);
     if ((await listFailed(lab, replication)).length === 0) return [];
@@ -232,7 +220,11 @@ describe('running the commands that doctor suggests', () => {
     expect(await listAdvice(acl)).toMatchObject([
       {
         message: expect.stringContaining('privilege separation'),
-        remedy: { commands: expect.arrayContaining([`pveum user token modify '${user}' hub --privsep 0`]) },
+        remedy: {
+          commands: expect.arrayContaining([
+            expect.stringContaining(`token modify '${user}' hub --privsep 0`),
+          ]),
+        },
       },
     ]);
     expect(await followAll(new Lab(buildCluster({ roles: [readmeRole], acl })), {}, 1)).toEqual([]);
@@ -252,6 +244,39 @@ describe('running the commands that doctor suggests', () => {
     const acl = [grant('/pool/hub', 'PVEAuditor'), grantToken('/pool/hub', 'PVEAuditor')];
     const lab = new Lab(buildCluster({ roles: [readmeRole], acl }));
     expect(await followAll(lab, { pool: 'hub' })).toEqual([]);
+  });
+
+  it.each<[string, Acl[]]>([
+    ['on a pool only', [grant('/pool/hub', 'TemplateHub'), grantToken('/pool/hub', 'TemplateHub')]],
+    ['through its user only', [grant('/pool/hub', 'TemplateHub')]],
+    [
+      'on a pool, and is an auditor',
+      ['/', '/pool/hub'].flatMap((path) => [grant(path, 'PVEAuditor'), grantToken(path, 'PVEAuditor')]),
+    ],
+    [
+      'on a pool, and its user is an administrator',
+      [grant('/', 'Administrator'), grantToken('/pool/hub', 'TemplateHub')],
+    ],
+    [
+      "through a group's roles",
+      [grant('/', 'PVEPoolUser', { id: 'admins', type: 'group' }), grantToken('/pool/hub', 'TemplateHub')],
+    ],
+  ])('keeps a token inside its pool if it has privileges %s', async (_title, acl) => {
+    const lab = new Lab(buildCluster({ roles: [readmeRole], acl }));
+    expect(await followAll(lab, { pool: 'hub' })).toEqual([]);
+    for (const path of ['/vms/555', '/pool/other']) {
+      const { data } = await lab.call(
+        'GET',
+        `/access/permissions?${new URLSearchParams({ userid: tokenId, path })}`,
+      );
+      expect(permissionsSchema.parse(data)[path] ?? {}).not.toHaveProperty(['VM.Allocate']);
+    }
+  });
+
+  it("does not pass an administrator's privileges on to a token", async () => {
+    const lab = new Lab(buildCluster({ roles: [readmeRole], acl: [grant('/', 'Administrator')] }));
+    expect(await followAll(lab, {}, 1)).toEqual([]);
+    expect(await listPrivileges(lab)).not.toContain(`${tokenId} / Permissions.Modify`);
   });
 
   it('grants the missing privileges for randomly generated ACLs', { timeout: 180_000 }, async () => {

@@ -1,6 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import {
+  buildableFamilySchema,
   familySchema,
   imageSourceSchema,
   listSourceWarnings,
@@ -18,7 +19,7 @@ const script = (
   cloudConfig: { write_files: [{ path: '/opt/setup', content, ...file }], runcmd },
 });
 const refusedPaths = (settings: object) =>
-  familySchema
+  buildableFamilySchema
     .safeParse({ name: 'a', source: { ...base, ...settings } })
     .error?.issues.map(({ path }) => path.join('.'));
 
@@ -139,3 +140,11 @@ test.for<[object, string[]]>([
 ])('%j has warnings about %j', ([settings, paths]) =>
   expect(listSourceWarnings(sourceOf(settings)).map((warning) => warning.split(' ')[0])).toEqual(paths),
 );
+
+test.for([
+  [run('reboot'), 'source.cloudConfig.runcmd.0'],
+  [{ options: { sshkeys: 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIICu4umD' } }, 'source.options.sshkeys'],
+] as const)('%j is refused, but does not stop the server from loading the family', ([settings, path]) => {
+  expect(refusedPaths(settings)).toEqual([path]);
+  expect(familySchema.safeParse({ name: 'a', source: { ...base, ...settings } }).success).toBe(true);
+});

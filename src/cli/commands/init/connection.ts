@@ -211,8 +211,9 @@ async function printAccountCommands(
     '',
     ...formatSetupCommands(goals, version).map((line) => `  ${line}`),
     '',
-    'If you already have a token, enter it instead. If you pasted this before and',
-    `lost the secret, first run: pveum user token remove ${account.user} ${account.id}`,
+    'If you already have a token, enter it instead. A second paste only reports',
+    'what already exists. If you lost the secret, first run:',
+    `"pveum user token remove ${account.user} ${account.id}".`,
     '',
   ]);
 }

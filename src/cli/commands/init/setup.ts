@@ -154,6 +154,12 @@ async function collectChoices(
   const families = goals.has('images')
     ? await chooseFamilies(context, { client, scan, lookup, existing })
     : [];
+  const { user, sshKey, bridge, mirror } = context.options;
+  if (families.length === 0 && (user ?? sshKey ?? bridge ?? mirror) !== undefined) {
+    const message = '--user, --ssh-key, --bridge and --mirror apply only to new cloud images.';
+    if (!goals.has('images')) throw new UsageError(`${message} Add --image, or omit them.`);
+    printWarnings(context, [`${message} To change a family, edit the clusters file.`]);
+  }
   const readStore = createStoreReader({ databaseUrl: loadDatabaseUrl(context) }, context.folder);
   // The database keeps the stored policy of a cluster that was configured before with the same ID.
   const stored = (await readStoredPolicies(readStore)).get(cluster.id);

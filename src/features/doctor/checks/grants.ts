@@ -1,6 +1,6 @@
 /**
- * Builds the `pveum` commands that grant the documented roles. The commands never remove a privilege, which takes
- * care: an ACL entry replaces the roles that its path inherits, and a user's entry replaces those of its groups.
+ * Builds the `pveum` commands that grant the documented roles. They never widen a restricted account or remove a
+ * privilege: an ACL entry replaces the roles that its path inherits, and a user's entry replaces those of its groups.
  *
  * @see Proxmox VE Administration Guide, "Permission Management", "Inheritance"
  */
@@ -21,10 +21,21 @@ export interface Grant {
 
 const baseRole = 'TemplateHub';
 const featureRoles = { builds: ['TemplateHubBuilds'], classes: ['TemplateHubClasses', studentRole] };
+const builtInRoles: Readonly<Record<string, string>> = {
+  [requiredTo.manageVolumes]: 'PVEDatastoreAdmin',
+  [requiredTo.readPools]: 'PVEPoolUser',
+};
+/** Starts the name of a role with one privilege. The only built-in role with Sys.Modify is Administrator. */
+const singlePrefix = `${baseRole}-`;
+const readOnly = new Set<string>([
+  requiredTo.readCluster,
+  requiredTo.readPools,
+  ...requiredTo.cloneOriginals,
+]);
 
 /**
  * Builds the commands that create a user, the roles for replication and the given features, and lastly an API token.
- * Running them again changes nothing.
+ * Running them again changes nothing, but reports that the user and the token exist.
  */
 export function buildAccountCommands(
   { user, id }: TokenId,
@@ -40,7 +51,7 @@ export function buildAccountCommands(
   ];
 }
 
-/** Builds the commands that grant the missing privileges, on the paths where the account's roles already are. */
+/** Builds the commands that grant the missing privileges, where the base role is or else where they are needed. */
 export function buildGrant(missing: readonly Need[], access: AccountAccess, version: string): Grant {
   const { user, token, acl } = access;
   if (acl === undefined) return grantWithoutAcl(missing, access, version);
@@ -94,18 +105,19 @@ function planEntries(
     const sorted = [...kept, ...wanted].toSorted((a, b) => Number(a.propagate) - Number(b.propagate));
     return sorted.map((entry) => ({ ...entry, ...holder, path: at }));
   };
-  const documented = chooseRoles({ path, privileges: lacking, feature });
-  const others = lacking.filter(
-    (name) => !documented.some((role) => defines(role, name) || allows(role, name)),
-  );
-  const smallest = acl.roles
-    .filter(({ id }) => others.length > 0 && others.every((name) => allows(id, name)))
-    .toSorted((a, b) => a.privileges.length - b.privileges.length)[0];
-  // A privilege outside the documented roles, such as that to delete volumes, is granted only where it is needed.
-  return [
-    ...grant(effective[0]?.[0]?.path ?? '/', documented),
-    ...grant(path, smallest ? [smallest.id] : []),
-  ];
+  const [current = []] = effective;
+  const isUnrestricted =
+    current.some(({ role }) => role === baseRole) ||
+    [requiredTo.createGuests, requiredTo.allocateDisks].every((name) =>
+      current.some(({ role }) => allows(role, name)),
+    );
+  // Where a restricted account only has to read, the base role would let it delete guests.
+  const isReading = !isUnrestricted && lacking.every((name) => readOnly.has(name));
+  const documented = isReading ? [] : chooseRoles({ path, privileges: lacking, feature });
+  const others = lacking
+    .filter((name) => !documented.some((role) => defines(role, name) || allows(role, name)))
+    .map((name) => builtInRoles[name] ?? singlePrefix + name);
+  return [...grant(isUnrestricted ? (current[0]?.path ?? path) : path, documented), ...grant(path, others)];
 }
 
 function toChild(path: string): string {
@@ -126,37 +138,43 @@ function chooseRoles({ privileges, feature }: Need): string[] {
   ];
 }
 
-/**
- * Grants the roles on `/` to an account that may not read the ACL. The base role allows reading it, so the next
- * diagnosis finds any deeper entry that hides the roles.
- */
+/** Grants the roles to an account that has none. Any other account only gets to read the ACL, for the next check. */
 function grantWithoutAcl(
   missing: readonly Need[],
   { user, token, held }: AccountAccess,
   version: string,
 ): Grant {
-  const names = [baseRole, ...missing.flatMap(chooseRoles)];
+  const isEmpty = Object.keys(held).length === 0;
+  const audit = singlePrefix + requiredTo.readCluster;
+  const names = isEmpty ? [baseRole, ...missing.flatMap(chooseRoles)] : [audit];
   const account = quoteShell(user);
-  // An entry for the user would replace the roles of its groups, so the user must have no group or no role on `/`.
-  const guard = held['/']
-    ? `pveum group list | grep -qF ${account}`
-    : `pveum user permissions ${account} --path / | grep -qE '[A-Za-z][.][A-Z]'`;
-  const forUser =
-    user === 'root@pam' ? [] : [`${guard} || ${assign({ type: 'user', id: user }, '/', names)}`];
-  if (token !== undefined && Object.keys(held).length === 0)
+  const unless = (filter: string) => `pveum user permissions ${account} ${filter} ||`;
+  const forUser = assign({ type: 'user', id: user }, '/', names);
+  const commands = defineRoles(names, version);
+  if (token !== undefined) commands.push(assign({ type: 'token', id: `${user}!${token}` }, '/', names));
+  if (isEmpty) {
+    commands.push(`${unless("| grep -qE '[A-Za-z][.][A-Z]'")} ${forUser}`);
+    if (token === undefined) return { commands, cause: '' };
+    // The token of an administrator stays separated.
+    const share = `pveum user token modify ${account} ${quoteShell(token)} --privsep 0`;
+    commands.push(`${unless(`| grep -qF ${requiredTo.assignAnyRole}`)} ${share}`);
     return {
-      commands: [
-        `pveum user token modify ${account} ${quoteShell(token)} --privsep 0`,
-        ...forUser.flatMap((command) => [...defineRoles(names, version), command]),
-      ],
+      commands,
       cause: '. The token has no privileges at all: it has privilege separation, or its user has no role',
     };
-  const forToken = token === undefined ? [] : [assign({ type: 'token', id: `${user}!${token}` }, '/', names)];
+  }
+  // A group's entry on `/` hides no role. If it has no effect on a path that cannot have entries, the user has an
+  // entry on `/` already, and another one hides nothing either.
+  if (user !== 'root@pam')
+    commands.push(
+      `pveum group add ${audit} 2>/dev/null`,
+      assign({ type: 'group', id: audit }, '/', names),
+      `pveum user modify ${account} -append 1 -groups ${audit}`,
+      `${unless(`--path /none | grep -qF ${requiredTo.readCluster}`)} ${forUser}`,
+    );
   return {
-    commands: [...defineRoles(names, version), ...forUser, ...forToken],
-    cause: held['/']
-      ? `. If ${user} is in a group, also add the role ${baseRole} to its permission on /`
-      : '',
+    commands,
+    cause: '. First let the account read its roles (Sys.Audit on /access), then check again',
   };
 }
 
@@ -168,10 +186,12 @@ function assign({ type, id }: Holder, path: string, names: readonly string[]): s
 /** An existing role is extended, never redefined, because an administrator may have added to it. */
 function defineRoles(names: readonly string[], version: string): string[] {
   const exists = (name: string) => name !== requiredTo.useBridges || Number.parseInt(version, 10) >= 8;
-  return Object.entries(roles).flatMap(([name, privileges]) => {
+  const single = [...new Set(names)].filter((name) => name.startsWith(singlePrefix));
+  return [
+    ...Object.entries(roles).filter(([name]) => names.includes(name)),
+    ...single.map((name) => [name, [name.slice(singlePrefix.length)]] as const),
+  ].map(([name, privileges]) => {
     const list = `-privs "${privileges.filter(exists).join(' ')}"`;
-    return names.includes(name)
-      ? `pveum role add ${name} ${list} || pveum role modify ${name} -append 1 ${list}`
-      : [];
+    return `pveum role add ${name} ${list} 2>/dev/null || pveum role modify ${name} -append 1 ${list}`;
   });
 }

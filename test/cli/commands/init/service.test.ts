@@ -134,3 +134,17 @@ test('findService requires root, but only for the file that the service reads', 
   expect(findService(createContext(), service.clustersFile)?.environmentFile).toBe(service.environmentFile);
   expect(findService({ ...createContext(), environment: {} }, service.clustersFile)).toBeUndefined();
 });
+
+test.each([
+  ['\r', '127.0.0.1'],
+  ['\u001B[B\r', '0.0.0.0'],
+])('the answer %j to the network question makes the service listen on %s', async (keys, host) => {
+  const hub = await install();
+  const stdin = new PassThrough();
+  const started = startService({ ...hub.createContext(), stdin, isInteractive: true }, hub.service);
+  await expect.poll(hub.readOutput).toContain('from the network?');
+  stdin.write(keys);
+  await started;
+  const { HOST, API_TOKEN } = hub.readVariables();
+  expect([HOST, API_TOKEN !== undefined]).toEqual([host, host === '0.0.0.0']);
+});

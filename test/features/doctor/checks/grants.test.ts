@@ -55,6 +55,30 @@ it.each([
     { path: '/storage/staging', privileges: ['Datastore.Allocate'] },
     ["/storage/staging -user 'hub@pve' -role TemplateHub,PVEDatastoreAdmin"],
   ],
+  [
+    'the storage that a pool-scoped account lacks',
+    [entry('/', 'PVEAuditor'), entry('/pool/lab', 'TemplateHub')],
+    { path: '/storage/tank', privileges: ['Datastore.AllocateSpace'] },
+    ["/storage/tank -user 'hub@pve' -role PVEAuditor,TemplateHub"],
+  ],
+  [
+    'the node that a pool-scoped account lacks',
+    [entry('/', 'PVEAuditor'), entry('/pool/lab', 'TemplateHub')],
+    { path: '/nodes/pve1', privileges: ['Sys.AccessNetwork'], feature: 'builds' as const },
+    ["/nodes/pve1 -user 'hub@pve' -role PVEAuditor,TemplateHubBuilds"],
+  ],
+  [
+    'an original, which a pool-scoped account may then clone but not delete',
+    [entry('/', 'PVEAuditor'), entry('/pool/lab', 'TemplateHub')],
+    { path: '/vms/100', privileges: ['VM.Clone'] },
+    ["/vms/100 -user 'hub@pve' -role PVEAuditor,TemplateHub-VM.Clone"],
+  ],
+  [
+    'the root path without making the account an administrator',
+    [standard],
+    { path: '/', privileges: ['Sys.Modify'] },
+    ["/ -user 'hub@pve' -role TemplateHub-Sys.Modify"],
+  ],
 ])('grants the roles on %s', (_title, entries, need, expected) => {
   const isSeparated = entries.some(({ type }) => type === 'token');
   const acl = { entries, roles: known, groups: ['tools'], isSeparated };
