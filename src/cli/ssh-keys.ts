@@ -3,9 +3,6 @@ import { homedir } from 'node:os';
 import { arePublicKeys, isPrivateKey } from '../features/families/index.ts';
 import { UsageError } from './errors.ts';
 
-/** An OpenSSH key type and a blob, which starts with the length of that type. */
-const publicKey = /(?:^|\s)(?:ssh|ecdsa|sk)-\S+\s+AAAA/;
-
 /**
  * Returns public SSH keys, one per line, from their text or from the path of a file.
  *
@@ -13,7 +10,7 @@ const publicKey = /(?:^|\s)(?:ssh|ecdsa|sk)-\S+\s+AAAA/;
  */
 export async function readSshKeys(value: string): Promise<string> {
   const text =
-    publicKey.test(value) || isPrivateKey(value)
+    arePublicKeys(value) || isPrivateKey(value)
       ? value
       : await readFile(value.trim().replace(/^~(?=\/)/, homedir()), 'utf8').catch(() => '');
   if (isPrivateKey(text))

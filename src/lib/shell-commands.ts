@@ -34,7 +34,7 @@ function unwrap(words: readonly string[]): string[][] {
   const [first, ...rest] = words;
   if (first === undefined) return [];
   const program = posix.basename(first);
-  if (/^\w+=/.test(first)) return [[first.replace('=', ' ')], ...unwrap(rest)];
+  if (/^\w+=/.test(first)) return [[first], ...unwrap(rest)];
   if (program === 'eval') return listShellCommands(rest.join(' '));
   if (program === 'cloud-init-per') return unwrap(rest.slice(2));
   const inline = rest.findIndex((word) => /^-[a-z]*c$/.test(word));

@@ -66,7 +66,7 @@ function listBuildCommands(source: Customization): { path: [string, number]; lin
   }
   return commands.map(({ path, words: [program = '', ...rest] }) => ({
     path,
-    line: [program.includes(' ') ? program : posix.basename(program), ...rest].join(' '),
+    line: [/[ =]/.test(program) ? program : posix.basename(program), ...rest].join(' '),
   }));
 }
 

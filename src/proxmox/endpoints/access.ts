@@ -15,17 +15,12 @@ const permissionsResponse = z
   .nullable()
   .transform((paths) => sortKeys(paths ?? {}));
 
-/**
- * Fetches the permissions of the caller, or of another `user` (requires Sys.Audit on /access). Pass `path` to
- * query a specific guest or storage.
- */
+/** Fetches the permissions of the caller. Pass `path` to query a specific guest or storage. */
 export function getPermissions(
   client: ProxmoxClient,
-  { path, user, ...options }: CallOptions & { path?: string; user?: string } = {},
+  { path, ...options }: CallOptions & { path?: string } = {},
 ): Promise<Permissions> {
-  return client.call(
-    get('/access/permissions', permissionsResponse, { parameters: { path, userid: user }, ...options }),
-  );
+  return client.call(get('/access/permissions', permissionsResponse, { parameters: { path }, ...options }));
 }
 
 /** Returns the privileges that the caller has on at least one of the ACL paths. */
@@ -137,10 +132,7 @@ const rolesResponse = sortedListOf(
 );
 
 /** Lists all roles with their privileges. */
-function listRoles(
-  client: ProxmoxClient,
-  options?: CallOptions,
-): Promise<{ id: string; privileges: string[] }[]> {
+function listRoles(client: ProxmoxClient, options?: CallOptions) {
   return client.call(get('/access/roles', rolesResponse, options));
 }
 

@@ -85,6 +85,7 @@ test.for<[unknown]>([
   ['rm -f /run/reboot-required; command -v reboot'],
   ['chmod 700 /sbin/shutdown'],
   ['shutdown -c'],
+  ['reboot=false; init=0; cmd=/sbin/halt'],
   ['reboot-notifier --install'],
   ['systemctl mask reboot.target'],
   ['systemctl restart ssh'],

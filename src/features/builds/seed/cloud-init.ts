@@ -4,7 +4,6 @@
 import { stringify } from 'yaml';
 import type { z } from 'zod';
 import { binarySchema } from '../../../lib/cloud-config.ts';
-import { HubError } from '../../../lib/hub-error.ts';
 import { quoteShell } from '../../../lib/shell.ts';
 import { mergedKeysSchema } from '../../families/index.ts';
 import { chooseDefaultUser, listCloneDefaults } from '../plan/first-boot.ts';
@@ -88,9 +87,8 @@ interface SeedInput {
  * succeeds, the guest removes its machine ID, SSH host keys, random seed and cloud-init state, and powers itself off.
  *
  * @param input.packages - Installed in addition to the packages in `cloudConfig`.
- * @param input.cloudConfig - The user's cloud-config. Its `power_state` and `package_reboot_if_required` are ignored.
+ * @param input.cloudConfig - The user's validated cloud-config. Its `power_state` and `package_reboot_if_required` are ignored.
  *   The ISO contains it in clear text.
- * @throws {HubError} `INVALID_CLOUD_CONFIG` if `bootcmd`, `runcmd` or `packages` is not a valid list.
  */
 export function createCustomizationSeed(
   input: SeedInput & {
@@ -98,16 +96,8 @@ export function createCustomizationSeed(
     cloudConfig?: Readonly<Record<string, unknown>> | undefined;
   },
 ): Uint8Array {
-  const parsed = mergedKeysSchema.safeParse(input.cloudConfig ?? {});
-  if (!parsed.success) {
-    const paths = parsed.error.issues.map((issue) => issue.path.join('.')).join(', ');
-    throw new HubError(
-      'INVALID_CLOUD_CONFIG',
-      `Cannot use the cloud-config: it has invalid values at ${paths}. Write packages, bootcmd and runcmd as lists, and quote commands that contain a colon.`,
-      { cause: parsed.error },
-    );
-  }
-  const packages = [...new Set([...input.packages, ...(parsed.data.packages ?? [])])];
+  const merged = mergedKeysSchema.parse(input.cloudConfig ?? {});
+  const packages = [...new Set([...input.packages, ...(merged.packages ?? [])])];
   const { cloudConfig = {}, options: { ciuser } = {} } = input;
   const defaults = listCloneDefaults(cloudConfig, ciuser);
   const finalSteps = [
@@ -126,8 +116,8 @@ export function createCustomizationSeed(
     // cloud-init forgets the errors of the previous boot. The guest is about to power off anyway.
     package_reboot_if_required: false,
     apt_reboot_if_required: undefined,
-    bootcmd: stopAtFirstFailure('bootcmd', parsed.data.bootcmd),
-    runcmd: stopAtFirstFailure('runcmd', parsed.data.runcmd),
+    bootcmd: stopAtFirstFailure('bootcmd', merged.bootcmd),
+    runcmd: stopAtFirstFailure('runcmd', merged.runcmd),
     power_state: powerOffAfter('customization', finalSteps.filter(Boolean).join('\n')),
   });
 }

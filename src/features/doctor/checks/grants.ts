@@ -19,19 +19,12 @@ export interface Grant {
   readonly cause: string;
 }
 
+const definitions: Readonly<Record<string, readonly string[]>> = roles;
 const baseRole = 'TemplateHub';
 const featureRoles = { builds: ['TemplateHubBuilds'], classes: ['TemplateHubClasses', studentRole] };
-const builtInRoles: Readonly<Record<string, string>> = {
-  [requiredTo.manageVolumes]: 'PVEDatastoreAdmin',
-  [requiredTo.readPools]: 'PVEPoolUser',
-};
 /** Starts the name of a role with one privilege. The only built-in role with Sys.Modify is Administrator. */
 const singlePrefix = `${baseRole}-`;
-const readOnly = new Set<string>([
-  requiredTo.readCluster,
-  requiredTo.readPools,
-  ...requiredTo.cloneOriginals,
-]);
+const readOnly: string[] = [requiredTo.readCluster, requiredTo.readPools, ...requiredTo.cloneOriginals];
 
 /**
  * Builds the commands that create a user, the roles for replication and the given features, and lastly an API token.
@@ -106,17 +99,14 @@ function planEntries(
     return sorted.map((entry) => ({ ...entry, ...holder, path: at }));
   };
   const [current = []] = effective;
-  const isUnrestricted =
-    current.some(({ role }) => role === baseRole) ||
-    [requiredTo.createGuests, requiredTo.allocateDisks].every((name) =>
-      current.some(({ role }) => allows(role, name)),
-    );
+  const has = (name: string) => current.some(({ role }) => role === baseRole || allows(role, name));
+  const isUnrestricted = has(requiredTo.createGuests) && has(requiredTo.allocateDisks);
   // Where a restricted account only has to read, the base role would let it delete guests.
-  const isReading = !isUnrestricted && lacking.every((name) => readOnly.has(name));
+  const isReading = !isUnrestricted && lacking.every((name) => readOnly.includes(name));
   const documented = isReading ? [] : chooseRoles({ path, privileges: lacking, feature });
   const others = lacking
-    .filter((name) => !documented.some((role) => defines(role, name) || allows(role, name)))
-    .map((name) => builtInRoles[name] ?? singlePrefix + name);
+    .filter((name) => !documented.some((role) => definitions[role]?.includes(name) || allows(role, name)))
+    .map((name) => (name === requiredTo.manageVolumes ? 'PVEDatastoreAdmin' : singlePrefix + name));
   return [...grant(isUnrestricted ? (current[0]?.path ?? path) : path, documented), ...grant(path, others)];
 }
 
@@ -124,14 +114,8 @@ function toChild(path: string): string {
   return path === '/' ? path : `${path}/`;
 }
 
-function defines(role: string, privilege: string): boolean {
-  return Object.entries<readonly string[]>(roles).some(
-    ([name, held]) => name === role && held.includes(privilege),
-  );
-}
-
 function chooseRoles({ privileges, feature }: Need): string[] {
-  const others = privileges.filter((name) => !defines(baseRole, name));
+  const others = privileges.filter((name) => !roles.TemplateHub.includes(name));
   return [
     ...(others.length < privileges.length ? [baseRole] : []),
     ...(feature && others.length > 0 ? featureRoles[feature] : []),
@@ -158,10 +142,8 @@ function grantWithoutAcl(
     // The token of an administrator stays separated.
     const share = `pveum user token modify ${account} ${quoteShell(token)} --privsep 0`;
     commands.push(`${unless(`| grep -qF ${requiredTo.assignAnyRole}`)} ${share}`);
-    return {
-      commands,
-      cause: '. The token has no privileges at all: it has privilege separation, or its user has no role',
-    };
+    const cause = '. The token has no privileges: it has privilege separation, or its user has no role';
+    return { commands, cause };
   }
   // A group's entry on `/` hides no role. If it has no effect on a path that cannot have entries, the user has an
   // entry on `/` already, and another one hides nothing either.
@@ -172,10 +154,7 @@ function grantWithoutAcl(
       `pveum user modify ${account} -append 1 -groups ${audit}`,
       `${unless(`--path /none | grep -qF ${requiredTo.readCluster}`)} ${forUser}`,
     );
-  return {
-    commands,
-    cause: '. First let the account read its roles (Sys.Audit on /access), then check again',
-  };
+  return { commands, cause: '. First let the account read its roles with Sys.Audit, then check again' };
 }
 
 function assign({ type, id }: Holder, path: string, names: readonly string[]): string {
@@ -186,11 +165,9 @@ function assign({ type, id }: Holder, path: string, names: readonly string[]): s
 /** An existing role is extended, never redefined, because an administrator may have added to it. */
 function defineRoles(names: readonly string[], version: string): string[] {
   const exists = (name: string) => name !== requiredTo.useBridges || Number.parseInt(version, 10) >= 8;
-  const single = [...new Set(names)].filter((name) => name.startsWith(singlePrefix));
-  return [
-    ...Object.entries(roles).filter(([name]) => names.includes(name)),
-    ...single.map((name) => [name, [name.slice(singlePrefix.length)]] as const),
-  ].map(([name, privileges]) => {
+  return [...new Set(names)].flatMap((name) => {
+    const privileges = name.startsWith(singlePrefix) ? [name.slice(singlePrefix.length)] : definitions[name];
+    if (privileges === undefined) return [];
     const list = `-privs "${privileges.filter(exists).join(' ')}"`;
     return `pveum role add ${name} ${list} 2>/dev/null || pveum role modify ${name} -append 1 ${list}`;
   });

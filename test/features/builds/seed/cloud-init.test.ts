@@ -46,7 +46,7 @@ test.for([{ runcmd: 'hunter2' }, { bootcmd: [{ 'echo hunter2': 'x' }] }, { packa
     } catch (thrown) {
       error = thrown;
     }
-    expect(error).toMatchObject({ code: 'INVALID_CLOUD_CONFIG' });
+    expect(error).toMatchObject({ name: 'ZodError' });
     expect(inspect(error, { depth: null })).not.toContain('hunter2');
   },
 );
