@@ -126,20 +126,8 @@ export interface LinkConfig {
   readonly rules: unknown;
 }
 
-/** Connection settings with plaintext secrets. For use by the Proxmox client only. */
-export interface RevealedConnection {
-  readonly clusterId: string;
-  readonly host: string;
-  readonly port: number;
-  readonly alternatives?: readonly NodeEndpoint[];
-  readonly user?: string;
-  readonly password?: string;
-  readonly token?: string;
-  readonly headers?: Readonly<Record<string, string>>;
-  readonly tls: TlsTrust;
-}
-
-export function revealConnection(cluster: ClusterConfig): RevealedConnection {
+/** Returns the connection settings with plaintext secrets. For use by the Proxmox client only. */
+export function revealConnection(cluster: ClusterConfig) {
   const { id, host, port, alternatives, user, password, token, tls } = cluster;
   const secrets = { password: password?.reveal(), token: token?.reveal() };
   const headers =

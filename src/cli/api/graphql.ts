@@ -2,6 +2,7 @@ import { initGraphQLTada, type VariablesOf } from 'gql.tada';
 import type { Introspection } from '../generated/introspection.ts';
 
 export type { ResultOf, VariablesOf } from 'gql.tada';
+export { mutation } from '../../lib/mutation.ts';
 
 /** The type of a mutation's `$input` variable. */
 export type InputOf<Document> = VariablesOf<Document> extends { input: infer Input } ? Input : never;
@@ -14,16 +15,6 @@ interface Setup {
 
 /** Parses a document, and infers its result and variable types from `schema.graphql`. */
 export const graphql: initGraphQLTada<Setup> = initGraphQLTada<Setup>();
-
-/**
- * Returns the source of a mutation for `mutate`, which takes one input object and selects `fields` from the payload.
- * The result has a literal type, so `graphql` still checks it against the schema.
- */
-export function mutation<Name extends string, Fields extends string>(name: Name, fields: Fields) {
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- toUpperCase() is declared to return string.
-  const type = (name.charAt(0).toUpperCase() + name.slice(1)) as Capitalize<Name>;
-  return `mutation ($input: ${type}Input!) { payload: ${name}(input: $input) { ${fields} } }` as const;
-}
 
 /**
  * Names of the schema's `BigInt` fields. Queries must not alias these fields, because `parseResponse`

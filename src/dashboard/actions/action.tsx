@@ -3,7 +3,6 @@ import { useState } from 'preact/hooks';
 import { Advice, Snippet } from '../components/snippet.tsx';
 import { showToast } from '../components/toasts.tsx';
 import { RequestError, type FieldError } from '../live/client.ts';
-import { graphql } from '../live/graphql.ts';
 
 export type { FieldError };
 
@@ -66,16 +65,6 @@ export function ActionButton({ action, children, isPrimary, isDisabled, success 
     </>
   );
 }
-
-/** GraphQL fragment that selects the fields of a mutation error that the user can correct. */
-export const userErrorFields = graphql(`
-  fragment UserErrors on UserError {
-    code
-    field
-    message
-    commands
-  }
-`);
 
 /** Scrolls to the errors in a long dialog, whose submit button is visible at any scroll position. */
 function revealInDialog(element: HTMLElement | null): void {

@@ -1,11 +1,9 @@
 import { now } from '../live/connection.ts';
 import type { ClusterRow } from '../live/fragments.ts';
-import { clusterStatusLabels } from '../texts/states.ts';
+import { StateTag } from './state-tag.tsx';
 import { Age } from './time.tsx';
 
 type ClusterSummary = Pick<ClusterRow, 'status' | 'paused' | 'quorate' | 'lastScanAt'>;
-
-const statusClasses = { ONLINE: 'good', DEGRADED: 'warn', UNREACHABLE: 'bad', NEVER_SCANNED: '' };
 
 /**
  * Returns whether the last scan is older than twice the scan interval. `interval` is in seconds, or null if
@@ -25,7 +23,7 @@ export function ClusterTags({
 }) {
   return (
     <span class="tags">
-      <span class={`tag ${statusClasses[cluster.status]}`}>{clusterStatusLabels[cluster.status]}</span>
+      <StateTag state={cluster.status} />
       {cluster.paused && <span class="tag warn">Paused</span>}
       {cluster.quorate === false && <span class="tag bad">No quorum</span>}
       {isStale(cluster.lastScanAt, scanInterval, now.value) && (

@@ -36,7 +36,7 @@ interface DataTableProps<Row> {
   readonly label: string;
   readonly rows: readonly Row[];
   /** The first column is the row header. */
-  readonly columns: readonly Column<Row>[];
+  readonly columns: readonly Column<NoInfer<Row>>[];
   getKey(row: Row): string | number;
   /** Initial sort order. By default, rows appear in the order given. */
   readonly sort?: { readonly column: string; readonly isDescending?: boolean };

@@ -25,6 +25,13 @@ export function useSearchParams(): [
   return [query, change];
 }
 
+/** Returns the `tabs` of a page header, which keep the view in the URL. `first` is the default. */
+export function useTabs(views: Readonly<Record<string, string>>, first: string) {
+  const [{ view = first }, change] = useSearchParams();
+  const select = (name: string) => change({ view: name === first ? undefined : name });
+  return { label: 'View', views, view: Object.hasOwn(views, view) ? view : first, change: select };
+}
+
 export function usePageTitle(title: string): void {
   useEffect(() => {
     document.title = `${title} – Template Hub`;

@@ -4,6 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
 import { session } from '../live/session.ts';
 import { usePageTitle } from './hooks.ts';
+import { ViewSwitcher, type Views } from './selectors.tsx';
 
 interface PageHeaderProps {
   readonly title: string;
@@ -14,13 +15,7 @@ interface PageHeaderProps {
   readonly description?: ComponentChildren;
   /** Buttons for the top right corner, with the primary action last. */
   readonly actions?: ComponentChildren;
-  readonly tabs?: {
-    readonly label: string;
-    /** Tab labels by view name. */
-    readonly views: Readonly<Record<string, string>>;
-    readonly view: string;
-    change(view: string): void;
-  };
+  readonly tabs?: Views;
 }
 
 /** Renders the heading of a page and sets the document title. */
@@ -48,20 +43,7 @@ export function PageHeader({ title, breadcrumbs, badges, description, actions, t
         </div>
         {actions && <div class="actions">{actions}</div>}
       </div>
-      {tabs && (
-        <div class="tabs" role="group" aria-label={tabs.label}>
-          {Object.entries(tabs.views).map(([view, name]) => (
-            <button
-              key={view}
-              type="button"
-              aria-pressed={view === tabs.view}
-              onClick={() => tabs.change(view)}
-            >
-              {name}
-            </button>
-          ))}
-        </div>
-      )}
+      {tabs && <ViewSwitcher {...tabs} class="tabs" />}
     </header>
   );
 }

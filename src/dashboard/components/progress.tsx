@@ -5,18 +5,14 @@ import { graphql } from '../live/graphql.ts';
 import { useQuery } from '../live/queries.ts';
 import { useClusterNames } from '../live/use-clusters.ts';
 import { formatBytes, formatDuration, formatRate } from '../texts/format.ts';
-import { formatSteps, nameRun, outcomeLabels, phaseLabels, runStateLabels } from '../texts/states.ts';
+import { formatSteps, nameRun } from '../texts/states.ts';
 import { useMonotonicPercent } from './hooks.ts';
 import { Advice } from './snippet.tsx';
+import { StateTag } from './state-tag.tsx';
 import { Age } from './time.tsx';
 
 /** Transfer progress of a run or step. */
-interface CopyProgress {
-  readonly bytesDone: number | string;
-  readonly bytesTotal: number | string;
-  readonly bytesPerSecond: number | null;
-  readonly estimatedEndAt: string | null;
-}
+type CopyProgress = Pick<RunRow, 'bytesDone' | 'bytesTotal' | 'bytesPerSecond' | 'estimatedEndAt'>;
 
 export function ProgressBar({ percent, label }: { percent: number; label: string }) {
   return (
@@ -115,15 +111,9 @@ function BuildProgress({ run: { databaseId, status, stepsTotal } }: { run: RunRo
   );
 }
 
-const phaseClasses: Partial<Record<StepRow['phase'], string>> = {
-  DONE: 'good',
-  FAILED: 'bad',
-  PLANNED: '',
-  CANCELLED: '',
-};
-
 export function PhaseTag({ phase }: Pick<StepRow, 'phase'>) {
-  return <span class={`tag ${phaseClasses[phase] ?? 'busy'}`}>{phaseLabels[phase]}</span>;
+  const isActive = !['PLANNED', 'DONE', 'FAILED', 'CANCELLED'].includes(phase);
+  return <StateTag state={phase} color={isActive ? 'busy' : undefined} />;
 }
 
 /** Explains a queued run with a link, because the server's message refers to a CLI command. */
@@ -158,8 +148,6 @@ export function RunCards({ runs }: { runs: readonly RunRow[] }) {
   );
 }
 
-const tagClasses = { SUCCEEDED: 'good', PARTIAL: 'warn', FAILED: 'bad', CANCELLED: '' } as const;
-
 /** Returns whether a run checked a family's source and found nothing to build. */
 export function foundNoNewImage(run: Pick<RunRow, 'family' | 'outcome' | 'stepsTotal'>): boolean {
   return run.family !== null && run.outcome === 'SUCCEEDED' && run.stepsTotal === 0;
@@ -167,8 +155,6 @@ export function foundNoNewImage(run: Pick<RunRow, 'family' | 'outcome' | 'stepsT
 
 /** Renders a badge with the outcome of a finished run or the status of an active run. */
 export function RunState({ run }: { run: RunRow }) {
-  const { outcome, status } = run;
   if (foundNoNewImage(run)) return <span class="tag good">No new image</span>;
-  if (outcome !== null) return <span class={`tag ${tagClasses[outcome]}`}>{outcomeLabels[outcome]}</span>;
-  return <span class={status === 'RUNNING' ? 'tag busy' : 'tag'}>{runStateLabels[status]}</span>;
+  return <StateTag state={run.outcome ?? run.status} />;
 }

@@ -1,6 +1,6 @@
 import { useClusterNames } from '../live/use-clusters.ts';
 
-interface FilterSelectProps {
+interface SelectProps {
   readonly label: string;
   /** The selected value. Empty if the filter is inactive. */
   readonly value: string | undefined;
@@ -9,12 +9,11 @@ interface FilterSelectProps {
   change(value: string): void;
 }
 
-export function FilterSelect({ label, value = '', choices, change }: FilterSelectProps) {
+export function Select({ label, value = '', choices, change }: SelectProps) {
   return (
     <label>
       {label}
       <select value={value} onChange={({ currentTarget }) => change(currentTarget.value)}>
-        <option value="">All</option>
         {choices.map(([name, text]) => (
           <option key={name} value={name}>
             {text}
@@ -25,26 +24,37 @@ export function FilterSelect({ label, value = '', choices, change }: FilterSelec
   );
 }
 
+export function FilterSelect(props: SelectProps) {
+  return <Select {...props} choices={[['', 'All'], ...props.choices]} />;
+}
+
 /** Renders a cluster filter if there are several clusters or the filter is active. */
-export function ClusterFilter({ value, change }: Pick<FilterSelectProps, 'value' | 'change'>) {
+export function ClusterFilter({ value, change }: Pick<SelectProps, 'value' | 'change'>) {
   const choices = Object.entries(useClusterNames());
   if (choices.length < 2 && !value) return null;
   return <FilterSelect label="Cluster" value={value} choices={choices} change={change} />;
 }
 
-interface ViewSwitcherProps<View extends string> {
+export interface Views {
   readonly label: string;
-  readonly views: Readonly<Record<View, string>>;
+  /** Button labels by view name. */
+  readonly views: Readonly<Record<string, string>>;
   readonly view: string;
   change(view: string): void;
 }
 
-export function ViewSwitcher<View extends string>({ label, views, view, change }: ViewSwitcherProps<View>) {
+export function ViewSwitcher({
+  label,
+  views,
+  view,
+  change,
+  class: className = 'switch',
+}: Views & { class?: string }) {
   return (
-    <div role="group" aria-label={label} class="switch">
+    <div role="group" aria-label={label} class={className}>
       {Object.entries(views).map(([name, text]) => (
         <button key={name} type="button" aria-pressed={view === name} onClick={() => change(name)}>
-          {String(text)}
+          {text}
         </button>
       ))}
     </div>

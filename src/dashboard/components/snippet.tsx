@@ -38,3 +38,11 @@ export function Advice({ message }: { message: string }) {
     </>
   );
 }
+
+export function ErrorNotice({ message }: { message: string }) {
+  return (
+    <div class="notice bad">
+      <Advice message={message} />
+    </div>
+  );
+}

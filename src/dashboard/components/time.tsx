@@ -12,6 +12,16 @@ export function Age({ at, fallback }: { at: string | null; fallback?: string }) 
   );
 }
 
+/** Creates a sortable table column that shows the ISO timestamp in `field` as an `Age`. */
+export function createAgeColumn<Field extends string>(name: string, field: Field, fallback?: string) {
+  const value = (row: Readonly<Record<Field, string | null>>): string | null => row[field];
+  return {
+    name,
+    value,
+    render: (row: Parameters<typeof value>[0]) => <Age at={value(row)} fallback={fallback} />,
+  };
+}
+
 /** Renders the time between two ISO timestamps. Counts up live if `to` is null. */
 export function Duration({ from, to }: { from: string; to: string | null }) {
   const end = to === null ? now.value : Date.parse(to);

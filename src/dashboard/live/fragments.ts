@@ -24,7 +24,6 @@ export const stepFields = graphql(`
     notBefore
     startedAt
     finishedAt
-    errorCode
     errorMessage
     upid
     run {
@@ -56,7 +55,6 @@ export const runFields = graphql(`
     stepsTotal
     stepsDone
     stepsFailed
-    errorCode
     errorMessage
     waitingFor {
       reason
@@ -80,7 +78,6 @@ export const clusterFields = graphql(`
     paused
     pausedAt
     lastScanAt
-    lastErrorCode
     lastErrorMessage
     templateCount
     nodes {
@@ -121,7 +118,6 @@ export const templateFields = graphql(`
       original
       vmid
       reason
-      reasonCode
       step {
         id
         phase

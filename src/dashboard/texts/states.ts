@@ -1,5 +1,4 @@
-import type { ChangeKind, ClusterRow, PlacementStatus, RunRow, StepRow } from '../live/fragments.ts';
-import type { Version } from '../pages/families/documents.ts';
+import type { ChangeKind, PlacementStatus, RunRow } from '../live/fragments.ts';
 import { formatNumber, pluralize } from './format.ts';
 
 export const placementLabels: Readonly<Record<PlacementStatus | 'ORIGINAL', string>> = {
@@ -15,25 +14,6 @@ export const placementLabels: Readonly<Record<PlacementStatus | 'ORIGINAL', stri
   EXCLUDED: 'Excluded',
   UNKNOWN: 'Unknown',
   ORPHANED: 'Orphaned',
-};
-
-export const phaseLabels: Readonly<Record<StepRow['phase'], string>> = {
-  PLANNED: 'Planned',
-  DOWNLOADING: 'Downloading',
-  IMPORTING: 'Importing',
-  CUSTOMIZING: 'Customizing',
-  TESTING: 'Testing',
-  CLONING: 'Cloning',
-  PREPARING: 'Preparing',
-  MIGRATING: 'Migrating',
-  CONVERTING: 'Converting',
-  REGISTERING: 'Registering',
-  STARTING: 'Starting',
-  REMOVING: 'Removing',
-  ROLLING_BACK: 'Rolling back',
-  DONE: 'Done',
-  FAILED: 'Failed',
-  CANCELLED: 'Cancelled',
 };
 
 /** The label of each copy method. If a method has no label, its code is displayed. */
@@ -73,13 +53,6 @@ export const runKindLabels: Readonly<Record<RunRow['kind'], string>> = {
   BUILD: 'Image build',
 };
 
-export const outcomeLabels: Readonly<Record<NonNullable<RunRow['outcome']>, string>> = {
-  SUCCEEDED: 'Succeeded',
-  PARTIAL: 'Partial',
-  FAILED: 'Failed',
-  CANCELLED: 'Cancelled',
-};
-
 export const triggerLabels: Readonly<Record<RunRow['trigger'], string>> = {
   BOOT: 'Server startup',
   TIMER: 'Timer',
@@ -100,13 +73,6 @@ export const changeLabels: Readonly<Record<ChangeKind, string>> = {
   REPLICATED: 'Replicated',
   REAPPEARED: 'Reappeared',
   MISSING: 'Missing',
-};
-
-export const clusterStatusLabels: Readonly<Record<ClusterRow['status'], string>> = {
-  ONLINE: 'Online',
-  DEGRADED: 'Degraded',
-  UNREACHABLE: 'Unreachable',
-  NEVER_SCANNED: 'Never scanned',
 };
 
 /** Names a run. A BUILD run has a step only if it builds, and has no family if it only deletes leftover guests. */
@@ -132,23 +98,3 @@ export function formatSteps({
 }
 
 export const runStateLabels = { QUEUED: 'Queued', RUNNING: 'Running', FINISHED: 'Finished' };
-
-export const versionStateLabels: Readonly<
-  Record<Version['state'] | 'PENDING', readonly [label: string, variant: string]>
-> = {
-  PENDING: ['Pending', ''],
-  REPLICATING: ['Replicating', 'busy'],
-  READY: ['Ready', 'good'],
-  RETIRED: ['Retired', ''],
-  REVOKED: ['Revoked', 'bad'],
-  GONE: ['Gone', 'warn'],
-};
-
-export const integrityLabels = {
-  VERIFIED: 'Verified',
-  UNVERIFIED: 'Unverified',
-  UNTRUSTED: 'Untrusted',
-  DISK_MISSING: 'Disk missing',
-  MODIFIED: 'Modified',
-  DRIFTED: 'Drifted',
-};

@@ -1,26 +1,14 @@
 import type { Command } from 'commander';
 import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions, type ClusterOptions } from '../../api/connection.ts';
-import { graphql } from '../../api/graphql.ts';
+import { graphql, mutation } from '../../api/graphql.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, noClustersError } from '../../errors.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
 import { clusterFields, describeClusters, listClusters, type ClusterView } from './view.ts';
 
 const scanDocument = graphql(
-  `
-    mutation ($input: ScanClusterInput!) {
-      scanCluster(input: $input) {
-        cluster {
-          ...ClusterFields
-        }
-        userErrors {
-          code
-          message
-        }
-      }
-    }
-  `,
+  mutation('scanCluster', 'cluster { ...ClusterFields } userErrors { code message }'),
   [clusterFields],
 );
 
@@ -52,8 +40,7 @@ export async function scanClusters(api: ApiClient, clusterId?: string): Promise<
 }
 
 async function scanCluster(api: ApiClient, clusterId: string): Promise<ScanOutcome> {
-  const result = await api.request(scanDocument, { input: { clusterId } });
-  const { cluster, userErrors } = result.scanCluster;
+  const { cluster, userErrors } = (await api.request(scanDocument, { input: { clusterId } })).payload;
   const isUnreachable = userErrors[0]?.code === 'CLUSTER_UNREACHABLE';
   if (!isUnreachable) throwOnUserErrors(userErrors);
   return { clusterId, cluster, error: userErrors[0]?.message ?? cluster?.lastErrorMessage ?? undefined };

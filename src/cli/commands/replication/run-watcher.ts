@@ -181,7 +181,7 @@ function watchEndedError(
   runIds: readonly number[],
   { timeout = 0, server }: WatchInvocation['options'],
 ): CommandFailed {
-  const open = runs.filter((run) => run.status !== 'FINISHED');
+  const open = runs.filter((run) => !isFinished(run));
   const ids = open.length > 0 ? open.map((run) => run.databaseId) : runIds;
   const named = `${ids.length === 1 ? 'run' : 'runs'} ${ids.join(', ')}`;
   const after = `${named} had not finished after ${formatSeconds(timeout / 1000)}`;

@@ -1,48 +1,14 @@
+import type { TadaDocumentNode } from 'gql.tada';
 import { useState } from 'preact/hooks';
-import { ActionButton, userErrorFields } from '../../actions/action.tsx';
-import { send } from '../../live/client.ts';
-import { graphql } from '../../live/graphql.ts';
+import { ActionButton } from '../../actions/action.tsx';
+import { mutate } from '../../live/client.ts';
+import { graphql, mutation } from '../../live/graphql.ts';
 import { ReplicateSheet } from '../templates/replica-sheets.tsx';
 import type { ClusterView } from './documents.ts';
 
-const scanDocument = graphql(
-  `
-    mutation Scan($input: ScanClusterInput!) {
-      scanCluster(input: $input) {
-        userErrors {
-          ...UserErrors
-        }
-      }
-    }
-  `,
-  [userErrorFields],
-);
-
-const pauseDocument = graphql(
-  `
-    mutation Pause($input: PauseReplicationInput!) {
-      pauseReplication(input: $input) {
-        userErrors {
-          ...UserErrors
-        }
-      }
-    }
-  `,
-  [userErrorFields],
-);
-
-const resumeDocument = graphql(
-  `
-    mutation Resume($input: ResumeReplicationInput!) {
-      resumeReplication(input: $input) {
-        userErrors {
-          ...UserErrors
-        }
-      }
-    }
-  `,
-  [userErrorFields],
-);
+const scanDocument = graphql(mutation('scanCluster', '__typename'));
+const pauseDocument = graphql(mutation('pauseReplication', '__typename'));
+const resumeDocument = graphql(mutation('resumeReplication', '__typename'));
 
 interface ClusterActionsProps {
   readonly cluster: Pick<ClusterView, 'clusterId' | 'paused'>;
@@ -53,27 +19,20 @@ interface ClusterActionsProps {
 export function ClusterActions({ cluster, onDone }: ClusterActionsProps) {
   const [isReplicating, setReplicating] = useState(false);
   const input = { clusterId: cluster.clusterId };
-  const scan = async () => {
-    const { scanCluster } = await send(scanDocument, { input });
+  const run = async (document: TadaDocumentNode<{ payload: unknown }, { input: typeof input }>) => {
+    const { userErrors } = await mutate(document, input);
     await onDone();
-    return scanCluster.userErrors;
-  };
-  const pause = async () => {
-    const { pauseReplication } = await send(pauseDocument, { input });
-    await onDone();
-    return pauseReplication.userErrors;
-  };
-  const resume = async () => {
-    const { resumeReplication } = await send(resumeDocument, { input });
-    await onDone();
-    return resumeReplication.userErrors;
+    return userErrors;
   };
   return (
     <>
-      <ActionButton action={scan} success="Scan finished.">
+      <ActionButton action={() => run(scanDocument)} success="Scan finished.">
         Scan now
       </ActionButton>
-      <ActionButton action={cluster.paused ? resume : pause} isPrimary={cluster.paused}>
+      <ActionButton
+        action={() => run(cluster.paused ? resumeDocument : pauseDocument)}
+        isPrimary={cluster.paused}
+      >
         {cluster.paused ? 'Resume replication' : 'Pause replication'}
       </ActionButton>
       {!cluster.paused && (

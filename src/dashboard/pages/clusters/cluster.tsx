@@ -2,16 +2,16 @@ import { useRoute } from 'preact-iso/router';
 import { ClusterTags } from '../../components/cluster-tags.tsx';
 import { DataTable } from '../../components/data-table.tsx';
 import { Fact } from '../../components/fact.tsx';
-import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
+import { usePageTitle, useTabs } from '../../components/hooks.ts';
 import { Card, PageHeader } from '../../components/page.tsx';
 import { ProgressBar } from '../../components/progress.tsx';
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
-import { Age, Duration } from '../../components/time.tsx';
+import { StateTag } from '../../components/state-tag.tsx';
+import { Age, createAgeColumn, Duration } from '../../components/time.tsx';
 import { now } from '../../live/connection.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
-import { formatBytes, formatDuration, formatDateTime } from '../../texts/format.ts';
-import { clusterStatusLabels } from '../../texts/states.ts';
+import { formatBytes, formatDateTime, formatDuration, formatEnum } from '../../texts/format.ts';
 import { Links } from '../links/links.tsx';
 import { PolicyEditor } from '../policy/policy-editor.tsx';
 import { ClusterActions } from './cluster-actions.tsx';
@@ -24,10 +24,10 @@ const viewLabels = { state: 'State', policy: 'Replication policy' };
 /** Renders the cluster page, which has a status view and a replication policy view. */
 export function ClusterPage() {
   const { clusterId = '' } = useRoute().params;
-  const [query, change] = useSearchParams();
+  const tabs = useTabs(viewLabels, 'state');
   const result = useQuery(clusterDocument, { clusterId }, { kinds: ['clusters'] });
   usePageTitle(result.data?.cluster?.name ?? clusterId);
-  const view = query['view'] === 'policy' ? 'policy' : 'state';
+  const { view } = tabs;
   return (
     <QueryResult result={result}>
       {({ cluster, server }) =>
@@ -43,12 +43,7 @@ export function ClusterPage() {
                 canActAs('OPERATOR') &&
                 cluster.configured && <ClusterActions cluster={cluster} onDone={result.refetch} />
               }
-              tabs={{
-                label: 'View',
-                views: viewLabels,
-                view,
-                change: (name) => change({ view: name === 'state' ? undefined : name }),
-              }}
+              tabs={tabs}
             />
             {view === 'state' && <ClusterState cluster={cluster} />}
             {view === 'policy' && cluster.replicationPolicy === null && (
@@ -104,20 +99,18 @@ function ClusterState({ cluster }: { cluster: ClusterView }) {
   );
 }
 
-const quorumLabels = { yes: 'Yes', no: 'No', unknown: 'Unknown' };
-
 function Facts({ cluster }: { cluster: ClusterView }) {
   const { host, port, pveName, version, quorate, status, statusSince, lastScanAt, templateCount } = cluster;
   const { certificateExpiresAt } = cluster;
-  const quorum = quorate === null ? 'unknown' : quorate ? 'yes' : 'no';
+  const quorum = quorate === null ? 'Unknown' : quorate ? 'Yes' : 'No';
   return (
     <dl class="facts">
       <Fact name="State">
         {statusSince === null ? (
-          clusterStatusLabels[status]
+          formatEnum(status)
         ) : (
           <>
-            {clusterStatusLabels[status]} for <Duration from={statusSince} to={null} />
+            {formatEnum(status)} for <Duration from={statusSince} to={null} />
           </>
         )}
       </Fact>
@@ -131,7 +124,7 @@ function Facts({ cluster }: { cluster: ClusterView }) {
       </Fact>
       {pveName !== null && <Fact name="Name in Proxmox">{pveName}</Fact>}
       {version !== null && <Fact name="Proxmox VE">{version}</Fact>}
-      <Fact name="Quorum">{quorumLabels[quorum]}</Fact>
+      <Fact name="Quorum">{quorum}</Fact>
       {certificateExpiresAt !== null && (
         <Fact name="Certificate">
           <Certificate end={certificateExpiresAt} />
@@ -162,8 +155,6 @@ function formatShare(part: number | string | null, total: number | string | null
   return part === null || total === null ? null : `${formatBytes(part)} of ${formatBytes(total)}`;
 }
 
-const nodeStateLabels = { ONLINE: 'Online', OFFLINE: 'Offline', UNKNOWN: 'Unknown' };
-
 function Nodes({ nodes }: Pick<ClusterView, 'nodes'>) {
   return (
     <DataTable
@@ -178,10 +169,7 @@ function Nodes({ nodes }: Pick<ClusterView, 'nodes'>) {
           value: ({ state }) => state,
           render: ({ state, lastErrorMessage }) => (
             <span>
-              <span class={`tag ${{ ONLINE: 'good', OFFLINE: 'bad', UNKNOWN: '' }[state]}`}>
-                {nodeStateLabels[state]}
-              </span>{' '}
-              {lastErrorMessage}
+              <StateTag state={state} /> {lastErrorMessage}
             </span>
           ),
         },
@@ -195,12 +183,7 @@ function Nodes({ nodes }: Pick<ClusterView, 'nodes'>) {
           isNumeric: true,
           isMinor: true,
         },
-        {
-          name: 'Last seen',
-          value: ({ lastSeenAt }) => lastSeenAt,
-          render: ({ lastSeenAt }) => <Age at={lastSeenAt} />,
-          isMinor: true,
-        },
+        { ...createAgeColumn('Last seen', 'lastSeenAt'), isMinor: true },
       ]}
     />
   );
@@ -274,7 +257,7 @@ function LeftoverGuests({ guests }: { guests: ClusterView['leftoverGuests'] }) {
           { name: 'Guest', value: ({ name, vmid }) => `${name} (${vmid})` },
           { name: 'Node', value: ({ node }) => node },
           { name: 'Role', value: ({ role }) => leftoverRoleLabels[role], isMinor: true },
-          { name: 'Since', value: ({ since }) => since, render: ({ since }) => <Age at={since} /> },
+          createAgeColumn('Since', 'since'),
           { name: 'Reason', value: ({ reason }) => reason ?? 'Pending removal' },
         ]}
       />

@@ -3,7 +3,7 @@ import { DataTable } from '../../components/data-table.tsx';
 import { usePageTitle } from '../../components/hooks.ts';
 import { PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
-import { Age } from '../../components/time.tsx';
+import { createAgeColumn } from '../../components/time.tsx';
 import { sumCoverage } from '../../live/coverage.ts';
 import { clusterFields } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
@@ -90,12 +90,7 @@ export function ClustersPage() {
                   isMinor: true,
                 },
                 { name: 'Proxmox VE', value: ({ version }) => version, isMinor: true },
-                {
-                  name: 'Last scan',
-                  value: ({ lastScanAt }) => lastScanAt,
-                  render: ({ lastScanAt }) => <Age at={lastScanAt} fallback="Never" />,
-                  isMinor: true,
-                },
+                { ...createAgeColumn('Last scan', 'lastScanAt', 'Never'), isMinor: true },
               ]}
             />
           </>

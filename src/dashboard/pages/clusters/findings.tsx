@@ -3,21 +3,10 @@ import { ActionButton } from '../../actions/action.tsx';
 import { Card } from '../../components/page.tsx';
 import { Snippet } from '../../components/snippet.tsx';
 import { mutate } from '../../live/client.ts';
-import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
 import { pluralize } from '../../texts/format.ts';
 
-const diagnoseDocument = graphql(`
-  mutation Diagnose($input: DiagnoseClusterInput!) {
-    payload: diagnoseCluster(input: $input) {
-      findings {
-        level
-        subject
-        message
-        commands
-      }
-    }
-  }
-`);
+const diagnoseDocument = graphql(mutation('diagnoseCluster', 'findings { level subject message commands }'));
 
 type Finding = ResultOf<typeof diagnoseDocument>['payload']['findings'][number];
 

@@ -3,7 +3,7 @@ import { FormSheet } from '../../actions/sheets.tsx';
 import { DataTable } from '../../components/data-table.tsx';
 import { Card } from '../../components/page.tsx';
 import { mutate } from '../../live/client.ts';
-import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 
@@ -20,13 +20,7 @@ const removalsDocument = graphql(`
   }
 `);
 
-const approveDocument = graphql(`
-  mutation ApproveRemovals($input: ApproveRemovalsInput!) {
-    payload: approveRemovals(input: $input) {
-      __typename
-    }
-  }
-`);
+const approveDocument = graphql(mutation('approveRemovals', '__typename'));
 
 type Removals = ResultOf<typeof removalsDocument>['pendingRemovals'];
 

@@ -8,10 +8,11 @@ import { Fact } from '../../components/fact.tsx';
 import { Card } from '../../components/page.tsx';
 import { PhaseTag, RunProgress, RunState } from '../../components/progress.tsx';
 import { Sheet } from '../../components/sheet.tsx';
-import { Advice } from '../../components/snippet.tsx';
-import { Age } from '../../components/time.tsx';
+import { Advice, ErrorNotice } from '../../components/snippet.tsx';
+import { StateTag } from '../../components/state-tag.tsx';
+import { Age, createAgeColumn } from '../../components/time.tsx';
 import { showToast } from '../../components/toasts.tsx';
-import { send } from '../../live/client.ts';
+import { mutate } from '../../live/client.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { durationColumn } from '../runs/step-table.tsx';
@@ -61,9 +62,7 @@ export function SourceCard({ family, source, check }: { family: string; source: 
       {/* If the run had a step, the table of builds shows the error. */}
       {lastRun?.stepsTotal === 0 && lastRun.errorMessage !== null && (
         <>
-          <div class="notice bad">
-            <Advice message={lastRun.errorMessage} />
-          </div>
+          <ErrorNotice message={lastRun.errorMessage} />
           {canActEverywhereAs('OPERATOR') && check}
         </>
       )}
@@ -78,7 +77,7 @@ function RunLink({ runId }: Pick<Build, 'runId'>) {
 function BuildButtons({ family, isDisabled }: { family: string; isDisabled: boolean }) {
   const [isConfirming, setConfirming] = useState(false);
   const build = async (force: boolean) => {
-    const { run, userErrors } = (await send(buildDocument, { input: { family, force } })).result;
+    const { run, userErrors } = await mutate(buildDocument, { family, force });
     if (run) showToast(force ? 'Rebuild requested.' : 'Check requested.', run.databaseId);
     return userErrors;
   };
@@ -115,11 +114,7 @@ const buildColumns: readonly Column<Build>[] = [
     render: (build) => <BuildState build={build} />,
   },
   { name: 'Image version', value: ({ image }) => image.upstreamVersion, isMinor: true },
-  {
-    name: 'Started',
-    value: ({ startedAt }) => startedAt,
-    render: ({ startedAt }) => <Age at={startedAt} />,
-  },
+  createAgeColumn('Started', 'startedAt'),
   durationColumn,
   { name: 'Run', render: ({ runId }) => <RunLink runId={runId} /> },
 ];
@@ -137,18 +132,10 @@ export function BuildTable({ builds }: { builds: readonly Build[] }) {
   );
 }
 
-const buildStateLabels: Readonly<Record<Build['state'], readonly [label: string, variant: string]>> = {
-  BUILDING: ['Building', 'busy'],
-  SUCCEEDED: ['Succeeded', 'good'],
-  FAILED: ['Failed', 'bad'],
-  CANCELLED: ['Cancelled', ''],
-};
-
 function BuildState({ build: { state, phase, errorMessage } }: { build: Build }) {
-  const [label, variant] = buildStateLabels[state];
   return (
     <div class="build-state">
-      {phase === null ? <span class={`tag ${variant}`}>{label}</span> : <PhaseTag phase={phase} />}
+      {phase === null ? <StateTag state={state} /> : <PhaseTag phase={phase} />}
       {errorMessage !== null && <Advice message={errorMessage} />}
     </div>
   );
@@ -193,10 +180,7 @@ interface ProvenanceSheetProps {
   onClose(): void;
 }
 
-const bootTestLabels = { PASSED: 'Passed', FAILED: 'Failed', SKIPPED: 'Turned off' } satisfies Record<
-  NonNullable<Provenance['bootTest']>,
-  string
->;
+const bootTestLabels = { PASSED: 'Passed', FAILED: 'Failed', SKIPPED: 'Turned off' };
 
 export function ProvenanceSheet({ version, provenance, onClose }: ProvenanceSheetProps) {
   const { image, recipeHash, bootTest, finishedAt, runId } = provenance;

@@ -1,6 +1,5 @@
-import { userErrorFields } from '../../actions/action.tsx';
 import { runFields } from '../../live/fragments.ts';
-import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
 
 export const familyRefreshOptions = { kinds: ['families', 'templates'] } as const;
 
@@ -152,26 +151,12 @@ export const presetsDocument = graphql(`
   }
 `);
 
-export const buildDocument = graphql(
-  `
-    mutation BuildFamily($input: BuildFamilyInput!) {
-      result: buildFamily(input: $input) {
-        run {
-          databaseId
-        }
-        userErrors {
-          ...UserErrors
-        }
-      }
-    }
-  `,
-  [userErrorFields],
-);
+export const buildDocument = graphql(mutation('buildFamily', 'run { databaseId }'));
 
 export const checkSourceDocument = graphql(
   `
     mutation CheckFamilySource($input: CheckFamilySourceInput!) {
-      result: checkFamilySource(input: $input) {
+      payload: checkFamilySource(input: $input) {
         check {
           action
           version
@@ -187,16 +172,13 @@ export const checkSourceDocument = graphql(
             commands
           }
         }
-        userErrors {
-          ...UserErrors
-        }
       }
     }
   `,
-  [userErrorFields, imageFields],
+  [imageFields],
 );
 
-export type SourceCheck = NonNullable<ResultOf<typeof checkSourceDocument>['result']['check']>;
+export type SourceCheck = NonNullable<ResultOf<typeof checkSourceDocument>['payload']['check']>;
 
 export const resolveDocument = graphql(`
   query Resolve($family: String!, $channel: String!, $clusterId: String!, $node: String!) {
@@ -212,108 +194,18 @@ export const resolveDocument = graphql(`
   }
 `);
 
-export const promoteDocument = graphql(
-  `
-    mutation Promote($input: PromoteVersionInput!) {
-      result: promoteVersion(input: $input) {
-        userErrors {
-          ...UserErrors
-        }
-      }
-    }
-  `,
-  [userErrorFields],
-);
-
-export const rollbackDocument = graphql(
-  `
-    mutation Rollback($input: RollbackChannelInput!) {
-      result: rollbackChannel(input: $input) {
-        moved {
-          toVersion
-        }
-        userErrors {
-          ...UserErrors
-        }
-      }
-    }
-  `,
-  [userErrorFields],
-);
-
-export const revokeDocument = graphql(
-  `
-    mutation Revoke($input: RevokeVersionInput!) {
-      result: revokeVersion(input: $input) {
-        userErrors {
-          ...UserErrors
-        }
-      }
-    }
-  `,
-  [userErrorFields],
-);
-
-export const unrevokeDocument = graphql(
-  `
-    mutation Unrevoke($input: UnrevokeVersionInput!) {
-      result: unrevokeVersion(input: $input) {
-        userErrors {
-          ...UserErrors
-        }
-      }
-    }
-  `,
-  [userErrorFields],
-);
-
-export const removeChannelDocument = graphql(
-  `
-    mutation RemoveChannel($input: RemoveChannelInput!) {
-      result: removeChannel(input: $input) {
-        userErrors {
-          ...UserErrors
-        }
-      }
-    }
-  `,
-  [userErrorFields],
-);
-
+export const promoteDocument = graphql(mutation('promoteVersion', '__typename'));
+export const rollbackDocument = graphql(mutation('rollbackChannel', 'moved { toVersion }'));
+export const revokeDocument = graphql(mutation('revokeVersion', '__typename'));
+export const unrevokeDocument = graphql(mutation('unrevokeVersion', '__typename'));
+export const removeChannelDocument = graphql(mutation('removeChannel', '__typename'));
 export const saveDocument = graphql(
-  `
-    mutation SaveFamily($input: SaveFamilyInput!) {
-      result: saveFamily(input: $input) {
-        members {
-          clusterId
-          vmid
-          name
-          version
-          claimedBy
-        }
-        userErrors {
-          ...UserErrors
-        }
-      }
-    }
-  `,
-  [userErrorFields],
+  mutation('saveFamily', 'members { clusterId vmid name version claimedBy }'),
 );
 
-export type Member = NonNullable<ResultOf<typeof saveDocument>['result']['members']>[number];
+export type Member = NonNullable<ResultOf<typeof saveDocument>['payload']['members']>[number];
 
-export const removeFamilyDocument = graphql(
-  `
-    mutation RemoveFamily($input: RemoveFamilyInput!) {
-      result: removeFamily(input: $input) {
-        userErrors {
-          ...UserErrors
-        }
-      }
-    }
-  `,
-  [userErrorFields],
-);
+export const removeFamilyDocument = graphql(mutation('removeFamily', '__typename'));
 
 /** Form values for promoting, rolling back or revoking a version. */
 export interface FamilyForm {

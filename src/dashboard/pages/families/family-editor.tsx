@@ -4,7 +4,7 @@ import { bindForm, CheckField, FieldErrorsContext, SelectField, TextField } from
 import { usePreview, type Preview } from '../../actions/use-preview.ts';
 import { Card } from '../../components/page.tsx';
 import { showToast } from '../../components/toasts.tsx';
-import { send } from '../../live/client.ts';
+import { mutate } from '../../live/client.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { pluralize } from '../../texts/format.ts';
@@ -43,7 +43,7 @@ export function FamilyEditor({ rules, takenNames = [], onSaved }: FamilyEditorPr
       const message = `A family named ${name} already exists. Choose another name or edit that family.`;
       return { plan: null, errors: [{ field: ['name'], message }] };
     }
-    const { members, userErrors } = (await send(saveDocument, { input: { rules: json, dryRun } })).result;
+    const { members, userErrors } = await mutate(saveDocument, { rules: json, dryRun });
     return { plan: members, errors: userErrors };
   };
   const isBuilt = form.origin === 'image';

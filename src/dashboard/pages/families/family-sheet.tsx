@@ -3,7 +3,7 @@ import { UserErrors } from '../../actions/action.tsx';
 import { bindForm, CheckField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { usePreview } from '../../actions/use-preview.ts';
-import { send } from '../../live/client.ts';
+import { mutate } from '../../live/client.ts';
 import {
   promoteDocument,
   removeChannelDocument,
@@ -101,7 +101,7 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
       { kind, subject },
       ...rollbacks.map((move) => ({ kind: 'rollback' as const, subject: move.channel })),
     ]) {
-      const { userErrors } = (await request(step, form, baseInput)).result;
+      const { userErrors } = await request(step, form, baseInput);
       if (userErrors.length > 0) return userErrors;
     }
     return [];
@@ -149,13 +149,11 @@ function request(
   { channel, force }: FamilyForm,
   baseInput: { readonly family: string; readonly reason: string },
 ) {
-  if (kind === 'revoke') return send(revokeDocument, { input: { ...baseInput, version: subject } });
-  if (kind === 'unrevoke')
-    return send(unrevokeDocument, { input: { family: baseInput.family, version: subject } });
-  if (kind === 'removeChannel')
-    return send(removeChannelDocument, { input: { ...baseInput, channel: subject } });
-  if (kind === 'rollback') return send(rollbackDocument, { input: { ...baseInput, channel: subject } });
-  return send(promoteDocument, { input: { ...baseInput, version: subject, channel: channel.trim(), force } });
+  if (kind === 'revoke') return mutate(revokeDocument, { ...baseInput, version: subject });
+  if (kind === 'unrevoke') return mutate(unrevokeDocument, { family: baseInput.family, version: subject });
+  if (kind === 'removeChannel') return mutate(removeChannelDocument, { ...baseInput, channel: subject });
+  if (kind === 'rollback') return mutate(rollbackDocument, { ...baseInput, channel: subject });
+  return mutate(promoteDocument, { ...baseInput, version: subject, channel: channel.trim(), force });
 }
 
 /** Returns the version that each channel would return to, and an error for each channel that has none. */
@@ -163,7 +161,7 @@ async function previewRollbacks({ family, channels }: { family: string; channels
   const results = await Promise.all(
     channels.map(async (channel) => ({
       channel,
-      ...(await send(rollbackDocument, { input: { family, channel, dryRun: true } })).result,
+      ...(await mutate(rollbackDocument, { family, channel, dryRun: true })),
     })),
   );
   return {

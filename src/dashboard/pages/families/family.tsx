@@ -6,8 +6,8 @@ import { Fact } from '../../components/fact.tsx';
 import { useSearchParams } from '../../components/hooks.ts';
 import { Card, PageHeader } from '../../components/page.tsx';
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
-import { Age } from '../../components/time.tsx';
-import { send } from '../../live/client.ts';
+import { Age, createAgeColumn } from '../../components/time.tsx';
+import { mutate } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
 import { withBasePath } from '../../live/urls.ts';
@@ -128,7 +128,7 @@ function DeleteFamily({ name }: { name: string }) {
   const { route } = useLocation();
   const [isOpen, setOpen] = useState(false);
   const remove = async () => {
-    const { userErrors } = (await send(removeFamilyDocument, { input: { name } })).result;
+    const { userErrors } = await mutate(removeFamilyDocument, { name });
     if (userErrors.length === 0) route(withBasePath('/families'));
     return userErrors;
   };
@@ -245,7 +245,7 @@ const moveColumns: readonly Column<Family['moves'][number]>[] = [
     name: 'Change',
     render: ({ fromVersion, toVersion }) => `${fromVersion ?? 'none'} → ${toVersion ?? 'none'}`,
   },
-  { name: 'Time', value: ({ at }) => at, render: ({ at }) => <Age at={at} /> },
+  createAgeColumn('Time', 'at'),
   { name: 'Actor', value: ({ actor }) => actor ?? 'Automatic' },
   { name: 'Reason', render: ({ reason }) => reason },
 ];

@@ -1,6 +1,8 @@
 import { useState } from 'preact/hooks';
 import { QueryResult } from '../../components/query-result.tsx';
+import { Select } from '../../components/selectors.tsx';
 import { Snippet } from '../../components/snippet.tsx';
+import type { VariablesOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { toAbsoluteUrl } from '../../live/urls.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
@@ -30,14 +32,13 @@ export function TemplateResolver(props: { family: Family }) {
         <Select
           label="Channel or version"
           value={channel}
-          choices={[...channels, ...versions].map(({ name }) => name)}
+          choices={[...channels, ...versions].map(({ name }) => [name, name])}
           change={setChannel}
         />
         <Select
           label="Node"
           value={`${target.clusterId}/${target.node}`}
-          choices={keys}
-          format={(key) => key.replace(/^[^/]*/, (clusterId) => clusterNames[clusterId] ?? clusterId)}
+          choices={keys.map((key) => [key, key.replace(/^[^/]*/, (id) => clusterNames[id] ?? id)])}
           change={setSelected}
         />
       </div>
@@ -52,35 +53,7 @@ export function TemplateResolver(props: { family: Family }) {
   );
 }
 
-interface SelectProps {
-  readonly label: string;
-  readonly value: string;
-  readonly choices: readonly string[];
-  format?(choice: string): string;
-  change(value: string): void;
-}
-
-function Select({ label, value, choices, format, change }: SelectProps) {
-  return (
-    <label>
-      {label}
-      <select value={value} onChange={({ currentTarget }) => change(currentTarget.value)}>
-        {choices.map((choice) => (
-          <option key={choice} value={choice}>
-            {format?.(choice) ?? choice}
-          </option>
-        ))}
-      </select>
-    </label>
-  );
-}
-
-interface ResolveVariables {
-  readonly family: string;
-  readonly channel: string;
-  readonly clusterId: string;
-  readonly node: string;
-}
+type ResolveVariables = VariablesOf<typeof resolveDocument>;
 
 function Commands(variables: ResolveVariables) {
   const { family, channel, clusterId, node } = variables;

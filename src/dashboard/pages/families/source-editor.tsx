@@ -3,8 +3,8 @@ import { useState } from 'preact/hooks';
 import { UserErrors } from '../../actions/action.tsx';
 import { bindForm, SelectField, TextField } from '../../actions/fields.tsx';
 import { usePreview } from '../../actions/use-preview.ts';
-import { Advice, Snippet } from '../../components/snippet.tsx';
-import { send } from '../../live/client.ts';
+import { ErrorNotice, Snippet } from '../../components/snippet.tsx';
+import { mutate } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
 import { useClusters } from '../../live/use-clusters.ts';
 import { ImageFacts } from './builds.tsx';
@@ -82,9 +82,10 @@ export function SourcePreview({ definition, isSaved }: { definition: string | un
   const isCurrent = definition !== undefined && request?.rules === definition;
   const { plan, errors, isLoading } = usePreview(isCurrent ? { ...request, rules: definition } : undefined, {
     load: async ({ rules }) => {
-      const { check, userErrors } = (
-        await send(checkSourceDocument, { input: isSaved ? { family: rules } : { rules } })
-      ).result;
+      const { check, userErrors } = await mutate(
+        checkSourceDocument,
+        isSaved ? { family: rules } : { rules },
+      );
       return { plan: check, errors: userErrors };
     },
     delay: 0,
@@ -128,11 +129,7 @@ function CheckResult({ check }: { check: SourceCheck }) {
             : `Version ${version} already has this image and these settings.`}
         </p>
       ) : (
-        !isExplained && (
-          <div class="notice bad">
-            <Advice message={reason} />
-          </div>
-        )
+        !isExplained && <ErrorNotice message={reason} />
       )}
       {check.preconditions.map(({ isBlocking, message, commands }) => (
         <div key={message} class={isBlocking ? 'notice bad' : 'notice warn'}>

@@ -1,13 +1,13 @@
 import { useState } from 'preact/hooks';
 import { DataTable, type Column } from '../../components/data-table.tsx';
 import { EmptyState } from '../../components/page.tsx';
-import { Age } from '../../components/time.tsx';
+import { StateTag } from '../../components/state-tag.tsx';
+import { createAgeColumn } from '../../components/time.tsx';
 import { sumCoverage } from '../../live/coverage.ts';
 import type { Placement } from '../../live/fragments.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { pluralize } from '../../texts/format.ts';
-import { versionStateLabels } from '../../texts/states.ts';
 import { getTemplatePath } from '../templates/template-tag.tsx';
 import { ProvenanceSheet } from './builds.tsx';
 import type { Family, Version } from './documents.ts';
@@ -47,12 +47,7 @@ export function VersionTable({ family: { versions, channels, source }, start }: 
         </div>
       ),
     },
-    {
-      name: 'First seen',
-      value: ({ firstSeenAt }) => firstSeenAt,
-      render: ({ firstSeenAt }) => <Age at={firstSeenAt} />,
-      isMinor: true,
-    },
+    { ...createAgeColumn('First seen', 'firstSeenAt'), isMinor: true },
   ];
   if (versions.some(({ provenance }) => provenance))
     columns.push({
@@ -185,6 +180,5 @@ export function VersionTag({ version: { state, originals } }: { version: Version
   const isCopying = originals.some(({ placements }) =>
     placements.some(({ status }) => status === 'IN_PROGRESS'),
   );
-  const [label, variant] = versionStateLabels[state === 'REPLICATING' && !isCopying ? 'PENDING' : state];
-  return <span class={`tag ${variant}`}>{label}</span>;
+  return <StateTag state={state === 'REPLICATING' && !isCopying ? 'PENDING' : state} />;
 }

@@ -7,9 +7,9 @@ import { Card, EmptyState, PageHeader } from '../../components/page.tsx';
 import { formatReason, Lines } from '../../components/plan-lines.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Sheet } from '../../components/sheet.tsx';
-import { Advice } from '../../components/snippet.tsx';
+import { ErrorNotice } from '../../components/snippet.tsx';
 import { mutate } from '../../live/client.ts';
-import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
@@ -169,20 +169,9 @@ function renderTransfers({ transfers }: Link) {
   );
 }
 
-const planLinksDocument = graphql(`
-  mutation PlanLinks($input: PlanLinksInput!) {
-    payload: planLinks(input: $input) {
-      plans {
-        errorMessage
-        lines {
-          sourceName
-          bytes
-          reason
-        }
-      }
-    }
-  }
-`);
+const planLinksDocument = graphql(
+  mutation('planLinks', 'plans { errorMessage lines { sourceName bytes reason } }'),
+);
 
 type LinkClusters = Pick<Link, 'fromClusterId' | 'toClusterId'>;
 
@@ -199,11 +188,7 @@ function PlanSheet({ link, title, onClose }: LinkSheetProps) {
     <Sheet title={title} onClose={onClose}>
       {isLoading && <p class="loading">Loading preview…</p>}
       <UserErrors errors={errors} />
-      {plan && plan.errorMessage !== null && (
-        <div class="notice bad">
-          <Advice message={plan.errorMessage} />
-        </div>
-      )}
+      {plan && plan.errorMessage !== null && <ErrorNotice message={plan.errorMessage} />}
       {plan && plan.errorMessage === null && (
         <>
           {sent.length === 0 && <p>Nothing to copy.</p>}

@@ -2,27 +2,14 @@ import { useState } from 'preact/hooks';
 import { bindForm, CheckField, SelectField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { mutate } from '../../live/client.ts';
-import { graphql } from '../../live/graphql.ts';
+import { graphql, mutation } from '../../live/graphql.ts';
 import { refetchAll } from '../../live/queries.ts';
 import { ScheduleFields, SelectionFields } from '../policy/policy-fields.tsx';
 import { outdatedLabels, policyFieldTexts } from '../policy/policy-form.ts';
 import { toRulesForm, toRulesInput, type Rules } from './rules-form.ts';
 
-const setDocument = graphql(`
-  mutation SetLinkRules($input: SetLinkRulesInput!) {
-    payload: setLinkRules(input: $input) {
-      __typename
-    }
-  }
-`);
-
-const resetDocument = graphql(`
-  mutation ResetLinkRules($input: ResetLinkRulesInput!) {
-    payload: resetLinkRules(input: $input) {
-      __typename
-    }
-  }
-`);
+const setDocument = graphql(mutation('setLinkRules', '__typename'));
+const resetDocument = graphql(mutation('resetLinkRules', '__typename'));
 
 export interface LinkSheetProps {
   readonly link: Rules & { readonly fromClusterId: string; readonly toClusterId: string };

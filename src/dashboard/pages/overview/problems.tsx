@@ -9,7 +9,7 @@ import { StateIcon } from '../../components/state-icon.tsx';
 import { Age } from '../../components/time.tsx';
 import { mutate } from '../../live/client.ts';
 import type { ClusterRow } from '../../live/fragments.ts';
-import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
 import { refetchAll } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { formatDateTime, formatNumber, pluralize } from '../../texts/format.ts';
@@ -161,12 +161,8 @@ function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string |
 }
 
 /** Runs a mutation by name and reloads the page's data. Every input type is named after its mutation. */
-async function execute(mutation: string, input: object) {
-  const type = `${mutation.charAt(0).toUpperCase()}${mutation.slice(1)}Input`;
-  const document = parse(
-    `mutation ($input: ${type}!) { payload: ${mutation}(input: $input) { __typename } }`,
-  );
-  const { userErrors } = await mutate<unknown, unknown>(document, input);
+async function execute(name: string, input: object) {
+  const { userErrors } = await mutate<unknown, unknown>(parse(mutation(name, '__typename')), input);
   refetchAll();
   return userErrors;
 }

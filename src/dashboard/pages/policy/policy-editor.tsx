@@ -1,4 +1,3 @@
-import type { ComponentProps } from 'preact';
 import { useState } from 'preact/hooks';
 import { ActionButton, UserErrors, type FieldError } from '../../actions/action.tsx';
 import { FieldErrorsContext, findFieldErrors } from '../../actions/fields.tsx';
@@ -9,8 +8,9 @@ import { Snippet } from '../../components/snippet.tsx';
 import { mutate } from '../../live/client.ts';
 import { canActAs } from '../../live/session.ts';
 import { pluralize } from '../../texts/format.ts';
+import { placementLabels } from '../../texts/states.ts';
 import type { ClusterView } from '../clusters/documents.ts';
-import { comparePlans, type PlanDifference, type PlanState } from './plan-difference.ts';
+import { comparePlans, type PlanDifference } from './plan-difference.ts';
 import { PolicyFields } from './policy-fields.tsx';
 import {
   policyFieldTexts,
@@ -56,20 +56,14 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
   const after = usePreview(isChanged ? input : undefined, { load, delay: debounceMs });
   const canSave = isChanged && after.errors.length === 0;
 
-  const finish = async () => {
+  const finish = async ({ userErrors }: { userErrors: readonly FieldError[] }) => {
+    if (userErrors.length > 0) return userErrors;
     await onSaved();
     setEdited(undefined);
+    return [];
   };
-  const save = async () => {
-    const { userErrors } = await mutate(setPolicyDocument, { clusterId, policy: input });
-    if (userErrors.length === 0) await finish();
-    return userErrors;
-  };
-  const reset = async () => {
-    const { userErrors } = await mutate(resetPolicyDocument, { clusterId });
-    if (userErrors.length === 0) await finish();
-    return userErrors;
-  };
+  const save = () => mutate(setPolicyDocument, { clusterId, policy: input }).then(finish);
+  const reset = () => mutate(resetPolicyDocument, { clusterId }).then(finish);
   return (
     <div class="beside">
       <div>
@@ -114,19 +108,20 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
           </div>
         </aside>
       )}
-      {isResetting && <ResetSheet action={reset} onClose={() => setResetting(false)} />}
+      {isResetting && (
+        <FormSheet
+          title="Reset policy"
+          start="Reset policy"
+          action={reset}
+          onClose={() => setResetting(false)}
+        >
+          <p>
+            The saved policy will be deleted. The cluster reverts to the policy in the clusters file, or to
+            the default policy.
+          </p>
+        </FormSheet>
+      )}
     </div>
-  );
-}
-
-function ResetSheet(props: Pick<ComponentProps<typeof FormSheet>, 'action' | 'onClose'>) {
-  return (
-    <FormSheet {...props} title="Reset policy" start="Reset policy">
-      <p>
-        The saved policy will be deleted. The cluster reverts to the policy in the clusters file, or to the
-        default policy.
-      </p>
-    </FormSheet>
   );
 }
 
@@ -172,16 +167,7 @@ function prefixFieldLabel(error: FieldError): FieldError {
   return found ? { ...error, message: `${found[1][0]}: ${error.message}` } : error;
 }
 
-const planStateLabels = {
-  PRESENT: 'Synced',
-  PLANNED: 'Planned',
-  COPIED: 'Planned (next run)',
-  IN_PROGRESS: 'Copying',
-  OUTDATED: 'Outdated',
-  FAILED: 'Failed',
-  BLOCKED: 'Blocked',
-  EXCLUDED: 'Excluded',
-} satisfies Record<PlanState, string>;
+const planStateLabels = { ...placementLabels, PLANNED: 'Planned', COPIED: 'Planned (next run)' };
 
 function Difference({ difference }: { difference: PlanDifference }) {
   const { placements, removed, retained } = difference;

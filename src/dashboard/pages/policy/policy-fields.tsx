@@ -39,25 +39,11 @@ const modeLabels = {
   ON_DEMAND: 'On demand',
 } satisfies Record<Policy['mode'], string>;
 
-const nodeModeLabels = { ALL: 'All', LISTED: 'Listed nodes only' } satisfies Record<IncludeMode, string>;
-
 const tagRuleLabels = {
   AS_COPIED: 'New replicas inherit no tags',
   FOLLOW: 'Sync tags with the original template',
   OWN: 'Use only the tags added by this policy',
 } satisfies Record<TagRule, string>;
-
-const orphanLabels = { KEEP: 'Keep', REMOVE: 'Remove' } satisfies Record<Policy['orphans'], string>;
-
-const sharedStorageLabels = {
-  REPLICATE: 'Replicate',
-  SKIP: 'Skip',
-} satisfies Record<Policy['sharedStorage'], string>;
-
-const fullCloneOnlyLabels = {
-  SKIP: 'Skip',
-  REPLICATE: 'Replicate',
-} satisfies Record<Policy['fullCloneOnly'], string>;
 
 const copyFromLabels = {
   ANY: 'Originals and replicas',
@@ -79,7 +65,7 @@ export function PolicyFields({ cluster, isPausedByPolicy, form, change }: Policy
         {isPausedByPolicy && <CheckField {...bind('paused')} />}
         <div class="columns">
           <SelectField {...bind('mode')} labels={modeLabels} />
-          <SelectField {...bind('nodes.include')} labels={nodeModeLabels} />
+          <SelectField {...bind('nodes.include')} labels={{ ALL: 'All', LISTED: 'Listed nodes only' }} />
         </div>
         {form['nodes.include'] === 'LISTED' && (
           <NamesField {...bind('nodes.include.names')} prompt="Add node" names={nodes} />
@@ -118,9 +104,9 @@ export function PolicyFields({ cluster, isPausedByPolicy, form, change }: Policy
         <summary>Advanced rules</summary>
         <div class="columns">
           <SelectField {...bind('outdated')} labels={outdatedLabels} />
-          <SelectField {...bind('orphans')} labels={orphanLabels} />
-          <SelectField {...bind('sharedStorage')} labels={sharedStorageLabels} />
-          <SelectField {...bind('fullCloneOnly')} labels={fullCloneOnlyLabels} />
+          <SelectField {...bind('orphans')} labels={{ KEEP: 'Keep', REMOVE: 'Remove' }} />
+          <SelectField {...bind('sharedStorage')} labels={{ REPLICATE: 'Replicate', SKIP: 'Skip' }} />
+          <SelectField {...bind('fullCloneOnly')} labels={{ SKIP: 'Skip', REPLICATE: 'Replicate' }} />
           <SelectField {...bind('copyFrom')} labels={copyFromLabels} />
           <SelectField {...bind('sameName')} labels={sameNameLabels} />
           <TextField {...bind('reservePercent')} inputMode="numeric" />

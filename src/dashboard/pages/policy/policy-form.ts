@@ -1,6 +1,6 @@
 import { parseList, parseVmidRange, parseInteger } from '../../actions/input-parsers.ts';
 import { planFields } from '../../components/plan-lines.tsx';
-import { graphql, type FragmentOf, type VariablesOf } from '../../live/graphql.ts';
+import { graphql, mutation, type FragmentOf, type VariablesOf } from '../../live/graphql.ts';
 
 /** Selects every policy field. A field missing from this fragment is lost when the form is saved. */
 export const policyFields = graphql(`
@@ -68,27 +68,10 @@ export const policyFields = graphql(`
   }
 `);
 
-export const setPolicyDocument = graphql(
-  `
-    mutation SetPolicy($input: SetReplicationPolicyInput!) {
-      payload: setReplicationPolicy(input: $input) {
-        plan {
-          ...Plan
-        }
-        warnings
-      }
-    }
-  `,
-  [planFields],
-);
-
-export const resetPolicyDocument = graphql(`
-  mutation ResetPolicy($input: ResetReplicationPolicyInput!) {
-    payload: resetReplicationPolicy(input: $input) {
-      __typename
-    }
-  }
-`);
+export const setPolicyDocument = graphql(mutation('setReplicationPolicy', 'plan { ...Plan } warnings'), [
+  planFields,
+]);
+export const resetPolicyDocument = graphql(mutation('resetReplicationPolicy', '__typename'));
 
 /** The effective policy, including defaults. */
 export type Policy = FragmentOf<typeof policyFields>;

@@ -11,12 +11,12 @@ import { Advice } from '../../components/snippet.tsx';
 import { Age, Duration } from '../../components/time.tsx';
 import { showToast } from '../../components/toasts.tsx';
 import { mutate } from '../../live/client.ts';
-import { graphql } from '../../live/graphql.ts';
+import { graphql, mutation } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { session, canActAs, isTeacher } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
-import { formatBytes, pluralize } from '../../texts/format.ts';
-import { formatSteps, nameRun, outcomeLabels, triggerLabels } from '../../texts/states.ts';
+import { formatBytes, formatEnum, pluralize } from '../../texts/format.ts';
+import { formatSteps, nameRun, triggerLabels } from '../../texts/states.ts';
 import {
   groupFailures,
   canRetry,
@@ -127,7 +127,7 @@ function Failures({ run: { errorMessage, steps } }: { run: RunView }) {
 /** Announces a run's progress to screen readers every 25%, and its outcome when the run finishes. */
 function Announcement({ run: { percent, outcome } }: { run: RunView }) {
   const quarter = Math.floor(percent / 25) * 25;
-  const message = outcome === null ? quarter > 0 && `${quarter} percent` : outcomeLabels[outcome];
+  const message = outcome === null ? quarter > 0 && `${quarter} percent` : formatEnum(outcome);
   return (
     <p class="hidden" role="status">
       {message}
@@ -198,28 +198,19 @@ function Requester({ runId }: { runId: number }) {
   return <Fact name="Started by">{entry.actor}</Fact>;
 }
 
-const cancelDocument = graphql(`
-  mutation CancelRun($input: CancelReplicationRunInput!) {
-    payload: cancelReplicationRun(input: $input) {
-      __typename
-    }
-  }
-`);
-
-const retryDocument = graphql(`
-  mutation RetryRun($input: RetryReplicationRunInput!) {
-    payload: retryReplicationRun(input: $input) {
-      run {
-        databaseId
-      }
-    }
-  }
-`);
+const cancelDocument = graphql(mutation('cancelReplicationRun', '__typename'));
+const retryDocument = graphql(mutation('retryReplicationRun', 'run { databaseId }'));
 
 function RunActions({ run }: { run: RunView }) {
   const [dialog, setDialog] = useState<'cancel' | 'retry'>();
   const close = () => setDialog(undefined);
   const isActive = run.status !== 'FINISHED';
+  const cancel = async () => (await mutate(cancelDocument, { id: run.id })).userErrors;
+  const retry = async () => {
+    const { userErrors, run: next } = await mutate(retryDocument, { id: run.id });
+    if (next) showToast('Retry started.', next.databaseId);
+    return userErrors;
+  };
   return (
     <div class="actions">
       {isActive && run.cancelRequestedAt === null && canActAs(getControlRole(run)) && (
@@ -232,43 +223,24 @@ function RunActions({ run }: { run: RunView }) {
           Retry
         </button>
       )}
-      {dialog === 'cancel' && <CancelSheet run={run} onClose={close} />}
-      {dialog === 'retry' && <RetrySheet run={run} onClose={close} />}
+      {dialog === 'cancel' && (
+        <FormSheet
+          title="Cancel this run"
+          start="Cancel run"
+          success="Cancellation requested."
+          warning={describeCancellation(run.stepsTotal - run.stepsDone - run.stepsFailed)}
+          action={cancel}
+          onClose={close}
+        />
+      )}
+      {dialog === 'retry' && (
+        <FormSheet title="Retry this run" start="Retry run" action={retry} onClose={close}>
+          <p>A new run will retry {pluralize(countRetryableSteps(run.steps), 'failed or cancelled step')}.</p>
+        </FormSheet>
+      )}
     </div>
   );
 }
 
-interface RunSheetProps {
-  readonly run: RunView;
-  onClose(): void;
-}
-
 const describeCancellation = (left: number) =>
   `${left > 0 ? `${pluralize(left, 'step')} left. ` : ''}Running tasks will be stopped and partially created guests will be deleted. Completed steps are not undone.`;
-
-function CancelSheet({ run, onClose }: RunSheetProps) {
-  const cancel = async () => (await mutate(cancelDocument, { id: run.id })).userErrors;
-  return (
-    <FormSheet
-      title="Cancel this run"
-      start="Cancel run"
-      success="Cancellation requested."
-      warning={describeCancellation(run.stepsTotal - run.stepsDone - run.stepsFailed)}
-      action={cancel}
-      onClose={onClose}
-    />
-  );
-}
-
-function RetrySheet({ run, onClose }: RunSheetProps) {
-  const retry = async () => {
-    const { userErrors, run: next } = await mutate(retryDocument, { id: run.id });
-    if (next) showToast('Retry started.', next.databaseId);
-    return userErrors;
-  };
-  return (
-    <FormSheet title="Retry this run" start="Retry run" action={retry} onClose={onClose}>
-      <p>A new run will retry {pluralize(countRetryableSteps(run.steps), 'failed or cancelled step')}.</p>
-    </FormSheet>
-  );
-}

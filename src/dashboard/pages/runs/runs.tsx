@@ -7,7 +7,7 @@ import { Pager, usePagination } from '../../components/pager.tsx';
 import { RunCards, RunState } from '../../components/progress.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { FilterSelect, ClusterFilter } from '../../components/selectors.tsx';
-import { Age } from '../../components/time.tsx';
+import { createAgeColumn } from '../../components/time.tsx';
 import { activeRuns } from '../../live/active-runs.ts';
 import { runFields, type RunRow } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
@@ -126,7 +126,7 @@ function ReplicateLink() {
 export function RunTable({ runs }: { runs: readonly RunRow[] }) {
   const names = useClusterNames();
   return (
-    <DataTable<RunRow>
+    <DataTable
       label="History"
       rows={runs}
       getKey={({ id }) => id}
@@ -143,11 +143,7 @@ export function RunTable({ runs }: { runs: readonly RunRow[] }) {
         { name: 'Outcome', value: ({ outcome }) => outcome, render: (run) => <RunState run={run} /> },
         { name: 'Cluster', value: ({ clusterId }) => names[clusterId] ?? clusterId },
         { name: 'Trigger', value: ({ trigger }) => triggerLabels[trigger], isMinor: true },
-        {
-          name: 'Started',
-          value: ({ startedAt }) => startedAt,
-          render: ({ startedAt }) => <Age at={startedAt} fallback="Never" />,
-        },
+        createAgeColumn('Started', 'startedAt', 'Never'),
         {
           name: 'Steps',
           value: ({ stepsTotal }) => stepsTotal,

@@ -80,7 +80,7 @@ export function StepTable({ steps }: { steps: readonly StepRow[] }) {
   const count = useIncrementalCount(steps.length, initialRows);
   const rows = steps.toSorted((a, b) => rankStep(a) - rankStep(b)).slice(0, count);
   return (
-    <DataTable<StepRow>
+    <DataTable
       label="Steps"
       rows={rows}
       getKey={({ id }) => id}

@@ -5,8 +5,7 @@ import { memo } from '../../components/memo.tsx';
 import { Card } from '../../components/page.tsx';
 import { now } from '../../live/connection.ts';
 import type { RunRow, StepRow } from '../../live/fragments.ts';
-import { compareNames, formatDuration } from '../../texts/format.ts';
-import { phaseLabels } from '../../texts/states.ts';
+import { compareNames, formatDuration, formatEnum } from '../../texts/format.ts';
 
 /** The length of the shortest bar that has room for a name, as a percentage of the timeline's length. */
 const minLabelledLength = 4;
@@ -79,7 +78,7 @@ function TimeAxis({ duration }: { duration: number }) {
 const SegmentBar = memo(function SegmentBar(props: Segment<StepRow> & { span: number }) {
   const { step, start, length, line, span } = props;
   const { name, phase } = step;
-  const summary = `${name}: ${phaseLabels[phase]}, started after ${formatDuration((start * span) / 100)}, took ${formatDuration((length * span) / 100)}`;
+  const summary = `${name}: ${formatEnum(phase)}, started after ${formatDuration((start * span) / 100)}, took ${formatDuration((length * span) / 100)}`;
   const position = {
     insetInlineStart: `${start}%`,
     inlineSize: `${length}%`,

@@ -9,19 +9,13 @@ import { QueryResult } from '../../components/query-result.tsx';
 import { FilterSelect } from '../../components/selectors.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { Snippet } from '../../components/snippet.tsx';
+import { StateTag } from '../../components/state-tag.tsx';
 import { Age } from '../../components/time.tsx';
 import { useQuery } from '../../live/queries.ts';
-import { pluralize } from '../../texts/format.ts';
+import { formatEnum, pluralize } from '../../texts/format.ts';
 import { auditDocument, type AuditEvent } from './documents.ts';
 
 const outcomes = ['DONE', 'FAILED', 'DENIED', 'STARTED'] as const;
-
-const outcomeLabels = {
-  DONE: ['Done', 'good'],
-  FAILED: ['Failed', 'warn'],
-  DENIED: ['Denied', 'bad'],
-  STARTED: ['Started', 'busy'],
-} satisfies Record<AuditEvent['outcome'], readonly [string, string]>;
 
 /** Shows the audit log, with filters for actor and outcome. */
 export function Audit() {
@@ -51,7 +45,7 @@ export function Audit() {
         <FilterSelect
           label="Outcome"
           value={outcome ?? ''}
-          choices={outcomes.map((name) => [name, outcomeLabels[name][0]])}
+          choices={outcomes.map((name) => [name, formatEnum(name)])}
           change={(name) => change({ outcome: name })}
         />
         <Checkbox
@@ -116,7 +110,7 @@ function AuditTable({ events, open }: { events: readonly AuditEvent[]; open: (ev
           name: 'Outcome',
           render: ({ outcome, code, count, dryRun }) => (
             <>
-              <span class={`tag ${outcomeLabels[outcome][1]}`}>{outcomeLabels[outcome][0]}</span>{' '}
+              <StateTag state={outcome} color={outcome === 'FAILED' ? 'warn' : undefined} />{' '}
               <small>
                 {[code, dryRun && 'preview', count > 1 && pluralize(count, 'time')]
                   .filter(Boolean)

@@ -1,4 +1,4 @@
-import { graphql, type FragmentOf, type ResultOf } from '../../live/graphql.ts';
+import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
 
 export const webhooksDocument = graphql(`
   query Webhooks {
@@ -48,95 +48,35 @@ export const deliveriesDocument = graphql(`
   }
 `);
 
-export const createWebhookDocument = graphql(`
-  mutation CreateWebhook($input: CreateWebhookInput!) {
-    payload: createWebhook(input: $input) {
-      __typename
-    }
-  }
-`);
+export const createWebhookDocument = graphql(mutation('createWebhook', '__typename'));
+export const updateWebhookDocument = graphql(mutation('updateWebhook', '__typename'));
+export const deleteWebhookDocument = graphql(mutation('deleteWebhook', '__typename'));
+export const testWebhookDocument = graphql(mutation('testWebhook', 'test { delivered status error }'));
 
-export const updateWebhookDocument = graphql(`
-  mutation UpdateWebhook($input: UpdateWebhookInput!) {
-    payload: updateWebhook(input: $input) {
-      __typename
-    }
-  }
-`);
-
-export const deleteWebhookDocument = graphql(`
-  mutation DeleteWebhook($input: DeleteWebhookInput!) {
-    payload: deleteWebhook(input: $input) {
-      __typename
-    }
-  }
-`);
-
-export const testWebhookDocument = graphql(`
-  mutation TestWebhook($input: TestWebhookInput!) {
-    payload: testWebhook(input: $input) {
-      test {
-        delivered
-        status
-        error
+export const tokensDocument = graphql(`
+  query Tokens($after: String) {
+    apiTokens(first: 50, after: $after) {
+      totalCount
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+      nodes {
+        id
+        name
+        role
+        clusterIds
+        state
+        expiresAt
+        lastUsedAt
       }
     }
   }
 `);
 
-const tokenFields = graphql(`
-  fragment TokenRow on ApiToken {
-    id
-    name
-    role
-    clusterIds
-    state
-    expiresAt
-    lastUsedAt
-  }
-`);
-
-export const tokensDocument = graphql(
-  `
-    query Tokens($after: String) {
-      apiTokens(first: 50, after: $after) {
-        totalCount
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
-        nodes {
-          ...TokenRow
-        }
-      }
-    }
-  `,
-  [tokenFields],
-);
-
-export const createTokenDocument = graphql(`
-  mutation CreateToken($input: CreateTokenInput!) {
-    payload: createToken(input: $input) {
-      token
-    }
-  }
-`);
-
-export const rotateTokenDocument = graphql(`
-  mutation RotateToken($input: RotateTokenInput!) {
-    payload: rotateToken(input: $input) {
-      token
-    }
-  }
-`);
-
-export const revokeTokenDocument = graphql(`
-  mutation RevokeToken($input: RevokeTokenInput!) {
-    payload: revokeToken(input: $input) {
-      __typename
-    }
-  }
-`);
+export const createTokenDocument = graphql(mutation('createToken', 'token'));
+export const rotateTokenDocument = graphql(mutation('rotateToken', 'token'));
+export const revokeTokenDocument = graphql(mutation('revokeToken', '__typename'));
 
 export const auditDocument = graphql(`
   query Audit($after: String, $actor: String, $outcome: AuditOutcome, $includeDryRuns: Boolean) {
@@ -167,7 +107,7 @@ export const auditDocument = graphql(`
 export type Webhook = ResultOf<typeof webhooksDocument>['webhooks'][number];
 type WebhookNode = Extract<NonNullable<ResultOf<typeof deliveriesDocument>['node']>, { deliveries: unknown }>;
 export type Delivery = WebhookNode['deliveries']['nodes'][number];
-export type ApiToken = FragmentOf<typeof tokenFields>;
+export type ApiToken = ResultOf<typeof tokensDocument>['apiTokens']['nodes'][number];
 export type AuditEvent = ResultOf<typeof auditDocument>['auditEvents']['nodes'][number];
 
 /** Connects a tab to the create button in the page header. */

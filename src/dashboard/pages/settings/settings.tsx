@@ -1,13 +1,12 @@
 import { Plus } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { isOption } from '../../actions/input-parsers.ts';
 import { DataTable } from '../../components/data-table.tsx';
 import { Fact } from '../../components/fact.tsx';
-import { useSearchParams } from '../../components/hooks.ts';
+import { useTabs } from '../../components/hooks.ts';
 import { Card, PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
-import { Age } from '../../components/time.tsx';
+import { Age, createAgeColumn } from '../../components/time.tsx';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs, session } from '../../live/session.ts';
@@ -29,17 +28,10 @@ const viewLabels = { server: 'Server', webhooks: 'Webhooks', tokens: 'Tokens', a
  */
 export function SettingsPage() {
   const [isCreating, setCreating] = useState(false);
-  const [query, change] = useSearchParams();
+  const tabs = useTabs(viewLabels, 'server');
   const viewer = session.state.value.data?.viewer;
   const isAdmin = viewer?.role === 'ADMIN' && viewer.clusterIds === null;
-  const requested = query['view'];
-  const view = isAdmin && isOption(viewLabels, requested) ? requested : 'server';
-  const tabs = {
-    label: 'View',
-    views: viewLabels,
-    view,
-    change: (name: string) => change({ view: name === 'server' ? undefined : name }),
-  };
+  const view = isAdmin ? tabs.view : 'server';
   const createLabel = canActAs('ADMIN') && createLabels[view];
   return (
     <>
@@ -92,12 +84,7 @@ const serverDocument = graphql(`
 `);
 
 interface ServerInfoProps {
-  readonly viewer: {
-    readonly name: string;
-    readonly isAnonymous: boolean;
-    readonly role: keyof typeof roleLabels;
-    readonly clusterIds: readonly string[] | null;
-  };
+  readonly viewer: NonNullable<NonNullable<typeof session.state.value.data>['viewer']>;
   readonly isAdmin: boolean;
 }
 
@@ -171,11 +158,7 @@ function ServerList({ servers }: Pick<ResultOf<typeof serverDocument>, 'servers'
         columns={[
           { name: 'Host', value: ({ host }) => host },
           { name: 'Clusters', value: ({ clusters }) => clusters.map(({ name }) => name).join(', ') },
-          {
-            name: 'Started',
-            value: ({ startedAt }) => startedAt,
-            render: ({ startedAt }) => <Age at={startedAt} />,
-          },
+          createAgeColumn('Started', 'startedAt'),
           { name: 'Process ID', isNumeric: true, value: ({ pid }) => pid },
         ]}
       />

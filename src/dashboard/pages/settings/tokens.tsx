@@ -8,7 +8,7 @@ import { Pager, usePagination } from '../../components/pager.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { Snippet } from '../../components/snippet.tsx';
-import { Age } from '../../components/time.tsx';
+import { Age, createAgeColumn } from '../../components/time.tsx';
 import { mutate } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs, ensureSession } from '../../live/session.ts';
@@ -144,12 +144,7 @@ function TokenTable({ tokens, open }: { tokens: readonly ApiToken[]; open: (dial
             </span>
           ),
         },
-        {
-          name: 'Last used',
-          isMinor: true,
-          value: ({ lastUsedAt }) => lastUsedAt,
-          render: ({ lastUsedAt }) => <Age at={lastUsedAt} fallback="Never" />,
-        },
+        { ...createAgeColumn('Last used', 'lastUsedAt', 'Never'), isMinor: true },
         {
           name: 'Actions',
           isActions: true,

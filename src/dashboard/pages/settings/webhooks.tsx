@@ -8,7 +8,8 @@ import { EmptyState } from '../../components/page.tsx';
 import { Pager, usePagination } from '../../components/pager.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Sheet } from '../../components/sheet.tsx';
-import { Age } from '../../components/time.tsx';
+import { StateTag } from '../../components/state-tag.tsx';
+import { Age, createAgeColumn } from '../../components/time.tsx';
 import { showToast } from '../../components/toasts.tsx';
 import { mutate } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
@@ -123,12 +124,7 @@ function WebhookTable({ webhooks, open, onDone }: WebhookTableProps) {
             <span class={active ? 'tag good' : 'tag'}>{active ? 'Enabled' : 'Disabled'}</span>
           ),
         },
-        {
-          name: 'Created',
-          isMinor: true,
-          value: ({ createdAt }) => createdAt,
-          render: ({ createdAt }) => <Age at={createdAt} />,
-        },
+        { ...createAgeColumn('Created', 'createdAt'), isMinor: true },
         {
           name: 'Actions',
           isActions: true,
@@ -268,12 +264,6 @@ function generateSecret(): string {
   return `whsec_${btoa(String.fromCodePoint(...bytes))}`;
 }
 
-const deliveryStateLabels = {
-  DELIVERED: ['Delivered', 'good'],
-  FAILED: ['Failed', 'bad'],
-  PENDING: ['Pending', 'busy'],
-} satisfies Record<Delivery['state'], readonly [string, string]>;
-
 /** Lists the deliveries of a webhook, newest first. */
 function Deliveries({ id }: { id: string }) {
   const pagination = usePagination(id);
@@ -296,9 +286,7 @@ function Deliveries({ id }: { id: string }) {
                 {
                   name: 'State',
                   render: ({ state }) => (
-                    <span class={`tag ${deliveryStateLabels[state][1]}`}>
-                      {deliveryStateLabels[state][0]}
-                    </span>
+                    <StateTag state={state} color={state === 'PENDING' ? 'busy' : undefined} />
                   ),
                 },
                 { name: 'Attempts', isNumeric: true, render: ({ attempts }) => attempts },

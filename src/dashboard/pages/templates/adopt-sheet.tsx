@@ -2,16 +2,10 @@ import { useState } from 'preact/hooks';
 import { SelectField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { mutate } from '../../live/client.ts';
-import { graphql } from '../../live/graphql.ts';
+import { graphql, mutation } from '../../live/graphql.ts';
 import type { LineageRow } from './lineage-tree.ts';
 
-const adoptDocument = graphql(`
-  mutation Adopt($input: AdoptTemplateInput!) {
-    payload: adoptTemplate(input: $input) {
-      __typename
-    }
-  }
-`);
+const adoptDocument = graphql(mutation('adoptTemplate', '__typename'));
 
 /** Returns the problem that adopting the template would resolve, if any. */
 export function findAdoptionCause({ state, integrity, isReplica, isClassTemplate }: LineageRow) {

@@ -6,12 +6,13 @@ import { memo, useRenderCache } from '../../components/memo.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { StateIcon } from '../../components/state-icon.tsx';
+import { StateTag } from '../../components/state-tag.tsx';
 import { sumCoverage } from '../../live/coverage.ts';
 import type { Placement, TemplateRow } from '../../live/fragments.ts';
 import { canActAs } from '../../live/session.ts';
 import { useClusters } from '../../live/use-clusters.ts';
 import { formatBytes, pluralize } from '../../texts/format.ts';
-import { integrityLabels, osLabels, placementLabels, versionStateLabels } from '../../texts/states.ts';
+import { osLabels, placementLabels } from '../../texts/states.ts';
 import { getDisplayState } from './filter.ts';
 import { MatrixCell, PlacementList, PlacementSheet } from './placements.tsx';
 import { useReleases, type Release } from './releases.ts';
@@ -313,11 +314,8 @@ function OriginalMark({
   integrity,
   versionState,
 }: Pick<TemplateRow, 'integrity'> & Pick<MatrixRowProps, 'versionState'>) {
-  if (versionState === 'REVOKED' || versionState === 'RETIRED') {
-    const [label, variant] = versionStateLabels[versionState];
-    return <span class={`tag ${variant}`}>{label}</span>;
-  }
-  return integrity === 'VERIFIED' ? null : <span class="tag warn">{integrityLabels[integrity]}</span>;
+  if (versionState === 'REVOKED' || versionState === 'RETIRED') return <StateTag state={versionState} />;
+  return integrity === 'VERIFIED' ? null : <StateTag state={integrity} color="warn" />;
 }
 
 interface StateCountsProps {

@@ -9,7 +9,8 @@ import { stepFields, type Placement, type TemplateRow } from '../../live/fragmen
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
-import { copyMethodLabels, phaseLabels, placementLabels } from '../../texts/states.ts';
+import { formatEnum } from '../../texts/format.ts';
+import { copyMethodLabels, placementLabels } from '../../texts/states.ts';
 import { findReplica, getDisplayState } from './filter.ts';
 import { RemoveSheet, ReplicateSheet } from './replica-sheets.tsx';
 
@@ -84,7 +85,7 @@ function isUnusable({ status, cloneable }: Placement): boolean {
 /** Returns a placement's state label, or progress such as "Migrating, 62 percent" during a copy. */
 export function describePlacement(placement: Placement): string {
   const { status, step } = placement;
-  if (status === 'IN_PROGRESS' && step) return `${phaseLabels[step.phase]}, ${Math.floor(step.percent)} %`;
+  if (status === 'IN_PROGRESS' && step) return `${formatEnum(step.phase)}, ${Math.floor(step.percent)} %`;
   const label = placementLabels[getDisplayState(placement)];
   return isUnusable(placement) ? `${label}, but cannot be cloned` : label;
 }
@@ -124,10 +125,9 @@ export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps)
   return (
     <Sheet title={`${row.name} on ${node}`} isAside onClose={onClose} actions={actions}>
       <dl class="facts">
-        <dt>State</dt>
-        <dd>
+        <Fact name="State">
           <StateIcon state={getDisplayState(placement)} /> {placementLabels[getDisplayState(placement)]}
-        </dd>
+        </Fact>
         {vmid !== null && <Fact name="VMID">{vmid}</Fact>}
         {reason !== null && <Fact name="Reason">{reason}</Fact>}
       </dl>
@@ -158,8 +158,8 @@ function StepDetails({ id }: { id: string }) {
         step && 'phase' in step ? (
           <dl class="facts">
             <Fact name="Last step">
-              <a href={`/runs/${step.run.databaseId}`}>{phaseLabels[step.phase]}</a>
-              <ProgressBar percent={step.percent} label={phaseLabels[step.phase]} />
+              <a href={`/runs/${step.run.databaseId}`}>{formatEnum(step.phase)}</a>
+              <ProgressBar percent={step.percent} label={formatEnum(step.phase)} />
               <TransferStats {...step} />
             </Fact>
             <Fact name="Copy method">{copyMethodLabels[step.method] ?? step.method}</Fact>

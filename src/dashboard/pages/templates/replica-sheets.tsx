@@ -3,24 +3,12 @@ import { CheckField } from '../../actions/fields.tsx';
 import { ActionSheet, type ActionRequest, type ActionResult } from '../../actions/sheets.tsx';
 import { formatGuest, formatReason, Lines, planFields, PlanLines } from '../../components/plan-lines.tsx';
 import { mutate } from '../../live/client.ts';
-import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
 import { pluralize } from '../../texts/format.ts';
 
-const replicateDocument = graphql(
-  `
-    mutation Replicate($input: ReplicateInput!) {
-      payload: replicate(input: $input) {
-        runs {
-          databaseId
-        }
-        plans {
-          ...Plan
-        }
-      }
-    }
-  `,
-  [planFields],
-);
+const replicateDocument = graphql(mutation('replicate', 'runs { databaseId } plans { ...Plan }'), [
+  planFields,
+]);
 
 type Plans = NonNullable<ResultOf<typeof replicateDocument>['payload']['plans']>;
 
@@ -70,26 +58,9 @@ export function ReplicateSheet({ templates, node, onClose }: ReplicateSheetProps
   );
 }
 
-const removeDocument = graphql(`
-  mutation RemoveReplicas($input: RemoveReplicasInput!) {
-    payload: removeReplicas(input: $input) {
-      run {
-        databaseId
-      }
-      remove {
-        vmid
-        name
-        node
-      }
-      keep {
-        vmid
-        name
-        node
-        reason
-      }
-    }
-  }
-`);
+const removeDocument = graphql(
+  mutation('removeReplicas', 'run { databaseId } remove { vmid name node } keep { vmid name node reason }'),
+);
 
 /** Maximum number of replicas that a user can remove without typing the cluster ID to confirm. */
 const confirmationThreshold = 5;

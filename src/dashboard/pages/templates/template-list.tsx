@@ -4,7 +4,7 @@ import { useSearchParams } from '../../components/hooks.ts';
 import { EmptyState } from '../../components/page.tsx';
 import { Pager, usePagination } from '../../components/pager.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
-import { Age } from '../../components/time.tsx';
+import { createAgeColumn } from '../../components/time.tsx';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canOpen } from '../../live/session.ts';
@@ -135,13 +135,7 @@ function listColumns(clusterNames: Readonly<Record<string, string>>): ListColumn
       isNumeric: true,
       isMinor: true,
     },
-    {
-      name: 'Last seen',
-      field: 'LAST_VERIFIED_AT',
-      value: ({ lastVerifiedAt }) => lastVerifiedAt,
-      render: ({ lastVerifiedAt }) => <Age at={lastVerifiedAt} fallback="Never" />,
-      isMinor: true,
-    },
+    { ...createAgeColumn('Last seen', 'lastVerifiedAt', 'Never'), field: 'LAST_VERIFIED_AT', isMinor: true },
   ];
 }
 

@@ -10,8 +10,8 @@ import { templateFields } from '../../live/fragments.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
-import { formatBytes } from '../../texts/format.ts';
-import { changeLabels, integrityLabels, osLabels } from '../../texts/states.ts';
+import { formatBytes, formatEnum } from '../../texts/format.ts';
+import { changeLabels, osLabels } from '../../texts/states.ts';
 import { AdoptSheet, findAdoptionCause } from './adopt-sheet.tsx';
 import { CloneSnippets } from './clone-snippets.tsx';
 import { Lineage } from './lineage.tsx';
@@ -26,7 +26,6 @@ const templateDocument = graphql(
     query TemplatePage($clusterId: String!, $vmid: Int!) {
       template(clusterId: $clusterId, vmid: $vmid) {
         ...TemplateRow
-        integrity
         integrityDetail
         buildId
         cores
@@ -178,7 +177,7 @@ function Facts({ template }: { template: Template }) {
     ['Channels', release?.channels.join(', ') ?? null],
     ['VMID', String(template.vmid)],
     ['Type', kindLabels[kind]],
-    ['Integrity', integrityLabels[template.integrity]],
+    ['Integrity', formatEnum(template.integrity)],
     ['Build', template.buildId],
     ['OS', osType && (osLabels[osType] ?? osType)],
     ['Cores', cores === null ? null : String(cores)],

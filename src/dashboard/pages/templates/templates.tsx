@@ -1,8 +1,9 @@
 import { useCallback, useState } from 'preact/hooks';
-import { useSearchParams } from '../../components/hooks.ts';
+import { useSearchParams, useTabs } from '../../components/hooks.ts';
 import { useRenderCache } from '../../components/memo.tsx';
 import { Card, EmptyState, PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
+import { FilterSelect } from '../../components/selectors.tsx';
 import { StateIcon, type DisplayState } from '../../components/state-icon.tsx';
 import { sumCoverage } from '../../live/coverage.ts';
 import type { TemplateRow } from '../../live/fragments.ts';
@@ -26,7 +27,6 @@ import { RemoveSheet, ReplicateSheet } from './replica-sheets.tsx';
 import { NoTemplates, TemplateList } from './template-list.tsx';
 import './templates.css';
 
-const views = ['matrix', 'list', 'nodes'] as const;
 const noFilter: Filter = Object.fromEntries(['text', ...filterNames].map((name) => [name, undefined]));
 
 const viewLabels = { matrix: 'Matrix', list: 'List', nodes: 'By node' };
@@ -35,18 +35,11 @@ const viewLabels = { matrix: 'Matrix', list: 'List', nodes: 'By node' };
 export function TemplatesPage() {
   const [query, change] = useSearchParams();
   const { state, refetch } = useLiveQuery(originalsQuery);
-  const view = views.find((name) => name === query['view']) ?? 'matrix';
+  const tabs = useTabs(viewLabels, 'matrix');
+  const { view } = tabs;
   return (
     <>
-      <PageHeader
-        title="Templates"
-        tabs={{
-          label: 'View',
-          views: viewLabels,
-          view,
-          change: (name) => change({ view: name === 'matrix' ? undefined : name }),
-        }}
-      />
+      <PageHeader title="Templates" tabs={tabs} />
       {view === 'list' ? (
         <TemplateList />
       ) : (
@@ -60,7 +53,7 @@ export function TemplatesPage() {
 
 interface PlacementsProps {
   readonly originals: Originals;
-  readonly view: 'matrix' | 'nodes';
+  readonly view: string;
   readonly filter: Filter;
   change(changed: Filter): void;
 }
@@ -140,6 +133,21 @@ interface FiltersProps {
 function Filters({ rows, filter, change }: FiltersProps) {
   const isFiltered = Boolean(filter.text) || filterNames.some((name) => filter[name]);
   const clusterNames = useClusterNames();
+  const renderFacet = (name: FilterName) => {
+    const labels = name === 'cluster' ? clusterNames : choiceLabels[name];
+    const counts = countChoices(rows, filter, name);
+    // Hide a filter that has only one option.
+    if (counts.length < 2 && !filter[name]) return null;
+    return (
+      <FilterSelect
+        key={name}
+        label={filterLabels[name]}
+        value={filter[name]}
+        choices={counts.map(([value, count]) => [value, `${labels?.[value] ?? value} (${count})`])}
+        change={(value) => change({ [name]: value })}
+      />
+    );
+  };
   return (
     <search class="filters">
       <label>
@@ -152,16 +160,7 @@ function Filters({ rows, filter, change }: FiltersProps) {
           onInput={({ currentTarget }) => change({ text: currentTarget.value })}
         />
       </label>
-      {filterNames.map((name) => (
-        <FacetSelect
-          key={name}
-          name={name}
-          labels={name === 'cluster' ? clusterNames : choiceLabels[name]}
-          choices={countChoices(rows, filter, name)}
-          filter={filter}
-          change={change}
-        />
-      ))}
+      {filterNames.map(renderFacet)}
       {isFiltered && (
         <button type="button" class="plain" onClick={() => change(noFilter)}>
           Clear filters
@@ -177,12 +176,6 @@ const choiceLabels: Partial<Record<FilterName, Readonly<Record<string, string>>>
   os: osLabels,
 };
 
-interface FacetSelectProps extends Omit<FiltersProps, 'rows'> {
-  readonly name: FilterName;
-  readonly labels: Readonly<Record<string, string>> | undefined;
-  readonly choices: readonly [string, number][];
-}
-
 const filterLabels = {
   cluster: 'Cluster',
   state: 'State',
@@ -192,25 +185,6 @@ const filterLabels = {
   os: 'OS',
   storage: 'Storage',
 } satisfies Record<FilterName, string>;
-
-function FacetSelect({ name, labels, choices, filter, change }: FacetSelectProps) {
-  const chosen = filter[name] ?? '';
-  // Hide a filter that has only one option.
-  if (choices.length < 2 && !chosen) return null;
-  return (
-    <label>
-      {filterLabels[name]}
-      <select value={chosen} onChange={({ currentTarget }) => change({ [name]: currentTarget.value })}>
-        <option value="">All</option>
-        {choices.map(([value, count]) => (
-          <option key={value} value={value}>
-            {labels?.[value] ?? value} ({count})
-          </option>
-        ))}
-      </select>
-    </label>
-  );
-}
 
 function ByNode({ rows }: { rows: readonly TemplateRow[] }) {
   const placements = rows.flatMap((row) => row.placements.map((placement) => ({ row, placement })));
@@ -245,19 +219,9 @@ function ByNode({ rows }: { rows: readonly TemplateRow[] }) {
   );
 }
 
-const legendStates: readonly DisplayState[] = [
-  'ORIGINAL',
-  'PRESENT',
-  'SHARED',
-  'WAITING',
-  'IN_PROGRESS',
-  'MISSING',
-  'OUTDATED',
-  'FAILED',
-  'BLOCKED',
-  'EXCLUDED',
-  'UNKNOWN',
-];
+const legendStates = Object.keys(placementLabels).filter(
+  (state): state is DisplayState => state !== 'ORPHANED',
+);
 
 function Legend() {
   return (
