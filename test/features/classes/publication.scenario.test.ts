@@ -197,7 +197,7 @@ describe('publishing the teacher VM', () => {
     await simulator.control({ do: 'set-guest', vmid, config: { ide2: 'data:iso/debian.iso,media=cdrom' } });
     expect(await room.publish()).toBe('SUCCEEDED');
     expect(await room.readContents()).toEqual(firstRevision);
-    const config = { ide2: 'none,media=cdrom', scsi1: expect.stringContaining('base-') as string };
+    const config = { ide2: 'none,media=cdrom', scsi1: expect.stringContaining('base-') };
     expect(room.bases()).toMatchObject([{ config }, { config }]);
     expect(room.teacher()?.config['ide2']).toContain('debian.iso');
   });
