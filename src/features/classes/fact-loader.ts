@@ -4,6 +4,7 @@ import { findMeasurement } from '../../inventory/measurements.ts';
 import { readSizes } from '../../inventory/storage-sizes.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
+import { readTemplateNames } from '../families/index.ts';
 import { defaultPolicy } from '../replication/index.ts';
 import { findManagedBaseVmids, readBases } from './bases.ts';
 import { getRetryingClient, refreshInventory, type ClassContext, type DeployableClass } from './context.ts';
@@ -59,6 +60,7 @@ export async function loadClassFacts(
     })),
     cluster,
     taken: new Set([...taken, ...claimed]),
+    templateNames: await readTemplateNames(prisma, clusterId, nodes),
     reservedVmids: listReservedVmids(machines),
     teacher: findTeacher(machines),
     bases: (await readBaseFacts(prisma, classRow)).filter((base) => !isPendingRemoval(base)),

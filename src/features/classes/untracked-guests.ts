@@ -82,7 +82,7 @@ async function recordUntrackedGuest(
   } else {
     const message =
       action === 'REAPPEARED'
-        ? `Guest ${vmid} on ${node} reappeared after Template Hub removed it. Attach it to a class, or remove it manually if it is not needed.`
+        ? `Guest ${vmid} on ${node} reappeared after it was removed. Attach it to a class, or remove it manually if it is not needed.`
         : `Guest ${vmid} on ${node} has a Template Hub lineage marker but is not recorded in this database. Unless another Template Hub installation manages it, attach it to a class or remove it manually.`;
     await reportLeftover(database, { ...identity, reason: { code: 'UNKNOWN_GUEST', message } }, now);
   }
@@ -181,7 +181,8 @@ export function decideUntrackedGuestAction({
   const isClassActive = found.state !== 'DELETED' && found.state !== 'DELETING';
   const isFree = slot !== undefined && (slot.vmid === null || slot.state === 'MISSING');
   if (isMachine && isClassActive && isFree && step.phase === 'DONE') return 'ADOPT';
-  return removed ? 'REAPPEARED' : 'REMOVE';
+  // A teacher's replacement can have another VMID, so a backup of the lost VM can be restored next to it.
+  return removed || (step.kind === 'CLASS_TEACHER' && step.phase === 'DONE') ? 'REAPPEARED' : 'REMOVE';
 }
 
 /** Maximum number of untracked guests to inspect per scan. */

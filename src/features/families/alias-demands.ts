@@ -2,6 +2,7 @@
 import type { Database } from '../../store/database.ts';
 import { requestUnlessScheduled, type AliasDemand, type Replicator } from '../replication/index.ts';
 import { readFamilies, type StoredFamily } from './repository.ts';
+import { expandAlias } from './spec.ts';
 import type { TagReconcilerOptions } from './tags/reconciler.ts';
 
 /**
@@ -45,6 +46,18 @@ export async function readAliasDemands(
     }
   }
   return demands;
+}
+
+/** Returns the names by which tools can select a template on these nodes, including aliases that have no holder yet. */
+export async function readTemplateNames(
+  database: Database,
+  clusterId: string,
+  nodes: readonly { name: string }[],
+) {
+  const templates = await database.template.findMany({ where: { clusterId, isClassTemplate: false } });
+  const aliases = (await readFamilies(database)).flatMap(({ spec }) => Object.values(spec.aliases));
+  const expanded = aliases.flatMap((alias) => nodes.map(({ name }) => expandAlias(alias, name)));
+  return new Set([...templates.map(({ name }) => name), ...expanded]);
 }
 
 function readAliasedChannels(database: Pick<Database, 'channelMove'>, { id, spec, channels }: StoredFamily) {

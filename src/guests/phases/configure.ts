@@ -1,4 +1,4 @@
-import type { StepContext, StepPhase, StepRow } from '../../jobs/index.ts';
+import { StepFailure, type StepContext, type StepPhase, type StepRow } from '../../jobs/index.ts';
 import { updateGuestConfig, type GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import { verifyClone } from '../clone-source.ts';
@@ -31,6 +31,10 @@ export async function configurePhase(
   await apply({ ...recipe.set, ...adjust?.(config.options) }).catch(async (error: unknown) => {
     const { tags, ...others } = recipe.set;
     if (!recipe.convert || tags === undefined || !isProxmoxError(error, 'FORBIDDEN')) throw error;
+    if (recipe.capture) {
+      const message = `The published template must not keep the tags of the teacher VM. Ask an administrator to remove them from that VM. ${error.message}`;
+      throw new StepFailure('give-up', { code: 'FORBIDDEN', message }, error);
+    }
     await apply(others);
     logger.warn({ vmid: address.vmid }, `A copy keeps its inherited tags: ${error.message}`);
   });

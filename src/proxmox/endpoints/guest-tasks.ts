@@ -139,13 +139,13 @@ export function startGuest(
   return startTask(client, guestPath(guest, 'status', 'start'), {}, options);
 }
 
-/** Requests a graceful shutdown; returns the UPID. The task fails if the guest does not power off in time. */
+/** Requests a graceful shutdown; returns the UPID. The task fails if the guest is still on after `timeout` seconds. */
 export function shutDownGuest(
   client: ProxmoxClient,
   guest: GuestAddress,
-  options?: CallOptions,
+  { timeout, ...options }: CallOptions & { timeout?: number } = {},
 ): Promise<string> {
-  return startTask(client, guestPath(guest, 'status', 'shutdown'), {}, options);
+  return startTask(client, guestPath(guest, 'status', 'shutdown'), { timeout }, options);
 }
 
 /** Stops a guest without a graceful shutdown; returns the UPID. */

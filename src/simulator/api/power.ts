@@ -11,7 +11,7 @@ import { type ApiCall, forkWorker, type Handler, type Handlers } from './call.ts
 type PowerOperation = (call: StorageCall, guest: Guest, api: ApiCall) => Promise<void>;
 
 /** Default shutdown timeout in seconds. */
-const defaultTimeout = 180;
+const defaultTimeout = 60;
 
 /** Creates the start, stop and shutdown handlers for a guest type. */
 export function powerHandlers(type: Guest['type']): Handlers {
@@ -41,7 +41,7 @@ export function powerHandlers(type: Guest['type']): Handlers {
     [`${base}/shutdown`]: createHandler('shutdown', (call, guest, { parameters }) =>
       shutDownGuest(call, guest, {
         timeout: parameters.integer('timeout') ?? defaultTimeout,
-        force: parameters.flag('forceStop') ?? false,
+        force: (type === 'qemu' && isHaManaged(guest)) || (parameters.flag('forceStop') ?? false),
       }),
     ),
   };

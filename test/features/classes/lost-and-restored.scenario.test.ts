@@ -139,6 +139,26 @@ describe('a VM restored from a backup after its removal', () => {
   });
 });
 
+it('a restored teacher VM is not replaced when a cancelled deployment is retried', async () => {
+  const { classes, replicator, store } = environment;
+  const request = { classId, teacherOnly: true, trigger: 'MUTATION' } as const;
+  const readTeacher = () => store.prisma.classMachine.findFirstOrThrow({ where: { role: 'TEACHER' } });
+  await environment.finish(classes.deployClass(request));
+  const vmid = (await readTeacher()).vmid ?? 0;
+  const description = environment.guests().find((guest) => guest.vmid === vmid)?.config['description'] ?? '';
+  await destroy(vmid);
+  const runId = (await environment.drive(classes.deployClass(request))).run?.id ?? 0;
+  await environment.drive(replicator.cancel(runId));
+  await environment.drive(replicator.finished(runId));
+  await restore(vmid, description);
+  await environment.drive(
+    replicator.finished((await environment.drive(replicator.retry(runId, 'MUTATION'))).id),
+  );
+  await runReplication();
+  expect(guestExists(vmid)).toBe(true);
+  expect(await readTeacher()).toMatchObject({ vmid, state: 'PRESENT' });
+});
+
 describe('attaching a guest', () => {
   const attach = (vmid: number) => environment.drive(environment.classes.attachMachine({ classId, vmid }));
   const protect = (vmid: number, protection: '0' | '1') =>

@@ -230,12 +230,43 @@ describe('publishing the teacher VM', () => {
     const bases = room.bases();
     await room.write('week 2');
     await room.simulator.control({ do: 'fault-on', fault: { kind: 'ignores-shutdown', vmid } });
+    const startedAt = room.environment.clock.now();
     expect(await room.publish()).toBe('FAILED');
+    expect(room.environment.clock.now() - startedAt).toBeGreaterThan(300_000);
     expect(await room.readErrors()).toEqual(['SHUTDOWN_FAILED']);
     await room.finish(classes.addStudents({ classId: request.classId, trigger: 'MUTATION', count: 1 }));
     expect(await room.readContents()).toEqual(['1: week 1']);
     expect(room.bases()).toEqual(bases);
     expect(room.teacher()?.running).toBe(true);
+  });
+
+  it('does not ask HA to shut the VM down, because HA would stop it by force', async () => {
+    const room = await openClass();
+    const { simulator, vmid, drive, replicator } = room;
+    await simulator.control({ do: 'fault-on', fault: { kind: 'ignores-shutdown', vmid } });
+    const runId = await room.submit(room.classes.publishClass(room.request));
+    await drive(replicator.finished(runId));
+    await simulator.control({ do: 'set-guest', vmid, ha: 'started' });
+    await drive(replicator.finished((await drive(replicator.retry(runId, 'MUTATION'))).id));
+    expect(await room.readErrors()).toContain('SHUTDOWN_FAILED');
+    expect(room.guests()).toMatchObject([{ vmid, running: true }]);
+    await expect(room.publish()).rejects.toMatchObject({ code: 'PUBLISH_BLOCKED' });
+    await simulator.control({ do: 'set-guest', vmid, ha: 'stopped', running: false });
+    expect(await room.publish()).toBe('SUCCEEDED');
+  });
+
+  it('makes no template that keeps tags which the account may not remove', async () => {
+    const room = await openClass();
+    const { simulator, vmid } = room;
+    await simulator.control({ do: 'set-guest', vmid, config: { tags: 'production' } });
+    const reason = 'Permission check failed (/, Sys.Modify)';
+    await simulator.control({
+      do: 'fault-on',
+      fault: { kind: 'refuse', status: 403, reason, method: 'PUT', path: 'config$', times: 1 },
+    });
+    expect(await room.publish()).toBe('FAILED');
+    expect(await room.readErrors()).toContain('FORBIDDEN');
+    expect(room.guests()).toMatchObject([{ vmid, running: true }]);
   });
 
   it("refuses without confirmation, and refuses another guest with the teacher's VMID and notes", async () => {

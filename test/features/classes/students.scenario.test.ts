@@ -124,6 +124,21 @@ it('a class can be created for 30 numbered students without a roster', async () 
   });
 });
 
+it('no guest of a class gets the name of a template or an alias', async () => {
+  const aliases = { stable: 'web-1', testing: 'web-base-<node>', next: 'web-teacher' };
+  const spec = JSON.stringify({ name: 'web', originals: { names: ['nginx-*'] }, aliases });
+  await room.store.prisma.family.create({ data: { name: 'web', spec } });
+  const input = { name: 'web', clusterId, sourceVmid: original, nodes: ['pve1'], namePattern: '<student>' };
+  const plan = await room.drive(room.classes.previewClass({ ...input, roster: 'web-1\ndebian-12\nAda' }));
+  expect(plan.create.map(({ name }) => name)).toEqual([
+    'web-class-base-pve1',
+    'web-class-teacher',
+    'web-1-1',
+    'debian-12-2',
+    'Ada',
+  ]);
+});
+
 it('a class can be created from the version that a channel points to', async () => {
   const { prisma } = room.store;
   const spec = JSON.stringify({

@@ -18,6 +18,12 @@ it.each<[string, string, Partial<UntrackedGuest>]>([
   ],
   ['ADOPT', 'the assigned VM is missing', { slot: { vmid: 102, state: 'MISSING' } }],
   ['REMOVE', 'another VM replaced the guest', { slot: { vmid: 102, state: 'PRESENT' } }],
+  [
+    'REAPPEARED',
+    'another VM replaced a teacher VM',
+    { step: { ...step, kind: 'CLASS_TEACHER' }, slot: { vmid: 102, state: 'PRESENT' } },
+  ],
+  ['REMOVE', 'the teacher VM is incomplete', { step: { ...step, kind: 'CLASS_TEACHER', phase: 'FAILED' } }],
   ['REMOVE', 'the class has no row for the guest', { slot: undefined }],
   ['REMOVE', 'the creation step failed', { step: { ...step, phase: 'FAILED' } }],
   ['REMOVE', 'the class is deleted', { found: { id: 5, state: 'DELETED' } }],

@@ -32,6 +32,7 @@ import { getGuestStatus } from '../../../proxmox/endpoints/guests.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { waitForTask } from '../../../proxmox/tasks/polling.ts';
 import { isOwnTeacher } from '../identity.ts';
+import { haRefusal } from '../plan/publication.ts';
 
 const taskTypes = ['shutdown', 'start', 'clone'];
 
@@ -89,16 +90,18 @@ async function shutDownTeacher(context: StepContext, step: StepRow): Promise<Ste
     const message = `Teacher VM ${address.vmid} is locked (${config.lock}).`;
     throw new StepFailure('retry', { code: 'LOCKED', message });
   }
-  const { isRunning, starts } = await readPower(context, step, guest);
+  const { isRunning, haManaged, starts } = await readPower(context, step, guest);
+  if (isRunning && haManaged)
+    throw new StepFailure('give-up', { code: 'SHUTDOWN_FAILED', message: haRefusal });
   const mustStart = isRunning || (readCloneState(step).teacher?.mustStart ?? false);
   const saved = await saveState(context, step, { teacher: { mustStart, starts } });
   if (!isRunning) return saved;
   const result = await waitForTask(client, {
-    upid: await shutDownGuest(client, address, { signal }),
+    // Proxmox's default of 60 s is too short for a guest that installs updates while it shuts down.
+    upid: await shutDownGuest(client, address, { timeout: 300, signal }),
     signal,
   });
   if (!(await readPower(context, step, guest)).isRunning) return saved;
-  // The task of an HA-managed guest ends before the guest is off.
   if (isSuccess(result)) failWithoutEffect(result, { missing: `guest ${address.vmid} is still running` });
   const { message: reason, detail } = describeTaskFailure(result);
   const message = `Teacher VM ${address.vmid} did not shut down, and is never stopped by force. Shut it down from its console. ${reason}`;
@@ -162,8 +165,8 @@ async function findIdleTeacher(context: StepContext, step: StepRow): Promise<Pre
 
 async function readPower({ client, signal }: StepContext, step: StepRow, { address }: PresentGuest) {
   const { starts } = await readTaskHistory(client, address, { since: earliestTask(step), signal });
-  const { status } = await getGuestStatus(client, address, { signal });
-  return { isRunning: status === 'running', starts: starts.length };
+  const { status, haManaged } = await getGuestStatus(client, address, { signal });
+  return { isRunning: status === 'running', haManaged, starts: starts.length };
 }
 
 function saveState({ journal }: StepContext, step: StepRow, change: Partial<CloneState>): Promise<StepRow> {

@@ -1,6 +1,5 @@
 import {
   deleteLeftoverRecord,
-  markForRemoval,
   readCloneState,
   readRemoveOptions,
   recordCreatedTemplate,
@@ -9,7 +8,6 @@ import {
 import type { StepRow } from '../../../jobs/index.ts';
 import type { Database } from '../../../store/database.ts';
 import { mergeClassSettings, type MachineRow } from '../model.ts';
-import { toPendingRemoval } from '../pending-removals.ts';
 
 /** Returns the database row of the guest that a step creates. Ignores manually attached guests. */
 export function findMachineRow(database: Database, step: StepRow): Promise<MachineRow | null> {
@@ -25,10 +23,7 @@ export function findMachineRow(database: Database, step: StepRow): Promise<Machi
   });
 }
 
-/**
- * Saves a new class guest in the database row reserved for it. If the new guest replaces an old one, also
- * marks the old guest as pending removal.
- */
+/** Saves a new class guest in its reserved row. The next scan deals with a guest that still held the row. */
 export async function recordClassMachine(database: Database, step: StepRow, now: Date): Promise<void> {
   const { clusterId, classId, vmid, name, targetNode: node } = step;
   if (vmid === null || classId === null) return;
@@ -50,11 +45,7 @@ export async function recordClassMachine(database: Database, step: StepRow, now:
   await clearVmidReferences(database, { clusterId, vmid });
   const row = await findMachineRow(database, step);
   if (row === null) await database.classMachine.create({ data: { ...data, classId, role } });
-  else {
-    const replaced = toPendingRemoval(row, step.guestKind);
-    if (replaced !== undefined && row.state === 'PRESENT') await markForRemoval(database, replaced, now);
-    await database.classMachine.update({ where: { id: row.id }, data: { ...data, updatedAt: now } });
-  }
+  else await database.classMachine.update({ where: { id: row.id }, data: { ...data, updatedAt: now } });
 }
 
 /** Deletes the records of a removed guest. A reset keeps the row for the new guest. */

@@ -102,7 +102,8 @@ function toCloneOptions(
   const { role, full, transfer, baseKey } = guest;
   const { storage, snapshot, start } = parseClassSettings(classRow);
   const { pool, vmidFirst: first, vmidLast: last } = classRow;
-  const tags = splitList(classRow.tags).join(';');
+  // Provisioning tools select templates by tag, so a class's owner must not be able to tag a base.
+  const tags = role === 'BASE' ? '' : splitList(classRow.tags).join(';');
   return {
     full,
     cloneTarget: transfer === 'TARGET',

@@ -84,7 +84,7 @@ export async function allocateStudentPhase(context: StepContext, step: StepRow):
   const { client, store, signal } = context;
   const state = readCloneState(step);
   const row = await findMachineRow(store.prisma, step);
-  const hasReservation = state.recipe.student !== undefined || row?.reservedVmid;
+  const hasReservation = state.recipe.student !== undefined || step.kind === 'CLASS_TEACHER';
   if (!hasReservation || step.vmid !== null) return allocatePhase(context, step);
   await assertPredecessorsDone(context, step);
   if (row === null || row.state === 'PRESENT') {

@@ -17,11 +17,13 @@ import { parseClassInput, publishClassSchema, type PublishClassInput } from '../
 import { parseClassSettings } from '../model.ts';
 import { addPendingRemovals } from '../plan/deletion.ts';
 import type { SourceFacts } from '../plan/facts.ts';
-import { planPublication, publicationWarning } from '../plan/publication.ts';
+import { haRefusal, planPublication, publicationWarning } from '../plan/publication.ts';
 import type { GuestPlan } from '../plan/types.ts';
 import { assertStudentPrivileges } from '../privileges.ts';
 import { describeGuest } from '../source.ts';
 import { submitClassRequest, type ClassResult } from './submission.ts';
+
+const refuse = (reason: string) => new ClassError('PUBLISH_BLOCKED', `Cannot publish the class. ${reason}`);
 
 /** Queues a run that makes new bases from the teacher VM and creates the missing student guests from them. */
 export async function publishClass(context: ClassContext, input: PublishClassInput): Promise<ClassResult> {
@@ -52,7 +54,8 @@ async function loadPublicationPlan(context: ClassContext, classRow: DeployableCl
   const { students, removedStudents: removed } = parseClassSettings(classRow);
   const plan = planPublication(facts, { students, removed, inspections });
   const { kind, node, vmid } = { ...facts.source, ...facts.source.substitute };
-  const { status } = await getGuestStatus(client, { kind, node, vmid });
+  const { status, haManaged } = await getGuestStatus(client, { kind, node, vmid });
+  if (status === 'running' && haManaged) throw refuse(haRefusal);
   const power = { vmid, privileges: [requiredTo.startGuests], roles: [] };
   const needs = status === 'running' ? [power] : [];
   await assertStudentPrivileges(context, classRow, { ...plan, roster: facts.roster }, needs);
@@ -64,7 +67,6 @@ async function readTeacherSource(context: ClassContext, classRow: DeployableClas
   const { prisma } = context.store;
   const { id: classId, clusterId, sourceVmid } = classRow;
   const client = getRetryingClient(context, clusterId);
-  const refuse = (reason: string) => new ClassError('PUBLISH_BLOCKED', `Cannot publish the class. ${reason}`);
   const row = await prisma.classMachine.findFirst({
     where: { classId, role: 'TEACHER', vmid: { not: null } },
     orderBy: { managed: 'desc' },
@@ -76,6 +78,7 @@ async function readTeacherSource(context: ClassContext, classRow: DeployableClas
     const message = `Cannot publish guest ${address.vmid} because it is not the teacher VM that was created for the class, or is now a template.`;
     throw new ClassError('NOT_MANAGED', message);
   }
+  if (config.lock === 'suspended') throw refuse('The teacher VM is hibernated. Resume it first.');
   if (config.lock !== undefined)
     throw refuse(`The teacher VM is locked (${config.lock}). Try again when it is unlocked.`);
   const revision = (parsePublishedRevision(parseClassSettings(classRow).publication) ?? 0) + 1;

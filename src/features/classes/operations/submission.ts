@@ -156,6 +156,11 @@ export async function checkClassRetry(database: Database, run: RunRow): Promise<
   const classRow = await findClass(database, run.classId);
   const lastRunId = await findLastRun(database, classRow);
   if (run.kind !== 'CLASS_DELETE') await findLiveClass(database, classRow.id);
+  const unfinished = { runId: run.id, kind: 'REMOVE', phase: { not: 'DONE' } } as const;
+  if (run.kind === 'CLASS_RESET' && (await database.replicationStep.count({ where: unfinished })) > 0) {
+    const message = `Cannot retry run ${run.id}: the VMs that it did not reset may contain newer work. Request the reset again.`;
+    throw new JobError('NOTHING_TO_RETRY', message);
+  }
   if (lastRunId === run.id) return formatNextRunKey(classRow, lastRunId);
   const message = `Cannot retry run ${run.id}: class "${classRow.name}" has a later run (${lastRunId}). Repeat the operation on the class instead.`;
   throw new JobError('NOTHING_TO_RETRY', message);

@@ -72,14 +72,14 @@ function chooseSharedBaseNode({ source }: ClassFacts, nodes: readonly string[]):
 }
 
 function planBase(
-  { spec, source }: ClassFacts,
+  { spec, source, templateNames }: ClassFacts,
   capabilities: StorageCapabilities,
   node: string,
 ): PlannedGuest {
   return {
     key: `base-${node}`,
     role: 'BASE',
-    name: formatBaseName(spec.name, node),
+    name: formatBaseName(spec.name, node, templateNames),
     node,
     full: true,
     ...planCopy(source, capabilities, node),

@@ -165,7 +165,7 @@ export function planTeacher(
   return {
     key: 'teacher',
     role: 'TEACHER',
-    name: formatTeacherName(spec.name),
+    name: formatTeacherName(spec.name, facts.templateNames),
     node,
     full: true,
     ...planCopy(source, capabilities, node),
@@ -188,8 +188,9 @@ function chooseTeacherNode({ source }: ClassFacts, usable: readonly NodeFacts[])
 }
 
 /** Chooses unique names for new student guests. */
-function nameGuests({ spec, students, roster = [] }: ClassFacts, numbers: readonly number[]) {
+function nameGuests({ spec, students, roster = [], templateNames }: ClassFacts, numbers: readonly number[]) {
   const taken = new Set(students.filter(({ managed }) => managed).map(({ name }) => name));
+  for (const name of templateNames ?? []) taken.add(name);
   return numbers.map((number) => {
     const student = roster.find((entry) => entry.number === number)?.assignedTo;
     const name = formatUniqueName(

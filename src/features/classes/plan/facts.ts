@@ -125,6 +125,8 @@ export interface ClassFacts {
   policy: SpacePolicy & { copyFrom?: 'any' | 'originals' };
   /** VMIDs in use in the cluster or reserved for active steps and students. */
   taken: ReadonlySet<number>;
+  /** The names and aliases by which provisioning tools select templates. No class guest may get one. */
+  templateNames?: ReadonlySet<string>;
   /** The VMIDs reserved for students who currently have no guest, keyed by student number. */
   reservedVmids?: ReadonlyMap<number, number>;
   /** The teacher's guest, if it exists. */

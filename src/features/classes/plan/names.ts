@@ -55,16 +55,17 @@ export function formatUniqueName(pattern: string, parts: NameParts, taken: Reado
   return taken.has(name) ? formatUniqueName(`${pattern}-<n>`, parts, taken) : name;
 }
 
-export function formatTeacherName(className: string): string {
-  return withSuffix(className, 'teacher');
+export function formatTeacherName(className: string, taken?: ReadonlySet<string>): string {
+  return withSuffix(className, 'teacher', taken);
 }
 
-export function formatBaseName(className: string, node: string): string {
-  return withSuffix(className, `base-${toLabel(node, 24) || 'node'}`);
+export function formatBaseName(className: string, node: string, taken?: ReadonlySet<string>): string {
+  return withSuffix(className, `base-${toLabel(node, 24) || 'node'}`, taken);
 }
 
-function withSuffix(className: string, suffix: string): string {
-  return `${toLabel(className, maxNameLength - suffix.length - 1) || 'class'}-${suffix}`;
+function withSuffix(className: string, suffix: string, taken?: ReadonlySet<string>): string {
+  const name = `${toLabel(className, maxNameLength - suffix.length - 1) || 'class'}-${suffix}`;
+  return taken?.has(name) ? withSuffix(className, `class-${suffix}`, taken) : name;
 }
 
 function expandPattern(

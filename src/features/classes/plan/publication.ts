@@ -7,6 +7,9 @@ import type { GuestPlan } from './types.ts';
 export const publicationWarning =
   'The teacher VM is shut down while it is copied. Everything in it reaches every student, including its files, passwords, machine ID and SSH host keys.';
 
+export const haRefusal =
+  'The teacher VM is managed by HA, which stops a VM by force if its shutdown times out. Shut it down in Proxmox first.';
+
 type PublicationRequest = Omit<DeploymentRequest, 'teacher'> & Pick<ResetRequest, 'inspections'>;
 
 /**

@@ -59,6 +59,13 @@ describe('class VM tracking', () => {
     expect(await machines()).toMatchObject([{ role, baseVmid, vmid: 300, state: 'PRESENT', managed: true }]);
   });
 
+  it('does not remove a teacher VM that reappeared while its replacement was created', async () => {
+    for (const vmid of [300, 301])
+      await recordClassMachine(store.prisma, await addStep({ kind: 'CLASS_TEACHER', vmid }), now);
+    expect(await machines()).toMatchObject([{ vmid: 301 }]);
+    expect(await store.prisma.leftoverGuest.findMany()).toEqual([]);
+  });
+
   it('deletes a VM record only if the removal step fully identifies the VM', async () => {
     await recordClassMachine(store.prisma, await addStep({}), now);
     const removal = await addStep({ kind: 'REMOVE' });

@@ -61,7 +61,7 @@ describe('toClassStepSpecs', () => {
     expect(base?.recipe).toMatchObject({
       full: true,
       convert: true,
-      set: { tags: 'linux;autumn' },
+      set: { tags: '' },
       pool: 'lab-pool',
     });
     expect(base?.recipe).toMatchObject({
@@ -128,8 +128,11 @@ describe('toClassStepSpecs', () => {
     expect(student?.recipe.after).toEqual([removal?.token]);
   });
 
-  it('removes the inherited tags from a base if the class defines no tags', () => {
-    const [base] = findCreateSpec(toSpecs(plan, { ...row, tags: '' }), 'CLASS_BASE');
-    expect(base?.recipe.set).toEqual({ tags: '' });
+  it.each([
+    ['CLASS_BASE', ''],
+    ['CLASS_TEACHER', 'linux;autumn'],
+    ['CLASS_STUDENT', 'linux;autumn'],
+  ] as const)('gives the guest of a %s step the tags "%s"', (kind, tags) => {
+    expect(findCreateSpec(specs, kind)[0]?.recipe.set).toEqual({ tags });
   });
 });

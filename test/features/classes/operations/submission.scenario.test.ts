@@ -150,6 +150,17 @@ it('a run cannot be retried during or after a later run of its class', async () 
   await expect(retry(runId)).rejects.toMatchObject({ code: 'NOTHING_TO_RETRY' });
 });
 
+it('a retry does not delete a VM that a failed reset has spared', async () => {
+  await environment.simulator.control({
+    do: 'fault-on',
+    fault: { kind: 'refuse', status: 403, reason: 'Permission check failed', method: 'DELETE', times: 1 },
+  });
+  const reset = environment.classes.resetStudent({ classId, numbers: [1], trigger: 'MUTATION' });
+  const { id, outcome } = await environment.finish(reset);
+  expect(outcome).toBe('FAILED');
+  await expect(retry(id)).rejects.toMatchObject({ code: 'NOTHING_TO_RETRY' });
+});
+
 it('a run cannot be retried after its class was deleted', async () => {
   const runId = await cancelAddition();
   await environment.store.prisma.class.updateMany({ data: { state: 'DELETED' } });
