@@ -74,13 +74,13 @@ function revealInDialog(element: HTMLElement | null): void {
 export function UserErrors({ errors }: { errors: readonly FieldError[] }) {
   if (errors.length === 0) return null;
   return (
-    <ul class="notice bad" role="alert" ref={revealInDialog}>
+    <div class="notice bad" role="alert" ref={revealInDialog}>
       {errors.map(({ message, field, commands = [] }) => (
-        <li key={`${field?.join('.')} ${message}`}>
+        <div key={`${field?.join('.')} ${message}`}>
           {message.includes('\n') ? <Advice message={message} /> : message}
           {commands.length > 0 && <Snippet text={commands.join('\n')} label="commands for a Proxmox node" />}
-        </li>
+        </div>
       ))}
-    </ul>
+    </div>
   );
 }

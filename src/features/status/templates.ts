@@ -1,5 +1,6 @@
 /** Detects problems with existing templates. */
 import { stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
+import { unverifiedPublication } from '../../inventory/proof/rules.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { createProblem, type Remedy } from '../../lib/problem.ts';
 import { createRemedy, createRunRemedy } from './causes.ts';
@@ -33,7 +34,10 @@ export const readIntegrityProblems: ProblemSource = async ({ prisma, scope }, cl
   const takenNames = new Set(known.map(({ name }) => stripReplicaSuffix(name)));
   return rows.flatMap(({ integrity: code, integrityDetail, ...guest }) => {
     if (code === 'VERIFIED') return [];
-    const { advice = '', remedy = null } = suggestRemedy(code, guest, takenNames, scope?.clusters);
+    const { advice = '', remedy = null } =
+      integrityDetail === unverifiedPublication
+        ? { advice: 'If a class still uses it, adopt it as a copy; otherwise delete it' }
+        : suggestRemedy(code, guest, takenNames, scope?.clusters);
     return createProblem(guest, {
       ...integrityProblems[code],
       code,

@@ -150,7 +150,12 @@ function isEstablishedOriginal(claim: Claim, { row, hasCopies }: Evidence): bool
   return row.name === claim.name || (row.generation === claim.generation && claim.legacySource === undefined);
 }
 
+/** The `integrityDetail` of a published class base whose marker cannot be verified. */
+export const unverifiedPublication =
+  'It claims to be published from a teacher VM, which Template Hub cannot verify';
+
 function describeClaim({ marker, inherited, legacySource }: Claim): string | undefined {
+  if (isPublished({ sourceGeneration: marker?.generation })) return unverifiedPublication;
   if (marker) return 'The notes contain a lineage marker that Template Hub cannot verify for this guest';
   if (inherited)
     return `The notes contain the lineage marker of guest ${inherited.vmid}, so this is a restored backup or a clone of that guest`;
