@@ -69,6 +69,7 @@ describe('dashboard with token authentication', { timeout: 120_000 }, () => {
     await page.getByLabel('Students').first().fill('2');
     await expectOnlyClassLinks();
     await page.getByRole('button', { name: 'Create class' }).click();
+    await page.getByRole('button', { name: 'Deploy teacher VM' }).click();
     await page
       .getByRole('dialog')
       .getByRole('button', { name: /^Deploy/ })

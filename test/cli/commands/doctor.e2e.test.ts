@@ -64,7 +64,10 @@ describe('hub doctor', () => {
     expect(stdout).toMatch(/^! {2}storages +thick \(lvm\) does not support linked clones/m);
     expect(stdout).toMatch(/^✓ {2}time /m);
     expect(stdout).toMatch(/^✓ {2}certificate +valid until \d{4}-\d\d-\d\d$/m);
-    expect(stdout).toMatch(/^ {2}pveum acl modify \/ -user 'hub@pve' -role TemplateHub$/m);
+    // The account may only read on `/`, so the role goes where it is needed, with the inherited one.
+    expect(stdout).toContain(
+      "  pveum acl modify /sdn/zones/localnetwork -user 'hub@pve' -role PVEAuditor,TemplateHub\n",
+    );
   });
 
   it('passes once the missing privilege is granted', async () => {
