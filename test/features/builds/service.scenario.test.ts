@@ -206,7 +206,9 @@ test('a link copies a built version to another cluster', async () => {
 });
 
 test('a build uses a location that the trust rule covers', async () => {
-  const lab = await openBuildLab({ clusters: [buildCluster({ pools: [{ id: 'templates' }] })] });
+  const lab = await openBuildLab({
+    clusters: [buildCluster({ pools: [{ id: 'templates' }, { id: 'students' }] })],
+  });
   await lab.environment.store.prisma.cluster.updateMany({
     data: { trust: JSON.stringify({ pools: ['templates'] }) },
   });

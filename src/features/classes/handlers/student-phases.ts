@@ -25,7 +25,6 @@ import {
 import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { findGroupProblem, isOwnUser, toAclEntry } from '../access.ts';
-import { findClass } from '../context.ts';
 import { applyMacAddresses, parseSavedIdentity, readIdentities } from '../identity.ts';
 import { parseClassSettings, type ClassSettings, type MachineRow } from '../model.ts';
 import { switchToDhcp } from '../plan/addresses.ts';
@@ -126,7 +125,8 @@ export async function configureStudentPhase(context: StepContext, step: StepRow)
 }
 
 async function readSettings({ store }: StepContext, { classId }: StepRow): Promise<ClassSettings> {
-  return parseClassSettings(await findClass(store.prisma, classId ?? 0));
+  const row = await store.prisma.class.findUnique({ where: { id: classId ?? 0 } });
+  return parseClassSettings(row ?? { settings: '{}' });
 }
 
 /** Handles the REGISTERING phase: grants access to the finished guest, then records the guest. */
