@@ -7,6 +7,7 @@ import {
   type GuestInspection,
   type MarkedClone,
 } from '../../../guests/index.ts';
+import { isPublished } from '../../../inventory/lineage/publication.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { StepChange, StepRow } from '../../../jobs/index.ts';
 import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
@@ -167,7 +168,8 @@ export function reopenStep(
   if (ownership === 'ABSENT' || ownership === 'FOREIGN')
     return { step, change: { vmid: null }, active: false };
   const finished = ownership === 'OURS' && inspection.state === 'present' && inspection.config.template;
-  if (finished && inspection.address.node === step.targetNode)
+  // A scan never assigns a published base to a class, so one that its step did not register is rolled back.
+  if (finished && inspection.address.node === step.targetNode && !isPublished(step))
     return { step, change: { ...doneColumns, bytesDone: step.bytesTotal }, active: false };
   const demand = findDemand(step, plan);
   if (demand === 'UNKNOWN' || (demand === 'PLANNED' && isSuperseded))

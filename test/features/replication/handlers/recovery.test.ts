@@ -56,6 +56,13 @@ test('reopenStep marks a failed step as done if its guest became a template', ()
   });
 });
 
+test('reopenStep rolls back a published base that became a template but was never registered', () => {
+  const step = { ...failed, kind: 'CLASS_BASE', sourceGeneration: 'published-1-7981490f' } as const;
+  const inspection = buildPresentGuest({ template: '1' });
+  const { change } = reopenStep({ step, inspection }, { runId: 2, plan: planWith('PRESENT') });
+  expect(change).toMatchObject({ runId: 2, phase: 'ROLLING_BACK' });
+});
+
 test('reopenStep rolls back a failed step if the cloned guest is no longer needed', () => {
   const { change, active } = reopenStep(
     { step: failed, inspection: buildPresentGuest() },
