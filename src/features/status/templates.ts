@@ -136,16 +136,11 @@ export const readLostOriginals: ProblemSource = async ({ prisma }, clusterIds) =
     where: { buildId: { not: null }, version: { channels: { some: {} } } },
     select: { buildId: true },
   });
-  const remoteOriginals = await prisma.template.findMany({
-    where: {
-      state: 'PRESENT',
-      isReplica: false,
-      isClassTemplate: false,
-      sourceClusterId: null,
-      buildId: { not: null },
-    },
-    select: { buildId: true },
+  const originals = await prisma.template.findMany({
+    where: { isReplica: false, isClassTemplate: false, buildId: { not: null } },
+    select: { ...guestColumns, state: true, buildId: true, sourceClusterId: true },
   });
+  const present = originals.filter(({ state }) => state === 'PRESENT');
   const builds = Map.groupBy(
     orphans,
     ({ clusterId, sourceVmid, buildId }) => `${clusterId} ${sourceVmid} ${buildId}`,
@@ -155,8 +150,18 @@ export const readLostOriginals: ProblemSource = async ({ prisma }, clusterIds) =
     if (!first) return [];
     const original = first.sourceVmid === null ? 'The original' : `Original ${first.sourceVmid}`;
     // An edited replica would change the build, and an adopted replica of a link copy would stop following the link.
-    const isLinked = remoteOriginals.some(({ buildId }) => buildId === first.buildId);
-    const successor = isLinked ? undefined : replicas.find(({ integrity }) => integrity === 'VERIFIED');
+    const isLinked = present.some((row) => row.sourceClusterId === null && row.buildId === first.buildId);
+    const isReleased = released.some(({ buildId }) => buildId === first.buildId);
+    // An adopted replica takes the lost original's name, and would compete with a restored or rebuilt original.
+    const isLocal = ({ clusterId }: Pick<TemplateRow, 'clusterId'>) => clusterId === first.clusterId;
+    const lost = originals.findLast((row) => isLocal(row) && row.buildId === first.buildId);
+    const name = lost?.name ?? stripReplicaSuffix(first.name);
+    const namesake = isReleased ? undefined : present.find((row) => isLocal(row) && row.name === name);
+    const advice = namesake
+      ? `. If ${formatGuest(namesake)} replaces it, remove these copies once they are no longer needed`
+      : '';
+    const successor =
+      isLinked || namesake ? undefined : replicas.find(({ integrity }) => integrity === 'VERIFIED');
     const nodes = [...new Set(replicas.flatMap(({ node }) => node ?? []))];
     return createProblem(
       { ...first, nodes },
@@ -164,9 +169,9 @@ export const readLostOriginals: ProblemSource = async ({ prisma }, clusterIds) =
         discriminator: first.buildId ?? first.sourceVmid,
         kind: 'ORPHANED',
         code: 'ORIGINAL_MISSING',
-        severity: released.some(({ buildId }) => buildId === first.buildId) ? 'ERROR' : 'WARNING',
+        severity: isReleased ? 'ERROR' : 'WARNING',
         subject,
-        message: `${original} no longer exists, so no more copies can be created; what remains is ${replicas.map(formatGuest).join(', ')}`,
+        message: `${original} no longer exists, so no more copies can be created; what remains is ${replicas.map(formatGuest).join(', ')}${advice}`,
         remedy: successor ? adoptAsOriginal(successor) : null,
       },
     );

@@ -124,6 +124,23 @@ test('a channel whose original exists only in another cluster is an error where 
   expect(errors).toMatchObject([error, error]);
 });
 
+test.each([
+  { vmid: 100, name: 'other', mutation: 'adoptTemplate' },
+  { vmid: 100, name: 'deb-100', mutation: undefined },
+  { vmid: 200, name: 'deb-200', mutation: 'adoptTemplate' },
+])(
+  'adoption is offered for lost original $vmid beside $name only if the name is free or a channel needs the build',
+  async ({ vmid, name, mutation }) => {
+    await change(vmid, { state: 'MISSING' });
+    await change(vmid + 1, { state: 'ORPHANED' });
+    await store.prisma.template.create({
+      data: { clusterId, clusterIp: 'lab', vmid: 300, name, node: 'pve1', buildId: 'restored' },
+    });
+    const lost = (await listProblems(store, clock)).filter(({ code }) => code === 'ORIGINAL_MISSING');
+    expect(lost.map(({ remedy }) => remedy?.action?.mutation)).toEqual([mutation]);
+  },
+);
+
 test('channels without any template left are errors', async () => {
   await store.prisma.template.updateMany({ data: { state: 'MISSING' } });
   await reconcileFamilies({ store, clock });

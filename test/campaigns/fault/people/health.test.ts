@@ -81,6 +81,9 @@ test.each<[string, Partial<Problem>, Partial<HealthView>, boolean]>([
 
 const copy = (code: string, subject = 'templates') => ({ code, subject, vmid: 200 });
 const withCopy = (overrides: Partial<Guest>) => ({ guests: [guest(200, overrides)] });
+const withNamesake = (overrides: Partial<Guest>) => ({
+  guests: [guest(200), guest(201, { node: 'pve3', ...overrides })],
+});
 const unrevokedElsewhere: HealthView['model'] = {
   ...createModel(),
   builds: [{ ...build, names: ['debian-1.0.0'], vmids: [9000], revoked: false, unrevokedElsewhere: true }],
@@ -106,6 +109,12 @@ test.each<[Partial<Problem>, Partial<HealthView>, Partial<HealthView>]>([
   [copy('DISK_MISSING'), withCopy({ image: undefined }), {}],
   [copy('DRIFTED'), withCopy({ config: { ciuser: 'old' } }), {}],
   [copy('DUPLICATE_REPLICA'), { guests: [guest(200), guest(201)] }, {}],
+  [copy('SAME_NAME', 'plan'), withNamesake({}), withNamesake({ name: 'other' })],
+  [
+    copy('SAME_NAME', 'plan'),
+    withNamesake({ image: 'two' }),
+    withNamesake({ image: 'two', template: false }),
+  ],
   [copy('LEFTOVER_GUEST', 'leftovers'), withCopy({ lock: 'clone' }), {}],
   [copy('TAGS_NOT_APPLIED', 'tags'), { offlineNodes: ['pve2'] }, {}],
   [copy('RULES_CHANGED', 'removals'), {}, served],

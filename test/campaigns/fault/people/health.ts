@@ -143,11 +143,17 @@ const guestCauses: Partial<Record<string, (guest: Guest, view: HealthView) => bo
   },
   DUPLICATE_REPLICA: (guest, { guests }) =>
     guests.some(({ id, node, image }) => id !== guest.id && node === guest.node && image === guest.image),
-  SAME_NAME: (guest, { guests }) =>
-    guests.some(
-      ({ name, clusterId, image }) =>
-        clusterId === guest.clusterId && name === guest.name && image !== guest.image,
-    ),
+  // Two originals are replicated separately even if they hold the same image. A replica is no namesake.
+  SAME_NAME: (guest, { guests }) => {
+    const originals = guests.filter(
+      (item) =>
+        item.clusterId === guest.clusterId &&
+        item.name === guest.name &&
+        item.template &&
+        readMarker(item)?.kind !== 'replica',
+    );
+    return originals.includes(guest) && originals.length > 1;
+  },
   LEFTOVER_GUEST: ({ template, lock }) => !template || lock !== undefined,
   TAGS_NOT_APPLIED: (guest, { guests, model, offlineNodes }) =>
     offlineNodes.includes(guest.node) ||
