@@ -6,7 +6,7 @@ import { json } from 'node:stream/consumers';
 import { z } from 'zod';
 import { exitCodes } from '../../../../src/cli/errors.ts';
 import { runHubInProcess } from '../../../cli/support.ts';
-import { recordApproval } from './model.ts';
+import { findBuild, recordApproval } from './model.ts';
 import type { Session } from './session.ts';
 
 const requestSchema = z.object({ query: z.string(), variables: z.record(z.string(), z.unknown()) });
@@ -61,7 +61,13 @@ async function paste(session: Session, command: string) {
     return first.stderr.includes('--yes') ? run('--yes') : first;
   });
   const [, original, cluster] = /adopt (\d+) --cluster (\S+) --as-original/.exec(command) ?? [];
-  for (const { id, vmid, clusterId, config } of session.guests) {
+  for (const { id, vmid, clusterId, config, image } of session.guests) {
+    // A copy whose settings the command reset in place is intact again.
+    const build = id === restored?.id ? findBuild(model, image) : undefined;
+    if (build && config['ciuser'] === build.user) {
+      model.edited.delete(id);
+      model.restored.delete(id);
+    }
     if (outcome.code === 0 && vmid === Number(original) && clusterId === cluster) model.adopted.add(id);
     const before = guests.find((guest) => guest.id === id) ?? { config };
     if (model.foreign.has(id) && before.config['description'] !== config['description'])
