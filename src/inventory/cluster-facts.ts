@@ -139,6 +139,7 @@ async function findMissingStorages(
   return new Set(candidates.filter((name) => privileges.get(name)?.has(requiredTo.readStorages)));
 }
 
+/** Reads the nodes of each mapping. A mapping that does not exist has none, unless it may only be hidden. */
 async function readMappings(
   request: FactsRequest,
   { mappings }: FactQueries,
@@ -148,7 +149,13 @@ async function readMappings(
   const lists = await Promise.all(
     types.map(async (type) => {
       const found = await ignoreProxmoxError(listMappings(client, type, { signal }));
-      return found?.map(({ id, nodes }) => [`${type}/${id}`, new Set(nodes)] as const) ?? [];
+      if (found === undefined) return [];
+      const listed = new Map(found.map(({ id, nodes }) => [`${type}/${id}`, new Set(nodes)]));
+      for (const name of mappings.filter((item) => item.startsWith(`${type}/`) && !listed.has(item))) {
+        const granted = await ignoreProxmoxError(readPrivileges(client, [`/mapping/${name}`], signal));
+        if (granted?.has(requiredTo.useMappings)) listed.set(name, new Set());
+      }
+      return [...listed];
     }),
   );
   return new Map(lists.flat());

@@ -52,6 +52,15 @@ it('readClusterFacts reports an unlisted storage as missing only if the account 
   });
 });
 
+it.each([
+  ['has no nodes if the account could see it', {}, new Map([['pci/gpu', new Set()]])],
+  ['is unknown if it may be hidden', { '/access/permissions?path=%2Fmapping%2Fpci%2Fgpu': {} }, new Map()],
+  ['is unknown if the list cannot be read', { '/cluster/mapping/pci': undefined }, new Map()],
+])('readClusterFacts: an unlisted mapping %s', async (_title, changes, expected) => {
+  const { mappings } = await read({ ...responses, '/cluster/mapping/pci': [], ...changes });
+  expect(mappings).toEqual(expected);
+});
+
 const empty = {
   bridges: new Map(),
   files: new Map(),
