@@ -202,6 +202,20 @@ describe('publishing the teacher VM', () => {
     expect(room.teacher()?.config['ide2']).toContain('debian.iso');
   });
 
+  it('keeps the copy and starts the VM again if more reads fail than a phase has attempts', async () => {
+    const room = await openClass();
+    const runId = await room.submit(room.classes.publishClass(room.request));
+    await room.reach(runId, hasSent('clone'));
+    const reason = 'got no worker upid - start worker failed';
+    const path = `${room.vmid}/status/current$`;
+    await room.simulator.control({
+      do: 'fault-on',
+      fault: { kind: 'refuse', status: 500, reason, method: 'GET', path, times: 10 },
+    });
+    expect((await room.drive(room.replicator.finished(runId))).outcome).toBe('SUCCEEDED');
+    expect(room.teacher()?.running).toBe(true);
+  });
+
   it('publishes nothing if the thin pool fills up', async () => {
     const room = await openClass();
     const runId = await room.submit(room.classes.publishClass(room.request));

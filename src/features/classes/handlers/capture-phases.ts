@@ -31,10 +31,22 @@ import { shutDownGuest, startGuest } from '../../../proxmox/endpoints/guest-task
 import { getGuestStatus } from '../../../proxmox/endpoints/guests.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { waitForTask } from '../../../proxmox/tasks/polling.ts';
+import { createRetryingClient } from '../context.ts';
 import { isOwnTeacher } from '../identity.ts';
 import { haRefusal } from '../plan/publication.ts';
 
 const taskTypes = ['shutdown', 'start', 'clone'];
+
+/**
+ * Retries the failed reads of a capture at once. Its checks of the teacher VM need many reads, which would
+ * otherwise use up the attempts that the phase needs to finish the copy and to start the VM again.
+ */
+export function withRetriedReads(phase: PhaseHandler): PhaseHandler {
+  return (context, step) => {
+    if (!readCloneState(step).recipe.capture) return phase(context, step);
+    return phase({ ...context, client: createRetryingClient(context.client) }, step);
+  };
+}
 
 /** Wraps the CLONING phase: shuts the teacher VM down before each clone request. */
 export function withTeacherShutdown(clone: PhaseHandler): PhaseHandler {

@@ -7,7 +7,12 @@ import {
   withSourceFailover,
 } from '../../../guests/index.ts';
 import type { StepHandler } from '../../../jobs/index.ts';
-import { withCaptureCheck, withTeacherRestored, withTeacherShutdown } from './capture-phases.ts';
+import {
+  withCaptureCheck,
+  withRetriedReads,
+  withTeacherRestored,
+  withTeacherShutdown,
+} from './capture-phases.ts';
 import { recordClassBase } from './guest-records.ts';
 import {
   allocateStudentPhase,
@@ -21,9 +26,9 @@ export const classBaseStepHandler: StepHandler = {
   ...cloneStepTraits,
   phases: {
     ...cloneStepPhases,
-    CLONING: withTeacherShutdown(cloneStepPhases.CLONING),
-    PREPARING: withCaptureCheck(cloneStepPhases.PREPARING),
-    ROLLING_BACK: withTeacherRestored(cloneStepPhases.ROLLING_BACK),
+    CLONING: withRetriedReads(withTeacherShutdown(cloneStepPhases.CLONING)),
+    PREPARING: withRetriedReads(withCaptureCheck(cloneStepPhases.PREPARING)),
+    ROLLING_BACK: withRetriedReads(withTeacherRestored(cloneStepPhases.ROLLING_BACK)),
     CONVERTING: convertPhase,
     REGISTERING: createRegisterPhase(recordClassBase),
   },
