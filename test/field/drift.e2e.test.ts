@@ -175,6 +175,21 @@ describe('a replica', () => {
     expect(scenario.config(vmid, 'edge')).not.toMatchObject({ ciuser: 'edited' });
   });
 
+  test('keeps its edits if the request to restore it is rejected', async () => {
+    const scenario = await openReplicated('link', { links: [labToEdge] });
+    await scenario.run();
+    const vmid = (await scenario.served('edge1')) ?? 0;
+    await scenario.set(vmid, { ciuser: 'edited' }, 'edge');
+    await scenario.apply({ do: 'remove-guest', vmid: 9000 });
+    await scenario.run();
+    expect(await scenario.hub('template', 'restore', String(vmid), '--cluster', 'edge')).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('9000'),
+    });
+    await scenario.run();
+    expect((await scenario.hub('status', '--json')).stdout).toContain('"MODIFIED"');
+  });
+
   test('is replaced after its volume is deleted', async () => {
     const scenario = await openReplicated('one');
     await scenario.apply({

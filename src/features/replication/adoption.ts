@@ -83,9 +83,22 @@ export async function restoreTemplate(
     const { row: after } = await scanTemplate(options, vmid);
     edited = after.integrity === 'MODIFIED' ? after : undefined;
   }
-  const [run] = await requestReplication(engine, { clusterId: source, vmids: [row.sourceVmid], trigger });
-  assert(run);
-  return run;
+  try {
+    const [run] = await requestReplication(engine, { clusterId: source, vmids: [row.sourceVmid], trigger });
+    assert(run);
+    return run;
+  } catch (error) {
+    // Otherwise a later run would discard the edits, although the request was rejected.
+    const { settingsBaseline, integrity, integrityDetail } = row;
+    const data = {
+      settingsBaseline,
+      integrity,
+      integrityDetail,
+      lastVerifiedAt: new Date(engine.clock.now()),
+    };
+    await engine.store.prisma.template.update({ where: { id: row.id }, data });
+    throw error;
+  }
 }
 
 /** Scans a cluster and finds a template in the result. */
