@@ -105,7 +105,13 @@ function findWithdrawalReason(guest: NamedGuest, onNode: readonly NamedGuest[]):
   if (refusal) return refusal === 'DRIFTED' ? 'outdated' : refusal.toLowerCase();
   if (isCarrier && guest.aliases.length > 0) return undefined;
   // Without an alias a carrier keeps its name, like an outdated link copy, until a replacement needs that name.
-  const isReplaced = onNode.some((other) => other.name === name && other.state === 'PRESENT');
+  // A namesake outside the channel's version replaces nothing, because the lookup still returns this copy.
+  const isReplaced = onNode.some(
+    (other) =>
+      other.name === name &&
+      other.state === 'PRESENT' &&
+      guest.aliases.every((alias) => other.aliases.includes(alias)),
+  );
   return state === 'OUTDATED' && isReplaced ? 'outdated' : undefined;
 }
 

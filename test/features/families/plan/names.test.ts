@@ -18,6 +18,7 @@ const holder = { assignedName: 'os' };
 const next = { name: 'v2', aliases: ['os'] };
 const outdated = { state: 'OUTDATED' } as const;
 const carrier = { ...outdated, versionId: 1 };
+const linkCopy = { ...carrier, ...holder, isReplica: false, aliases: ['os'] };
 const unrecorded = { ...holder, isRecorded: false };
 
 test.each<[string, Partial<NamedGuest>[], string[], boolean?]>([
@@ -45,6 +46,13 @@ test.each<[string, Partial<NamedGuest>[], string[], boolean?]>([
   ['an outdated copy is withdrawn after the run', [outdated], ['v1-outdated-100']],
   ['an outdated copy is withdrawn once it is replaced', [outdated, {}], ['v1-outdated-100', 'v1'], true],
   ['an outdated link copy is served until it is replaced', [{ ...outdated, isReplica: false }], ['v1']],
+  ['it keeps its alias next to a build outside its version', [linkCopy, { isReplica: false }], ['os', 'v1']],
+  ['it keeps its alias next to another version', [linkCopy, { aliases: ['new'] }], ['os', 'new']],
+  [
+    'it leaves its alias to a build of its version',
+    [linkCopy, { ...holder, aliases: ['os'] }],
+    ['v1-outdated-100', 'os'],
+  ],
   [
     'a repaired copy gets its name back',
     [{ assignedName: 'v1-modified-100', isRecorded: false }],
