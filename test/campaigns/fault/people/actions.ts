@@ -9,6 +9,7 @@ import type { Session } from './session.ts';
 import { poolFills, runWithFullPool } from './thin-pools.ts';
 import {
   administratorToken,
+  alias,
   dayMs,
   firstVmids,
   intendedRules,
@@ -350,6 +351,8 @@ async function replaceDatabase(session: Session, replacement: 'backup' | 'empty'
   model.recoveredStable = [...(model.recoveredStable ?? []), model.stable];
   if (replacement === 'backup') model.recoveredStable.push(model.stableInBackup);
   for (const build of model.builds) build.graceFrom = clock.now();
+  if (replacement === 'empty')
+    for (const { id, name } of session.guests) if (name === alias) session.oracle.formerHolders.add(id);
   await hub.replaceDatabase(replacement);
   await session.scan();
 }

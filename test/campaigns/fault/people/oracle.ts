@@ -9,6 +9,7 @@ import {
   checkAlias,
   checkFinished,
   checkTags,
+  findKeptHolder,
   parseResources,
   readResources,
   type ClusterView,
@@ -63,6 +64,8 @@ export class Oracle {
   readonly damaged = new Set<string>();
   /** The nodes whose pool another guest has filled. */
   readonly fullNodes = new Set<string>();
+  /** IDs of the guests that had the alias when the database was lost. Cleared once `stable` is known again. */
+  readonly formerHolders = new Set<string>();
   /** The last resource list of each cluster that the selectors were checked against. */
   readonly #checkedLists = new Map<string, string>();
   readonly #hub: Hub;
@@ -92,6 +95,7 @@ export class Oracle {
   async resolve(channel: string, { clusterId, node }: { clusterId: string; node?: string }) {
     const variables = { family: this.#hub.rules.family, channel, clusterId, node };
     const result = await this.#hub.query(resolveQuery, variables, resolutionSchema);
+    if (channel === 'stable' && result.version !== null) this.formerHolders.clear();
     const { stable, recoveredStable = [stable] } = this.#model;
     const guest = this.checkServed(
       `${channel} (${result.version}) on ${node ?? clusterId}`,
@@ -238,7 +242,11 @@ export class Oracle {
         ({ code, clusterId }) => code === 'TAGS_NOT_APPLIED' && clusterId === cluster,
       );
       for (const location of locations.filter(({ clusterId }) => clusterId === cluster)) {
-        const { guest: served } = await this.resolve(channel, location);
+        const { guest } = await this.resolve(channel, location);
+        const former = view.guests.filter(
+          ({ id, node }) => node === location.node && this.formerHolders.has(id) && !foreign.has(id),
+        );
+        const served = guest ?? (channel === 'stable' ? findKeptHolder(former, alias, isUnsafe) : undefined);
         const isOriginal =
           builds.some(({ originalId }) => originalId === served?.id) || adopted.has(served?.id ?? '');
         const isCopyMissing = problems.some(

@@ -1,5 +1,12 @@
 import { expect, test } from 'vitest';
-import { checkAlias, checkFinished, checkTags, selectByName, type Resource } from './selectors.ts';
+import {
+  checkAlias,
+  checkFinished,
+  checkTags,
+  findKeptHolder,
+  selectByName,
+  type Resource,
+} from './selectors.ts';
 import type { Guest } from './world.ts';
 
 function guest(vmid: number, overrides: Partial<Guest> = {}): Guest {
@@ -97,4 +104,20 @@ test.each([
 ])('counts the alias disagreements of %s after a reported copy failure', (_title, guests, served, count) => {
   const failed = { served, isOriginal: served === original, isReported: false, isCopyMissing: true };
   expect(checkAlias(view(guests), { ...expectation, ...failed })).toHaveLength(count);
+});
+
+test.each([
+  ['the former holder', [copy], 0],
+  ['a former holder that lost the alias', [guest(200, { name: 'debian-1-replica' })], 1],
+  ['a withdrawn outdated holder', [guest(200, { name: 'debian-1-replica-outdated-200' })], 0],
+  ['a revoked holder', [guest(200, { image: 'revoked' })], 1],
+  ['a holder without a disk', [guest(200, { image: undefined })], 1],
+  ['a new holder', [guest(202)], 1],
+  ['two former holders', [copy, guest(201)], 1],
+  ['one of two former holders', [guest(200, { name: 'debian-1-replica' }), guest(201)], 0],
+])('counts the alias disagreements of %s while the channel is lost', (_title, guests, count) => {
+  const former = guests.filter(({ vmid }) => vmid < 202);
+  const served = findKeptHolder(former, expectation.alias, expectation.isUnsafe);
+  const lost = { ...expectation, served, isOriginal: false, isReported: false };
+  expect(checkAlias(view(guests), lost)).toHaveLength(count);
 });

@@ -77,10 +77,26 @@ export function checkTags({ resources, guests }: ClusterView, tags: readonly str
     : [`the tags ${tags.join(';')} select ${selected ?? 'nothing'} instead of ${original ?? 'nothing'}`];
 }
 
+/**
+ * Returns the copy that must keep the alias of a channel that was lost with the database, so that tools go on
+ * working until the next promotion. `former` has the guests that had the alias on one node at the time of the loss.
+ */
+export function findKeptHolder(
+  former: readonly Guest[],
+  alias: string,
+  isUnsafe: (guest: Guest) => boolean,
+): Guest | undefined {
+  const usable = former.filter(
+    (guest) =>
+      guest.image !== undefined && !isUnsafe(guest) && !guest.name.endsWith(`-outdated-${guest.vmid}`),
+  );
+  return usable.find(({ name }) => name === alias) ?? usable[0];
+}
+
 export interface AliasExpectation {
   readonly alias: string;
   readonly node: string;
-  /** The guest that Template Hub's lookup returns for the node. */
+  /** The guest that Template Hub's lookup returns for the node, or that keeps the alias of a lost channel. */
   readonly served: Guest | undefined;
   /** Whether `served` is a user's original, which keeps its name, so that a replica must carry the alias. */
   readonly isOriginal: boolean;
