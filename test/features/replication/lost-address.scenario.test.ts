@@ -12,7 +12,7 @@ import { createScaledClock } from '../../support/scaled-clock.ts';
 import { createRandom } from './support/random.ts';
 import { buildWorld, clusterId, password, user } from './support/small-world.ts';
 
-test('replication fails over to the second cluster address during a clone without creating duplicates', async () => {
+test('replication fails over to the second cluster address during a copy without creating duplicates', async () => {
   const [clock, random] = [createScaledClock(20), createRandom(1)];
   const world = buildWorld({ nodes: 3, local: 1, shared: 0, bytes: 8 * 1024 ** 3 });
   const { simulator, addresses, close } = await startSimulator({ world, clock, random });
@@ -35,9 +35,10 @@ test('replication fails over to the second cluster address during a clone withou
   const readCluster = () => simulator.state().clusters[0];
 
   await replicator.start();
-  const isCloning = () =>
-    readCluster()?.tasks.some(({ type, status }) => type === 'qmclone' && status === 'running');
-  await vi.waitUntil(isCloning, { timeout: 20_000, interval: 20 });
+  // On LVM-thin, the linked clone can end between two polls. The migration then copies the disk.
+  const isCopying = () =>
+    readCluster()?.tasks.some(({ type, status }) => /^qm(clone|igrate)$/.test(type) && status === 'running');
+  await vi.waitUntil(isCopying, { timeout: 20_000, interval: 20 });
   await first.die();
   await replicator.settled();
   const phases = await store.prisma.replicationStep.findMany({ select: { phase: true } });
