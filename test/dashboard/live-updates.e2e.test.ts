@@ -15,6 +15,8 @@ describe('the live dashboard', { timeout: 120_000 }, () => {
 
   test('keeps its data and reconnects when the server restarts', async () => {
     const page = await dashboard.open('/templates');
+    // The indicator starts as "Live", before anything has loaded.
+    await expect.poll(() => page.locator('.cell.state-PRESENT').count()).toBe(8);
     await expect.poll(() => status(page).innerText()).toBe('Live');
     await dashboard.restart(async () => {
       await expect.poll(() => status(page).innerText(), { timeout: 20_000 }).toBe('Reconnecting');

@@ -85,8 +85,11 @@ export async function openDashboard(options: DashboardOptions = {}): Promise<Das
     open: (path, context) => openPage(browser, { url: `${origin}${path}`, origin, violations, context }),
     restart: async (pause) => {
       await hub.stop();
-      await pause?.();
-      ({ hub, url } = await start(Number(new URL(url).port)));
+      try {
+        await pause?.();
+      } finally {
+        ({ hub, url } = await start(Number(new URL(url).port)));
+      }
     },
     close: async () => {
       await browser.close();
