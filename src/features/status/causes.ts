@@ -69,18 +69,39 @@ export function groupProblems(problems: readonly Problem[]): Problem[] {
   });
 }
 
+/** Only the text of a recorded reason names its storage or privileges. */
+const listWords = (message: string) => new Set(message.match(/\w+(?:[.-]+\w+)*/g));
+
+function namesPrivilege(cause: Problem, message: string): boolean {
+  return [...listWords(message)].some(
+    (word) => /^[A-Z]\w+\./.test(word) && listWords(cause.message).has(word),
+  );
+}
+
+/** A storage that is only almost full may have been acknowledged as harmless. */
+const isFullStorage = ({ code, severity }: Problem) => code === 'STORAGE_LOW' && severity === 'ERROR';
+
+/** Returns whether `cause`, in either cluster of a link, is the reason why a transfer to `linkTo` is blocked. */
+export function explainsTransfer(cause: Problem, { clusterId, code, message }: Problem, linkTo: string) {
+  const isInTarget = code === 'NO_SPACE' || message.includes(`account of cluster ${linkTo} `);
+  if (cause.clusterId !== (isInTarget ? linkTo : clusterId)) return false;
+  // Scans do not check the link's token.
+  if (/^privileges for (replication|links)$/.test(cause.subject))
+    return !message.includes("link's token") && namesPrivilege(cause, message);
+  const name = cause.subject.replace('storage ', '');
+  const keys = [name, ...cause.nodes.map((node) => `${node}/${name}`)];
+  const isNamed = keys.some((key) => message.includes(`storage ${key} `));
+  return isFullStorage(cause) && code.startsWith('NO_SPACE') && isNamed;
+}
+
 /** Returns whether `cause` is the reason why `copy`, a problem of one placement, is blocked or has failed. */
 function explains(cause: Problem, { clusterId, subject, code, nodes, message }: Problem): boolean {
   if (subject !== 'replicas' || cause.clusterId !== clusterId) return false;
-  // Only the text of a recorded reason names its storage or privileges.
-  const words = new Set(message.match(/\w+(?:[.-]+\w+)*/g));
-  if (cause.subject === 'privileges for replication')
-    return (cause.message.match(/\w+(?:\.\w+)+/g) ?? []).some((name) => words.has(name));
+  if (cause.subject === 'privileges for replication') return namesPrivilege(cause, message);
   if (!nodes.every((node) => cause.nodes.includes(node))) return false;
   if (cause.code === 'MODIFIED') return code === 'COPY_MODIFIED';
-  // A storage that is only almost full may have been acknowledged as harmless.
-  if (cause.code !== 'STORAGE_LOW' || cause.severity !== 'ERROR') return false;
-  return ['NO_SPACE', 'STORAGE_FULL'].includes(code) && words.has(cause.subject.replace('storage ', ''));
+  const isNamed = listWords(message).has(cause.subject.replace('storage ', ''));
+  return isFullStorage(cause) && ['NO_SPACE', 'STORAGE_FULL'].includes(code) && isNamed;
 }
 
 /** Replaces each copy whose cause is listed with that cause, so that grouping adds the copy's node and severity. */

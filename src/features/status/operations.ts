@@ -5,25 +5,38 @@ import { createProblem, type Problem } from '../../lib/problem.ts';
 import type { Database } from '../../store/database.ts';
 import { parseFamilyWarnings } from '../families/index.ts';
 import { parsePlanFindings, type PlanFinding } from '../replication/index.ts';
-import { createRemedy, createRunRemedy, identifyCause, listGrantCommands } from './causes.ts';
+import {
+  createRemedy,
+  createRunRemedy,
+  explainsTransfer,
+  identifyCause,
+  listGrantCommands,
+} from './causes.ts';
 import { readClassFailures } from './class-failures.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
 
-/** Reports unavailable clusters and nodes, and the findings of each cluster's last run, including its links. */
+/**
+ * Reports unavailable clusters and nodes, and the findings of each cluster's last run, including its links. A blocked
+ * transfer is replaced with its cause, which may be in the target cluster.
+ */
 export const readClusterProblems: ProblemSource = async ({ prisma, scope }, clusterIds) => {
-  const clusters = await prisma.cluster.findMany({
-    where: { id: { in: clusterIds } },
-    include: { nodes: true },
-  });
-  const problems = clusters.flatMap((cluster) => [
-    ...describeAvailability(cluster),
-    ...parsePlanFindings(cluster.planFindings)
+  const clusters = await prisma.cluster.findMany({ where: { configured: true }, include: { nodes: true } });
+  const findings = clusters.flatMap(({ id, planFindings }) =>
+    parsePlanFindings(planFindings)
       .filter(({ linkTo }) => linkTo === undefined || (scope?.clusters?.includes(linkTo) ?? true))
       // The target cluster reports an edited link copy itself, for as long as it is edited.
       .filter(({ code }) => code !== 'COPY_MODIFIED')
-      .map((finding) => describeFinding(cluster.id, finding)),
-  ]);
-  return omitObsolete(prisma, problems);
+      .map((finding) => ({ ...describeFinding(id, finding), linkTo: finding.linkTo })),
+  );
+  const causes = findings.map(({ linkTo: _, ...problem }) => problem);
+  const own = findings.filter(({ clusterId }) => clusterIds.includes(clusterId ?? ''));
+  const problems = (await omitObsolete(prisma, own)).map(({ linkTo, ...problem }) => {
+    const cause = linkTo && causes.find((other) => explainsTransfer(other, problem, linkTo));
+    return cause
+      ? { ...cause, severity: problem.severity === 'ERROR' ? problem.severity : cause.severity }
+      : problem;
+  });
+  return [...clusters.filter(({ id }) => clusterIds.includes(id)).flatMap(describeAvailability), ...problems];
 };
 
 /** Omits the records of the last plan whose template or its namesake is gone, or whose version is back in use. */

@@ -45,7 +45,7 @@ const sources: readonly ProblemSource[] = [
 /**
  * Lists the problems of the configured clusters in the store's access scope, most severe first.
  *
- * @param clusterId - Omits the problems of other clusters.
+ * @param clusterId - Omits the problems of other clusters, unless they block a transfer from this one.
  */
 export async function listProblems(
   store: Store,

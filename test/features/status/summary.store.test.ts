@@ -284,6 +284,43 @@ test('only callers with access to both clusters see the problems of a link', asy
   expect(await listFor('lab', 'edge')).toMatchObject([{ code: 'NO_SPACE' }]);
 });
 
+const full = { code: 'STORAGE_LOW', subject: 'storage lvm', severity: 'ERROR', nodes: ['pve1'] } as const;
+const denied = (feature: string) => ({ code: 'PRIVILEGE_MISSING', subject: `privileges for ${feature}` });
+
+test.each([
+  ['edge', full, 'NO_SPACE', 'edge: The copies planned for storage pve1/lvm need 8 GiB', true],
+  ['edge', full, 'NO_SPACE', 'edge: The copies planned for storage lvm need 8 GiB', true],
+  ['edge', full, 'NO_SPACE', 'edge: The copies planned for storage pve2/lvm need 8 GiB', false],
+  ['edge', full, 'NO_SPACE', 'edge: The copies planned for storage pve1/lvm-2 need 8 GiB', false],
+  ['edge', { ...full, severity: 'WARNING' }, 'NO_SPACE', 'The copies planned for storage lvm need', false],
+  ['lab', full, 'NO_SPACE', 'edge: The copies planned for storage pve1/lvm need 8 GiB', false],
+  ['lab', full, 'NO_SPACE_ON_SOURCE', 'The copies planned for storage pve1/lvm need 8 GiB', true],
+  ['edge', full, 'NO_SPACE_ON_SOURCE', 'The copies planned for storage pve1/lvm need 8 GiB', false],
+  ['lab', denied('links'), 'PRIVILEGE_MISSING', 'VM.Allocate is missing on /vms', true],
+  ['lab', denied('replication'), 'PREVIOUSLY_REJECTED', 'Check failed (/vms/1, VM.Allocate)', true],
+  ['lab', denied('classes'), 'PRIVILEGE_MISSING', 'VM.Allocate is missing on /vms', false],
+  ['lab', denied('links'), 'PRIVILEGE_MISSING', 'The account does not have SDN.Use', false],
+  ['lab', denied('links'), 'PRIVILEGE_MISSING', "The link's token needs VM.Allocate", false],
+  ['edge', denied('links'), 'PRIVILEGE_MISSING', 'VM.Allocate is missing on /vms', false],
+  ['edge', denied('replication'), 'PRIVILEGE_MISSING', 'The account of cluster edge needs VM.Allocate', true],
+  ['lab', denied('replication'), 'PRIVILEGE_MISSING', 'The account of cluster edge needs VM.Allocate', false],
+] as const)('in %s, %j and a transfer with %s (%s) are one problem: %s', async (...row) => {
+  const [id, details, code, message, isMerged] = row;
+  await store.prisma.cluster.create({ data: { id: 'edge', name: 'edge', host: 'edge1', status: 'ONLINE' } });
+  const cause = { kind: 'BLOCKED', message: 'Needs VM.Allocate', ...details } as const;
+  const scanned = [{ ...cause, nodes: 'nodes' in cause ? [...cause.nodes] : [] }];
+  await savePlanFindings(store.prisma, id, { findings: scanned, isScan: true });
+  const alone = await listProblems(store, clock);
+  const transfer = { kind: 'BLOCKED', code, message, vmid: 9000, linkTo: 'edge' } as const;
+  await savePlanFindings(store.prisma, clusterId, { findings: [transfer], isComplete: true });
+  const problems = await listProblems(store, clock);
+  expect(problems.filter(({ subject }) => subject !== 'link')).toEqual(alone);
+  expect(problems).toHaveLength(isMerged ? 1 : 2);
+  // The source cluster's list still shows why the transfer is blocked, under a key that can be acknowledged.
+  const own = await listProblems(store, clock, clusterId);
+  expect(own).toEqual(isMerged ? alone : problems.filter((problem) => problem.clusterId === clusterId));
+});
+
 test('a run that covers only part of a cluster does not clear previously reported problems', async () => {
   await savePlanFindings(store.prisma, clusterId, { findings, isComplete: true });
   await savePlanFindings(store.prisma, clusterId, { findings: [], isComplete: false });
