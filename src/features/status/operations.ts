@@ -1,9 +1,14 @@
 /** Problems that scans, runs and reconcilers have recorded. */
-import type { Cluster, LeftoverGuest, Node } from '../../../prisma/generated/sqlite/client.ts';
+import type {
+  Cluster,
+  LeftoverGuest,
+  Node,
+  PendingRemoval,
+} from '../../../prisma/generated/sqlite/client.ts';
 import { findConfirmationError, formatLockRemedy } from '../../guests/index.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import type { Database } from '../../store/database.ts';
-import { parseFamilyWarnings } from '../families/index.ts';
+import { getBuildKey, parseFamilyWarnings, parseVersionBuilds } from '../families/index.ts';
 import { parsePlanFindings, type PlanFinding } from '../replication/index.ts';
 import {
   createRemedy,
@@ -184,11 +189,30 @@ export const readFamilyProblems: ProblemSource = async ({ prisma, scope }) => {
 /** Reasons for deferring a removal that are part of routine retention. */
 const routineDeferrals: ReadonlySet<string> = new Set(['IN_GRACE_PERIOD', 'HAS_REPLICAS', 'BEING_COPIED']);
 
+/** Drops the channels that have moved since the plan from the reason, and the removal if no channel is left. */
+async function updateStillWanted(prisma: Database, removal: PendingRemoval): Promise<PendingRemoval[]> {
+  const { clusterId, vmid, reasonCode, reason } = removal;
+  if (reasonCode !== 'STILL_WANTED') return [removal];
+  const row = await prisma.template.findFirst({ where: { clusterId, vmid, state: { not: 'MISSING' } } });
+  const channels = await prisma.familyChannel.findMany({ include: { family: true, version: true } });
+  const current = channels.flatMap(({ family, name, version }) => {
+    const isUsing = row && version && parseVersionBuilds(version).accepted.includes(getBuildKey(row));
+    return isUsing ? `${family.name}@${name}` : [];
+  });
+  const left =
+    reason
+      ?.replace(/\.$/, '')
+      .split(/,? /)
+      .filter((word) => current.includes(word)) ?? [];
+  return left.length === 0 ? [] : [{ ...removal, reason: `Its build is in use by ${left.join(', ')}` }];
+}
+
 /** Reports the automatic removals that the last plan deferred. */
 export const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds) => {
   const removals = await prisma.pendingRemoval.findMany({ where: { clusterId: { in: clusterIds } } });
   const waiting = Map.groupBy(removals, ({ clusterId, needsApproval }) => needsApproval && clusterId);
-  const current = await omitObsolete(prisma, removals);
+  const updated = await Promise.all(removals.map((removal) => updateStillWanted(prisma, removal)));
+  const current = await omitObsolete(prisma, updated.flat());
   return current.flatMap(({ reasonCode: code, reason, needsApproval, ...guest }) => {
     if (code === null) return [];
     const { clusterId, vmid } = guest;

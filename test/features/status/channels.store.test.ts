@@ -199,3 +199,21 @@ test.each([
     expect(problems).toMatchObject(expected);
   },
 );
+
+test('a removal is reported as blocked only by the channels that still point to its build', async () => {
+  await service.promote({ ...stable, channel: 'testing', version: '200' });
+  const removal = { clusterId, vmid: 201, name: 'copy', node: 'pve2', cause: 'ORPHANED', basis: '' };
+  const reason = 'Template 201 is kept because its build is in use by deb@stable, deb@testing.';
+  await store.prisma.pendingRemoval.create({
+    data: { ...removal, passedGate: false, needsApproval: false, reasonCode: 'STILL_WANTED', reason },
+  });
+  const listChannels = async () =>
+    (await listProblems(store, clock))
+      .filter(({ code }) => code === 'STILL_WANTED')
+      .map(({ message }) => message.match(/deb@\w+/g));
+  expect(await listChannels()).toEqual([['deb@stable', 'deb@testing']]);
+  await service.promote({ ...stable, version: '100' });
+  expect(await listChannels()).toEqual([['deb@testing']]);
+  await service.promote({ ...stable, channel: 'testing', version: '100' });
+  expect(await listChannels()).toEqual([]);
+});
