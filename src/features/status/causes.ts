@@ -69,39 +69,32 @@ export function groupProblems(problems: readonly Problem[]): Problem[] {
   });
 }
 
-/** Only the text of a recorded reason names its storage or privileges. */
-const listWords = (message: string) => new Set(message.match(/\w+(?:[.-]+\w+)*/g));
-
-function namesPrivilege(cause: Problem, message: string): boolean {
-  return [...listWords(message)].some(
-    (word) => /^[A-Z]\w+\./.test(word) && listWords(cause.message).has(word),
-  );
+/** Returns whether a reason names a cause's privilege or full storage. Only its text records them. */
+function namesCause({ code, message }: Problem, cause: Problem): boolean {
+  const words = new Set(message.match(/\w+(?:[.-]+\w+)*/g));
+  if (/^privileges for (replication|links)$/.test(cause.subject))
+    return (cause.message.match(/\w+(?:\.\w+)+/g) ?? []).some((name) => words.has(name));
+  // A storage that is only almost full may have been acknowledged as harmless.
+  if (cause.code !== 'STORAGE_LOW' || cause.severity !== 'ERROR') return false;
+  return /NO_SPACE|STORAGE_FULL/.test(code) && words.has(cause.subject.replace('storage ', ''));
 }
 
-/** A storage that is only almost full may have been acknowledged as harmless. */
-const isFullStorage = ({ code, severity }: Problem) => code === 'STORAGE_LOW' && severity === 'ERROR';
-
 /** Returns whether `cause`, in either cluster of a link, is the reason why a transfer to `linkTo` is blocked. */
-export function explainsTransfer(cause: Problem, { clusterId, code, message }: Problem, linkTo: string) {
+export function blocksTransfer(cause: Problem, transfer: Problem, linkTo: string): boolean {
+  const { clusterId, code, message } = transfer;
   const isInTarget = code === 'NO_SPACE' || message.includes(`account of cluster ${linkTo} `);
-  if (cause.clusterId !== (isInTarget ? linkTo : clusterId)) return false;
   // Scans do not check the link's token.
-  if (/^privileges for (replication|links)$/.test(cause.subject))
-    return !message.includes("link's token") && namesPrivilege(cause, message);
-  const name = cause.subject.replace('storage ', '');
-  const keys = [name, ...cause.nodes.map((node) => `${node}/${name}`)];
-  const isNamed = keys.some((key) => message.includes(`storage ${key} `));
-  return isFullStorage(cause) && code.startsWith('NO_SPACE') && isNamed;
+  if (cause.clusterId !== (isInTarget ? linkTo : clusterId) || message.includes("link's token")) return false;
+  const node = /for storage (\S+)\//.exec(message)?.[1];
+  return (node === undefined || cause.nodes.includes(node)) && namesCause(transfer, cause);
 }
 
 /** Returns whether `cause` is the reason why `copy`, a problem of one placement, is blocked or has failed. */
-function explains(cause: Problem, { clusterId, subject, code, nodes, message }: Problem): boolean {
-  if (subject !== 'replicas' || cause.clusterId !== clusterId) return false;
-  if (cause.subject === 'privileges for replication') return namesPrivilege(cause, message);
-  if (!nodes.every((node) => cause.nodes.includes(node))) return false;
-  if (cause.code === 'MODIFIED') return code === 'COPY_MODIFIED';
-  const isNamed = listWords(message).has(cause.subject.replace('storage ', ''));
-  return isFullStorage(cause) && ['NO_SPACE', 'STORAGE_FULL'].includes(code) && isNamed;
+function explains(cause: Problem, copy: Problem): boolean {
+  const { clusterId, subject, code, nodes } = copy;
+  if (subject !== 'replicas' || cause.clusterId !== clusterId || code === 'NO_SPACE_ON_SOURCE') return false;
+  if (cause.code !== 'PRIVILEGE_MISSING' && !nodes.every((node) => cause.nodes.includes(node))) return false;
+  return cause.code === 'MODIFIED' ? code === 'COPY_MODIFIED' : namesCause(copy, cause);
 }
 
 /** Replaces each copy whose cause is listed with that cause, so that grouping adds the copy's node and severity. */

@@ -1,29 +1,15 @@
 /** Problems that scans, runs and reconcilers have recorded. */
-import type {
-  Cluster,
-  LeftoverGuest,
-  Node,
-  PendingRemoval,
-} from '../../../prisma/generated/sqlite/client.ts';
-import { findConfirmationError, formatLockRemedy } from '../../guests/index.ts';
+import type { Cluster, Node, PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
+import { findConfirmationError, formatLockRemedy, type LeftoverGuestRow } from '../../guests/index.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import type { Database } from '../../store/database.ts';
 import { getBuildKey, parseFamilyWarnings, parseVersionBuilds } from '../families/index.ts';
 import { parsePlanFindings, type PlanFinding } from '../replication/index.ts';
-import {
-  createRemedy,
-  createRunRemedy,
-  explainsTransfer,
-  identifyCause,
-  listGrantCommands,
-} from './causes.ts';
+import { blocksTransfer, createRemedy, createRunRemedy, identifyCause, listGrantCommands } from './causes.ts';
 import { readClassFailures } from './class-failures.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
 
-/**
- * Reports unavailable clusters and nodes, and the findings of each cluster's last run, including its links. A blocked
- * transfer is replaced with its cause, which may be in the target cluster.
- */
+/** Reports unavailable clusters and nodes, and the findings of each cluster's last run, including its links. */
 export const readClusterProblems: ProblemSource = async ({ prisma, scope }, clusterIds) => {
   const clusters = await prisma.cluster.findMany({ where: { configured: true }, include: { nodes: true } });
   const findings = clusters.flatMap(({ id, planFindings }) =>
@@ -31,17 +17,16 @@ export const readClusterProblems: ProblemSource = async ({ prisma, scope }, clus
       .filter(({ linkTo }) => linkTo === undefined || (scope?.clusters?.includes(linkTo) ?? true))
       // The target cluster reports an edited link copy itself, for as long as it is edited.
       .filter(({ code }) => code !== 'COPY_MODIFIED')
-      .map((finding) => ({ ...describeFinding(id, finding), linkTo: finding.linkTo })),
+      .map((finding) => ({ id, linkTo: finding.linkTo, problem: describeFinding(id, finding) })),
   );
-  const causes = findings.map(({ linkTo: _, ...problem }) => problem);
-  const own = findings.filter(({ clusterId }) => clusterIds.includes(clusterId ?? ''));
-  const problems = (await omitObsolete(prisma, own)).map(({ linkTo, ...problem }) => {
-    const cause = linkTo && causes.find((other) => explainsTransfer(other, problem, linkTo));
-    return cause
-      ? { ...cause, severity: problem.severity === 'ERROR' ? problem.severity : cause.severity }
-      : problem;
+  const problems = findings.flatMap(({ id, linkTo, problem }) => {
+    if (!clusterIds.includes(id)) return [];
+    const found = linkTo && findings.find((other) => blocksTransfer(other.problem, problem, linkTo));
+    if (!found) return problem;
+    return problem.severity === 'ERROR' ? { ...found.problem, severity: problem.severity } : found.problem;
   });
-  return [...clusters.filter(({ id }) => clusterIds.includes(id)).flatMap(describeAvailability), ...problems];
+  const unavailable = clusters.filter(({ id }) => clusterIds.includes(id)).flatMap(describeAvailability);
+  return omitObsolete(prisma, [...unavailable, ...problems]);
 };
 
 /** Omits the records of the last plan whose template or its namesake is gone, or whose version is back in use. */
@@ -195,16 +180,13 @@ async function updateStillWanted(prisma: Database, removal: PendingRemoval): Pro
   if (reasonCode !== 'STILL_WANTED') return [removal];
   const row = await prisma.template.findFirst({ where: { clusterId, vmid, state: { not: 'MISSING' } } });
   const channels = await prisma.familyChannel.findMany({ include: { family: true, version: true } });
-  const current = channels.flatMap(({ family, name, version }) => {
-    const isUsing = row && version && parseVersionBuilds(version).accepted.includes(getBuildKey(row));
-    return isUsing ? `${family.name}@${name}` : [];
-  });
-  const left =
-    reason
-      ?.replace(/\.$/, '')
-      .split(/,? /)
-      .filter((word) => current.includes(word)) ?? [];
-  return left.length === 0 ? [] : [{ ...removal, reason: `Its build is in use by ${left.join(', ')}` }];
+  const left = channels
+    .filter(
+      ({ version }) => row && version && parseVersionBuilds(version).accepted.includes(getBuildKey(row)),
+    )
+    .map(({ family, name }) => `${family.name}@${name}`)
+    .filter((channel) => reason?.includes(channel));
+  return left.length === 0 ? [] : [{ ...removal, reason: `its build is in use by ${left.join(', ')}` }];
 }
 
 /** Reports the automatic removals that the last plan deferred. */
@@ -358,7 +340,7 @@ export const readLeftoverGuests: ProblemSource = async ({ prisma }, clusterIds) 
   });
 };
 
-function describeOwner({ classId, number }: LeftoverGuest): string {
+function describeOwner({ classId, number }: LeftoverGuestRow): string {
   if (classId === null) return '';
   return number === null ? ` (class ${classId})` : ` (student ${number} of class ${classId})`;
 }

@@ -308,7 +308,7 @@ test.each([
   const [id, details, code, message, isMerged] = row;
   await store.prisma.cluster.create({ data: { id: 'edge', name: 'edge', host: 'edge1', status: 'ONLINE' } });
   const cause = { kind: 'BLOCKED', message: 'Needs VM.Allocate', ...details } as const;
-  const scanned = [{ ...cause, nodes: 'nodes' in cause ? [...cause.nodes] : [] }];
+  const scanned = [{ ...cause, commands: ['fix'], nodes: 'nodes' in cause ? [...cause.nodes] : [] }];
   await savePlanFindings(store.prisma, id, { findings: scanned, isScan: true });
   const alone = await listProblems(store, clock);
   const transfer = { kind: 'BLOCKED', code, message, vmid: 9000, linkTo: 'edge' } as const;
