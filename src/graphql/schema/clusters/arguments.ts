@@ -65,6 +65,13 @@ export async function findClusterOfTemplate(
   throw new RequestError('BAD_USER_INPUT', message);
 }
 
+/** Returns the given cluster ID, or else that of the template. @throws {MutationError} `TEMPLATE_NOT_FOUND` */
+export async function locateTemplate(prisma: PrismaClient, vmid: number, clusterId?: string | null) {
+  const found = clusterId ?? (await findClusterOfTemplate(prisma, vmid));
+  if (found !== undefined) return found;
+  throw new MutationError('TEMPLATE_NOT_FOUND', `No cluster has a template ${vmid}.`, ['input', 'vmid']);
+}
+
 /** Arguments shared by queries that can filter by cluster. */
 export const clusterArguments = builder.args((t) => ({
   clusterIp: t.string({

@@ -1,5 +1,6 @@
 import type { ReplicationRun } from '../../../../prisma/generated/sqlite/client.ts';
 import { replacedById, requireIdArgument } from '../../ids.ts';
+import { locateTemplate } from '../clusters/arguments.ts';
 import { defineInput, inputArgument, type InputFields } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
 import { ReplicationRunRef } from './types.ts';
@@ -34,7 +35,7 @@ defineMutation('retryReplicationRun', {
 });
 
 const RestoreInput = defineInput('restoreTemplate', (t) => ({
-  clusterId: t.string({ required: true, description: 'ID of the cluster that hosts the copy.' }),
+  clusterId: t.string({ description: 'Cluster ID. Needed only if several clusters have the VMID.' }),
   vmid: t.int({ required: true, description: 'VMID of the replica or link copy.' }),
 }));
 
@@ -44,8 +45,14 @@ defineMutation('restoreTemplate', {
   args: inputArgument(RestoreInput, 'The copy to restore.'),
   description:
     'Discards the manual changes to a `MODIFIED` copy. A run resets its settings or, if that is not possible, replaces it. A replaced copy is kept while linked clones depend on it.',
-  run: ({ input }, context) =>
-    requireService(context, 'replicator').restoreTemplate({ ...input, trigger: context.trigger }),
+  run: async ({ input: { vmid, clusterId: given } }, context) => {
+    const clusterId = await locateTemplate(context.prisma, vmid, given);
+    return requireService(context, 'replicator').restoreTemplate({
+      clusterId,
+      vmid,
+      trigger: context.trigger,
+    });
+  },
 });
 
 function defineRunPayload(name: string, description: string) {

@@ -1,10 +1,11 @@
 import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
+import { locateTemplate } from '../clusters/arguments.ts';
 import { defineInput, inputArgument, dropNulls } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
 import { TemplateRef } from './types.ts';
 
 const AdoptInput = defineInput('adoptTemplate', (t) => ({
-  clusterId: t.string({ required: true, description: 'ID of the cluster that hosts the template.' }),
+  clusterId: t.string({ description: 'Cluster ID. Needed only if several clusters have the VMID.' }),
   vmid: t.int({ required: true, description: 'VMID of the template.' }),
   asOriginal: t.boolean({
     description:
@@ -27,10 +28,11 @@ defineMutation('adoptTemplate', {
   args: inputArgument(AdoptInput, 'The template to adopt.'),
   description:
     'Accepts an unverified template as a replica, accepts the manual changes to a modified replica, or turns the template into an original. Disk contents are not checked.',
-  run: ({ input }, context) =>
+  run: async ({ input }, context) =>
     requireService(context, 'replicator').adoptTemplate({
       asOriginal: false,
       asCopy: false,
       ...dropNulls(input),
+      clusterId: await locateTemplate(context.prisma, input.vmid, input.clusterId),
     }),
 });

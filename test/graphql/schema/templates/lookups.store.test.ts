@@ -1,11 +1,11 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import { startHub, type StartedHub } from '../../../server/start-hub.ts';
 import { FakeReplicator } from '../../fake-replicator.ts';
 
+const replicator = new FakeReplicator();
 let hub: StartedHub;
 beforeAll(async () => {
-  const replicator = new FakeReplicator();
   hub = await startHub({ services: { replicator } });
   replicator.store = hub.store;
   const { prisma } = hub.store;
@@ -45,6 +45,25 @@ test('template(vmid:) finds the only cluster that still has the template', async
     data: { template: { name: 'cluster2' } },
   });
 });
+
+test.each(['adoptTemplate', 'restoreTemplate'] as const)(
+  '%s looks up the cluster of a VMID',
+  async (name) => {
+    const called = vi.spyOn(replicator, name);
+    const send = (input: string) =>
+      hub.query(`mutation { result: ${name}(input: { ${input} }) { userErrors { code field } } }`);
+    expect(await send('vmid: 7001')).toMatchObject({ errors: [{ extensions: { code: 'BAD_USER_INPUT' } }] });
+    expect(await send('vmid: 4711')).toEqual({
+      data: { result: { userErrors: [{ code: 'TEMPLATE_NOT_FOUND', field: ['input', 'vmid'] }] } },
+    });
+    await send('vmid: 7002');
+    await send('vmid: 7001, clusterId: "cluster1"');
+    expect(called.mock.calls).toMatchObject([
+      [{ clusterId: 'cluster2', vmid: 7002 }],
+      [{ clusterId: 'cluster1', vmid: 7001 }],
+    ]);
+  },
+);
 
 test('classesConnection pages through the classes by name', async () => {
   const names = (await hub.store.prisma.class.findMany({ orderBy: { name: 'asc' } })).map(({ name }) => ({
