@@ -86,7 +86,7 @@ export class HealthLog {
       clusterId,
       code,
       text,
-      recoveryMessage: 'Runs on the cluster are succeeding again',
+      recoveryMessage: 'Runs on the cluster no longer fail',
     });
   }
 

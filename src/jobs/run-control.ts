@@ -41,7 +41,7 @@ export async function retryRun(engine: Engine, runId: number, trigger: ManualTri
     );
   }
   if (run.outcome === 'SUCCEEDED') {
-    throw new JobError('NOTHING_TO_RETRY', `Run ${runId} succeeded, so there is nothing to retry.`);
+    throw new JobError('NOTHING_TO_RETRY', `Run ${runId} has no failed steps to retry.`);
   }
   return engine.handlers.runs[run.kind].retry?.(run, trigger) ?? repeatSteps(engine, run, trigger);
 }

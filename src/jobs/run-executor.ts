@@ -3,7 +3,7 @@ import { computeBackoff } from '../lib/backoff.ts';
 import { createWakeSignal } from '../lib/concurrency.ts';
 import { isProxmoxError } from '../proxmox/errors.ts';
 import type { Database } from '../store/database.ts';
-import { Cancelled, type PlanFailure, type RunContext, type RunHandler } from './handlers.ts';
+import { Cancelled, type PlanFailure, type RunContext } from './handlers.ts';
 import { clusterLeaseName } from './lease.ts';
 import { sumSteps } from './progress.ts';
 import type { RunOutcome, RunRow, StepRow } from './rows.ts';
@@ -111,16 +111,18 @@ async function finish(context: RunContext, run: RunRow): Promise<RunRow> {
   // An incomplete plan may lack steps, so completing it is not a success.
   if (outcome === 'SUCCEEDED' && errorCode !== null) outcome = steps.length > 0 ? 'PARTIAL' : 'FAILED';
   const failed = steps.find(({ phase }) => phase === 'FAILED');
+  const handler = engine.handlers.runs[run.kind];
+  const blocked = outcome === 'SUCCEEDED' ? await handler.findBlocked?.(engine.store.prisma, run) : undefined;
   const reason = {
-    errorCode: failed?.errorCode ?? errorCode,
-    errorMessage: failed?.errorMessage ?? errorMessage,
+    errorCode: failed?.errorCode ?? blocked?.code ?? errorCode,
+    errorMessage: failed?.errorMessage ?? blocked?.message ?? errorMessage,
   };
   const finishedAt = new Date(engine.clock.now());
   const change = { status: 'FINISHED', outcome, finishedAt, ...sumSteps(steps), ...reason } as const;
   const finished = await journal.writeRun(run, change, async (database, row) => {
-    await engine.handlers.runs[row.kind].onFinished?.(database, row);
+    await handler.onFinished?.(database, row);
     // Write the event last: webhook queueing locks the change table before the event table.
-    await writeEvent(database, row, finishedAt, engine.handlers.runs[row.kind]);
+    await writeEvent(database, row, finishedAt);
   });
   const { id: runId, kind, clusterId, stepsDone, stepsTotal } = finished;
   // Clients may be waiting for this run on another server.
@@ -132,13 +134,11 @@ async function finish(context: RunContext, run: RunRow): Promise<RunRow> {
   return finished;
 }
 
-async function writeEvent(database: Database, run: RunRow, at: Date, handler: RunHandler): Promise<void> {
+async function writeEvent(database: Database, run: RunRow, at: Date): Promise<void> {
   const kind = findRunEvent(run);
   if (kind === undefined) return;
   const { id: runId, clusterId, family, outcome, errorCode: code, errorMessage: message } = run;
-  const blocked = outcome === 'SUCCEEDED' ? await handler.findBlocked?.(database, run) : undefined;
-  const data = { at, kind, clusterId, runId, family, outcome, code, message, ...blocked };
-  await database.hubEvent.create({ data });
+  await database.hubEvent.create({ data: { at, kind, clusterId, runId, family, outcome, code, message } });
 }
 
 /** Derives a run's outcome from its steps. A run without steps succeeds unless it was cancelled. */

@@ -103,7 +103,7 @@ describe('HealthLog', () => {
     events.emit('run', run);
     expect(logged).toEqual([
       'warn {"clusterId":"lab","code":"PARTIAL"} Run 7 failed or partially failed',
-      'info {"clusterId":"lab","code":"PARTIAL","seconds":0} Runs on the cluster are succeeding again',
+      'info {"clusterId":"lab","code":"PARTIAL","seconds":0} Runs on the cluster no longer fail',
     ]);
   });
 

@@ -15,7 +15,7 @@ import { createTestConfig } from '../support/config.ts';
 import { logIn, runShell } from '../support/pveum.ts';
 import { reusePrisma } from '../support/reused-prisma.ts';
 import { startReceiver } from '../webhooks/support/receiver.ts';
-import { familyOf, openScenario } from './support/scenario.ts';
+import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
 
 type Lab = Awaited<ReturnType<typeof openScenario>>;
 
@@ -161,6 +161,8 @@ test.each(failures)(
     expect(problems.flatMap(({ remedy }) => remedy?.commands ?? []).join()).not.toContain('--retry');
     const blocked = received('RUN_FINISHED').filter(({ code }) => code === 'COPIES_BLOCKED');
     expect(blocked).toHaveLength(failure.blocksCopies ? 1 : 0);
+    const { stdout: lastRun } = await lab.hub('replicate', 'status', '--limit', '1');
+    expect(lastRun.includes('copies blocked')).toBe(failure.blocksCopies ?? false);
     await observe();
     const keys = problems.map(({ key }) => key).sort();
     expect(listKeys('PROBLEM_OPENED')).toEqual(keys);
@@ -174,6 +176,18 @@ test.each(failures)(
     expect(listKeys('PROBLEM_RESOLVED')).toEqual(keys);
   },
 );
+
+test('a transfer into a full storage is no problem of its own', { timeout: 120_000 }, async () => {
+  const lab = await openScenario('link', { links: [labToEdge] });
+  await lab.run();
+  const fault = { kind: 'storage-full', storage: 'local-lvm', node: 'edge1' } as const;
+  await lab.apply({ do: 'fault-on', cluster: 'edge', fault });
+  await lab.add(9001, 'web');
+  expect(await lab.run()).toMatchObject({ code: 0 });
+  expect((await lab.hub('link', 'plan', '--json')).stdout).toContain('NO_SPACE');
+  const { stdout } = await lab.hub('status');
+  expect(stdout.match(/(?<=Key: )\S+/g)).toEqual(['edge/storage-local-lvm/STORAGE_LOW']);
+});
 
 const deliverySchema = z.object({
   data: z.object({ code: z.string().nullable(), problem: z.object({ key: z.string() }).optional() }),

@@ -55,6 +55,7 @@ export const runFields = graphql(`
     stepsTotal
     stepsDone
     stepsFailed
+    errorCode
     errorMessage
     waitingFor {
       reason

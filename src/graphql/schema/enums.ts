@@ -87,7 +87,8 @@ export const RunStatus = defineEnum<stored.RunStatus>('RunStatus', {
 export const RunOutcome = defineEnum<stored.RunOutcome>('RunOutcome', {
   description: 'How a finished run ended.',
   values: {
-    SUCCEEDED: 'All steps succeeded.',
+    SUCCEEDED:
+      'All steps succeeded. If required copies could not be planned, `errorCode` is `COPIES_BLOCKED`.',
     PARTIAL: 'Some steps succeeded, but others failed or could not be planned because a read failed.',
     FAILED: 'No step succeeded.',
     CANCELLED: 'The run was cancelled.',
@@ -158,7 +159,7 @@ export const HubEventKind = defineEnum<stored.HubEventKind>('HubEventKind', {
     CLUSTER_AUTH_FAILED: 'A cluster rejected the Proxmox credentials that Template Hub uses.',
     CLUSTER_RECOVERED: 'A cluster is reachable again.',
     RUN_FINISHED:
-      'A run succeeded or was cancelled. This event is not emitted for automatic runs that had nothing to do.',
+      'A run ended without failures or was cancelled. This event is not emitted for automatic runs that had nothing to do.',
     RUN_FAILED: 'A run failed completely or partially.',
     VERSION_DISCOVERED: 'A new version of a template family was discovered.',
     VERSION_READY: 'A version of a template family became available on all required nodes.',

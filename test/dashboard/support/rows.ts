@@ -32,6 +32,7 @@ export function createRun(overrides: Partial<RunRow> = {}): RunRow {
     stepsTotal: 1,
     stepsDone: 0,
     stepsFailed: 0,
+    errorCode: null,
     errorMessage: null,
     waitingFor: null,
     ...overrides,

@@ -127,12 +127,13 @@ export function describeRuns(runs: readonly RunView[]): Block[] {
 
 function runRow(run: RunView): Cell[] {
   const isUpToDate = run.family !== null && run.outcome === 'SUCCEEDED' && run.stepsTotal === 0;
+  const state = formatState(run.outcome ?? run.status, isUpToDate ? 'up to date' : undefined);
   return [
     run.databaseId,
     run.clusterId,
     run.family === null ? formatEnum(run.kind) : `${formatEnum(run.kind)} ${run.family}`,
     formatEnum(run.trigger),
-    formatState(run.outcome ?? run.status, isUpToDate ? 'up to date' : undefined),
+    run.errorCode === 'COPIES_BLOCKED' ? styled('yellow', 'copies blocked') : state,
     `${run.stepsDone}/${run.stepsTotal}`,
     run.stepsFailed || null,
     run.bytesDone > 0n ? formatBytes(run.bytesDone) : null,
@@ -153,6 +154,7 @@ export function describeRunDetails(run: RunDetails): Block[] {
     ]),
     ...(run.kind === 'BUILD' ? [] : [`${pluralize(run.steps.length, 'step')}, ${formatBytes(bytes)} copied`]),
     ...describeFailures(run.steps),
+    ...(run.outcome === 'SUCCEEDED' ? describeRunError(run) : []),
   ];
 }
 

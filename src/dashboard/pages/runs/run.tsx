@@ -15,7 +15,7 @@ import { graphql, mutation } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { session, canActAs, isTeacher } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
-import { formatBytes, formatEnum, pluralize } from '../../texts/format.ts';
+import { formatBytes, pluralize } from '../../texts/format.ts';
 import { formatSteps, nameRun, triggerLabels } from '../../texts/states.ts';
 import {
   groupFailures,
@@ -125,9 +125,9 @@ function Failures({ run: { errorMessage, steps } }: { run: RunView }) {
 }
 
 /** Announces a run's progress to screen readers every 25%, and its outcome when the run finishes. */
-function Announcement({ run: { percent, outcome } }: { run: RunView }) {
-  const quarter = Math.floor(percent / 25) * 25;
-  const message = outcome === null ? quarter > 0 && `${quarter} percent` : formatEnum(outcome);
+function Announcement({ run }: { run: RunView }) {
+  const quarter = Math.floor(run.percent / 25) * 25;
+  const message = run.outcome === null ? quarter > 0 && `${quarter} percent` : <RunState run={run} />;
   return (
     <p class="hidden" role="status">
       {message}

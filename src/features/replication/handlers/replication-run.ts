@@ -121,7 +121,7 @@ function findFailedRead(
   ].find(({ failure }) => failure)?.failure;
 }
 
-/** Summarizes the requested copies and transfers that are blocked, so that the run is not announced as a success. */
+/** Summarizes the requested copies and transfers that are blocked, so that the run is not shown as a success. */
 async function findBlockedCopies(database: Database, run: RunRow): Promise<PlanFailure | undefined> {
   const { clusterId } = run;
   const request = readManualRequest(run);
@@ -143,7 +143,7 @@ async function findBlockedCopies(database: Database, run: RunRow): Promise<PlanF
     where: { id: clusterId },
     select: { planFindings: true },
   });
-  // The event's readers may have no access to the target cluster, so it is not named.
+  // The run's readers may have no access to the target cluster, so it is not named.
   for (const { kind, linkTo } of coversCluster(request) ? parsePlanFindings(planFindings) : [])
     if (linkTo !== undefined && (kind === 'BLOCKED' || kind === 'FAILED'))
       reasons.push('A transfer to another cluster is blocked');

@@ -39,11 +39,11 @@ export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
     stepsFailed: t.exposeInt('stepsFailed', { description: 'Number of permanently failed steps.' }),
     errorCode: t.exposeString('errorCode', {
       nullable: true,
-      description: 'Error code, if the run failed.',
+      description: 'Error code, if the run failed or required copies were blocked.',
     }),
     errorMessage: t.exposeString('errorMessage', {
       nullable: true,
-      description: 'Error message, if the run failed.',
+      description: 'Explanation of `errorCode`.',
     }),
     cancelRequestedAt: t.expose('cancelRequestedAt', {
       type: 'DateTime',
