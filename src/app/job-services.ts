@@ -8,6 +8,7 @@ import {
   type Downloader,
 } from '../features/builds/index.ts';
 import {
+  assertNotRestored,
   checkClassRetry,
   classBaseStepHandler,
   classMachineStepHandler,
@@ -160,6 +161,7 @@ const removalHooks: RemovalHooks = {
   // 2. The last checks run just before the stop and delete requests.
   passGate: async (context, step, guest) => {
     await authorizeRemoval(context, step, guest);
+    await assertNotRestored(context, step, guest);
     await saveStudentIdentity(context, step, guest);
   },
   authorizeOriginal: authorizeOriginalRemoval,

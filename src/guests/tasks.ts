@@ -179,6 +179,7 @@ const destroyTypes: ReadonlySet<string> = new Set(['qmdestroy', 'vzdestroy']);
 export interface TaskHistory {
   starts: readonly number[];
   conversions: readonly number[];
+  restores: readonly number[];
   /** Attempts to stop, reset or suspend the guest, successful or not. A guest that powers itself off has none. */
   stops: readonly number[];
 }
@@ -208,7 +209,12 @@ export async function readTaskHistory(
       ({ type, startTime }) => startTime > removedAt && /(?:stop|shutdown|reset|reboot|suspend)$/.test(type),
     )
     .map(({ startTime }) => startTime);
-  return { starts: timesOf('qmstart', 'vzstart'), conversions: timesOf('qmtemplate', 'vztemplate'), stops };
+  return {
+    starts: timesOf('qmstart', 'vzstart'),
+    conversions: timesOf('qmtemplate', 'vztemplate'),
+    restores: timesOf('qmrestore', 'vzrestore'),
+    stops,
+  };
 }
 
 function hasSucceeded({ exitStatus }: TaskStatus): boolean {

@@ -18,6 +18,7 @@ export type { ClassStatus } from './live-status.ts';
 export { parseClassSettings } from './model.ts';
 export type { PowerResult } from './operations/power.ts';
 export { checkClassRetry, type ClassResult } from './operations/submission.ts';
+export { assertNotRestored } from './pending-removals.ts';
 export type {
   ClassPlan,
   IncompleteGuest,

@@ -1,11 +1,16 @@
 import {
   deleteLeftoverRecord,
   readPendingRemovals,
+  readTaskHistory,
+  reportLeftover,
   type LeftoverGuestRow,
   type PendingGuestRemoval,
+  type PresentGuest,
 } from '../../guests/index.ts';
+import { StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Store } from '../../store/store.ts';
+import { createRetryingClient } from './context.ts';
 import { inspectClassGuest, type ClassGuestInspection } from './guest-inspection.ts';
 import type { MachineRow } from './model.ts';
 import type { ClassGuest } from './plan/deletion.ts';
@@ -40,6 +45,24 @@ export async function inspectPendingRemovals(
     else guests.push(toGuest(row, inspection));
   }
   return guests;
+}
+
+/** Reports a class guest that was restored after its removal was requested. @throws {StepFailure} `UNKNOWN_GUEST` */
+export async function assertNotRestored(
+  { client, clock, journal, signal, store }: StepContext,
+  { clusterId, classId, createdAt }: StepRow,
+  { address }: PresentGuest,
+): Promise<void> {
+  if (classId === null) return;
+  const row = await store.prisma.leftoverGuest.findFirst({ where: { clusterId, vmid: address.vmid } });
+  const since = Math.floor(Math.min(createdAt.getTime(), row?.since.getTime() ?? Infinity) / 1000);
+  const { restores } = await readTaskHistory(createRetryingClient(client), address, { since, signal });
+  if (restores.length === 0 && row?.reasonCode !== 'UNKNOWN_GUEST') return;
+  const message = `Guest ${address.vmid} was restored after its removal was requested. Attach it to a class, or remove it manually if it is not needed.`;
+  const reason = { code: 'UNKNOWN_GUEST', message } as const;
+  const now = new Date(clock.now());
+  if (row) await journal.transaction((database) => reportLeftover(database, { ...row, reason }, now));
+  throw new StepFailure('leave', reason);
 }
 
 function toGuest(row: LeftoverGuestRow, inspection: ClassGuestInspection): ClassGuest {

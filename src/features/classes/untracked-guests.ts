@@ -72,13 +72,12 @@ async function recordUntrackedGuest(
   if (action === 'ADOPT') {
     if (!(await adopt(database, identity, facts))) return;
   } else if (action === 'REMOVE' && role !== 'REPLICA' && role !== 'TRANSFER' && facts.found !== undefined) {
-    const halfMade = facts.step?.phase !== 'DONE';
     const member = {
       classId: facts.found.id,
       number: null,
       baseVmid: role === 'STUDENT' ? marker.source : null,
     };
-    await markForRemoval(database, { ...identity, ...member, halfMade }, now);
+    await markForRemoval(database, { ...identity, ...member, halfMade: true }, now);
   } else {
     const message =
       action === 'REAPPEARED'
@@ -160,7 +159,7 @@ export interface UntrackedGuest {
  * The action to take on an untracked guest:
  * - ADOPT: restore the guest to the class that is missing it.
  * - REAPPEARED: keep the guest, because a user restored it after removal.
- * - REMOVE: remove the guest, which is no longer needed.
+ * - REMOVE: remove the guest, whose creation did not finish.
  * - REPORT: notify an administrator, because another installation may own the guest.
  */
 export type UntrackedGuestAction = 'ADOPT' | 'REAPPEARED' | 'REMOVE' | 'REPORT';
@@ -181,8 +180,8 @@ export function decideUntrackedGuestAction({
   const isClassActive = found.state !== 'DELETED' && found.state !== 'DELETING';
   const isFree = slot !== undefined && (slot.vmid === null || slot.state === 'MISSING');
   if (isMachine && isClassActive && isFree && step.phase === 'DONE') return 'ADOPT';
-  // A teacher's replacement can have another VMID, so a backup of the lost VM can be restored next to it.
-  return removed || (step.kind === 'CLASS_TEACHER' && step.phase === 'DONE') ? 'REAPPEARED' : 'REMOVE';
+  // A finished guest stays tracked until it is gone, whoever deletes it, so someone has restored this one.
+  return removed || step.phase === 'DONE' ? 'REAPPEARED' : 'REMOVE';
 }
 
 /** Maximum number of untracked guests to inspect per scan. */

@@ -49,7 +49,8 @@ async function isResolved(
   { clusterId, vmid, reasonCode }: LeftoverGuestRow,
 ): Promise<boolean> {
   const isLock = reasonCode === 'STALE_LOCK';
-  if (!isLock && (await store.prisma.classMachine.count({ where: { clusterId, vmid } })) > 0) return true;
+  const where = { clusterId, vmid, NOT: { managed: true, state: 'MISSING' } } as const;
+  if (!isLock && (await store.prisma.classMachine.count({ where })) > 0) return true;
   const listed = observation.guests.find((guest) => guest.vmid === vmid);
   if (listed) return isLock && !copyLocks.has(listed.lock);
   return (await ignoreProxmoxError(inspectVmid(client, vmid, signal)))?.state === 'absent';

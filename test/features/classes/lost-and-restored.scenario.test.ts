@@ -137,6 +137,51 @@ describe('a VM restored from a backup after its removal', () => {
       { vmid: old, detail: expect.stringContaining('reappeared after') },
     ]);
   });
+
+  const removeStudent = () =>
+    environment.classes.removeStudents({ classId, numbers: [2], trigger: 'MUTATION' });
+
+  async function expectKept(vmid: number): Promise<void> {
+    await runReplication();
+    for (let scan = 0; scan < 3; scan += 1) await environment.drive(environment.replicator.scan(clusterId));
+    expect(guestExists(vmid)).toBe(true);
+    const { leftoverGuest } = environment.store.prisma;
+    expect(await leftoverGuest.findMany({ where: { vmid } })).toMatchObject([{ state: 'UNKNOWN' }]);
+  }
+
+  it.each([
+    ['student', () => environment.drive(removeStudent())],
+    ['class', deleteClass],
+  ])('is kept if it was deleted in Proxmox before its %s was removed', async (_owner, remove) => {
+    const old = await findVmid(2);
+    const description = descriptionOf(old);
+    await destroy(old);
+    await remove();
+    await restore(old, description);
+    await expectKept(old);
+    expect(await environment.store.prisma.templateChange.count({ where: { kind: 'UNTRACKED_FOUND' } })).toBe(
+      1,
+    );
+  });
+
+  it('is kept if its removal was still pending', async () => {
+    const { simulator, clock } = environment;
+    const vmid = await findVmid(2);
+    await simulator.control({ do: 'set-guest', vmid, config: { protection: '1' } });
+    await environment.finish(removeStudent());
+    await environment.drive(clock.sleep(2000));
+    const now = Math.floor(clock.now() / 1000);
+    const task = { node: 'pve1', type: 'qmrestore', id: String(vmid), exitStatus: 'OK' };
+    await simulator.control({ do: 'add-task', task: { ...task, startTime: now, endTime: now } });
+    await simulator.control({ do: 'set-guest', vmid, config: { protection: null } });
+    await expectKept(vmid);
+    const { runId } = await environment.store.prisma.replicationStep.findFirstOrThrow({
+      where: { errorCode: 'UNKNOWN_GUEST' },
+    });
+    const retry = await environment.drive(environment.replicator.retry(runId, 'MUTATION'));
+    await environment.drive(environment.replicator.finished(retry.id));
+    await expectKept(vmid);
+  });
 });
 
 it('a restored teacher VM is not replaced when a cancelled deployment is retried', async () => {

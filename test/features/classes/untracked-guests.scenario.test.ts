@@ -34,10 +34,12 @@ function changes(lab: ClassEnvironment) {
 }
 
 describe('a scan that finds an untracked guest with a lineage marker', () => {
-  it('schedules the guest for removal in the next run if another VM has replaced it', async () => {
+  it('schedules the guest for removal in the next run if its creation was rolled back', async () => {
     const { lab, classId, vmid } = await openClass();
-    // Earlier versions overwrote the row on reset and lost track of the old VM.
-    await lab.finish(lab.classes.resetStudent({ classId, numbers: [1], trigger: 'MUTATION' }));
+    await lab.store.prisma.replicationStep.updateMany({
+      where: { kind: 'CLASS_STUDENT' },
+      data: { phase: 'FAILED', vmid: null },
+    });
     const machine = await lab.store.prisma.classMachine.findFirstOrThrow({ where: { role: 'STUDENT' } });
     const fresh = lab.guests().find((guest) => guest.vmid === machine.vmid);
     await lab.store.prisma.classMachine.update({
@@ -46,7 +48,7 @@ describe('a scan that finds an untracked guest with a lineage marker', () => {
     });
     await lab.drive(lab.replicator.scan(clusterId));
     expect(await readLeftovers(lab)).toMatchObject([
-      { vmid: fresh?.vmid, role: 'STUDENT', state: 'PENDING_REMOVAL', classId, halfMade: false },
+      { vmid: fresh?.vmid, role: 'STUDENT', state: 'PENDING_REMOVAL', classId, halfMade: true },
     ]);
     expect(await changes(lab)).toMatchObject([
       { vmid: fresh?.vmid, detail: expect.stringContaining('marked for removal') },

@@ -107,6 +107,8 @@ export async function recordFailedRemovals(database: Database, run: RunRow, now:
     if (vmid === null || classId === null) continue;
     // After a failed publication, the class still needs its previous bases.
     if (run.kind === 'CLASS_PUBLISH' && step.errorCode === 'PREDECESSOR_FAILED') continue;
+    // A restored guest is reported, and must not become pending again.
+    if (step.errorCode === 'UNKNOWN_GUEST') continue;
     const failed = { ...step, vmid, classId };
     const reason = { code: step.errorCode ?? 'TASK_FAILED', message: step.errorMessage ?? '' };
     if (reason.code === 'NOT_MANAGED') await deleteLeftoverRecord(database, { clusterId, vmid });
