@@ -3,21 +3,23 @@ import anyAscii from 'any-ascii';
 import { RosterError } from './errors.ts';
 import type { RosterOptions } from './input.ts';
 
-// Headings of Moodle, Canvas, Blackboard and hand-made lists in English, German, French and Spanish, as `toKey`
-// returns them.
+// Headings of Moodle, Canvas, Blackboard and hand-made lists in English, German, French, Spanish, Italian,
+// Portuguese and Dutch, as `toKey` returns them.
 const fullName =
-  /^((student|full|display)?names?|(student|participant|pupil|etudiant|eleve|alumno|estudiante)s?|(schuler|teilnehmer)(in|innen)?|vollstandigername|nom(complet)?|nombre(completo)?)$/;
-const firstName = /^(first(name)?|givenname|forename|vorname|prenom|nombre)$/;
-const lastName = /^(last(name)?|surname|familyname|nachname|familienname|nomdefamille|apellidos?)$/;
+  /^((student|full|display)?names?|firstname(last|sur)name|vornamenachname|(student|participant|pupil|etudiant|eleve|alumno|estudiante)s?|(schuler|teilnehmer)(in|innen)?|vollstandigername|nom(complet)?|nombre(completo)?)$/;
+const firstName = /^(first(name)?|givenname|forename|vorname|prenom|nombre|nome|voornaam)$/;
+const lastName =
+  /^(last(name)?|surname|familyname|nachname|familienname|nomdefamille|apellidos?|cognome|sobrenome|achternaam)$/;
 /** Means the other part of the name if it stands next to a first or last name. */
 const anyName = /^(name|nom)$/;
 /** In order of preference. */
 const userHeadings = [
   /^proxmox(user(name|id)?|login)$/,
-  /^(user(name)?|(sis)?login(id|name)?|benutzer(name)?|anmeldename|identifiant|nomdutilisateur|(nombrede)?usuario)$/,
+  /^(user(name)?|(sis)?login(id|name)?|benutzer(name)?|anmeldename|identifiant|nomdutilisateur|(nombrede|nomede)?usuario|gebruikersnaam)$/,
   /^userid$/,
 ];
 const headings = [fullName, firstName, lastName, ...userHeadings];
+const maxTitleRows = 3;
 
 /** Reduces a cell to lowercase ASCII letters and digits. */
 export function toKey(cell: string): string {
@@ -26,16 +28,24 @@ export function toKey(cell: string): string {
     .replaceAll(/[^a-z\d]/g, '');
 }
 
-/** Returns the index of the heading row, which may follow title rows with a single cell, or -1. */
+/** Returns the index of the heading row, which may follow title rows, or -1. */
 export function findHeader(rows: readonly (readonly string[])[], options: RosterOptions): number {
   if (options.hasHeader === false) return -1;
   const chosen = [...(options.nameColumns ?? []), options.userColumn ?? ''].map(toKey);
   const named = new Set(chosen.filter((key) => /\D/.test(key)));
-  const isHeader = (cells: readonly string[] = []) =>
-    !cells.some((cell) => cell.includes('@')) &&
-    cells.map(toKey).some((key) => named.has(key) || headings.some((heading) => heading.test(key)));
+  const isHeading = (key: string) => named.has(key) || headings.some((heading) => heading.test(key));
+  const hasLogin = (cells: readonly string[]) => cells.some((cell) => /\S@\S/.test(cell));
+  const count = (cells: readonly string[] = []) =>
+    hasLogin(cells) ? 0 : cells.map(toKey).filter(isHeading).length;
   const firstWide = rows.findIndex((cells) => cells.filter(Boolean).length > 1);
-  return [firstWide, 0].find((index) => isHeader(rows[index])) ?? (options.hasHeader ? 0 : -1);
+  const likely = [firstWide, 0].find((index) => count(rows[index]) > 0);
+  if (likely !== undefined) return likely;
+  // Further down, one matching cell among several can be part of a student's name.
+  const later = rows
+    .slice(0, maxTitleRows + 1)
+    .findIndex((cells) => count(cells) > (firstWide === -1 ? 0 : 1));
+  if (later !== -1 && !rows.slice(0, later).some(hasLogin)) return later;
+  return options.hasHeader ? 0 : -1;
 }
 
 /**

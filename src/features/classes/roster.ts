@@ -29,7 +29,7 @@ export interface Roster {
   nameColumns: number[];
   userColumn: number | null;
   students: { assignedTo: string; proxmoxUser: string | null }[];
-  /** Skipped lines, and ignored columns that look like logins. */
+  /** Skipped lines, a first line that may be a heading, and ignored columns that look like logins. */
   warnings: string[];
   /** Problems that make the roster invalid. */
   issues: string[];
@@ -39,7 +39,7 @@ const maxColumns = 1000;
 const tooLong = `A class can have at most ${maxStudents} students. Split the roster.`;
 /** Rows that Canvas, Blackboard and spreadsheets add to the students, as `toKey` returns their names. */
 const nonStudent =
-  /^(pointspossible|studenttest|teststudent|total|summe|gesamt|anzahl|average)\d*$|previewuser$/;
+  /^(pointspossibles?|moglichepunkte|puntosposibles|(student|teilnehmer|etudiant)test|test(student|teilnehmer|etudiant)|estudiantedeprueba|total|summe|gesamt(durchschnitt)?|anzahl|(overall)?average)\d*$|previewuser$/;
 
 /**
  * Parses a roster: one student per line, with a name and optionally a Proxmox user.
@@ -103,6 +103,10 @@ function interpret(text: string, { existing = [], users, ...options }: RosterOpt
     if (issue !== undefined) issues.push(`Line ${line}: ${issue}`);
     entries.push(entry);
   }
+  if (!hasHeader && options.hasHeader === undefined && entries[0] && !table[0]?.join('').includes('@'))
+    warnings.push(
+      `${JSON.stringify(entries[0].assignedTo)} in the first line was read as a student. If it is a heading, specify that the list has a heading row (--header).`,
+    );
   if (entries.some(({ proxmoxUser }) => proxmoxUser?.includes('@') === false))
     warnings.push('Some logins have no realm. Specify a realm to append, or choose another user column.');
   if (entries.length === 0) issues.push('The roster is empty. Enter one student per line.');
@@ -168,7 +172,7 @@ function validateUser(user: string, { existing = [], users }: RosterRules): stri
 
 function readRows(raw: string): CsvRow[] {
   const rows: CsvRow[] = [];
-  const lines = raw.replace(/^\uFEFF/, '').replaceAll(/\r\n?/g, '\n');
+  const lines = raw.replaceAll('\uFEFF', '').replaceAll(/\r\n?/g, '\n');
   // Excel reads the delimiter from a first line such as `sep=;`.
   const [hint = '', declared] = /^"?sep=([^"\n])"?[,;\t]*$/imy.exec(lines) ?? [];
   const text = lines.slice(hint.length);

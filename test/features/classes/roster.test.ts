@@ -10,6 +10,7 @@ const file = (name: string) => decodeText(readFileSync(new URL(`rosters/${name}`
 const one = 'Student One|s01@school';
 const two = 'Student Two|s02@school';
 const skipped = (line: number) => `^Line ${line} `;
+const firstIsStudent = (name: string) => `"${name}" .*student.*--header`;
 
 /** A description, the text, the students as `name|user`, patterns for the warnings, and the options. */
 const exports: [string, string, string[], string[]?, RosterOptions?][] = [
@@ -57,6 +58,49 @@ const exports: [string, string, string[], string[]?, RosterOptions?][] = [
   ['Spanish headings', 'Nombre,Apellido(s),Nombre de usuario\nStudent,One,s01@school', [one]],
   ['repeated headings', 'Name\nA\nName\nB', ['A', 'B'], [skipped(3)]],
   ['logins under an unknown heading', 'Name,Konto\nA,a@pve', ['A'], ['"Konto"']],
+  ['an unknown heading', '\nNimi\nA', ['Nimi', 'A'], [firstIsStudent('Nimi')]],
+  [
+    'unknown headings and a realm',
+    'Nimi;Tunnus',
+    ['Nimi|Tunnus@xy'],
+    [firstIsStudent('Nimi')],
+    { realm: 'xy' },
+  ],
+  ['a title above one column', 'Klasse 10a\nTeilnehmer*innen\nA', ['A'], [skipped(1)]],
+  ['a title with two cells', 'Kurs:;Linux\nName;Login\nStudent One;s01@school', [one], [skipped(1)]],
+  [
+    'a surname that looks like a heading',
+    'A,B\nC,Last',
+    ['A B', 'C Last'],
+    [firstIsStudent('A B')],
+    { nameColumns: ['1', '2'] },
+  ],
+  ['an @ in a heading', 'Student,Login,Quiz @ home (17)\nStudent One,s01@school,3', [one]],
+  ['joined files', '\uFEFFName\tLogin\nStudent One\ts01@school\n\uFEFF"Name"\tLogin', [one], [skipped(3)]],
+  [
+    'UTF-16 with a sep line',
+    decodeText(Buffer.from('\uFEFFsep=;\r\nName;Login\r\nStudent One;s01@school', 'utf16le')),
+    [one],
+  ],
+  [
+    'German Canvas',
+    'Teilnehmer;ID;SIS Login ID\n  Mögliche Punkte;;\nStudent One;1;s01\nTestteilnehmer;2;9f3c',
+    [one],
+    [2, 4].map(skipped),
+    { realm: 'school' },
+  ],
+  ['French Canvas', 'Étudiant,ID\nPoints possibles,\nA,1\n"test, Étudiant",2', ['A'], [2, 4].map(skipped)],
+  [
+    'Spanish Canvas',
+    'Estudiante,ID\nPuntos posibles,\nA,1\nEstudiante de prueba,2',
+    ['A'],
+    [2, 4].map(skipped),
+  ],
+  ['a Moodle report', 'ID,First name / Last name\n1,A\n,Overall average', ['A'], [skipped(3)]],
+  ['a German Moodle report', 'ID;Vorname / Nachname\n1;A\n;Gesamtdurchschnitt', ['A'], [skipped(3)]],
+  ['Italian headings', 'Nome,Cognome,Username\nStudent,One,s01@school', [one]],
+  ['Portuguese headings', 'Nome,Sobrenome,Nome de usuário\nStudent,One,s01@school', [one]],
+  ['Dutch headings', 'Voornaam,Achternaam,Gebruikersnaam\nStudent,One,s01@school', [one]],
   ['unknown headings', 'Nimi\nA', ['A'], [], { hasHeader: true }],
   [
     'chosen unknown headings',
@@ -86,6 +130,12 @@ test('the preview of an invalid roster still shows its columns', () => {
     userColumn: 2,
     issues: { length: 2 },
   });
+});
+
+test('a login that is repeated with and without its realm is refused', () => {
+  expect(previewRoster('Name,Login\nA,a\nB,a@pve', { realm: 'pve' }).issues).toEqual([
+    expect.stringMatching(/^Line 3/),
+  ]);
 });
 
 test.each(['0', '3', 'Login'])('the missing column %s is refused', (userColumn) => {

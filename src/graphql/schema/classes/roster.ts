@@ -39,7 +39,7 @@ export const RosterRef = builder.objectRef<Roster>('Roster').implement({
     userColumn: t.exposeInt('userColumn', { nullable: true, description: 'Column of the Proxmox users.' }),
     students: t.expose('students', { type: [RosterEntryRef], description: 'The students, in order.' }),
     warnings: t.exposeStringList('warnings', {
-      description: 'Skipped lines with their reasons, and ignored columns that look like logins.',
+      description: 'Skipped lines, a first line that may be a heading, and ignored login columns.',
     }),
     issues: t.exposeStringList('issues', { description: 'Problems that make the roster invalid.' }),
   }),
