@@ -1,8 +1,14 @@
 /** Decides who gets which ACL entry on the guests of a class. */
 import { getAccountUser } from '../../lib/account.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { listAllUsers, listGroups, type AclEntry } from '../../proxmox/endpoints/access.ts';
-import { studentRole } from '../../proxmox/privileges.ts';
+import {
+  listAcl,
+  listAllUsers,
+  listGroups,
+  listRoles,
+  type AclEntry,
+} from '../../proxmox/endpoints/access.ts';
+import { requiredTo, studentRole } from '../../proxmox/privileges.ts';
 import { ClassError } from './errors.ts';
 
 /** Returns the entry that lets a user (`name@realm`) or a group use a guest. */
@@ -19,17 +25,43 @@ export function isOwnUser({ account }: ProxmoxClient, id: string): boolean {
   return getAccountUser(id) === getAccountUser(account ?? '');
 }
 
-/** Returns why a group cannot be given access to a guest, if it cannot. */
-export async function findGroupProblem(client: ProxmoxClient, id: string, signal?: AbortSignal) {
-  const group = (await listGroups(client, { signal })).find(({ groupid }) => groupid === id);
-  if (group === undefined)
-    return `Proxmox has no group "${id}", or the account lacks Sys.Audit on /access/groups. Specify an existing group, or a user as name@realm.`;
-  // No ACL entry restricts root.
-  const own = group.users.find((user) => user !== 'root@pam' && isOwnUser(client, user));
-  return (
-    own &&
-    `Group "${id}" cannot get access because it contains ${own}, with which Template Hub could then no longer manage the VMs. Use another group.`
-  );
+/** Lists the users who inherit the right to delete every guest or to change its permissions. */
+export function listAdministrators(
+  acl: readonly AclEntry[],
+  roles: readonly { id: string; privileges: readonly string[] }[],
+  groups: readonly { groupid: string; users: readonly string[] }[],
+): string[] {
+  const administers = (name: string) => name === requiredTo.createGuests || name === requiredTo.assignAnyRole;
+  return acl
+    .filter(({ path, propagate, type }) => propagate && type !== 'token' && ['/', '/vms'].includes(path))
+    .filter(({ role }) => roles.find(({ id }) => id === role)?.privileges.some(administers))
+    .flatMap(({ type, id }) =>
+      type === 'user' ? id : (groups.find(({ groupid }) => groupid === id)?.users ?? []),
+    );
+}
+
+/**
+ * Reads who must not get an entry on a guest, because it would replace the role with which they manage the guest.
+ * Without Sys.Audit on /access, Proxmox can hide the administrators.
+ */
+export async function readAccessRules(client: ProxmoxClient, signal?: AbortSignal) {
+  const groups = await listGroups(client, { signal });
+  const acl = await listAcl(client, { signal });
+  const administrators = listAdministrators(acl, await listRoles(client, { signal }), groups);
+  const isExempt = (user: string) => isOwnUser(client, user) || administrators.includes(user);
+  /** Returns why a group cannot be given access to a guest, if it cannot. */
+  const findGroupProblem = (id: string) => {
+    const group = groups.find(({ groupid }) => groupid === id);
+    if (group === undefined)
+      return `Proxmox has no group "${id}", or the account lacks Sys.Audit on /access/groups. Specify an existing group, or a user as name@realm.`;
+    // No ACL entry restricts root.
+    const member = group.users.find((user) => user !== 'root@pam' && isExempt(user));
+    return (
+      member &&
+      `Group "${id}" cannot get access because its member ${member} could then no longer manage the VMs. Use another group, or a user as name@realm.`
+    );
+  };
+  return { isExempt, findGroupProblem };
 }
 
 /** @throws {ClassError} `INVALID_INPUT` if the user or group cannot be given access. */
@@ -37,6 +69,6 @@ export async function assertTeacherAccess(client: ProxmoxClient, id?: string | n
   if (!id) return;
   const isUnknownUser = id.includes('@') && (await listAllUsers(client))?.has(id) === false;
   const userProblem = isUnknownUser && `Proxmox has no user "${id}". Create the user first.`;
-  const problem = id.includes('@') ? userProblem : await findGroupProblem(client, id);
+  const problem = id.includes('@') ? userProblem : (await readAccessRules(client)).findGroupProblem(id);
   if (problem) throw new ClassError('INVALID_INPUT', problem, { field: ['teacherAccess'] });
 }

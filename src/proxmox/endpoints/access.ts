@@ -132,7 +132,7 @@ const rolesResponse = sortedListOf(
 );
 
 /** Lists all roles with their privileges. */
-function listRoles(client: ProxmoxClient, options?: CallOptions) {
+export function listRoles(client: ProxmoxClient, options?: CallOptions) {
   return client.call(get('/access/roles', rolesResponse, options));
 }
 

@@ -88,9 +88,27 @@ describe("the teacher's access", () => {
       do: 'set-user',
       user: { id: user, password: 'correct horse', groups: ['staff'] },
     });
-    for (const id of ['nobody@pve', 'nobody', 'staff', 'ada@pve,root@pam'])
+    for (const id of [
+      'nobody@pve',
+      'nobody',
+      'staff',
+      'ada@pve,root@pam',
+      `ada@pve;${user}`,
+      `${user}!token`,
+    ])
       await expect(setAccess(id)).rejects.toMatchObject({ code: 'INVALID_INPUT', field: ['teacherAccess'] });
     await setAccess(user);
+    expect(acl()).toEqual([]);
+  });
+
+  it('never restricts an administrator, who can also be a student or in the group', async () => {
+    const { classes, simulator, request, acl, setAccess, drive, finish } = await openClass({});
+    await simulator.control({ do: 'set-acl', acl: { path: '/', id: 'ada@pve', role: 'Administrator' } });
+    await expect(setAccess('staff')).rejects.toMatchObject({ code: 'INVALID_INPUT' });
+    await setAccess('ada@pve');
+    await drive(classes.updateStudent({ classId: request.classId, number: 1, proxmoxUser: 'ada@pve' }));
+    const run = await finish(classes.addStudents({ ...request, roster: `Hub,${user}` }));
+    expect(run.outcome).toBe('SUCCEEDED');
     expect(acl()).toEqual([]);
   });
 });

@@ -24,7 +24,8 @@ import {
 } from '../../../proxmox/endpoints/access.ts';
 import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
-import { findGroupProblem, isOwnUser, toAclEntry } from '../access.ts';
+import { isOwnUser, readAccessRules, toAclEntry } from '../access.ts';
+import { createRetryingClient } from '../context.ts';
 import { applyMacAddresses, parseSavedIdentity, readIdentities } from '../identity.ts';
 import { parseClassSettings, type ClassSettings, type MachineRow } from '../model.ts';
 import { switchToDhcp } from '../plan/addresses.ts';
@@ -134,9 +135,12 @@ export async function registerStudentPhase(context: StepContext, step: StepRow):
   const state = readCloneState(step);
   const row = await findMachineRow(context.store.prisma, step);
   const { teacherAccess } = await readSettings(context, step);
-  const holders = [row?.proxmoxUser, teacherAccess].flatMap((id) =>
-    id && !isOwnUser(context.client, id) ? id : [],
-  );
+  const named = [row?.proxmoxUser, teacherAccess].flatMap((id) => id || []);
+  const rules =
+    named.length > 0
+      ? await readAccessRules(createRetryingClient(context.client), context.signal)
+      : undefined;
+  const holders = named.filter((id) => !rules?.isExempt(id));
   const entries = row ? listAclEntries(row, requireVmid(step), holders) : [];
   // After a crash, another guest may have the VMID. The student must not get access to that guest.
   if (entries.length > 0 && !(await findOwnGuest(context, step, []))) return step;
@@ -145,9 +149,7 @@ export async function registerStudentPhase(context: StepContext, step: StepRow):
   const rank = ({ id }: AclEntry) => Number(isOwnUser(context.client, id));
   for (const entry of entries.toSorted((left, right) => rank(left) - rank(right))) {
     const isTeacherGroup = entry.type === 'group' && entry.id === teacherAccess;
-    const problem = isTeacherGroup
-      ? await findGroupProblem(context.client, entry.id, context.signal)
-      : undefined;
+    const problem = isTeacherGroup ? rules?.findGroupProblem(entry.id) : undefined;
     const message = problem ?? (await grantAccess(context, entry));
     if (message !== undefined) warnings.push({ code: 'ACCESS_NOT_GRANTED', message });
   }

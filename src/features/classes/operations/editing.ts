@@ -11,7 +11,7 @@ import {
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { studentRole } from '../../../proxmox/privileges.ts';
 import type { Database } from '../../../store/database.ts';
-import { assertTeacherAccess, isOwnUser, toAclEntry } from '../access.ts';
+import { assertTeacherAccess, isOwnUser, readAccessRules, toAclEntry } from '../access.ts';
 import { findLiveClass, getRetryingClient, type ClassContext } from '../context.ts';
 import { ClassError } from '../errors.ts';
 import { parseSavedIdentity } from '../identity.ts';
@@ -107,6 +107,7 @@ async function transferAccess(
   const vmids = [];
   for (const machine of machines) vmids.push(await findChangeableVmid(context, client, machine, !student));
   const acl = vmids.some(Boolean) ? await listAcl(client) : [];
+  const isExempt = to !== null && vmids.some(Boolean) && (await readAccessRules(client)).isExempt(to);
   const { teacherAccess } = parseClassSettings(classRow);
   for (const [index, machine] of machines.entries()) {
     const from = student ? student.proxmoxUser : teacherAccess;
@@ -127,7 +128,7 @@ async function transferAccess(
     const settings = mergeClassSettings(await findLiveClass(database, classRow.id), { teacherAccess: to });
     return database.class.update({ where: { id: classRow.id }, data: { settings } });
   });
-  if (to === null || isOwnUser(client, to)) return;
+  if (to === null || isExempt) return;
   try {
     for (const vmid of vmids)
       if (vmid) await addAclEntry(client, { ...toAclEntry(vmid, to), propagate: false });
