@@ -37,3 +37,42 @@ test('a deployment reports all obstacles, and its commands grant everything that
   for (const action of ['START', 'SHUTDOWN'] as const) await drive(classes.setPower({ classId, action }));
   expect(room.guests().filter(({ running }) => running)).toEqual([]);
 });
+
+test.each(['8.4.1', '9.2.11'])(
+  'the documented roles allow publishing, group access and DHCP on %s',
+  async (version) => {
+    const room = await openClassEnvironment({ nodes: 2, version, storage: 'thin' });
+    onTestFinished(() => room.close());
+    const { classes, simulator, drive, finish } = room;
+    const config = { net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0', ipconfig0: 'ip=127.0.5.10/24' };
+    await simulator.control({ do: 'set-guest', vmid: original, config });
+    for (const id of ['TemplateHub', 'TemplateHubClasses'] as const)
+      await simulator.control({ do: 'set-role', role: { id, privileges: roles[id] } });
+    for (const role of ['TemplateHub', 'TemplateHubClasses', 'PVEVMUser'])
+      await simulator.control({ do: 'set-acl', acl: { path: '/', id: user, role } });
+    await simulator.control({ do: 'remove-acl', acl: { path: '/', id: user, role: 'Administrator' } });
+    const settings = { students: 2, teacherAccess: 'staff', dhcp: true, pool: 'lab-pool' };
+    const { id: classId } = await drive(
+      classes.createClass({ name: 'Linux', clusterId, sourceVmid: original, ...settings }),
+    );
+    const request = { classId, trigger: 'MUTATION' } as const;
+    const machines = () => room.guests().filter(({ vmid, template }) => vmid >= 10_000 && !template);
+
+    expect((await finish(classes.deployClass({ ...request, teacherOnly: true }))).outcome).toBe('SUCCEEDED');
+    const vmid = machines()[0]?.vmid ?? 0;
+    await simulator.control({
+      do: 'set-guest',
+      vmid,
+      running: true,
+      config: { ipconfig0: config.ipconfig0 },
+    });
+    expect((await finish(classes.publishClass({ ...request, confirm: 'Linux' }))).outcome).toBe('SUCCEEDED');
+    expect((await finish(classes.resetStudent({ ...request, all: true, teacher: true }))).outcome).toBe(
+      'SUCCEEDED',
+    );
+    expect(machines().map((guest) => guest.config['ipconfig0'])).toEqual(['ip=dhcp', 'ip=dhcp', 'ip=dhcp']);
+    expect(machines().filter(({ running }) => running)).toMatchObject([{ vmid }]);
+    expect(simulator.state().clusters[0]?.acl.filter(({ id }) => id === 'staff')).toHaveLength(3);
+    expect((await finish(classes.deleteClass(request))).outcome).toBe('SUCCEEDED');
+  },
+);

@@ -23,9 +23,13 @@ const container = {
 const sources = [vm, container, { ...vm, storage: 'nas' }] as const;
 
 /** Deploys only the teacher VM of a class with three students on two nodes, and starts that VM. */
-async function openClass({ type, key, storage, config }: (typeof sources)[number] = vm) {
+async function openClass(
+  { type, key, storage, config }: Omit<(typeof sources)[number], 'storage'> & { storage: string } = vm,
+  otherDisks: { key: string; storage: string; size: string; options: string }[] = [],
+) {
   const world = buildClassWorld({ nodes: 2 });
-  const disks = [{ key, storage, size: '1G', data: '500M' }];
+  const disks = [{ key, storage, size: '1G', data: '500M' }, ...otherDisks];
+  world.clusters[0]?.storages?.push({ id: 'zfs', type: 'zfspool', content: ['images'], total: '1T' });
   world.clusters[0]?.guests?.push({
     vmid: 9001,
     node: 'pve1',
@@ -94,7 +98,7 @@ async function openClass({ type, key, storage, config }: (typeof sources)[number
         students.map(({ id }) => id),
       );
       const readImage = (owner: number | null) =>
-        cluster()?.volumes.find((volume) => volume.vmid === owner)?.image;
+        cluster()?.volumes.find((volume) => volume.vmid === owner && volume.image)?.image;
       return students.map((student) => `${revisions.get(student.id)}: ${readImage(student.vmid)}`);
     },
     /** Advances the clock until the server has passed a checkpoint. */
@@ -202,6 +206,37 @@ describe('publishing the teacher VM', () => {
     expect(room.teacher()?.config['ide2']).toContain('debian.iso');
   });
 
+  it('lets students who are added before the first publication wait for it', async () => {
+    const room = await openClass();
+    const { classId, trigger } = room.request;
+    for (const added of [{ count: 1 }, { roster: 'Zoe' }]) {
+      const { plan, run } = await room.drive(room.classes.addStudents({ classId, trigger, ...added }));
+      expect(run).toBeUndefined();
+      expect(plan.warnings).toEqual([expect.stringContaining('publish')]);
+    }
+    expect(await room.readState()).toBe('READY');
+    expect(await room.publish()).toBe('SUCCEEDED');
+    expect(await room.readContents()).toEqual([...firstRevision, '1: week 1', '1: week 1']);
+  });
+
+  it.each(['thin', 'zfs'] as const)('publishes a UEFI VM with a TPM on %s', async (storage) => {
+    const room = await openClass({ ...vm, storage }, [
+      { key: 'efidisk0', storage, size: storage === 'zfs' ? '1M' : '4M', options: 'efitype=4m' },
+      { key: 'tpmstate0', storage, size: '4M', options: 'version=v2.0' },
+    ]);
+    const { classes, request, finish } = room;
+    expect(await room.publish()).toBe('SUCCEEDED');
+    await room.simulator.control({ do: 'rescan' });
+    await room.drive(room.replicator.scan(clusterId));
+    expect(await finish(classes.resetStudent({ ...request, all: true, teacher: true }))).toBe('SUCCEEDED');
+    expect(await room.readContents()).toEqual(firstRevision);
+    expect(room.guests()).toHaveLength(6);
+    for (const { vmid, config } of room.guests())
+      for (const key of ['efidisk0', 'tpmstate0']) expect(config[key]).toContain(`-${vmid}-disk-`);
+    expect(await finish(classes.deleteClass(request))).toBe('SUCCEEDED');
+    expect(room.cluster()?.volumes.filter((volume) => (volume.vmid ?? 0) >= 10_000)).toEqual([]);
+  });
+
   it('keeps the copy and starts the VM again if more reads fail than a phase has attempts', async () => {
     const room = await openClass();
     const runId = await room.submit(room.classes.publishClass(room.request));
@@ -264,7 +299,10 @@ describe('publishing the teacher VM', () => {
     await drive(replicator.finished((await drive(replicator.retry(runId, 'MUTATION'))).id));
     expect(await room.readErrors()).toContain('SHUTDOWN_FAILED');
     expect(room.guests()).toMatchObject([{ vmid, running: true }]);
+    const { replicationRun } = room.environment.store.prisma;
+    const before = [room.guests(), await replicationRun.count(), await room.readState()];
     await expect(room.publish()).rejects.toMatchObject({ code: 'PUBLISH_BLOCKED' });
+    expect([room.guests(), await replicationRun.count(), await room.readState()]).toEqual(before);
     await simulator.control({ do: 'set-guest', vmid, ha: 'stopped', running: false });
     expect(await room.publish()).toBe('SUCCEEDED');
   });

@@ -98,7 +98,11 @@ export async function addStudents(context: ClassContext, input: AddStudentsInput
     ...submission,
     request: { count: count ?? added.length },
     settings: overrides,
-    createPlan: () => planMachines(context, classRow, overrides, added),
+    createPlan: async () => {
+      const plan = await planMachines(context, classRow, overrides, added);
+      const waiting = 'The new students get their VMs when you publish the teacher VM.';
+      return settings.teacherOnly ? { ...plan, warnings: [...plan.warnings, waiting] } : plan;
+    },
     onAccepted: (database) => saveRoster(database, classRow, added),
   });
 }

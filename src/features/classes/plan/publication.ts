@@ -8,7 +8,7 @@ export const publicationWarning =
   'The teacher VM is shut down while it is copied. Everything in it reaches every student, including its files, passwords, machine ID and SSH host keys.';
 
 export const haRefusal =
-  'The teacher VM is managed by HA, which stops a VM by force if its shutdown times out. Shut it down in Proxmox first.';
+  'The teacher VM is managed by HA, which stops a VM by force if its shutdown times out. Shut it down in Proxmox, not from inside the VM, and publish again.';
 
 type PublicationRequest = Omit<DeploymentRequest, 'teacher'> & Pick<ResetRequest, 'inspections'>;
 
