@@ -183,7 +183,9 @@ test('a transfer into a full storage is no problem of its own', { timeout: 120_0
   const fault = { kind: 'storage-full', storage: 'local-lvm', node: 'edge1' } as const;
   await lab.apply({ do: 'fault-on', cluster: 'edge', fault });
   await lab.add(9001, 'web');
-  expect(await lab.run()).toMatchObject({ code: 0 });
+  await lab.hub('scan');
+  const run = await lab.run('--cluster', 'lab');
+  expect(run).toMatchObject({ code: 0, stdout: expect.stringContaining('pvesm list local-lvm') });
   expect((await lab.hub('link', 'plan', '--json')).stdout).toContain('NO_SPACE');
   const { stdout } = await lab.hub('status');
   expect(stdout.match(/(?<=Key: )\S+/g)).toEqual(['edge/storage-local-lvm/STORAGE_LOW']);

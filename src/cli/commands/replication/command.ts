@@ -97,9 +97,13 @@ function describeResults(
       `Run ${databaseId} on ${clusterId} had nothing to do.`,
       ...plans.filter((plan) => plan.clusterId === clusterId).flatMap((plan) => describePlan(plan, problems)),
     ]);
-  if (busy.length === 0) return idle;
   const remaining = new Set(busy.flatMap(({ clusterId }) => selectProblems(problems, clusterId)));
-  return [...idle, ...describeRuns(busy), ...describeStatus([...remaining])];
+  // The cause of a blocked transfer may be in the target cluster.
+  if (runs.some(({ errorCode }) => errorCode === 'COPIES_BLOCKED'))
+    for (const problem of problems)
+      if (problem.clusterId && runs.every((run) => run.clusterId !== problem.clusterId))
+        remaining.add(problem);
+  return [...idle, ...(busy.length > 0 ? describeRuns(busy) : []), ...describeStatus([...remaining])];
 }
 
 async function printLatest(options: StatusOptions, context: CliContext): Promise<void> {
