@@ -229,13 +229,11 @@ function isKind<K extends FaultKind>(fault: Fault, kind: K): fault is FaultByKin
   return fault.kind === kind;
 }
 
-/** The reason phrase and delay of the 595 response caused by a network partition. */
-export interface Partition {
-  readonly reason: string;
-  readonly afterMs: number;
-}
-
 /** Returns the network partition that separates two nodes, if any. */
-export function findPartition(faults: FaultRegistry, from: string, to: string): Partition | undefined {
+export function findPartition(
+  faults: FaultRegistry,
+  from: string,
+  to: string,
+): FaultByKind<'partition'> | undefined {
   return faults.find('partition', ({ nodes }) => nodes.includes(from) !== nodes.includes(to));
 }

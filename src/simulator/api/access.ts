@@ -120,7 +120,6 @@ function describePrivileges(cluster: Cluster, subject: Identity, path: string): 
 }
 
 export const accessHandlers: Handlers = {
-  'GET /access': () => ['users', 'groups', 'domains', 'acl', 'roles', 'ticket'].map((subdir) => ({ subdir })),
   'GET /access/domains': listDomains,
   'GET /access/ticket': () => null,
   'POST /access/ticket': login,

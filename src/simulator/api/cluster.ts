@@ -8,8 +8,6 @@ import { describeTask } from './tasks.ts';
 
 export const clusterHandlers: Handlers = {
   'GET /': () => ['version', 'cluster', 'nodes', 'storage', 'access', 'pools'].map((subdir) => ({ subdir })),
-  'GET /cluster': () =>
-    ['status', 'resources', 'nextid', 'tasks', 'options', 'ha', 'replication'].map((name) => ({ name })),
   'GET /version': ({ cluster }) => describeInstallation(cluster),
   'GET /nodes/{node}/version': ({ cluster }) => describeInstallation(cluster),
   'GET /cluster/status': getStatus,
@@ -21,11 +19,6 @@ export const clusterHandlers: Handlers = {
     'allowed-tags': [],
     ...Object.fromEntries(cluster.options),
   }),
-  'PUT /cluster/options': ({ cluster, parameters }) => {
-    for (const name of parameters.list('delete')) cluster.options.delete(name);
-    for (const [name, value] of parameters.entries()) if (name !== 'delete') cluster.options.set(name, value);
-    return null;
-  },
   ...haHandlers,
   'GET /cluster/replication': () => [],
   'GET /nodes': (call) =>
@@ -112,24 +105,11 @@ export const mappingHandlers: Handlers = {
 };
 
 function listMappings(type: 'pci' | 'usb' | 'dir'): Handler {
-  return ({ cluster, identity, parameters }) => {
-    const node = parameters.text('check-node');
-    return cluster.world.mappings
+  return ({ cluster, identity }) =>
+    cluster.world.mappings
       .filter((mapping) => mapping.type === type)
       .filter(({ id }) =>
         privileges.some((item) => cluster.permissions.has(identity, `/mapping/${type}/${id}`, item)),
       )
-      .map(({ id, nodes }) => ({
-        id,
-        type,
-        map: nodes.map((item) => `node=${item}`),
-        ...(node === undefined
-          ? {}
-          : {
-              checks: nodes.includes(node)
-                ? []
-                : [{ severity: 'warning', message: `No mapping for node ${node}.` }],
-            }),
-      }));
-  };
+      .map(({ id, nodes }) => ({ id, type, map: nodes.map((item) => `node=${item}`) }));
 }

@@ -134,7 +134,6 @@ export const haHandlers: Handlers = {
   },
   'PUT /cluster/ha/resources/{sid}': updateResource,
   'DELETE /cluster/ha/resources/{sid}': removeResource,
-  'GET /cluster/ha/status': () => ['current', 'manager_status'].map((name) => ({ name })),
   'GET /cluster/ha/status/current': listStatus,
   'GET /cluster/ha/status/manager_status': getManagerStatus,
 };

@@ -2,11 +2,12 @@ import type { Cluster } from '../engine/cluster.ts';
 import { isCdrom, isCloudinit, listConfigVolumes, parseVolumeId } from '../engine/drives.ts';
 import type { Guest } from '../engine/guests.ts';
 import { isHaManaged } from '../engine/high-availability.ts';
+import { parseIdMap, type IdMap } from '../engine/id-map.ts';
 import { serverError, parameterError } from '../errors.ts';
 import { requireGuest, requireUnlocked } from '../guests/guest-lock.ts';
 import { requestLater } from '../guests/ha-requests.ts';
 import { listLocalResources, listMissingMappings, type LocalResources } from '../guests/host-devices.ts';
-import { checkTargetStorages, parseStorageMap, type StorageMap } from '../guests/migration-volumes.ts';
+import { checkTargetStorages } from '../guests/migration-volumes.ts';
 import { migrateGuest, type Migration } from '../guests/migration.ts';
 import { requireRootForOption, requirePrivilege } from '../guests/privileges.ts';
 import { isUsable } from '../storage/access.ts';
@@ -47,9 +48,9 @@ export function forkMigration(call: ApiCall, migration: Migration): Promise<stri
 }
 
 /** Parses a migration's storage mapping and checks that the caller may use the target storages. */
-export function readStorageMap({ cluster, identity, parameters }: ApiCall, guest: Guest): StorageMap {
+export function readStorageMap({ cluster, identity, parameters }: ApiCall, guest: Guest): IdMap {
   const text = parameters.text('targetstorage') ?? parameters.text('target-storage');
-  const map = parseStorageMap(text);
+  const map = parseIdMap(text ?? '', 'targetstorage');
   if (text === undefined) return map;
   if (map.fallback !== '1') requirePrivilege(cluster, identity, `/vms/${guest.vmid}`, 'VM.Config.Disk');
   const targets = [

@@ -1,26 +1,14 @@
 import type { Node } from '../engine/cluster.ts';
-import { findZone, listVnets, listZones } from '../engine/networks.ts';
+import { findZone, listVnets } from '../engine/networks.ts';
 import type { ApiCall, Handlers } from './call.ts';
 
 export const networkHandlers: Handlers = {
   'GET /nodes/{node}/network': listInterfaces,
-  'GET /nodes/{node}/sdn/zones': (call) =>
-    listVisibleZones(call).map((zone) => ({ zone, status: 'available' })),
-  'GET /cluster/sdn/zones': (call) => listVisibleZones(call).map((zone) => ({ zone, type: 'simple' })),
   'GET /cluster/sdn/vnets': (call) =>
     call.cluster.world.vnets
       .filter(({ id }) => isVisible(call, id))
       .map(({ id, zone }) => ({ vnet: id, zone, type: 'vnet' })),
 };
-
-/** Lists the SDN zones visible to the caller, excluding the built-in `localnetwork` zone. */
-function listVisibleZones({ cluster, identity }: ApiCall): string[] {
-  const isVisible = (zone: string): boolean =>
-    ['SDN.Audit', 'SDN.Allocate'].some((privilege) =>
-      cluster.permissions.has(identity, `/sdn/zones/${zone}`, privilege),
-    );
-  return listZones(cluster).slice(1).filter(isVisible);
-}
 
 function isVisible({ cluster, identity }: ApiCall, bridge: string): boolean {
   const path = `/sdn/zones/${findZone(cluster, bridge)}/${bridge}`;

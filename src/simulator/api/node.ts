@@ -3,8 +3,6 @@ import { listCpuFlags } from '../guests/cpu.ts';
 import type { ApiCall, Handlers } from './call.ts';
 
 export const nodeHandlers: Handlers = {
-  'GET /nodes/{node}': () =>
-    ['qemu', 'lxc', 'storage', 'tasks', 'status', 'version', 'certificates'].map((name) => ({ name })),
   'GET /nodes/{node}/status': getStatus,
   'GET /nodes/{node}/certificates/info': listCertificates,
   'GET /nodes/{node}/capabilities/qemu/machines': listMachines,

@@ -39,16 +39,11 @@ export function createQemuHandlers(options: Endpoint['parameters']): Handlers {
   return {
     'GET /nodes/{node}/qemu': listVms,
     'POST /nodes/{node}/qemu': createVm,
-    [`GET ${base}`]: () =>
-      ['config', 'pending', 'clone', 'migrate', 'feature', 'status', 'template'].map((subdir) => ({
-        subdir,
-      })),
     [`DELETE ${base}`]: destroyVm,
     [`GET ${base}/config`]: (call) => getGuestConfig(call, requireCallGuest(call, 'qemu'), options),
     [`GET ${base}/pending`]: (call) => listPending(call, options),
     [`PUT ${base}/config`]: (call) => updateNow(call, options),
     [`POST ${base}/config`]: (call) => updateAsync(call, options),
-    [`GET ${base}/status`]: () => ['current', 'start', 'stop', 'shutdown'].map((subdir) => ({ subdir })),
     [`GET ${base}/status/current`]: (call) => describeCurrent(call.cluster, requireCallGuest(call, 'qemu')),
     [`GET ${base}/feature`]: getFeature,
     [`POST ${base}/clone`]: clone,

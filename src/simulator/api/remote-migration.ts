@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { createGuest, type GuestType } from '../engine/guests.ts';
+import { parseIdMap } from '../engine/id-map.ts';
 import { listBridges } from '../engine/networks.ts';
 import { ApiError, parameterError, serverError } from '../errors.ts';
 import { requireGuest, requireUnlocked } from '../guests/guest-lock.ts';
 import { injectVmidConflict } from '../guests/identity.ts';
 import { parseRemoteEndpoint, RemoteClient } from '../remote/client.ts';
-import { parseIdMap } from '../remote/id-map.ts';
 import { requireIncomingStorage } from '../remote/import.ts';
 import { migrateRemotely } from '../remote/migration.ts';
 import type { Network } from '../remote/network.ts';

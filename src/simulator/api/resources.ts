@@ -8,16 +8,6 @@ import { ApiResult } from '../http/envelope.ts';
 import { isUsable, measureSpace, type Space } from '../storage/access.ts';
 import type { ApiCall } from './call.ts';
 
-/** A node's row in /nodes and /cluster/resources. */
-export interface NodeRow {
-  readonly id: string;
-  readonly type: 'node';
-  readonly node: string;
-  readonly status: 'online' | 'offline' | 'unknown';
-  readonly level?: string;
-  readonly [metric: string]: unknown;
-}
-
 /** Handles `GET /cluster/resources`. Metrics come from each node's most recent status broadcast. */
 export function listResources(call: ApiCall): ApiResult {
   const { order } = call.cluster;
@@ -46,7 +36,7 @@ function listNodeResources(call: ApiCall): object[] {
  * Lists each node's status and, if the caller has Sys.Audit, its metrics. An unreachable node has no usage
  * metrics, but its capacity is still listed until its cached statistics expire.
  */
-export function listNodeRows({ cluster, identity, contacted }: ApiCall): NodeRow[] {
+export function listNodeRows({ cluster, identity, contacted }: ApiCall) {
   return [...cluster.nodes.values()].map((node) => {
     const hasMetrics = hasStatistics(cluster, { node: node.name, viewer: contacted });
     const isUp = cluster.canReach(contacted, node.name);

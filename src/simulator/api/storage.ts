@@ -112,7 +112,7 @@ function listNodeStorages(call: ApiCall): object[] {
     .filter(({ id }) => hasAny(call, id, ['Datastore.Audit', 'Datastore.AllocateSpace']))
     .filter((storage) => !parameters.flag('enabled') || !storage.disabled)
     .filter((storage) => !isRemote || (storage.shared && isFor(storage, [node, target])))
-    .map((storage) => ({ ...describeState(call, storage), ...describeFormats(call, storage) }));
+    .map((storage) => describeState(call, storage));
 }
 
 function hasContent(storage: Storage, contents: readonly string[]): boolean {
@@ -141,15 +141,6 @@ function describeState({ cluster, node }: ApiCall, storage: Storage): Record<str
     avail: available,
     ...(total > 0 ? { used_fraction: used / total } : {}),
   };
-}
-
-function describeFormats({ cluster, parameters }: ApiCall, storage: Storage): object {
-  if (!parameters.flag('format')) return {};
-  const { formats } = findKind(storage.type);
-  const supported = Object.fromEntries(formats.map((format) => [format, 1]));
-  const format = [supported, formats[0]];
-  if (cluster.behaviour.major < 9) return { format };
-  return { format, formats: { default: formats[0], supported: formats.toSorted() } };
 }
 
 function listContent(call: ApiCall): object[] {

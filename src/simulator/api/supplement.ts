@@ -34,7 +34,6 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
     ...listUsers(),
     ...listTokens(),
     ...listRoles(),
-    ...listIndexes(),
     createVm(bundled),
     resizeDisk(bundled),
     ...listFileEndpoints(),
@@ -49,6 +48,9 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
       path: requiredText,
       content: text,
     }),
+    define('GET /', all),
+    define('GET /access/domains', { user: 'world' }),
+    define('GET /nodes/{node}/time', needs('/nodes/{node}', 'Sys.Audit'), { node }, proxied),
     define('GET /nodes/{node}/certificates/info', all, { node }, proxied),
     define('GET /nodes/{node}/capabilities/qemu/machines', all, { node }, proxied),
     define('GET /nodes/{node}/disks/lvmthin', needs('/', 'Sys.Audit'), { node }, proxied),
@@ -144,28 +146,6 @@ function listRoles(): object[] {
         delete: flag,
       },
     ),
-  ];
-}
-
-function listIndexes(): object[] {
-  return [
-    define('GET /', all),
-    define('GET /access', all),
-    define('GET /access/domains', { user: 'world' }),
-    define('GET /cluster', all),
-    define('PUT /cluster/options', needs('/', 'Sys.Modify'), {
-      'next-id': text,
-      'tag-style': text,
-      bwlimit: text,
-      mac_prefix: text,
-      keyboard: text,
-      description: text,
-      migration: text,
-      delete: { ...text, format: 'pve-configid-list' },
-    }),
-    define('GET /nodes/{node}', all, { node }, proxied),
-    define('GET /nodes/{node}/time', needs('/nodes/{node}', 'Sys.Audit'), { node }, proxied),
-    define('GET /nodes/{node}/qemu/{vmid}/status', all, { node, vmid: vmid('path') }, proxied),
   ];
 }
 
@@ -317,7 +297,6 @@ function listHa(): object[] {
       digest: text,
       ...details,
     }),
-    define('GET /cluster/ha/status', all),
     define('GET /cluster/ha/status/manager_status', auditPermission),
   ];
 }
@@ -326,12 +305,8 @@ function listNetworks(): object[] {
   const type = { in: 'query', type: 'string', optional: true } as const;
   return [
     define('GET /nodes/{node}/network', all, { node, type }, proxied),
-    define('GET /nodes/{node}/sdn/zones', all, { node }, proxied),
-    define('GET /cluster/sdn/zones', all, { type }),
     define('GET /cluster/sdn/vnets', all),
-    ...['pci', 'usb', 'dir'].map((kind) =>
-      define(`GET /cluster/mapping/${kind}`, all, { 'check-node': { ...type, format: 'pve-node' } }),
-    ),
+    ...['pci', 'usb', 'dir'].map((kind) => define(`GET /cluster/mapping/${kind}`, all)),
   ];
 }
 

@@ -4,34 +4,12 @@ import { serverError, parameterError, permissionError } from '../errors.ts';
 import { ApiResult, Download } from '../http/envelope.ts';
 import type { ApiCall, Handlers } from './call.ts';
 
-/** The task fields that appear in both task list and task status responses. */
-export interface TaskRow {
-  readonly upid: string;
-  readonly node: string;
-  readonly pid: number;
-  readonly pstart: number;
-  readonly starttime: number;
-  readonly type: string;
-  readonly id: string;
-  readonly user: string;
-  readonly tokenid?: string;
-}
-
 /** Converts a task to its API representation, splitting the owner into `user` and `tokenid`. */
-export function describeTask(task: Task): TaskRow {
+export function describeTask(task: Task) {
   const { node, pid, pstart, startTime, type, id, user } = task.parts;
   const token = parseTokenId(user);
-  const row = {
-    upid: task.upid,
-    node,
-    pid,
-    pstart,
-    starttime: startTime,
-    type,
-    id,
-    user: getAccountUser(user),
-  };
-  return token ? { ...row, tokenid: token.id } : row;
+  const owner = { user: getAccountUser(user), ...(token && { tokenid: token.id }) };
+  return { upid: task.upid, node, pid, pstart, starttime: startTime, type, id, ...owner };
 }
 
 const killGrace = 1000;

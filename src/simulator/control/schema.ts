@@ -70,7 +70,6 @@ export const controlStepSchema = z.discriminatedUnion('do', [
     do: z.literal('remove-guest'),
     cluster,
     vmid,
-    keepVolumes: z.boolean().default(false),
     task: z.boolean().default(false),
   }),
   /** Takes a snapshot without validation. Does nothing if the name is already in use. */
@@ -101,9 +100,7 @@ export const controlStepSchema = z.discriminatedUnion('do', [
   /** Disables faults by ID or kind, or all faults if neither is specified. */
   z.object({ do: z.literal('fault-off'), cluster, id: z.string().optional(), kind: z.string().optional() }),
   z.object({ do: z.literal('set-user'), cluster, user: userSchema }),
-  z.object({ do: z.literal('remove-user'), cluster, id: z.string() }),
   z.object({ do: z.literal('set-token'), cluster, token: tokenSchema }),
-  z.object({ do: z.literal('remove-token'), cluster, user: z.string(), id: z.string() }),
   z.object({ do: z.literal('set-role'), cluster, role: roleSchema }),
   z.object({ do: z.literal('set-acl'), cluster, acl: aclSchema }),
   z.object({ do: z.literal('remove-acl'), cluster, acl: aclSchema }),

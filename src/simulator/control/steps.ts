@@ -3,6 +3,7 @@ import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import type { Cluster, Node } from '../engine/cluster.ts';
 import { changeDrive, formatDrive, listConfigVolumes, parseDrive } from '../engine/drives.ts';
 import type { Guest } from '../engine/guests.ts';
+import { applyChanges } from '../engine/property-string.ts';
 import { broadcast } from '../engine/statistics.ts';
 import type { Volume } from '../engine/volumes.ts';
 import { ControlError } from '../errors.ts';
@@ -111,10 +112,6 @@ function applyStep(cluster: Cluster, step: ClusterStep): void {
     }
     case 'set-user':
       return access.setUser(step.user);
-    case 'remove-user':
-      return access.removeUser(step.id);
-    case 'remove-token':
-      return access.removeToken(step.user, step.id);
     case 'set-role':
       return access.setRole(step.role);
     case 'set-acl':
@@ -126,15 +123,7 @@ function applyStep(cluster: Cluster, step: ClusterStep): void {
     case 'set-storage':
       return cluster.setStorage(step.storage);
     case 'set-options':
-      return applyChanges(cluster.options, step.options);
-  }
-}
-
-/** Sets the given options, and removes those whose value is null. */
-function applyChanges(options: Map<string, string>, changes: Record<string, string | null>): void {
-  for (const [key, value] of Object.entries(changes)) {
-    if (value === null) options.delete(key);
-    else options.set(key, value);
+      return void applyChanges(cluster.options, Object.entries(step.options));
   }
 }
 
@@ -167,7 +156,7 @@ type StepByAction<D extends ControlStep['do']> = Extract<ControlStep, { do: D }>
 function setGuest(cluster: Cluster, step: StepByAction<'set-guest'>): void {
   const guest = requireGuest(cluster, step.vmid);
   cluster.guests.change(guest, ({ config }) => {
-    applyChanges(config, step.config);
+    applyChanges(config, Object.entries(step.config));
     guest.node = step.node ?? guest.node;
     if (step.ha !== undefined) guest.ha = step.ha ?? undefined;
   });
@@ -188,11 +177,9 @@ function runAddGuest(cluster: Cluster, { guest }: StepByAction<'add-guest'>): vo
 
 function runRemoveGuest(cluster: Cluster, step: StepByAction<'remove-guest'>): ControlReport {
   const guest = requireGuest(cluster, step.vmid);
-  if (!step.keepVolumes) {
-    for (const drive of listConfigVolumes(guest.config)) {
-      const volume = cluster.volumes.findById(drive.volume, guest.node);
-      if (volume?.vmid === guest.vmid) cluster.volumes.remove(volume);
-    }
+  for (const drive of listConfigVolumes(guest.config)) {
+    const volume = cluster.volumes.findById(drive.volume, guest.node);
+    if (volume?.vmid === guest.vmid) cluster.volumes.remove(volume);
   }
   removeGuest(cluster, guest);
   forgetGuest(cluster, guest.vmid);

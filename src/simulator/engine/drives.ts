@@ -1,3 +1,5 @@
+import { applyChanges } from './property-string.ts';
+
 /** A parsed drive option, such as `local:9000/base-9000-disk-0.qcow2,size=1G`. */
 export interface Drive {
   /** The configuration key, such as `scsi0` or `rootfs`. */
@@ -42,12 +44,7 @@ export function changeDrive(
   volume: string,
   changes: Readonly<Record<string, string | undefined>> = {},
 ): Drive {
-  const options = new Map(drive.options);
-  for (const [key, value] of Object.entries(changes)) {
-    if (value === undefined) options.delete(key);
-    else options.set(key, value);
-  }
-  return { key: drive.key, volume, options };
+  return { key: drive.key, volume, options: applyChanges(new Map(drive.options), Object.entries(changes)) };
 }
 
 /** Lists drives in the lexicographic key order that Proxmox uses (scsi10 before scsi2). */

@@ -16,3 +16,15 @@ export function splitList(value: string): string[] {
   // oxlint-disable-next-line no-control-regex -- NUL is a separator of the API
   return value.split(/[,;\s\0]+/).filter((item) => item !== '');
 }
+
+/** Sets each option, or deletes it if it has no value. Returns the modified `options`. */
+export function applyChanges(
+  options: Map<string, string>,
+  changes: Iterable<[string, string | null | undefined]>,
+): Map<string, string> {
+  for (const [key, value] of changes) {
+    if (typeof value === 'string') options.set(key, value);
+    else options.delete(key);
+  }
+  return options;
+}

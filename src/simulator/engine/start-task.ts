@@ -1,3 +1,4 @@
+import { sleepUnlessAborted } from '../../lib/clock.ts';
 import type { Identity } from '../access/permissions.ts';
 import { serverError } from '../errors.ts';
 import type { Cluster } from './cluster.ts';
@@ -54,9 +55,6 @@ export async function startTask(cluster: Cluster, request: TaskRequest): Promise
 async function killLater(cluster: Cluster, task: Task, afterMs: number): Promise<void> {
   const ended = new AbortController();
   void task.ended.then(() => ended.abort());
-  const isDue = await cluster.clock.sleep(afterMs, ended.signal).then(
-    () => true,
-    () => false,
-  );
-  if (isDue) task.stop('kill');
+  await sleepUnlessAborted(cluster.clock, afterMs, ended.signal);
+  if (!ended.signal.aborted) task.stop('kill');
 }

@@ -101,11 +101,8 @@ export async function cloneContainer(
       const volume = await cloneVolume(call, { drive, full, request, created });
       config.set(drive.key, formatDrive(changeDrive(drive, describeVolume(volume))));
     }
-    cluster.guests.change(copy, () => {
-      copy.config.clear();
-      for (const [key, value] of config) copy.config.set(key, value);
-      copy.node = request.target ?? copy.node;
-    });
+    cluster.guests.replaceConfig(copy, config);
+    cluster.guests.change(copy, () => (copy.node = request.target ?? copy.node));
   } catch (error) {
     if (error instanceof WorkerKilled) throw error;
     await cleanUp(call, created);

@@ -1,7 +1,7 @@
 import type { Identity } from '../access/permissions.ts';
 import { isDriveKey } from '../engine/drives.ts';
 import type { Guest } from '../engine/guests.ts';
-import { splitList } from '../engine/property-string.ts';
+import { applyChanges, splitList } from '../engine/property-string.ts';
 import { serverError } from '../errors.ts';
 
 /** A requested update to a guest's configuration. */
@@ -69,17 +69,10 @@ export function setOption(guest: Guest, key: string, value: string | undefined):
 
 /** Returns the configuration with pending changes applied. */
 export function readPendingConfig({ config, pending }: Guest): Map<string, string> {
-  const future = new Map(config);
-  for (const [key, value] of pending) {
-    if (value === undefined) future.delete(key);
-    else future.set(key, value);
-  }
-  return future;
+  return applyChanges(new Map(config), pending);
 }
 
 export function applyPending(guest: Guest): void {
-  const future = readPendingConfig(guest);
+  applyChanges(guest.config, guest.pending);
   guest.pending.clear();
-  guest.config.clear();
-  for (const [key, value] of future) guest.config.set(key, value);
 }

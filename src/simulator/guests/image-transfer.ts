@@ -1,5 +1,6 @@
 import type { Cluster } from '../engine/cluster.ts';
 import type { Volume } from '../engine/volumes.ts';
+import { describeCopied } from '../remote/progress.ts';
 import { measureData, measureWrite } from '../storage/copy.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { writeToThinPool } from '../storage/thin-pool.ts';
@@ -44,7 +45,7 @@ export async function sendImage(
       stream?.receive(sent, now - started);
       if (stream || sent >= bytes || now - lastReported < getProgressInterval(now - started)) continue;
       lastReported = now;
-      log.write(describeSent(sent, lastReported - started));
+      log.write(describeCopied(sent, (lastReported - started) / 1000));
     }
   } finally {
     done();
@@ -52,7 +53,7 @@ export async function sendImage(
   cluster.transfers.count(node, { read: data, sent: bytes });
   cluster.transfers.count(target, { written: measureWrite(to, data) });
   if (stream) stream.end();
-  else log.writeTotals(bytes, cluster.clock.now() - started, describeSent);
+  else log.writeTotals(bytes, cluster.clock.now() - started);
 }
 
 /** Returns the number of bytes to transfer: only the written data for ZFS, otherwise the whole image. */
@@ -77,10 +78,4 @@ function measureQcow2({ size }: Volume): number {
   const counts = Math.ceil((data + tables + topTable) / countsOfBlock);
   // Add one cluster each for the header and the refcount table.
   return (data + tables + topTable + counts + 2) * clusterSize;
-}
-
-function describeSent(bytes: number, ms: number): string {
-  const seconds = Math.max(ms, 1) / 1000;
-  const [mega, mebi] = [bytes / 1e6, bytes / 1024 ** 2].map(Math.round);
-  return `${Math.round(bytes)} bytes (${mega} MB, ${mebi} MiB) copied, ${Number(seconds.toFixed(5))} s, ${Math.round(bytes / 1e6 / seconds)} MB/s`;
 }

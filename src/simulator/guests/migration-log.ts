@@ -1,4 +1,5 @@
 import type { Worker } from '../engine/tasks.ts';
+import { describeCopied } from '../remote/progress.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 
 /** A migration task log, in which each line starts with a UTC timestamp. */
@@ -22,12 +23,12 @@ export class MigrationLog {
   }
 
   /** Logs the `dd` summaries of the sender and receiver. */
-  writeTotals(bytes: number, ms: number, describe: (bytes: number, ms: number) => string): void {
+  writeTotals(bytes: number, ms: number): void {
     const records = Math.ceil(bytes / 4096);
     for (const full of [`${records}+0`, `${Math.floor(records / 32)}+${records % 32}`]) {
       this.write(`${full} records in`);
       this.write(`${full} records out`);
-      this.write(describe(bytes, ms));
+      this.write(describeCopied(bytes, ms / 1000));
     }
   }
 

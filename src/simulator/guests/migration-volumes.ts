@@ -9,52 +9,24 @@ import {
   type Drive,
 } from '../engine/drives.ts';
 import type { Guest } from '../engine/guests.ts';
+import { mapId, type IdMap } from '../engine/id-map.ts';
 import type { Volume } from '../engine/volumes.ts';
-import { parameterError, serverError } from '../errors.ts';
+import { serverError } from '../errors.ts';
 import { requireUsable } from '../storage/access.ts';
 import { isBaseInUse } from '../storage/volumes.ts';
 import type { MigrationLog } from './migration-log.ts';
-
-/** Maps source storages to target storages. */
-export interface StorageMap {
-  readonly pairs: ReadonlyMap<string, string>;
-  /** The target for storages that are not in `pairs`. The value `1` keeps the source storage ID. */
-  readonly fallback: string | undefined;
-}
-
-/** Parses a storage mapping such as `a:b,c:d`. An entry without a colon sets the default target. */
-export function parseStorageMap(text: string | undefined): StorageMap {
-  const pairs = new Map<string, string>();
-  let fallback: string | undefined;
-  for (const part of (text ?? '').split(/[,;\s]+/).filter((piece) => piece !== '')) {
-    const [from = '', to] = part.split(':');
-    if (to === undefined && fallback !== undefined) {
-      throw parameterError({
-        targetstorage: `failed to parse storage map: only one default mapping is allowed\n`,
-      });
-    }
-    if (to === undefined) fallback = from;
-    else pairs.set(from, to);
-  }
-  return { pairs, fallback };
-}
-
-function mapStorage(map: StorageMap, storage: string): string {
-  const fallback = map.fallback === undefined || map.fallback === '1' ? storage : map.fallback;
-  return map.pairs.get(storage) ?? fallback;
-}
 
 /** Throws if a target storage is unavailable on the target node or does not allow the content type. */
 export function checkTargetStorages(
   cluster: Cluster,
   guest: Guest,
-  to: { target: string; map: StorageMap },
+  to: { target: string; map: IdMap },
 ): void {
   for (const drive of listConfigVolumes(guest.config)) {
     const id = parseVolumeId(drive.volume);
     if (!id || (isCdrom(drive) && !isCloudinit(drive))) continue;
     const source = requireUsable(cluster, id.storage, guest.node);
-    const targetId = source.shared ? source.id : mapStorage(to.map, source.id);
+    const targetId = source.shared ? source.id : mapId(to.map, source.id);
     const storage = requireUsable(cluster, targetId, to.target);
     if (!storage.content.includes(guest.type === 'qemu' ? 'images' : 'rootdir')) {
       const content = guest.type === 'qemu' ? 'vm images' : 'CT rootdirs';
@@ -79,12 +51,12 @@ export interface ImageTransfer {
   readonly log: MigrationLog;
 }
 
-function listLocalVolumes(cluster: Cluster, guest: Guest, map: StorageMap): LocalVolume[] {
+function listLocalVolumes(cluster: Cluster, guest: Guest, map: IdMap): LocalVolume[] {
   return listLocalDrives(cluster, guest).flatMap((drive) => {
     const id = parseVolumeId(drive.volume);
     const from = id && cluster.storages.get(id.storage);
     const volume = id && cluster.volumes.find(id.storage, id.name, guest.node);
-    const to = from && cluster.storages.get(mapStorage(map, from.id));
+    const to = from && cluster.storages.get(mapId(map, from.id));
     return from && volume && to && !isIso(drive) ? [{ drive, volume, from, to }] : [];
   });
 }
@@ -118,7 +90,7 @@ function isIso(drive: Drive): boolean {
 /** Options for the pre-migration volume scan. */
 export interface Scan {
   readonly guest: Guest;
-  readonly map: StorageMap;
+  readonly map: IdMap;
   /** Whether a running VM with local disks may be migrated. */
   readonly withLocalDisks?: boolean | undefined;
 }

@@ -2,6 +2,7 @@ import { describeError } from '../../lib/hub-error.ts';
 import type { Cluster } from '../engine/cluster.ts';
 import { changeDrive, formatDrive, isCloudinit, resetEfiSize } from '../engine/drives.ts';
 import { describeConfigPath, type Guest } from '../engine/guests.ts';
+import type { IdMap } from '../engine/id-map.ts';
 import { describeVolume, inheritContents, type Volume } from '../engine/volumes.ts';
 import { serverError, WorkerKilled } from '../errors.ts';
 import { allocateVolume, cleanUp, freeVolume } from '../storage/allocation.ts';
@@ -14,7 +15,7 @@ import { defaultLockWait, requireUnlocked, withFileLock, withGuestLock } from '.
 import { listLocalResources, listMissingMappings } from './host-devices.ts';
 import { sendImage } from './image-transfer.ts';
 import { MigrationLog } from './migration-log.ts';
-import { checkTargetStorages, scanVolumes, type LocalVolume, type StorageMap } from './migration-volumes.ts';
+import { checkTargetStorages, scanVolumes, type LocalVolume } from './migration-volumes.ts';
 import { setRunning } from './power.ts';
 
 /** The duration of a migration's cleanup phase in milliseconds. */
@@ -163,7 +164,7 @@ async function finish(call: StorageCall, { migration, log, copies }: Phase): Pro
 export interface Migration {
   readonly guest: Guest;
   readonly target: string;
-  readonly map: StorageMap;
+  readonly map: IdMap;
   /** Whether a stopped guest that uses local devices may be migrated. */
   readonly force?: boolean | undefined;
   /** Whether a running VM with local disks may be migrated. */

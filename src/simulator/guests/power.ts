@@ -161,14 +161,8 @@ function requireContent({ cluster }: StorageCall, volume: string): void {
   }
 }
 
-interface Nic {
-  readonly key: string;
-  readonly value: string;
-  readonly bridge: string;
-}
-
 /** Lists the NICs whose bridge does not exist on the node. */
-function listNicsWithoutBridge({ cluster, node }: StorageCall, { config }: Guest): Nic[] {
+function listNicsWithoutBridge({ cluster, node }: StorageCall, { config }: Guest) {
   const available = listBridges(cluster, node);
   return [...config].flatMap(([key, value]) => {
     const bridge = readBridge(key, value);

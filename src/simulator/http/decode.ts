@@ -1,3 +1,4 @@
+import { unescape } from 'node:querystring';
 import { z } from 'zod';
 import type { RawParameters, RawValue } from '../api/call.ts';
 import type { Behaviour } from '../behaviour.ts';
@@ -31,7 +32,7 @@ export function parseAddress(target: string): Address | undefined {
   const segments = (match?.[2] ?? '')
     .split('/')
     .filter((part) => part !== '')
-    .map(decodeSegment);
+    .map((part) => unescape(part));
   return { format: match?.[1], segments, path: `/${segments.join('/')}`, query: new URLSearchParams(query) };
 }
 
@@ -143,15 +144,6 @@ function describeBrokenJson(body: string, { brokenJson }: Behaviour, cause: unkn
 
 function readType(header: string): string {
   return (header.split(';')[0] ?? '').trim().toLowerCase();
-}
-
-function decodeSegment(segment: string): string {
-  try {
-    return decodeURIComponent(segment);
-  } catch (error) {
-    if (error instanceof URIError) return segment;
-    throw error;
-  }
 }
 
 function splitOnce(text: string, separator: string): [string, string] {

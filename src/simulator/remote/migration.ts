@@ -8,6 +8,7 @@ import {
   resetEfiSize,
 } from '../engine/drives.ts';
 import { renderConfig, type Guest } from '../engine/guests.ts';
+import { mapId, type IdMap } from '../engine/id-map.ts';
 import { readBridge } from '../engine/networks.ts';
 import { describeVolume, type Volume } from '../engine/volumes.ts';
 import { ApiError, serverError, WorkerKilled, WorkerStopped } from '../errors.ts';
@@ -27,7 +28,6 @@ import { requireUsable } from '../storage/access.ts';
 import { cleanUp } from '../storage/allocation.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import type { RemoteClient } from './client.ts';
-import { mapId, type IdMap } from './id-map.ts';
 import { importConfig } from './import.ts';
 import { breakTransfer, TunnelClient } from './tunnel-client.ts';
 import type { Tunnel } from './tunnel.ts';

@@ -1,5 +1,5 @@
-import { splitList } from '../engine/property-string.ts';
 import { parameterError } from '../errors.ts';
+import { splitList } from './property-string.ts';
 
 /** Maps storage or bridge IDs from the source cluster to the target cluster. */
 export interface IdMap {
@@ -11,7 +11,10 @@ export interface IdMap {
 }
 
 /** Parses an ID mapping such as `a:b,c:d`. `parameter` is the name used in validation errors. */
-export function parseIdMap(text: string, parameter: 'target-storage' | 'target-bridge'): IdMap {
+export function parseIdMap(
+  text: string,
+  parameter: 'targetstorage' | 'target-storage' | 'target-bridge',
+): IdMap {
   const pairs = new Map<string, string>();
   const entries = splitList(text);
   const defaults = entries.filter((entry) => entry !== '1' && !entry.includes(':'));
@@ -32,6 +35,6 @@ export function mapId(map: IdMap, id: string): string {
 }
 
 function mappingError(parameter: string, reason: string): Error {
-  const kind = parameter === 'target-storage' ? 'storage' : 'bridge';
+  const kind = parameter === 'target-bridge' ? 'bridge' : 'storage';
   return parameterError({ [parameter]: `failed to parse ${kind} map: ${reason}\n` });
 }
