@@ -7,13 +7,7 @@ import type { Database } from '../store/database.ts';
 import type { Store } from '../store/store.ts';
 import { roles } from './caller.ts';
 import { AccessError, tokenNotFoundError } from './errors.ts';
-import {
-  formatToken,
-  generateTokenSecret,
-  hashSecret,
-  serializeTokenClusters,
-  type SecretGenerator,
-} from './token.ts';
+import { formatToken, generateTokenSecret, hashSecret, serializeTokenClusters } from './token.ts';
 
 /** A token's database row and the plaintext token. The plaintext cannot be retrieved later. */
 export interface IssuedToken {
@@ -33,20 +27,14 @@ export interface TokenService {
 export interface TokenServiceOptions {
   readonly store: Store;
   readonly clock: Clock;
-  /** Generates token secrets. Defaults to a cryptographically secure generator. */
-  readonly generateSecret?: SecretGenerator;
 }
 
-export function createTokenService({
-  store,
-  clock,
-  generateSecret = generateTokenSecret,
-}: TokenServiceOptions): TokenService {
+export function createTokenService({ store, clock }: TokenServiceOptions): TokenService {
   return {
     create: async (input) => {
       const { name, role, clusterIds, expiresAt } = parseTokenInput(input);
       validateExpiry(expiresAt, clock.now());
-      const secret = generateSecret();
+      const secret = generateTokenSecret();
       const row = await store.transaction(async (database) => {
         await requireClusters(database, clusterIds ?? []);
         const clusters = serializeTokenClusters(clusterIds);
@@ -64,7 +52,7 @@ export function createTokenService({
         return database.apiToken.update({ where: { id }, data: { revokedAt: new Date(clock.now()) } });
       }),
     rotate: async (id, { expiresAt } = {}) => {
-      const secret = generateSecret();
+      const secret = generateTokenSecret();
       const row = await store.transaction(async (database) => {
         const token = await requireToken(database, id);
         if (token.revokedAt !== null) throw tokenRevokedError(id);

@@ -53,9 +53,7 @@ export interface TokenParts {
   readonly secret: string;
 }
 
-export type SecretGenerator = () => string;
-
-export const generateTokenSecret: SecretGenerator = () => randomBytes(32).toString('hex');
+export const generateTokenSecret = (): string => randomBytes(32).toString('hex');
 
 /** Formats a token as `thub_<id>_<secret>`. */
 export function formatToken({ id, secret }: TokenParts): string {

@@ -239,10 +239,6 @@ export function formatCloneState(state: CloneState): string {
   return JSON.stringify(state);
 }
 
-export function formatRemoveState(state: RemoveState): string {
-  return JSON.stringify(state);
-}
-
 /** Serializes the `parameters` of a new step. */
 export function formatInitialState(recipe: CloneOptions | RemoveOptions | UpdateOptions): string {
   return JSON.stringify({ recipe });

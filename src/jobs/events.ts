@@ -1,18 +1,10 @@
 import { EventEmitter } from 'node:events';
 import type { RunRow, StepRow } from './rows.ts';
 
-export interface TemplateChanged {
-  clusterId: string;
-  vmid: number;
-  /** The template's node; undefined if the template no longer exists. */
-  node?: string;
-  /** The `kind` of the TemplateChange row. */
-  change: string;
-}
-
 /** The outcome of a scan. `errorCode` is set if the scan failed. */
 export interface ClusterScanned {
   clusterId: string;
+  /** Whether the scan could read the cluster. If false, no template records were updated. */
   reached: boolean;
   templates: number;
   errorCode?: string;
@@ -23,7 +15,7 @@ export interface ClusterScanned {
 export interface JobEventMap {
   run: [RunRow];
   step: [StepRow];
-  template: [TemplateChanged];
+  template: [];
   scan: [ClusterScanned];
   /** Emitted with a cluster's ID when another server changes that cluster's runs. */
   remoteChange: [string];

@@ -13,11 +13,6 @@ export interface StoreCopyOptions {
   confirm(): Promise<void>;
 }
 
-export interface StoreCopyResult {
-  readonly tables: number;
-  readonly rows: number;
-}
-
 /** Time limits for the copy transactions, in milliseconds. */
 const transactionLimits = { maxWait: 30_000, timeout: 3_600_000 };
 
@@ -28,7 +23,7 @@ const transactionLimits = { maxWait: 30_000, timeout: 3_600_000 };
  *
  * @throws {DatabaseError} `DATABASE_NOT_EMPTY` or `COPY_DIFFERS`.
  */
-export function copyStore({ from, to, force, confirm }: StoreCopyOptions): Promise<StoreCopyResult> {
+export function copyStore({ from, to, force, confirm }: StoreCopyOptions) {
   const models = listModels(from.tables);
   // Read from a consistent snapshot.
   const reading = { ...transactionLimits, isolationLevel: 'Serializable' } as const;

@@ -1,3 +1,4 @@
+import type { ClusterScanned } from '../../jobs/index.ts';
 import type { Clock, Random } from '../../lib/clock.ts';
 import type { Log } from '../../lib/log.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
@@ -7,7 +8,7 @@ import { computeRetryDelay, withRetries } from '../../proxmox/http/retry.ts';
 import { wrapClient } from '../../proxmox/wrapper.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
-import type { Replicator, ScanReport } from '../replication/index.ts';
+import type { Replicator } from '../replication/index.ts';
 import { ClassError } from './errors.ts';
 import type { ClassRow } from './model.ts';
 
@@ -105,7 +106,7 @@ export async function refreshInventory(context: ClassContext, clusterId: string)
 async function scanWithRetries(
   { replicator, clock, random }: ClassContext,
   clusterId: string,
-): Promise<ScanReport | undefined> {
+): Promise<ClusterScanned | undefined> {
   for (let attempt = 1; ; attempt += 1) {
     const [report] = await replicator.scan(clusterId);
     if (report?.reached === true || attempt === maxScanAttempts) return report;

@@ -80,7 +80,6 @@ export type {
   RemovalResult,
   ReplicaRemoval,
   Replicator,
-  ScanReport,
   Schedule,
 } from './types.ts';
 export { describeModifiedCopy, listRepairWarnings, needsRepair } from './plan/drift.ts';

@@ -157,10 +157,7 @@ async function record(
   const reached = reachable && !guestsHidden;
   const { code: errorCode, message: errorMessage } = failure ?? {};
   events.emit('scan', { clusterId, reached, templates: templates.length, errorCode, errorMessage });
-  for (const { kind, vmid } of summary.changes) {
-    const node = templates.find((template) => template.vmid === vmid)?.node;
-    events.emit('template', { clusterId, vmid, node, change: kind });
-  }
+  if (summary.changes.length > 0) events.emit('template');
   if (reached)
     await unlessScanSuperseded(store, observation, async (guardedStore) => {
       for (const listener of engine.hooks.scanListeners)

@@ -1,5 +1,6 @@
 import { toNewStep } from '../../guests/index.ts';
 import {
+  type ClusterScanned,
   cancelRun,
   getCluster,
   retryRun,
@@ -24,7 +25,7 @@ import { readRunWaits, type RunWait } from './run-waits.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import { refreshPlan, scanOnce } from './scan.ts';
 import { readSchedule, runTimers } from './timers.ts';
-import type { Replicator, ScanReport } from './types.ts';
+import type { Replicator } from './types.ts';
 
 /** The parts of the replicator that other features implement. */
 interface ReplicatorParts extends Pick<Replicator, 'approveRemovals'> {
@@ -123,19 +124,16 @@ function createLifecycle(engine: Engine & ReplicationRuntime): Pick<Replicator, 
   };
 }
 
-function scanClusters(engine: ReplicationRuntime, clusterId?: string): Promise<ScanReport[]> {
+function scanClusters(engine: ReplicationRuntime, clusterId?: string): Promise<ClusterScanned[]> {
   const clusters = clusterId === undefined ? [...engine.clusters.values()] : [getCluster(engine, clusterId)];
   return Promise.all(
     clusters.map(async (cluster) => {
       cluster.cache.guests.expire();
-      const { observation, summary } = await scanOnce({ engine, cluster });
-      const count = (kind: string) => summary.changes.filter((change) => change.kind === kind).length;
+      const { observation } = await scanOnce({ engine, cluster });
       return {
         clusterId: cluster.id,
         reached: observation.reachable && !observation.guestsHidden,
         templates: observation.templates.length,
-        appeared: count('DISCOVERED'),
-        missing: count('MISSING'),
         errorCode: observation.failure?.code,
         errorMessage: observation.failure?.message,
       };

@@ -2,6 +2,7 @@ import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts'
 import type { OriginalBlockerCode, StepSpec } from '../../guests/index.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type {
+  ClusterScanned,
   GuestKind,
   JobEvents,
   LeasedResources,
@@ -107,17 +108,6 @@ export interface PlanPreview {
   errorMessage?: string;
 }
 
-export interface ScanReport {
-  clusterId: string;
-  /** Whether the scan could read the cluster. If false, no template records were updated. */
-  reached: boolean;
-  templates: number;
-  appeared: number;
-  missing: number;
-  errorCode?: string;
-  errorMessage?: string;
-}
-
 /** Selects the replicas to remove. Exactly one field must be set. */
 export interface ReplicaSelection {
   /** VMIDs of replicas. Originals and guests not created by Template Hub are rejected. */
@@ -182,7 +172,7 @@ export interface Replicator {
   /** Stops the service and releases its leases. Running Proxmox tasks are not interrupted. */
   stop(): Promise<void>;
   /** Scans one or all clusters without replicating. @throws {JobError} `CLUSTER_NOT_FOUND` */
-  scan(clusterId?: string): Promise<ScanReport[]>;
+  scan(clusterId?: string): Promise<ClusterScanned[]>;
   /**
    * Queues a run for each requested cluster, or extends a run that is already queued.
    *

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import * as enums from '../../../prisma/generated/sqlite/enums.ts';
+import { parseJson } from '../../lib/json.ts';
 import { isStorable } from '../../lib/validation.ts';
 import type { Column } from '../../store/tables.ts';
 import { RequestError } from '../errors.ts';
@@ -82,15 +83,6 @@ function invalidCursor(): RequestError {
     'BAD_USER_INPUT',
     'Invalid cursor for this list and sort order. Use "endCursor" or "startCursor" from a page of the same query.',
   );
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch (error) {
-    if (error instanceof SyntaxError) return undefined;
-    throw error;
-  }
 }
 
 /** Builds the condition for the rows that sort after a position. */

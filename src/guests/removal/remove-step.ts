@@ -14,13 +14,7 @@ import type { Database } from '../../store/database.ts';
 import { describeHidden, inspectProvenVmid, inspectVmid, type PresentGuest } from '../inspection.ts';
 import { checkRepurposed, hasFingerprint } from '../ownership.ts';
 import { type ResultWriter, completeStep } from '../phases/register.ts';
-import {
-  formatRemoveState,
-  readRemoveOptions,
-  readRemoveState,
-  requireVmid,
-  type RetiredOriginal,
-} from '../step-state.ts';
+import { readRemoveOptions, readRemoveState, requireVmid, type RetiredOriginal } from '../step-state.ts';
 import { awaitTask, failWithoutEffect, hasRunningTask, isSuccess } from '../tasks.ts';
 import { findLeftoverVolumes, addVolumeAdvice } from '../volumes.ts';
 import { beginDeletion } from './deletion.ts';
@@ -153,7 +147,7 @@ async function recordLeftoverVolumes(
 ): Promise<StepRow> {
   const leftovers = await findLeftoverVolumes(context, guest);
   if (leftovers.length === 0) return step;
-  const parameters = formatRemoveState(addVolumeAdvice(readRemoveState(step), leftovers));
+  const parameters = JSON.stringify(addVolumeAdvice(readRemoveState(step), leftovers));
   return context.journal.writeStep(step, { parameters });
 }
 

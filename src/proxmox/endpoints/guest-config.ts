@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
 import { guestPath, type GuestAddress } from '../guests/address.ts';
 import { parseDisks, type Disk } from '../guests/disks.ts';
+import { parseProperties } from '../guests/host-requirements.ts';
 import { get, type CallOptions, type ParameterValue } from '../http/call.ts';
 import {
   flag,
@@ -123,19 +124,14 @@ function toOptions(raw: Record<string, unknown>): Record<string, string> {
 
 function toConfig(found: z.output<typeof configFields>, options: Record<string, string>): GuestConfig {
   const { name, hostname, memory, meta, ...rest } = found;
-  const createdAt = getProperty(meta, 'ctime');
+  const createdAt = parseProperties(meta ?? '', '').get('ctime');
   return {
     ...rest,
     name: name ?? hostname,
     // Since Proxmox VE 8.0, `memory` may be a property string: `current=2048`.
-    memory: memory === undefined ? undefined : Number(getProperty(memory, 'current') ?? memory),
+    memory: memory === undefined ? undefined : Number(parseProperties(memory, '').get('current') ?? memory),
     createdAt: createdAt === undefined ? undefined : Number(createdAt),
     disks: parseDisks(options),
     options,
   };
-}
-
-function getProperty(properties: string | undefined, key: string): string | undefined {
-  const found = properties?.split(',').find((property) => property.startsWith(`${key}=`));
-  return found?.slice(key.length + 1);
 }

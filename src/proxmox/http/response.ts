@@ -1,13 +1,9 @@
 import { promisify } from 'node:util';
 import { gunzip } from 'node:zlib';
 import { z } from 'zod';
+import { parseJson } from '../../lib/json.ts';
 import { sortKeys } from '../lenient-schemas.ts';
 import { TransportError, type TransportResponse } from './transport.ts';
-
-export interface ErrorBody {
-  message: string;
-  parameterErrors: Readonly<Record<string, string>>;
-}
 
 const envelope = z.looseObject({ data: z.unknown() });
 const failure = z.looseObject({
@@ -25,7 +21,7 @@ export function parseEnvelope(body: string): { data: unknown } | undefined {
  * Extracts the error message, whose location depends on the Proxmox version: the `message` field, a
  * plain-text body, or the reason phrase. Appends any parameter errors.
  */
-export function parseErrorBody({ body, reason }: Pick<TransportResponse, 'body' | 'reason'>): ErrorBody {
+export function parseErrorBody({ body, reason }: Pick<TransportResponse, 'body' | 'reason'>) {
   const beginning = body.slice(0, responseLimits.failureCharacters);
   const parsed = failure.safeParse(parseJson(beginning));
   const { message, errors } = parsed.success ? parsed.data : {};
@@ -47,16 +43,6 @@ function flatten(errors: Readonly<Record<string, string>>): string {
 function plainText(body: string): string {
   const text = body.trim();
   return text.startsWith('{') || text.startsWith('<') ? '' : text;
-}
-
-function parseJson(body: string): unknown {
-  try {
-    return JSON.parse(body);
-  } catch (error) {
-    // Discard the syntax error: it quotes the body, which may contain a ticket.
-    if (error instanceof SyntaxError) return undefined;
-    throw error;
-  }
 }
 
 const unzip = promisify(gunzip);

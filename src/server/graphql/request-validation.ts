@@ -1,6 +1,7 @@
 import { GraphQLError } from 'graphql';
 import type { GraphQLParams } from 'graphql-yoga';
 import type { YogaPlugin } from '../../graphql/execution/yoga.ts';
+import { parseJson } from '../../lib/json.ts';
 import { isStorable, unstorableMessage } from '../../lib/validation.ts';
 
 /**
@@ -26,19 +27,11 @@ export function useJsonOnly(): YogaPlugin {
 /** Parses a request body. Replaces Yoga's parser, which treats an object with a `then` key as a promise. */
 function parseParams(text: string): GraphQLParams {
   const params = parseJson(text);
+  if (params === undefined) throw badRequestError(400, 'The request body is not valid JSON.');
   if (typeof params !== 'object' || params === null)
     throw badRequestError(400, 'The request body must be a JSON object.');
   if ('then' in params) throw badRequestError(400, 'Unknown request parameter "then".');
   return params;
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch (error) {
-    if (error instanceof SyntaxError) throw badRequestError(400, 'The request body is not valid JSON.');
-    throw error;
-  }
 }
 
 /** Maximum nesting depth of request parameters. Prevents stack overflows in recursive processing. */

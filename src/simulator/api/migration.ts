@@ -52,11 +52,8 @@ export function readStorageMap({ cluster, identity, parameters }: ApiCall, guest
   const text = parameters.text('targetstorage') ?? parameters.text('target-storage');
   const map = parseIdMap(text ?? '', 'targetstorage');
   if (text === undefined) return map;
-  if (map.fallback !== '1') requirePrivilege(cluster, identity, `/vms/${guest.vmid}`, 'VM.Config.Disk');
-  const targets = [
-    ...map.pairs.values(),
-    ...(map.fallback === undefined || map.fallback === '1' ? [] : [map.fallback]),
-  ];
+  if (!map.isIdentity) requirePrivilege(cluster, identity, `/vms/${guest.vmid}`, 'VM.Config.Disk');
+  const targets = [...map.pairs.values(), ...(map.fallback === undefined ? [] : [map.fallback])];
   for (const storage of targets)
     requirePrivilege(cluster, identity, `/storage/${storage}`, 'Datastore.AllocateSpace');
   return map;

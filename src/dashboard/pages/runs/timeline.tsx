@@ -109,23 +109,16 @@ export interface Segment<Step> {
   readonly line: number;
 }
 
-/** A horizontal band of the timeline that holds the steps for one target node. */
-export interface Lane<Step> {
-  readonly node: string;
-  readonly lines: number;
-  readonly segments: readonly Segment<Step>[];
-}
-
 type TimedStep = Pick<StepRow, 'targetNode' | 'startedAt' | 'finishedAt'>;
 
 /**
- * Arranges the steps that have started into one lane per node. `from` and `to` are epoch milliseconds, and
- * `span` is the axis length in milliseconds.
+ * Arranges the steps that have started into one lane, a horizontal band, per target node. `from` and `to`
+ * are epoch milliseconds, and `span` is the axis length in milliseconds.
  */
 export function arrangeLanes<Step extends TimedStep>(
   steps: readonly Step[],
   { from, to, span = to - from }: { from: number; to: number; span?: number },
-): Lane<Step>[] {
+) {
   const all = Math.max(1, span);
   const started = steps
     .flatMap((step) => (step.startedAt === null ? [] : [{ step, begin: Date.parse(step.startedAt) }]))

@@ -97,16 +97,11 @@ function evaluateOutdated(
   return { placement: { ...placement, reason: { code: 'OUTDATED_KEPT', message } } };
 }
 
-/** Reasons why a template is not copied: an exclusion in the policy or a problem in the cluster. */
-interface PlacementReasons {
-  exclusion?: Reason<ReasonCode>;
-  blocker?: Reason<ReasonCode>;
-}
-
+/** Finds why a template is not copied: an exclusion in the policy or a problem in the cluster. */
 function findPlacementReasons(
   { source, node }: { source: PlanTemplate; node: ClusterModel['nodes'][number] },
   { input, model }: PlanContext,
-): PlacementReasons {
+) {
   const pair = { source, node: node.name };
   const { policy } = input;
   // Replacing a replica requires a comparison with the source, so only first copies can do without it.

@@ -20,18 +20,13 @@ import type {
   PlannedStep,
 } from './types.ts';
 
-/** Replica removals, split into those that can start now and those that must wait for a replacement. */
-export interface PlannedRemovals {
-  now: PlannedRemoval[];
-  later: PlannedRemoval[];
-}
-
 /**
  * Selects the copies to remove: replaced replicas, copies of retired versions and, if the policy allows,
  * orphans. Considers only guests with their own lineage marker on online nodes. Blockers such as protection,
- * linked clones and locks are checked later.
+ * linked clones and locks are checked later. Removals in `now` can start; those in `later` must wait for a
+ * replacement.
  */
-export function planReplicaRemovals(context: PlanContext, steps: readonly PlannedStep[]): PlannedRemovals {
+export function planReplicaRemovals(context: PlanContext, steps: readonly PlannedStep[]) {
   const replicas = [...context.model.replicas.values()].flat();
   const planned = new Set(
     steps.map(({ sourceVmid, targetNode }) => formatPlacementKey(sourceVmid, targetNode)),

@@ -6,6 +6,7 @@ import type {
   RevocationResult,
   SavedFamily,
 } from '../../../features/families/index.ts';
+import { parseJson } from '../../../lib/json.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
 import { defineInput, inputArgument, dropNulls } from '../inputs.ts';
@@ -265,11 +266,8 @@ defineMutation('removeFamily', {
 
 /** Parses the `rules` input field. @throws {MutationError} `INVALID_INPUT` */
 export function readJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch (error) {
-    if (error instanceof SyntaxError)
-      throw new MutationError('INVALID_INPUT', 'The rules are not valid JSON.', ['input', 'rules']);
-    throw error;
-  }
+  const rules = parseJson(text);
+  if (rules === undefined)
+    throw new MutationError('INVALID_INPUT', 'The rules are not valid JSON.', ['input', 'rules']);
+  return rules;
 }
