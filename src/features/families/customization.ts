@@ -20,19 +20,18 @@ const fileSchema = z.object({
   path: z.string(),
   encoding: z.string().catch(''),
   content: z.unknown().optional(),
+  permissions: z.unknown().optional(),
 });
 
-function listFiles({ cloudConfig }: Customization): { path: string; text: string }[] {
+function listFiles({ cloudConfig }: Customization): { path: string; text: string; permissions?: unknown }[] {
   return [cloudConfig?.['write_files']].flat().map((entry) => {
-    const { path = '', encoding = '', content = '' } = fileSchema.safeParse(entry).data ?? {};
+    const { path = '', encoding = '', content = '', permissions } = fileSchema.safeParse(entry).data ?? {};
     const binary = binarySchema.safeParse(content).data?.['!!binary'];
     const text = binary ?? (typeof content === 'string' ? content : '');
     const bytes = Buffer.from(text, binary !== undefined || encoding.includes('64') ? 'base64' : 'utf8');
     try {
-      return {
-        path,
-        text: String(encoding.includes('gz') ? gunzipSync(bytes, { maxOutputLength: 2 ** 20 }) : bytes),
-      };
+      const unpacked = encoding.includes('gz') ? gunzipSync(bytes, { maxOutputLength: 2 ** 20 }) : bytes;
+      return { path, permissions, text: String(unpacked) };
     } catch {
       return { path, text: '' };
     }
@@ -90,12 +89,12 @@ const fatalCommands = [
     'must not restart or stop the guest; remove the command, because the build powers the guest off itself and every clone boots afresh',
   ],
   [
-    /^cloud-init .*\bstatus\b.* (--wait|-w)\b/,
+    /^(cloud-init .*\bstatus|systemctl .*is-system-running)\b.* (--wait|-w)\b/,
     'must not wait for cloud-init, which would wait for itself; remove the command',
   ],
   [
-    /^cloud-init( -\S+)* clean\b/,
-    'must not run "cloud-init clean"; remove the command, because the build resets cloud-init itself',
+    /^(cloud-init( -\S+)* clean|touch \S*cloud-init\.disabled|(apt(-get)?|dnf|yum|systemctl) .*\b(purge|remove|disable|mask) (.* )?cloud-init(\.\w+)?)( |$)/,
+    'must not clean, disable or remove cloud-init; remove the command, because the build resets cloud-init itself and every clone needs it',
   ],
 ] as const;
 
@@ -120,6 +119,7 @@ const hosts = `${undone}, because Proxmox has cloud-init rewrite /etc/hosts; edi
 const identity = 'is removed after the customization, so that every clone gets its own identity';
 const network =
   'does not configure the network; use options.ipconfig0 for clones and buildAddress for the build';
+const decimalMode = 'has a decimal number as its permissions; write an octal text, such as "0644"';
 const jinjaVariable = /\{\{-? *(v1\.|ds\.|merged_\w*cfg|(local_hostname|instance_id|distro\w*)\b)/;
 const undoneFiles = [
   [/^\/etc\/hosts$/, hosts],
@@ -160,8 +160,9 @@ export function listSourceWarnings(source: ImageSource): string[] {
     ),
     'ssh_keys' in config && `cloudConfig.ssh_keys ${identity}`,
     'network' in config && `cloudConfig.network ${network}`,
-    ...listFiles(source).map(({ path }, index) => {
-      const reason = undoneFiles.find(([pattern]) => pattern.test(path))?.[1];
+    ...listFiles(source).map(({ path, permissions }, index) => {
+      const isDecimal = typeof permissions === 'number' && /^[67][0-7]{2}$/.test(String(permissions));
+      const reason = isDecimal ? decimalMode : undoneFiles.find(([pattern]) => pattern.test(path))?.[1];
       return reason && `cloudConfig.write_files[${index}] ${reason}`;
     }),
     ...listBuildCommands(source).map(({ path: [list, index], line }) => {

@@ -70,6 +70,10 @@ test.for<[unknown]>([
   ['cloud-init status --wait'],
   [['cloud-init', 'status', '--long', '-w']],
   ['cloud-init clean --logs'],
+  ['systemctl is-system-running --wait'],
+  [['touch', '/etc/cloud/cloud-init.disabled']],
+  ['apt-get -y purge cloud-init'],
+  ['systemctl disable --now cloud-init.service'],
 ])('the entry %j is refused', ([entry]) => {
   expect(refusedPaths(run('true', entry))).toEqual(['source.cloudConfig.runcmd.1']);
   expect(refusedPaths({ cloudConfig: { bootcmd: [entry] } })).toEqual(['source.cloudConfig.bootcmd.0']);
@@ -93,6 +97,9 @@ test.for<[unknown]>([
   ['shutdown() { echo bye; }'],
   ['git init 0; terraform init'],
   ['cloud-init status --long'],
+  ['rm -f /etc/cloud/cloud-init.disabled'],
+  ['apt-get purge -y cloud-initramfs-growroot'],
+  ['systemctl mask cloud-init-hotplugd.socket'],
   [null],
 ])('the entry %j is accepted', ([entry]) => expect(refusedPaths(run(entry))).toBeUndefined());
 
@@ -137,6 +144,9 @@ test.for<[object, string[]]>([
   [run('docker ps --format "{{ .ID }}"'), []],
   [{ cloudConfig: { manage_etc_hosts: false } }, ['cloudConfig.manage_etc_hosts']],
   [script('127.0.0.2 a', { path: '/etc/hosts' }), ['cloudConfig.write_files[0]']],
+  [script('', { permissions: 755 }), ['cloudConfig.write_files[0]']],
+  [script('', { permissions: 0o755 }), []],
+  [script('', { permissions: '755' }), []],
   [run('cat /etc/hosts', 'echo 127.0.0.2 a >> /etc/hosts'), ['cloudConfig.runcmd[1]']],
 ])('%j has warnings about %j', ([settings, paths]) =>
   expect(listSourceWarnings(sourceOf(settings)).map((warning) => warning.split(' ')[0])).toEqual(paths),

@@ -12,9 +12,11 @@ const imageUser = '(debian|ubuntu|almalinux|rocky|cloud-user|centos|fedora|alpin
 const imageUserReference = new RegExp(
   String.raw`(/home/|~|"owner":"|"groups":[^\]]*"|\b(usermod|adduser|g?passwd|chown|chsh|su|runuser|loginctl|sudo -\w*u)\b((?!\\n|"[\]}])[^;&|]){0,80}?[ ":])${imageUser}(?![\w.-])|"${imageUser}:`,
 );
+const passwordChange = /\bchpasswd\b(?!":\{"expire":\w+\})|passwd\W+-stdin|usermod\W+(-p|--password)\b/;
 
 /** Returns the settings of the account that is the default user on a clone, as far as the cloud-config has any. */
-function findDefaultUser({ user, users }: CloudConfig, ciuser: string | undefined): CloudConfig | undefined {
+function findDefaultUser(config: CloudConfig, ciuser: string | undefined): CloudConfig | undefined {
+  const { users, user = mapping.safeParse(config['system_info']).data?.['default_user'] } = config;
   if (user) return typeof user === 'string' ? { name: user } : mapping.safeParse(user).data;
   const name = new RegExp(`^(default|${imageUser})$`);
   return [users]
@@ -29,11 +31,9 @@ export function chooseDefaultUser(config: CloudConfig, ciuser: string | undefine
   const text = JSON.stringify({ ...config, users: undefined });
   if ('user' in config || lacksDefault || imageUserReference.test(text)) return {};
   if (ciuser) return { user: { ...findDefaultUser(config, ciuser), name: ciuser } };
-  const isNeeded = ['users', 'password', 'chpasswd', 'ssh_authorized_keys', 'ssh_import_id'].some(
-    (key) => key in config,
-  );
+  const needs = pick(config, /^(users|password|chpasswd|ssh_authorized_keys|ssh_import_id|system_info)$/);
   // The schema of cloud-init 22 rejects an empty list, but accepts an entry that lists no names.
-  return isNeeded ? {} : { users: [[]] };
+  return Object.keys(needs).length > 0 ? {} : { users: [[]] };
 }
 
 /** The keys whose modules would apply the image's default on a clone. They need no network and hold no password. */
@@ -54,8 +54,8 @@ export function listCloneDefaults(config: CloudConfig, ciuser: string | undefine
   if (Object.keys(keptApt).length > 0) defaults['apt'] = keptApt;
 
   const own = findDefaultUser(config, ciuser) ?? {};
-  const user = pick(own, 'user' in config ? /^(name|sudo)$/ : /^sudo$/);
-  const setsPassword = 'password' in config || /\bchpasswd\b(?!":\{"expire":\w+\})/.test(text);
+  const user = pick(own, 'user' in config || 'system_info' in config ? /^(name|sudo)$/ : /^sudo$/);
+  const setsPassword = 'password' in config || passwordChange.test(text);
   if (setsPassword || (own['lock_passwd'] ?? own['lock-passwd']) === false) user['lock_passwd'] = false;
   if (Object.keys(user).length > 0) defaults['system_info'] = { default_user: user };
   return defaults;

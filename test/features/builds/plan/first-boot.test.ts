@@ -18,6 +18,7 @@ test.for<Case>([
   ],
   [{ users: [{ name: 'course' }] }, 'admin', {}],
   [{ user: 'course' }, 'admin', {}],
+  [{ system_info: { default_user: { name: 'course' } } }, undefined, {}],
 ])('the build of %j with ciuser %s adds %j', ([config, ciuser, expected]) =>
   expect(chooseDefaultUser(config, ciuser)).toEqual(expected),
 );
@@ -27,6 +28,14 @@ const defaultUser = (settings: object) => ({ system_info: { default_user: settin
 test.for<Case>([
   [{ runcmd: ['true'], chpasswd: { expire: false }, apt: { sources: {} } }, undefined, {}],
   [{ user: 'course', password: 'a' }, undefined, defaultUser({ name: 'course', lock_passwd: false })],
+  [
+    defaultUser({ name: 'course', lock_passwd: false, plain_text_passwd: 'a' }),
+    undefined,
+    defaultUser({ name: 'course', lock_passwd: false }),
+  ],
+  [{ runcmd: ['echo a | passwd --stdin rocky'] }, undefined, defaultUser({ lock_passwd: false })],
+  [{ runcmd: [['usermod', '-p', '$6$a', 'ubuntu']] }, undefined, defaultUser({ lock_passwd: false })],
+  [{ runcmd: ['usermod -aG docker ubuntu', 'mkdir -p /srv/a'] }, undefined, {}],
   [{ runcmd: ['echo debian:a | chpasswd'] }, undefined, defaultUser({ lock_passwd: false })],
   [
     { users: [{ name: 'admin', lock_passwd: false, sudo: null }] },
