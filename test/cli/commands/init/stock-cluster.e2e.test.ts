@@ -69,7 +69,7 @@ async function openStockCluster(version: string) {
   }
 
   const flags = ['init', `--address=${server.url}`, `--fingerprint=${server.fingerprint}`];
-  return { folder, server, mirror, flags, listGuests, paste, serve };
+  return { simulator, folder, server, mirror, flags, listGuests, paste, serve };
 }
 
 test('the dialog leads to Debian 13 on every node with one paste', async () => {
@@ -126,6 +126,21 @@ test('an unattended setup for classes deploys and starts a class', async () => {
       .flatMap(({ name, running }) => (running ? name : []))
       .sort(),
   ).toEqual(['Go-1', 'Go-2', 'Go-teacher']);
+});
+
+test('a second paste keeps the token and applies the rest of the block', async () => {
+  const { folder, mirror, flags, paste, simulator } = await openStockCluster('9.2.11');
+  const print = async (args: string[]) =>
+    (await runHubInProcess([...args, '--print-commands'], { folder })).stdout;
+  const environment = { PVE_TOKEN: withValue.parse(JSON.parse(await paste(await print(flags)))).value };
+
+  const args = [...flags, '--use=classes', '--image=debian-13', `--mirror=${mirror.url}`];
+  const send = await logIn({ simulator });
+  const countErrors = async () =>
+    (await pasteCommands(await print(args), send)).filter(({ code }) => code !== 0).length;
+  // The user and the token exist, and then also the storage.
+  expect([await countErrors(), await countErrors()]).toEqual([2, 3]);
+  expect(await runHubInProcess([...args, '--yes'], { folder, environment })).toMatchObject({ code: 0 });
 });
 
 test('a second run adds cloud images and classes to an existing token with one paste', async () => {
