@@ -41,7 +41,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster: lab }
             exp_annotations:
-              summary: Cluster lab cannot be scanned. Run hub cluster probe lab
+              summary: Cluster lab cannot be scanned. Run template-hub cluster probe lab
 
   - name: A cluster stays degraded
     interval: 1m
@@ -55,7 +55,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster: lab, status: DEGRADED }
             exp_annotations:
-              summary: Cluster lab is degraded. Run hub cluster list
+              summary: Cluster lab is degraded. Run template-hub cluster list
 
   - name: Scans stop
     interval: 1m
@@ -84,7 +84,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster: lab, code: UNAUTHENTICATED }
             exp_annotations:
-              summary: Cluster lab rejected the credentials. Run hub doctor --cluster lab
+              summary: Cluster lab rejected the credentials. Run template-hub doctor --cluster lab
 
   - name: The credentials are rejected again
     interval: 1m
@@ -98,7 +98,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster: lab, code: UNAUTHENTICATED }
             exp_annotations:
-              summary: Cluster lab rejected the credentials. Run hub doctor --cluster lab
+              summary: Cluster lab rejected the credentials. Run template-hub doctor --cluster lab
 
   - name: A certificate is rejected for the first time
     interval: 1m
@@ -127,7 +127,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster: lab }
             exp_annotations:
-              summary: A run failed on cluster lab. Run hub replicate status --cluster lab
+              summary: A run failed on cluster lab. Run template-hub replicate status --cluster lab
 
   - name: Two servers report the same partially failed run
     interval: 1m
@@ -143,7 +143,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster: lab }
             exp_annotations:
-              summary: A run failed on cluster lab. Run hub replicate status --cluster lab
+              summary: A run failed on cluster lab. Run template-hub replicate status --cluster lab
 
   - name: A replica stays outdated
     interval: 1m
@@ -171,7 +171,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster: lab, state: FAILED }
             exp_annotations:
-              summary: Cluster lab has 3 failed placements. Run hub replicate plan
+              summary: Cluster lab has 3 failed placements. Run template-hub replicate plan
 
   - name: An image becomes stale
     interval: 1m
@@ -191,7 +191,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, family: debian-13 }
             exp_annotations:
-              summary: The image of family debian-13 is 90d 0h 0m 0s old. Run hub family check debian-13
+              summary: The image of family debian-13 is 90d 0h 0m 0s old. Run template-hub family check debian-13
 
   - name: A build fails and a later build succeeds
     interval: 1m
@@ -205,7 +205,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, family: debian-13 }
             exp_annotations:
-              summary: The last check or build of family debian-13 failed. Run hub status
+              summary: The last check or build of family debian-13 failed. Run template-hub status
       - { alertname: TemplateHubBuildFailed, eval_time: 12m, exp_alerts: [] }
 
   - name: Webhook deliveries accumulate

@@ -19,13 +19,13 @@ groups:
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: Cluster {{ $labels.cluster }} cannot be scanned. Run hub cluster probe {{ $labels.cluster }}
+          summary: Cluster {{ $labels.cluster }} cannot be scanned. Run template-hub cluster probe {{ $labels.cluster }}
       - alert: TemplateHubClusterDegraded
         expr: template_hub_cluster_status{status="DEGRADED"} == 1
         for: 30m
         labels: { severity: warning }
         annotations:
-          summary: Cluster {{ $labels.cluster }} is degraded. Run hub cluster list
+          summary: Cluster {{ $labels.cluster }} is degraded. Run template-hub cluster list
       - alert: TemplateHubScanStale
         expr: template_hub_scan_age_seconds > 3600
         labels: { severity: warning }
@@ -38,7 +38,7 @@ groups:
           or (template_hub_proxmox_request_duration_seconds_count{code="UNAUTHENTICATED"} unless template_hub_proxmox_request_duration_seconds_count offset 15m)
         labels: { severity: warning }
         annotations:
-          summary: Cluster {{ $labels.cluster }} rejected the credentials. Run hub doctor --cluster {{ $labels.cluster }}
+          summary: Cluster {{ $labels.cluster }} rejected the credentials. Run template-hub doctor --cluster {{ $labels.cluster }}
       - alert: TemplateHubCertificateChanged
         expr: |
           increase(template_hub_proxmox_request_duration_seconds_count{code="TLS_UNTRUSTED"}[15m]) > 0
@@ -50,7 +50,7 @@ groups:
         expr: max by (cluster) (template_hub_recent_failed_runs) > 0
         labels: { severity: warning }
         annotations:
-          summary: A run failed on cluster {{ $labels.cluster }}. Run hub replicate status --cluster {{ $labels.cluster }}
+          summary: A run failed on cluster {{ $labels.cluster }}. Run template-hub replicate status --cluster {{ $labels.cluster }}
       - alert: TemplateHubReplicasOutdated
         expr: template_hub_replica_lag_seconds > 86400
         labels: { severity: warning }
@@ -61,17 +61,17 @@ groups:
         for: 1h
         labels: { severity: warning }
         annotations:
-          summary: Cluster {{ $labels.cluster }} has {{ $value }} failed placements. Run hub replicate plan
+          summary: Cluster {{ $labels.cluster }} has {{ $value }} failed placements. Run template-hub replicate plan
       - alert: TemplateHubImageStale
         expr: max by (family) (template_hub_family_image_age_seconds and template_hub_family_image_stale == 1)
         labels: { severity: warning }
         annotations:
-          summary: The image of family {{ $labels.family }} is {{ $value | humanizeDuration }} old. Run hub family check {{ $labels.family }}
+          summary: The image of family {{ $labels.family }} is {{ $value | humanizeDuration }} old. Run template-hub family check {{ $labels.family }}
       - alert: TemplateHubBuildFailed
         expr: max by (family) (template_hub_family_build_failed) == 1
         labels: { severity: warning }
         annotations:
-          summary: The last check or build of family {{ $labels.family }} failed. Run hub status
+          summary: The last check or build of family {{ $labels.family }} failed. Run template-hub status
       - alert: TemplateHubWebhookBacklog
         expr: template_hub_webhook_deliveries{state="pending"} > 100
         for: 30m

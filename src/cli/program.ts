@@ -109,10 +109,12 @@ const fileErrorHints = new Map([
 function printError(
   { code, message: reason, command, commands: fix = [] }: HubError,
   asJson: boolean,
-  { stderr }: CliContext,
+  { stderr, environment }: CliContext,
 ): void {
   const cause = command ? `${reason.replace(/\.$/, '')}. See: ${command}` : reason;
-  const message = [cause, ...(fix.length > 0 ? ['Run on a Proxmox node:'] : []), ...fix].join('\n');
+  const isDenied = environment['SERVICE_ENVIRONMENT_FILE'] && reason.includes('permission denied');
+  const advice = isDenied && process.getuid?.() ? ['Run the command as root or with sudo.'] : [];
+  const message = [cause, ...(fix.length > 0 ? ['Run on a Proxmox node:'] : advice), ...fix].join('\n');
   if (asJson) writeJson(stderr, { error: { code, message: rewriteCommandHints(message, stderr) } });
   else writeText(stderr, message);
 }

@@ -49,3 +49,14 @@ export function rewriteCommandHints(text: string, options: CommandHintOptions = 
   const { ownCommand = installation.isCheckout ? 'hub' : 'template-hub' } = options;
   return ownCommand === 'hub' ? text : text.replaceAll(hints, ownCommand);
 }
+
+/** Names of the fields that may suggest a command. Editable text, such as a cloud-config, must stay unchanged. */
+export const adviceFields =
+  /^(commands?|remedy|reason|powerReason|warnings|error|message|detail)$|(Message|Detail|Error)$/;
+
+/** Rewrites the hints in the value of such a field: a text, a list or a promise of either. */
+export function rewriteAdvice(value: unknown): unknown {
+  if (value instanceof Promise) return value.then(rewriteAdvice);
+  if (Array.isArray(value)) return value.map(rewriteAdvice);
+  return typeof value === 'string' ? rewriteCommandHints(value) : value;
+}

@@ -1,6 +1,8 @@
+import { PassThrough } from 'node:stream';
 import { assertObjectType, graphql, GraphQLSchema } from 'graphql';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { detectCommandName } from '../../src/cli/context.ts';
+import { writeJson } from '../../src/cli/output/writer.ts';
 import { createSchema } from '../../src/graphql/schema/index.ts';
 import { replyError } from '../../src/server/response/reply.ts';
 import { installation } from '../../src/telemetry/command-hints.ts';
@@ -24,6 +26,14 @@ test('GraphQL advice names the installed command', async () => {
     contextValue: {},
   });
   expect(data).toEqual({ message: 'See: template-hub doctor', commands: ['template-hub scan'] });
+});
+
+test('JSON output names the installed command in advice, but not in other text', () => {
+  const output = new PassThrough();
+  writeJson(output, [{ commands: ['hub scan'], lastError: 'See: hub doctor', description: 'hub scan' }]);
+  expect(JSON.parse(String(output.read()))).toEqual([
+    { commands: ['template-hub scan'], lastError: 'See: template-hub doctor', description: 'hub scan' },
+  ]);
 });
 
 test('HTTP errors name the installed command', () => {

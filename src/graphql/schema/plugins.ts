@@ -5,7 +5,7 @@ import { z } from 'zod';
 import type { AuditResult } from '../../access/audit-log.ts';
 import { describeCaller } from '../../access/caller.ts';
 import { isValidIdempotencyKey } from '../../store/idempotency.ts';
-import { rewriteCommandHints } from '../../telemetry/command-hints.ts';
+import { adviceFields, rewriteAdvice } from '../../telemetry/command-hints.ts';
 import type { GraphqlContext } from '../context.ts';
 import { RequestError } from '../errors.ts';
 import { isTeacherField } from './teacher-fields.ts';
@@ -123,9 +123,6 @@ class IdempotencyPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
 export const idempotencyPlugin = 'idempotency';
 SchemaBuilder.registerPlugin(idempotencyPlugin, IdempotencyPlugin);
 
-/** Names of the fields that may suggest a command. Editable text, such as a cloud-config, must stay unchanged. */
-const adviceFields = /^(commands?|remedy|reason|warnings|error|message|detail)$|(Message|Detail)$/;
-
 /** Makes suggested commands name the installed CLI. */
 class CommandHintsPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
   override wrapResolve(resolve: Resolver<Types>, field: PothosOutputFieldConfig<Types>): Resolver<Types> {
@@ -135,9 +132,3 @@ class CommandHintsPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
 
 export const commandHintsPlugin = 'commandHints';
 SchemaBuilder.registerPlugin(commandHintsPlugin, CommandHintsPlugin);
-
-function rewriteAdvice(value: unknown): unknown {
-  if (value instanceof Promise) return value.then(rewriteAdvice);
-  if (Array.isArray(value)) return value.map(rewriteAdvice);
-  return typeof value === 'string' ? rewriteCommandHints(value) : value;
-}

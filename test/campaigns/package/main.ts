@@ -187,6 +187,8 @@ async function checkService(): Promise<void> {
   appendFileSync(join(root, environmentFile), '\nLOG_LEVEL=info\n');
   // Printed commands must work here, where `hub` is another program.
   assert.match(asRoot('template-hub', 'backup', '/tmp/backup.db'), / template-hub restore /);
+  const asNobody = { root, user: { uid: 65_534, gid: 65_534 }, args: ['template-hub', 'status'] };
+  assert.throws(() => runInRoot(asNobody), /with sudo/);
 }
 
 /** Lists the owner, mode and checksum of everything that the administrator would lose. */

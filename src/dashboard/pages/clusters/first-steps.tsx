@@ -7,16 +7,16 @@ export function FirstSteps() {
   return (
     <>
       <h1>No clusters configured</h1>
-      <p>Connect your first cluster in two steps. With the Debian package, “template-hub init” does both.</p>
+      <p>With the Debian package, only the first step is needed. Run it as root.</p>
       <ol class="steps">
         <li>
           <p>{initInstruction}</p>
-          <Snippet text="hub init" label={initInstruction} />
+          <Snippet text="template-hub init" label={initInstruction} />
         </li>
         <li>
           <p>Stop this server and start it again:</p>
-          <Snippet text="hub serve" label="Stop this server and start it again:" />
-          <small>In a source checkout, use “npm run -s hub --” instead of “hub”.</small>
+          <Snippet text="template-hub serve" label="Stop this server and start it again:" />
+          <small>In a source checkout, use “npm run -s hub --” instead of “template-hub”.</small>
         </li>
       </ol>
     </>
