@@ -20,7 +20,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/classes': ['features/doctor', 'features/families', 'features/replication', ...engine],
   'features/families': ['features/replication', ...engine],
   'features/removals': ['features/builds', 'features/families', 'features/replication', ...engine],
-  'features/links': ['features/replication', ...engine],
+  'features/links': ['features/doctor', 'features/replication', ...engine],
   'features/status': ['features/families', 'features/replication', ...engine],
   'features/doctor': ['features/status', 'features/replication', 'config', ...engine],
   'features/legacy-import': ['inventory', 'config', 'store', 'lib'],

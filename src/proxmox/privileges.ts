@@ -86,11 +86,18 @@ const buildsRole = new Set<string>([
   requiredTo.startGuests,
 ]);
 
-/** The documented roles. The others add to `TemplateHub`, and classes also need `studentRole`, in order to assign it. */
+/** The documented roles. Those for builds and classes add to `TemplateHub`. Classes also need `studentRole`, in order to assign it. */
 export const roles = {
   TemplateHub: [...replicationRole],
   TemplateHubBuilds: [...buildsRole.difference(replicationRole)],
   TemplateHubClasses: [requiredTo.setMacAddresses, requiredTo.takeSnapshots],
+  TemplateHubLink: [
+    ...requiredTo.acceptTransfers,
+    ...createFromScratch,
+    ...configureCloudInit,
+    requiredTo.allocateDisks,
+    requiredTo.useBridges,
+  ],
 } satisfies Record<string, readonly string[]>;
 
 /** The ACL path of an unused VMID, which shows the privileges that an account inherits on new guests. */

@@ -10,6 +10,7 @@ it.each([
   ['TemplateHub', 'README.md', roles.TemplateHub],
   ['TemplateHubBuilds', 'docs/guides/cloud-images.md', roles.TemplateHubBuilds],
   ['TemplateHubLink', 'docs/guides/cross-cluster-replication.md', link.map(({ privilege }) => privilege)],
+  ['TemplateHubLink', 'docs/guides/cross-cluster-replication.md', roles.TemplateHubLink],
   ['TemplateHubClasses', 'docs/installation.md', roles.TemplateHubClasses],
 ])('defines %s in %s with exactly the required privileges', async (role, file, required) => {
   const text = await readFile(new URL(`../../${file}`, import.meta.url), 'utf8');

@@ -15,6 +15,7 @@ export const linkPlanFields = graphql(`
       address
       node
       error
+      commands
     }
     lines {
       sourceVmid

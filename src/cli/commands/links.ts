@@ -115,6 +115,7 @@ function describeLinks(links: ResultOf<typeof linksDocument>['links']): Block[] 
 /** Formats the check result for each endpoint of a link. */
 function describeEndpoints(plan: LinkPlanView): Block[] {
   const { endpoints, errorMessage } = plan;
+  const commands = [...new Set(endpoints.flatMap((endpoint) => endpoint.commands))];
   return [
     [styled('bold', formatLinkName(plan)), errorMessage === null ? '' : `: ${errorMessage}`],
     ...endpoints.map(({ address, node, error }) =>
@@ -122,6 +123,8 @@ function describeEndpoints(plan: LinkPlanView): Block[] {
         ? createNote(styled('green', '✓'), `${address} (${node ?? ''}) is accessible`)
         : createNote(styled('red', '✗'), `${address}: ${error}`),
     ),
+    ...(commands.length > 0 ? [`Run on a node of cluster ${plan.toClusterId}:`] : []),
+    ...commands.map((command) => `  ${command}`),
   ];
 }
 

@@ -7,7 +7,7 @@
 
 export { checkLinks } from './checks/links.ts';
 export type { PrivilegeRequirement } from './checks/privilege-requirements.ts';
-export { buildAccountCommands } from './checks/grants.ts';
+export { buildAccountCommands, buildGrant } from './checks/grants.ts';
 export { readGrant } from './checks/privileges.ts';
 export { planInitialRun, scanForDoctor } from './checks/replicas.ts';
 export { withDiagnosticClient, withDuplicateClusterGuard } from './client.ts';

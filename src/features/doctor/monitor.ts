@@ -62,12 +62,13 @@ async function checkPrivileges(
     const message = `For ${feature}, the Proxmox account needs ${list}`;
     const earlier = known.find((finding) => `${finding.message}. `.startsWith(`${message}. `));
     if (earlier) return earlier;
-    const { commands, cause } = await readGrant(client, needs);
+    const { commands, paths, cause } = await readGrant(client, needs);
     const details = {
       subject: `privileges for ${feature}`,
       title: 'Privilege missing',
       message: message + cause,
-      commands,
+      // Only the doctor knows which storages, nodes and guests a restricted account needs.
+      commands: paths.every((path) => path === '/') ? commands : [`hub doctor --cluster ${client.clusterId}`],
     };
     return { kind: 'BLOCKED', code: 'PRIVILEGE_MISSING', ...details } as const;
   });

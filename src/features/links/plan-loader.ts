@@ -16,9 +16,10 @@ import { finalPhases } from '../../jobs/index.ts';
 import type { NodeEndpoint } from '../../lib/endpoint.ts';
 import { describeError } from '../../lib/hub-error.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { getPermissions, type Permissions } from '../../proxmox/endpoints/access.ts';
+import { getPermissions, readAccountAccess, type Permissions } from '../../proxmox/endpoints/access.ts';
 import { getClusterStatus } from '../../proxmox/endpoints/cluster.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
+import { roles } from '../../proxmox/privileges.ts';
 import { readUnwantedVersions, type PlanRequest } from '../replication/index.ts';
 import {
   confirmLinkedCluster,
@@ -205,16 +206,20 @@ async function probeEndpoint(
   { link, paths, signal }: ProbeOptions,
 ): Promise<EndpointFacts> {
   const client = context.connect(link, entry);
+  const facts: EndpointFacts = { entry };
   try {
-    const permissions = await readPermissions(client, paths, signal);
+    facts.permissions = await readPermissions(client, paths, signal);
+    const held = Object.values(facts.permissions);
+    if (roles.TemplateHubLink.some((name) => held.some((granted) => !(name in granted))))
+      facts.access = await ignoreProxmoxError(readAccountAccess(client));
     const { members } = await getClusterStatus(client, { signal });
     const node = members.find(({ local }) => local)?.name;
     const error = node === undefined ? `${entry.host} did not report its node name` : undefined;
-    return { entry, node, permissions, error };
+    return { ...facts, node, error };
   } catch (error) {
     signal?.throwIfAborted();
     if (!isProxmoxError(error)) throw error;
-    if (error.code !== 'TLS_UNTRUSTED') return { entry, error: describeError(error) };
+    if (error.code !== 'TLS_UNTRUSTED') return { ...facts, error: describeError(error) };
     // The usual advice, to pin the cluster again, does not change a link's own fingerprints.
     const advice = `Run "pvenode cert info" on the node and add its fingerprint to the link's "fingerprint" list, which defaults to the fingerprints of cluster ${link.to}`;
     return { entry, error: `Cannot verify ${entry.host}: ${error.serverMessage}. ${advice}` };

@@ -60,7 +60,7 @@ function toDiagnosis({ plan, input }: LinkPlanResult) {
     toClusterId,
     errorCode: blocker?.code ?? null,
     errorMessage: blocker?.message ?? null,
-    endpoints: checkLinkEndpoints(input).map(({ address, error }) => ({ address, error: error ?? null })),
+    endpoints: checkLinkEndpoints(input).map((status) => ({ ...status, error: status.error ?? null })),
     lines: lines.map(({ status: state, reason, warnings }) => ({
       state,
       warnings,

@@ -77,6 +77,8 @@ function describeFinding(clusterId: string, { linkTo, ...finding }: PlanFinding)
     linkTo === undefined
       ? `hub replicate plan --cluster ${clusterId}`
       : `hub link plan --from ${clusterId} --to ${linkTo}`;
+  const needsCheck = linkTo !== undefined && ['PRIVILEGE_MISSING', 'NO_ENDPOINT'].includes(finding.code);
+  const check = needsCheck ? [`hub link check --from ${clusterId} --to ${linkTo}`] : [];
   return createProblem(
     { ...finding, clusterId },
     {
@@ -84,7 +86,7 @@ function describeFinding(clusterId: string, { linkTo, ...finding }: PlanFinding)
       subject,
       title,
       discriminator: [linkTo, discriminator].filter(Boolean).join('/') || null,
-      remedy: { commands: [command] },
+      remedy: { commands: [...check, command] },
     },
   );
 }

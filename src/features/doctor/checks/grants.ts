@@ -1,6 +1,7 @@
 /**
- * Builds the `pveum` commands that grant the documented roles. They never widen a restricted account or remove a
- * privilege: an ACL entry replaces the roles that its path inherits, and a user's entry replaces those of its groups.
+ * Builds the `pveum` commands that grant the documented roles. A restricted account gets them only on the paths that
+ * the caller names. They never remove a privilege, although an ACL entry replaces the roles that its path inherits,
+ * and a user's entry replaces those of its groups.
  *
  * @see Proxmox VE Administration Guide, "Permission Management", "Inheritance"
  */
@@ -15,6 +16,8 @@ type Holder = Pick<AclEntry, 'type' | 'id'>;
 
 export interface Grant {
   readonly commands: string[];
+  /** The ACL paths on which the commands assign roles. */
+  readonly paths: string[];
   /** A sentence to append to the problem's message, with its leading period. Usually empty. */
   readonly cause: string;
 }
@@ -22,9 +25,11 @@ export interface Grant {
 const definitions: Readonly<Record<string, readonly string[]>> = roles;
 const baseRole = 'TemplateHub';
 const featureRoles = { builds: ['TemplateHubBuilds'], classes: ['TemplateHubClasses', studentRole] };
+/** A link's token belongs to another account, whose only role this is. */
+const linkRole = 'TemplateHubLink';
 /** Starts the name of a role with one privilege. The only built-in role with Sys.Modify is Administrator. */
 const singlePrefix = `${baseRole}-`;
-const readOnly: string[] = [requiredTo.readCluster, requiredTo.readPools, ...requiredTo.cloneOriginals];
+const narrow: string[] = [requiredTo.readPools, ...requiredTo.acceptTransfers, ...requiredTo.cloneOriginals];
 
 /**
  * Builds the commands that create a user, the roles for replication and the given features, and lastly an API token.
@@ -47,7 +52,7 @@ export function buildAccountCommands(
 /** Builds the commands that grant the missing privileges, where the base role is or else where they are needed. */
 export function buildGrant(missing: readonly Need[], access: AccountAccess, version: string): Grant {
   const { user, token, acl } = access;
-  if (acl === undefined) return grantWithoutAcl(missing, access, version);
+  if (acl === undefined) return { ...grantWithoutAcl(missing, access, version), paths: ['/'] };
   const holders: Holder[] = user === 'root@pam' ? [] : [{ type: 'user', id: user }];
   if (token !== undefined && acl.isSeparated) holders.push({ type: 'token', id: `${user}!${token}` });
   const entries = holders.flatMap((holder) => missing.flatMap((need) => planEntries(holder, need, acl)));
@@ -61,6 +66,7 @@ export function buildGrant(missing: readonly Need[], access: AccountAccess, vers
   const added = entries.flatMap(({ role, isKept }) => (isKept ? [] : role));
   return {
     commands: [...defineRoles(added, version), ...assignments],
+    paths: entries.map(({ path }) => path),
     cause: entries.some(({ type }) => type === 'token')
       ? '. The token has privilege separation, so it needs roles of its own'
       : '',
@@ -99,11 +105,12 @@ function planEntries(
     return sorted.map((entry) => ({ ...entry, ...holder, path: at }));
   };
   const [current = []] = effective;
-  const has = (name: string) => current.some(({ role }) => role === baseRole || allows(role, name));
+  const has = (name: string) =>
+    current.some(({ role }) => [baseRole, linkRole].includes(role) || allows(role, name));
   const isUnrestricted = has(requiredTo.createGuests) && has(requiredTo.allocateDisks);
-  // Where a restricted account only has to read, the base role would let it delete guests.
-  const isReading = !isUnrestricted && lacking.every((name) => readOnly.includes(name));
-  const documented = isReading ? [] : chooseRoles({ path, privileges: lacking, feature });
+  // Where a restricted account only has to read or accept transfers, a documented role would let it delete guests.
+  const isNarrow = !isUnrestricted && lacking.every((name) => narrow.includes(name));
+  const documented = isNarrow ? [] : chooseRoles({ path, privileges: lacking, feature });
   const others = lacking
     .filter((name) => !documented.some((role) => definitions[role]?.includes(name) || allows(role, name)))
     .map((name) => (name === requiredTo.manageVolumes ? 'PVEDatastoreAdmin' : singlePrefix + name));
@@ -115,6 +122,7 @@ function toChild(path: string): string {
 }
 
 function chooseRoles({ privileges, feature }: Need): string[] {
+  if (feature === 'links') return privileges.length > 0 ? [linkRole] : [];
   const others = privileges.filter((name) => !roles.TemplateHub.includes(name));
   return [
     ...(others.length < privileges.length ? [baseRole] : []),
@@ -127,10 +135,11 @@ function grantWithoutAcl(
   missing: readonly Need[],
   { user, token, held }: AccountAccess,
   version: string,
-): Grant {
+): Omit<Grant, 'paths'> {
   const isEmpty = Object.keys(held).length === 0;
   const audit = singlePrefix + requiredTo.readCluster;
-  const names = isEmpty ? [baseRole, ...missing.flatMap(chooseRoles)] : [audit];
+  const base = missing.some(({ feature }) => feature === 'links') ? [] : [baseRole];
+  const names = isEmpty ? [...base, ...missing.flatMap(chooseRoles)] : [audit];
   const account = quoteShell(user);
   const unless = (filter: string) => `pveum user permissions ${account} ${filter} ||`;
   const forUser = assign({ type: 'user', id: user }, '/', names);

@@ -9,7 +9,7 @@ export interface LinkDiagnosis {
   /** The code of the error that blocks the whole link, if any. */
   readonly errorCode: string | null;
   readonly errorMessage: string | null;
-  readonly endpoints: readonly { readonly address: string; readonly error: string | null }[];
+  readonly endpoints: readonly { address: string; error: string | null; commands?: readonly string[] }[];
   readonly lines: readonly {
     readonly state: string;
     readonly reason: string | null;
@@ -35,8 +35,8 @@ export function checkLinks(links: readonly LinkDiagnosis[]): CheckResult[] {
 
 function checkLink({ toClusterId, errorCode, errorMessage, endpoints, lines }: LinkDiagnosis): CheckResult[] {
   const to = `to ${toClusterId}:`;
-  const endpointFailures = endpoints.flatMap(({ address, error }) =>
-    error === null ? [] : fail('NO_ENDPOINT', `${to} ${address}: ${error}`),
+  const endpointFailures = endpoints.flatMap(({ address, error, commands }) =>
+    error === null ? [] : fail('NO_ENDPOINT', `${to} ${address}: ${error}`, commands),
   );
   if (errorMessage !== null)
     return [

@@ -11,7 +11,7 @@ export interface PrivilegeRequirement {
   /** The operation that needs the privileges. */
   readonly purpose: string;
   /** The feature whose documented role has the privileges that replication does not need. */
-  readonly feature?: 'builds' | 'classes';
+  readonly feature?: 'builds' | 'classes' | 'links';
   /** Whether replication works without the privileges. */
   readonly optional?: boolean;
   /** Whether the feature that needs the privileges is not in use, so that their absence is no problem. */

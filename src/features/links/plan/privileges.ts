@@ -1,7 +1,6 @@
-import { parseToken } from '../../../lib/account.ts';
-import { quoteShell } from '../../../lib/shell.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
+import { buildGrant } from '../../doctor/index.ts';
 import { mapName } from '../link.ts';
 import type { LinkPlanInput } from './types.ts';
 
@@ -54,24 +53,20 @@ export function findMissingPrivileges<Needed extends RequiredPrivilege>(
   });
 }
 
-/** Formats a message with the missing privileges and the command that grants them. */
-export function describeMissingPrivileges(
-  missing: readonly RequiredPrivilege[],
-  { to, token }: LinkPlanInput['link'],
-  permissions: Permissions = {},
-): string {
-  const id = parseToken(token.reveal());
-  if (id && Object.values(permissions).every((granted) => Object.keys(granted).length === 0))
-    return `The link's token has no privileges in cluster ${to}: its user lacks the role TemplateHubLink on /, or it has privilege separation. To turn that off, run on a node of that cluster: pveum user token modify ${quoteShell(id.user)} ${quoteShell(id.id)} --privsep 0`;
-  const list = missing.map(({ path, privilege }) => `${privilege} on ${path}`).join(', ');
-  const privileges = [...new Set(missing.map(({ privilege }) => privilege))].sort().join(' ');
-  return `The link's token is missing privileges in cluster ${to}: ${list}. To grant them, run this command on a node of that cluster: pveum role modify TemplateHubLink -privs "${privileges}" -append 1`;
+/** Describes the privileges that the link's token lacks in cluster `to`. */
+export function describeMissingPrivileges(missing: readonly RequiredPrivilege[], to: string): string {
+  const list = [...Map.groupBy(missing, ({ path }) => path)]
+    .map(([path, needs]) => `${needs.map(({ privilege }) => privilege).join(', ')} on ${path}`)
+    .join(' and ');
+  return `The link's token is missing privileges in cluster ${to}: ${list}`;
 }
 
 export interface LinkEndpointStatus {
   address: string;
   node?: string;
   error?: string;
+  /** The `pveum` commands that grant the missing privileges in the target cluster. */
+  commands: readonly string[];
 }
 
 /** Checks that each endpoint is reachable and that the link's token has the required privileges. */
@@ -85,11 +80,15 @@ export function checkLinkEndpoints({ link, source, target }: LinkPlanInput): Lin
     bridges: [...new Set(networkDevices.map(({ bridge }) => mapName(link.bridge, bridge)))],
     cloudinit: disks.some(({ cloudinit }) => cloudinit),
   };
-  const needed = listRequiredPrivileges(guest, target.observation.version);
-  return target.endpoints.map(({ entry, node, permissions, error }) => {
+  const { version } = target.observation;
+  const needed = listRequiredPrivileges(guest, version);
+  return target.endpoints.map(({ entry, node, permissions, access, error }) => {
+    const status = { address: `${entry.host}:${entry.port}`, node };
     const missing = findMissingPrivileges(needed, permissions);
-    const privilegeError =
-      missing.length > 0 ? describeMissingPrivileges(missing, link, permissions) : undefined;
-    return { address: `${entry.host}:${entry.port}`, node, error: error ?? privilegeError };
+    if (missing.length === 0) return { ...status, error, commands: [] };
+    const feature = 'links' as const;
+    const needs = missing.map(({ path, privilege }) => ({ path, privileges: [privilege], feature }));
+    const { commands = [], cause = '' } = access ? buildGrant(needs, access, version ?? '9') : {};
+    return { ...status, error: describeMissingPrivileges(missing, link.to) + cause, commands };
   });
 }

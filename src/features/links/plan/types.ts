@@ -4,7 +4,7 @@ import type { IntegrityResult } from '../../../inventory/integrity.ts';
 import type { NodeEndpoint } from '../../../lib/endpoint.ts';
 import type { Reason } from '../../../lib/reason.ts';
 import type { VmidRange } from '../../../lib/vmid.ts';
-import type { Permissions } from '../../../proxmox/endpoints/access.ts';
+import type { AccountAccess, Permissions } from '../../../proxmox/endpoints/access.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { PlanInput, PlannedPlacementStatus, ReplicationPolicy } from '../../replication/index.ts';
 import type { Link } from '../link.ts';
@@ -29,6 +29,8 @@ export interface EndpointFacts {
   node?: string;
   /** The token's privileges by path. Undefined if they could not be read. */
   permissions?: Permissions;
+  /** The token's roles. Read only if it lacks a privilege of the documented role. */
+  access?: AccountAccess;
   /** The reason why the endpoint is unusable. */
   error?: string;
 }

@@ -60,7 +60,10 @@ const LinkEndpointRef = builder.objectRef<LinkEndpointStatus>('LinkEndpoint').im
     error: t.exposeString('error', {
       nullable: true,
       description:
-        'Message that explains why the endpoint cannot receive transfers and how to fix the problem. Null if the endpoint is usable.',
+        'Message that explains why the endpoint cannot receive transfers. Null if the endpoint is usable.',
+    }),
+    commands: t.exposeStringList('commands', {
+      description: 'Commands that grant the missing privileges. Run them on a node of the target cluster.',
     }),
   }),
 });

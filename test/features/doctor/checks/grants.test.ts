@@ -74,6 +74,18 @@ it.each([
     ["/vms/100 -user 'hub@pve' -role PVEAuditor,TemplateHub-VM.Clone"],
   ],
   [
+    "the root path of a link's account",
+    [entry('/', 'TemplateHubLink')],
+    { path: '/storage/tank', privileges: ['Datastore.AllocateSpace'], feature: 'links' as const },
+    ["/ -user 'hub@pve' -role TemplateHubLink"],
+  ],
+  [
+    "the root path without widening a link's restricted account",
+    [entry('/', 'PVEAuditor'), entry('/vms', 'TemplateHubLink')],
+    { path: '/', privileges: ['Sys.Incoming'], feature: 'links' as const },
+    ["/ -user 'hub@pve' -role TemplateHub-Sys.Incoming"],
+  ],
+  [
     'the root path without making the account an administrator',
     [standard],
     { path: '/', privileges: ['Sys.Modify'] },
