@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest';
-import { northToSouth, openSites, pick } from './support/two-sites.ts';
+import { expect, onTestFinished, test } from 'vitest';
+import { isIncompleteName } from '../../../src/inventory/lineage/incomplete-name.ts';
+import { listGuests, northToSouth, openSites, pick } from './support/two-sites.ts';
 
 test('a guest left behind by a failed transfer is reported', async () => {
   const open = await openSites({ links: [northToSouth({ templates: pick('debian-12') })] });
@@ -58,3 +59,32 @@ test('a transfer reports a leftover volume on the target cluster', async () => {
     await open.close();
   }
 }, 120_000);
+
+test("the target cluster's run leaves an unlocked copy for the source cluster's run to finish", async () => {
+  const open = await openSites({ links: [northToSouth({ templates: pick('debian-12') })] });
+  onTestFinished(() => open.close());
+  const { control } = open.simulator;
+  const fault = { kind: 'transfer-breaks', at: 'configured', by: 'tunnel-stopped', times: 1 } as const;
+  await open.drive(control({ do: 'fault-on', cluster: 'north', fault }));
+  const server = open.boot();
+  await open.settle(server);
+  const listLeftovers = (site: 'north' | 'south') =>
+    listGuests(open, site).filter(({ name }) => isIncompleteName(name));
+  const replicate = async (clusterId: string) => {
+    await open.drive(server.replicator.request({ clusterId, trigger: 'COMMAND', retry: true }));
+    await open.drive(server.replicator.settled());
+  };
+  for (const cluster of ['north', 'south'] as const)
+    for (const { vmid } of listLeftovers(cluster))
+      await open.drive(control({ do: 'set-guest', cluster, vmid, config: { lock: null } }));
+  await open.drive(open.clock.sleep(60_000));
+  const [copy] = listLeftovers('south');
+
+  await replicate('south');
+  expect(listLeftovers('south')).toMatchObject([{ template: false }]);
+
+  await replicate('north');
+  await replicate('north');
+  expect(listGuests(open, 'south')).toContainEqual({ ...copy, name: 'debian-12', template: true });
+  expect([...listLeftovers('north'), ...listLeftovers('south')]).toEqual([]);
+});

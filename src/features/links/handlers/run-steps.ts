@@ -30,7 +30,8 @@ export async function planTransferSteps(
   planner: PlannerContext,
 ): Promise<PlannerResult> {
   const { observation, store, random } = planner;
-  const links = (await readLinks(context)).filter(({ from }) => from === planner.clusterId);
+  const allLinks = await readLinks(context);
+  const links = allLinks.filter(({ from }) => from === planner.clusterId);
   const names = await readTemplateNames(store, observation);
   await releaseClones(store, planner.clusterId);
   const clones = await findLeftoverTransfers(planner, names);
@@ -39,10 +40,12 @@ export async function planTransferSteps(
     const sourceClones = clones.filter(({ marker }) => marker.transfer.to === link.to);
     planned.push(await planStepsForLink(context, link, { planner, sourceClones, names }));
   }
-  const targetIds = new Set(links.map(({ to }) => to));
-  const orphaned = clones.filter(
-    ({ marker, config }) => !targetIds.has(marker.transfer.to) && config.lock === undefined,
-  );
+  // A copy that arrived over an existing link is finished by a run of its source cluster.
+  const orphaned = clones
+    .filter(isUnlocked)
+    .filter(({ marker: { transfer } }) =>
+      allLinks.every(({ from, to }) => from !== transfer.from || to !== transfer.to),
+    );
   return {
     steps: [
       ...planned.flatMap(({ steps }) => steps),
