@@ -1,10 +1,11 @@
-/** Detects the channels whose lookup fails on a node that should be able to clone them. */
+/** Detects the channels whose lookup or alias fails on a node that should be able to clone them. */
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { findPreviousVersion, latestChannel, readLinkGaps } from '../families/index.ts';
-import { computePlacement, readPlacementRecords } from '../replication/index.ts';
+import { computePlacement } from '../replication/index.ts';
+import { readOpenPlacements } from './placements.ts';
 
 const isOriginal = { isReplica: false, state: { not: 'MISSING' } } as const;
 const released = { version: { channels: { some: { family: { dormant: false } } } } };
@@ -128,14 +129,14 @@ async function readTemplates(prisma: Database, clusterIds: string[]) {
 /** Finds the required placements that cannot be cloned although their node is available and no copy is under way. */
 async function readFailures(
   prisma: Database,
-  where: Parameters<typeof readPlacementRecords>[1],
+  where: Parameters<typeof readOpenPlacements>[1],
   problems: readonly Problem[],
 ) {
   const byTemplate = Map.groupBy(problems, ({ clusterId, vmid }) => `${clusterId} ${vmid}`);
   const causes = new Set<Problem>();
   /** Node names by cluster and version ID. */
   const unexplained = new Map<string, string[]>();
-  for (const { original, nodes } of await readPlacementRecords(prisma, where, { skipHealthy: true }))
+  for (const { original, nodes } of await readOpenPlacements(prisma, where))
     for (const records of nodes) {
       const { node, status, vmid, required, cloneable, reasonCode } = computePlacement(records.node, records);
       const isAvailable = records.node.state === 'ONLINE' && reasonCode !== 'NODE_IN_MAINTENANCE';

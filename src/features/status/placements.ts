@@ -1,4 +1,5 @@
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import { findCloneRefusal } from '../../inventory/cloneable.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import type { Database } from '../../store/database.ts';
@@ -7,6 +8,7 @@ import {
   computePlacement,
   computePlacementStatus,
   readPlacementRecords,
+  type AliasDemand,
   type OriginalPlacements,
   type Placement,
   type PlacementStatus,
@@ -73,30 +75,46 @@ export const readPlacementProblems: ProblemSource = async ({ prisma }, clusterId
     isClassTemplate: false,
     integrity: { notIn: ['UNVERIFIED', 'UNTRUSTED'] },
   };
-  const originals = await readPlacementRecords(prisma, where, { skipHealthy: true });
-  const problems: Problem[] = [];
-  for (const { original, nodes } of originals)
-    for (const records of nodes) {
-      const { guest, step, decision } = records;
-      const isStuck =
-        guest?.isReplica === false && (step?.phase === 'FAILED' || decision?.status === 'BLOCKED');
-      const isMissing = isStuck && (await lacksAliasHolder(prisma, original));
-      const problem = toProblem(original, isMissing ? { ...records, guest: null } : records);
-      if (problem) problems.push(problem);
-    }
-  return problems;
+  return (await readOpenPlacements(prisma, where)).flatMap(({ original, nodes }) =>
+    nodes.flatMap((records) => toProblem(original, records) ?? []),
+  );
 };
 
-/** Returns whether an alias needs another replica next to the original, which cannot carry the alias itself. */
-async function lacksAliasHolder(
-  prisma: Parameters<ProblemSource>[0]['prisma'],
-  { clusterId, node, vmid }: OriginalPlacements['original'],
-): Promise<boolean> {
-  const { ownNode = 0 } = (await readAliasDemands(prisma, clusterId)).get(vmid) ?? {};
-  const where = { clusterId, node, sourceVmid: vmid, isReplica: true, isClassTemplate: false };
-  // A replica that is excluded from lookups does not carry an alias.
-  const served = { state: 'PRESENT', integrity: 'VERIFIED' } as const;
-  return (await prisma.template.count({ where: { ...where, ...served } })) < ownNode;
+/**
+ * Reads the placements that may have a problem. A node on which the lookup works may still lack the holder of an
+ * alias. Its `guest` is then the unusable replica, or null if the copy is blocked or has failed.
+ */
+export async function readOpenPlacements(prisma: Database, where: Prisma.TemplateWhereInput) {
+  const originals = await readPlacementRecords(prisma, where, { skipHealthy: true });
+  const isCopy = { isReplica: true, isClassTemplate: false };
+  const unusable = await prisma.template.findMany({
+    where: { ...isCopy, OR: [{ state: 'OUTDATED' }, { state: 'PRESENT', integrity: { not: 'VERIFIED' } }] },
+  });
+  const bySource = Map.groupBy(unusable, ({ clusterId, sourceVmid }) => `${clusterId} ${sourceVmid}`);
+  const demands = new Map<string, Map<number, AliasDemand>>();
+  for (const [index, { original, nodes }] of originals.entries()) {
+    const { id, clusterId, vmid: sourceVmid, versionId } = original;
+    const copies = bySource.get(`${clusterId} ${sourceVmid}`) ?? [];
+    if (versionId === null || (copies.length === 0 && !nodes.some(isStuck))) continue;
+    demands.set(clusterId, demands.get(clusterId) ?? (await readAliasDemands(prisma, clusterId)));
+    const { count = 0, ownNode = 0 } = demands.get(clusterId)?.get(sourceVmid) ?? {};
+    if (ownNode === 0) continue;
+    const usable = { ...isCopy, clusterId, sourceVmid, state: 'PRESENT', integrity: 'VERIFIED' } as const;
+    const holders = await prisma.template.findMany({ where: usable });
+    const [all] = await readPlacementRecords(prisma, { id }, { skipHealthy: false });
+    const adjusted = all?.nodes.map((records) => {
+      const isLocal = ({ node }: { node: string | null }) => node === records.node.name;
+      const isShort = holders.filter(isLocal).length < (isLocal(original) ? ownNode : count);
+      if (!isShort || !records.guest || findCloneRefusal(records.guest)) return records;
+      return { ...records, guest: isStuck(records) ? null : (copies.find(isLocal) ?? records.guest) };
+    });
+    if (all && adjusted) originals[index] = { ...all, nodes: adjusted };
+  }
+  return originals;
+}
+
+function isStuck({ step, decision }: OriginalPlacements['nodes'][number]): boolean {
+  return step?.phase === 'FAILED' || decision?.status === 'BLOCKED';
 }
 
 const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'title' | 'message'>>> = {

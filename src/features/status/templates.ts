@@ -3,6 +3,7 @@ import { stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import { unverifiedPublication } from '../../inventory/proof/rules.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { createProblem, type Remedy } from '../../lib/problem.ts';
+import { readAliasDemands } from '../families/index.ts';
 import { createRemedy, createRunRemedy } from './causes.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
 
@@ -91,9 +92,9 @@ function adoptAsOriginal({ clusterId, vmid }: Pick<TemplateRow, 'clusterId' | 'v
   });
 }
 
-/** Reports each node that has several current replicas of one original. */
+/** Reports each node that has more current replicas of one original than its aliases need. */
 export const readDuplicates: ProblemSource = async ({ prisma }, clusterIds) => {
-  const groups = await prisma.template.groupBy({
+  let groups = await prisma.template.groupBy({
     by: ['clusterId', 'node', 'sourceVmid'],
     where: {
       clusterId: { in: clusterIds },
@@ -106,6 +107,11 @@ export const readDuplicates: ProblemSource = async ({ prisma }, clusterIds) => {
     _count: { vmid: true },
     _max: { vmid: true },
   });
+  for (const id of new Set(groups.flatMap(({ clusterId }) => clusterId ?? [])))
+    for (const [vmid, { count }] of await readAliasDemands(prisma, id))
+      groups = groups.filter(
+        (row) => row.clusterId !== id || row.sourceVmid !== vmid || row._count.vmid > count,
+      );
   return groups.map(({ clusterId, node, sourceVmid, _count: { vmid: count }, _max: { vmid } }) =>
     createProblem(
       { clusterId, node, vmid },

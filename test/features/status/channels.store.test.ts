@@ -171,34 +171,77 @@ test('a template on the shared storage of an offline node is an error on the oth
   expect(await listErrors()).toMatchObject([error, error]);
 });
 
+const saveAliases = (aliases: Record<string, string>) =>
+  service.save({
+    family: {
+      name: 'deb',
+      originals: { names: ['deb-*'] },
+      version: { pattern: 'deb-(?<version>.+)' },
+      aliases,
+    },
+  });
+const addReplica = (
+  vmid: number,
+  node: string,
+  facts: { state?: TemplateState; integrity?: Integrity } = {},
+) =>
+  store.prisma.template.create({
+    data: { clusterId, sourceVmid: 200, name: 'copy', isReplica: true, vmid, node, ...facts },
+  });
+const summarizeProblems = async () =>
+  (await listProblems(store, clock)).map(
+    ({ severity, code, vmid, nodes }) => `${severity} ${code} ${vmid} ${nodes.join()}`,
+  );
+
 test.each([
-  ['VERIFIED', 'NO_SPACE', []],
-  ['MODIFIED', 'COPY_MODIFIED', [{ code: 'MODIFIED', vmid: 202 }]],
-  [
-    'DISK_MISSING',
-    'NO_SPACE',
-    [
-      { code: 'DISK_MISSING', vmid: 202 },
-      { code: 'NO_SPACE', vmid: 200 },
-    ],
-  ],
+  [{}, 'NO_SPACE', []],
+  [{ state: 'MISSING' }, 'NO_SPACE', ['ERROR NO_SPACE 200 pve1']],
+  [{ state: 'MISSING' }, 'NODE_IN_MAINTENANCE', ['WARNING NODE_IN_MAINTENANCE 200 pve1']],
+  [{ state: 'OUTDATED' }, null, ['ERROR REPLICA_OUTDATED 200 pve1']],
+  [{ integrity: 'DRIFTED' }, null, ['ERROR DRIFTED 202 pve1']],
+  [{ integrity: 'MODIFIED' }, null, ['ERROR MODIFIED 202 pve1']],
+  [{ integrity: 'MODIFIED' }, 'COPY_MODIFIED', ['ERROR MODIFIED 202 pve1']],
+  [{ integrity: 'DISK_MISSING' }, 'NO_SPACE', ['ERROR NO_SPACE 200 pve1', 'ERROR DISK_MISSING 202 pve1']],
 ] as const)(
-  'an alias copy blocked next to a %s replica by %s is reported as %j',
-  async (integrity, code, expected) => {
-    const version = { pattern: 'deb-(?<version>.+)' };
-    const aliases = { stable: 'debian' };
-    await service.save({ family: { name: 'deb', originals: { names: ['deb-*'] }, version, aliases } });
-    const placement = { clusterId, sourceVmid: 200, node: 'pve1' };
-    await store.prisma.template.create({
-      data: { ...placement, vmid: 202, name: 'copy', isReplica: true, integrity },
-    });
-    await store.prisma.placementDecision.create({
-      data: { ...placement, status: 'BLOCKED', reasonCode: code, reason: 'Blocked' },
-    });
-    const problems = (await listProblems(store, clock)).filter(({ nodes }) => nodes.includes('pve1'));
-    expect(problems).toMatchObject(expected);
+  'an alias holder %j next to its original, with a copy blocked by %s, is reported as %j',
+  async (facts, reasonCode, expected) => {
+    await saveAliases({ stable: 'debian' });
+    await addReplica(202, 'pve1', facts);
+    if (reasonCode)
+      await store.prisma.placementDecision.create({
+        data: { clusterId, sourceVmid: 200, node: 'pve1', status: 'BLOCKED', reasonCode, reason: 'Blocked' },
+      });
+    expect(await summarizeProblems()).toEqual(expected);
   },
 );
+
+test('an edited replica is only a warning while every alias has a holder on its node', async () => {
+  await addReplica(202, 'pve1', { integrity: 'MODIFIED' });
+  await addReplica(203, 'pve1');
+  await addReplica(204, 'pve2', { integrity: 'MODIFIED' });
+  await saveAliases({ stable: 'debian' });
+  expect(await summarizeProblems()).toEqual(['WARNING MODIFIED 202 pve1', 'WARNING MODIFIED 204 pve2']);
+  await saveAliases({ stable: 'debian', latest: 'debian-next' });
+  expect(await summarizeProblems()).toEqual(['ERROR MODIFIED 202 pve1', 'ERROR MODIFIED 204 pve2']);
+});
+
+test('a link copy carries one alias itself, and needs a replica for the second', async () => {
+  await store.prisma.cluster.create({ data: { id: 'edge', name: 'Edge', host: 'edge', configured: false } });
+  await change(200, { sourceClusterId: 'edge' });
+  await addReplica(202, 'pve1', { integrity: 'MODIFIED' });
+  await saveAliases({ stable: 'debian' });
+  expect(await summarizeProblems()).toEqual(['WARNING MODIFIED 202 pve1']);
+  await saveAliases({ stable: 'debian', latest: 'debian-next' });
+  expect(await summarizeProblems()).toEqual(['ERROR MODIFIED 202 pve1']);
+});
+
+test('a replica is a duplicate only if no alias needs it', async () => {
+  await addReplica(202, 'pve2');
+  await saveAliases({ stable: 'debian' });
+  expect(await summarizeProblems()).toEqual(['WARNING DUPLICATE_REPLICA 202 pve2']);
+  await saveAliases({ stable: 'debian', latest: 'debian-next' });
+  expect(await summarizeProblems()).toEqual([]);
+});
 
 test('a removal is reported as blocked only by the channels that still point to its build', async () => {
   await service.promote({ ...stable, channel: 'testing', version: '200' });

@@ -249,8 +249,15 @@ export class Oracle {
         const served = guest ?? (channel === 'stable' ? findKeptHolder(former, alias, isUnsafe) : undefined);
         const isOriginal =
           builds.some(({ originalId }) => originalId === served?.id) || adopted.has(served?.id ?? '');
+        // An edited copy blocks its replacement, so the error may name that copy instead of the original.
+        const blockers = view.guests.filter(
+          ({ id, node, image }) => edited.has(id) && node === location.node && image === served?.image,
+        );
         const isCopyMissing = problems.some(
-          (problem) => served && hasAddress(problem, served) && problem.nodes.includes(location.node),
+          (problem) =>
+            problem.nodes.includes(location.node) &&
+            ((served && hasAddress(problem, served)) ||
+              (problem.severity === 'ERROR' && blockers.some((copy) => hasAddress(problem, copy)))),
         );
         defects.push(
           ...checkAlias(view, {
