@@ -62,6 +62,13 @@ test.each<[string, Partial<Problem>, Partial<HealthView>, boolean]>([
   ['a blocked copy', {}, {}, false],
   ['a blocked copy on another node', { nodes: ['pve3'] }, {}, true],
   ['a blocked copy of another build', { vmid: 9001 }, {}, true],
+  [
+    'blocked copies of both builds',
+    { vmid: 9001, commands: ['hub replicate run --vmid 9001 9000'] },
+    {},
+    false,
+  ],
+  ['a remedy for another build', { vmid: 9001, commands: ['hub replicate run --vmid 9001'] }, {}, true],
   ['a problem with the channel', channel, {}, false],
   ['a problem with another channel', { ...channel, message: 'debian@latest' }, {}, true],
   ['an offline node', offline, {}, false],

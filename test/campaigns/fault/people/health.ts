@@ -60,11 +60,16 @@ function concerns(problem: Problem, lookup: Lookup, view: HealthView): boolean {
   const { kind, code, subject, clusterId, nodes, vmid } = problem;
   const { guests } = view;
   const holdsBuild = (guest: Guest) => lookup.images.includes(findImage(guest, guests) ?? '');
+  // Copies that fail for one cause are one problem, and only its remedy names all of their originals.
+  const remedied = subject === 'replicas' ? /--vmid ([\d ]+)$/.exec(problem.commands.at(-1) ?? '') : null;
+  const vmids = [vmid, ...(remedied?.[1]?.split(' ').map(Number) ?? [])];
   const isAboutBuild = guests.some(
     (guest) =>
       guest.clusterId === clusterId &&
       holdsBuild(guest) &&
-      (vmid === null ? guest.node === lookup.node && guestCauses[code]?.(guest, view) : guest.vmid === vmid),
+      (vmid === null
+        ? guest.node === lookup.node && guestCauses[code]?.(guest, view)
+        : vmids.includes(guest.vmid)),
   );
   if (isChannelProblem(problem)) {
     // A problem need not list the nodes of a cluster that has nothing left of a revoked or lost version.
