@@ -67,6 +67,8 @@ const shutdownSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /** Time limit for a graceful shutdown. Unfinished Proxmox operations resume on the next start. */
 const shutdownTimeoutMs = 9_500;
+/** npm forwards the Ctrl-C that the terminal has already sent to this process, so one key press arrives twice. */
+const duplicateInterruptMs = 1000;
 
 /**
  * Installs signal handlers. The first shutdown signal starts a graceful shutdown, and a second one exits
@@ -76,11 +78,15 @@ const shutdownTimeoutMs = 9_500;
 function listenToSignals(): Pick<CliContext, 'signal' | 'onHangUp'> {
   const controller = new AbortController();
   let hangUp: (() => void) | undefined;
+  let ignoresInterrupt = false;
   const end = (name: (typeof shutdownSignals)[number]) => {
     const code = 128 + constants.signals[name];
+    if (name === 'SIGINT' && ignoresInterrupt) return;
     if (controller.signal.aborted) process.exit(code);
     if (name === 'SIGHUP' && hangUp) return hangUp();
     controller.abort(new InterruptedError(name));
+    ignoresInterrupt = name === 'SIGINT';
+    setTimeout(() => (ignoresInterrupt = false), duplicateInterruptMs).unref();
     setTimeout(() => forceExit(code), shutdownTimeoutMs).unref();
   };
   for (const name of shutdownSignals) process.on(name, end);

@@ -167,6 +167,16 @@ async function waitUntilGone(pid: number): Promise<void> {
   while (readParent(String(pid)) !== undefined) await delay(20);
 }
 
+/** Starts a request whose body never arrives, which delays shutdown by several seconds. */
+async function startRequest(url: string) {
+  const hanging = connect(Number(new URL(url).port), '127.0.0.1');
+  await once(hanging, 'connect');
+  hanging.write('POST /graphql HTTP/1.1\r\nhost: localhost\r\ncontent-type: application/json\r\n');
+  hanging.write('expect: 100-continue\r\ncontent-length: 100\r\n\r\n');
+  await once(hanging, 'data');
+  return hanging;
+}
+
 describe('signal handling', { timeout: 120_000 }, () => {
   it.each([
     ['SIGTERM', 'SIGTERM', 143],
@@ -175,12 +185,7 @@ describe('signal handling', { timeout: 120_000 }, () => {
   ] as const)('the server exits immediately if %s is followed by %s', async (first, second, code) => {
     const started = start(process.execPath, [...flags, join(root, 'src/cli/main.ts'), 'serve']);
     const url = await started.waitFor(listening);
-    const hanging = connect(Number(new URL(url).port), '127.0.0.1');
-    await once(hanging, 'connect');
-    // An unfinished request body delays shutdown by several seconds.
-    hanging.write('POST /graphql HTTP/1.1\r\nhost: localhost\r\ncontent-type: application/json\r\n');
-    hanging.write('expect: 100-continue\r\ncontent-length: 100\r\n\r\n');
-    await once(hanging, 'data');
+    const hanging = await startRequest(url);
     started.child.kill(first);
     await started.waitFor(/Template Hub is shutting down/);
     // The port closes while the request is still open. A graceful shutdown would exit with 0.
@@ -188,6 +193,16 @@ describe('signal handling', { timeout: 120_000 }, () => {
     started.child.kill(second);
     expect(await started.ended).toEqual([code, null]);
     expect(started.written()).not.toMatch(shutdownTimedOut);
+    hanging.destroy();
+  });
+
+  it('a Ctrl-C that npm forwards a second time does not abort the shutdown', async () => {
+    const started = start(process.execPath, [...flags, join(root, 'src/cli/main.ts'), 'serve']);
+    const hanging = await startRequest(await started.waitFor(listening));
+    started.child.kill('SIGINT');
+    await started.waitFor(/Template Hub is shutting down/);
+    started.child.kill('SIGINT');
+    expect(await started.ended).toEqual([0, null]);
     hanging.destroy();
   });
 
