@@ -83,7 +83,7 @@ export async function addStudents(context: ClassContext, input: AddStudentsInput
   // Unnamed students have no rows until their guests are planned.
   const lastNumber = Math.max(
     findLastNumber(classRow, existing),
-    settings.teacherOnly ? settings.students : 0,
+    settings.teacherOnly || classRow.state === 'DRAFT' ? settings.students : 0,
   );
   const added = await readRoster(
     getRetryingClient(context, classRow.clusterId),

@@ -176,3 +176,12 @@ it('a request is rejected if a retry started while the request was being planned
   expect(rejected).toMatchObject({ code: 'CLASS_BUSY' });
   expect((await readClass()).state).toBe('READY');
 });
+
+it('adding students to a draft keeps its unnamed students', async () => {
+  const { classes } = environment;
+  const input = { name: 'Unix', clusterId, sourceVmid: original, students: 3, teacherMachine: false };
+  const draft = await environment.drive(classes.createClass(input));
+  const request = { classId: draft.id, count: 1, trigger: 'MUTATION', dryRun: true } as const;
+  const { plan } = await environment.drive(classes.addStudents(request));
+  expect(plan.create.flatMap(({ number }) => number ?? [])).toEqual([1, 2, 3, 4]);
+});
