@@ -65,7 +65,13 @@ async function printFamilies(options: ApiOptions, context: CliContext): Promise<
     `,
     [familyFields],
   );
-  const { families } = await withApi(options, context, (api) => api.request(document, {}));
+  const { families } = await withApi(options, context, async (api) => {
+    // Teachers may read only the channels of a family.
+    const { viewer } = await api.request(graphql('{ viewer { role } }'), {});
+    return viewer.role === 'TEACHER'
+      ? api.request(graphql('{ families { name channels { name version } } }'), {})
+      : api.request(document, {});
+  });
   if (options.json) writeJson(context.stdout, families);
   else writeBlocks(context, describeFamilies(families, context.clock.now()));
 }
@@ -187,10 +193,11 @@ export const familyDocument = graphql(
 
 export type FamilyView = NonNullable<ResultOf<typeof familyDocument>['family']>;
 
-function describeFamilies(
-  families: readonly Omit<FamilyView, 'versions' | 'builds'>[],
-  now: number,
-): Block[] {
+interface FamilySummary extends Pick<FamilyView, 'name'>, Partial<Pick<FamilyView, 'source'>> {
+  readonly channels: readonly { name: string; version: string | null }[];
+}
+
+function describeFamilies(families: readonly FamilySummary[], now: number): Block[] {
   if (families.length === 0)
     return [
       'No families found. To create one, run either command:',

@@ -75,3 +75,18 @@ test('`hub family` previews, saves and removes a template family', async () => {
   expect((await hub('family', 'list')).stdout).toContain('alpine');
   expect((await hub('family', 'remove', 'alpine')).code).toBe(0);
 });
+
+test('`hub family list` shows a teacher the channels', async () => {
+  const created = await hub('token', 'create', 'ada', '--role', 'teacher', '--json');
+  const { token } = z.object({ token: z.string() }).parse(JSON.parse(created.stdout));
+  const server = startHub(['serve', '--port', '0', '--json'], temp);
+  try {
+    const [, url = ''] = await server.waitFor(/^\{"url":"(.*)"\}$/);
+    const options = { folder: temp.folder, environment: { API_TOKEN: token } };
+    const { stdout } = await runHubInProcess(['family', 'list', '--server', url], options);
+    expect(stdout).toMatch(/debian +latest 12\.10, stable 12\.1/);
+  } finally {
+    server.kill();
+    await server.ended;
+  }
+});
