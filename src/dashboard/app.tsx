@@ -69,8 +69,9 @@ export function App({ reopen }: { reopen: () => void }) {
 function Routes() {
   // The key resets a page's state when only a path parameter changes.
   const { path } = useLocation();
+  // The router keeps its page until the URL changes, but signing in can change which pages are allowed.
   return (
-    <Router>
+    <Router key={isTeacher.value}>
       {[...pages].map(([pattern, page]) => (
         <Route
           key={`${pattern} ${path}`}

@@ -109,6 +109,17 @@ describe('dashboard with token authentication', { timeout: 120_000 }, () => {
     await page.context().close();
   });
 
+  test('leaves a page that the new role may not open after a second sign-in', async () => {
+    const page = await signIn('/links', await createViewer('replaced'));
+    await page.getByRole('heading', { name: 'Links', exact: true }).waitFor();
+    const { apiToken: tokens } = dashboard.hub().store.prisma;
+    await tokens.updateMany({ where: { name: 'replaced' }, data: { expiresAt: new Date() } });
+    await page.getByLabel('Token').fill(await createViewer('Grace', 'TEACHER'), { timeout: 40_000 });
+    await page.getByRole('button', { name: 'Sign in' }).click();
+    await expect.poll(() => new URL(page.url()).pathname, { timeout: 20_000 }).toBe('/classes');
+    await page.context().close();
+  });
+
   test('keeps an administrator signed in after a reload', async () => {
     const page = await signIn('/clusters/alpha', apiToken);
     await page.getByRole('button', { name: 'Scan now' }).waitFor();

@@ -78,6 +78,7 @@ export function UserErrors({ errors }: { errors: readonly FieldError[] }) {
       {errors.map(({ message, field, commands = [] }) => (
         <div key={`${field?.join('.')} ${message}`}>
           {message.includes('\n') ? <Advice message={message} /> : message}
+          {commands.length > 0 && <p>An administrator can run these commands on a Proxmox node:</p>}
           {commands.length > 0 && <Snippet text={commands.join('\n')} label="commands for a Proxmox node" />}
         </div>
       ))}

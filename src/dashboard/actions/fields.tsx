@@ -43,7 +43,8 @@ export function FieldMessages({ id, name, hint }: Omit<FieldLabels, 'label'> & {
   return (
     <small id={id}>
       {hint}
-      {fieldErrors.map(({ message }) => (
+      {/* A roster can have an error in every line. The form lists all of them beside its submit button. */}
+      {fieldErrors.slice(0, 3).map(({ message }) => (
         <strong key={message} class="field-error">
           {message}
         </strong>

@@ -51,6 +51,11 @@ export function canOpen(path: string): boolean {
   return !isTeacher.value || /^\/(classes|runs\/|assets\/|auth\/)/.test(path);
 }
 
+/** The start of a `curl` command for this server, with a placeholder for the token if one is required. */
+export const curlCommand = computed(() =>
+  sessionData.value?.viewer.isAnonymous ? 'curl' : 'curl -H "Authorization: Bearer $API_TOKEN"',
+);
+
 export const hasGraphiql = computed(() => sessionData.value?.server.graphiql === true && !isTeacher.value);
 
 /** Exchanges a token for a browser session. Returns an error message, or undefined on success. */

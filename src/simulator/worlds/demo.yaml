@@ -33,6 +33,9 @@ clusters:
       - { id: root@pam, password: demo }
       - { id: hub@pve, password: hub-password, comment: Template Hub }
       - { id: link@pve, comment: Templates from the other cluster }
+      - { id: ada@pve, comment: Teacher }
+      - { id: anna@pve, comment: Student }
+      - { id: ben@pve, comment: Student }
     tokens:
       - &hub {
           user: hub@pve,

@@ -284,7 +284,7 @@ export function describeClassDetails(classView: Awaited<ReturnType<typeof findCl
         ]
       : []),
     `${pluralize(countExisting(classView), 'VM')}, ${pluralize(bases.length, 'base')}${missing > 0 ? `, ${pluralize(missing, 'VM')} to deploy` : ''}`,
-    ...describeRevisions(classView),
+    ...describeNextStep(classView),
     ...[...new Set(classView.machines.flatMap(({ powerReason }) => powerReason ?? []))].map(warningLine),
     ...classView.failures.flatMap(({ runId, guests, message, remedy }) => [
       warningLine(
@@ -309,11 +309,12 @@ function formatRevision(machine: Machine, classView: ClassView): Cell {
     : String(machine.revision);
 }
 
-/** Says how the teacher VM or its latest revision reaches the students who do not have it. */
-function describeRevisions(classView: ClassView): Block[] {
+/** Says how the template, the teacher VM or its latest revision reaches the students who do not have it. */
+function describeNextStep(classView: ClassView): Block[] {
   const { databaseId, state, revision, machines } = classView;
   const behind = machines.filter((machine) => isBehind(machine, classView)).length;
   const created = machines.filter(({ vmid }) => vmid !== null).map(({ role }) => role);
+  if (state === 'DRAFT') return [`To create VMs, run: hub class deploy ${databaseId} [--teacher-only]`];
   if (behind > 0)
     return [
       `${pluralize(behind, 'VM is', 'VMs are')} behind revision ${revision}. To update, run: hub class reset ${databaseId} <number...>`,

@@ -112,10 +112,7 @@ export const classFieldTexts: Readonly<Record<keyof ClassForm, readonly [string,
     'Full clones take more time and disk space.',
   ],
   nodes: ['Nodes for student VMs', 'Leave empty to use all nodes.'],
-  storage: [
-    'Storage for the class’s base templates and teacher VM',
-    'Defaults to the storage of the source template.',
-  ],
+  storage: ['Storage', 'For the base templates and the teacher VM. Defaults to the template’s storage.'],
   pool: ['Pool', 'The pool must already exist in Proxmox.'],
   tags: ['Tags', 'Comma-separated.'],
   namePattern: [

@@ -116,6 +116,10 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
       {kind === 'add' && (
         <RosterField value={options} change={(roster) => setOptions({ ...options, ...roster })} />
       )}
+      {kind === 'add' && classView.state === 'DRAFT' && classView.hasTeacherMachine && (
+        <p class="notice warn">This deploys all VMs. To prepare the teacher VM, deploy it first.</p>
+      )}
+      {kind === 'deployTeacher' && <p>The student VMs are created when you publish the teacher VM.</p>}
       {kind === 'publish' && <p>Existing student VMs keep their contents until you reset them.</p>}
       {kind === 'reset' && classView.revision === 0 && renderOption('refreshBase')}
       {kind === 'deploy' && !classView.allowFullClones && renderOption('allowFullClones')}
@@ -182,7 +186,8 @@ export function ClassPlanLines({ plan }: { plan: ClassPlan }) {
       <Lines items={reset.map(formatGuest)} />
       {create.length > 0 && (
         <p>
-          {pluralize(create.length, 'guest')} would be created ({formatBytes(bytes)} to copy):
+          {pluralize(create.length, 'guest')} would be created
+          {bytes > 0 && ` (${formatBytes(bytes)} to copy)`}:
         </p>
       )}
       <Lines items={create.map(({ role, name, node }) => `${name} on ${node}, ${roleLabels[role]}`)} />

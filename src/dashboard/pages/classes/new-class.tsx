@@ -135,16 +135,13 @@ function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
   );
 }
 
-function ClassPreview({ plan, isLoading }: Preview<ClassPlan>) {
+function ClassPreview({ plan, errors, isLoading }: Preview<ClassPlan>) {
   return (
     <section aria-live="polite">
       <h2>Preview</h2>
       {isLoading && <p class="loading">Loading preview…</p>}
-      {plan ? (
-        <ClassPlanLines plan={plan} />
-      ) : (
-        <p>Enter the list of students to see which VMs will be created.</p>
-      )}
+      {plan && <ClassPlanLines plan={plan} />}
+      {!plan && errors.length === 0 && <p>Enter the list of students to see which VMs will be created.</p>}
       <p>No VMs are created in Proxmox until you deploy the class.</p>
     </section>
   );

@@ -84,20 +84,7 @@ export function Students({ classView, canManage, open }: StudentsProps) {
             </button>
           </fieldset>
         }
-        empty={
-          <EmptyState
-            icon={Users}
-            title="No students yet"
-            docs="guides/classes.md"
-            action={
-              canManage && (
-                <button type="button" onClick={() => open({ kind: 'add' })}>
-                  Add students
-                </button>
-              )
-            }
-          />
-        }
+        empty={<EmptyState icon={Users} title="No student VMs yet" docs="guides/classes.md" />}
       />
       {stopping && (
         <ShutdownSheet machines={stopping} setPower={setPower} onClose={() => shutDown(undefined)} />
@@ -174,8 +161,10 @@ const vmStateLabels: Readonly<Record<VmState, readonly [label: string, variant: 
   IMPORTED: ['Imported', ''],
 };
 
-function describeStatus({ state, power, hasFailed }: Row) {
-  if (state === 'PRESENT') return vmStateLabels[power ?? state];
+function describeStatus({ state, power, powerReason, hasFailed }: Row) {
+  // An unknown state without a reason was read before the VM existed.
+  if (state === 'PRESENT')
+    return vmStateLabels[power && (power !== 'UNKNOWN' || powerReason) ? power : state];
   return vmStateLabels[hasFailed ? 'FAILED' : state];
 }
 

@@ -4,6 +4,7 @@ import { Select } from '../../components/selectors.tsx';
 import { Snippet } from '../../components/snippet.tsx';
 import type { VariablesOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
+import { curlCommand } from '../../live/session.ts';
 import { toAbsoluteUrl } from '../../live/urls.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { compareNames } from '../../texts/format.ts';
@@ -75,7 +76,7 @@ function Commands(variables: ResolveVariables) {
               text={`template-hub template resolve ${family}@${channel} --cluster ${clusterId} --node ${node}`}
               label="hub"
             />
-            <Snippet text={`curl -H 'Accept: text/plain' '${url}'`} label="curl" />
+            <Snippet text={`${curlCommand.value} -H 'Accept: text/plain' '${url}'`} label="curl" />
             <h3>Clone this version on the selected node</h3>
             <Snippet
               text={`${template?.kind === 'LXC' ? 'pct' : 'qm'} clone ${vmid} $(pvesh get /cluster/nextid)${host === node ? '' : ` --target ${node} # run on ${host}`}`}

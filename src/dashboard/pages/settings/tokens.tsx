@@ -11,7 +11,7 @@ import { Snippet } from '../../components/snippet.tsx';
 import { Age, createAgeColumn } from '../../components/time.tsx';
 import { mutate } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
-import { canActAs, ensureSession } from '../../live/session.ts';
+import { canActAs, ensureSession, session } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import {
   createTokenDocument,
@@ -84,7 +84,7 @@ export function Tokens({ isCreating, setCreating }: CreationProps) {
               <Pager page={apiTokens} pagination={pagination} />
             </>
           )}
-          {isCreating && <NewToken isFirst={apiTokens.totalCount === 0} onCreated={show} onClose={close} />}
+          {isCreating && <NewToken onCreated={show} onClose={close} />}
           {opened && (
             <FormSheet
               title={actionTitles[opened.kind]}
@@ -169,8 +169,6 @@ function TokenTable({ tokens, open }: { tokens: readonly ApiToken[]; open: (dial
 const defaultLifetimeMs = 90 * 86_400_000;
 
 interface NewTokenProps {
-  /** Whether this is the server's first token. */
-  readonly isFirst: boolean;
   /** Called with the new token's secret, which the server returns only once. */
   onCreated(token: string): Promise<void>;
   onClose(): void;
@@ -183,7 +181,9 @@ const fieldTexts = {
   clusterIds: ['Clusters', 'Leave empty to allow all clusters.'],
 } satisfies Record<keyof TokenForm, readonly [string, string?]>;
 
-function NewToken({ isFirst, onCreated, onClose }: NewTokenProps) {
+function NewToken({ onCreated, onClose }: NewTokenProps) {
+  // The user is signed in with the first token, so any other role would lock them out of this page.
+  const isFirst = session.state.value.data?.viewer.isAnonymous;
   const clusters = useClusterNames();
   const [form, setForm] = useState<TokenForm>(() => ({
     name: '',
@@ -208,14 +208,13 @@ function NewToken({ isFirst, onCreated, onClose }: NewTokenProps) {
     <FormSheet title="New token" start="New token" action={create} onClose={onClose}>
       {isFirst && (
         <p class="notice warn">
-          Creating the first token turns on authentication and signs you in. Choose the Administrator role to
-          keep full access.
+          The first token is an administrator token. Creating it turns on authentication and signs you in.
         </p>
       )}
       <TextField {...bind('name')} isRequired />
-      <SelectField {...bind('role')} labels={roleLabels} />
+      {!isFirst && <SelectField {...bind('role')} labels={roleLabels} />}
       <TextField {...bind('expiresAt')} type="date" isRequired />
-      <ChecksField {...bind('clusterIds')} labels={clusters} />
+      {!isFirst && <ChecksField {...bind('clusterIds')} labels={clusters} />}
     </FormSheet>
   );
 }

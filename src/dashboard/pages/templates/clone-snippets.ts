@@ -1,3 +1,5 @@
+import { curlCommand } from '../../live/session.ts';
+
 export interface SnippetOptions {
   /** The copy of the template that is currently nearest to the target node. */
   readonly nearest: { readonly vmid: number; readonly node: string | null; readonly kind: 'QEMU' | 'LXC' };
@@ -52,7 +54,7 @@ export function buildSnippets({
     },
     {
       tool: 'curl',
-      text: `curl ${origin}/graphql -H 'content-type: application/json' \\\n  -d '${JSON.stringify({ query })}'`,
+      text: `${curlCommand.value} ${origin}/graphql -H 'content-type: application/json' \\\n  -d '${JSON.stringify({ query })}'`,
     },
   ];
 }
