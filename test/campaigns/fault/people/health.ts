@@ -60,9 +60,7 @@ function concerns(problem: Problem, lookup: Lookup, view: HealthView): boolean {
   const { kind, code, subject, clusterId, nodes, vmid } = problem;
   const { guests } = view;
   const holdsBuild = (guest: Guest) => lookup.images.includes(findImage(guest, guests) ?? '');
-  // Copies that fail for one cause are one problem, and only its remedy names all of their originals.
-  const remedied = subject === 'replicas' ? /--vmid ([\d ]+)$/.exec(problem.commands.at(-1) ?? '') : null;
-  const vmids = [vmid, ...(remedied?.[1]?.split(' ').map(Number) ?? [])];
+  const vmids = listVmids(problem);
   const isAboutBuild = guests.some(
     (guest) =>
       guest.clusterId === clusterId &&
@@ -83,6 +81,12 @@ function concerns(problem: Problem, lookup: Lookup, view: HealthView): boolean {
   // A full storage stands for the copies that it blocks.
   if (code === 'STORAGE_LOW') return problem.severity === 'ERROR';
   return isAboutBuild && subject !== 'tags' && subject !== 'removals' && clusterId === lookup.clusterId;
+}
+
+/** Lists the guests that a problem names. Copies that fail for one cause are one problem, whose remedy names all. */
+export function listVmids({ subject, vmid, commands }: Problem): (number | null)[] {
+  const remedied = subject === 'replicas' ? /--vmid ([\d ]+)$/.exec(commands.at(-1) ?? '') : null;
+  return [vmid, ...(remedied?.[1]?.split(' ').map(Number) ?? [])];
 }
 
 /** A copy without a disk has no image, so its source tells which build it stood for. */

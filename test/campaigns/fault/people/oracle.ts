@@ -2,7 +2,14 @@ import { z } from 'zod';
 import { broadcastInterval } from '../../../../src/simulator/engine/statistics.ts';
 import type { Simulator } from '../../../../src/simulator/simulator.ts';
 import { tampered } from '../sources/disruption.ts';
-import { listSilentLookups, listStaleProblems, problemSchema, type Lookup, type Problem } from './health.ts';
+import {
+  listSilentLookups,
+  listStaleProblems,
+  listVmids,
+  problemSchema,
+  type Lookup,
+  type Problem,
+} from './health.ts';
 import type { Hub } from './hub.ts';
 import { findBuild, listNamesakes, rank, readVersion, type Build, type Model } from './model.ts';
 import {
@@ -249,16 +256,20 @@ export class Oracle {
         const served = guest ?? (channel === 'stable' ? findKeptHolder(former, alias, isUnsafe) : undefined);
         const isOriginal =
           builds.some(({ originalId }) => originalId === served?.id) || adopted.has(served?.id ?? '');
-        // An edited copy blocks its replacement, so the error may name that copy instead of the original.
+        // If an edited copy or a full pool blocks the copy, the error names that cause instead of the original.
         const blockers = view.guests.filter(
           ({ id, node, image }) => edited.has(id) && node === location.node && image === served?.image,
         );
-        const isCopyMissing = problems.some(
-          (problem) =>
-            problem.nodes.includes(location.node) &&
-            ((served && hasAddress(problem, served)) ||
-              (problem.severity === 'ERROR' && blockers.some((copy) => hasAddress(problem, copy)))),
-        );
+        const namesBlocker = (problem: Problem) =>
+          blockers.some((copy) => hasAddress(problem, copy)) ||
+          (problem.code === 'STORAGE_LOW' && this.fullNodes.has(location.node));
+        const isCopyMissing = problems
+          .filter(({ clusterId, nodes }) => clusterId === cluster && nodes.includes(location.node))
+          .some(
+            (problem) =>
+              (served && listVmids(problem).includes(served.vmid)) ||
+              (problem.severity === 'ERROR' && namesBlocker(problem)),
+          );
         defects.push(
           ...checkAlias(view, {
             alias,
