@@ -349,6 +349,7 @@ async function setRules(session: Session, rules: Rules): Promise<void> {
 async function replaceDatabase(session: Session, replacement: 'backup' | 'empty'): Promise<void> {
   const { model, hub, clock } = session;
   model.recoveredStable = [...(model.recoveredStable ?? []), model.stable];
+  model.isRestoredSinceRun = replacement === 'backup';
   if (replacement === 'backup') model.recoveredStable.push(model.stableInBackup);
   for (const build of model.builds) build.graceFrom = clock.now();
   if (replacement === 'empty')

@@ -143,7 +143,10 @@ const guestCauses: Partial<Record<string, (guest: Guest, view: HealthView) => bo
   MODIFIED: (guest, { model }) =>
     model.edited.has(guest.id) || guest.config['ciuser'] === tampered || guest.config['scsi0'] === undefined,
   DISK_MISSING: ({ image }) => image === undefined,
-  DRIFTED: (guest, { model }) => guest.config['ciuser'] !== findBuild(model, guest.image)?.user,
+  // Only a run compares across a link. Until then, a restored database withholds the copies that were updated later.
+  DRIFTED: (guest, { model }) =>
+    guest.config['ciuser'] !== findBuild(model, guest.image)?.user ||
+    (model.isRestoredSinceRun === true && guest.clusterId === 'edge' && guest.config['ciuser'] !== 'admin'),
   UNVERIFIED: ({ id }, { model }) => model.foreign.has(id) && !model.adopted.has(id),
   UNTRUSTED: ({ id, vmid }, { model }) => model.foreign.has(id) && vmid < firstVmids.administrator,
   ORIGINAL_MISSING: (guest, { guests, model }) => {

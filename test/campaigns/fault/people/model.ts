@@ -37,6 +37,8 @@ export interface Model {
   stableInBackup?: string;
   /** The images that `stable` may point to after the database was replaced. Cleared by a promotion. */
   recoveredStable?: (string | undefined)[];
+  /** Whether a backup of the database was restored after the last run. */
+  isRestoredSinceRun?: boolean;
   /** Images that stricter rules would retire at once. The intended rules apply to them until an approval. */
   readonly awaitingApproval: Set<string>;
   /** Source of unique numbers. */

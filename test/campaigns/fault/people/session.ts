@@ -210,6 +210,7 @@ export class Session {
 
   async run(): Promise<void> {
     await this.mutate('replicate', {});
+    this.model.isRestoredSinceRun = false;
     this.#hasUnscannedChanges = false;
     await this.oracle.checkHealth({ isAfterRun: true });
     await this.oracle.checkStatus();
