@@ -19,8 +19,17 @@ export const readClusterProblems: ProblemSource = async ({ prisma, scope }, clus
       .filter(({ code }) => code !== 'COPY_MODIFIED')
       .map((finding) => ({ id, linkTo: finding.linkTo, problem: describeFinding(id, finding) })),
   );
+  const over = new Set<Problem>();
+  // A later scan of a link's target can find that its outage is over before the next run does.
+  for (const { id, linkTo, problem } of findings) {
+    const { status, quorate, lastScanAt } = clusters.find((cluster) => cluster.id === linkTo) ?? {};
+    const isOutage = problem.code === 'CLUSTER_UNREACHABLE' || problem.code === 'NO_QUORUM';
+    if (!isOutage || status !== 'ONLINE' || quorate === false || !lastScanAt) continue;
+    const where = { clusterId: id, kind: 'REPLICATION', finishedAt: { gte: lastScanAt } } as const;
+    if ((await prisma.replicationRun.count({ where })) === 0) over.add(problem);
+  }
   const problems = findings.flatMap(({ id, linkTo, problem }) => {
-    if (!clusterIds.includes(id)) return [];
+    if (!clusterIds.includes(id) || over.has(problem)) return [];
     const found = linkTo && findings.find((other) => blocksTransfer(other.problem, problem, linkTo));
     if (!found) return problem;
     return problem.severity === 'ERROR' ? { ...found.problem, severity: problem.severity } : found.problem;

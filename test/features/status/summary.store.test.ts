@@ -284,6 +284,29 @@ test('only callers with access to both clusters see the problems of a link', asy
   expect(await listFor('lab', 'edge')).toMatchObject([{ code: 'NO_SPACE' }]);
 });
 
+test.each([
+  ['CLUSTER_UNREACHABLE', { status: 'UNREACHABLE' }],
+  ['NO_QUORUM', { quorate: false }],
+] as const)(
+  'a link is blocked by %s only until a scan finds that the outage is over',
+  async (code, outage) => {
+    const edge = { id: 'edge', name: 'edge', host: 'edge1', status: 'ONLINE', quorate: true } as const;
+    await store.prisma.cluster.create({ data: { ...edge, ...outage } });
+    const blocked = { kind: 'BLOCKED', code, message: 'Down', linkTo: 'edge' } as const;
+    await savePlanFindings(store.prisma, clusterId, { findings: [blocked], isComplete: true });
+    expect(await listProblems(store, clock, clusterId)).toMatchObject([{ code, subject: 'link' }]);
+    await store.prisma.replicationRun.create({
+      data: { clusterId, trigger: 'TIMER', status: 'FINISHED', finishedAt: new Date(2000) },
+    });
+    const recordScan = (time: number) =>
+      store.prisma.cluster.update({ where: { id: edge.id }, data: { ...edge, lastScanAt: new Date(time) } });
+    await recordScan(1000);
+    expect(await listProblems(store, clock, clusterId)).toMatchObject([{ code, subject: 'link' }]);
+    await recordScan(3000);
+    expect(await listProblems(store, clock, clusterId)).toEqual([]);
+  },
+);
+
 const full = { code: 'STORAGE_LOW', subject: 'storage lvm', severity: 'ERROR', nodes: ['pve1'] } as const;
 const denied = (feature: string) => ({ code: 'PRIVILEGE_MISSING', subject: `privileges for ${feature}` });
 
