@@ -15,16 +15,20 @@ function setTimes(times: { disconnected: number | undefined; response: number; n
 }
 
 test.each([
-  ['the stream is connected but quiet', undefined, 0, 600, 'live'],
-  ['the stream has only just ended', 600, 599, 601, 'live'],
-  ['the stream has ended', 600, 599, 603, 'reconnecting'],
-  ['a stream has ended after ten quiet minutes', 600, 0, 603, 'reconnecting'],
-  ['queries succeed without the stream', 600, 605, 609, 'polling'],
-  ['a poll was missed', 600, 605, 616, 'reconnecting'],
-  ['nothing has responded since the stream ended', 600, 0, 616, 'offline'],
-  ['several polls were missed', 600, 605, 621, 'offline'],
-])('the connection status if %s', (_, disconnected, response, time, expected) => {
-  setTimes({ disconnected, response, now: time });
+  ['the stream is connected but quiet', { disconnected: undefined, response: 0, now: 600 }, 'live'],
+  ['the stream has only just ended', { disconnected: 600, response: 599, now: 601 }, 'live'],
+  ['the stream has ended', { disconnected: 600, response: 599, now: 603 }, 'reconnecting'],
+  [
+    'a stream has ended after ten quiet minutes',
+    { disconnected: 600, response: 0, now: 603 },
+    'reconnecting',
+  ],
+  ['queries succeed without the stream', { disconnected: 600, response: 605, now: 609 }, 'polling'],
+  ['a poll was missed', { disconnected: 600, response: 605, now: 616 }, 'reconnecting'],
+  ['nothing has responded since the stream ended', { disconnected: 600, response: 0, now: 616 }, 'offline'],
+  ['several polls were missed', { disconnected: 600, response: 605, now: 621 }, 'offline'],
+])('the connection status if %s', (_, times, expected) => {
+  setTimes(times);
   expect(connectionStatus.value).toBe(expected);
 });
 
