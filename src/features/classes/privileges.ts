@@ -1,6 +1,11 @@
 /** Checks the Proxmox privileges that student guests need, before any guest is created or deleted. */
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { findMissingGuestPrivileges, type GuestNeeds } from '../../proxmox/endpoints/access.ts';
+import {
+  findMissingGuestPrivileges,
+  listPools,
+  readPrivileges,
+  type GuestNeeds,
+} from '../../proxmox/endpoints/access.ts';
 import { requiredTo, studentRole } from '../../proxmox/privileges.ts';
 import { readGrant } from '../doctor/index.ts';
 import { getRetryingClient, type ClassContext, type DeployableClass } from './context.ts';
@@ -65,6 +70,30 @@ export async function assertNoneMissing(
   const list = missing.map(({ privileges, path }) => `${privileges.join(', ')} on ${path}`).join(' and ');
   const message = `For classes, the Proxmox account needs ${list}${cause}.`;
   throw Object.assign(new ClassError('PRIVILEGE_MISSING', message), { commands });
+}
+
+/**
+ * Checks that the class's pool exists. Proxmox lists only the pools on which the account has Pool.Audit, so an
+ * account that sees none may try any pool in which it could create guests.
+ *
+ * @throws {ClassError} `POOL_NOT_FOUND`
+ */
+export async function assertPoolUsable(context: ClassContext, classRow: DeployableClass): Promise<void> {
+  const { pool, clusterId, vmidFirst: vmid } = classRow;
+  if (pool === null) return;
+  const client = getRetryingClient(context, clusterId);
+  const pools = await listPools(client);
+  if (pools.includes(pool)) return;
+  const isAbsent = (await readPrivileges(client, [`/pool/${pool}`])).has(requiredTo.readPools);
+  const needs = { vmid, pool, privileges: [requiredTo.createGuests], roles: [] };
+  if (!isAbsent && pools.length === 0 && (await findMissingGuestPrivileges(client, needs)).length === 0)
+    return;
+  const [doubt, fix] = isAbsent
+    ? ['', 'create']
+    : [', or the Proxmox account has no role on it', 'grant access to'];
+  const available = pools.length > 0 ? ` Available pools: ${pools.join(', ')}.` : '';
+  const message = `Pool "${pool}" does not exist in cluster "${clusterId}"${doubt}.${available} Create the class with another pool, or ask an administrator to ${fix} this one.`;
+  throw new ClassError('POOL_NOT_FOUND', message, { field: ['pool'] });
 }
 
 async function listNeeds(

@@ -17,6 +17,7 @@ const fixes: Readonly<Record<string, string>> = {
   NO_SPACE: 'Free some space on the storage',
   STORAGE_FULL: 'Free some space on the storage',
   ACCESS_NOT_GRANTED: 'Create the user in Proxmox',
+  POOL_NOT_FOUND: 'Create the pool in Proxmox, or create a new class with an existing pool',
   NO_QUORUM: 'Bring the nodes of the cluster back online',
   NODE_UNREACHABLE: 'Bring the node back online',
   PROTECTED: 'Turn off the protection of the guest in Proxmox',

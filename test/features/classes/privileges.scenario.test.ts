@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
+import { readClassFailures } from '../../../src/features/status/class-failures.ts';
 import { roles } from '../../../src/proxmox/privileges.ts';
 import { logIn, runShell } from '../../support/pveum.ts';
 import { openClassEnvironment } from './support/class-environment.ts';
@@ -76,3 +77,48 @@ test.each(['8.4.1', '9.2.11'])(
     expect((await finish(classes.deleteClass(request))).outcome).toBe('SUCCEEDED');
   },
 );
+
+const withoutAudit = roles.TemplateHub.filter((name) => name !== 'Pool.Audit');
+
+/** Opens a cluster without pools, in which the account has the given privileges on the given paths. */
+async function openWithoutPools(privileges: readonly string[], paths: readonly string[]) {
+  const room = await openClassEnvironment({ nodes: 1, version: '9.2.11', storage: 'thin' });
+  onTestFinished(() => room.close());
+  const { classes, simulator, drive } = room;
+  await simulator.control({ do: 'set-user', user: { id: 'root@pam', password: 'secret' } });
+  const asRoot = await drive(logIn(room));
+  await drive(asRoot('DELETE', '/pools/lab-pool', {}));
+  await simulator.control({ do: 'set-role', role: { id: 'Hub', privileges: [...privileges] } });
+  await simulator.control({ do: 'set-role', role: { id: 'Read', privileges: ['Sys.Audit', 'VM.Audit'] } });
+  for (const acl of [{ path: '/', role: 'Read' }, ...paths.map((path) => ({ path, role: 'Hub' }))])
+    await simulator.control({ do: 'set-acl', acl: { ...acl, id: user } });
+  await simulator.control({ do: 'remove-acl', acl: { path: '/', id: user, role: 'Administrator' } });
+  const input = { name: 'Linux', clusterId, sourceVmid: original, students: 1, pool: 'lab-pol' };
+  const { id: classId } = await drive(classes.createClass(input));
+  return { room, input, request: { classId, trigger: 'MUTATION' } as const };
+}
+
+test.for([
+  ['can see every pool', roles.TemplateHub, ['/']],
+  ['is restricted to another pool', withoutAudit, [`/vms/${original}`, '/pool/lab', '/storage', '/sdn']],
+] as const)('a mistyped pool is refused if no pool is listed and the account %s', async ([, held, paths]) => {
+  const { room, input, request } = await openWithoutPools(held, paths);
+  const refusal = { code: 'POOL_NOT_FOUND', field: ['pool'] };
+  await expect(room.drive(room.classes.previewClass({ ...input, name: 'Unix' }))).rejects.toMatchObject(
+    refusal,
+  );
+  await expect(room.drive(room.classes.deployClass(request))).rejects.toMatchObject(refusal);
+  expect(await room.store.prisma.replicationRun.count({ where: { classId: request.classId } })).toBe(0);
+});
+
+test('a pool that the account cannot see is tried, and the failure has a remedy', async () => {
+  const { room, request } = await openWithoutPools(withoutAudit, ['/']);
+  const before = room.guests().length;
+  expect((await room.finish(room.classes.deployClass(request))).outcome).toBe('FAILED');
+  expect(room.guests()).toHaveLength(before);
+  const failures = await readClassFailures(room.store.prisma, [request.classId]);
+  expect(failures.get(request.classId)?.[0]).toMatchObject({
+    code: 'POOL_NOT_FOUND',
+    remedy: expect.stringContaining('pool'),
+  });
+});

@@ -1,6 +1,6 @@
 import { maxUnconfirmedRemovals } from '../../../guests/index.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
-import { listAllUsers, listPools } from '../../../proxmox/endpoints/access.ts';
+import { listAllUsers } from '../../../proxmox/endpoints/access.ts';
 import type { Database } from '../../../store/database.ts';
 import { readBases } from '../bases.ts';
 import {
@@ -35,7 +35,7 @@ import type { ClassFacts, RosterStudent } from '../plan/facts.ts';
 import { listUnusedBases } from '../plan/reset.ts';
 import { nameUser } from '../plan/reset.ts';
 import type { GuestPlan, PlannedGuest } from '../plan/types.ts';
-import { assertStudentPrivileges } from '../privileges.ts';
+import { assertPoolUsable, assertStudentPrivileges } from '../privileges.ts';
 import { loadResetPlan } from '../reset-loader.ts';
 import { parseRoster } from '../roster.ts';
 import { computeDeploymentState } from '../state.ts';
@@ -160,7 +160,7 @@ export async function planMachines(
   const { students, removedStudents: removed, teacherMachine, teacherOnly } = parseClassSettings(changed);
   let plan: GuestPlan;
   try {
-    await checkPool(context, classRow);
+    await assertPoolUsable(context, classRow);
     plan = planDeployment(facts, { students: teacherOnly ? 0 : students, removed, teacher: teacherMachine });
   } catch (error) {
     if (!(error instanceof ClassError)) throw error;
@@ -205,18 +205,6 @@ async function inspectOldBases(context: ClassContext, classRow: DeployableClass,
  */
 async function markDeployed(database: Database, { id }: DeployableClass): Promise<void> {
   await database.class.update({ where: { id }, data: { state: await computeDeploymentState(database, id) } });
-}
-
-/**
- * Checks that the class's pool exists. Proxmox filters the pool list by privileges, so an empty list is
- * inconclusive.
- */
-async function checkPool(context: ClassContext, { pool, clusterId }: DeployableClass): Promise<void> {
-  if (pool === null) return;
-  const pools = await listPools(getRetryingClient(context, clusterId));
-  if (pools.length === 0 || pools.includes(pool)) return;
-  const message = `Pool "${pool}" does not exist in cluster "${clusterId}". Available pools: ${pools.join(', ')}.`;
-  throw new ClassError('POOL_NOT_FOUND', message, { field: ['pool'] });
 }
 
 /** Replaces guests with fresh clones that keep the VMID, MAC addresses, permissions and power state. */
