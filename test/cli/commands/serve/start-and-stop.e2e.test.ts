@@ -197,12 +197,14 @@ describe('signal handling', { timeout: 120_000 }, () => {
   });
 
   it('a Ctrl-C that npm forwards a second time does not abort the shutdown', async () => {
-    const started = start(process.execPath, [...flags, join(root, 'src/cli/main.ts'), 'serve']);
+    // The server repeats the signal itself, because this process may be too slow to do so within a second.
+    const repeat = `process.once('SIGINT', () => { console.log('repeated'); process.kill(process.pid, 'SIGINT'); })`;
+    const preload = `--import=data:text/javascript,${encodeURIComponent(repeat)}`;
+    const started = start(process.execPath, [...flags, preload, join(root, 'src/cli/main.ts'), 'serve']);
     const hanging = await startRequest(await started.waitFor(listening));
     started.child.kill('SIGINT');
-    await started.waitFor(/Template Hub is shutting down/);
-    started.child.kill('SIGINT');
     expect(await started.ended).toEqual([0, null]);
+    expect(started.written()).toContain('repeated');
     hanging.destroy();
   });
 
