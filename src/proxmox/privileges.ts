@@ -24,6 +24,7 @@ export const requiredTo = {
   createGuests: 'VM.Allocate',
   /** Also covers stopping a guest. */
   startGuests: 'VM.PowerMgmt',
+  openConsoles: 'VM.Console',
   takeSnapshots: 'VM.Snapshot',
   setMacAddresses: 'VM.Config.Network',
   clearProtection: 'VM.Config.Options',

@@ -25,19 +25,23 @@ export function isOwnUser({ account }: ProxmoxClient, id: string): boolean {
   return getAccountUser(id) === getAccountUser(account ?? '');
 }
 
-/** Lists the users who inherit the right to delete every guest or to change its permissions. */
+/** Lists the users who inherit the right to use and delete every guest, or to change its permissions. */
 export function listAdministrators(
   acl: readonly AclEntry[],
   roles: readonly { id: string; privileges: readonly string[] }[],
   groups: readonly { groupid: string; users: readonly string[] }[],
 ): string[] {
-  const administers = (name: string) => name === requiredTo.createGuests || name === requiredTo.assignAnyRole;
-  return acl
-    .filter(({ path, propagate, type }) => propagate && type !== 'token' && ['/', '/vms'].includes(path))
-    .filter(({ role }) => roles.find(({ id }) => id === role)?.privileges.some(administers))
-    .flatMap(({ type, id }) =>
-      type === 'user' ? id : (groups.find(({ groupid }) => groupid === id)?.users ?? []),
-    );
+  const listHolders = (privilege: string) =>
+    acl
+      .filter(({ path, propagate, type }) => propagate && type !== 'token' && ['/', '/vms'].includes(path))
+      .filter(({ role }) => roles.find(({ id }) => id === role)?.privileges.includes(privilege))
+      .flatMap(({ type, id }) =>
+        type === 'user' ? id : (groups.find(({ groupid }) => groupid === id)?.users ?? []),
+      );
+  // A student who may only create guests needs an entry to use the class's guest.
+  const users = listHolders(requiredTo.openConsoles);
+  const managers = listHolders(requiredTo.createGuests).filter((user) => users.includes(user));
+  return [...managers, ...listHolders(requiredTo.assignAnyRole)];
 }
 
 /**

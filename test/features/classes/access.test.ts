@@ -4,6 +4,7 @@ import type { AclEntry } from '../../../src/proxmox/endpoints/access.ts';
 
 const roles = [
   { id: 'Admin', privileges: ['VM.Allocate', 'VM.Console'] },
+  { id: 'Creator', privileges: ['VM.Allocate'] },
   { id: 'Grants', privileges: ['Permissions.Modify'] },
   { id: 'Auditor', privileges: ['VM.Audit', 'Sys.Audit'] },
 ];
@@ -16,6 +17,7 @@ test.each<[Partial<AclEntry>, string[]]>([
   [{ type: 'group', id: 'ops' }, ['bob@pve', 'root@pam']],
   [{ type: 'token', id: 'ada@pve!ci' }, []],
   [{ role: 'Auditor' }, []],
+  [{ role: 'Creator' }, []],
   [{ propagate: false }, []],
   [{ path: '/pool/lab' }, []],
   [{ path: '/vms/100' }, []],
