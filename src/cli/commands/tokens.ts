@@ -84,8 +84,8 @@ const defaultLifetimeMs = 90 * dayMs;
 const createHelp = `
 A viewer can read. An operator can also scan, replicate and deploy. An admin can
 also manage policies, removals, tokens and webhooks. A teacher manages only
-their own classes. The token is shown only once. Creating the first token turns on
-authentication, so make it an admin token.
+their own classes. The token is shown only once. Creating the first token turns
+on authentication, so make it an admin token.
 
 Examples:
   hub token create grafana
