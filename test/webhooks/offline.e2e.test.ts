@@ -29,6 +29,8 @@ test('a server in offline mode sends webhooks for changes made by other processe
   await createWebhook(hub.server.url, receiver.url);
   await write('first');
   await expect.poll(received, { timeout: 20_000 }).toEqual(['first']);
+  // A delivery that the shutdown interrupts before it is recorded would be sent again.
+  await expect.poll(() => log).toContain('Webhook delivered');
   await hub.stop();
   await write('second');
   hub = await boot();
@@ -38,7 +40,6 @@ test('a server in offline mode sends webhooks for changes made by other processe
   await other.close();
   await receiver.close();
   rmSync(folder, { recursive: true });
-  expect(log).toContain('Webhook delivered');
   expect(log).not.toContain(secret);
 });
 
