@@ -53,7 +53,9 @@ export async function syncClusterTags(
     let listing: Promise<ClusterResources> | undefined;
     const findRival = async (alias: string) => {
       const { guests } = await (listing ??= listClusterResources(client, { type: 'vm', signal }));
-      return guests.find(({ vmid, name }) => name === alias && !managed.has(vmid))?.vmid;
+      const listed = guests.filter(({ vmid, name }) => name === alias && !managed.has(vmid));
+      for (const guest of listed) if (await hasName(context, guest, alias)) return guest.vmid;
+      return undefined;
     };
     for (const plan of drifted) {
       signal.throwIfAborted();
@@ -62,6 +64,20 @@ export async function syncClusterTags(
       const replan = async () => (await findWork())?.drifted.find(({ guest }) => guest.row.vmid === vmid);
       if (!(await syncGuestTags({ ...context, findRival }, plan, replan))) return;
     }
+  }
+}
+
+/** Confirms a name from the resource list, which lags behind a rename. An unreadable guest keeps its listed name. */
+async function hasName(
+  { client, signal }: TagSyncContext,
+  guest: GuestAddress,
+  name: string,
+): Promise<boolean> {
+  try {
+    return (await findGuestConfig(client, guest, signal))?.name === name;
+  } catch (error) {
+    if (!isProxmoxError(error)) throw error;
+    return true;
   }
 }
 

@@ -156,6 +156,13 @@ it('moves an alias without changing the versioned names', { timeout: 90_000 }, a
   await reconcile();
   expect(listSources(/^linux$/)).toEqual([null]);
   expect((await readTagErrors()).map(({ errorCode }) => errorCode)).toEqual(['ALIAS_TAKEN', 'ALIAS_TAKEN']);
+
+  // The resource list still shows the rival's former name.
+  await environment.simulator.control({ do: 'broadcast' });
+  await configure(9001, { name: 'template-9001' });
+  await reconcile();
+  expect(listSources(/^linux$/)).toEqual([9000, 9000]);
+  expect(await readTagErrors()).toEqual([]);
 });
 
 describe('the channel tag reconciler', { timeout: 90_000 }, () => {
