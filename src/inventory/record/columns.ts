@@ -67,8 +67,11 @@ function toLineageColumns(
     return isPlain ? {} : { ...originalColumns, sourceVmid: null, sourceNode: null, sourceGeneration: null };
   }
   const owners = marked && registered !== true ? classIds : activeClassIds;
-  // After a lost database, another class can have the marker's class ID, and must not get the teacher's files.
-  const claimed = isPublished(lineage) && classId !== row?.classId ? [] : [classId, row?.classId];
+  // After a lost database, another class can get the marker's class ID. It must get neither the teacher's files
+  // nor a base that was recorded before that class existed.
+  const isWithoutClass = row?.isClassTemplate === true && row.classId === null;
+  const isForeign = isWithoutClass || (isPublished(lineage) && classId !== row?.classId);
+  const claimed = isForeign ? [] : [classId, row?.classId];
   return {
     // The legacy contract also flags a class base as a replica, so marked class bases have both flags.
     isReplica: role === 'replica' || marked || row?.isReplica === true,

@@ -110,6 +110,7 @@ describe('a class base', () => {
     [{ classId: 6 }, undefined, 6],
     [{ classId: 7 }, undefined, null],
     [{ classId: 7 }, { classId: 6 }, 6],
+    [{ classId: 6 }, { isClassTemplate: true, classId: null }, null],
     [{ classId: 5, token: 'registered' }, undefined, null],
     [{ classId: 6, token: 'registered' }, undefined, 6],
     [{}, undefined, null],
