@@ -173,8 +173,8 @@ const guestCauses: Partial<Record<string, (guest: Guest, view: HealthView) => bo
     guests.some(
       ({ id, name, clusterId }) => clusterId === guest.clusterId && name === alias && model.foreign.has(id),
     ),
-  'removals REVOKED_BY_OPERATOR': (guest, { model }) => {
-    const build = findBuild(model, guest.image);
+  'removals REVOKED_BY_OPERATOR': (guest, { guests, model }) => {
+    const build = findBuild(model, findImage(guest, guests));
     return build?.revoked === true || build?.unrevokedElsewhere === true;
   },
   // A copy that a channel still serves is kept after people have replaced or deleted its original.
