@@ -3,9 +3,9 @@ import type { StoredFamily } from '../repository.ts';
 import { expandAlias, familyName } from '../spec.ts';
 import type { VersionDecision } from './builds.ts';
 import { latestChannel } from './channels.ts';
-import { isSource, type BuildOriginal, type VersionBuilds } from './claims.ts';
+import { isSource, parseVersionBuilds, type BuildOriginal, type VersionBuilds } from './claims.ts';
 import { createAssigner } from './membership.ts';
-import { readLostRevocation, type RevocableGuest } from './tags.ts';
+import { readLostRevocation, type RevocableGuest, type RevocationTimes } from './tags.ts';
 
 /** An original, replica or link copy that has an alias, a channel tag or a revocation tag. */
 export interface TaggedTemplate
@@ -36,14 +36,24 @@ export function findRecoveries(
 ): Recovery[] {
   const byName = new Map(families.map((family) => [family.name, family]));
   const byBuild = Map.groupBy(tagged, ({ buildId }) => buildId);
-  return decisions.flatMap((decision) => {
+  const accepted = new Set(decisions.flatMap(({ builds }) => builds.accepted));
+  const listTagged = (ids: readonly string[]) => ids.flatMap((buildId) => byBuild.get(buildId) ?? []);
+  return decisions.flatMap((decision): Recovery | [] => {
     const { version, builds } = decision;
     const family = byName.get(decision.family);
-    const own = builds.accepted.flatMap((buildId) => byBuild.get(buildId) ?? []);
-    if (family === undefined || version === undefined || own.length === 0) return [];
+    const own = listTagged(builds.accepted);
+    if (family === undefined || version === undefined || tagged.length === 0) return [];
     const stored = family.versions.find(({ name }) => name === version);
-    const times = own.flatMap((template) => readLostRevocation(template, stored)?.getTime() ?? []);
-    const revokedFrom = times.length === 0 ? undefined : new Date(Math.min(...times));
+    const revokedFrom = findLostRevocation(own, stored);
+    // A newer build with the same name must not displace a revoked build, which would then be served again.
+    const before = stored ? parseVersionBuilds(stored) : builds;
+    const displaced = findLostRevocation(
+      listTagged(before.accepted.filter((id) => !accepted.has(id))),
+      stored,
+    );
+    if (displaced && !revokedFrom)
+      return { family, version, builds: before, revokedFrom: displaced, channels: [] };
+    if (own.length === 0) return [];
     const channels = listLostChannels(family, decision, own).filter((channel) => {
       const assign = createAssigner(families.map(({ spec }) => spec));
       const copies = tagged.filter((item) => own.some((source) => isLinkCopyOf(item, source)));
@@ -55,6 +65,11 @@ export function findRecoveries(
     });
     return revokedFrom || channels.length > 0 ? { family, version, builds, revokedFrom, channels } : [];
   });
+}
+
+function findLostRevocation(tagged: readonly TaggedTemplate[], stored?: RevocationTimes): Date | undefined {
+  const times = tagged.flatMap((template) => readLostRevocation(template, stored)?.getTime() ?? []);
+  return times.length === 0 ? undefined : new Date(Math.min(...times));
 }
 
 /**

@@ -69,3 +69,51 @@ test.each([
   const decisions = assignBuilds({ families, originals, now: 0 });
   expect(findRecoveries(families, decisions, originals)).toMatchObject(expected);
 });
+
+const namesake = { ...original(2), name: 'debian-1' };
+
+test.each([
+  [
+    'a revoked build',
+    [original(1, revoked), namesake],
+    null,
+    [{ version: '1', revokedFrom, builds: { accepted: ['build-1'] } }],
+  ],
+  ['an unrevoked build', [original(1, revoked), namesake], revokedFrom, []],
+  [
+    'a revoked build that is now another version',
+    [{ ...original(1, revoked), name: 'debian-3' }, namesake],
+    null,
+    [{ version: '3' }],
+  ],
+])(
+  'what is recovered when a newer build claims the version of %s',
+  (_name, originals, unrevokedAt, expected) => {
+    const spec = familySchema.parse({
+      name: 'debian',
+      originals: { names: ['debian-*'] },
+      version: { pattern: 'debian-(?<version>.+)' },
+    });
+    const version = {
+      id: 1,
+      familyId: 1,
+      name: '1',
+      builds: JSON.stringify({ accepted: ['build-1'] }),
+      firstSeenAt: new Date(0),
+      readySince: null,
+      retiredAt: null,
+      keptByRules: null,
+      revokedByAdmin: false,
+      revokedFrom: null,
+      revokesLater: false,
+      revokedReason: null,
+      revokedBy: null,
+      unrevokedAt,
+    };
+    const families = [
+      { id: 1, name: 'debian', spec, fromFile: true, warnings: '[]', versions: [version], channels: [] },
+    ];
+    const decisions = assignBuilds({ families, originals, now: 0 });
+    expect(findRecoveries(families, decisions, originals)).toMatchObject(expected);
+  },
+);
