@@ -184,7 +184,7 @@ async function listLeftovers({ simulator, oracle, guests, detached }: Session): 
 /** Runs the commands that the status messages recommend for stale locks, which only root can remove. */
 async function clearStaleLocks(session: Session): Promise<void> {
   for (const { code, clusterId: cluster, message } of await session.oracle.listProblems()) {
-    if (code !== 'LEFTOVER_GUEST' || cluster === null) continue;
+    if (!['LEFTOVER_GUEST', 'STALE_LOCK'].includes(code) || cluster === null) continue;
     for (const [, command = '', node = ''] of (message ?? '').matchAll(cleanupCommandPattern)) {
       session.log?.(`  run "${command}" on ${node}`);
       await runCommand(
