@@ -21,7 +21,10 @@ export function listLinkFindings(
       linkTo,
     });
     const findings = listLastingWarnings(warnings).map((warning) => report('DEGRADED', warning));
-    if (reason && status !== 'EXCLUDED' && reason.code !== 'NOT_REQUESTED')
+    // An unverified template has a problem of its own, and may merely have taken the VMID of a copy's original.
+    const isExcluded =
+      status === 'EXCLUDED' || (status === 'OUTDATED' && reason?.code === 'SOURCE_NOT_VERIFIED');
+    if (reason && !isExcluded && reason.code !== 'NOT_REQUESTED')
       findings.push(report(status === 'FAILED' ? status : 'BLOCKED', reason));
     if (bytes !== undefined && !isStarting)
       findings.push(
