@@ -7,6 +7,7 @@ import { getBuildKey, parseFamilyWarnings, parseVersionBuilds } from '../familie
 import { parsePlanFindings, type PlanFinding } from '../replication/index.ts';
 import { blocksTransfer, createRemedy, createRunRemedy, identifyCause, listGrantCommands } from './causes.ts';
 import { readClassFailures } from './class-failures.ts';
+import { readPlacementProblems } from './placements.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
 
 /** Reports unavailable clusters and nodes, and the findings of each cluster's last run, including its links. */
@@ -327,10 +328,16 @@ export const readClassProblems: ProblemSource = async ({ prisma }, clusterIds) =
 };
 
 /** Reports the guests created by Template Hub that are untracked or could not be removed yet. */
-export const readLeftoverGuests: ProblemSource = async ({ prisma }, clusterIds) => {
-  const guests = await prisma.leftoverGuest.findMany({ where: { clusterId: { in: clusterIds } } });
-  return guests.map((guest) => {
+export const readLeftoverGuests: ProblemSource = async (store, clusterIds, clock) => {
+  const guests = await store.prisma.leftoverGuest.findMany({ where: { clusterId: { in: clusterIds } } });
+  const hasLock = guests.some(({ reasonCode }) => reasonCode === 'STALE_LOCK');
+  const copies = hasLock ? await readPlacementProblems(store, clusterIds, clock) : [];
+  const locks = copies.filter(({ code }) => code === 'STALE_LOCK');
+  return guests.flatMap((guest) => {
     const { clusterId, vmid, name, node, state, reason, reasonCode } = guest;
+    // The problem of a failed copy already has the advice for its lock.
+    if (locks.some((lock) => lock.clusterId === clusterId && lock.message.includes(`Guest ${vmid} on `)))
+      return [];
     const label = `${vmid} ${name} on ${node}${describeOwner(guest)}`;
     const common = {
       kind: 'BLOCKED',

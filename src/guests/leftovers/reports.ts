@@ -31,6 +31,10 @@ export async function updateLeftoverReports(scan: LeftoverScan, now: Date): Prom
   const locked = guests.filter(({ lock, node }) => copyLocks.has(lock) && online.has(node));
   if (locked.length === 0) return;
   const claimed = await readClaimedVmids(store.prisma, clusterId);
+  // A failed replica keeps its VMID, but its problem disappears once the placement is outdated or not wanted.
+  const where = { clusterId, kind: 'REPLICA', phase: 'FAILED', errorCode: 'STALE_LOCK' } as const;
+  for (const { vmid } of await store.prisma.replicationStep.findMany({ where, select: { vmid: true } }))
+    if (vmid !== null) claimed.delete(vmid);
   for (const guest of locked) {
     const isReported = reportedLocks.has(guest.vmid);
     // An active step is waiting for this clone and will report its outcome.

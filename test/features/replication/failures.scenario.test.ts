@@ -1,4 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
+import { readLeftoverGuests } from '../../../src/features/status/operations.ts';
 import {
   createTestEnvironment,
   type TestEnvironment,
@@ -67,6 +68,15 @@ test('a killed clone task is retried only after the locked guest is removed', as
   expect(guestsOn(lab, 'pve2')).toHaveLength(0);
 
   const vmid = step?.vmid ?? 0;
+  // The guest is reported by itself only once the problem of its copy is gone.
+  expect(await readLeftoverGuests(lab.store, [clusterId], lab.clock)).toEqual([]);
+  const where = { isReplica: false };
+  await lab.store.prisma.template.updateMany({ where, data: { integrity: 'UNTRUSTED' } });
+  expect(await readLeftoverGuests(lab.store, [clusterId], lab.clock)).toMatchObject([
+    { code: 'LEFTOVER_GUEST', vmid },
+  ]);
+  await lab.store.prisma.template.updateMany({ where, data: { integrity: 'VERIFIED' } });
+
   await lab.simulator.control({ do: 'remove-guest', cluster: clusterId, vmid });
   expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
   expect(guestsOn(lab, 'pve2').map(({ template }) => template)).toEqual([true]);
