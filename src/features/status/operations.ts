@@ -10,6 +10,9 @@ import { readClassFailures } from './class-failures.ts';
 import { readPlacementProblems } from './placements.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
 
+/** The link blockers that a scan can disprove. `NO_ENDPOINT` is not one, because scans do not use the link's token. */
+const outageCodes = new Set(['CLUSTER_UNREACHABLE', 'NO_QUORUM', 'NO_GUESTS_VISIBLE', 'TARGET_NOT_LISTED']);
+
 /** Reports unavailable clusters and nodes, and the findings of each cluster's last run, including its links. */
 export const readClusterProblems: ProblemSource = async ({ prisma, scope }, clusterIds) => {
   const clusters = await prisma.cluster.findMany({ where: { configured: true }, include: { nodes: true } });
@@ -23,9 +26,10 @@ export const readClusterProblems: ProblemSource = async ({ prisma, scope }, clus
   const over = new Set<Problem>();
   // A later scan of a link's target can find that its outage is over before the next run does.
   for (const { id, linkTo, problem } of findings) {
-    const { status, quorate, lastScanAt } = clusters.find((cluster) => cluster.id === linkTo) ?? {};
-    const isOutage = problem.code === 'CLUSTER_UNREACHABLE' || problem.code === 'NO_QUORUM';
-    if (!isOutage || status !== 'ONLINE' || quorate === false || !lastScanAt) continue;
+    const { status, quorate, lastScanAt, nodes } = clusters.find((cluster) => cluster.id === linkTo) ?? {};
+    if (!outageCodes.has(problem.code) || status !== 'ONLINE' || quorate === false || !lastScanAt) continue;
+    // A cluster is online even if the guests of one of its nodes cannot be read.
+    if (problem.code === 'TARGET_NOT_LISTED' && nodes?.some((node) => node.lastErrorCode !== null)) continue;
     const where = { clusterId: id, kind: 'REPLICATION', finishedAt: { gte: lastScanAt } } as const;
     if ((await prisma.replicationRun.count({ where })) === 0) over.add(problem);
   }

@@ -287,6 +287,8 @@ test('only callers with access to both clusters see the problems of a link', asy
 test.each([
   ['CLUSTER_UNREACHABLE', { status: 'UNREACHABLE' }],
   ['NO_QUORUM', { quorate: false }],
+  ['NO_GUESTS_VISIBLE', { status: 'DEGRADED' }],
+  ['TARGET_NOT_LISTED', { status: 'DEGRADED' }],
 ] as const)(
   'a link is blocked by %s only until a scan finds that the outage is over',
   async (code, outage) => {
@@ -304,6 +306,10 @@ test.each([
     expect(await listProblems(store, clock, clusterId)).toMatchObject([{ code, subject: 'link' }]);
     await recordScan(3000);
     expect(await listProblems(store, clock, clusterId)).toEqual([]);
+    await store.prisma.node.create({
+      data: { clusterId: edge.id, name: 'edge1', state: 'ONLINE', lastErrorCode: 'TIMEOUT' },
+    });
+    expect(await listProblems(store, clock, clusterId)).toHaveLength(code === 'TARGET_NOT_LISTED' ? 1 : 0);
   },
 );
 
