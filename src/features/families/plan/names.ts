@@ -37,10 +37,16 @@ export function computeNames(
   isReplicating: boolean,
 ): Map<number, DesiredName> {
   const nodes = [...Map.groupBy(guests, ({ node }) => node).values()];
-  return new Map(nodes.flatMap((onNode) => computeNodeNames(onNode, isReplicating)));
+  const known = [...new Set(guests.flatMap(({ aliases }) => aliases))];
+  return new Map(nodes.flatMap((onNode) => computeNodeNames(onNode, known, isReplicating)));
 }
 
-function computeNodeNames(guests: readonly NamedGuest[], isReplicating: boolean): [number, DesiredName][] {
+/** @param known - The aliases whose channels point to a version in the cluster. */
+function computeNodeNames(
+  guests: readonly NamedGuest[],
+  known: readonly string[],
+  isReplicating: boolean,
+): [number, DesiredName][] {
   const taken = new Set<string>();
   // Current holders keep their aliases. Otherwise, this is the lookup's order of preference.
   const rank = (guest: NamedGuest) => (holdsAlias(guest) ? 0 : 1 + Number(guest.isReplica));
@@ -60,7 +66,8 @@ function computeNodeNames(guests: readonly NamedGuest[], isReplicating: boolean)
     const successor = plans.find((other) => toShown(other.wanted) === current);
     // After the loss of the database, an alias stays where it is until its channel is known again.
     const isLastHolder = plans.findLast((other) => other.current === current)?.guest === guest;
-    const isUnknownAlias = !reason && guest.assignedName !== null && !guest.isRecorded && isLastHolder;
+    const isKnown = guest.isRecorded || known.some((alias) => expandAlias(alias, guest.node) === current);
+    const isUnknownAlias = !reason && guest.assignedName !== null && !isKnown && isLastHolder;
     // The channel's version is on the node, but needs another replica to carry this alias.
     const isAwaited = plans.some((other) => !other.reason && listAliases(other.guest).includes(current));
     const isKept = successor ? successor.current !== current : isReplicating || isUnknownAlias || isAwaited;

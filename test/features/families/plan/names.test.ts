@@ -79,6 +79,13 @@ test.each<[string, Partial<NamedGuest>[], string[], boolean?]>([
   ['it leaves that name to a replacement', [carrier, {}], ['v1-outdated-100', 'v1']],
   ['a removed alias is withdrawn', [holder], ['v1']],
   ['one holder remains after a lost database', [unrecorded, unrecorded], ['v1', 'os']],
+  [
+    'it yields to a restored channel without a replica',
+    [unrecorded, { ...next, creator: 'other' }],
+    ['v1', 'v2'],
+  ],
+  ['it yields to a restored channel on another node', [unrecorded, { ...next, node: 'pve2' }], ['v1', 'os']],
+  ['it stays while only another channel is known', [unrecorded, { aliases: ['new'] }], ['os', 'new']],
 ])('%s', (_title, changes, expected, isReplicating = false) => {
   const guests = changes.map((change, index) => ({ ...replica, vmid: 100 + index, ...change }));
   const names = computeNames(guests, isReplicating);
