@@ -297,6 +297,7 @@ export async function promote(session: Session, build: Build): Promise<void> {
   const onAccepted = () => {
     session.model.stable = tested.image;
     session.model.recoveredStable = undefined;
+    session.model.isPromotionWaived = false;
   };
   if (await session.mutate('promoteVersion', { ...target, channel: 'stable' }, { onAccepted }))
     await session.oracle.checkLookups();

@@ -37,6 +37,8 @@ export interface Model {
   stableInBackup?: string;
   /** The images that `stable` may point to after the database was replaced. Cleared by a promotion. */
   recoveredStable?: (string | undefined)[];
+  /** Whether removals were approved despite the warning that a restored database may lack the last promotion. */
+  isPromotionWaived?: boolean;
   /** Whether a backup of the database was restored after the last run. */
   isRestoredSinceRun?: boolean;
   /** Images that stricter rules would retire at once. The intended rules apply to them until an approval. */
@@ -60,6 +62,7 @@ export function createModel(): Model {
 /** Records that an administrator approved the pending removals. */
 export function recordApproval(model: Model): void {
   model.awaitingApproval.clear();
+  model.isPromotionWaived = model.recoveredStable?.some((image) => image !== model.stable) ?? false;
   for (const build of model.builds) build.discarded ||= build.revoked;
 }
 
@@ -101,7 +104,7 @@ export function checkRemoval(
   if (!isOriginal && !hasWantedEdits && isOnNode(build)) return undefined;
   if (isOriginal && now < build.graceFrom + dayMs) return 'the grace period has not ended';
   if (build.discarded) return undefined;
-  if (build.image === model.stable) return 'stable points to the build';
+  if (build.image === model.stable && !model.isPromotionWaived) return 'stable points to the build';
   const isInCluster = (other: Build) => others.some(({ image }) => image === other.image);
   // `outdated: replace` covers copies whose original was rebuilt, under the same name or within the family.
   const rebuilds = model.builds.filter(
