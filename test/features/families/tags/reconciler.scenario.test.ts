@@ -119,7 +119,7 @@ const readTagErrors = () =>
     orderBy: { vmid: 'asc' },
   });
 
-it('moves an alias without changing the versioned names', { timeout: 90_000 }, async () => {
+it('moves an alias without changing the versioned names', async () => {
   const listGuests = () => environment.simulator.snapshot().clusters[0]?.guests ?? [];
   const readRows = () =>
     environment.store.prisma.template.findMany({
@@ -165,7 +165,7 @@ it('moves an alias without changing the versioned names', { timeout: 90_000 }, a
   expect(await readTagErrors()).toEqual([]);
 });
 
-describe('the channel tag reconciler', { timeout: 90_000 }, () => {
+describe('the channel tag reconciler', () => {
   beforeEach(async () => {
     await service.save({ family });
   });
@@ -343,7 +343,7 @@ describe('the channel tag reconciler', { timeout: 90_000 }, () => {
   });
 });
 
-describe('the replica tag reconciler', { timeout: 90_000 }, () => {
+describe('the replica tag reconciler', () => {
   it('leaves replica tags unchanged if no policy is set', async () => {
     await configure(9000, { tags: 'linux;new' });
     await reconcile();
