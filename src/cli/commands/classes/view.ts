@@ -314,7 +314,11 @@ function describeNextStep(classView: ClassView): Block[] {
   const { databaseId, state, revision, machines } = classView;
   const behind = machines.filter((machine) => isBehind(machine, classView)).length;
   const created = machines.filter(({ vmid }) => vmid !== null).map(({ role }) => role);
-  if (state === 'DRAFT') return [`To create VMs, run: hub class deploy ${databaseId} [--teacher-only]`];
+  if (state === 'DRAFT')
+    return [
+      `To create all VMs, run: hub class deploy ${databaseId}`,
+      `For only the teacher VM, run: hub class deploy ${databaseId} --teacher-only`,
+    ];
   if (behind > 0)
     return [
       `${pluralize(behind, 'VM is', 'VMs are')} behind revision ${revision}. To update, run: hub class reset ${databaseId} <number...>`,
