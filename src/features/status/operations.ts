@@ -197,9 +197,10 @@ async function updateStillWanted(prisma: Database, removal: PendingRemoval): Pro
   const row = await prisma.template.findFirst({ where: { clusterId, vmid, state: { not: 'MISSING' } } });
   const channels = await prisma.familyChannel.findMany({ include: { family: true, version: true } });
   const left = channels
-    .filter(
-      ({ version }) => row && version && parseVersionBuilds(version).accepted.includes(getBuildKey(row)),
-    )
+    .filter(({ version }) => {
+      if (!row || !version) return false;
+      return version.id === row.versionId || parseVersionBuilds(version).accepted.includes(getBuildKey(row));
+    })
     .map(({ family, name }) => `${family.name}@${name}`)
     .filter((channel) => reason?.includes(channel));
   return left.length === 0 ? [] : [{ ...removal, reason: `its build is in use by ${left.join(', ')}` }];

@@ -257,6 +257,10 @@ test('a removal is reported as blocked only by the channels that still point to 
   expect(await listChannels()).toEqual([['deb@stable', 'deb@testing']]);
   await service.promote({ ...stable, version: '100' });
   expect(await listChannels()).toEqual([['deb@testing']]);
+  // A link copy can belong to a version that does not list its build.
+  const { id: versionId } = await store.prisma.familyVersion.findFirstOrThrow({ where: { name: '200' } });
+  await change(201, { versionId, buildId: 'copied' });
+  expect(await listChannels()).toEqual([['deb@testing']]);
   await service.promote({ ...stable, channel: 'testing', version: '100' });
   expect(await listChannels()).toEqual([]);
 });
