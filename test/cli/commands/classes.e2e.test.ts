@@ -57,6 +57,11 @@ describe('hub class', { timeout: 60_000 }, () => {
       state: 'DRAFT',
       machines: [],
     });
+    const { stdout } = await hub('class', 'show', '1');
+    expect(stdout.match(/hub class deploy.*/g)).toEqual([
+      'hub class deploy 1',
+      'hub class deploy 1 --teacher-only',
+    ]);
   });
 
   it('prints the deployment plan with --dry-run and creates no VMs', async () => {
