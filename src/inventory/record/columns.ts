@@ -1,3 +1,4 @@
+import type { Class } from '../../../prisma/generated/sqlite/client.ts';
 import { listStorageNames } from '../lineage/generation.ts';
 import type { Lineage } from '../lineage/lineage.ts';
 import { isPublished } from '../lineage/publication.ts';
@@ -15,6 +16,8 @@ export interface RowContext {
   classIds: ReadonlySet<number>;
   /** IDs of the classes that have not been deleted. Registered templates are detached from other classes. */
   activeClassIds: ReadonlySet<number>;
+  /** The classes in the database, used to detect markers that refer to a lost class with the same ID. */
+  classes?: readonly Pick<Class, 'id' | 'state' | 'sourceVmid'>[];
   /** IDs of all clusters in the database, used to detect markers that refer to an unknown cluster. */
   clusterIds: ReadonlySet<string>;
   templatesByVmid: ReadonlyMap<number, ObservedTemplate>;
@@ -55,7 +58,7 @@ const originalColumns = {
 function toLineageColumns(
   lineage: Lineage,
   row: TemplateRow | undefined,
-  { classIds, activeClassIds, clusterIds, templatesByVmid }: RowContext,
+  { classIds, activeClassIds, classes, clusterIds, templatesByVmid }: RowContext,
 ): Partial<ScannedColumns> {
   const { role, sourceVmid, sourceGeneration, classId, marked, registered, origin } = lineage;
   if (origin !== undefined && clusterIds.has(origin.clusterId)) {
@@ -71,7 +74,7 @@ function toLineageColumns(
   // nor a base that was recorded before that class existed.
   const isWithoutClass = row?.isClassTemplate === true && row.classId === null;
   const isForeign = isWithoutClass || (isPublished(lineage) && classId !== row?.classId);
-  const claimed = isForeign ? [] : [classId, row?.classId];
+  const claimed = isForeign ? [] : [isBaseOfLostClass(lineage, classes) ? null : classId, row?.classId];
   return {
     // The legacy contract also flags a class base as a replica, so marked class bases have both flags.
     isReplica: role === 'replica' || marked || row?.isReplica === true,
@@ -85,6 +88,16 @@ function toLineageColumns(
     sourceGeneration: sourceGeneration ?? null,
     classId: claimed.find((id) => typeof id === 'number' && owners.has(id)) ?? null,
   };
+}
+
+/**
+ * Returns whether the class named in a base's marker cannot have cloned that base, because it has another source
+ * or was never deployed. A class's first deployment starts with a scan, which therefore finds it as a draft.
+ */
+function isBaseOfLostClass(lineage: Lineage, classes: RowContext['classes']): boolean {
+  const owner = lineage.role === 'class-base' && classes?.find(({ id }) => id === lineage.classId);
+  if (!owner || owner.sourceVmid === null) return false;
+  return owner.sourceVmid !== lineage.sourceVmid || (owner.state === 'DRAFT' && lineage.registered !== true);
 }
 
 function toDetailColumns(

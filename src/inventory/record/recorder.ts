@@ -79,7 +79,7 @@ async function recordResources(
   await recordNodes(database, observation);
   await recordStorages(database, observation);
   const rows = await readTemplateRows(database, { id: observation.clusterId, host });
-  const classes = await database.class.findMany({ select: { id: true, state: true } });
+  const classes = await database.class.findMany({ select: { id: true, state: true, sourceVmid: true } });
   const clusters = await database.cluster.findMany({ select: { id: true, host: true } });
   const listIds = (batch: typeof classes) => new Set(batch.map(({ id }) => id));
   const diff = reconcileTemplates({
@@ -88,6 +88,7 @@ async function recordResources(
     findFamily,
     linkedBuildIds: await readLinkedBuildIds(database, observation),
     host: clusters.find(({ id }) => id === observation.clusterId)?.host ?? host,
+    classes,
     classIds: listIds(classes),
     activeClassIds: listIds(classes.filter(({ state }) => state !== 'DELETED')),
     clusterIds: new Set(clusters.map(({ id }) => id)),

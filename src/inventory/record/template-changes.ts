@@ -43,7 +43,7 @@ export interface ReconcileInput extends Omit<RowContext, 'templatesByVmid'> {
  * keeps its row. A row becomes MISSING only if the template is confirmed gone, and rows are never deleted.
  */
 export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
-  const { observation, host, classIds, activeClassIds, clusterIds, findFamily, linkedBuildIds } = input;
+  const { observation, host, findFamily, linkedBuildIds } = input;
   const rows = input.rows.filter((row) => !isNewer(row, observation.at));
   const byVmid = Map.groupBy(rows, ({ vmid }) => vmid);
   const newer = new Set(input.rows.filter((row) => isNewer(row, observation.at)).map(({ vmid }) => vmid));
@@ -56,7 +56,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
   );
   const templatesByVmid = new Map(observation.templates.map((template) => [template.vmid, template]));
   const gone = new Set(observation.gone);
-  const context = { observation, host, classIds, activeClassIds, clusterIds, templatesByVmid };
+  const context = { ...input, templatesByVmid };
   const existingRows = new Map(input.rows.map((row) => [row.vmid, primaryRows.get(row.vmid) ?? row]));
   for (const template of templates) {
     const row = existingRows.get(template.vmid);

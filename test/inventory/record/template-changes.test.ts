@@ -119,6 +119,30 @@ describe('a class base', () => {
     expect(written).toMatchObject({ classId, isClassTemplate: true, isReplica: true });
   });
 
+  it.each([
+    ['READY', {}, undefined, 6],
+    ['DEPLOYING', {}, undefined, 6],
+    ['DRAFT', {}, undefined, null],
+    ['DRAFT', { token: 'registered' }, undefined, 6],
+    ['READY', { source: 901 }, undefined, null],
+    ['DRAFT', { source: 901, token: 'registered' }, undefined, null],
+    ['DRAFT', { source: 901, token: 'registered' }, { isClassTemplate: true, classId: 6 }, 6],
+  ] as const)(
+    'that names a %s class of source 900, with the marker %j and the row %j, gets the class ID %s',
+    (state, marker, row, classId) => {
+      const { creates, updates } = reconcileTemplates({
+        observation: observe({ at: now, templates: [base({ source: 900, classId: 6, ...marker })] }),
+        rows: row ? [templateRow(row)] : [],
+        host: 'host',
+        classes: [{ id: 6, state, sourceVmid: 900 }],
+        classIds: new Set([6]),
+        activeClassIds: new Set([6]),
+        clusterIds: new Set(['lab']),
+      });
+      expect({ ...row, ...creates[0], ...updates[0]?.columns }).toMatchObject({ classId });
+    },
+  );
+
   it('keeps its stored isReplica value if it has no lineage marker', () => {
     const row = { isClassTemplate: true, sourceVmid: 900, classId: 5 };
     expect(write(original, row)).toMatchObject({ classId: null });
