@@ -26,6 +26,8 @@ export interface VersionDecision<T extends BuildOriginal> {
   readonly version: string | undefined;
   readonly members: readonly BuildClaim<T>[];
   readonly builds: VersionBuilds;
+  /** The IDs of the builds that claim the version but do not get it. */
+  readonly rejected?: readonly string[];
   /** Messages describing conflicts between builds that match the same version. */
   readonly conflicts: readonly string[];
 }
@@ -85,7 +87,7 @@ function decideVersion<T extends BuildOriginal>(
   claims: readonly BuildClaim<T>[],
   known: KnownVersion | undefined,
   replacing: number | undefined,
-): Pick<VersionDecision<T>, 'members' | 'builds' | 'conflicts'> {
+): Omit<VersionDecision<T>, 'family' | 'version'> {
   const before = known ?? noBuilds;
   const pin = known?.pin;
   const candidates = listCandidates(claims, known).sort((a, b) => compareCandidates(a, b, pin));
@@ -105,6 +107,7 @@ function decideVersion<T extends BuildOriginal>(
       machines: toIdList([...kept.machines, ...members.map(({ original }) => original.machineId)]),
       excluded: toIdList(candidates.filter(isExcluded).map(({ template }) => template.buildId)),
     },
+    rejected: toIdList(candidates.map((item) => (winners.includes(item) ? null : item.template.buildId))),
     conflicts: describeConflicts(candidates, winners, pin),
   };
 }

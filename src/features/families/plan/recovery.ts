@@ -3,7 +3,13 @@ import type { StoredFamily } from '../repository.ts';
 import { expandAlias, familyName } from '../spec.ts';
 import type { VersionDecision } from './builds.ts';
 import { latestChannel } from './channels.ts';
-import { isSource, parseVersionBuilds, type BuildOriginal, type VersionBuilds } from './claims.ts';
+import {
+  isSource,
+  listKnownVersions,
+  parseVersionBuilds,
+  type BuildOriginal,
+  type VersionBuilds,
+} from './claims.ts';
 import { createAssigner } from './membership.ts';
 import { readLostRevocation, type RevocableGuest, type RevocationTimes } from './tags.ts';
 
@@ -39,7 +45,7 @@ export function findRecoveries(
   const accepted = new Set(decisions.flatMap(({ builds }) => builds.accepted));
   const listTagged = (ids: readonly string[]) => ids.flatMap((buildId) => byBuild.get(buildId) ?? []);
   return decisions.flatMap((decision): Recovery | [] => {
-    const { version, builds } = decision;
+    const { version, builds, members, rejected = [] } = decision;
     const family = byName.get(decision.family);
     const own = listTagged(builds.accepted);
     if (family === undefined || version === undefined || tagged.length === 0) return [];
@@ -53,7 +59,6 @@ export function findRecoveries(
     );
     if (displaced && !revokedFrom)
       return { family, version, builds: before, revokedFrom: displaced, channels: [] };
-    if (own.length === 0) return [];
     const channels = listLostChannels(family, decision, own).filter((channel) => {
       const assign = createAssigner(families.map(({ spec }) => spec));
       const copies = tagged.filter((item) => own.some((source) => isLinkCopyOf(item, source)));
@@ -63,8 +68,22 @@ export function findRecoveries(
         (listChannels(item).includes(channel) && assign(item)?.family === family.name);
       return !tagged.some((item) => !ownBuilds.has(item.buildId ?? '') && isRival(item));
     });
-    return revokedFrom || channels.length > 0 ? { family, version, builds, revokedFrom, channels } : [];
+    if (revokedFrom || channels.length > 0) return { family, version, builds, revokedFrom, channels };
+    // An empty database never accepted the displaced build. Its tag counts only while the version's originals are first
+    // discovered, and revokes no other build, not even one whose UUID it has copied.
+    const losers = listTagged(rejected.filter((id) => !accepted.has(id)))
+      .filter((item) => (!stored || item.isFromFirstScan) && !builds.machines.includes(item.machineId ?? ''))
+      .filter((item) => readLostRevocation(item, stored));
+    if (losers.length === 0 || (stored && !members.some(({ original }) => isJoining(original)))) return [];
+    if (listKnownVersions([family]).some(({ name, pin }) => name === version && pin)) return [];
+    const ids = rejected.filter((id) => losers.some(({ buildId }) => buildId === id));
+    const lost = { accepted: ids, machines: [], excluded: [] };
+    return { family, version, builds: lost, revokedFrom: findLostRevocation(losers, stored), channels };
   });
+}
+
+function isJoining(original: BuildOriginal): boolean {
+  return isSource(original) && original.versionId === null;
 }
 
 function findLostRevocation(tagged: readonly TaggedTemplate[], stored?: RevocationTimes): Date | undefined {
@@ -92,9 +111,7 @@ function listLostChannels(
   tagged: readonly TaggedTemplate[],
 ): string[] {
   const { spec, channels, versions } = family;
-  const joining = members
-    .map(({ original }) => original)
-    .filter((item) => isSource(item) && item.versionId === null);
+  const joining = members.map(({ original }) => original).filter(isJoining);
   const known = new Set([latestChannel, ...channels.map(({ name }) => normalizeTag(name))]);
   const names = tagged
     .filter(({ isFromFirstScan }) => isFromFirstScan || versions.length === 0)

@@ -4,6 +4,7 @@ import { executeSequence, shrinkSequence } from './sequence.ts';
 // `npm run fault -- --people` generates further sequences.
 test.each([
   ['a revoked build is not served after a rename', 'revoke:2 rename:2 scan'],
+  ['a revoked build with a namesake survives a lost database', 'revoke:2 reuse-name:2 run lose-database'],
   ['a class is not cloned from a guest with a forged marker', 'forge-marker replay-marker deploy-class'],
   ['changed settings reach every node despite a crash', 'edit-original:2 edit-copy crash:20'],
   ['a copy into a full thin pool is not served', 'fill-pool:0 fill-pool:3 fill-pool:4 fill-pool:5'],

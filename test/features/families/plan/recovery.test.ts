@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { assignBuilds } from '../../../../src/features/families/plan/builds.ts';
+import type { BuildOriginal } from '../../../../src/features/families/plan/claims.ts';
 import { findRecoveries } from '../../../../src/features/families/plan/recovery.ts';
 import { computeRevocationTags } from '../../../../src/features/families/plan/tags.ts';
+import type { StoredFamily } from '../../../../src/features/families/repository.ts';
 import { familySchema } from '../../../../src/features/families/spec.ts';
 
 const revokedFrom = new Date(5000);
@@ -71,6 +73,32 @@ test.each([
 });
 
 const namesake = { ...original(2), name: 'debian-1' };
+const storedVersion = {
+  id: 1,
+  familyId: 1,
+  name: '1',
+  builds: JSON.stringify({ accepted: ['build-1'] }),
+  firstSeenAt: new Date(0),
+  readySince: null,
+  retiredAt: null,
+  keptByRules: null,
+  revokedByAdmin: false,
+  revokedFrom: null,
+  revokesLater: false,
+  revokedReason: null,
+  revokedBy: null,
+  unrevokedAt: null as Date | null,
+};
+
+function debian(versions: StoredFamily['versions'], channels: StoredFamily['channels'] = []): StoredFamily {
+  const spec = familySchema.parse({
+    name: 'debian',
+    originals: { names: ['debian-*'] },
+    version: { pattern: 'debian-(?<version>.+)' },
+    channels: 'tags',
+  });
+  return { id: 1, name: 'debian', spec, fromFile: true, warnings: '[]', versions, channels };
+}
 
 test.each([
   [
@@ -89,31 +117,36 @@ test.each([
 ])(
   'what is recovered when a newer build claims the version of %s',
   (_name, originals, unrevokedAt, expected) => {
-    const spec = familySchema.parse({
-      name: 'debian',
-      originals: { names: ['debian-*'] },
-      version: { pattern: 'debian-(?<version>.+)' },
-    });
-    const version = {
-      id: 1,
-      familyId: 1,
-      name: '1',
-      builds: JSON.stringify({ accepted: ['build-1'] }),
-      firstSeenAt: new Date(0),
-      readySince: null,
-      retiredAt: null,
-      keptByRules: null,
-      revokedByAdmin: false,
-      revokedFrom: null,
-      revokesLater: false,
-      revokedReason: null,
-      revokedBy: null,
-      unrevokedAt,
-    };
-    const families = [
-      { id: 1, name: 'debian', spec, fromFile: true, warnings: '[]', versions: [version], channels: [] },
-    ];
+    const families = [debian([{ ...storedVersion, unrevokedAt }])];
     const decisions = assignBuilds({ families, originals, now: 0 });
     expect(findRecoveries(families, decisions, originals)).toMatchObject(expected);
+  },
+);
+
+const older = original(1, revoked);
+const onlyOlder = [{ version: '1', revokedFrom, builds: { accepted: ['build-1'], machines: [] } }];
+const ofNamesake = { ...storedVersion, builds: JSON.stringify({ accepted: ['build-2'] }) };
+const channel = { id: 1, familyId: 1, name: 'stable', versionId: 1, movedAt: new Date(0) };
+
+test.each([
+  ['the database is empty', debian([]), [older, namesake], onlyOlder],
+  ['a link copy of the namesake was scanned first', debian([ofNamesake]), [older, namesake], onlyOlder],
+  ['the tag was written to another template', debian([]), [{ ...older, machineId: 'f' }, namesake], []],
+  ['it has the UUID of the namesake', debian([]), [older, { ...namesake, machineId: older.machineId }], []],
+  ['the namesake has a channel tag', debian([]), [older, { ...namesake, tags: [stable] }], promoted],
+  ['the namesake is promoted', debian([ofNamesake], [channel]), [older, namesake], []],
+  ['the namesake is already served', debian([ofNamesake]), [older, { ...namesake, versionId: 1 }], []],
+  [
+    'it appeared after the first scan',
+    debian([ofNamesake]),
+    [{ ...older, isFromFirstScan: false }, namesake],
+    [],
+  ],
+  ['the revocation was undone', debian([{ ...ofNamesake, unrevokedAt: revokedFrom }]), [older, namesake], []],
+])(
+  'what is recovered from a tagged build that loses to a namesake if %s',
+  (_name, family, originals, expected) => {
+    const decisions = assignBuilds<BuildOriginal>({ families: [family], originals, now: 0 });
+    expect(findRecoveries([family], decisions, originals)).toMatchObject(expected);
   },
 );
