@@ -1,7 +1,8 @@
 // Mutation testing. Select files with: npm run mutants -- --mutate src/lib/backoff.ts
 export default {
   testRunner: 'vitest',
-  vitest: { configFile: 'vitest.stryker.config.ts' },
+  // Worker threads, the default, reject the V8 options of the tests and cannot set a umask.
+  vitest: { configFile: 'vitest.stryker.config.ts', pool: 'forks' },
   mutate: [
     'src/{access,features/classes,inventory,proxmox}/**/*.ts',
     'src/{features/*/plan,features/replication/policy,graphql/reads}/**/*.ts',
