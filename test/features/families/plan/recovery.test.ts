@@ -103,7 +103,7 @@ function debian(versions: StoredFamily['versions'], channels: StoredFamily['chan
 test.each([
   [
     'a revoked build',
-    [original(1, revoked), namesake],
+    [{ ...original(1, revoked), isFromFirstScan: false }, namesake],
     null,
     [{ version: '1', revokedFrom, builds: { accepted: ['build-1'] } }],
   ],
@@ -150,3 +150,15 @@ test.each([
     expect(findRecoveries([family], decisions, originals)).toMatchObject(expected);
   },
 );
+
+test.each([
+  ['its alias', [], true, promoted],
+  ['its alias, in a new family of a known cluster', [], false, promoted],
+  ['its alias, in a known family', [storedVersion], false, []],
+])('what is recovered for a version whose replica has %s', (_name, versions, isFromFirstScan, expected) => {
+  const stored = debian(versions);
+  const family = { ...stored, spec: { ...stored.spec, aliases: { stable: 'debian', testing: 'next' } } };
+  const replica = { ...original(1), id: 2, vmid: 2, assignedName: 'debian', isFromFirstScan };
+  const decisions = assignBuilds({ families: [family], originals: [original(1)], now: 0 });
+  expect(findRecoveries([family], decisions, [replica])).toMatchObject(expected);
+});

@@ -121,3 +121,8 @@ test.each<[string, Change, number[]]>([
   const found = [...findHolds(changes.map((change) => buildCandidate(change)))];
   expect(found.flatMap(([vmid, { code }]) => (code === 'MANY_BUILDS' ? vmid : []))).toEqual(vmids);
 });
+
+test('a new copy of a build that passed the gate earlier does not count towards MANY_BUILDS', () => {
+  const changes: Change[] = [{}, { build: 'b' }, { build: 'c' }, { build: 'c', previous: 'ALLOWED' }];
+  expect(findHolds(changes.map((change, vmid) => buildCandidate({ ...change, vmid }))).size).toBe(0);
+});
