@@ -1,6 +1,16 @@
 import type { Reason } from '../../../lib/reason.ts';
 import { listLastingWarnings, type PlanFinding } from '../../replication/index.ts';
-import type { LinkPlan } from './types.ts';
+import type { LinkCode, LinkPlan } from './types.ts';
+
+/**
+ * The reasons for which an original is withheld on purpose, so that no transfer is due even if a copy is outdated.
+ * Such an original may merely have taken the VMID of the copy's original.
+ */
+const withheldCodes = new Set<LinkCode | undefined>([
+  'SOURCE_NOT_VERIFIED',
+  'VERSION_RETIRED',
+  'VERSION_REVOKED',
+]);
 
 /**
  * Lists the transfers that a link cannot make, and its warnings.
@@ -21,9 +31,7 @@ export function listLinkFindings(
       linkTo,
     });
     const findings = listLastingWarnings(warnings).map((warning) => report('DEGRADED', warning));
-    // An unverified template has a problem of its own, and may merely have taken the VMID of a copy's original.
-    const isExcluded =
-      status === 'EXCLUDED' || (status === 'OUTDATED' && reason?.code === 'SOURCE_NOT_VERIFIED');
+    const isExcluded = status === 'EXCLUDED' || (status === 'OUTDATED' && withheldCodes.has(reason?.code));
     if (reason && !isExcluded && reason.code !== 'NOT_REQUESTED')
       findings.push(report(status === 'FAILED' ? status : 'BLOCKED', reason));
     if (bytes !== undefined && !isStarting)

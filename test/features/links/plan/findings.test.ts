@@ -6,6 +6,9 @@ test.each([
   ['EXCLUDED', 'SOURCE_NOT_VERIFIED', []],
   ['BLOCKED', 'SOURCE_NOT_VERIFIED', ['BLOCKED']],
   ['OUTDATED', 'SOURCE_LOCKED', ['BLOCKED']],
+  ['OUTDATED', 'VERSION_RETIRED', []],
+  ['OUTDATED', 'VERSION_REVOKED', []],
+  ['OUTDATED', 'NOT_SELECTED', ['BLOCKED']],
 ] as const)('reports a line that is %s because of %s as %j', (status, code, kinds) => {
   const line = {
     sourceVmid: 9000,
