@@ -100,14 +100,17 @@ function decideVersion<T extends BuildOriginal>(
 
   const kept = isClosed || winners.length === 0 ? before : noBuilds;
   const members = winners.flatMap((winner) => winner.claims);
+  const losers = candidates.filter((item) => !winners.includes(item)).map(({ template }) => template);
+  const displaced = toIdList(losers.map((template) => (isSource(template) ? null : template.buildId)));
   return {
     members,
     builds: {
       accepted: toIdList([...kept.accepted, ...winners.map(({ template }) => template.buildId)]),
       machines: toIdList([...kept.machines, ...members.map(({ original }) => original.machineId)]),
       excluded: toIdList(candidates.filter(isExcluded).map(({ template }) => template.buildId)),
+      ...(displaced.length > 0 && { displaced }),
     },
-    rejected: toIdList(candidates.map((item) => (winners.includes(item) ? null : item.template.buildId))),
+    rejected: toIdList(losers.map(({ buildId }) => buildId)),
     conflicts: describeConflicts(candidates, winners, pin),
   };
 }

@@ -12,6 +12,8 @@ const versionBuilds = z.object({
   machines: idList,
   /** The build IDs of clones that merely inherited the version. They stay excluded after their source is gone. */
   excluded: idList,
+  /** The build IDs of link copies that have no original and lost the version to another build. */
+  displaced: z.array(z.string()).optional(),
 });
 
 export type VersionBuilds = z.output<typeof versionBuilds>;
@@ -105,6 +107,7 @@ export function listClaims<T extends BuildOriginal>(
   const specs = new Map(families.map(({ spec }) => [spec.name, spec]));
   const assign = createAssigner([...specs.values()]);
   const byBuild = indexVersions(known, 'accepted');
+  const displaced = new Map(known.flatMap((item) => item.displaced?.map((id) => [id, item] as const) ?? []));
   const revoked = indexVersions(
     known.filter(({ pin }) => pin === 'revoked'),
     'machines',
@@ -135,8 +138,9 @@ export function listClaims<T extends BuildOriginal>(
       return { original, family: stored.family, version: stored.name, others: [] };
     if (claim === undefined) return undefined;
     // A link copy has the name from the time of the transfer, which the original may have changed since.
-    if (!isSource(original) && !source && stored?.family === claim.family)
-      return { ...claim, original, version: stored.name };
+    const last = stored ?? displaced.get(buildId ?? '');
+    if (!isSource(original) && !source && last?.family === claim.family)
+      return { ...claim, original, version: last.name };
     const isCreated = specs.get(claim.family)?.version.from === 'CREATED';
     return { ...claim, original, version: isCreated ? readCreated(claim) : claim.version };
   };

@@ -125,6 +125,16 @@ test.each<[Pin, string, BuildOriginal[], string[], number]>([
   expect(assign(family(pin), originals)).toEqual(expected);
 });
 
+test('a link copy that lost its version does not return to the version in its earlier name', () => {
+  const originals = [second, linkCopy];
+  const decide = (stored: BuildFamily) => assignBuilds({ families: [stored], originals, now: 0 });
+  const decisions = decide(family('unpinned'));
+  const stored = family('unpinned', decisions[0]?.builds);
+  expect(assign(stored, originals)).toEqual([['1:2'], 0]);
+  expect(decide(stored)).toEqual(decisions);
+  expect(assign(stored, [linkCopy])).toEqual([['1:3'], 0]);
+});
+
 test('a repeated promotion accepts a rebuild, but only if the promoted original is gone', () => {
   expect(assign(family('promoted'), [second], 1)).toEqual([['1:2'], 0]);
   expect(assign(family('promoted'), [first, second], 1)).toEqual([['1:1'], 1]);
