@@ -3,7 +3,15 @@ import { z } from 'zod';
 import type { Role } from '../../../../src/access/caller.ts';
 import { drive } from '../../../support/manual-clock.ts';
 import { disruptions } from '../sources/disruption.ts';
-import { findBuild, listNamesakes, rank, readVersion, recordApproval, type Build } from './model.ts';
+import {
+  findBuild,
+  listNamesakes,
+  rank,
+  readVersion,
+  recordStable,
+  recordApproval,
+  type Build,
+} from './model.ts';
 import { runRemedies } from './remedies.ts';
 import type { Session } from './session.ts';
 import { poolFills, runWithFullPool } from './thin-pools.ts';
@@ -294,11 +302,7 @@ export async function promote(session: Session, build: Build): Promise<void> {
   const target = await findVersion(session, build);
   const tested = await testVersion(session, target.version);
   if (!tested) return;
-  const onAccepted = () => {
-    session.model.stable = tested.image;
-    session.model.recoveredStable = undefined;
-    session.model.isPromotionWaived = false;
-  };
+  const onAccepted = () => recordStable(session.model, tested.image);
   if (await session.mutate('promoteVersion', { ...target, channel: 'stable' }, { onAccepted }))
     await session.oracle.checkLookups();
 }

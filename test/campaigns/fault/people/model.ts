@@ -31,8 +31,10 @@ export interface Model {
   readonly restored: Set<string>;
   /** IDs of guests that a printed remedy gave a new role. Users' guests remain in `foreign`. */
   readonly adopted: Set<string>;
-  /** The image that was last promoted to `stable`. */
+  /** The image that `stable` was last promoted or rolled back to. */
   stable?: string;
+  /** Every image that people pointed `stable` to, oldest first. */
+  readonly stableHistory: string[];
   /** The image that `stable` points to in the database backup. */
   stableInBackup?: string;
   /** The images that `stable` may point to after the database was replaced. Cleared by a promotion. */
@@ -50,6 +52,7 @@ export interface Model {
 export function createModel(): Model {
   return {
     builds: [],
+    stableHistory: [],
     foreign: new Set(),
     edited: new Set(),
     restored: new Set(),
@@ -64,6 +67,22 @@ export function recordApproval(model: Model): void {
   model.awaitingApproval.clear();
   model.isPromotionWaived = model.recoveredStable?.some((image) => image !== model.stable) ?? false;
   for (const build of model.builds) build.discarded ||= build.revoked;
+}
+
+/** Records that a person pointed `stable` to an image. */
+export function recordStable(model: Model, image: string): void {
+  model.stable = image;
+  model.stableHistory.push(image);
+  model.recoveredStable = undefined;
+  model.isPromotionWaived = false;
+}
+
+/** Records a rollback of `stable`, unless the version has no unrevoked build that was promoted before. */
+export function recordRollback(model: Model, version: string): void {
+  const build = model.stableHistory
+    .map((image) => findBuild(model, image))
+    .findLast((item) => item?.names.some((name) => readVersion(name) === version));
+  if (build && !build.revoked) recordStable(model, build.image);
 }
 
 /** Returns the version in a name such as `debian-3.0.0`, or undefined if the name is outside the family. */

@@ -15,6 +15,7 @@ test.each([
   ['the printed remedies neither serve nor delete a customized clone', 'customize-clone run-remedies run'],
   ['a restored copy is deleted only after its replacement exists', 'edit-copy:55 run-remedies'],
   ['a channel on a revoked version is a problem', 'revoke scan'],
+  ['the printed rollback serves the previous build', 'zfs promote:1 run revoke:1 run run-remedies'],
   ['a removal is no longer reported when its version is back', 'operator-revoke:2 run unrevoke scan'],
   ['a link copy is no longer reported after its repair', 'edit-original:2 run'],
   ['replication continues after root removes a reported stale lock', 'disrupt-source:28'],

@@ -6,7 +6,7 @@ import { json } from 'node:stream/consumers';
 import { z } from 'zod';
 import { exitCodes } from '../../../../src/cli/errors.ts';
 import { runHubInProcess } from '../../../cli/support.ts';
-import { findBuild, recordApproval } from './model.ts';
+import { findBuild, recordApproval, recordRollback } from './model.ts';
 import type { Session } from './session.ts';
 
 const requestSchema = z.object({ query: z.string(), variables: z.record(z.string(), z.unknown()) });
@@ -57,6 +57,11 @@ async function paste(session: Session, command: string) {
   const outcome = await withServer(session, async (url) => {
     const run = (...flags: string[]) =>
       runHubInProcess([...command.split(' ').slice(1), '--server', url, ...flags], { folder: tmpdir() });
+    if (command === 'hub family rollback debian stable') {
+      // The preview lets the model record the decision before the resulting work acts on it.
+      const [, version] = /would point to (\S+) \(was/.exec((await run('--dry-run')).stdout) ?? [];
+      if (version !== undefined) recordRollback(model, version);
+    }
     const first = await run();
     return first.stderr.includes('--yes') ? run('--yes') : first;
   });
