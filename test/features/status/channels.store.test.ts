@@ -107,6 +107,24 @@ test('a revoked channel is an error until it is rolled back', async () => {
   expect(await listErrors()).toEqual([]);
 });
 
+test.each([
+  ['VERSION_RETIRED', [{ code: 'CHANNEL_UNAVAILABLE', nodes: ['pve2'] }]],
+  ['VERSION_REVOKED', [{ code: 'CHANNEL_UNAVAILABLE', nodes: ['pve2'] }]],
+  ['EXCLUDED_NODE', []],
+])(
+  'a rollback to a version whose replica the last plan omitted as %s reports %j',
+  async (reasonCode, errors) => {
+    await change(101, { state: 'MISSING' });
+    await store.prisma.placementDecision.create({
+      data: { clusterId, sourceVmid: 100, node: 'pve2', status: 'EXCLUDED', reasonCode, reason: '' },
+    });
+    expect(await listErrors()).toEqual([]);
+    await service.rollback(stable);
+    expect(await resolves('pve2')).toBe(false);
+    expect(await listErrors()).toMatchObject(errors);
+  },
+);
+
 test('a channel whose original was rebuilt is an error on the nodes without a replica', async () => {
   await change(200, { buildId: 'rebuilt' });
   await change(201, { state: 'OUTDATED' });

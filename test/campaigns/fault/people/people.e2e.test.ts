@@ -16,6 +16,7 @@ test.each([
   ['a restored copy is deleted only after its replacement exists', 'edit-copy:55 run-remedies'],
   ['a channel on a revoked version is a problem', 'revoke scan'],
   ['the printed rollback serves the previous build', 'zfs promote:1 run revoke:1 run run-remedies'],
+  ['a rollback to a retired version reports missing replicas', 'promote:1 run revoke:1 run-remedies'],
   ['a removal is no longer reported when its version is back', 'operator-revoke:2 run unrevoke scan'],
   ['a link copy is no longer reported after its repair', 'edit-original:2 run'],
   ['replication continues after root removes a reported stale lock', 'disrupt-source:28'],
