@@ -141,7 +141,7 @@ function findGracePeriodBlocker(
 ): Reason<DeferralCode> | undefined {
   if (removeAfter.getTime() <= now) return undefined;
   const day = removeAfter.toISOString().slice(0, 10);
-  const message = `Original template ${vmid} will be removed on ${day} because family ${family} has retired version ${version}. To keep the template, point a channel to ${version}.`;
+  const message = `Original template ${vmid} will be removed on ${day} because family ${family} has retired version ${version}. To keep the template, point a channel to ${version}, after undoing any revocation.`;
   return { code: 'IN_GRACE_PERIOD', message };
 }
 
