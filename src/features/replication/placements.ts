@@ -40,7 +40,7 @@ export interface OriginalPlacements {
 }
 
 /**
- * Reads the placement records of the existing originals that match `where`, in four statements.
+ * Reads the placement records of the existing originals that match `where`, in at most five statements.
  *
  * @param options.skipHealthy - Leaves out the online nodes that have a verified, up-to-date replica. This makes
  * reading a whole inventory several times faster.
@@ -76,6 +76,7 @@ export async function readPlacementRecords(
     skipHealthy,
   );
   const isRevokedBuild = await readRevocations(prisma);
+  const unwanted = await readUnwantedVersionIds(prisma, rows);
   const nodesByCluster = Map.groupBy(nodes, ({ clusterId }) => clusterId);
   const rowsByOriginal = Map.groupBy(rows, ({ originalId }) => originalId);
   return originals.map((original) => {
@@ -88,11 +89,12 @@ export async function readPlacementRecords(
       isOffered: refusal !== 'REVOKED' && refusal !== 'UNVERIFIED' && refusal !== 'UNTRUSTED',
       isShared: !refusal && isOnline && original.onSharedStorage === true,
     };
+    const isWanted = !unwanted.has(original.versionId);
     const records = clusterNodes.flatMap((node) => {
       const row = rowsByOriginal.get(original.id)?.find(({ nodeId }) => nodeId === node.id);
       if (!row) return [];
       const guest = node.name === original.node ? original : toReplica(row);
-      return { node, source, guest, step: toStep(row), decision: toDecision(row) };
+      return { node, source, guest, step: toStep(row), decision: toDecision(row, isWanted) };
     });
     return { original, source, nodes: records, skipped: clusterNodes.length - records.length };
   });
@@ -170,9 +172,23 @@ function toStep({ stepId: id, stepVmid: vmid, phase, errorCode, errorMessage }: 
   return id === null ? null : { id, vmid, phase, errorCode, errorMessage };
 }
 
-function toDecision({ status, reasonCode, reason, integrity }: PlacementRow) {
-  // A scan can find that an edited copy is gone or restored before the next plan does.
-  const isObsolete = reasonCode === 'COPY_MODIFIED' && integrity !== 'MODIFIED';
+const versionCodes: ReadonlySet<string> = new Set(['VERSION_RETIRED', 'VERSION_REVOKED']);
+
+/** Reads the versions that are revoked, or retired and without a channel, if a decision depends on them. */
+async function readUnwantedVersionIds({ familyVersion }: Database, rows: readonly PlacementRow[]) {
+  const where = {
+    OR: [{ revokedFrom: { not: null } }, { retiredAt: { not: null }, channels: { none: {} } }],
+  };
+  const isNeeded = rows.some(({ reasonCode }) => versionCodes.has(reasonCode));
+  const versions = isNeeded ? await familyVersion.findMany({ where, select: { id: true } }) : [];
+  return new Set<number | null>(versions.map(({ id }) => id));
+}
+
+function toDecision({ status, reasonCode, reason, integrity }: PlacementRow, isWanted: boolean) {
+  // Before the next plan, an edited copy can be restored, a version can return to use, and a VMID can be reused.
+  const isObsolete =
+    (reasonCode === 'COPY_MODIFIED' && integrity !== 'MODIFIED') ||
+    (isWanted && versionCodes.has(reasonCode));
   return status === null || isObsolete ? null : { status, reasonCode, reason };
 }
 

@@ -140,10 +140,7 @@ async function readFailures(
     for (const records of nodes) {
       const { node, status, vmid, required, cloneable, reasonCode } = computePlacement(records.node, records);
       const isAvailable = records.node.state === 'ONLINE' && reasonCode !== 'NODE_IN_MAINTENANCE';
-      // These exclusions are stored until the next plan, even if a channel has put the version back in use.
-      const isStale = reasonCode === 'VERSION_RETIRED' || reasonCode === 'VERSION_REVOKED';
-      const isNeeded = required || (isStale && records.source.isOffered);
-      if (cloneable || !isNeeded || !isAvailable || ['WAITING', 'IN_PROGRESS', 'UNKNOWN'].includes(status))
+      if (cloneable || !required || !isAvailable || ['WAITING', 'IN_PROGRESS', 'UNKNOWN'].includes(status))
         continue;
       const named = [original.vmid, vmid]
         .flatMap((id) => (id === null ? [] : (byTemplate.get(`${original.clusterId} ${id}`) ?? [])))

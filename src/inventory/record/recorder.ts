@@ -95,6 +95,12 @@ async function recordResources(
   });
   const created = await writeRows(database, diff, new Date(observation.at));
   await unassignVersions(database, diff);
+  // A planned removal concerns one guest, not the next one that gets its VMID.
+  const replaced = diff.changes.flatMap(({ kind, vmid }) => (kind === 'REBUILT' ? vmid : []));
+  for (const vmids of chunk(replaced))
+    await database.pendingRemoval.deleteMany({
+      where: { clusterId: observation.clusterId, vmid: { in: [...vmids] } },
+    });
   const changes = diff.changes.flatMap(({ rowId, ...change }) => {
     const templateId = rowId ?? created.get(change.vmid);
     return templateId === undefined ? [] : [{ ...change, templateId }];

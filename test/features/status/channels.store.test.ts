@@ -108,8 +108,8 @@ test('a revoked channel is an error until it is rolled back', async () => {
 });
 
 test.each([
-  ['VERSION_RETIRED', [{ code: 'CHANNEL_UNAVAILABLE', nodes: ['pve2'] }]],
-  ['VERSION_REVOKED', [{ code: 'CHANNEL_UNAVAILABLE', nodes: ['pve2'] }]],
+  ['VERSION_RETIRED', [{ code: 'REPLICA_MISSING', nodes: ['pve2'] }]],
+  ['VERSION_REVOKED', [{ code: 'REPLICA_MISSING', nodes: ['pve2'] }]],
   ['EXCLUDED_NODE', []],
 ])(
   'a rollback to a version whose replica the last plan omitted as %s reports %j',
@@ -124,6 +124,24 @@ test.each([
     expect(await listErrors()).toMatchObject(errors);
   },
 );
+
+test('a template does not inherit the exclusion of a retired version that had its VMID', async () => {
+  await change(101, { state: 'MISSING' });
+  await store.prisma.familyVersion.updateMany({ where: { name: '100' }, data: { retiredAt: new Date(0) } });
+  await store.prisma.placementDecision.create({
+    data: {
+      clusterId,
+      sourceVmid: 100,
+      node: 'pve2',
+      status: 'EXCLUDED',
+      reasonCode: 'VERSION_RETIRED',
+      reason: '',
+    },
+  });
+  expect(await summarizeProblems()).toEqual([]);
+  await change(100, { name: 'tools', versionId: null, buildId: 'tools' });
+  expect(await listProblems(store, clock)).toMatchObject([{ code: 'REPLICA_MISSING', vmid: 100 }]);
+});
 
 test('a channel whose original was rebuilt is an error on the nodes without a replica', async () => {
   await change(200, { buildId: 'rebuilt' });

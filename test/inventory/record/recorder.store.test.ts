@@ -160,6 +160,17 @@ describe('recordObservation', () => {
     expect((await changes()).slice(2)).toEqual(['MOVED 100', 'RENAMED 100', 'REBUILT 100']);
   });
 
+  it('drops the pending removal of a template whose VMID was reused', async () => {
+    await scan();
+    const removal = { clusterId: 'lab', name: 'old', node: 'pve1', cause: 'RETIRED_ORIGINAL', basis: '' };
+    await store.prisma.pendingRemoval.createMany({
+      data: [100, 101].map((vmid) => ({ ...removal, vmid, passedGate: true, needsApproval: false })),
+    });
+    cluster.guests[0] = fakeTemplate(100, 'pve1', { name: 'tools', config: { smbios1: 'uuid=new' } });
+    await scan();
+    expect(await store.prisma.pendingRemoval.findMany()).toMatchObject([{ vmid: 101 }]);
+  });
+
   it('reuses the existing row if a missing template reappears', async () => {
     await scan();
     const before = await row(100);
