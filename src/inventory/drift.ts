@@ -303,6 +303,9 @@ function checkBaseline(copy: TemplateDetails, row: DriftRow | undefined): Drift 
   if (baseline?.startsWith(digestSettings(copy.settings))) return keepStored(row, 'DRIFTED');
   const stored = keepStored(row, 'MODIFIED') ?? keepStored(row, 'DISK_MISSING');
   if (stored !== undefined || baseline === undefined) return stored;
+  // A restored database has an older baseline than the notes. Notes can be edited, so they cannot verify the copy.
+  if (readBaselineNote(copy.description) === digestSettings(copy.settings))
+    return { integrity: 'DRIFTED', integrityDetail: 'The copy has not been compared since its last update' };
   return { integrity: 'MODIFIED', integrityDetail: 'The copy was edited after it was created' };
 }
 

@@ -1,6 +1,6 @@
 import { assert, expect, test } from 'vitest';
-import { checkDrift, computeRestoreBaseline, type DriftRow } from '../../src/inventory/drift.ts';
-import { digestSettings } from '../../src/inventory/settings.ts';
+import { checkDrift, compareCopy, computeRestoreBaseline, type DriftRow } from '../../src/inventory/drift.ts';
+import { digestSettings, writeBaselineNote } from '../../src/inventory/settings.ts';
 import { template } from '../features/replication/plan/support/observed.ts';
 
 const types = { thin: 'lvmthin', tank: 'zfspool', files: 'dir', thick: 'lvm' };
@@ -91,5 +91,16 @@ test.each<[string, DriftRow | undefined, Scan, string | undefined]>([
     rows: new Map(row && [[201, row]]),
     lineages: new Map([[201, { role: 'replica', marked: true }]]),
   });
+  expect(drift?.integrity).toBe(integrity);
+});
+
+test.each([
+  ['was updated after a database backup', {}, 'DRIFTED'],
+  ['was edited', { ciuser: 'earlier' }, 'MODIFIED'],
+])('a copy that %s and cannot be compared with its original', (_name, earlier, integrity) => {
+  const copy = observe({ volume: base });
+  const description = writeBaselineNote(copy.details.description, { ...copy.details.settings, ...earlier });
+  const row = record(base, { settingsBaseline: digestSettings({ ciuser: 'earlier' }) });
+  const drift = compareCopy({ ...copy, details: { ...copy.details, description } }, row, undefined);
   expect(drift?.integrity).toBe(integrity);
 });
