@@ -3,6 +3,8 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
+const status = (page: Page) => page.locator('.connection');
+
 describe('the live dashboard', { timeout: 120_000 }, () => {
   let dashboard: Dashboard;
   beforeAll(async () => {
@@ -10,8 +12,6 @@ describe('the live dashboard', { timeout: 120_000 }, () => {
     await dashboard.hub().replicator?.settled();
   });
   afterAll(() => dashboard.close());
-
-  const status = (page: Page) => page.locator('.connection');
 
   test('keeps its data and reconnects when the server restarts', async () => {
     const page = await dashboard.open('/templates');
@@ -61,6 +61,21 @@ describe('the live dashboard', { timeout: 120_000 }, () => {
     await page.context().close();
   });
 
+  test('causes no external requests, CSP violations or page errors', () => {
+    expect(dashboard.violations).toEqual([]);
+  });
+});
+
+// Each tab starts a renderer process, which takes several seconds on a loaded machine.
+describe('the dashboard in many tabs', { timeout: 240_000 }, () => {
+  let dashboard: Dashboard;
+  beforeAll(async () => {
+    // Periodic scans would make every open tab refetch, and starve the tabs that are still loading.
+    dashboard = await openDashboard({ speed: 200, config: { scanInterval: 3_600_000 } });
+    await dashboard.hub().replicator?.settled();
+  });
+  afterAll(() => dashboard.close());
+
   test('keeps 20 tabs up to date despite the browser limit of six connections', async () => {
     const first = await dashboard.open('/templates');
     const tabs = [first];
@@ -75,11 +90,6 @@ describe('the live dashboard', { timeout: 120_000 }, () => {
     await dashboard.hub().replicator?.pause('beta');
     await expect.poll(() => page.locator('main').innerText(), { timeout: 20_000 }).toContain('Paused');
     for (const tab of tabs) expect(await status(tab).innerText()).toBe('Live');
-    await dashboard.hub().replicator?.resume('beta');
-    await first.context().close();
-  });
-
-  test('causes no external requests, CSP violations or page errors', () => {
     expect(dashboard.violations).toEqual([]);
   });
 });
