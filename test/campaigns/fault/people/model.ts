@@ -91,7 +91,7 @@ export function readVersion(name: string): string | undefined {
 }
 
 /** Returns the major version, which alone orders the campaign's builds, or 0 outside the family. */
-export function rank({ names }: Build): number {
+export function rank({ names }: Pick<Build, 'names'>): number {
   return Number.parseInt(readVersion(names[0]) ?? '0', 10);
 }
 
@@ -137,6 +137,13 @@ export function checkRemoval(
   const successors = model.builds.filter(
     (other) => rank(other) > rank(build) && !other.revoked && isInCluster(other),
   );
+  // An administrator who adopts a replica as an original, under a name that no build has, adds a version.
+  const addedVersions = guests.filter(({ id, name, image }) => {
+    const source = findBuild(model, image);
+    const isNew = model.adopted.has(id) && model.builds.every(({ names }) => names[0] !== name);
+    return isNew && rank({ names: [name] }) > rank(build) && source && successors.includes(source);
+  });
   const { keep } = model.awaitingApproval.has(build.image) ? intendedRules : rules;
-  return rank(build) > 0 && successors.length >= keep ? undefined : 'no approved rule covers the build';
+  const isRetired = rank(build) > 0 && successors.length + addedVersions.length >= keep;
+  return isRetired ? undefined : 'no approved rule covers the build';
 }
