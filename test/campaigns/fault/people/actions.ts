@@ -202,11 +202,13 @@ const hubActions = {
   unrevoke: choose(
     (session) => listMembers(session).filter(({ build }) => build.revoked),
     async (session, { build }) => {
-      if (!(await session.mutate('unrevokeVersion', await findVersion(session, build)))) return;
-      for (const item of [build, ...listNamesakes(session.model, build)]) {
-        item.revoked = item.discarded = false;
-        item.unrevokedElsewhere = session.hub.rules.family !== intendedRules.family;
-      }
+      const onAccepted = () => {
+        for (const item of [build, ...listNamesakes(session.model, build)]) {
+          item.revoked = item.discarded = false;
+          item.unrevokedElsewhere = session.hub.rules.family !== intendedRules.family;
+        }
+      };
+      await session.mutate('unrevokeVersion', await findVersion(session, build), { onAccepted });
     },
   ),
   approve: async (session) => {
