@@ -69,11 +69,13 @@ export async function addChannelProblems(
     where: { familyId, templates: { some: isOriginal }, OR: [{ revokedFrom: null }, { revokesLater: true }] },
     select: { familyId: true, name: true },
   });
+  const waiting = broken.flatMap((channel) => (channel.version ? [] : channel.familyId));
+  const stuck = await readStuckFamilies(prisma, waiting, problems);
   const added = broken.flatMap(({ family: { name: family }, name: channel, version, cause, ...item }) => {
     const history = moves.filter((move) => move.familyId === item.familyId && move.channel === channel);
     const versions = usable.flatMap((other) => (other.familyId === item.familyId ? other.name : []));
-    // The channel is waiting for its first version.
-    if (!version && history.length === 0) return [];
+    // Waiting for the first version is normal, unless a problem keeps that version from becoming ready.
+    if (!version && history.length === 0 && !stuck.has(item.familyId)) return [];
     const canRollBack =
       cause !== 'UNAVAILABLE' &&
       channel !== latestChannel &&
@@ -152,6 +154,16 @@ async function readFailures(
       if (named.length === 0) unexplained.set(key, [...new Set(unexplained.get(key)).add(node)]);
     }
   return { causes, unexplained };
+}
+
+/** Returns the IDs of the families in which a warning or error keeps a version from becoming ready. */
+async function readStuckFamilies(prisma: Database, familyIds: number[], problems: readonly Problem[]) {
+  const stuck = new Set<number>();
+  for (const familyId of familyIds) {
+    const { causes } = await readFailures(prisma, { version: { familyId } }, problems);
+    if ([...causes].some(({ severity }) => severity !== 'INFO')) stuck.add(familyId);
+  }
+  return stuck;
 }
 
 /** Returns a function that lists the online nodes of a cluster that its policy does not exclude. */

@@ -96,6 +96,21 @@ test('a copy in progress is not an error', async () => {
   expect(await listErrors()).toEqual([]);
 });
 
+test.each([
+  [{ state: 'MISSING' }, []],
+  [{ integrity: 'DISK_MISSING' }, ['CHANNEL_GONE']],
+  [{ integrity: 'MODIFIED' }, ['CHANNEL_GONE']],
+] as const)('while latest waits for its first version, a replica %j causes %j', async (facts, errors) => {
+  await store.prisma.channelMove.deleteMany();
+  await store.prisma.familyChannel.deleteMany({ where: { name: 'stable' } });
+  await store.prisma.familyChannel.updateMany({ data: { versionId: null } });
+  await change(101, { state: 'MISSING' });
+  await change(201, facts);
+  await reconcileFamilies({ store, clock });
+  const ofFamily = (await listErrors()).filter(({ subject }) => subject === 'family deb');
+  expect(ofFamily.map(({ code }) => code)).toEqual(errors);
+});
+
 test('a revoked channel is an error until it is rolled back', async () => {
   await service.revoke({ ...stable, version: '200', reason: 'broken' });
   const action = { mutation: 'rollbackChannel', input: { family: 'deb', channel: 'stable' } };
