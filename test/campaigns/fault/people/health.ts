@@ -151,7 +151,7 @@ const guestCauses: Partial<Record<string, (guest: Guest, view: HealthView) => bo
   UNTRUSTED: ({ id, vmid }, { model }) => model.foreign.has(id) && vmid < firstVmids.administrator,
   ORIGINAL_MISSING: (guest, { guests, model }) => {
     const source = findSource(guest, guests);
-    return !source || source.image !== guest.image || model.foreign.has(source.id);
+    return !source?.image || source.image !== guest.image || model.foreign.has(source.id);
   },
   DUPLICATE_REPLICA: (guest, { guests }) =>
     guests.some(({ id, node, image }) => id !== guest.id && node === guest.node && image === guest.image),
