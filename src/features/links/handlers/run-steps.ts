@@ -300,9 +300,9 @@ async function updateCopyStates(
  * Saves the results of comparing link copies with their originals. A scan of the target cluster cannot make
  * this comparison, because the originals are in another cluster.
  */
-async function recordComparisons(
+export async function recordComparisons(
   store: Store,
-  { from, to: clusterId, comparisons }: LinkPlan,
+  { from, to: clusterId, comparisons }: Pick<LinkPlan, 'from' | 'to' | 'comparisons'>,
 ): Promise<void> {
   const rows = await store.prisma.template.findMany({ where: { clusterId, sourceClusterId: from } });
   for (const { vmid, ...columns } of comparisons) {
@@ -319,6 +319,8 @@ async function recordComparisons(
           isReplica: true,
           isClassTemplate: false,
           integrity: 'VERIFIED',
+          // A replica of an earlier build does not follow these settings, so no update would ever clear the mark.
+          state: columns.integrity === 'DRIFTED' ? 'PRESENT' : undefined,
         },
         data: { integrity: columns.integrity, integrityDetail: columns.integrityDetail },
       });
