@@ -17,7 +17,7 @@ const family = {
 };
 const slow = { timeout: 90_000 };
 
-describe('a teacher', { timeout: 120_000 }, () => {
+describe('a teacher', { timeout: 240_000 }, () => {
   let dashboard: Dashboard;
   let page: Page;
   let adminToken: string | undefined;

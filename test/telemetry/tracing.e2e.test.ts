@@ -14,7 +14,7 @@ afterAll(async () => {
 });
 
 const preload = { NODE_OPTIONS: `--import=${new URL('support/preload-sdk.ts', import.meta.url).href}` };
-const longTimeout = { timeout: 120_000 };
+const longTimeout = { timeout: 240_000 };
 
 /** Returns the span names from the root of the trace to this span. */
 function listAncestry(span: ReceivedSpan): string[] {

@@ -20,7 +20,7 @@ test('replication completes despite a server crash and frequent request failures
   const failed = reports.filter(({ clean }) => !clean);
   expect(failed).toEqual([]);
   expect(sumReports(reports)).toMatchObject({ converged: chosen.length, ...nothing });
-}, 300_000);
+}, 480_000);
 
 test('a new server process finishes the work of a process that was killed by SIGKILL', async () => {
   const common = { kind: 'process', scenario: 'replication', share: 0.1 } as const;

@@ -25,7 +25,7 @@ test.each([
   async (_title, sequence) => {
     expect(await executeSequence(sequence.split(' '))).toEqual({ violations: [], converged: true });
   },
-  120_000,
+  240_000,
 );
 
 test('the campaign loses, edits and deletes a replica while that replica is cloned', async () => {

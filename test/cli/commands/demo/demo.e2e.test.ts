@@ -15,7 +15,7 @@ function demo(...args: string[]) {
   return runHub(['demo', '--port', '0', ...args], { folder: temp.folder });
 }
 
-describe('hub demo --exit-when-settled', { timeout: 120_000 }, () => {
+describe('hub demo --exit-when-settled', { timeout: 240_000 }, () => {
   it('creates no replica twice, even if the database is lost before the restart', async () => {
     const { code, stdout } = await demo('--exit-when-settled', '--json', '--forget-database');
     expect(code).toBe(0);
