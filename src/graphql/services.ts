@@ -1,9 +1,13 @@
+import type { z } from 'zod';
 import { canManage, hasRole, isHubAdmin, type Caller } from '../access/caller.ts';
 import type { TokenService } from '../access/token-service.ts';
 import type { BuildService } from '../features/builds/index.ts';
 import {
+  createClassSchema,
   findClass,
   findOriginal,
+  parseClassInput,
+  registerClassTemplateSchema,
   type ClassService,
   type CreateClassInput,
 } from '../features/classes/index.ts';
@@ -16,7 +20,7 @@ import { getRun, JobError } from '../jobs/index.ts';
 import type { Clock } from '../lib/clock.ts';
 import { describeUnknownCluster } from '../lib/suggestions.ts';
 import { includesTrustedLocation } from '../lib/trust.ts';
-import { readTrustRule } from '../store/clusters.ts';
+import { explainUnknownCluster, readTrustRule } from '../store/clusters.ts';
 import type { Store } from '../store/store.ts';
 import type { WebhookService } from '../webhooks/service.ts';
 import { RequestError } from './errors.ts';
@@ -56,15 +60,21 @@ export interface Services {
   readonly tokens?: TokenService;
 }
 
+/** A caller, and a store that is limited to the data that the caller may read. */
+interface Access {
+  readonly caller: Caller;
+  readonly store: Store;
+}
+
 /**
  * Wraps the services in access checks for a caller. Each method is listed explicitly, so adding a method
  * without a check is a compile error. The services are exposed through getters because a configuration reload
  * can replace them.
+ *
+ * A check must see the value that the service will use. If a service normalizes its input, as the class service
+ * does, the check parses the input with the service's schema first.
  */
-export function guardServices(
-  services: Services,
-  access: { caller: Caller; store: Store; clock: Clock },
-): Services {
+export function guardServices(services: Services, access: Access & { clock: Clock }): Services {
   if (isHubAdmin(access.caller)) return services;
   const guard = createAccessGuard(access);
   const { families, problems, webhooks, tokens } = services;
@@ -76,7 +86,7 @@ export function guardServices(
     },
     get classes() {
       const { classes } = services;
-      return classes && guardClasses(classes, access.caller, guard);
+      return classes && guardClasses(classes, access, guard);
     },
     get links() {
       const { links } = services;
@@ -160,14 +170,21 @@ function guardLinks(inner: LinkService, { clusters }: Caller, guard: AccessGuard
   };
 }
 
-function guardClasses(inner: ClassService, caller: Caller, guard: AccessGuard): ClassService {
+function guardClasses(inner: ClassService, access: Access, guard: AccessGuard): ClassService {
+  const { caller } = access;
+  const requireLocation = async (input: CreateClassInput) => {
+    const parsed = parseClassInput(createClassSchema, input);
+    guard.requireCluster(parsed.clusterId);
+    await assertClassLocation(access, parsed);
+    return input;
+  };
   const requireClass = async <Input extends { readonly classId: number }>(input: Input) => ({
     ...input,
     classId: await guard.requireClass(input.classId),
   });
   return {
-    createClass: async (input) => inner.createClass(await guard.requireClassLocation(input)),
-    previewClass: async (input) => inner.previewClass(await guard.requireClassLocation(input)),
+    createClass: async (input) => inner.createClass(await requireLocation(input)),
+    previewClass: async (input) => inner.previewClass(await requireLocation(input)),
     // This needs no guard: it is used only for classes already read within the caller's access scope.
     readStatus: (classId) => inner.readStatus(classId),
     updateClass: async (input) => {
@@ -183,13 +200,39 @@ function guardClasses(inner: ClassService, caller: Caller, guard: AccessGuard): 
     addStudents: async (input) => inner.addStudents(await requireClass(input)),
     resetStudent: async (input) => inner.resetStudent(await requireClass(input)),
     deleteClass: async (input) => inner.deleteClass(await requireClass(input)),
-    registerClassTemplate: async (input) =>
-      inner.registerClassTemplate({
-        ...(await requireClass(input)),
-        clusterId: input.clusterId && guard.requireCluster(input.clusterId),
-      }),
+    registerClassTemplate: async (input) => {
+      const { classId, clusterId } = parseClassInput(registerClassTemplateSchema, input);
+      await guard.requireClass(classId);
+      if (clusterId !== undefined) guard.requireCluster(clusterId);
+      return inner.registerClassTemplate(input);
+    },
     attachMachine: async (input) => inner.attachMachine(await requireClass(input)),
   };
+}
+
+/**
+ * Checks that the caller may use the pool, VMIDs and source of a new class. Trusted pools and VMIDs require the
+ * ADMIN role, because a class VM that is converted to a template there can become a trusted original. Teachers
+ * cannot choose VMIDs or a source that is hidden from them, because errors would reveal other classes.
+ */
+async function assertClassLocation(
+  { caller, store: { prisma } }: Access,
+  input: z.output<typeof createClassSchema>,
+): Promise<void> {
+  const { clusterId, sourceVmid: vmid, vmids } = input;
+  if ((await prisma.cluster.count({ where: { id: clusterId } })) === 0)
+    throw clusterNotFound(await explainUnknownCluster(prisma, clusterId));
+  if (caller.role === 'TEACHER') {
+    if (vmids)
+      throw new RequestError('FORBIDDEN', 'Teachers cannot choose VMIDs. Omit the range to get a free one.');
+    if (vmid !== undefined) await findOriginal(prisma, { clusterId, vmid });
+  }
+  const rule = await readTrustRule(prisma, clusterId);
+  if (hasRole(caller, 'ADMIN') || !rule || !includesTrustedLocation(rule, input)) return;
+  throw new RequestError(
+    'FORBIDDEN',
+    'Only an administrator can create a class in a pool or VMID range that holds trusted templates. Choose another pool or range.',
+  );
 }
 
 /**
@@ -204,25 +247,16 @@ export interface AccessGuard {
    * cluster, or undefined (all clusters) for an unrestricted caller.
    */
   readonly resolveCluster: (clusterId: string | undefined) => string | undefined;
-  /** Checks that the caller can access the run. @throws {JobError} `RUN_NOT_FOUND` */
-  readonly requireRun: (runId: number) => Promise<number>;
   /**
    * Checks that the caller may cancel or retry the run. A class run requires permission to manage the class,
    * and a removal run requires the ADMIN role.
    */
   readonly requireManagedRun: (runId: number) => Promise<number>;
-  /**
-   * Checks that the caller may use the cluster, pool and VMIDs of a new class. Trusted pools and VMIDs require
-   * the ADMIN role, because a class VM that is converted to a template there can become a trusted original.
-   * Teachers cannot choose VMIDs or a source that is hidden from them, because errors would reveal other classes.
-   */
-  readonly requireClassLocation: (input: CreateClassInput) => Promise<CreateClassInput>;
   /** Checks that the caller may manage the class. Throws `CLASS_NOT_FOUND` or `FORBIDDEN`. */
   readonly requireClass: (classId: number) => Promise<number>;
 }
 
-/** Creates the access checks for a caller. `store` must already be limited to data the caller may read. */
-function createAccessGuard({ caller, store }: { caller: Caller; store: Store }): AccessGuard {
+function createAccessGuard({ caller, store }: Access): AccessGuard {
   const { clusters } = caller;
   const requireCluster = (clusterId: string) => {
     if (clusters === null || clusters.includes(clusterId)) return clusterId;
@@ -246,29 +280,11 @@ function createAccessGuard({ caller, store }: { caller: Caller; store: Store }):
       if (only !== undefined && others.length === 0) return only;
       throw clusterNotFound(`Specify one of these clusters: ${clusters.join(', ')}.`);
     },
-    requireRun: async (runId) => (await getRun({ store }, runId)).id,
     requireManagedRun: async (runId) => {
       const { id, kind, classId } = await getRun({ store }, runId);
       if (classId !== null) await requireClass(classId);
       if (kind !== 'REMOVAL' || hasRole(caller, 'ADMIN')) return id;
       throw new RequestError('FORBIDDEN', 'Only an administrator can cancel or retry a removal run.');
-    },
-    requireClassLocation: async (input) => {
-      const rule = await readTrustRule(store.prisma, requireCluster(input.clusterId));
-      if (caller.role === 'TEACHER') {
-        const { clusterId, sourceVmid: vmid, vmids } = input;
-        if (vmids)
-          throw new RequestError(
-            'FORBIDDEN',
-            'Teachers cannot choose VMIDs. Omit the range to get a free one.',
-          );
-        if (vmid !== undefined) await findOriginal(store.prisma, { clusterId, vmid });
-      }
-      if (hasRole(caller, 'ADMIN') || !rule || !includesTrustedLocation(rule, input)) return input;
-      throw new RequestError(
-        'FORBIDDEN',
-        'Only an administrator can create a class in a pool or VMID range that holds trusted templates. Choose another pool or range.',
-      );
     },
     requireClass,
   };

@@ -36,7 +36,7 @@ export function includesTrustedLocation(
   { pool, vmids }: { pool?: string; vmids?: { first: number; last: number } },
 ): boolean {
   return (
-    (pool !== undefined && matchesAnyGlob(rule.pools, pool.trim())) ||
+    (pool !== undefined && matchesAnyGlob(rule.pools, pool)) ||
     (vmids !== undefined &&
       rule.vmidRanges.some(({ first, last }) => first <= vmids.last && vmids.first <= last))
   );

@@ -15,13 +15,17 @@ export interface ConfiguredCluster extends ClusterEndpoints {
   readonly trustedCopies?: Readonly<Record<string, string>>;
 }
 
-/** Reads a cluster's trust rule. Returns undefined if the cluster trusts every original. */
+/**
+ * Reads a cluster's trust rule. Returns undefined if the cluster trusts every original.
+ *
+ * @throws If the cluster does not exist, so that a wrong ID cannot pass for a cluster without a rule.
+ */
 export async function readTrustRule(
   { cluster }: Pick<Database, 'cluster'>,
   id: string,
 ): Promise<TrustRule | undefined> {
-  const row = await cluster.findUnique({ where: { id }, select: { trust: true } });
-  return row?.trust ? trustRuleSchema.parse(JSON.parse(row.trust)) : undefined;
+  const row = await cluster.findUniqueOrThrow({ where: { id }, select: { trust: true } });
+  return row.trust ? trustRuleSchema.parse(JSON.parse(row.trust)) : undefined;
 }
 
 function serializeTrustRule(rule: TrustRule | undefined): string | null {

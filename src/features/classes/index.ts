@@ -13,7 +13,12 @@ export { finishClassRun, planPendingRemovals } from './handlers/class-run.ts';
 export { classBaseStepHandler, classMachineStepHandler } from './handlers/class-steps.ts';
 export { deleteGuestRecords, isAttached } from './handlers/guest-records.ts';
 export { saveStudentIdentity } from './handlers/student-phases.ts';
-export type { CreateClassInput } from './input.ts';
+export {
+  createClassSchema,
+  parseClassInput,
+  registerClassTemplateSchema,
+  type CreateClassInput,
+} from './input.ts';
 export type { ClassStatus } from './live-status.ts';
 export { parseClassSettings } from './model.ts';
 export type { PowerResult } from './operations/power.ts';

@@ -212,10 +212,10 @@ test.each([
   expect(errors?.[0]?.extensions['code']).toBe('FORBIDDEN');
 });
 
-async function createClass(input: string) {
+async function createClass(input: string, cluster = clusterId) {
   const { data, errors } = await ask(
     attacker,
-    `mutation { createClass(input: { name: "secret", clusterId: "${clusterId}", ${input} }) { userErrors { code } } }`,
+    `mutation { createClass(input: { name: "secret", clusterId: "${cluster}", ${input} }) { userErrors { code } } }`,
   );
   const payload = z.object({ userErrors: z.array(z.object({ code: z.string() })) }).optional();
   return errors?.[0]?.extensions['code'] ?? payload.parse(data?.['createClass'])?.userErrors[0]?.code;
@@ -229,6 +229,17 @@ test.each([
   ['sourceVmid: 9000, vmids: { first: 30000, last: 30099 }', 'FORBIDDEN'],
 ])('creating a class with %s gives %s', async (input, code) => {
   expect(await createClass(input)).toBe(code);
+});
+
+test.each([
+  [clusterId, 'golden', 'FORBIDDEN'],
+  [`${clusterId} `, 'golden', 'FORBIDDEN'],
+  [clusterId, ' golden ', 'FORBIDDEN'],
+  ['unknown', 'golden', 'CLUSTER_NOT_FOUND'],
+])('a class in cluster "%s" and the trusted pool "%s" gives %s', async (cluster, pool, code) => {
+  const trust = JSON.stringify({ pools: ['golden'] });
+  await hub.store.prisma.cluster.update({ where: { id: clusterId }, data: { trust } });
+  expect(await createClass(`source: "ubuntu@stable", pool: "${pool}"`, cluster)).toBe(code);
 });
 
 async function readFirstEvent({ headers }: Teacher, query: string): Promise<string> {
