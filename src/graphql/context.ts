@@ -4,6 +4,7 @@ import type { Caller } from '../access/caller.ts';
 import type { ManualTrigger } from '../jobs/index.ts';
 import type { Clock } from '../lib/clock.ts';
 import type { Store } from '../store/store.ts';
+import { Budget, maxWork } from './execution/budget.ts';
 import { createLoaders, type Loaders } from './loaders.ts';
 import type { ServerState } from './server-state.ts';
 import { guardServices, type Services } from './services.ts';
@@ -19,7 +20,7 @@ export interface ContextOptions {
   readonly clientAddress: string | null;
   /** The audit log. If omitted, actions are not audited. */
   readonly audit?: AuditLog;
-  /** Whether to skip the page size and cost limits. Enable this option only for trusted queries. */
+  /** Whether to skip the page size, cost and work limits. Enable this option only for trusted queries. */
   readonly unlimited: boolean;
   /** The origin (mutation or CLI command) to record on any run that this request starts. */
   readonly trigger: ManualTrigger;
@@ -33,10 +34,12 @@ export interface ContextOptions {
 export interface GraphqlContext extends ContextOptions {
   readonly prisma: PrismaClient;
   readonly loaders: Loaders;
+  readonly budget: Budget;
 }
 
 export function createContext(options: ContextOptions): GraphqlContext {
   const { prisma } = options.store;
-  const guarded = { ...options, services: guardServices(options.services, options) };
+  const budget = new Budget(options.unlimited ? Infinity : maxWork);
+  const guarded = { ...options, budget, services: guardServices(options.services, options) };
   return { ...guarded, prisma, loaders: createLoaders(guarded) };
 }

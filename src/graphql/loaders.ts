@@ -1,9 +1,13 @@
 import DataLoader from 'dataloader';
 import type {
+  ClassMachine,
   HubEvent,
   LeftoverGuest,
+  Node,
   Prisma,
+  ReplicationRun,
   ReplicationStep,
+  Storage,
   Template,
   TemplateChange,
 } from '../../prisma/generated/sqlite/client.ts';
@@ -20,7 +24,7 @@ import {
   type Placement,
   type RunWait,
 } from '../features/replication/index.ts';
-import { readClassFailures, type ClassFailure } from '../features/status/index.ts';
+import { listProblems, readClassFailures, type ClassFailure } from '../features/status/index.ts';
 import {
   formatAddress,
   isReplicaOf,
@@ -29,7 +33,9 @@ import {
   listSourceConditions,
 } from '../inventory/lineage/relatives.ts';
 import type { Clock } from '../lib/clock.ts';
+import type { Problem } from '../lib/problem.ts';
 import type { Store } from '../store/store.ts';
+import { measureRow, type Budget } from './execution/budget.ts';
 import { getDelegate } from './reads/conditions.ts';
 import type { Services } from './services.ts';
 
@@ -53,8 +59,8 @@ interface LineageKey {
 }
 
 /**
- * Loads the rows that match `query` and have the column values in `parent`. The query must load those columns,
- * and keys with the same query must name the same columns.
+ * Loads the rows that match `query` and have the column values in `parent`. Keys with the same query must name
+ * the same columns.
  */
 type ListLoader<Query, Row> = DataLoader<ListKey<Query, Row>, Row[]>;
 
@@ -74,6 +80,12 @@ export interface Loaders {
   readonly templateList: ListLoader<Prisma.TemplateFindManyArgs, Template>;
   readonly stepList: ListLoader<Prisma.ReplicationStepFindManyArgs, ReplicationStep>;
   readonly leftoverList: ListLoader<Prisma.LeftoverGuestFindManyArgs, LeftoverGuest>;
+  readonly runList: ListLoader<Prisma.ReplicationRunFindManyArgs, ReplicationRun>;
+  readonly machineList: ListLoader<Prisma.ClassMachineFindManyArgs, ClassMachine>;
+  readonly nodeList: ListLoader<Prisma.NodeFindManyArgs, Node>;
+  readonly storageList: ListLoader<Prisma.StorageFindManyArgs, Storage>;
+  /** Loads the problems of a cluster, or of all clusters for null. */
+  readonly problems: DataLoader<string | null, Problem[]>;
   /** Loads the `measures` column of a cluster, which would otherwise be parsed once per node and storage. */
   readonly measures: DataLoader<string, unknown>;
   /** Loads the replication status of an original template on each node, by template ID. */
@@ -99,27 +111,34 @@ interface LoaderOptions {
   readonly store: Store;
   readonly services: Services;
   readonly clock: Clock;
+  readonly budget: Budget;
 }
 
-export function createLoaders({ store, services, clock }: LoaderOptions): Loaders {
+export function createLoaders(options: LoaderOptions): Loaders {
+  const { store, services, clock } = options;
   return {
     source: createQueryLoader<LineageKey, Template | null>(
-      (keys, query) => loadSources(store, keys, query),
+      (keys, query) => loadSources(options, keys, query),
       null,
     ),
     replicas: createQueryLoader<LineageKey, Template[]>(
-      (keys, query) => loadReplicas(store, keys, query),
+      (keys, query) => loadReplicas(options, keys, query),
       [],
     ),
-    templates: createRowLoader<TemplateQuery, Template>((query, where) =>
-      store.prisma.template.findMany({ ...query, where }),
-    ),
-    steps: createRowLoader<StepQuery, ReplicationStep>((query, where) =>
-      store.prisma.replicationStep.findMany({ ...query, where }),
-    ),
-    templateList: createListLoader(store, 'Template'),
-    stepList: createListLoader(store, 'ReplicationStep'),
-    leftoverList: createListLoader(store, 'LeftoverGuest'),
+    templates: createRowLoader(options, 'Template'),
+    steps: createRowLoader(options, 'ReplicationStep'),
+    templateList: createListLoader(options, 'Template'),
+    stepList: createListLoader(options, 'ReplicationStep'),
+    leftoverList: createListLoader(options, 'LeftoverGuest'),
+    runList: createListLoader(options, 'ReplicationRun'),
+    machineList: createListLoader(options, 'ClassMachine'),
+    nodeList: createListLoader(options, 'Node'),
+    storageList: createListLoader(options, 'Storage'),
+    problems: createLoader<string | null, Problem[]>(async (ids) => {
+      const load = async (id: string | null) =>
+        [id, await listProblems(store, clock, id ?? undefined)] as const;
+      return new Map(await Promise.all([...new Set(ids)].map(load)));
+    }, []),
     measures: createLoader<string, unknown>(async (ids) => {
       const where = { id: { in: [...new Set(ids)] } };
       const clusters = await store.prisma.cluster.findMany({ where, select: { id: true, measures: true } });
@@ -128,7 +147,7 @@ export function createLoaders({ store, services, clock }: LoaderOptions): Loader
     placements: createLoader<number, Placement[]>(
       // Placements are read with raw SQL, which would show teachers the steps and decisions of replication.
       async (ids) =>
-        store.scope?.ownerId ? new Map() : readPlacements(store.prisma, { id: { in: [...ids] } }),
+        store.scope?.ownerId ? new Map() : readPlacements(store.prisma, { id: { in: [...new Set(ids)] } }),
       [],
     ),
     change: createIdLoader((rows) => store.prisma.templateChange.findMany(rows)),
@@ -185,19 +204,37 @@ function createIdLoader<Row extends { id: number }>(
   }, null);
 }
 
+/**
+ * Reads rows and charges them to the budget. Reads at most one row more than the budget allows.
+ * @throws {GraphQLError} `OPERATION_TOO_COMPLEX` if the budget is exceeded.
+ */
+async function findRows<Row>(
+  { store, budget }: LoaderOptions,
+  model: Prisma.ModelName,
+  query: object,
+): Promise<Row[]> {
+  const units = measureRow(store.tables, model, query);
+  const take = Number.isFinite(budget.remaining) ? Math.floor(budget.remaining / units) + 1 : undefined;
+  const rows = await getDelegate<Row>(store, model).findMany({ ...query, take });
+  budget.spend(rows.length * units);
+  return rows;
+}
+
 /** Creates a loader that fetches rows by ID with a Prisma selection. */
 function createRowLoader<Query extends object, Row extends { id: number }>(
-  load: (query: Query, where: { id: { in: number[] } }) => Promise<Row[]>,
+  options: LoaderOptions,
+  model: Prisma.ModelName,
 ): DataLoader<RowKey<Query>, Row | null> {
   return createQueryLoader<RowKey<Query>, Row | null>(async (keys, query) => {
-    const rows = await load(query, { id: { in: [...new Set(keys.map(({ id }) => id))] } });
+    const where = { id: { in: [...new Set(keys.map(({ id }) => id))] } };
+    const rows = await findRows<Row>(options, model, { ...query, where });
     const byId = new Map(rows.map((row) => [row.id, row]));
     return keys.map(({ id }) => byId.get(id));
   }, null);
 }
 
-function createListLoader<Query extends { where?: object }, Row extends object>(
-  store: Store,
+function createListLoader<Query extends { where?: object; select?: object | null }, Row extends object>(
+  options: LoaderOptions,
   model: Prisma.ModelName,
 ): ListLoader<Query, Row> {
   return createQueryLoader<ListKey<Query, Row>, Row[]>(async (keys, query) => {
@@ -207,10 +244,11 @@ function createListLoader<Query extends { where?: object }, Row extends object>(
       [column]: { in: [...new Set(keys.map(({ parent }): unknown => Reflect.get(parent, column)))] },
     }));
     const where = { AND: [query.where ?? {}, ...ofParents] };
-    const byParent = Map.groupBy(
-      await getDelegate<Row>(store, model).findMany({ ...query, where }),
-      identify,
-    );
+    const select = query.select && {
+      ...query.select,
+      ...Object.fromEntries(columns.map((column) => [column, true])),
+    };
+    const byParent = Map.groupBy(await findRows<Row>(options, model, { ...query, select, where }), identify);
     return keys.map(({ parent }) => byParent.get(identify(parent)));
   }, []);
 }
@@ -230,20 +268,20 @@ function createQueryLoader<Key extends { readonly query: object }, Value>(
   }, missing);
 }
 
-async function loadSources({ prisma }: Store, keys: readonly LineageKey[], query: TemplateQuery) {
+async function loadSources(options: LoaderOptions, keys: readonly LineageKey[], query: TemplateQuery) {
   const copies = keys.map(({ template }) => template);
   const where = { OR: listSourceConditions(copies) };
-  const found = await prisma.template.findMany({ ...query, where, orderBy: { id: 'asc' } });
+  const found = await findRows<Template>(options, 'Template', { ...query, where, orderBy: { id: 'asc' } });
   const byAddress = Map.groupBy(found, (source) => formatAddress(source, source.vmid));
   return copies.map((copy) =>
     byAddress.get(formatAddress(copy, copy.sourceVmid))?.find((source) => isSourceOf(source, copy)),
   );
 }
 
-async function loadReplicas({ prisma }: Store, keys: readonly LineageKey[], query: TemplateQuery) {
+async function loadReplicas(options: LoaderOptions, keys: readonly LineageKey[], query: TemplateQuery) {
   const sources = keys.map(({ template }) => template);
   const where = { OR: listCopyConditions(sources) };
-  const found = await prisma.template.findMany({ ...query, where, orderBy: { id: 'asc' } });
+  const found = await findRows<Template>(options, 'Template', { ...query, where, orderBy: { id: 'asc' } });
   const byAddress = Map.groupBy(found, (copy) => formatAddress(copy, copy.sourceVmid));
   return sources.map((source) =>
     byAddress.get(formatAddress(source, source.vmid))?.filter((copy) => isReplicaOf(copy, source)),

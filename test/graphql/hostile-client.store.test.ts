@@ -14,7 +14,7 @@ test('every repetition of a field counts toward the query cost', async () => {
   const select = (times: number) =>
     hub.query(`{ templates(first: 50) { nodes { ${'vmid '.repeat(times)} } } }`);
   expect((await select(1)).errors).toBeUndefined();
-  expect((await select(240)).errors?.[0]?.message).toMatch(/cost of 120\d\d exceeds the limit of 5000/);
+  expect((await select(480)).errors?.[0]?.message).toMatch(/cost of 240\d\d exceeds the limit of 20000/);
 });
 
 test('the server caches the result of parsing and validating a GraphQL document, even if the document is invalid', () => {

@@ -20,7 +20,7 @@ test.each([
   ['too many tokens', `{ ${'__typename '.repeat(1001)} }`, 'GRAPHQL_PARSE_FAILED'],
   [
     'an excessive cost',
-    '{ templates(first: 100) { nodes { replicas { replicas { vmid name node } } } } }',
+    '{ templates(first: 100) { nodes { replicas { replicas { replicas { vmid name } } } } } }',
     'OPERATION_TOO_COMPLEX',
   ],
   ['an oversized page', '{ templates(first: 101) { nodes { vmid } } }', 'BAD_USER_INPUT'],
@@ -50,7 +50,7 @@ test.each([
 
 test('the query cost estimate takes variable values into account', async () => {
   const document =
-    'query ($first: Int) { templates(first: $first) { nodes { replicas { replicas { vmid name } } } } }';
+    'query ($first: Int) { templates(first: $first) { nodes { replicas { replicas { replicas { vmid name } } } } } }';
   expect((await hub.query(document, { first: 5 })).errors).toBeUndefined();
   expect((await hub.query(document, { first: 100 })).errors?.[0]?.extensions['code']).toBe(
     'OPERATION_TOO_COMPLEX',
@@ -66,8 +66,9 @@ test('the server reports the query cost in the X-Query-Cost header', async () =>
   const costs = [await readCost(page(10)), await readCost(page(10)), await readCost(page(10))];
   expect(new Set(costs)).toEqual(new Set(['21']));
   expect(await readCost(page(20))).toBe('41');
-  const tooComplex = '{ templates(first: 100) { nodes { replicas { replicas { vmid name node } } } } }';
-  expect(Number(await readCost(tooComplex))).toBeGreaterThan(5000);
+  const tooComplex =
+    '{ templates(first: 100) { nodes { replicas { replicas { replicas { vmid name } } } } } }';
+  expect(Number(await readCost(tooComplex))).toBeGreaterThan(20_000);
   expect(await readCost('{ nothing }')).toBeNull();
 });
 

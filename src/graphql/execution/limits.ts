@@ -41,10 +41,13 @@ export const limits = {
    * Maximum estimated number of fields in a response. A field inside a connection counts once for each item
    * on the page.
    */
-  cost: 5000,
+  cost: 20_000,
 } as const;
 
-/** Rejects an operation that exceeds the cost limit, and reports the cost in the `X-Query-Cost` header. */
+/** The cost of a field that computes its result from a whole roster or inventory. */
+export const expensiveFieldCost = 5000;
+
+/** Rejects an operation that exceeds the cost limit or its budget, and reports the cost in the `X-Query-Cost` header. */
 export function useCostLimit(schema: GraphQLSchema, redaction: RedactionOptions): Plugin<GraphqlContext> {
   function checkCost(args: ExecutionArgs): { cost?: number; error?: GraphQLError } {
     try {
@@ -66,7 +69,11 @@ export function useCostLimit(schema: GraphQLSchema, redaction: RedactionOptions)
       const extensions =
         cost === undefined ? undefined : { http: { headers: { 'x-query-cost': String(cost) } } };
       if (error) return setResultAndStopExecution({ errors: [error], extensions });
-      return { onExecuteDone: ({ result, setResult }) => setResult({ ...result, extensions }) };
+      const { budget } = context;
+      return {
+        onExecuteDone: ({ result, setResult }) =>
+          setResult({ ...(budget.error ? { errors: [budget.error] } : result), extensions }),
+      };
     },
     onSubscribe({ args, setResultAndStopExecution }) {
       const { error } = checkCost(args);

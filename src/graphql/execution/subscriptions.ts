@@ -45,7 +45,7 @@ function createEventExecutor(): ExecuteEvent {
   let count = 0;
   return (args, context) => {
     const { rootValue: event, operation, variableValues } = args;
-    if (typeof event !== 'object' || event === null) return executeSubscriptionEvent(args);
+    if (typeof event !== 'object' || event === null) return executeAndSerialize(args, context);
     let entry = operations.get(operation);
     if (!entry)
       operations.set(operation, (entry = { number: (count += 1), inner: listInnerVariables(args) }));
@@ -53,7 +53,7 @@ function createEventExecutor(): ExecuteEvent {
     const key = JSON.stringify([entry.number, accessScopeKey(context.caller), values]);
     let eventResults = results.get(event);
     if (!eventResults) results.set(event, (eventResults = new Map()));
-    const result = eventResults.get(key) ?? executeAndSerialize(args);
+    const result = eventResults.get(key) ?? executeAndSerialize(args, context);
     eventResults.set(key, result);
     return result;
   };
@@ -62,8 +62,11 @@ function createEventExecutor(): ExecuteEvent {
 /** Executes an event. Yoga uses `stringify` if it is present, so all subscribers also share the JSON. */
 async function executeAndSerialize(
   args: ValidatedSubscriptionArgs,
+  { budget }: GraphqlContext,
 ): Promise<ExecutionResult & { stringify?: () => string }> {
+  budget.reset();
   const result = await executeSubscriptionEvent(args);
+  if (budget.error) return { errors: [budget.error] };
   // Errors are masked for each subscriber.
   if (result.errors) return result;
   const json = JSON.stringify(result);

@@ -10,7 +10,14 @@ import { hasRole, isHubAdmin } from '../../access/caller.ts';
 import type { GraphqlContext } from '../context.ts';
 import { parseGlobalId } from '../ids.ts';
 import { pageSize } from '../reads/pagination.ts';
-import { auditPlugin, commandHintsPlugin, denyField, idempotencyPlugin, teacherPlugin } from './plugins.ts';
+import {
+  auditPlugin,
+  budgetPlugin,
+  commandHintsPlugin,
+  denyField,
+  idempotencyPlugin,
+  teacherPlugin,
+} from './plugins.ts';
 
 /** Assumed length of an unpaginated list in cost estimates. */
 const listCost = 5;
@@ -40,8 +47,9 @@ export const builder = new SchemaBuilder<{
     ID: { Input: string; Output: string | number };
   };
 }>({
-  // The first plugin wraps the others, so the audit log sees denied mutations and unmodified inputs.
+  // Each plugin wraps the later ones, so the audit log sees denied mutations and unmodified inputs.
   plugins: [
+    budgetPlugin,
     auditPlugin,
     teacherPlugin,
     ScopeAuthPlugin,

@@ -1,5 +1,10 @@
 import { hash } from 'node:crypto';
-import SchemaBuilder, { BasePlugin, type PothosOutputFieldConfig, type SchemaTypes } from '@pothos/core';
+import SchemaBuilder, {
+  BasePlugin,
+  isThenable,
+  type PothosOutputFieldConfig,
+  type SchemaTypes,
+} from '@pothos/core';
 import type { GraphQLFieldResolver, GraphQLResolveInfo } from 'graphql';
 import { z } from 'zod';
 import type { AuditResult } from '../../access/audit-log.ts';
@@ -8,6 +13,7 @@ import { isValidIdempotencyKey } from '../../store/idempotency.ts';
 import { adviceFields, rewriteAdvice } from '../../telemetry/command-hints.ts';
 import type { GraphqlContext } from '../context.ts';
 import { RequestError } from '../errors.ts';
+import { measureField, measureValue, type Budget } from '../execution/budget.ts';
 import { isTeacherField } from './teacher-fields.ts';
 
 /** The parts of a mutation payload that the audit log records. */
@@ -28,12 +34,35 @@ declare global {
   namespace PothosSchemaTypes {
     interface Plugins<Types extends SchemaTypes> {
       audit: AuditPlugin<Types>;
+      budget: BudgetPlugin<Types>;
       commandHints: CommandHintsPlugin<Types>;
       idempotency: IdempotencyPlugin<Types>;
       teacher: TeacherPlugin<Types>;
     }
   }
 }
+
+/** Charges every field and its value to the operation's budget. */
+class BudgetPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
+  override wrapResolve(resolve: Resolver<Types>, field: PothosOutputFieldConfig<Types>): Resolver<Types> {
+    const { kind } = field.type.kind === 'List' ? field.type.type : field.type;
+    const isObjectType = kind !== 'Scalar' && kind !== 'Enum';
+    const charge = (value: unknown, budget: Budget) => {
+      budget.spend(measureValue(value, isObjectType));
+      return value;
+    };
+    return (parent, args, context, info) => {
+      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Plugins are generic, but only our builder uses this one.
+      const { budget } = context as GraphqlContext;
+      budget.spend(measureField(String(info.path.key), isObjectType));
+      const value = resolve(parent, args, context, info);
+      return isThenable(value) ? value.then((loaded) => charge(loaded, budget)) : charge(value, budget);
+    };
+  }
+}
+
+export const budgetPlugin = 'budget';
+SchemaBuilder.registerPlugin(budgetPlugin, BudgetPlugin);
 
 /** Records every mutation in the audit log, whether it arrives over HTTP or from the CLI. */
 class AuditPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {

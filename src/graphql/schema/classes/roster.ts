@@ -1,4 +1,5 @@
 import { previewRoster, type Roster } from '../../../features/classes/index.ts';
+import { expensiveFieldCost } from '../../execution/limits.ts';
 import { builder } from '../builder.ts';
 import { dropNulls, type InputFields } from '../inputs.ts';
 
@@ -65,7 +66,7 @@ builder.queryField('rosterPreview', (t) =>
       roster: t.arg.string({ required: true, description: 'CSV text with one student per line.' }),
       rosterOptions: t.arg({ type: RosterOptionsInput, description: 'How to read the roster.' }),
     },
-    complexity: 500,
+    complexity: expensiveFieldCost,
     resolve: (_parent, { roster, rosterOptions }) => previewRoster(roster, dropNulls({ ...rosterOptions })),
   }),
 );

@@ -119,7 +119,7 @@ export const ClassMachineRef = builder.prismaNode('ClassMachine', {
 
 export const ClassRef = builder.prismaNode('Class', {
   ...nodeOptions,
-  select: {},
+  select: { id: true },
   description: 'A teaching class, consisting of base templates, a teacher VM and student VMs.',
   fields: (t) => ({
     databaseId: t.exposeInt('id', {
@@ -161,17 +161,29 @@ export const ClassRef = builder.prismaNode('Class', {
       nullable: true,
       description: 'Cluster that hosts the class.',
     }),
-    baseTemplates: t.relation('templates', {
-      query: { where: { isClassTemplate: true }, orderBy: { id: 'asc' } },
+    baseTemplates: t.prismaField({
+      type: ['Template'],
       description: 'The base template and its replicas, sorted by database ID.',
+      resolve: (query, { id }, _args, { loaders }) =>
+        loaders.templateList.load({
+          parent: { classId: id },
+          query: { ...query, where: { isClassTemplate: true }, orderBy: { id: 'asc' } },
+        }),
     }),
-    machines: t.relation('machines', {
-      query: { orderBy: { id: 'asc' } },
+    machines: t.prismaField({
+      type: ['ClassMachine'],
       description: 'All teacher and student VMs.',
+      resolve: (query, { id }, _args, { loaders }) =>
+        loaders.machineList.load({ parent: { classId: id }, query: { ...query, orderBy: { id: 'asc' } } }),
     }),
-    students: t.relation('machines', {
-      query: { where: { role: 'STUDENT' }, orderBy: byNumber },
+    students: t.prismaField({
+      type: ['ClassMachine'],
       description: 'Student VMs, sorted by student number.',
+      resolve: (query, { id }, _args, { loaders }) =>
+        loaders.machineList.load({
+          parent: { classId: id },
+          query: { ...query, where: { role: 'STUDENT' }, orderBy: byNumber },
+        }),
     }),
     teacherMachine: t.field({
       type: ClassMachineRef,
@@ -180,9 +192,14 @@ export const ClassRef = builder.prismaNode('Class', {
       description: 'The teacher VM, if any.',
       resolve: ({ machines }) => machines[0] ?? null,
     }),
-    pendingRemovals: t.relation('leftoverGuests', {
-      query: { where: { state: 'PENDING_REMOVAL' }, orderBy: { vmid: 'asc' } },
+    pendingRemovals: t.prismaField({
+      type: ['LeftoverGuest'],
       description: 'Guests of the class that could not be removed yet. Removal is retried automatically.',
+      resolve: (query, { id }, _args, { loaders }) =>
+        loaders.leftoverList.load({
+          parent: { classId: id },
+          query: { ...query, where: { state: 'PENDING_REMOVAL' }, orderBy: { vmid: 'asc' } },
+        }),
     }),
     incompleteGuests: t.field({
       type: [IncompleteGuestRef],
@@ -191,9 +208,16 @@ export const ClassRef = builder.prismaNode('Class', {
         'Guests that earlier runs created only partially. The next run for the class deletes these guests.',
       resolve: ({ id }, _args, { loaders }) => loaders.incompleteGuests.load(id),
     }),
-    runs: t.relation('runs', {
-      query: { orderBy: { id: 'desc' }, take: maxRecentRuns },
+    runs: t.prismaField({
+      type: ['ReplicationRun'],
       description: `The ${maxRecentRuns} most recent runs, newest first.`,
+      resolve: async (query, { id }, _args, { loaders }) => {
+        const runs = await loaders.runList.load({
+          parent: { classId: id },
+          query: { ...query, orderBy: { id: 'desc' } },
+        });
+        return runs.slice(0, maxRecentRuns);
+      },
     }),
   }),
 });

@@ -95,10 +95,12 @@ export const ClusterRef = builder.prismaNode('Cluster', {
 });
 
 builder.prismaObjectFields('Cluster', (t) => ({
-  leftoverGuests: t.relation('leftoverGuests', {
-    query: { orderBy: { vmid: 'asc' } },
+  leftoverGuests: t.prismaField({
+    type: ['LeftoverGuest'],
     description:
       'Guests that are marked as created by Template Hub but are no longer tracked as a template or class VM.',
+    resolve: (query, { id }, _args, { loaders }) =>
+      loaders.leftoverList.load({ parent: { clusterId: id }, query: { ...query, orderBy: { vmid: 'asc' } } }),
   }),
   replicationPolicy: t.field({
     type: ReplicationPolicyRef,
@@ -108,13 +110,17 @@ builder.prismaObjectFields('Cluster', (t) => ({
       'The effective replication policy. Null if the server is in offline mode or the cluster is no longer configured.',
     resolve: ({ id }, _args, { loaders }) => loaders.policy.load(id),
   }),
-  nodes: t.relation('nodes', {
-    query: { orderBy: { name: 'asc' } },
+  nodes: t.prismaField({
+    type: ['Node'],
     description: "The cluster's nodes, sorted by name.",
+    resolve: (query, { id }, _args, { loaders }) =>
+      loaders.nodeList.load({ parent: { clusterId: id }, query: { ...query, orderBy: { name: 'asc' } } }),
   }),
-  storages: t.relation('storages', {
-    query: { orderBy: storageOrder },
+  storages: t.prismaField({
+    type: ['Storage'],
     description: 'The storages of each node, sorted by node and name.',
+    resolve: (query, { id }, _args, { loaders }) =>
+      loaders.storageList.load({ parent: { clusterId: id }, query: { ...query, orderBy: storageOrder } }),
   }),
   templateCount: t.relationCount('templates', {
     where: { state: { not: 'MISSING' } },

@@ -15,7 +15,7 @@ export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
     description:
       'Global ID of the run. Pass this ID to the `node` or `replicationRun` field to look up the run.',
   },
-  select: {},
+  select: { id: true },
   findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
     databaseId: t.exposeInt('id', {
@@ -68,9 +68,11 @@ export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
       nullable: true,
       description: 'The class that the run operates on, if any.',
     }),
-    steps: t.relation('steps', {
-      query: { orderBy: { id: 'asc' } },
+    steps: t.prismaField({
+      type: ['ReplicationStep'],
       description: "The run's steps, one per guest.",
+      resolve: (query, { id }, _args, { loaders }) =>
+        loaders.stepList.load({ parent: { runId: id }, query: { ...query, orderBy: { id: 'asc' } } }),
     }),
   }),
 });

@@ -1,5 +1,5 @@
-import { listProblems } from '../../../features/status/index.ts';
 import type { Problem, Remedy } from '../../../lib/problem.ts';
+import { expensiveFieldCost } from '../../execution/limits.ts';
 import { builder, defineEnum } from '../builder.ts';
 import { requireCluster } from '../clusters/arguments.ts';
 
@@ -111,9 +111,10 @@ builder.queryField('problems', (t) =>
     },
     description:
       'Lists the problems found by the last scan and run, most severe first. Examples are blocked or pending operations and modified, unverified or duplicate templates.',
-    resolve: async (_parent, args, context) => {
-      await requireCluster(context.prisma, args);
-      return listProblems(context.store, context.clock, args.clusterId ?? undefined);
+    complexity: expensiveFieldCost,
+    resolve: async (_parent, args, { prisma, loaders }) => {
+      await requireCluster(prisma, args);
+      return loaders.problems.load(args.clusterId ?? null);
     },
   }),
 );

@@ -1,0 +1,53 @@
+import { getNullableType, isListType, isObjectType } from 'graphql';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { createSchema } from '../../../src/graphql/schema/index.ts';
+import { startHub, type StartedHub } from '../../server/start-hub.ts';
+import { addLargeClass } from '../large-class.ts';
+
+let hub: StartedHub;
+beforeAll(async () => {
+  hub = await startHub();
+  await addLargeClass(hub.store);
+});
+afterAll(() => hub.close());
+
+const ofRun = (selection: string) => `{ replicationRun(id: 1) { ${selection} } }`;
+const cycle = 'steps { run { steps { run { steps { name } } } } }';
+
+test.each([
+  ['a cycle of lists', cycle],
+  ['a list in each item of a list', 'steps { run { class { students { name } } } }'],
+  ['a long text in each item of a list', 'steps { run { class { a: description b: description } } }'],
+])('the API rejects %s', async (_name, selection) => {
+  const { data, errors } = await hub.query(ofRun(selection));
+  expect(data).toBeUndefined();
+  expect(errors?.map(({ extensions }) => extensions['code'])).toEqual(['OPERATION_TOO_COMPLEX']);
+});
+
+test('the API rejects an event of a subscription that reads too much', async () => {
+  const response = await fetch(`${hub.url}/graphql`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json', accept: 'text/event-stream' },
+    body: JSON.stringify({ query: `subscription ${ofRun(cycle)}` }),
+  });
+  expect((await response.text()).match(/OPERATION_TOO_COMPLEX/g)).toHaveLength(1);
+});
+
+test.each([
+  ofRun('steps { id name phase percent errorMessage run { status } } class { students { name vmid } }'),
+  `{ templates(first: 100) { nodes {
+    id name vmid node kind state integrity tags diskBytes cluster { clusterId name }
+    replicas { id name vmid node state integrity } placements { node status vmid cloneable reason }
+  } } }`,
+])('the API accepts the large table %#', async (document) => {
+  expect((await hub.query(document)).errors).toBeUndefined();
+});
+
+test('no list is a Prisma relation field, which would be loaded before the budget can count it', () => {
+  const relations = Object.values(createSchema().getTypeMap())
+    .filter(isObjectType)
+    .flatMap((type) => Object.values(type.getFields()))
+    .filter(({ extensions }) => extensions['pothosPrismaRelationField']);
+  expect(relations.length).toBeGreaterThan(0);
+  expect(relations.filter(({ type }) => isListType(getNullableType(type))).map(String)).toEqual([]);
+});
