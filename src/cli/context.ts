@@ -4,6 +4,7 @@ import type { Readable, Writable } from 'node:stream';
 import type { TemplateHubOptions } from '../app/main.ts';
 import type { Environment } from '../config/environment.ts';
 import { systemClock, type Clock, type Random } from '../lib/clock.ts';
+import { workAsOwnerOf } from '../lib/data-owner.ts';
 import { installation, type CommandHintOptions } from '../telemetry/command-hints.ts';
 import { InterruptedError } from './errors.ts';
 
@@ -34,6 +35,8 @@ export interface CliContext extends Pick<TemplateHubOptions, 'createClient' | 'c
   readonly signal: AbortSignal;
   /** Sets the SIGHUP handler. Without a handler, SIGHUP shuts the process down. */
   onHangUp?(listener: () => void): void;
+  /** Changes the user of the process, if the command has the process to itself. */
+  readonly workAsOwnerOf?: typeof workAsOwnerOf;
 }
 
 /** Creates the context for the current process and installs signal handlers. */
@@ -47,6 +50,7 @@ export function createProcessContext(): CliContext {
     stderr: Object.assign(process.stderr, { ownCommand }),
     clock: systemClock,
     random: Math.random,
+    workAsOwnerOf,
     ...listenToSignals(),
   };
 }

@@ -1,5 +1,6 @@
 import { Command, CommanderError } from 'commander';
 import manifest from '../../package.json' with { type: 'json' };
+import { describeDataOwner } from '../lib/data-owner.ts';
 import { describeError, HubError } from '../lib/hub-error.ts';
 import { rewriteCommandHints } from '../telemetry/command-hints.ts';
 import { registerAudit } from './commands/audit.ts';
@@ -32,6 +33,7 @@ import { registerWebhook } from './commands/webhooks.ts';
 import type { CliContext } from './context.ts';
 import { CommandFailed, signalExitCode, exitCodes, InterruptedError, UsageError } from './errors.ts';
 import { flush, writeJson, writeLine, writeText } from './output/writer.ts';
+import { enterDataDirectory, type SettingOptions } from './settings.ts';
 
 /** Runs a command and returns its exit code. Errors are printed to stderr, as JSON if `--json` is set. */
 export async function runCli(args: readonly string[], context: CliContext): Promise<number> {
@@ -114,6 +116,8 @@ function printError(
   const cause = command ? `${reason.replace(/\.$/, '')}. See: ${command}` : reason;
   const isDenied = environment['SERVICE_ENVIRONMENT_FILE'] && reason.includes('permission denied');
   const advice = isDenied && process.getuid?.() ? ['Run the command as root or with sudo.'] : [];
+  const owner = /permission denied/i.test(reason) ? describeDataOwner() : undefined;
+  if (owner) advice.push(owner);
   const message = [cause, ...(fix.length > 0 ? ['Run on a Proxmox node:'] : advice), ...fix].join('\n');
   if (asJson) writeJson(stderr, { error: { code, message: rewriteCommandHints(message, stderr) } });
   else writeText(stderr, message);
@@ -164,7 +168,13 @@ export function createProgram(context: CliContext): Command {
     })
     .configureHelp({ minWidthToWrap: 30 })
     .showHelpAfterError('(run with --help for usage)')
-    .exitOverride();
+    .exitOverride()
+    .hook('preAction', (_program, command) => {
+      const options = command.opts<SettingOptions & { server?: string }>();
+      const usesDatabase =
+        command.name() === 'init' || command.options.some(({ long }) => long === '--database');
+      if (usesDatabase && options.server === undefined) enterDataDirectory(context, options);
+    });
   for (const register of commands) register(program, context);
   return program;
 }

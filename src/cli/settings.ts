@@ -8,7 +8,7 @@ import { linkRulesSchema } from '../features/links/index.ts';
 import { replicationPolicySchema } from '../features/replication/index.ts';
 import { describeUnknownCluster } from '../lib/suggestions.ts';
 import { urlContainsSecret } from '../lib/url-redaction.ts';
-import { parseDatabaseUrl, type DatabaseLocation } from '../store/database-url.ts';
+import { DatabaseUrlError, parseDatabaseUrl, type DatabaseLocation } from '../store/database-url.ts';
 import type { CliContext } from './context.ts';
 import { CommandFailed, noClustersError, UsageError } from './errors.ts';
 
@@ -114,6 +114,17 @@ export function findDatabase(
 ): DatabaseLocation {
   const values = { environment: overrideEnvironment(environment, options), folder };
   return parseDatabaseUrl(loadDatabaseUrl(values), folder);
+}
+
+/** Makes a command that was started as root work as the owner of its SQLite database's directory. */
+export function enterDataDirectory(context: CliContext, options: SettingOptions): void {
+  try {
+    const location = findDatabase(context, options);
+    if (location.provider === 'sqlite') context.workAsOwnerOf?.(location.file);
+  } catch (error) {
+    // The command reports these together with all other issues, and cannot open the database either.
+    if (!(error instanceof ConfigError || error instanceof DatabaseUrlError)) throw error;
+  }
 }
 
 /** Returns the cluster with the given ID, or all clusters if `id` is undefined. */

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { arePublicKeys, isPrivateKey } from '../features/families/index.ts';
+import { withAccessTo } from '../lib/data-owner.ts';
 import { UsageError } from './errors.ts';
 
 /**
@@ -9,10 +10,11 @@ import { UsageError } from './errors.ts';
  * @throws {UsageError} For anything else. The message never repeats the value, which may be a secret.
  */
 export async function readSshKeys(value: string): Promise<string> {
+  const file = value.trim().replace(/^~(?=\/)/, homedir());
   const text =
     arePublicKeys(value) || isPrivateKey(value)
       ? value
-      : await readFile(value.trim().replace(/^~(?=\/)/, homedir()), 'utf8').catch(() => '');
+      : await withAccessTo(file, () => readFile(file, 'utf8')).catch(() => '');
   if (isPrivateKey(text))
     throw new UsageError('This is a private SSH key. Use the public key, whose file name ends in .pub.');
   const keys = text.split('\n').flatMap((line) => (/^\s*(#|$)/.test(line) ? [] : line.trim()));

@@ -2,6 +2,7 @@
 import { chmodSync, existsSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Document, isAlias, isMap, isScalar, isSeq, parseDocument, visit, YAMLSeq, type Tags } from 'yaml';
+import { withAccessTo } from '../lib/data-owner.ts';
 import { copyOwnership, privateFileMode } from '../lib/file-permissions.ts';
 import { isYamlFile } from './clusters-file.ts';
 import { ConfigError } from './errors.ts';
@@ -81,7 +82,7 @@ export function writeFingerprint(file: string, clusterId: string, fingerprints: 
   const entry = entries?.find((candidate) => String(candidate.get('id')) === clusterId);
   if (!entry) return false;
   entry.set('fingerprint', fingerprints.length === 1 ? fingerprints[0] : fingerprints);
-  saveDocument(file, document, statSync(file).mode);
+  saveDocument(file, document, withAccessTo(file, () => statSync(file)).mode);
   return true;
 }
 
@@ -125,13 +126,15 @@ function saveDocument(file: string, document: Document, mode: number): void {
 
 /** Replaces a file atomically and keeps its owner. The mode applies regardless of the umask. */
 export function replaceFile(file: string, text: string, mode: number): void {
-  const exists = existsSync(file);
-  const target = exists ? realpathSync(file) : file;
-  const temporaryFile = `${target}.new`;
-  // A leftover temporary file could be a symbolic link.
-  rmSync(temporaryFile, { force: true });
-  writeFileSync(temporaryFile, text, { mode, flag: 'wx', flush: true });
-  chmodSync(temporaryFile, mode);
-  if (exists) copyOwnership(temporaryFile, target);
-  renameSync(temporaryFile, target);
+  withAccessTo(file, () => {
+    const exists = existsSync(file);
+    const target = exists ? realpathSync(file) : file;
+    const temporaryFile = `${target}.new`;
+    // A leftover temporary file could be a symbolic link.
+    rmSync(temporaryFile, { force: true });
+    writeFileSync(temporaryFile, text, { mode, flag: 'wx', flush: true });
+    chmodSync(temporaryFile, mode);
+    if (exists) copyOwnership(temporaryFile, target);
+    renameSync(temporaryFile, target);
+  });
 }

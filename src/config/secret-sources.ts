@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { z } from 'zod';
+import { withAccessTo } from '../lib/data-owner.ts';
 import { isWorldReadable } from '../lib/file-permissions.ts';
 import { describeError } from '../lib/hub-error.ts';
 import type { Environment } from './environment.ts';
@@ -135,7 +136,7 @@ function listCredentials({ environment, issues }: SecretsContext): string[] {
   const folder = environment['CREDENTIALS_DIRECTORY']?.trim();
   if (!folder) return [];
   try {
-    return readdirSync(folder);
+    return withAccessTo(folder, () => readdirSync(folder));
   } catch (error) {
     issues.push({ where: 'CREDENTIALS_DIRECTORY', message: describeError(error) });
     return [];

@@ -1,4 +1,5 @@
 import { closeSync, constants, fstatSync, openSync, readSync, type Stats } from 'node:fs';
+import { withAccessTo } from '../lib/data-owner.ts';
 import { HubError } from '../lib/hub-error.ts';
 
 const defaultMaxBytes = 10_000_000;
@@ -15,7 +16,7 @@ export function readTextFile(file: string, limit?: number): string {
  * `FILE_TOO_LARGE` if the file exceeds `limit` bytes.
  */
 export function readFileBytes(file: string, limit: number = defaultMaxBytes): Buffer {
-  const handle = openSync(file, constants.O_RDONLY | constants.O_NONBLOCK);
+  const handle = withAccessTo(file, () => openSync(file, constants.O_RDONLY | constants.O_NONBLOCK));
   try {
     checkFile(fstatSync(handle), { file, limit });
     return readUpTo(handle, limit);

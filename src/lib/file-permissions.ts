@@ -1,5 +1,6 @@
 import { chmodSync, existsSync, lchownSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { withAccessTo } from './data-owner.ts';
 
 export const privateFileMode = 0o600;
 export const privateDirectoryMode = 0o700;
@@ -12,7 +13,7 @@ const othersExecute = 0o001;
  * service user keeps access. Does nothing unless the process runs as root.
  */
 export function copyOwnership(file: string, other: string): void {
-  if (process.getuid?.() !== 0) return;
+  if (process.geteuid?.() !== 0) return;
   const { uid, gid } = statSync(existsSync(other) ? other : dirname(other));
   // The service user could replace the file with a symbolic link.
   lchownSync(file, uid, gid);
@@ -45,6 +46,6 @@ export function restrictToOwner(file: string, warn?: (message: string) => void):
 }
 
 function hasMode(path: string, bits: number): boolean {
-  const mode = statSync(path, { throwIfNoEntry: false })?.mode ?? 0;
+  const mode = withAccessTo(path, () => statSync(path, { throwIfNoEntry: false }))?.mode ?? 0;
   return (mode & bits) === bits;
 }

@@ -5,7 +5,7 @@ export type DatabaseLocation =
   | { readonly provider: 'sqlite'; readonly file: string }
   | { readonly provider: 'postgresql'; readonly url: string };
 
-class DatabaseUrlError extends HubError {}
+export class DatabaseUrlError extends HubError {}
 
 /**
  * Parses a `file:`, `postgres://` or `postgresql://` URL. Relative paths are resolved against `folder`.

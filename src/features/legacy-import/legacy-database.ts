@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { checkFile } from '../../config/text-file.ts';
+import { withAccessTo } from '../../lib/data-owner.ts';
 import { describeError } from '../../lib/hub-error.ts';
 import { LegacyFileError } from './errors.ts';
 import type { LegacyRow } from './values.ts';
@@ -17,6 +18,10 @@ const maxFileBytes = 2_000_000_000;
  * @throws {HubError} If the path is not a regular file or exceeds the size limit.
  */
 export function readLegacyTables(file: string): LegacyTables {
+  return withAccessTo(file, () => readCopy(file));
+}
+
+function readCopy(file: string): LegacyTables {
   if (!existsSync(file)) throw new LegacyFileError('LEGACY_FILE_MISSING', `${file} does not exist`);
   const parts = [file, `${file}-wal`, `${file}-journal`].filter((part) => existsSync(part));
   for (const part of parts) checkFile(statSync(part), { file: part, limit: maxFileBytes });

@@ -11,6 +11,7 @@ import {
 import { dirname } from 'node:path';
 import Database from 'better-sqlite3';
 import { z } from 'zod';
+import { withAccessTo } from '../../lib/data-owner.ts';
 import { copyOwnership, privateDirectoryMode, privateFileMode } from '../../lib/file-permissions.ts';
 import { DatabaseError, explainSqliteError, readErrorCode } from '../errors.ts';
 import { readBundledMigrations, selectPendingMigrations, type Migration } from '../migrations.ts';
@@ -35,16 +36,18 @@ export interface BackupOptions {
 export async function backUpSqlite({ database, file, force }: BackupOptions): Promise<number> {
   if (!existsSync(database))
     throw new DatabaseError('DATABASE_MISSING', `The database ${database} does not exist.`);
-  validateBackupTarget({ database, file, force });
-  const part = `${file}.${process.pid}.part`;
-  const bytes = await copySqlite(database, part);
-  try {
-    assertHubDatabase(part, database);
-    renameSync(part, file);
-  } finally {
-    rmSync(part, { force: true });
-  }
-  return bytes;
+  return withAccessTo(file, async () => {
+    validateBackupTarget({ database, file, force });
+    const part = `${file}.${process.pid}.part`;
+    const bytes = await copySqlite(database, part);
+    try {
+      assertHubDatabase(part, database);
+      renameSync(part, file);
+    } finally {
+      rmSync(part, { force: true });
+    }
+    return bytes;
+  });
 }
 
 function validateBackupTarget({ database, file, force }: BackupOptions): void {
@@ -147,14 +150,16 @@ async function copySqlite(from: string, to: string): Promise<number> {
 }
 
 async function copyPages(from: string, to: string): Promise<void> {
-  const database = new Database(from, { readonly: true, fileMustExist: true, timeout: lockTimeoutMs });
+  const options = { readonly: true, fileMustExist: true, timeout: lockTimeoutMs };
+  const database = withAccessTo(from, () => new Database(from, options));
   try {
     // Without a read transaction, each concurrent write would restart the backup, and it might never finish.
     database.exec('BEGIN');
-    database.prepare('SELECT count(*) FROM sqlite_schema').get();
+    // The first read opens the WAL files.
+    withAccessTo(from, () => database.prepare('SELECT count(*) FROM sqlite_schema').get());
     await database.backup(to, { progress: () => allPages });
   } finally {
-    database.close();
+    withAccessTo(from, () => database.close());
   }
 }
 

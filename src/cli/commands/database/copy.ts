@@ -9,7 +9,7 @@ import type { CliContext } from '../../context.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
 import { pluralize } from '../../output/format.ts';
 import { writeJson, writeLine } from '../../output/writer.ts';
-import { findDatabase } from '../../settings.ts';
+import { enterDataDirectory, findDatabase } from '../../settings.ts';
 
 interface DbCopyOptions {
   readonly from?: string;
@@ -67,7 +67,8 @@ async function copy(options: DbCopyOptions, context: CliContext): Promise<void> 
 
 function locate(url: string | undefined, context: CliContext): DatabaseLocation {
   if (url !== undefined && urlContainsSecret(url)) throw new UsageError(passwordInUrlMessage);
-  return findDatabase(context, url === undefined ? {} : { database: url });
+  enterDataDirectory(context, { database: url });
+  return findDatabase(context, { database: url });
 }
 
 const passwordInUrlMessage = `A URL argument must not contain a password, because it is visible in the process list.\nSet DATABASE_URL and omit the option, or use PGPASSWORD or ~/.pgpass.`;

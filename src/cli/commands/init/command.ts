@@ -57,7 +57,7 @@ export function registerInit(program: Command, context: CliContext): void {
         'whether to copy templates on shared storage; skipped by default',
       ).choices(['skip', 'replicate']),
     )
-    .option('--network', 'let the packaged service accept connections from the network, with a new token')
+    .option('--network', 'let the packaged service accept connections from the network')
     .option('--yes', 'accept the defaults and the plan')
     .option('--paused', 'accept the defaults, but pause replication')
     .option('--clusters <file>', 'clusters file (overrides CLUSTERS_FILE)')

@@ -11,6 +11,7 @@ import type { Config } from '../../../config/config.ts';
 import { isLoopback } from '../../../config/environment.ts';
 import { replaceFile } from '../../../config/file-editor.ts';
 import { readTextFile } from '../../../config/text-file.ts';
+import { withAccessTo } from '../../../lib/data-owner.ts';
 import { formatEndpoint } from '../../../lib/endpoint.ts';
 import { copyOwnership } from '../../../lib/file-permissions.ts';
 import { describeError } from '../../../lib/hub-error.ts';
@@ -43,7 +44,8 @@ export function findService(context: SetupContext, clustersFile: string): Servic
     if (resolve(dirname(environmentFile), file) === clustersFile) {
       if (process.getuid?.() !== 0)
         throw new UsageError('Only root can configure the service. Run: sudo hub init');
-      const systemctl = (command: string) => promisify(execFile)('systemctl', [command, 'template-hub']);
+      const systemctl = (command: string) =>
+        withAccessTo(environmentFile, () => promisify(execFile)('systemctl', [command, 'template-hub']));
       const hasSystemd = existsSync('/run/systemd/system');
       return { clustersFile, environmentFile, systemctl: hasSystemd ? systemctl : undefined };
     }
@@ -53,21 +55,35 @@ export function findService(context: SetupContext, clustersFile: string): Servic
 }
 
 /**
- * Lets the service read its configuration, offers network access, restarts the service and prints its address.
+ * Lets the service read its configuration, enables authentication, offers network access, restarts the service and prints its address.
  *
  * @throws {CommandFailed} `SERVICE_FAILED` if the service does not start. The configuration is kept.
  */
 export async function startService(context: SetupContext, service: Service): Promise<void> {
   const { clustersFile, environmentFile, systemctl } = service;
-  appendFileSync(environmentFile, '', { mode: sharedFileMode });
-  for (const file of [clustersFile, environmentFile]) {
-    copyOwnership(realpathSync(file), dirname(environmentFile));
-    chmodSync(file, sharedFileMode);
-  }
+  withAccessTo(environmentFile, () => {
+    appendFileSync(environmentFile, '', { mode: sharedFileMode });
+    for (const file of [clustersFile, environmentFile]) {
+      copyOwnership(realpathSync(file), dirname(environmentFile));
+      chmodSync(file, sharedFileMode);
+    }
+  });
   // The service does not inherit the variables of this process.
   const environment = { ...readVariables(environmentFile), CLUSTERS_FILE: clustersFile };
   const saved = loadSettings({ ...context, environment }, { offline: true });
-  const config = { ...saved, host: await offerNetworkAccess(context, environmentFile, saved) };
+  const opensNetwork = isLoopback(saved.host) && (await offerNetworkAccess(context, saved));
+  const config = opensNetwork ? { ...saved, host: '0.0.0.0' } : saved;
+  // Without authentication, every local user would be an administrator.
+  if (!saved.apiToken) {
+    const token = randomBytes(32).toString('hex');
+    saveVariable(environmentFile, 'API_TOKEN', token);
+    writeBlocks(context, [
+      '',
+      `Administrator token (shown once; saved in ${environmentFile}):`,
+      `  ${token}`,
+    ]);
+  } else writeBlocks(context, ['', `Sign in with the API_TOKEN that ${environmentFile} already sets.`]);
+  if (opensNetwork) saveVariable(environmentFile, 'HOST', config.host);
   if (systemctl) await restart(context, systemctl, config);
   else
     writeBlocks(context, [
@@ -81,32 +97,21 @@ export async function startService(context: SetupContext, service: Service): Pro
     ]);
 }
 
-/** Saves `HOST` and a new `API_TOKEN` if the user wants network access. Returns the address to listen on. */
-async function offerNetworkAccess(context: SetupContext, file: string, config: Config): Promise<string> {
-  if (!isLoopback(config.host)) return config.host;
-  const protocol = config.certificate ? 'HTTPS' : 'unencrypted HTTP';
-  const isWanted =
+async function offerNetworkAccess(context: SetupContext, { certificate }: Config): Promise<boolean> {
+  return (
     context.options.network ??
-    (await promptChoice(context, 'Allow access to the dashboard from the network?', [
+    promptChoice(context, 'Allow access to the dashboard from the network?', [
       [false, 'No, only from this machine'],
-      [true, `Yes, with an administrator token, over ${protocol}`],
-    ]));
-  if (!isWanted) return config.host;
-  const host = '0.0.0.0';
-  const token = config.apiToken ? undefined : randomBytes(32).toString('hex');
-  const replaced = token ? /^\s*(HOST|API_TOKEN)=/ : /^\s*HOST=/;
+      [true, `Yes, over ${certificate ? 'HTTPS' : 'unencrypted HTTP'}`],
+    ])
+  );
+}
+
+function saveVariable(file: string, name: string, value: string): void {
   const kept = readTextFile(file)
     .split('\n')
-    .filter((line) => !replaced.test(line));
-  const lines = [kept.join('\n').trimEnd(), `HOST=${host}`, token && `API_TOKEN=${token}`];
-  replaceFile(file, `${lines.filter(Boolean).join('\n')}\n`, sharedFileMode);
-  writeBlocks(
-    context,
-    token
-      ? ['', `Administrator token (shown once; saved in ${file}):`, `  ${token}`]
-      : ['', `Sign in with the API_TOKEN that ${file} already sets.`],
-  );
-  return host;
+    .filter((line) => !line.trimStart().startsWith(`${name}=`));
+  replaceFile(file, `${kept.join('\n').trimEnd()}\n${name}=${value}\n`.trimStart(), sharedFileMode);
 }
 
 async function restart(

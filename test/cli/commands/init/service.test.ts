@@ -67,12 +67,16 @@ async function install({ tls = false, isEverReady = true, failing = '' } = {}) {
   };
 }
 
-test('starts the service, waits until it is ready and keeps it local by default', async () => {
+test('starts the service, waits until it is ready and keeps it local, but with a token', async () => {
   const hub = await install();
   await hub.start();
   expect(hub.commands).toEqual(['enable', 'restart', 'is-active']);
   expect(hub.readOutput()).toContain(`http://127.0.0.1:${hub.port}`);
-  expect(hub.readVariables()).toEqual({ HOST: '127.0.0.1', PORT: String(hub.port) });
+  expect(hub.readVariables()).toEqual({
+    HOST: '127.0.0.1',
+    PORT: String(hub.port),
+    API_TOKEN: expect.stringMatching(/^\w{64}$/),
+  });
 });
 
 test('--network saves a token and shows it once, and a second run keeps it', async () => {
@@ -146,5 +150,5 @@ test.each([
   stdin.write(keys);
   await started;
   const { HOST, API_TOKEN } = hub.readVariables();
-  expect([HOST, API_TOKEN !== undefined]).toEqual([host, host === '0.0.0.0']);
+  expect([HOST, API_TOKEN !== undefined]).toEqual([host, true]);
 });
