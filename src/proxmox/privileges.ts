@@ -25,6 +25,8 @@ export const requiredTo = {
   /** Also covers stopping a guest. */
   startGuests: 'VM.PowerMgmt',
   openConsoles: 'VM.Console',
+  /** Does not exist before Proxmox VE 9. */
+  readAddresses: 'VM.GuestAgent.Audit',
   takeSnapshots: 'VM.Snapshot',
   setMacAddresses: 'VM.Config.Network',
   clearProtection: 'VM.Config.Options',
@@ -68,8 +70,37 @@ export const requiredTo = {
 /** The privileges that classes need in addition to those for replication and for assigning `studentRole`. */
 export const classPrivileges = [requiredTo.startGuests, requiredTo.takeSnapshots, requiredTo.setMacAddresses];
 
-/** The built-in role that students get on their VMs. Its privileges depend on the Proxmox VE version. */
-export const studentRole = 'PVEVMUser';
+/** The role that students and teachers get on their VMs: `formerStudentRole` without `agentFilePrivileges`. */
+export const studentRole = 'TemplateHubStudent';
+
+/** The built-in role that they get until an administrator has created `studentRole`. */
+export const formerStudentRole = 'PVEVMUser';
+
+/** Give access to every file in a VM that runs the QEMU guest agent. Part of PVEVMUser since Proxmox VE 9. */
+export const agentFilePrivileges = [
+  'VM.GuestAgent.FileRead',
+  'VM.GuestAgent.FileSystemMgmt',
+  'VM.GuestAgent.FileWrite',
+];
+
+type DefinedRoles = readonly { id: string; privileges: readonly string[] }[];
+
+/** Returns the role for students, given the roles that exist in the cluster. */
+export function chooseStudentRole(defined: DefinedRoles): string {
+  return defined.some(({ id }) => id === studentRole) ? studentRole : formerStudentRole;
+}
+
+export function allowsAgentFiles(defined: DefinedRoles, role: string): boolean {
+  return defined.some(
+    ({ id, privileges }) => id === role && privileges.some((name) => agentFilePrivileges.includes(name)),
+  );
+}
+
+/** Returns whether a privilege of the documented roles exists in a Proxmox VE version, such as `8.4.1`. */
+export function existsIn(version: string, privilege: string): boolean {
+  const since: Record<string, number> = { [requiredTo.useBridges]: 8, [requiredTo.readAddresses]: 9 };
+  return Number.parseInt(version, 10) >= (since[privilege] ?? 0);
+}
 
 const replicationRole = new Set<string>([
   ...requiredTo.cloneOriginals,
@@ -92,6 +123,14 @@ export const roles = {
   TemplateHub: [...replicationRole],
   TemplateHubBuilds: [...buildsRole.difference(replicationRole)],
   TemplateHubClasses: [requiredTo.setMacAddresses, requiredTo.takeSnapshots],
+  [studentRole]: [
+    requiredTo.readGuests,
+    'VM.Backup',
+    ...configureCloudInit,
+    requiredTo.openConsoles,
+    requiredTo.startGuests,
+    requiredTo.readAddresses,
+  ],
   TemplateHubLink: [
     ...requiredTo.acceptTransfers,
     ...createFromScratch,

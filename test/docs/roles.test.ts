@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
 import { listRequiredPrivileges } from '../../src/features/links/plan/privileges.ts';
-import { roles } from '../../src/proxmox/privileges.ts';
+import { existsIn, roles } from '../../src/proxmox/privileges.ts';
 
 const link = listRequiredPrivileges({ storages: ['local'], bridges: ['vmbr0'], cloudinit: true }, '9');
 
@@ -12,6 +12,11 @@ it.each([
   ['TemplateHubLink', 'docs/guides/cross-cluster-replication.md', link.map(({ privilege }) => privilege)],
   ['TemplateHubLink', 'docs/guides/cross-cluster-replication.md', roles.TemplateHubLink],
   ['TemplateHubClasses', 'docs/installation.md', roles.TemplateHubClasses],
+  [
+    'TemplateHubStudent',
+    'docs/installation.md',
+    roles.TemplateHubStudent.filter((name) => existsIn('8.4', name)),
+  ],
 ])('defines %s in %s with exactly the required privileges', async (role, file, required) => {
   const text = await readFile(new URL(`../../${file}`, import.meta.url), 'utf8');
   const documented = new RegExp(`pveum role add ${role} -privs "([^"]+)"`).exec(text)?.[1]?.split(' ');

@@ -173,4 +173,16 @@ describe('the access control API', () => {
     expect(await privileges('9.2.11')).not.toContain('VM.Monitor');
     expect(await privileges('9.2.11')).toContain('VM.GuestAgent.Audit');
   });
+
+  test("gives PVEVMUser the guest agent's file privileges in Proxmox VE 9", async () => {
+    const { data } = await new Lab(createCluster({ version: '9.2.11' })).call(
+      'GET',
+      '/access/roles/PVEVMUser',
+    );
+    expect(
+      Object.keys(data ?? {})
+        .filter((name) => name.includes('.File'))
+        .toSorted(),
+    ).toEqual(['VM.GuestAgent.FileRead', 'VM.GuestAgent.FileSystemMgmt', 'VM.GuestAgent.FileWrite']);
+  });
 });

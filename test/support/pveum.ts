@@ -91,6 +91,13 @@ const commands: readonly Command[] = [
     options: ['users', 'tokens', 'groups', 'roles', 'propagate'],
   },
   {
+    usage: ['acl', 'delete', '<path>'],
+    method: 'PUT',
+    path: () => '/access/acl',
+    parameters: ([path = '']) => ({ path, delete: '1' }),
+    options: ['users', 'tokens', 'groups', 'roles'],
+  },
+  {
     program: 'pvesm',
     usage: ['add', '<type>', '<storage>'],
     method: 'POST',

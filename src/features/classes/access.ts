@@ -8,13 +8,13 @@ import {
   listRoles,
   type AclEntry,
 } from '../../proxmox/endpoints/access.ts';
-import { requiredTo, studentRole } from '../../proxmox/privileges.ts';
+import { chooseStudentRole, requiredTo } from '../../proxmox/privileges.ts';
 import { ClassError } from './errors.ts';
 
 /** Returns the entry that lets a user (`name@realm`) or a group use a guest. */
-export function toAclEntry(vmid: number, id: string): AclEntry {
+export function toAclEntry(vmid: number, id: string, role: string): AclEntry {
   const type = id.includes('@') ? 'user' : 'group';
-  return { path: `/vms/${vmid}`, type, id, role: studentRole, propagate: true };
+  return { path: `/vms/${vmid}`, type, id, role, propagate: true };
 }
 
 /**
@@ -45,13 +45,14 @@ export function listAdministrators(
 }
 
 /**
- * Reads who must not get an entry on a guest, because it would replace the role with which they manage the guest.
- * Without Sys.Audit on /access, Proxmox can hide the administrators.
+ * Reads the role for new entries, and who must not get an entry on a guest, because it would replace the role with
+ * which they manage the guest. Without Sys.Audit on /access, Proxmox can hide the administrators.
  */
 export async function readAccessRules(client: ProxmoxClient, signal?: AbortSignal) {
   const groups = await listGroups(client, { signal });
   const acl = await listAcl(client, { signal });
-  const administrators = listAdministrators(acl, await listRoles(client, { signal }), groups);
+  const roles = await listRoles(client, { signal });
+  const administrators = listAdministrators(acl, roles, groups);
   const isExempt = (user: string) => isOwnUser(client, user) || administrators.includes(user);
   /** Returns why a group cannot be given access to a guest, if it cannot. */
   const findGroupProblem = (id: string) => {
@@ -65,7 +66,7 @@ export async function readAccessRules(client: ProxmoxClient, signal?: AbortSigna
       `Group "${id}" cannot get access because its member ${member} could then no longer manage the VMs. Use another group, or a user as name@realm.`
     );
   };
-  return { isExempt, findGroupProblem };
+  return { role: chooseStudentRole(roles), isExempt, findGroupProblem };
 }
 
 /** @throws {ClassError} `INVALID_INPUT` if the user or group cannot be given access. */

@@ -8,9 +8,10 @@ import { hasFingerprint, readCloneState, type PresentGuest } from '../../guests/
 import { fingerprintMachine } from '../../inventory/lineage/generation.ts';
 import { macAddress } from '../../inventory/settings.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { aclEntrySchema, listAcl } from '../../proxmox/endpoints/access.ts';
+import { aclEntrySchema, listAcl, listRoles } from '../../proxmox/endpoints/access.ts';
 import { listClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';
 import { getGuestStatus } from '../../proxmox/endpoints/guests.ts';
+import { allowsAgentFiles, chooseStudentRole, formerStudentRole } from '../../proxmox/privileges.ts';
 import type { Database } from '../../store/database.ts';
 import type { MachineRow } from './model.ts';
 
@@ -40,7 +41,17 @@ export async function readIdentities(
   guests: readonly PresentGuest[],
   signal?: AbortSignal,
 ): Promise<GuestIdentity[]> {
-  const acl = await listAcl(client, { signal });
+  const entries = await listAcl(client, { signal });
+  const roles = entries.some(({ role }) => role === formerStudentRole)
+    ? await listRoles(client, { signal })
+    : [];
+  // To restore this role, the account would itself need the guest agent's file privileges.
+  const replacement = allowsAgentFiles(roles, formerStudentRole)
+    ? chooseStudentRole(roles)
+    : formerStudentRole;
+  const acl = entries.map((entry) =>
+    entry.role === formerStudentRole ? { ...entry, role: replacement } : entry,
+  );
   const resources = await listClusterResources(client, { type: 'vm', signal });
   const statuses = await Promise.all(
     guests.map(({ address }) => getGuestStatus(client, address, { signal })),

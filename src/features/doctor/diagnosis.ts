@@ -26,6 +26,7 @@ import {
   listNodesWithoutStorage,
   listImageStorages,
 } from './checks/storages.ts';
+import { checkStudentRole } from './checks/student-role.ts';
 import { tryRequest, type RequestResult } from './client.ts';
 import { reportOn, type CheckResult } from './results.ts';
 
@@ -135,7 +136,16 @@ async function diagnosePrivileges(context: DiagnosisContext): Promise<CheckResul
       roles: [studentRole],
     }),
   });
-  return checkPrivileges(client, [...general, ...special], version);
+  const machines = await context.readStore?.(({ prisma }) =>
+    prisma.classMachine.findMany({
+      where: { clusterId: cluster.id, managed: true, state: 'PRESENT' },
+      select: { vmid: true },
+    }),
+  );
+  return [
+    ...(await checkPrivileges(client, [...general, ...special], version)),
+    ...(await checkStudentRole(client, machines?.flatMap(({ vmid }) => vmid ?? []) ?? [], version)),
+  ];
 }
 
 async function diagnoseVmids({ client, policy, observation }: DiagnosisContext): Promise<CheckResult[]> {

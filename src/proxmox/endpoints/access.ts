@@ -3,7 +3,13 @@ import type { ProxmoxClient } from '../client.ts';
 import { ignoreProxmoxError } from '../errors.ts';
 import { buildPath, get, type CallOptions } from '../http/call.ts';
 import { flag, maybe, names, nothing, sortedListOf, sortKeys, text } from '../lenient-schemas.ts';
-import { newGuestPath, requiredTo } from '../privileges.ts';
+import {
+  agentFilePrivileges,
+  chooseStudentRole,
+  newGuestPath,
+  requiredTo,
+  studentRole,
+} from '../privileges.ts';
 
 /** Granted privileges by ACL path. Each boolean says whether the privilege propagates to child paths. */
 export type Permissions = Readonly<Record<string, Readonly<Record<string, boolean>>>>;
@@ -48,7 +54,8 @@ export interface GuestNeeds {
 /**
  * Lists the needed privileges that the caller lacks. Proxmox lets an account assign a role if the account has
  * Permissions.Modify or every privilege of that role. The result lists the role's privileges, because they are
- * less powerful than Permissions.Modify.
+ * less powerful than Permissions.Modify. It lists `studentRole` itself if creating that role makes the guest agent's
+ * file privileges unnecessary.
  */
 export async function findMissingGuestPrivileges(
   client: ProxmoxClient,
@@ -59,10 +66,15 @@ export async function findMissingGuestPrivileges(
   const guest = vmid === undefined ? newGuestPath : `/vms/${vmid}`;
   const held = await readPrivileges(client, pool === undefined ? [guest] : [guest, `/pool/${pool}`], signal);
   const canAssign = roles.length === 0 || held.has(requiredTo.assignAnyRole);
-  const assigned = (canAssign ? [] : await listRoles(client, { signal }))
-    .filter(({ id }) => roles.includes(id))
+  const defined = canAssign ? [] : await listRoles(client, { signal });
+  const wanted = roles.map((role) => (role === studentRole ? chooseStudentRole(defined) : role));
+  const assigned = defined
+    .filter(({ id }) => wanted.includes(id))
     .flatMap((role) => (role.id === 'NoAccess' ? [requiredTo.assignAnyRole] : role.privileges));
-  return [...new Set([...privileges, ...assigned])].filter((privilege) => !held.has(privilege)).sort();
+  const missing = [...privileges, ...assigned].filter((privilege) => !held.has(privilege));
+  const isAvoidable = (name: string) =>
+    agentFilePrivileges.includes(name) && chooseStudentRole(defined) !== studentRole;
+  return [...new Set(missing.map((name) => (isAvoidable(name) ? studentRole : name)))].sort();
 }
 
 /** Returns the IDs of all users, or undefined if the caller is not allowed to see all users. */

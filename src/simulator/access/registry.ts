@@ -139,10 +139,18 @@ function listGroups(behaviour: Behaviour): Readonly<Record<string, Group>> {
         'VM.Migrate',
         'VM.Snapshot',
         'VM.Snapshot.Rollback',
-        ...(major < 9 ? ['VM.Monitor'] : ['VM.GuestAgent.FileRead', 'VM.GuestAgent.FileSystemMgmt']),
-        ...(major < 9 ? [] : ['VM.GuestAgent.FileWrite', 'VM.GuestAgent.Unrestricted', 'VM.Replicate']),
+        ...(major < 9 ? ['VM.Monitor'] : ['VM.GuestAgent.Unrestricted', 'VM.Replicate']),
       ],
-      user: ['VM.Backup', 'VM.Config.CDROM', 'VM.Config.Cloudinit', 'VM.Console', 'VM.PowerMgmt'],
+      user: [
+        'VM.Backup',
+        'VM.Config.CDROM',
+        'VM.Config.Cloudinit',
+        'VM.Console',
+        'VM.PowerMgmt',
+        ...(major < 9
+          ? []
+          : ['VM.GuestAgent.FileRead', 'VM.GuestAgent.FileSystemMgmt', 'VM.GuestAgent.FileWrite']),
+      ],
       audit: ['VM.Audit', ...(major < 9 ? [] : ['VM.GuestAgent.Audit'])],
     },
     Sys: {

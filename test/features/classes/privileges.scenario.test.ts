@@ -1,7 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
+import { checkStudentRole } from '../../../src/features/doctor/checks/student-role.ts';
 import { readClassFailures } from '../../../src/features/status/class-failures.ts';
-import { roles } from '../../../src/proxmox/privileges.ts';
+import { existsIn, roles } from '../../../src/proxmox/privileges.ts';
 import { logIn, runShell } from '../../support/pveum.ts';
 import { openClassEnvironment } from './support/class-environment.ts';
 import { clusterId, original, user } from './support/class-world.ts';
@@ -33,10 +34,47 @@ test('a deployment reports all obstacles, and its commands grant everything that
   expect((await finish(classes.deployClass(request))).outcome).toBe('SUCCEEDED');
   expect((await finish(classes.resetStudent({ ...request, numbers: [1] }))).outcome).toBe('SUCCEEDED');
   expect(simulator.state().clusters[0]?.acl).toContainEqual(
-    expect.objectContaining({ id: 'anna@pve', role: 'PVEVMUser' }),
+    expect.objectContaining({ id: 'anna@pve', role: 'TemplateHubStudent' }),
   );
+  expect(JSON.stringify(error, ['message', 'commands'])).not.toMatch(/GuestAgent\.File|PVEVMUser/);
   for (const action of ['START', 'SHUTDOWN'] as const) await drive(classes.setPower({ classId, action }));
   expect(room.guests().filter(({ running }) => running)).toEqual([]);
+});
+
+test('an account with PVEVMUser keeps working, and works without file access after the suggested commands', async () => {
+  const room = await openClassEnvironment({ nodes: 1, version: '9.2.11', storage: 'thin' });
+  onTestFinished(() => room.close());
+  const { classes, simulator, drive, finish } = room;
+  await simulator.control({ do: 'set-user', user: { id: 'root@pam', password: 'secret' } });
+  for (const id of ['anna@pve', 'ben@pve']) await simulator.control({ do: 'set-user', user: { id } });
+  for (const id of ['TemplateHub', 'TemplateHubClasses'] as const)
+    await simulator.control({ do: 'set-role', role: { id, privileges: roles[id] } });
+  for (const role of ['TemplateHub', 'TemplateHubClasses', 'PVEVMUser'])
+    await simulator.control({ do: 'set-acl', acl: { path: '/', id: user, role } });
+  await simulator.control({ do: 'remove-acl', acl: { path: '/', id: user, role: 'Administrator' } });
+  const settings = { roster: 'Anna,anna@pve', teacherMachine: false };
+  const { id: classId } = await drive(
+    classes.createClass({ name: 'Linux', clusterId, sourceVmid: original, ...settings }),
+  );
+  const request = { classId, trigger: 'MUTATION' } as const;
+  expect((await finish(classes.deployClass(request))).outcome).toBe('SUCCEEDED');
+  const listHolders = (name: string) =>
+    simulator
+      .state()
+      .clusters[0]?.acl?.flatMap(({ id, role }) => (role === name ? id : []))
+      .toSorted();
+  expect(listHolders('PVEVMUser')).toEqual(['anna@pve', user]);
+
+  const { vmid } = await room.store.prisma.classMachine.findFirstOrThrow();
+  const check = () => drive(checkStudentRole(room.client, [vmid ?? 0], '9.2.11'));
+  const asRoot = await drive(logIn(room));
+  for (const command of (await check())[0]?.remedy?.commands ?? [])
+    expect(await drive(runShell(command, asRoot))).toMatchObject({ code: 0 });
+  expect([await check(), listHolders('PVEVMUser')]).toEqual([[], []]);
+
+  await simulator.control({ do: 'set-acl', acl: { path: `/vms/${vmid}`, id: 'ben@pve', role: 'PVEVMUser' } });
+  expect((await finish(classes.resetStudent({ ...request, numbers: [1] }))).outcome).toBe('SUCCEEDED');
+  expect(listHolders('TemplateHubStudent')).toEqual(['anna@pve', 'ben@pve', user]);
 });
 
 test.each(['8.4.1', '9.2.11'])(
@@ -47,10 +85,11 @@ test.each(['8.4.1', '9.2.11'])(
     const { classes, simulator, drive, finish } = room;
     const config = { net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0', ipconfig0: 'ip=127.0.5.10/24' };
     await simulator.control({ do: 'set-guest', vmid: original, config });
-    for (const id of ['TemplateHub', 'TemplateHubClasses'] as const)
-      await simulator.control({ do: 'set-role', role: { id, privileges: roles[id] } });
-    for (const role of ['TemplateHub', 'TemplateHubClasses', 'PVEVMUser'])
-      await simulator.control({ do: 'set-acl', acl: { path: '/', id: user, role } });
+    for (const id of ['TemplateHub', 'TemplateHubClasses', 'TemplateHubStudent'] as const) {
+      const privileges = roles[id].filter((name) => existsIn(version, name));
+      await simulator.control({ do: 'set-role', role: { id, privileges } });
+      await simulator.control({ do: 'set-acl', acl: { path: '/', id: user, role: id } });
+    }
     await simulator.control({ do: 'remove-acl', acl: { path: '/', id: user, role: 'Administrator' } });
     const settings = { students: 2, teacherAccess: 'staff', dhcp: true, pool: 'lab-pool' };
     const { id: classId } = await drive(

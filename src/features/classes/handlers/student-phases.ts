@@ -140,8 +140,11 @@ export async function registerStudentPhase(context: StepContext, step: StepRow):
     named.length > 0
       ? await readAccessRules(createRetryingClient(context.client), context.signal)
       : undefined;
-  const holders = named.filter((id) => !rules?.isExempt(id));
-  const entries = row ? listAclEntries(row, requireVmid(step), holders) : [];
+  const vmid = requireVmid(step);
+  const wanted = named.flatMap((id) =>
+    !rules || rules.isExempt(id) ? [] : toAclEntry(vmid, id, rules.role),
+  );
+  const entries = row ? listAclEntries(row, vmid, wanted) : [];
   // After a crash, another guest may have the VMID. The student must not get access to that guest.
   if (entries.length > 0 && !(await findOwnGuest(context, step, []))) return step;
   const warnings = [];
@@ -160,12 +163,11 @@ export async function registerStudentPhase(context: StepContext, step: StepRow):
   return completeStep(context, step, { ...state, warnings, write: recordClassMachine });
 }
 
-function listAclEntries(row: MachineRow, vmid: number, holders: readonly string[]): AclEntry[] {
+function listAclEntries(row: MachineRow, vmid: number, wanted: readonly AclEntry[]): AclEntry[] {
   const path = `/vms/${vmid}`;
   const saved = (parseSavedIdentity(row)?.acl ?? []).map((entry) => ({ ...entry, path }));
   // An administrator may have given the student or teacher another role.
-  const added = holders.filter((holder) => !saved.some(({ id }) => id === holder));
-  return [...saved, ...added.map((id) => toAclEntry(vmid, id))];
+  return [...saved, ...wanted.filter((entry) => !saved.some(({ id }) => id === entry.id))];
 }
 
 /** Adds an ACL entry. Returns a warning if its user, group, token or role does not exist. */

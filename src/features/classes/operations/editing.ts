@@ -107,7 +107,7 @@ async function transferAccess(
   const vmids = [];
   for (const machine of machines) vmids.push(await findChangeableVmid(context, client, machine, !student));
   const acl = vmids.some(Boolean) ? await listAcl(client) : [];
-  const isExempt = to !== null && vmids.some(Boolean) && (await readAccessRules(client)).isExempt(to);
+  const rules = to !== null && vmids.some(Boolean) ? await readAccessRules(client) : undefined;
   const { teacherAccess } = parseClassSettings(classRow);
   for (const [index, machine] of machines.entries()) {
     const from = student ? student.proxmoxUser : teacherAccess;
@@ -128,10 +128,10 @@ async function transferAccess(
     const settings = mergeClassSettings(await findLiveClass(database, classRow.id), { teacherAccess: to });
     return database.class.update({ where: { id: classRow.id }, data: { settings } });
   });
-  if (to === null || isExempt) return;
+  if (to === null || !rules || rules.isExempt(to)) return;
   try {
     for (const vmid of vmids)
-      if (vmid) await addAclEntry(client, { ...toAclEntry(vmid, to), propagate: false });
+      if (vmid) await addAclEntry(client, { ...toAclEntry(vmid, to, rules.role), propagate: false });
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
     const message = `${to} was saved but did not get access. Set it again after fixing this error: ${error.message}`;

@@ -8,7 +8,7 @@
 import type { TokenId } from '../../../lib/account.ts';
 import { quoteShell } from '../../../lib/shell.ts';
 import type { AccountAccess, AclEntry } from '../../../proxmox/endpoints/access.ts';
-import { requiredTo, roles, studentRole } from '../../../proxmox/privileges.ts';
+import { existsIn, requiredTo, roles, studentRole } from '../../../proxmox/privileges.ts';
 import type { PrivilegeRequirement } from './privilege-requirements.ts';
 
 type Need = Pick<PrivilegeRequirement, 'path' | 'privileges' | 'feature'>;
@@ -73,6 +73,15 @@ export function buildGrant(missing: readonly Need[], access: AccountAccess, vers
   };
 }
 
+/** Builds the commands that give ACL entries `studentRole` in place of their role. */
+export function buildRoleReplacement(entries: readonly AclEntry[], version: string): string[] {
+  const replacements = entries.map(({ path, role, propagate, ...holder }) => {
+    const add = assign(holder, path, [studentRole]) + (propagate ? '' : ' -propagate 0');
+    return [add, assign(holder, path, [role], 'delete')];
+  });
+  return [...defineRoles([studentRole], version), ...replacements.flat()];
+}
+
 /** Lists the ACL entries that give a user or token the privileges, and those that keep its other roles in effect. */
 function planEntries(
   holder: Holder,
@@ -112,6 +121,7 @@ function planEntries(
   const isNarrow = !isUnrestricted && lacking.every((name) => narrow.includes(name));
   const documented = isNarrow ? [] : chooseRoles({ path, privileges: lacking, feature });
   const others = lacking
+    .filter((name) => !documented.includes(name))
     .filter((name) => !documented.some((role) => definitions[role]?.includes(name) || allows(role, name)))
     .map((name) => (name === requiredTo.manageVolumes ? 'PVEDatastoreAdmin' : singlePrefix + name));
   return [...grant(isUnrestricted ? (current[0]?.path ?? path) : path, documented), ...grant(path, others)];
@@ -166,14 +176,14 @@ function grantWithoutAcl(
   return { commands, cause: '. First let the account read its roles with Sys.Audit, then check again' };
 }
 
-function assign({ type, id }: Holder, path: string, names: readonly string[]): string {
+function assign({ type, id }: Holder, path: string, names: readonly string[], action = 'modify'): string {
   const list = [...new Set(names)].map(quoteShell).join(',');
-  return `pveum acl modify ${quoteShell(path)} -${type} ${quoteShell(id)} -role ${list}`;
+  return `pveum acl ${action} ${quoteShell(path)} -${type} ${quoteShell(id)} -role ${list}`;
 }
 
 /** An existing role is extended, never redefined, because an administrator may have added to it. */
 function defineRoles(names: readonly string[], version: string): string[] {
-  const exists = (name: string) => name !== requiredTo.useBridges || Number.parseInt(version, 10) >= 8;
+  const exists = (name: string) => existsIn(version, name);
   return [...new Set(names)].flatMap((name) => {
     const privileges = name.startsWith(singlePrefix) ? [name.slice(singlePrefix.length)] : definitions[name];
     if (privileges === undefined) return [];

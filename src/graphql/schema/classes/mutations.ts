@@ -20,7 +20,7 @@ import {
 import { ClassMachineRef, ClassRef } from './types.ts';
 
 const teacherAccessDescription =
-  'Proxmox user (`name@realm`) or group that gets the PVEVMUser role on the teacher VM and all student VMs.';
+  'Proxmox user (`name@realm`) or group that gets the students’ role on the teacher VM and all student VMs.';
 const dhcpDescription =
   'Whether new and reset VMs use DHCP in place of the static addresses of their source.';
 

@@ -21,7 +21,7 @@ const entry = (path: string, role: string, more?: Partial<AclEntry>): AclEntry =
 const standard = entry('/', 'TemplateHub');
 const token = { type: 'token', id: `${user}!a` } as const;
 const snapshots = { path: '/vms', privileges: ['VM.Snapshot'], feature: 'classes' } as const;
-const classRoles = 'TemplateHubClasses,PVEVMUser';
+const classRoles = 'TemplateHubClasses,TemplateHubStudent';
 
 it.each([
   ['the root path', [standard], snapshots, [`/ -user 'hub@pve' -role ${classRoles}`]],
