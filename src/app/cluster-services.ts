@@ -123,7 +123,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
     reconcileFamilies: async () => (isStarted ? reconcile() : tags?.flush()),
     links: jobs?.links,
     builds: jobs?.builds,
-    classes: createClassService({ ...dependencies, replicator }),
+    classes: createClassService({ ...dependencies, replicator, clusters: config.clusters }),
     doctor:
       jobs &&
       createDoctor({

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { isProxmoxUser, formatToken, parseToken } from '../lib/account.ts';
 import { parseEndpoints, type Endpoint, type NodeEndpoint } from '../lib/endpoint.ts';
 import { parseFingerprint } from '../lib/fingerprint.ts';
+import { teacherLimitsSchema } from '../lib/teacher-limits.ts';
 import { trustRuleSchema } from '../lib/trust.ts';
 
 const nonEmptyString = z.string().trim().min(1, 'must not be empty');
@@ -110,6 +111,7 @@ export const clusterEntrySchema = z.object({
   skip_duplicate_check: lenientBoolean.default(false),
   trust: trustRuleSchema.optional(),
   trusted_copies: z.record(z.string(), nonEmptyString).optional(),
+  teachers: teacherLimitsSchema.optional(),
   replication: z.unknown().optional(),
 });
 

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { formatEndpoint, type TlsTrust } from '../lib/endpoint.ts';
 import { describeError, HubError } from '../lib/hub-error.ts';
 import { findSimilar, didYouMean } from '../lib/suggestions.ts';
+import { includesTrustedLocation } from '../lib/trust.ts';
 import {
   clusterEntryKeys,
   clusterEntrySchema,
@@ -62,6 +63,7 @@ export function readCluster(raw: unknown, context: ClusterEntryContext): Cluster
     tls,
     ...(entry.trust && { trust: entry.trust }),
     ...(entry.trusted_copies && { trustedCopies: entry.trusted_copies }),
+    ...(entry.teachers && { teachers: entry.teachers }),
     replication: policy,
   };
 }
@@ -81,6 +83,13 @@ function readEntry(raw: unknown, context: ClusterEntryContext): Partial<ClusterE
   const entry = clusterEntrySchema.partial().parse(Object.fromEntries(validFields));
   const conflict = entry.host && findPortConflict({ host: entry.host, port: entry.port });
   if (conflict) context.issues.push({ where: where('port'), message: conflict });
+  const { trust, teachers } = entry;
+  const trusted = trust && teachers?.pools.find((pool) => includesTrustedLocation(trust, { pool }));
+  if (trusted)
+    context.issues.push({
+      where: where('teachers.pools'),
+      message: `must not include the trusted pool "${trusted}"`,
+    });
   return entry;
 }
 

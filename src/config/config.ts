@@ -1,4 +1,5 @@
 import type { NodeEndpoint, TlsTrust } from '../lib/endpoint.ts';
+import type { TeacherLimits } from '../lib/teacher-limits.ts';
 import type { TrustRule } from '../lib/trust.ts';
 import type { OidcConfig } from './oidc.ts';
 import type { Secret } from './secret.ts';
@@ -37,6 +38,8 @@ export interface ClusterConfig {
   readonly trust?: TrustRule;
   /** The only lineage claims that the first scan trusts, as hashes keyed by VMID. Written by `hub init`. */
   readonly trustedCopies?: Readonly<Record<string, string>>;
+  /** If omitted, the default limits apply. */
+  readonly teachers?: TeacherLimits;
   readonly replication?: unknown;
 }
 

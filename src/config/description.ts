@@ -131,6 +131,7 @@ const clusterSettings: readonly (readonly [string, (cluster: ClusterConfig) => u
   ['headers', (cluster) => revealConnection(cluster).headers],
   ['certificate', ({ tls }) => tls],
   ['trust rule', ({ trust }) => trust],
+  ['teacher limits', ({ teachers }) => teachers],
   ['replication policy', ({ replication }) => replication],
 ];
 

@@ -86,7 +86,10 @@ export function guardServices(services: Services, access: Access & { clock: Cloc
     },
     get classes() {
       const { classes } = services;
-      return classes && guardClasses(classes, access, guard);
+      return (
+        classes &&
+        guardClasses(access.caller.role === 'TEACHER' ? classes.forTeachers() : classes, access, guard)
+      );
     },
     get links() {
       const { links } = services;
@@ -184,6 +187,7 @@ function guardClasses(inner: ClassService, access: Access, guard: AccessGuard): 
   });
   return {
     createClass: async (input) => inner.createClass(await requireLocation(input)),
+    forTeachers: () => guardClasses(inner.forTeachers(), access, guard),
     previewClass: async (input) => inner.previewClass(await requireLocation(input)),
     // This needs no guard: it is used only for classes already read within the caller's access scope.
     readStatus: (classId) => inner.readStatus(classId),

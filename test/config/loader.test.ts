@@ -46,6 +46,14 @@ function findIssues(environment: Record<string, string>, options: Partial<LoadOp
   return [];
 }
 
+it('reads the limits for teachers, whose pools must not be trusted', () => {
+  const teachers = { pools: ['golden'] };
+  writeClusters([{ ...legacy, teachers }]);
+  expect(load({}).clusters[0]?.teachers).toEqual({ pools: ['golden'], storages: [], maxVms: 200 });
+  writeClusters([{ ...legacy, teachers, trust: { pools: ['gold*'] } }]);
+  expect(findIssues({})).toEqual([expect.stringContaining('teachers.pools')]);
+});
+
 describe('loadConfig with an empty environment', () => {
   it('produces the documented defaults', () => {
     expect(load({})).toEqual({

@@ -2,6 +2,7 @@ import type { ClusterScanned } from '../../jobs/index.ts';
 import type { Clock, Random } from '../../lib/clock.ts';
 import type { Log } from '../../lib/log.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
+import type { TeacherLimits } from '../../lib/teacher-limits.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { isProxmoxError, type ProxmoxErrorCode } from '../../proxmox/errors.ts';
 import { computeRetryDelay, withRetries } from '../../proxmox/http/retry.ts';
@@ -23,6 +24,10 @@ export interface ClassServiceOptions {
   replicator?: Pick<Replicator, 'scan' | 'submit' | 'readPolicies'>;
   /** Proxmox clients, keyed by cluster ID. */
   clients: ReadonlyMap<string, ProxmoxClient>;
+  /** The configured limits for teachers. Other clusters have the default limits. */
+  clusters?: readonly { id: string; teachers?: TeacherLimits }[];
+  /** Whether the requests come from a teacher. */
+  isTeacher?: boolean;
   clock: Clock;
   random: Random;
   logger: Log<'info' | 'warn'>;

@@ -91,7 +91,7 @@ export async function assertPoolUsable(context: ClassContext, classRow: Deployab
   const [doubt, fix] = isAbsent
     ? ['', 'create']
     : [', or the Proxmox account has no role on it', 'grant access to'];
-  const available = pools.length > 0 ? ` Available pools: ${pools.join(', ')}.` : '';
+  const available = pools.length > 0 && !context.isTeacher ? ` Available pools: ${pools.join(', ')}.` : '';
   const message = `Pool "${pool}" does not exist in cluster "${clusterId}"${doubt}.${available} Create the class with another pool, or ask an administrator to ${fix} this one.`;
   throw new ClassError('POOL_NOT_FOUND', message, { field: ['pool'] });
 }

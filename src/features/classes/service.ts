@@ -64,15 +64,20 @@ export interface ClassService {
   setPower(input: SetPowerInput): Promise<PowerResult[]>;
   /** Reads the live status of a class's guests. The result is empty if Proxmox is unavailable. */
   readStatus(classId: number): Promise<ClassStatus>;
+  /** Returns the same service with the clusters' limits for teachers, which fail a request with `TEACHER_LIMIT`. */
+  forTeachers(): ClassService;
 }
 
 /**
  * Creates the class service. Without a replicator (offline mode), every method except `registerClassTemplate`
  * and `readStatus` fails with `OFFLINE`.
  */
-export function createClassService(context: ClassServiceOptions): ClassService {
-  const status = createStatusReader(context);
+export function createClassService(
+  context: ClassServiceOptions,
+  status = createStatusReader(context),
+): ClassService {
   return {
+    forTeachers: () => createClassService({ ...context, isTeacher: true }, status),
     createClass: (input) => mapProxmoxErrors(() => createClass(requireOnline(context), input)),
     previewClass: (input) => mapProxmoxErrors(() => previewClass(requireOnline(context), input)),
     deployClass: (input) => mapProxmoxErrors(() => deployClass(requireOnline(context), input)),

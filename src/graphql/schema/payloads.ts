@@ -77,6 +77,7 @@ const codes = {
   VERSION_NOT_READY: 'The version is retired or has not yet been replicated to all required nodes.',
   VERSION_REVOKED: 'The version was revoked.',
   VMID_RANGE_TAKEN: 'The VMID range contains VMIDs that are already in use.',
+  TEACHER_LIMIT: 'The request exceeds the pools, storages or number of VMs that teachers may use.',
   VMID_RANGE_TOO_SMALL: 'The VMID range is too small for the number of guests to create.',
   WEBHOOK_NOT_FOUND: 'The webhook does not exist.',
 } as const;

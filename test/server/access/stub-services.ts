@@ -29,6 +29,9 @@ export function createStubServices(): Services {
       setPolicy: reach,
     },
     classes: {
+      forTeachers() {
+        return this;
+      },
       addStudents: reach,
       attachMachine: reach,
       createClass: reach,

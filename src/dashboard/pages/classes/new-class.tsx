@@ -69,6 +69,8 @@ function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
   const cluster = useClusters()?.clusters.find(({ clusterId }) => clusterId === source?.clusterId);
   const nodes = cluster?.nodes.map(({ name }) => [name, name]) ?? [];
 
+  const placeHint = isTeacher.value ? { hint: 'Leave empty unless your administrator has named one.' } : {};
+
   const input = source && toClassInput(form, source);
   const preview = usePreview(form.students.trim() ? input : undefined, {
     load: fetchPlan,
@@ -114,8 +116,8 @@ function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
             <CheckField {...bind('allowFullClones')} />
             <div class="columns">
               <TextField {...bind('namePattern')} />
-              <TextField {...bind('storage')} />
-              <TextField {...bind('pool')} />
+              <TextField {...bind('storage')} {...placeHint} />
+              <TextField {...bind('pool')} {...placeHint} />
               <TextField {...bind('tags')} />
               <TextField {...bind('snapshot')} />
               {!isTeacher.value && <TextField {...bind('vmids.first')} inputMode="numeric" />}

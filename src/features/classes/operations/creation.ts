@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { chooseDefaultRange } from '../../../guests/index.ts';
 import { didYouMean } from '../../../lib/suggestions.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
 import { readTrustRule } from '../../../store/clusters.ts';
@@ -8,6 +9,7 @@ import { assertTeacherAccess } from '../access.ts';
 import { getRetryingClient, type ClassContext } from '../context.ts';
 import { ClassError } from '../errors.ts';
 import { createClassSchema, parseClassInput, type CreateClassInput } from '../input.ts';
+import { assertWithinLimits, choosePlace, getLimits, lockLimits } from '../limits.ts';
 import { mergeClassSettings, type ClassRow } from '../model.ts';
 import type { ClassPlan } from '../plan/types.ts';
 import { chooseRange, overlaps, computeRangeSize, type VmidRange } from '../plan/vmid-range.ts';
@@ -23,6 +25,7 @@ export async function createClass(context: ClassContext, input: CreateClassInput
   const parsed = await resolveInput(context, input);
   const draft = await prepareClassRow(context, parsed);
   return context.store.transaction(async (database) => {
+    if (parsed.limits) await lockLimits(database, parsed.clusterId);
     const classRow = await database.class.create({ data: await draft(database) });
     await saveRoster(database, classRow, parsed.roster);
     return classRow;
@@ -32,12 +35,22 @@ export async function createClass(context: ClassContext, input: CreateClassInput
 /** Validates the input, resolves its source and roster, and applies the defaults that depend on the roster. */
 async function resolveInput(context: ClassContext, input: CreateClassInput) {
   const parsed = parseClassInput(createClassSchema, input);
+  const limits = getLimits(context, parsed.clusterId);
+  const place = limits && choosePlace(limits, parsed);
   const roster = await readRoster(getRetryingClient(context, parsed.clusterId), parsed);
   await assertTeacherAccess(getRetryingClient(context, parsed.clusterId), parsed.teacherAccess);
   const students = parsed.students ?? (roster.length || defaultStudents);
   assertCoversRoster(students, roster);
   const namePattern = parsed.namePattern ?? (roster.length > 0 ? '<class>-<student>' : '<class>-<n>');
-  return { ...parsed, roster, students, namePattern, sourceVmid: await resolveSource(context, parsed) };
+  return {
+    ...parsed,
+    ...place,
+    limits,
+    roster,
+    students,
+    namePattern,
+    sourceVmid: await resolveSource(context, parsed),
+  };
 }
 
 /** Returns the VMID of the source template, which is given directly or as `family@channel`. */
@@ -69,11 +82,14 @@ async function prepareClassRow(context: ClassContext, parsed: ParsedInput) {
   await assertNodesExist(context.store.prisma, parsed);
   const { guests } = await listClusterResources(client, { type: 'vm' });
   const taken = new Set(guests.map(({ vmid }) => vmid));
-  return async (database: Database) => ({
-    ...toRow(parsed, await findRange(database, parsed, taken)),
-    sourceName: source.name,
-    sourceBuildId: source.buildId,
-  });
+  const policy = (await context.replicator.readPolicies([clusterId])).get(clusterId)?.policy;
+  // If the datacenter excludes the default range, replicas have no range of their own and share VMIDs with all guests.
+  const replicas = policy?.vmidRange ?? chooseDefaultRange();
+  return async (database: Database) => {
+    const row = toRow(parsed, await findRange(database, parsed, { taken, replicas }));
+    if (parsed.limits) await assertWithinLimits(database, parsed.limits, row);
+    return { ...row, sourceName: source.name, sourceBuildId: source.buildId };
+  };
 }
 
 /** Rejects unknown node names. Skipped if the cluster has never been scanned. */
@@ -126,12 +142,12 @@ function toRow(input: ParsedInput, { first, last }: VmidRange) {
 async function findRange(
   database: Database,
   { clusterId, vmids, students, nodes }: ParsedInput,
-  taken: ReadonlySet<number>,
+  { taken, replicas }: { taken: ReadonlySet<number>; replicas: VmidRange },
 ): Promise<VmidRange> {
-  const others = await readRanges(database, clusterId);
+  const others = [...(await readRanges(database, clusterId)), { ...replicas, owner: 'replicas' }];
   const other = vmids && others.find((range) => overlaps(range, vmids));
   if (vmids && other) {
-    const message = `VMID range ${vmids.first}–${vmids.last} overlaps the range of class "${other.name}" (${other.first}–${other.last}). Choose another range.`;
+    const message = `VMID range ${vmids.first}–${vmids.last} overlaps the range of ${other.owner} (${other.first}–${other.last}). Choose another range.`;
     throw new ClassError('VMID_RANGE_TAKEN', message, { field: ['vmids'] });
   }
   const nodeCount = nodes.length || (await database.node.count({ where: { clusterId } }));
@@ -153,10 +169,12 @@ async function findRange(
 async function readRanges(
   database: Pick<Database, 'class'>,
   clusterId: string,
-): Promise<(VmidRange & { name: string })[]> {
+): Promise<(VmidRange & { owner: string })[]> {
   const classes = await database.class.findMany({ where: { clusterId, state: { not: 'DELETED' } } });
   return classes.flatMap(({ name, vmidFirst, vmidLast }) =>
-    vmidFirst === null || vmidLast === null ? [] : [{ name, first: vmidFirst, last: vmidLast }],
+    vmidFirst === null || vmidLast === null
+      ? []
+      : [{ owner: `class "${name}"`, first: vmidFirst, last: vmidLast }],
   );
 }
 

@@ -4,6 +4,7 @@ import type { Database } from '../../../store/database.ts';
 import { findClass, findLiveClass, type ClassContext } from '../context.ts';
 import { ClassError } from '../errors.ts';
 import { toClassStepSpecs } from '../handlers/step-specs.ts';
+import { assertWithinLimits, getLimits, lockLimits } from '../limits.ts';
 import { mergeClassSettings, type ClassRow, type ClassSettings, type ClassState } from '../model.ts';
 import type { ClassPlan, GuestPlan } from '../plan/types.ts';
 import { findIncompleteGuests } from '../state.ts';
@@ -63,6 +64,8 @@ export async function submitClassRequest(context: ClassContext, request: ClassRe
   const lastRunId = dryRun ? 0 : await findLastRun(context.store.prisma, classRow);
   const rollBack = await findIncompleteGuests(context.store.prisma, classRow.id);
   const plan = { ...(await request.createPlan()), rollBack };
+  const limits = getLimits(context, classRow.clusterId);
+  if (limits) await assertWithinLimits(context.store.prisma, limits, classRow, { ...request, plan });
   if (dryRun) return { class: await reloadClass(context, classRow), plan };
   assertConfirmed(request, plan);
   await recordRemovalBlockers(context.store, classRow.clusterId, {
@@ -77,6 +80,7 @@ export async function submitClassRequest(context: ClassContext, request: ClassRe
         (await findLastRun(database, classRow)) !== lastRunId
       )
         throw createBusyError(classRow);
+      await confirmLimits(context, database, request, plan);
       await updateSettings(database, classRow, request.settings);
       await request.onAccepted?.(database, plan);
       await request.onNoChanges?.(database);
@@ -98,6 +102,19 @@ function assertConfirmed({ classRow, confirmed }: ClassRequest, { remove, attemp
   const count = [...remove, ...attempt].filter(({ role }) => role !== 'BASE').length;
   const message = findConfirmationError({ count, name: classRow.name, confirm: confirmed.confirm });
   if (message !== undefined) throw new ClassError('CONFIRMATION_NEEDED', message, { field: ['confirm'] });
+}
+
+/** Repeats the check of a teacher's limits in the transaction that accepts the request. */
+async function confirmLimits(
+  context: ClassContext,
+  database: Database,
+  { classRow, settings }: ClassRequest,
+  plan: GuestPlan,
+): Promise<void> {
+  const limits = getLimits(context, classRow.clusterId);
+  if (!limits) return;
+  await lockLimits(database, classRow.clusterId);
+  await assertWithinLimits(database, limits, classRow, { plan, settings });
 }
 
 function reloadClass({ store }: ClassContext, { id }: ClassRow): Promise<ClassRow> {
@@ -128,6 +145,7 @@ async function submitPlan(
       steps: toClassStepSpecs(classRow, plan, () => createToken(context.random)),
       rollBack: plan.rollBack.map(({ stepId }) => stepId),
       onCreated: async (database) => {
+        await confirmLimits(context, database, submission, plan);
         await submission.onAccepted?.(database, plan);
         await recordPlan(database, submission, plan);
       },

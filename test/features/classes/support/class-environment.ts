@@ -2,6 +2,7 @@ import type { ClassResult } from '../../../../src/features/classes/operations/su
 import { createClassService, type ClassService } from '../../../../src/features/classes/service.ts';
 import type { Replicator } from '../../../../src/features/replication/types.ts';
 import type { RunRow } from '../../../../src/jobs/rows.ts';
+import type { TeacherLimits } from '../../../../src/lib/teacher-limits.ts';
 import type { ProxmoxClient } from '../../../../src/proxmox/client.ts';
 import type { GuestState } from '../../../../src/simulator/state.ts';
 import {
@@ -16,6 +17,8 @@ import { buildClassWorld, clusterId, type ClassWorld } from './class-world.ts';
 export interface ClassEnvironment extends Pick<TestEnvironment, 'clock' | 'simulator' | 'store'> {
   replicator: Replicator;
   classes: ClassService;
+  /** The configuration from which `classes` reads the limits for teachers. */
+  cluster: { id: string; teachers?: TeacherLimits };
   /** A client with administrator privileges. */
   client: ProxmoxClient;
   /** Advances the clock until the promise settles. */
@@ -48,12 +51,14 @@ export async function openClassEnvironment(
   };
   await drive(replicator.start());
   await drive(replicator.scan(clusterId));
+  const cluster = { id: clusterId };
   return {
+    cluster,
     clock,
     simulator,
     store,
     replicator,
-    classes: createClassService({ ...server, random, logger: silentLogger }),
+    classes: createClassService({ ...server, clusters: [cluster], random, logger: silentLogger }),
     client,
     drive,
     finish: async (request) => {
