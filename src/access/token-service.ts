@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { ApiToken } from '../../prisma/generated/sqlite/client.ts';
 import type { Clock } from '../lib/clock.ts';
-import { parseInput } from '../lib/validation.ts';
+import { maxLength, parseInput } from '../lib/validation.ts';
 import { explainUnknownCluster } from '../store/clusters.ts';
 import type { Database } from '../store/database.ts';
 import type { Store } from '../store/store.ts';
@@ -99,7 +99,7 @@ const tokenNameSchema = z
   .string()
   .trim()
   .min(1, "must not be empty; use a name that describes the token's owner or purpose")
-  .max(100, 'must be at most 100 characters long');
+  .check(maxLength(100));
 
 const createTokenSchema = z.strictObject({
   name: tokenNameSchema,

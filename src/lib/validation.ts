@@ -1,4 +1,4 @@
-import type { z } from 'zod';
+import { z } from 'zod';
 
 /** The first problem found while validating an input. Never includes the input values. */
 export interface InputIssue {
@@ -21,6 +21,14 @@ export function parseInput<Schema extends z.ZodType>(
   const field = (issue?.path ?? []).map(String);
   const name = field.length === 0 ? 'Input' : field.join('.');
   throw createError({ message: `${name}: ${issue?.message ?? 'is not valid'}`, field, cause: result.error });
+}
+
+/**
+ * Limits the length of a text. Put it before every pattern and refinement: unlike zod's `max`, it stops the later checks,
+ * so they never run on an overlong text.
+ */
+export function maxLength(characters: number) {
+  return z.maxLength(characters, { error: `must be at most ${characters} characters long`, abort: true });
 }
 
 /** Returns whether both SQLite and PostgreSQL can store the value. */

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { ChangeKind, HubEventKind, WebhookFormat } from '../../prisma/generated/sqlite/enums.ts';
-import { parseInput } from '../lib/validation.ts';
+import { maxLength, parseInput } from '../lib/validation.ts';
 import { WebhookError } from './errors.ts';
 
 const minSecretLength = 16;
@@ -18,7 +18,7 @@ export function decodeStandardSecret(text: string): Buffer | undefined {
 
 const url = z
   .string()
-  .max(2000, 'must be at most 2000 characters long')
+  .check(maxLength(2000))
   .superRefine((text, context) => {
     const issue = findUrlIssue(text);
     if (issue !== undefined) context.addIssue({ code: 'custom', message: issue });
@@ -29,7 +29,7 @@ const secret = z
     minSecretLength,
     `must be at least ${minSecretLength} characters long; 32 random characters are recommended`,
   )
-  .max(200, 'must be at most 200 characters long')
+  .check(maxLength(200))
   .refine(
     (text) => !text.startsWith(standardPrefix) || (decodeStandardSecret(text)?.length ?? 0) >= minKeyBytes,
     `must contain at least ${minKeyBytes} base64-encoded bytes after "${standardPrefix}"`,

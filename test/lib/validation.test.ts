@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest';
-import { isStorable } from '../../src/lib/validation.ts';
+import { expect, test, vi } from 'vitest';
+import { z } from 'zod';
+import { isStorable, maxLength } from '../../src/lib/validation.ts';
 
 test.each([
   ['', true],
@@ -18,3 +19,11 @@ test.each([
     expect(isStorable(value)).toBe(storable);
   },
 );
+
+test('maxLength keeps later checks from running on an overlong text', () => {
+  const check = vi.fn<(text: string) => boolean>(() => true);
+  const schema = z.string().check(maxLength(3)).refine(check);
+  expect(schema.safeParse('abcd').error?.issues.map(({ code }) => code)).toEqual(['too_big']);
+  expect(schema.parse('abc')).toBe('abc');
+  expect(check.mock.calls.map(([text]) => text)).toEqual(['abc']);
+});

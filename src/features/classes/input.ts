@@ -1,19 +1,19 @@
 import { z } from 'zod';
-import { parseInput } from '../../lib/validation.ts';
+import { maxLength, parseInput } from '../../lib/validation.ts';
 import { vmidSchema } from '../../lib/vmid.ts';
 import { ClassError } from './errors.ts';
 import { validateNamePattern } from './plan/names.ts';
 
 export const maxStudents = 1000;
 
-const nonEmpty = z
+const nonEmpty = z.string().trim().min(1, 'must not be empty').check(maxLength(200));
+const node = z
   .string()
-  .trim()
-  .min(1, 'must not be empty')
-  .max(200, 'must be at most 200 characters long');
-const node = z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]*$/, 'must be a valid node name');
+  .check(maxLength(200))
+  .regex(/^[A-Za-z0-9][A-Za-z0-9-]*$/, 'must be a valid node name');
 const tag = z
   .string()
+  .check(maxLength(200))
   .regex(
     /^[A-Za-z0-9_][A-Za-z0-9_.+-]*$/,
     'must start with a letter, digit or _ and contain only letters, digits and _ . + -',
@@ -28,13 +28,13 @@ export const studentNameSchema = nonEmpty
   .regex(/^\P{Cc}*$/u, 'must not contain line breaks or control characters')
   .regex(/^[^\uFFFD]*$/, 'contains an unreadable character; save the file as UTF-8')
   .refine(
-    (name) => !/[,;].*@/.test(name),
+    (name) => !/[,;]/.test(name.slice(0, Math.max(0, name.lastIndexOf('@')))),
     'includes a Proxmox user; use the same column separator on every line',
   );
 /** A Proxmox user ID. List separators are excluded, because the ACL endpoint accepts several users. */
 export const proxmoxUserSchema = z
   .string()
-  .max(64)
+  .check(maxLength(64))
   .regex(/^[^\s\p{Cc}:/,;!]+@[A-Za-z][\w.-]+$/u);
 /** CSV text with one student per line; see `parseRoster`. */
 const roster = z.string().max(500_000).optional();
@@ -48,12 +48,14 @@ const rosterOptions = z.strictObject({
 });
 const ownerId = z
   .string()
+  .check(maxLength(2000))
   .regex(/^(token:[1-9]\d{0,8}|oidc:.+)$/, 'must be token:<ID> or oidc:<subject>')
   .optional();
 /** The empty string means nobody. */
 const teacherAccess = z
   .string()
   .trim()
+  .check(maxLength(200))
   .refine(
     (id) => /^[\w.-]*$/.test(id) || proxmoxUserSchema.safeParse(id).success,
     'must be a Proxmox user (name@realm) or group',
@@ -85,6 +87,7 @@ export const createClassSchema = z.strictObject({
   /** The template as `family@channel`, as an alternative to `sourceVmid`. */
   source: z
     .string()
+    .check(maxLength(200))
     .regex(/^[^@]+@[^@]+$/, 'must have the form family@channel')
     .optional(),
   roster,
@@ -109,6 +112,8 @@ export const createClassSchema = z.strictObject({
   teacherAccess,
   dhcp: z.boolean().optional(),
 });
+
+export const rosterPreviewSchema = z.strictObject({ roster, rosterOptions });
 
 const runFields = { classId, trigger, dryRun: z.boolean().default(false), idempotencyKey: key };
 
@@ -163,11 +168,11 @@ export const deleteClassSchema = z.strictObject({ ...runFields, confirm });
 export const removeStudentsSchema = z.strictObject({ ...runFields, confirm, numbers: studentNumbers.min(1) });
 
 /** An optional string for which the empty string clears the stored value. */
-const clearable = (maxLength: number) =>
+const clearable = (characters: number) =>
   z
     .string()
     .trim()
-    .max(maxLength)
+    .check(maxLength(characters))
     .transform((text) => text || null)
     .optional();
 

@@ -2,7 +2,13 @@
 import { CsvError, parse } from 'csv-parse/sync';
 import { stringify } from 'csv-stringify/sync';
 import { RosterError } from './errors.ts';
-import { maxStudents, proxmoxUserSchema, studentNameSchema, type RosterOptions } from './input.ts';
+import {
+  maxStudents,
+  proxmoxUserSchema,
+  rosterPreviewSchema,
+  studentNameSchema,
+  type RosterOptions,
+} from './input.ts';
 import type { ClassStatus } from './live-status.ts';
 import type { MachineRow } from './model.ts';
 import { chooseColumns, findHeader, toKey } from './roster-layout.ts';
@@ -36,6 +42,8 @@ export interface Roster {
 }
 
 const maxColumns = 1000;
+/** Includes empty rows. The parser is slow on rows of different lengths. */
+const maxRows = 5 * maxStudents;
 const tooLong = `A class can have at most ${maxStudents} students. Split the roster.`;
 /** Rows that Canvas, Blackboard and spreadsheets add to the students, as `toKey` returns their names. */
 const nonStudent =
@@ -52,9 +60,11 @@ export function parseRoster(text: string, options: RosterOptions & RosterRules =
   return students;
 }
 
-/** Describes how `parseRoster` reads a roster, also if the roster is invalid. */
+/** Describes how `parseRoster` reads a roster, also if the roster or an option is invalid. */
 export function previewRoster(text: string, options: RosterOptions = {}): Roster {
+  const [issue] = rosterPreviewSchema.safeParse({ roster: text, rosterOptions: options }).error?.issues ?? [];
   try {
+    if (issue) throw new RosterError([`${issue.path.join('.')}: ${issue.message}`]);
     return interpret(text, options);
   } catch (error) {
     if (!(error instanceof RosterError)) throw error;
@@ -78,7 +88,7 @@ function interpret(text: string, { existing = [], users, ...options }: RosterOpt
   const maxCells = hasHeader || options.nameColumns?.length || options.userColumn ? width : 2;
   const warnings: string[] = [];
   const issues: string[] = [];
-  const entries: (Roster['students'][number] & { otherLogins: string })[] = [];
+  const entries: (Roster['students'][number] & { otherLogins: string; key: string })[] = [];
   for (const [index, { line, cells }] of all.entries()) {
     if (index === start - 1) continue;
     const assignedTo = names.flatMap((column) => cells[column] || []).join(' ');
@@ -94,9 +104,14 @@ function interpret(text: string, { existing = [], users, ...options }: RosterOpt
       );
       continue;
     }
-    const entry = { assignedTo, proxmoxUser: login ? appendRealm(login, options.realm) : null, otherLogins };
+    const proxmoxUser = login ? appendRealm(login, options.realm) : null;
+    const entry = { assignedTo, proxmoxUser, otherLogins, key: assignedTo.toLowerCase() };
     // Students of the same name can also be told apart by an ignored column, such as their email addresses.
-    const others = entries.filter((other) => login || !otherLogins || other.otherLogins === otherLogins);
+    const others = entries.filter((other) =>
+      login
+        ? other.proxmoxUser === proxmoxUser
+        : other.key === entry.key && (!otherLogins || other.otherLogins === otherLogins),
+    );
     const issue = cells.slice(maxCells).some(Boolean)
       ? 'The roster line has too many columns. Choose the columns to use, or put a name that contains a comma in double quotes.'
       : validateStudent(entry, { existing: [...existing, ...others], users });
@@ -185,6 +200,7 @@ function readRows(raw: string): CsvRow[] {
       // Trimming a tab would drop an empty column.
       trim: delimiter !== '\t',
       on_record: (cells, { lines: line }) => {
+        if (rows.length >= maxRows) throw new RosterError([tooLong]);
         rows.push({ line, cells: cells.map((cell) => cell.trim()) });
         return null;
       },

@@ -38,6 +38,9 @@ function listFiles({ cloudConfig }: Customization): { path: string; text: string
   });
 }
 
+/** Only this many characters of a command are examined, which bounds the time that the patterns take. */
+const maxLineLength = 2000;
+
 /** Lists the commands that a build runs, including those of written shell scripts, with the entry that holds each. */
 function listBuildCommands(source: Customization): { path: [string, number]; line: string }[] {
   const lists = mergedKeysSchema.safeParse(source.cloudConfig).data;
@@ -65,7 +68,9 @@ function listBuildCommands(source: Customization): { path: [string, number]; lin
   }
   return commands.map(({ path, words: [program = '', ...rest] }) => ({
     path,
-    line: [/[ =]/.test(program) ? program : posix.basename(program), ...rest].join(' '),
+    line: [/[ =]/.test(program) ? program : posix.basename(program), ...rest]
+      .join(' ')
+      .slice(0, maxLineLength),
   }));
 }
 

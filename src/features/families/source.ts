@@ -7,6 +7,7 @@ import { parseCloudConfig } from '../../lib/cloud-config.ts';
 import { parseCron } from '../../lib/cron.ts';
 import { suggestAlternatives } from '../../lib/suggestions.ts';
 import { parseUnambiguousUrl } from '../../lib/url-redaction.ts';
+import { maxLength } from '../../lib/validation.ts';
 import { vmidRangeSchema } from '../../lib/vmid.ts';
 import { imagePresetNames, imagePresets } from './presets.ts';
 
@@ -50,7 +51,7 @@ export function isPrivateKey(text: string): boolean {
 
 /** Returns whether each line is a comment or a public key whose fields are complete (RFC 4253, section 6.6). */
 export function arePublicKeys(text: string): boolean {
-  return (text.match(/^\s*[^#\s].*/gm) ?? []).every((key) => {
+  return (text.match(/^[^\S\r\n]*[^#\s].*/gm) ?? []).every((key) => {
     const blob = Buffer.from(/(?:^|\s)(?:ssh|ecdsa|sk)-\S+\s+(AAAA\S+)/.exec(key)?.[1] ?? '', 'base64');
     let end = 0;
     while (end + 4 <= blob.length) end += 4 + blob.readUInt32BE(end);
@@ -63,7 +64,7 @@ function checkedText(validate: (value: string) => string | undefined) {
   return z
     .string()
     .trim()
-    .max(2000, 'must be at most 2000 characters long')
+    .check(maxLength(2000))
     .superRefine((value, context) => {
       const message = validate(value);
       if (message !== undefined) context.addIssue({ code: 'custom', message });
@@ -202,7 +203,7 @@ const cloudConfigSchema = z
 
 const sourceFields = z.strictObject({
   /** The cluster that builds the templates. */
-  cluster: z.string().trim().min(1, 'must not be empty').max(200, 'must be at most 200 characters long'),
+  cluster: z.string().trim().min(1, 'must not be empty').check(maxLength(200)),
   /** The name of a preset. Exactly one of `image`, `url` and `checksums` is required. */
   image: z
     .enum(imagePresetNames, {

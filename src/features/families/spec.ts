@@ -1,5 +1,6 @@
 import { RE2JS, RE2JSSyntaxException } from 're2js';
 import { z } from 'zod';
+import { maxLength } from '../../lib/validation.ts';
 import { vmidSchema } from '../../lib/vmid.ts';
 import { sanitizeGuestName } from '../replication/index.ts';
 import { findFatalSettings } from './customization.ts';
@@ -39,11 +40,7 @@ function compile(pattern: string): { expression?: RE2JS; error?: string } {
   }
 }
 
-const nonEmpty = z
-  .string()
-  .trim()
-  .min(1, 'must not be empty')
-  .max(200, 'must be at most 200 characters long');
+const nonEmpty = z.string().trim().min(1, 'must not be empty').check(maxLength(200));
 const glob = nonEmpty.describe(
   'A name or glob pattern: * matches any characters and ? matches a single character.',
 );
@@ -61,10 +58,13 @@ export function expandAlias(alias: string, node: string): string {
 const aliasesSchema = z
   .record(
     familyName,
-    z.string().refine((alias) => {
-      const name = expandAlias(alias, 'n');
-      return name !== '' && name.length <= 63 && sanitizeGuestName(name) === name;
-    }, 'must be a guest name of 1–63 letters, digits, "." and "-", and may contain "<node>"'),
+    z
+      .string()
+      .check(maxLength(200))
+      .refine((alias) => {
+        const name = expandAlias(alias, 'n');
+        return name !== '' && name.length <= 63 && sanitizeGuestName(name) === name;
+      }, 'must be a guest name of 1–63 letters, digits, "." and "-", and may contain "<node>"'),
   )
   .refine(
     (aliases) => new Set(Object.values(aliases)).size === Object.keys(aliases).length,
@@ -82,6 +82,7 @@ const versionSchema = z
     /** Sort order of versions. Always DATE if `from` is CREATED. */
     order: z
       .string()
+      .check(maxLength(200))
       .refine(isVersionOrder, 'must be SEMVER, DATE, NUMBER or a date format such as "DD-MM-YYYY"')
       .default('SEMVER'),
   })

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { NodeEndpoint } from '../../lib/endpoint.ts';
+import { maxLength } from '../../lib/validation.ts';
 import type { NetworkDevice } from '../../proxmox/guests/host-requirements.ts';
 import { replicationPolicySchema } from '../replication/index.ts';
 
@@ -28,7 +29,7 @@ export function mapName(map: Readonly<Record<string, string>>, name: string): st
   return map[name] ?? map['*'] ?? name;
 }
 
-const name = z.string().trim().min(1, 'must not be empty');
+const name = z.string().trim().min(1, 'must not be empty').check(maxLength(200));
 
 /** Validates a name mapping: either a single target name, or a map with `*` as the fallback key. */
 const nameMap = z

@@ -9,7 +9,7 @@ import { GraphQLError } from 'graphql';
 import type { Tables } from '../../store/tables.ts';
 
 /** Units of work, roughly in proportion to CPU time and memory. */
-const work = { column: 1, field: 2, object: 10, character: 0.1 } as const;
+const work = { column: 1, field: 2, listItem: 10, relation: 30, character: 0.1 } as const;
 
 /** Maximum work of an operation. It takes about a second, and allows a response of up to 10 MB. */
 export const maxWork = 1_000_000;
@@ -53,12 +53,12 @@ export class Budget {
 
 /** Returns the work of calling a resolver. `key` is the field's name or alias. */
 export function measureField(key: string, isObjectType: boolean): number {
-  return (isObjectType ? work.object : work.field) + key.length * work.character;
+  return (isObjectType ? work.relation : work.field) + key.length * work.character;
 }
 
 /** Returns the work of completing a resolver's value, without the fields of the objects in it. */
 export function measureValue(value: unknown, isObjectType: boolean): number {
-  if (isObjectType) return Array.isArray(value) ? value.length * work.object : 0;
+  if (isObjectType) return Array.isArray(value) ? value.length * work.listItem : 0;
   if (typeof value === 'string') return value.length * work.character;
   const isCompound = typeof value === 'object' && value !== null && !(value instanceof Date);
   if (!isCompound) return 0;

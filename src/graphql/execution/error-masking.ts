@@ -71,12 +71,15 @@ export interface RedactionOptions {
   readonly names: boolean;
 }
 
+/** A message can repeat any amount of input, so it is cut before the patterns run. */
+const maxMessageLength = 2000;
+
 /**
  * Removes input values, which may contain secrets, from a graphql-js error message. If `names` is false, also
  * removes type and field names.
  */
 export function redactErrorMessage(message: string, { names }: RedactionOptions): string {
-  const short = hideValues(message);
+  const short = hideValues(message.slice(0, maxMessageLength));
   return names ? short : hideNames(short);
 }
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { RosterOptions } from '../../../src/features/classes/input.ts';
+import { studentNameSchema, type RosterOptions } from '../../../src/features/classes/input.ts';
 import { chooseAddress } from '../../../src/features/classes/live-status.ts';
 import { formatStudentName } from '../../../src/features/classes/plan/names.ts';
 import { parseRoster, previewRoster } from '../../../src/features/classes/roster.ts';
@@ -200,4 +200,16 @@ test('only externally reachable IP addresses are listed for a guest', () => {
       { name: 'eth0', addresses },
     ]),
   ).toBe('192.0.2.7');
+});
+
+test('an overlong name is rejected for its length alone', () => {
+  const { error } = studentNameSchema.safeParse(`${';'.repeat(200)}@`);
+  expect(error?.issues.map(({ code }) => code)).toEqual(['too_big']);
+});
+
+test('a preview applies the limits of the roster options', () => {
+  expect(previewRoster('Anna,anna', { realm: 'x'.repeat(65) })).toMatchObject({
+    students: [],
+    issues: [expect.stringContaining('realm')],
+  });
 });

@@ -1,9 +1,10 @@
 import { z } from 'zod';
 import { parseCron } from '../../../lib/cron.ts';
+import { maxLength } from '../../../lib/validation.ts';
 import { vmidRangeSchema, vmidSchema } from '../../../lib/vmid.ts';
 import { replicaTagsSchema } from './replica-tags.ts';
 
-const nonEmpty = z.string().trim().min(1, 'must not be empty');
+const nonEmpty = z.string().trim().min(1, 'must not be empty').check(maxLength(200));
 const glob = nonEmpty.describe('A name or pattern: * matches any characters and ? matches one character.');
 const poolName = nonEmpty.regex(/^[\w.-]+(\/[\w.-]+){0,2}$/, 'must be a valid pool name');
 const concurrency = z.int().min(1).max(64);
