@@ -3,9 +3,14 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { z } from 'zod';
 import manifest from '../../../package.json' with { type: 'json' };
+import type { Targets } from './generate/extreme-requests.ts';
 
 export interface FuzzedServer {
   readonly url: string;
+  /** The large class and its run, if the server has them. */
+  readonly targets?: Targets;
+  /** Returns the CPU time of the server's main thread so far, in seconds. */
+  readCpuTime(): Promise<number>;
   /** Runs garbage collection and returns the memory use. */
   measure(): Promise<Memory>;
   /** Stops the server. Throws if it has already exited. */
@@ -17,14 +22,20 @@ const memory = z.object({ rss: z.number(), heapUsed: z.number() });
 export type Memory = z.output<typeof memory>;
 
 /** Starts the server in a child process. */
-export async function startFuzzedServer(): Promise<FuzzedServer> {
-  const child = fork(join(import.meta.dirname, 'server.ts'), {
+export async function startFuzzedServer(data: 'sample' | 'large' = 'sample'): Promise<FuzzedServer> {
+  const child = fork(join(import.meta.dirname, 'server.ts'), [data], {
     execArgv: [...manifest.config.nodeFlags.split(' '), '--expose-gc'],
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
   });
-  const { url } = z.object({ url: z.string() }).parse(await nextMessage(child));
+  const targets = z.object({ classId: z.int(), runId: z.int() }).optional();
   return {
-    url,
+    ...z.object({ url: z.string(), targets }).parse(await nextMessage(child)),
+    readCpuTime: async () => {
+      const pending = nextMessage(child);
+      child.send('cpu');
+      const { user, system } = z.object({ user: z.number(), system: z.number() }).parse(await pending);
+      return (user + system) / 1e6;
+    },
     measure: async () => {
       const pending = nextMessage(child);
       child.send('measure');

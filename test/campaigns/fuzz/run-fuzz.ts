@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { Agent } from 'node:http';
 import { join } from 'node:path';
-import { buildSchema } from 'graphql';
+import { buildSchema, type GraphQLSchema } from 'graphql';
 import { timeLimits } from '../../../src/graphql/execution/time-limits.ts';
 import { startFuzzedServer, type FuzzedServer } from './fuzzed-server.ts';
 import { createChoice, type Choice } from './generate/choice.ts';
@@ -88,10 +88,13 @@ async function sendAll({ server, agent, seed, from, to, count }: BatchOptions): 
   await Promise.all(Array.from({ length: parallel }, work));
 }
 
+export function readSchema(): GraphQLSchema {
+  return buildSchema(readFileSync(join(import.meta.dirname, '..', '..', '..', 'schema.graphql'), 'utf8'));
+}
+
 /** Returns a generator of mixed GraphQL and REST requests. */
 function createRequests(): (choice: Choice) => FuzzRequest {
-  const file = join(import.meta.dirname, '..', '..', '..', 'schema.graphql');
-  const generateGraphql = createGraphqlRequests(buildSchema(readFileSync(file, 'utf8')));
+  const generateGraphql = createGraphqlRequests(readSchema());
   return (choice) => (choice.chance(0.7) ? generateGraphql(choice) : generateRestRequest(choice));
 }
 

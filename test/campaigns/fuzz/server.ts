@@ -3,15 +3,19 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 /**
  * Server process for fuzzing. It uses the sample database, no Proxmox, and a cache small enough to fill
- * during warm-up. It sends its URL to the parent once it listens, and reports its memory use on request.
+ * during warm-up. It sends its URL to the parent once it listens, and reports its memory use or CPU time on request.
+ * With the argument `large`, it adds a large class and the family and webhook services.
  */
 import { setImmediate } from 'node:timers/promises';
 import { createClassService } from '../../../src/features/classes/service.ts';
+import { createFamilyService } from '../../../src/features/families/service.ts';
 import { importLegacy } from '../../../src/features/legacy-import/service.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
 import { createHubServer } from '../../../src/server/server.ts';
 import { openStore } from '../../../src/store/store.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
+import { createWebhookService } from '../../../src/webhooks/service.ts';
+import { addLargeClass } from '../../graphql/large-class.ts';
 import { createTestDatabase, secretKeys } from '../../support/database.ts';
 
 const clusters = [
@@ -30,6 +34,12 @@ await importLegacy({
 });
 const logger = createLogger({ level: 'error', format: 'json' });
 const classes = createClassService({ store, clients: new Map(), clock, random: Math.random, logger });
+const isLarge = process.argv.includes('large');
+const targets = isLarge ? await addLargeClass(store) : undefined;
+const more = isLarge && {
+  families: createFamilyService({ store, clock }),
+  webhooks: createWebhookService({ store, clock, send: () => Promise.reject(new Error('Nothing is sent')) }),
+};
 const server = createHubServer({
   settings: {
     host: '127.0.0.1',
@@ -38,13 +48,16 @@ const server = createHubServer({
     perMinute: { requests: 0, mutations: 0 },
   },
   store,
-  services: { classes },
+  services: { classes, ...more },
   logger,
   clock,
 });
 const { url } = await server.listen();
-process.send?.({ url });
-process.on('message', (message) => void (message === 'measure' ? measure() : stop()));
+process.send?.({ url, targets });
+process.on('message', (message) => {
+  if (message === 'cpu') process.send?.(process.threadCpuUsage());
+  else void (message === 'measure' ? measure() : stop());
+});
 
 async function measure(): Promise<void> {
   for (let iteration = 0; iteration < 4; iteration += 1) {
