@@ -161,66 +161,69 @@ export const ClassRef = builder.prismaNode('Class', {
       nullable: true,
       description: 'Cluster that hosts the class.',
     }),
-    baseTemplates: t.prismaField({
-      type: ['Template'],
-      description: 'The base template and its replicas, sorted by database ID.',
-      resolve: (query, { id }, _args, { loaders }) =>
-        loaders.templateList.load({
-          parent: { classId: id },
-          query: { ...query, where: { isClassTemplate: true }, orderBy: { id: 'asc' } },
-        }),
-    }),
-    machines: t.prismaField({
-      type: ['ClassMachine'],
-      description: 'All teacher and student VMs.',
-      resolve: (query, { id }, _args, { loaders }) =>
-        loaders.machineList.load({ parent: { classId: id }, query: { ...query, orderBy: { id: 'asc' } } }),
-    }),
-    students: t.prismaField({
-      type: ['ClassMachine'],
-      description: 'Student VMs, sorted by student number.',
-      resolve: (query, { id }, _args, { loaders }) =>
-        loaders.machineList.load({
-          parent: { classId: id },
-          query: { ...query, where: { role: 'STUDENT' }, orderBy: byNumber },
-        }),
-    }),
-    teacherMachine: t.field({
-      type: ClassMachineRef,
-      nullable: true,
-      select: (_args, _context, nested) => ({ machines: nested(teacherMachine) }),
-      description: 'The teacher VM, if any.',
-      resolve: ({ machines }) => machines[0] ?? null,
-    }),
-    pendingRemovals: t.prismaField({
-      type: ['LeftoverGuest'],
-      description: 'Guests of the class that could not be removed yet. Removal is retried automatically.',
-      resolve: (query, { id }, _args, { loaders }) =>
-        loaders.leftoverList.load({
-          parent: { classId: id },
-          query: { ...query, where: { state: 'PENDING_REMOVAL' }, orderBy: { vmid: 'asc' } },
-        }),
-    }),
-    incompleteGuests: t.field({
-      type: [IncompleteGuestRef],
-      select: { id: true },
-      description:
-        'Guests that earlier runs created only partially. The next run for the class deletes these guests.',
-      resolve: ({ id }, _args, { loaders }) => loaders.incompleteGuests.load(id),
-    }),
-    runs: t.prismaField({
-      type: ['ReplicationRun'],
-      description: `The ${maxRecentRuns} most recent runs, newest first.`,
-      resolve: async (query, { id }, _args, { loaders }) => {
-        const runs = await loaders.runList.load({
-          parent: { classId: id },
-          query: { ...query, orderBy: { id: 'desc' } },
-        });
-        return runs.slice(0, maxRecentRuns);
-      },
-    }),
   }),
 });
+
+builder.prismaObjectFields('Class', (t) => ({
+  baseTemplates: t.prismaField({
+    type: ['Template'],
+    description: 'The base template and its replicas, sorted by database ID.',
+    resolve: (query, { id }, _args, { loaders }) =>
+      loaders.templateList.load({
+        parent: { classId: id },
+        query: { ...query, where: { isClassTemplate: true }, orderBy: { id: 'asc' } },
+      }),
+  }),
+  machines: t.prismaField({
+    type: ['ClassMachine'],
+    description: 'All teacher and student VMs.',
+    resolve: (query, { id }, _args, { loaders }) =>
+      loaders.machineList.load({ parent: { classId: id }, query: { ...query, orderBy: { id: 'asc' } } }),
+  }),
+  students: t.prismaField({
+    type: ['ClassMachine'],
+    description: 'Student VMs, sorted by student number.',
+    resolve: (query, { id }, _args, { loaders }) =>
+      loaders.machineList.load({
+        parent: { classId: id },
+        query: { ...query, where: { role: 'STUDENT' }, orderBy: byNumber },
+      }),
+  }),
+  teacherMachine: t.field({
+    type: ClassMachineRef,
+    nullable: true,
+    select: (_args, _context, nested) => ({ machines: nested(teacherMachine) }),
+    description: 'The teacher VM, if any.',
+    resolve: ({ machines }) => machines[0] ?? null,
+  }),
+  pendingRemovals: t.prismaField({
+    type: ['LeftoverGuest'],
+    description: 'Guests of the class that could not be removed yet. Removal is retried automatically.',
+    resolve: (query, { id }, _args, { loaders }) =>
+      loaders.leftoverList.load({
+        parent: { classId: id },
+        query: { ...query, where: { state: 'PENDING_REMOVAL' }, orderBy: { vmid: 'asc' } },
+      }),
+  }),
+  incompleteGuests: t.field({
+    type: [IncompleteGuestRef],
+    select: { id: true },
+    description:
+      'Guests that earlier runs created only partially. The next run for the class deletes these guests.',
+    resolve: ({ id }, _args, { loaders }) => loaders.incompleteGuests.load(id),
+  }),
+  runs: t.prismaField({
+    type: ['ReplicationRun'],
+    description: `The ${maxRecentRuns} most recent runs, newest first.`,
+    resolve: async (query, { id }, _args, { loaders }) => {
+      const runs = await loaders.runList.load({
+        parent: { classId: id },
+        query: { ...query, orderBy: { id: 'desc' } },
+      });
+      return runs.slice(0, maxRecentRuns);
+    },
+  }),
+}));
 
 builder.prismaObjectFields('Class', (t) => ({
   sourceName: t.exposeString('sourceName', {
