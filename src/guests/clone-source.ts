@@ -4,7 +4,7 @@ import { markDescription, parseMarker, type Marker, type MarkerKind } from '../i
 import { signMarker } from '../inventory/proof/signature.ts';
 import { hasProvenMarker } from '../inventory/proof/verification.ts';
 import { toTemplateDetails } from '../inventory/scan/guests.ts';
-import { mapBridges, readSettings, writeBaselineNote } from '../inventory/settings.ts';
+import { mapBridges, readSettings, withoutAppendedDrives, writeBaselineNote } from '../inventory/settings.ts';
 import { fromRowKind } from '../inventory/template-rows.ts';
 import { StepFailure, type StepContext, type StepKind, type StepRow } from '../jobs/index.ts';
 import { getAccountUser } from '../lib/account.ts';
@@ -63,7 +63,9 @@ export function describeCopy(
 function noteBaseline(step: StepRow, { options }: GuestConfig, description = ''): string {
   if (step.classId !== null) return writeBaselineNote(description, undefined);
   const { remove, crossing } = readCloneState(step).recipe;
-  const kept = Object.fromEntries(Object.entries(options).filter(([key]) => !remove.includes(key)));
+  const kept = Object.fromEntries(
+    Object.entries(withoutAppendedDrives(options)).filter(([key]) => !remove.includes(key)),
+  );
   const needsNote = remove.includes('hookscript') && !description.includes(omittedScriptNote);
   const text = needsNote ? `${omittedScriptNote}\n\n${description}` : description;
   return writeBaselineNote(text, readSettings(mapBridges(kept, crossing?.bridge)));
@@ -228,7 +230,9 @@ function clonesKnownBase({ kind, sourceGeneration }: StepRow): boolean {
  * @throws {StepFailure} `SOURCE_CHANGED`
  */
 export async function verifyClone(context: StepContext, step: StepRow, clone: Guest): Promise<void> {
-  if (!(clonesCopy(step) || clonesKnownBase(step)) || readCloneState(step).prepared) return;
+  const { prepared, bootOrder } = readCloneState(step);
+  // Either is stored only after this check, and means that the step may have changed the clone itself.
+  if (prepared || bootOrder !== undefined || !(clonesCopy(step) || clonesKnownBase(step))) return;
   if (hasExpectedContent(step, clone) && (await readSourceIfSame(context, step))) return;
   const message = `Guest ${step.cloneSourceVmid ?? step.sourceVmid} was changed or deleted while it was being cloned, so clone ${clone.address.vmid} is discarded.`;
   throw new StepFailure('roll-back', { code: 'SOURCE_CHANGED', message });

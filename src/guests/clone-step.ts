@@ -58,6 +58,7 @@ function nextRound(step: StepRow): { rounds: number; change: { parameters?: stri
         made: undefined,
         identity: undefined,
         prepared: false,
+        bootOrder: undefined,
       }),
     },
   };

@@ -177,6 +177,8 @@ const cloneStateSchema = z.object({
   recipe: cloneOptionsSchema,
   /** Whether the PREPARING phase has removed unwanted options that the clone inherited from its source. */
   prepared: z.boolean().default(false),
+  /** The clone's `boot` option before the ejection of its ISOs changed it. */
+  bootOrder: z.string().optional(),
   /** Fingerprint of the guest that this step created. Identifies the guest if its marker is lost. */
   made: z.string().optional(),
   /** Identity of the clone that will become a template (see `fingerprintIdentity`). */

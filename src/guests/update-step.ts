@@ -7,6 +7,7 @@ import {
   macAddress,
   mapBridges,
   readSettings,
+  withoutAppendedDrives,
   writeBaselineNote,
 } from '../inventory/settings.ts';
 import { fromRowKind } from '../inventory/template-rows.ts';
@@ -122,8 +123,11 @@ function computeUpdate(
       key,
       /^net\d+$/.test(key) ? keepMacAddress(value, copy.options[key]) : value,
     ]);
-  const unchanged = Object.entries(copy.options).filter(([key]) => !keys.includes(key));
-  const settings = readSettings(Object.fromEntries([...unchanged, ...changed]));
+  const unchanged = Object.entries(withoutAppendedDrives(copy.options)).filter(
+    ([key]) => !keys.includes(key),
+  );
+  // The old baseline in the notes must not influence the new one.
+  const settings = readSettings(Object.fromEntries([...unchanged, ...changed, ['description', '']]));
   const description = writeBaselineNote(copy.description ?? '', settings);
   return {
     set: {

@@ -19,8 +19,29 @@ const ownKey =
 
 export const macAddress = /(?:[0-9a-f]{2}:){5}[0-9a-f]{2}/i;
 
+type Options = Readonly<Record<string, string>>;
+
 /** Extracts the inherited settings from a guest's configuration options. */
-export function readSettings(options: Readonly<Record<string, string>>): Settings {
+export function readSettings(options: Options): Settings {
+  return hashOptions(withoutAppendedDrives(options));
+}
+
+/**
+ * Undoes a side effect of ejecting an ISO: Proxmox appends the drive to the boot order. Empty CD drives are dropped
+ * from the end of the order only if that gives exactly the settings that the copy's notes record.
+ */
+export function withoutAppendedDrives(options: Options): Options {
+  const baseline = readBaselineNote(options['description'] ?? '');
+  if (baseline === undefined) return options;
+  for (let earlier = options; ;) {
+    const [, boot, drive = ''] = /^(order=.+);(\w+)$/.exec(earlier['boot'] ?? '') ?? [];
+    if (boot === undefined || !options[drive]?.startsWith('none,')) return options;
+    earlier = { ...options, boot };
+    if (digestSettings(hashOptions(earlier)) === baseline) return earlier;
+  }
+}
+
+function hashOptions(options: Options): Settings {
   const entries = Object.entries(options).flatMap(([key, value]) => normalize(key, value));
   return Object.fromEntries(entries.sort(byKey).map(([key, value]) => [key, digest(value)]));
 }
@@ -74,7 +95,7 @@ export function withBridges(
 }
 
 /** Applies a bridge mapping in the Proxmox syntax `a:b,c:d` to a guest's configuration options. */
-export function mapBridges(options: Readonly<Record<string, string>>, mapping = ''): Record<string, string> {
+export function mapBridges(options: Options, mapping = ''): Record<string, string> {
   const targets = parseProperties(mapping.replaceAll(':', '='), '');
   const map = (card: string) => card.replace(/(?<=(?:^|,)bridge=)[^,]+/, (name) => targets.get(name) ?? name);
   return Object.fromEntries(

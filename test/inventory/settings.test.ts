@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest';
-import { diffSettings, mapBridges, readSettings, withBridges } from '../../src/inventory/settings.ts';
+import {
+  diffSettings,
+  mapBridges,
+  readSettings,
+  withBridges,
+  writeBaselineNote,
+} from '../../src/inventory/settings.ts';
 
 test.for([
   ['net0', 'virtio,bridge=vmbr0,tag=3', 'virtio=BC:24:11:00:00:02,tag=3,bridge=vmbr0'],
@@ -20,3 +26,30 @@ test('the settings comparison applies the bridge mapping to network interfaces',
   expect(diffSettings(copy, original)).toEqual(['net0']);
   expect(copy).toEqual(withBridges(original, [{ key: 'net0', bridge: 'edge' }]));
 });
+
+test.for([
+  [{ boot: 'order=scsi0;ide2;ide0' }, []],
+  [{ boot: 'order=scsi0;ide2;ide1;ide0' }, []],
+  [{ boot: 'order=scsi0' }, ['boot']],
+  [{ boot: 'order=scsi0;ide0;ide2' }, ['boot']],
+  [{ boot: 'order=ide0;scsi0;ide2' }, ['boot']],
+  [{ boot: 'order=scsi0;ide2;net0' }, ['boot']],
+  [{ boot: 'order=scsi0;ide2;ide0', ide0: 'local:iso/a.iso,media=cdrom' }, ['boot']],
+  [{ boot: 'order=scsi0;ide2;ide0', description: '' }, ['boot']],
+] as const)(
+  'only appended empty drives are ignored in the boot order of a copy with %o',
+  ([change, keys]) => {
+    const empty = 'none,media=cdrom';
+    const options = {
+      boot: 'order=scsi0;ide2',
+      scsi0: 'a:b',
+      net0: 'virtio',
+      ide0: empty,
+      ide1: empty,
+      ide2: empty,
+    };
+    const original = readSettings(options);
+    const copy = readSettings({ ...options, description: writeBaselineNote('', original), ...change });
+    expect(diffSettings(copy, original)).toEqual(keys);
+  },
+);

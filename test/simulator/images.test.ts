@@ -186,6 +186,20 @@ describe('staging files', () => {
   });
 });
 
+it('a boot order that is sent together with an ejection is sometimes lost', async () => {
+  const lab = createLab();
+  const orders = new Set<string | undefined>();
+  const ide0 = 'none,media=cdrom';
+  await lab.run('POST', `${node}/qemu`, { body: { vmid: '700', scsi0: 'tank:1', ide0, bootdisk: 'scsi0' } });
+  for (let attempt = 0; attempt < 10; attempt += 1) {
+    await lab.call('PUT', `${vm}/config`, { body: { boot: 'order=scsi0' } });
+    await lab.call('PUT', `${vm}/config`, { body: { boot: 'order=scsi0', ide0 } });
+    orders.add(lab.guest(700)?.config['boot']);
+  }
+  expect(orders).toEqual(new Set(['order=scsi0', 'order=scsi0;ide0']));
+  expect(lab.guest(700)?.config).not.toHaveProperty('bootdisk');
+});
+
 it('a boot order that is sent together with a new CD-ROM drive is sometimes lost', async () => {
   const lab = createLab();
   const orders = new Set<string | undefined>();

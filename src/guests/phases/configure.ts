@@ -1,6 +1,7 @@
 import { StepFailure, type StepContext, type StepPhase, type StepRow } from '../../jobs/index.ts';
 import { updateGuestConfig, type GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
-import { isProxmoxError } from '../../proxmox/errors.ts';
+import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
+import { parseProperties } from '../../proxmox/guests/host-requirements.ts';
 import { verifyClone } from '../clone-source.ts';
 import { isCopiedOnce } from '../copy-progress.ts';
 import { findOwnGuest } from '../ownership.ts';
@@ -22,8 +23,11 @@ export async function configurePhase(
   if (guest === undefined) return step;
   await verifyClone(context, step, guest);
   const { address, config } = guest;
-  const { recipe } = readCloneState(step);
+  const state = readCloneState(step);
+  const { recipe, bootOrder = findBootOrderToRestore(config.options, recipe.detach) } = state;
   const { client, logger, signal } = context;
+  if (bootOrder !== state.bootOrder)
+    return context.journal.writeStep(step, { parameters: formatCloneState({ ...state, bootOrder }) });
   const apply = async (set: CloneOptions['set']) => {
     const change = config.template ? undefined : computeChange(config, { ...recipe, set });
     if (change) await updateGuestConfig(client, address, { ...change, digest: config.digest, signal });
@@ -38,9 +42,33 @@ export async function configurePhase(
     await apply(others);
     logger.warn({ vmid: address.vmid }, `A copy keeps its inherited tags: ${error.message}`);
   });
-  const parameters = formatCloneState({ ...readCloneState(step), prepared: true });
+  // Proxmox applies the options of one request in random order, so the ejection could override the boot order.
+  if (bootOrder !== undefined && canSetBootOrder(config.options, bootOrder))
+    await ignoreProxmoxError(
+      updateGuestConfig(client, address, { set: { boot: bootOrder }, signal }),
+      'FORBIDDEN',
+    );
+  const parameters = formatCloneState({ ...state, prepared: true });
   const transition = address.node === step.targetNode && isCopiedOnce(step) ? arrived(step) : moving;
   return context.journal.writeStep(step, { ...transition, parameters, upid: null, attempts: 0 });
+}
+
+/** Returns the `boot` option if ejecting the drives changes it. Proxmox appends every CD drive that a request sets. */
+function findBootOrderToRestore(
+  options: GuestConfig['options'],
+  detach: readonly string[],
+): string | undefined {
+  const devices = listBootDevices(options['boot'] ?? '');
+  return devices.length > 0 && detach.some((drive) => !devices.includes(drive)) ? options['boot'] : undefined;
+}
+
+/** Proxmox refuses an order with a missing device, and deletes `bootdisk` when it gets an order. */
+function canSetBootOrder(options: GuestConfig['options'], boot: string): boolean {
+  return !('bootdisk' in options) && listBootDevices(boot).every((device) => device in options);
+}
+
+function listBootDevices(boot: string): string[] {
+  return parseProperties(boot, 'legacy').get('order')?.split(';') ?? [];
 }
 
 const moving = { phase: 'MIGRATING' } as const;

@@ -104,6 +104,7 @@ export function finishRollback(context: StepContext, step: StepRow, state: Clone
       verdict: undefined,
       because: undefined,
       prepared: false,
+      bootOrder: undefined,
       made: undefined,
       identity: undefined,
       write: undefined,

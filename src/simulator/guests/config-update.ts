@@ -63,6 +63,7 @@ export async function applyChange(call: StorageCall, guest: Guest, change: Confi
   cluster.guests.change(guest, () => {
     for (const key of change.revert) guest.pending.delete(key);
     for (const key of change.remove) setOption(guest, key, undefined);
+    if (readBootOrder(change.set.get('boot') ?? '').length > 0) setOption(guest, 'bootdisk', undefined);
     for (const [key, value] of values) setOption(guest, key, value === '' ? undefined : value);
   });
   const hasNewCloudinit = [...values].some(
@@ -176,16 +177,16 @@ function chooseBootOrder(
   { set, remove }: ConfigChange,
 ): string | undefined {
   const requested = set.get('boot');
+  const before = readBootOrder(config.get('boot') ?? '');
   if (requested !== undefined) {
     const missing = readBootOrder(requested).find(
       (key) => (!config.has(key) && !set.has(key)) || remove.includes(key),
     );
     if (missing !== undefined) throw serverError(`invalid bootorder: device '${missing}' does not exist'`);
-    // Proxmox applies parameters in random order, so a new CD-ROM drive may restore the old order.
-    const addsCdrom = [...set].some(([key, value]) => !config.has(key) && isNewCdrom(key, value));
+    // Proxmox applies parameters in random order, so a CD-ROM drive that it appends may restore the old order.
+    const addsCdrom = [...set].some(([key, value]) => !before.includes(key) && isNewCdrom(key, value));
     if (!addsCdrom || random() < 0.5) return undefined;
   }
-  const before = readBootOrder(config.get('boot') ?? '');
   if (before.length === 0 || remove.includes('boot')) return undefined;
   const retained = before.filter((key) => !remove.includes(key));
   const added = [...set].flatMap(([key, value]) =>
