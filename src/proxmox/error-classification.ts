@@ -225,7 +225,7 @@ const rules: readonly Rule[] = [
     /cannot migrate from storage type|unsupported format '[^']*' for storage/,
   ),
   rule('TRANSFER_UNSUPPORTED', 'never', /can't migrate '[^']*' (?:as it's a clone of|- storage type)/),
-  rule('TRANSFER_UNSUPPORTED', 'never', /uses local devices|missing mapped devices/),
+  rule('LOCAL_DEVICE', 'never', /uses local devices|missing mapped devices/),
   rule('SSH_BROKEN', 'never', /can't connect to destination address using public key/i),
 
   // Remote migration errors, as reported by the source cluster

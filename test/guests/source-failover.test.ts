@@ -4,6 +4,7 @@ import { withSourceFailover } from '../../src/guests/source-failover.ts';
 import { readCloneState } from '../../src/guests/step-state.ts';
 import { PoolWatch } from '../../src/guests/thin-pools.ts';
 import { StepFailure, type StepContext, type StepRow } from '../../src/jobs/index.ts';
+import { classifyExitStatus } from '../../src/proxmox/error-classification.ts';
 
 const rounds = 3;
 const gib = 1024 ** 3;
@@ -37,6 +38,13 @@ test('a refused linked clone is replaced by a full clone even in the last round'
   const rollingBack = await withSourceFailover(() => Promise.reject(refusal))(context, step);
   const next = await finishRollback(context, rollingBack, readCloneState(rollingBack));
   expect(next).toMatchObject({ phase: 'PLANNED', method: 'FULL_CLONE' });
+});
+
+test('a refused device does not lead to a full clone, which has the same device', async () => {
+  const { context, step } = arrange();
+  const { code } = classifyExitStatus("can't migrate to 'pve2': missing mapped devices hostpci0");
+  const refusal = new StepFailure('give-up', { code, message: 'Refused' });
+  await expect(withSourceFailover(() => Promise.reject(refusal))(context, step)).rejects.toBe(refusal);
 });
 
 test('a full clone that replaces a linked clone must be watched, although its step has no size', async () => {

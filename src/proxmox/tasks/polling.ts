@@ -2,7 +2,8 @@ import { computeBackoff, type Backoff } from '../../lib/backoff.ts';
 import type { ProxmoxClient } from '../client.ts';
 import { getTaskLog, getTaskStatus, type TaskStatus } from '../endpoints/tasks.ts';
 import { classifyExitStatus, getTaskOutcome, type TaskOutcome } from '../error-classification.ts';
-import { isProxmoxError, type FailureClass } from '../errors.ts';
+import { ignoreProxmoxError, isProxmoxError, type FailureClass } from '../errors.ts';
+import { withRetries } from '../http/retry.ts';
 import { createProgressReader, type TaskProgress } from './progress.ts';
 
 export type { TaskProgress } from './progress.ts';
@@ -40,6 +41,8 @@ const pollBackoff: Backoff = { firstMs: 250, maxMs: 5_000, factor: 1.5, jitter: 
 const startupGraceMs = 10_000;
 const tailLength = 40;
 const pageLength = 500;
+/** Attempts to read a page of a failed task's log, which take about half a minute in total. */
+const failureLogAttempts = 8;
 
 /**
  * Polls a task until it stops, at intervals that grow to 5 s. Tolerates server restarts and temporary node
@@ -54,8 +57,7 @@ export async function waitForTask(client: ProxmoxClient, options: WaitForTaskOpt
   for (let attempt = 1; ; attempt += 1) {
     const status = await polls.next();
     if (typeof status === 'string') return unknownResult(upid, status, await log.readRest());
-    if (status?.running === false)
-      return toResult(upid, status.exitStatus ?? 'unexpected status', await log.readRest());
+    if (status?.running === false) return readResult(upid, status.exitStatus ?? 'unexpected status', log);
     await options.onPoll?.();
     if (status !== undefined) await log.follow();
     await client.clock.sleep(computeBackoff(attempt, pollBackoff, client.random), signal);
@@ -132,33 +134,29 @@ class LogReader {
 
   /** Reads new lines from the task log if an `onProgress` callback was provided. */
   async follow(): Promise<void> {
-    if (this.#options.onProgress) await this.#readPage();
+    if (this.#options.onProgress) await this.#readPage(1);
   }
 
   /** Reads the rest of the log and returns its last lines. */
-  async readRest(): Promise<string[]> {
+  async readRest(attempts = 1): Promise<string[]> {
     let more = pageLength;
-    while (more >= pageLength) more = await this.#readPage();
+    while (more >= pageLength) more = await this.#readPage(attempts);
     return this.#tail;
   }
 
   /** Reads one page of the task log and returns its line count. Proxmox errors are ignored. */
-  async #readPage(): Promise<number> {
+  async #readPage(attempts: number): Promise<number> {
     const { upid, signal } = this.#options;
-    try {
-      const lines = await getTaskLog(this.#client, upid, {
-        start: this.#read,
-        limit: pageLength,
-        signal,
-      });
-      this.#read += lines.length;
-      this.#tail = [...this.#tail, ...lines].slice(-tailLength);
-      this.#reportProgress(lines);
-      return lines.length;
-    } catch (error) {
-      if (isProxmoxError(error)) return 0;
-      throw error;
-    }
+    const { clock, random } = this.#client;
+    const repeatable = (error: unknown) => isProxmoxError(error) && error.retryable === 'safe';
+    const page = withRetries({ clock, random, signal, attempts, repeatable }, () =>
+      getTaskLog(this.#client, upid, { start: this.#read, limit: pageLength, signal }),
+    );
+    const lines = (await ignoreProxmoxError(page)) ?? [];
+    this.#read += lines.length;
+    this.#tail = [...this.#tail, ...lines].slice(-tailLength);
+    this.#reportProgress(lines);
+    return lines.length;
   }
 
   #reportProgress(lines: readonly string[]): void {
@@ -170,9 +168,11 @@ class LogReader {
   }
 }
 
-function toResult(upid: string, exitStatus: string, logTail: string[]): TaskResult {
+async function readResult(upid: string, exitStatus: string, log: LogReader): Promise<TaskResult> {
   const outcome = getTaskOutcome(exitStatus);
   const succeeded = outcome === 'ok' || outcome === 'warnings';
+  // Often only the log says why a task failed. Without that reason, a rejection would look transient.
+  const logTail = await log.readRest(succeeded ? 1 : failureLogAttempts);
   const failure = succeeded ? undefined : classifyExitStatus(exitStatus, logTail);
   return { upid, outcome, exitStatus, logTail, failure };
 }

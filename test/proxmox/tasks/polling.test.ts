@@ -101,6 +101,17 @@ describe('waitForTask', () => {
     expect(reasons).toEqual(['No route to host']);
   });
 
+  test('reads the log of a failed task again if the response is cut', async () => {
+    const log = ["ERROR: can't migrate to 'pve2': missing mapped devices hostpci0"];
+    const { result } = await run([ended('migration aborted')], log, { cutReads: 3 });
+    expect(result.failure).toEqual({ code: 'LOCAL_DEVICE', retryable: 'never' });
+  });
+
+  test('stops trying to read the log of a failed task', async () => {
+    const { result } = await run([ended('migration aborted')], null);
+    expect(result).toMatchObject({ outcome: 'failed', logTail: [] });
+  });
+
   test("returns the task's outcome even if the log cannot be read", async () => {
     const { result } = await run([running, ended('OK')], null);
     expect(result).toMatchObject({ outcome: 'ok', logTail: [] });
@@ -148,6 +159,7 @@ test('waitForTask stops polling when its signal is aborted', async () => {
 
 type RunOptions = Pick<WaitForTaskOptions, 'signal' | 'unreachableTimeoutMs' | 'onUnreachable'> & {
   growing?: boolean;
+  cutReads?: number;
 };
 
 /**
@@ -159,10 +171,12 @@ async function run(
   log: readonly string[] | null = [],
   options: RunOptions = {},
 ) {
-  const { growing, ...rest } = options;
+  const { growing, cutReads = 0, ...rest } = options;
   let polls = 0;
+  let reads = 0;
   const { client, clock } = createTestClient(async ({ path }) => {
     if (path.includes('/status')) return statuses[Math.min(polls++, statuses.length - 1)] ?? running;
+    if (reads++ < cutReads) return { ...ok([]), body: '{"data":[' };
     return logResponse(path, growing ? (log?.slice(0, polls) ?? null) : log);
   });
   const progress: TaskProgress[] = [];
