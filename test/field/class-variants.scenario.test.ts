@@ -75,9 +75,9 @@ describe('the cleanup of a class of containers', { timeout: 120_000 }, () => {
     expect(await show()).toMatchObject({ state: 'DELETED', pendingRemovals: [] });
   });
 
-  it('leaves an HA-managed guest running and suggests the matching ha-manager command', async () => {
+  it.each(['started', 'ignored'] as const)('leaves an HA resource in state %s running', async (ha) => {
     const old = await openClass('ha');
-    await scenario.control({ do: 'set-guest', vmid: old, running: true, ha: 'started' });
+    await scenario.control({ do: 'set-guest', vmid: old, running: true, ha });
     const dry = await scenario.hub('class', 'delete', '1', '--dry-run');
     expect(dry.stdout).toMatch(new RegExp(`HA_MANAGED: .*ha-manager remove ct:${old}`));
     expect((await scenario.hub('class', 'delete', '1', '--yes')).code).toBe(1);
@@ -89,6 +89,15 @@ describe('the cleanup of a class of containers', { timeout: 120_000 }, () => {
     await scenario.control({ do: 'set-guest', vmid: old, ha: null });
     expect((await scenario.hub('class', 'delete', '1', '--yes')).code).toBe(0);
     expect(await show()).toMatchObject({ state: 'DELETED', pendingRemovals: [] });
+  });
+
+  it.each(['start', 'shutdown'])('reports the %s of an HA resource as pending', async (action) => {
+    const vmid = await openClass('ha');
+    const running = action !== 'start';
+    await scenario.control({ do: 'set-guest', vmid, running, ha: running ? 'started' : 'stopped' });
+    const results = await scenario.hubJson('class', action, '1', '--no-teacher');
+    expect(results).toMatchObject([{ outcome: 'PENDING' }]);
+    expect(find('Rust-1')).toMatchObject([{ running }]);
   });
 
   it('postpones removing a guest until its backup lock is released', async () => {

@@ -3,7 +3,7 @@ import { createSnapshot, startGuest } from '../../proxmox/endpoints/guest-tasks.
 import { getGuestStatus } from '../../proxmox/endpoints/guests.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { TaskResult } from '../../proxmox/tasks/polling.ts';
-import { parseUpid } from '../../proxmox/tasks/upid.ts';
+import { isHaRequest, parseUpid } from '../../proxmox/tasks/upid.ts';
 import type { PresentGuest } from '../inspection.ts';
 import { findOwnGuest } from '../ownership.ts';
 import { formatCloneState, readCloneState } from '../step-state.ts';
@@ -29,7 +29,7 @@ export async function startPhase(context: StepContext, step: StepRow): Promise<S
   }
   if (recipe.start && !wasStarted(result) && !(await isRunning(context, guest))) {
     try {
-      if (result !== undefined && !isSuccess(result))
+      if (result !== undefined && (!isSuccess(result) || isHaRequest(result.upid)))
         failWithoutEffect(result, { missing: 'the guest is not running' });
       return await startTask(context, step, () => startGuest(client, address, { signal }));
     } catch (error) {
@@ -52,7 +52,7 @@ function keepStoppedGuest(context: StepContext, step: StepRow, error: unknown): 
 
 /** Returns whether the task result shows that the guest was started successfully. */
 function wasStarted(result: TaskResult | undefined): boolean {
-  return result !== undefined && isSuccess(result) && parseUpid(result.upid).type.endsWith('start');
+  return result !== undefined && isSuccess(result) && /^(?:qm|vz)start$/.test(parseUpid(result.upid).type);
 }
 
 async function startTask(

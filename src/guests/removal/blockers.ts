@@ -3,7 +3,7 @@ import { fingerprintGeneration } from '../../inventory/lineage/generation.ts';
 import type { Reason } from '../../lib/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { readPrivileges } from '../../proxmox/endpoints/access.ts';
-import { listReplicationJobs } from '../../proxmox/endpoints/cluster.ts';
+import { listHaResources, listReplicationJobs } from '../../proxmox/endpoints/cluster.ts';
 import { getGuestStatus } from '../../proxmox/endpoints/guests.ts';
 import { listNodeTasks, type TaskStatus } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
@@ -35,8 +35,9 @@ export async function checkRemoval(search: RemovalCheck): Promise<Reason<Deletio
 async function readFacts(search: RemovalCheck): Promise<RemovalFacts> {
   const { client, guest, stop, halfMade = false, ignoreClones = false, signal } = search;
   const { address, config } = guest;
-  const [{ status, haManaged }, jobs, clones, lock] = await Promise.all([
+  const [{ status, haManaged }, haResources = [], jobs, clones, lock] = await Promise.all([
     getGuestStatus(client, address, { signal }),
+    ignoreUnsupported(listHaResources(client, { signal })),
     listJobs(search),
     search.clones ?? (config.template && !ignoreClones ? findLinkedClones({ client, signal }, guest) : []),
     readLock(search),
@@ -47,7 +48,7 @@ async function readFacts(search: RemovalCheck): Promise<RemovalFacts> {
   return {
     address,
     isProtected: config.protection && !halfMade,
-    haManaged,
+    haManaged: haManaged || haResources.includes(address.vmid),
     jobs,
     clones,
     running,
@@ -143,6 +144,7 @@ export interface RemovalFacts {
   address: GuestAddress;
   /** Whether a user has set the protection flag. */
   isProtected: boolean;
+  /** Whether the guest is an HA resource, in any state. */
   haManaged: boolean;
   /** IDs of the guest's Proxmox storage replication jobs. */
   jobs: readonly string[];
@@ -183,7 +185,7 @@ function findProtection({
     return { code: 'PROTECTED', message };
   }
   if (haManaged) {
-    const message = `Guest ${vmid} on ${node} is managed by HA. To allow its removal, run: ha-manager remove ${type}:${vmid}`;
+    const message = `Guest ${vmid} on ${node} is an HA resource. To allow its removal, run: ha-manager remove ${type}:${vmid}`;
     return { code: 'HA_MANAGED', message };
   }
   if (jobs.length === 0) return undefined;

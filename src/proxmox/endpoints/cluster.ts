@@ -93,6 +93,18 @@ export function listNodesInMaintenance(client: ProxmoxClient, options?: CallOpti
   return client.call(get('/cluster/ha/status/current', haStatusResponse, options));
 }
 
+const haResourcesResponse = listOf(z.object({ sid: text })).transform((rows) =>
+  rows.map(({ sid }) => Number(sid.split(':')[1])),
+);
+
+/**
+ * Lists the VMIDs of all HA resources. Proxmox refuses to delete any of them, although a guest's status reports
+ * a resource in the state `ignored` as unmanaged. Requires Sys.Audit on /.
+ */
+export function listHaResources(client: ProxmoxClient, options?: CallOptions): Promise<number[]> {
+  return client.call(get('/cluster/ha/resources', haResourcesResponse, options));
+}
+
 /** A cluster-wide name for a host device or directory, and the nodes that provide that resource. */
 export interface Mapping {
   id: string;

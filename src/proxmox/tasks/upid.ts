@@ -40,6 +40,11 @@ export function parseUpid(upid: string): Upid {
   };
 }
 
+/** Returns whether a task, such as `hastart`, only records a request that the HA manager carries out later. */
+export function isHaRequest(upid: string): boolean {
+  return parseUpid(upid).type.startsWith('ha');
+}
+
 export function isUpid(text: string): boolean {
   return pattern.test(text);
 }

@@ -31,6 +31,7 @@ import { shutDownGuest, startGuest } from '../../../proxmox/endpoints/guest-task
 import { getGuestStatus } from '../../../proxmox/endpoints/guests.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { waitForTask } from '../../../proxmox/tasks/polling.ts';
+import { isHaRequest } from '../../../proxmox/tasks/upid.ts';
 import { createRetryingClient } from '../context.ts';
 import { isOwnTeacher } from '../identity.ts';
 import { haRefusal } from '../plan/publication.ts';
@@ -139,7 +140,9 @@ async function startTeacher(context: StepContext, step: StepRow, { address }: Pr
   const { client, signal } = context;
   try {
     const result = await waitForTask(client, { upid: await startGuest(client, address, { signal }), signal });
-    if (!isSuccess(result)) failWithoutEffect(result, { missing: 'the guest is not running' });
+    // After an HA request, the next attempt checks whether the VM is running.
+    if (!isSuccess(result) || isHaRequest(result.upid))
+      failWithoutEffect(result, { missing: 'the guest is not running' });
     return undefined;
   } catch (error) {
     const failure = isProxmoxError(error) ? toFailure(error) : error;

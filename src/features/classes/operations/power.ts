@@ -8,6 +8,7 @@ import { isProxmoxError, type ProxmoxError } from '../../../proxmox/errors.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import { findFailureReason } from '../../../proxmox/tasks/failure-reason.ts';
 import { waitForTask } from '../../../proxmox/tasks/polling.ts';
+import { isHaRequest } from '../../../proxmox/tasks/upid.ts';
 import type { Store } from '../../../store/store.ts';
 import { findLiveClass, getRetryingClient, type ClassContext } from '../context.ts';
 import { parseClassInput, setPowerSchema, type SetPowerInput } from '../input.ts';
@@ -19,8 +20,8 @@ import { findLastRun } from './submission.ts';
 export interface PowerResult {
   machine: MachineRow;
   /**
-   * The result of the power action. PENDING means that the task is still running or that its result is
-   * unknown.
+   * The result of the power action. PENDING means that the task is still running, that its result is
+   * unknown, or that it only passed the request to HA.
    */
   outcome: 'DONE' | 'UNCHANGED' | 'PENDING' | 'FAILED';
   message?: string;
@@ -55,7 +56,7 @@ export async function setPower(context: ClassContext, input: SetPowerInput): Pro
     ),
   );
   return withDeadline(context.clock, taskWaitMs, (signal) =>
-    Promise.all(results.map((result) => awaitResult(client, result, signal))),
+    Promise.all(results.map((result) => awaitResult(client, request, result, signal))),
   );
 }
 
@@ -111,6 +112,7 @@ function describeError({ code, message }: ProxmoxError): Omit<PowerResult, 'mach
 
 async function awaitResult(
   client: ProxmoxClient,
+  { action }: PowerRequest,
   result: PowerResult,
   signal: AbortSignal,
 ): Promise<PowerResult> {
@@ -118,7 +120,9 @@ async function awaitResult(
   if (upid === undefined) return result;
   const task = await ifAvailable(waitForTask(client, { upid, signal }), signal);
   if (task === undefined || task.outcome === 'unknown') return result;
-  return isSuccess(task)
-    ? { machine, outcome: 'DONE' }
-    : { machine, outcome: 'FAILED', message: findFailureReason(task.exitStatus, task.logTail) };
+  if (!isSuccess(task))
+    return { machine, outcome: 'FAILED', message: findFailureReason(task.exitStatus, task.logTail) };
+  if (!isHaRequest(upid)) return { machine, outcome: 'DONE' };
+  const warning = action === 'SHUTDOWN' ? ' It forces a slow shutdown.' : '';
+  return { ...result, message: `HA has the request.${warning}` };
 }

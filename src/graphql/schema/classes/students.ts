@@ -55,7 +55,7 @@ const PowerOutcome = defineEnum('PowerOutcome', {
   values: {
     DONE: 'The Proxmox task succeeded.',
     UNCHANGED: 'The VM was already in the requested state.',
-    PENDING: 'The Proxmox task is still running, or its result is unknown.',
+    PENDING: 'The Proxmox task is still running, its result is unknown, or HA has yet to carry it out.',
     FAILED: 'The action failed or was not possible.',
   },
 });
