@@ -84,8 +84,8 @@ export interface Loaders {
   readonly machineList: ListLoader<Prisma.ClassMachineFindManyArgs, ClassMachine>;
   readonly nodeList: ListLoader<Prisma.NodeFindManyArgs, Node>;
   readonly storageList: ListLoader<Prisma.StorageFindManyArgs, Storage>;
-  /** Loads the problems of a cluster, or of all clusters for null. */
-  readonly problems: DataLoader<string | null, Problem[]>;
+  /** Loads the problems of a cluster, or of all clusters for ''. A DataLoader refuses null keys. */
+  readonly problems: DataLoader<string, Problem[]>;
   /** Loads the `measures` column of a cluster, which would otherwise be parsed once per node and storage. */
   readonly measures: DataLoader<string, unknown>;
   /** Loads the replication status of an original template on each node, by template ID. */
@@ -134,9 +134,8 @@ export function createLoaders(options: LoaderOptions): Loaders {
     machineList: createListLoader(options, 'ClassMachine'),
     nodeList: createListLoader(options, 'Node'),
     storageList: createListLoader(options, 'Storage'),
-    problems: createLoader<string | null, Problem[]>(async (ids) => {
-      const load = async (id: string | null) =>
-        [id, await listProblems(store, clock, id ?? undefined)] as const;
+    problems: createLoader<string, Problem[]>(async (ids) => {
+      const load = async (id: string) => [id, await listProblems(store, clock, id || undefined)] as const;
       return new Map(await Promise.all([...new Set(ids)].map(load)));
     }, []),
     measures: createLoader<string, unknown>(async (ids) => {

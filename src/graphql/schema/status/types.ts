@@ -114,7 +114,7 @@ builder.queryField('problems', (t) =>
     complexity: expensiveFieldCost,
     resolve: async (_parent, args, { prisma, loaders }) => {
       await requireCluster(prisma, args);
-      return loaders.problems.load(args.clusterId ?? null);
+      return loaders.problems.load(args.clusterId ?? '');
     },
   }),
 );
