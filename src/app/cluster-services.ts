@@ -1,7 +1,7 @@
 import { revealConnection, type ClusterConfig, type Config, type LinkConfig } from '../config/config.ts';
 import type { BuildService, Downloader } from '../features/builds/index.ts';
 import { createClassService, type ClassService } from '../features/classes/index.ts';
-import { createDoctor, type Doctor } from '../features/doctor/index.ts';
+import { createDoctor, createExpiryMonitor, type Doctor } from '../features/doctor/index.ts';
 import {
   createAliasFollower,
   createFamilyReconciler,
@@ -21,6 +21,7 @@ import {
 } from '../features/replication/index.ts';
 import { createProblemTracker } from '../features/status/index.ts';
 import { createDatabaseIdentityStore, DuplicateClusterGuard } from '../inventory/duplicate-clusters.ts';
+import { createHostGuard } from '../inventory/host-identity.ts';
 import type { Clock, Random } from '../lib/clock.ts';
 import { createLimiter } from '../lib/concurrency.ts';
 import { createProxmoxClient, type ProxmoxClient } from '../proxmox/client.ts';
@@ -85,6 +86,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
         ...toJobSettings(options),
         createClient: options.createClient,
         download: options.download,
+        scanListeners: [createExpiryMonitor(config.clusters)],
       });
   const replicator = jobs?.replicator;
   replicator?.events.on('template', onTemplate);
@@ -195,6 +197,7 @@ function connectClusters({ config, store, clock, ...dependencies }: ClusterServi
       logger,
       observe,
       limiter,
+      guardHost: createHostGuard(cluster, { store, clock }),
     });
   const entries = config.offline ? [] : config.clusters;
   const clients = new Map(entries.map((cluster) => [cluster.id, connect(cluster)]));

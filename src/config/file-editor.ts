@@ -1,7 +1,18 @@
 /** Edits a JSON or YAML clusters file, preserving its other content, comments, owner and symbolic links. */
 import { chmodSync, existsSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Document, isAlias, isMap, isScalar, isSeq, parseDocument, visit, YAMLSeq, type Tags } from 'yaml';
+import {
+  Document,
+  isAlias,
+  isMap,
+  isScalar,
+  isSeq,
+  parseDocument,
+  visit,
+  YAMLSeq,
+  type Tags,
+  type YAMLMap,
+} from 'yaml';
 import { withAccessTo } from '../lib/data-owner.ts';
 import { copyOwnership, privateFileMode } from '../lib/file-permissions.ts';
 import { isYamlFile } from './clusters-file.ts';
@@ -19,10 +30,7 @@ const header = [
 
 const keyComments: Readonly<Record<string, readonly string[]>> = {
   host: ['Address of a node, or a list of nodes for failover.'],
-  fingerprint: [
-    'After a certificate renewal, run: template-hub cluster pin <id> --replace',
-    'If a public certificate authority signed the certificate, you can remove this key.',
-  ],
+  fingerprint: ['After a certificate renewal, run: template-hub cluster pin <id> --replace'],
   trust: ['Only originals in these pools are replicated.'],
   trusted_copies: [
     'The first scan trusts only these existing copies. Use "template-hub template adopt" for others.',
@@ -71,17 +79,39 @@ function appendEntry(document: Document, list: YAMLSeq, entry: object): void {
 }
 
 /**
- * Saves a cluster's certificate fingerprints.
+ * Saves a cluster's certificate fingerprints. An empty list restores verification by the authorities that Node trusts.
  *
  * @returns False if the file or the cluster entry does not exist.
  */
 export function writeFingerprint(file: string, clusterId: string, fingerprints: readonly string[]): boolean {
+  return editEntry(file, clusterId, (entry) => {
+    if (fingerprints.length === 0)
+      for (const key of ['fingerprint', 'ca_file', 'verify_ssl']) entry.delete(key);
+    else entry.set('fingerprint', fingerprints.length === 1 ? fingerprints[0] : fingerprints);
+    return true;
+  });
+}
+
+/**
+ * Replaces a cluster's credentials with an API token.
+ *
+ * @returns False if the file holds no credentials of the cluster. A secret that is kept elsewhere stays out of it.
+ */
+export function writeToken(file: string, clusterId: string, token: string): boolean {
+  return editEntry(file, clusterId, (entry) => {
+    if (!entry.has('token') && !entry.has('password')) return false;
+    entry.set('token', token);
+    return true;
+  });
+}
+
+/** Saves the file if it has the entry and `edit` returns true. */
+function editEntry(file: string, clusterId: string, edit: (entry: YAMLMap) => boolean): boolean {
   if (!existsSync(file)) return false;
   const document = readDocument(file);
   const entries = findClusterList(document)?.items.filter((item) => isMap(item));
   const entry = entries?.find((candidate) => String(candidate.get('id')) === clusterId);
-  if (!entry) return false;
-  entry.set('fingerprint', fingerprints.length === 1 ? fingerprints[0] : fingerprints);
+  if (!entry || !edit(entry)) return false;
   saveDocument(file, document, withAccessTo(file, () => statSync(file)).mode);
   return true;
 }

@@ -67,7 +67,9 @@ export function requireSecrets(options: Pick<SecretsContext, 'environment' | 'fo
 }
 
 /** Returns the names of the variables that hold a cluster's secrets, such as `PVE_TOKEN_LAB_1`. */
-function clusterSecretVariables(id: string): Readonly<Record<'token' | 'password' | 'headers', string>> {
+export function clusterSecretVariables(
+  id: string,
+): Readonly<Record<'token' | 'password' | 'headers', string>> {
   const suffix = toSuffix(id);
   return {
     token: `PVE_TOKEN_${suffix}`,

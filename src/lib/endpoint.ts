@@ -58,9 +58,14 @@ export interface ClusterEndpoints {
   readonly alternatives?: readonly { readonly host: string; readonly port: number }[];
 }
 
+/** Lists a cluster's endpoints in failover order. */
+export function listEndpoints({ host, port, alternatives = [] }: ClusterEndpoints): NodeEndpoint[] {
+  return [{ host, port }, ...alternatives];
+}
+
 /** Lists each host of a cluster with and without its port, starting with the primary host. */
-export function listEndpointAliases({ host, port, alternatives = [] }: ClusterEndpoints): string[] {
-  return [{ host, port }, ...alternatives].flatMap((endpoint) => [endpoint.host, formatEndpoint(endpoint)]);
+export function listEndpointAliases(cluster: ClusterEndpoints): string[] {
+  return listEndpoints(cluster).flatMap((endpoint) => [endpoint.host, formatEndpoint(endpoint)]);
 }
 
 /** How to verify a cluster's TLS certificate before sending any request. */

@@ -6,7 +6,7 @@ import type { Log } from '../lib/log.ts';
 import { isProxmoxError, type ProxmoxErrorCode } from './errors.ts';
 import type { Call } from './http/call.ts';
 import type { ProxmoxConnection } from './http/connection.ts';
-import { createHttpsTransport } from './http/https-transport.ts';
+import { createHttpsTransport, type HostGuard } from './http/https-transport.ts';
 import { Requester, type ClientTimeouts, type ObservedCall } from './http/requester.ts';
 import { withRetries } from './http/retry.ts';
 import type { Transport } from './http/transport.ts';
@@ -33,6 +33,8 @@ export interface ProxmoxClientOptions {
   timeouts?: Partial<ClientTimeouts>;
   /** Maximum number of attempts for a retryable request, including the first attempt. Default: 3. */
   attempts?: number;
+  /** Applies to each configured host, unless `transport` is set. */
+  guardHost?: HostGuard;
   /** A transport to use instead of HTTPS, such as an in-process simulator. */
   transport?: Transport;
 }
@@ -83,10 +85,10 @@ export function createProxmoxClient(options: ProxmoxClientOptions): ProxmoxClien
   const onCertificate = (end: number | undefined) => {
     certificateEnd = end;
   };
-  const { connectMs } = timeouts;
+  const https = { connection, clock, connectMs: timeouts.connectMs, guardHost: options.guardHost };
   const { transport, close } = options.transport
     ? { transport: options.transport, close: () => {} }
-    : createHttpsTransport({ connection, clock, connectMs, maxSockets: maxInFlight, onCertificate });
+    : createHttpsTransport({ ...https, maxSockets: maxInFlight, onCertificate });
   const requester = new Requester({
     clusterId,
     clock,

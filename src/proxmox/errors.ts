@@ -1,4 +1,5 @@
 import { HubError } from '../lib/hub-error.ts';
+import { reloadHint } from '../lib/reload.ts';
 import type { HttpMethod } from './http/transport.ts';
 
 export interface ProxmoxErrorOptions {
@@ -195,5 +196,5 @@ export function getConnectionHint(code: string, clusterId: string): string | und
 
 /** Suggests a fix for rejected credentials. */
 export function getCredentialsHint(clusterId: string): string {
-  return `Check the user, password or token of cluster ${clusterId}, then run: hub doctor --cluster ${clusterId}`;
+  return `Correct the token or password of cluster ${clusterId} in the clusters file or its secret variable, or run "hub init" with a new token in PVE_TOKEN. ${reloadHint}`;
 }

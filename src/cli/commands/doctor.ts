@@ -5,6 +5,7 @@ import type { Command } from 'commander';
 import type { Config } from '../../config/config.ts';
 import {
   applyAcknowledgements,
+  checkHosts,
   checkLinks,
   checkProblems,
   diagnoseCluster,
@@ -68,7 +69,10 @@ async function runDoctor(options: DoctorOptions, context: CliContext): Promise<v
       clusters.map(async (cluster): Promise<Diagnosis> => {
         const diagnose = (client: ProxmoxClient) =>
           diagnoseCluster(cluster, client, policies.get(cluster.id), readStore);
-        const checks = await withDiagnosticClient(cluster, { ...context, guard }, diagnose);
+        const checks = [
+          ...(await withDiagnosticClient(cluster, { ...context, guard }, diagnose)),
+          ...(await checkHosts(cluster, context, readStore)),
+        ];
         const linkChecks = checkLinks(links.filter(({ fromClusterId }) => fromClusterId === cluster.id));
         const problems = selectProblems(database.views, cluster.id).map(toProblem);
         const recorded = [...checkProblems(problems), ...database.checks];

@@ -221,6 +221,7 @@ export function checkCertificate(
   if (end - now >= expiryWarningMs) return [pass(`valid until ${day}`)];
   const verb = end > now ? 'expires' : 'expired';
   const message = `${verb} on ${day}: Proxmox VE automatically renews its default certificate in the two weeks before expiry, but you must renew a custom certificate yourself`;
-  const commands = tls.mode === 'fingerprint' ? [`hub cluster pin ${id}   # after the renewal`] : [];
+  const commands =
+    tls.mode === 'fingerprint' ? [`hub cluster pin ${id} --replace   # after the renewal`] : [];
   return [warn('CERTIFICATE_EXPIRING', message, commands)];
 }

@@ -5,6 +5,7 @@
  * that depend on it. `service.ts` adds the checks for links and the status summary, and shares one diagnosis between concurrent callers.
  */
 
+export { checkHosts } from './checks/hosts.ts';
 export { checkLinks } from './checks/links.ts';
 export type { PrivilegeRequirement } from './checks/privilege-requirements.ts';
 export { buildAccountCommands, buildGrant } from './checks/grants.ts';
@@ -12,6 +13,7 @@ export { readGrant } from './checks/privileges.ts';
 export { planInitialRun, scanForDoctor } from './checks/replicas.ts';
 export { withDiagnosticClient, withDuplicateClusterGuard } from './client.ts';
 export { diagnoseCluster } from './diagnosis.ts';
+export { createExpiryMonitor } from './expiry.ts';
 export { applyAcknowledgements, checkProblems, reportOn, type CheckResult } from './results.ts';
 export { createReadinessMonitor } from './monitor.ts';
 export { createDoctor, type Doctor } from './service.ts';

@@ -5,6 +5,7 @@ import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import type { Store } from '../../store/store.ts';
 import type { ReplicationPolicy } from '../replication/index.ts';
 import { listProblems } from '../status/index.ts';
+import { checkHosts } from './checks/hosts.ts';
 import { checkLinks, type LinkDiagnosis } from './checks/links.ts';
 import { withDiagnosticClient, type DiagnosticClientOptions } from './client.ts';
 import { diagnoseCluster } from './diagnosis.ts';
@@ -72,10 +73,13 @@ interface DiagnosisResult {
 
 async function runDiagnosis(cluster: ClusterConfig, options: DoctorOptions): Promise<DiagnosisResult> {
   const { id } = cluster;
+  const hosts = await checkHosts(cluster, options, (read) => read(options.store));
+  // The other checks might describe the wrong cluster.
+  if (hosts.some(({ severity }) => severity === 'ERROR')) return { checks: hosts, links: [] };
   const policy = await options.findPolicy(id);
   const checks = await withDiagnosticClient(cluster, options, (client) =>
     diagnoseCluster(cluster, client, policy, (read) => read(options.store)),
   );
   const links = await options.diagnoseLinks(id);
-  return { checks: [...checks, ...(await options.diagnoseBuilds(id))], links };
+  return { checks: [...checks, ...hosts, ...(await options.diagnoseBuilds(id))], links };
 }

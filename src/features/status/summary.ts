@@ -6,6 +6,7 @@ import type { Store } from '../../store/store.ts';
 import { readBuildLeftovers, readSourceProblems } from './builds.ts';
 import { attributeToCauses, groupProblems } from './causes.ts';
 import { addChannelProblems } from './channels.ts';
+import { readExpiryProblems } from './expiry.ts';
 import {
   readClassProblems,
   readClusterProblems,
@@ -27,6 +28,7 @@ import { isAcknowledged, severityRanks } from './transitions.ts';
 
 const sources: readonly ProblemSource[] = [
   readClusterProblems,
+  readExpiryProblems,
   readPlacementProblems,
   readIntegrityProblems,
   readDuplicates,

@@ -1,8 +1,9 @@
 import { z } from 'zod';
+import type { TokenId } from '../../lib/account.ts';
 import type { ProxmoxClient } from '../client.ts';
 import { ignoreProxmoxError } from '../errors.ts';
 import { buildPath, get, type CallOptions } from '../http/call.ts';
-import { flag, maybe, names, nothing, sortedListOf, sortKeys, text } from '../lenient-schemas.ts';
+import { flag, integer, maybe, names, nothing, sortedListOf, sortKeys, text } from '../lenient-schemas.ts';
 import {
   agentFilePrivileges,
   chooseStudentRole,
@@ -83,6 +84,24 @@ export async function listAllUsers(client: ProxmoxClient): Promise<Set<string> |
   if (!requiredTo.listAllUsers.some((privilege) => held.has(privilege))) return undefined;
   const users = await client.call(get('/access/users', usersResponse));
   return new Set(users.map(({ userid }) => userid));
+}
+
+/** `expire` is in epoch seconds, and 0 means never. */
+const expiring = z.object({ expire: maybe(integer) });
+const expiryResponse = expiring.extend({ tokens: maybe(z.record(z.string(), expiring)) });
+
+/** Returns when a token or its user expires, or undefined if neither does. Requires Sys.Audit on /access/groups. */
+export async function getTokenExpiry(
+  client: ProxmoxClient,
+  { user, id }: TokenId,
+  options?: CallOptions,
+): Promise<Date | undefined> {
+  const { expire, tokens } = await client.call(
+    get(buildPath('access', 'users', user), expiryResponse, options),
+  );
+  const seconds = Math.min(expire || Infinity, tokens?.[id]?.expire || Infinity);
+  const end = new Date(seconds * 1000);
+  return Number.isNaN(end.getTime()) ? undefined : end;
 }
 
 const groupsResponse = z.array(z.object({ groupid: text, users: names }));

@@ -35,7 +35,7 @@ const statusRow = z.object({
   quorate: maybeFlag,
 });
 
-const statusResponse = z.array(statusRow).transform((rows): ClusterStatus => {
+export const statusResponse = z.array(statusRow).transform((rows): ClusterStatus => {
   const cluster = rows.find((row) => row.type === 'cluster');
   const members = rows
     .filter((row) => row.type === 'node')

@@ -69,7 +69,9 @@ export function listMachineVersions(
   );
 }
 
-const caFingerprintResponse = listOf(
+export const certificatesPath = '/nodes/localhost/certificates/info';
+
+export const caFingerprintResponse = listOf(
   z.object({ filename: maybe(text), fingerprint: maybe(text), subject: maybe(text) }),
 ).transform((rows) => rows.find(isClusterCa)?.fingerprint);
 
@@ -81,7 +83,7 @@ export function getClusterCaFingerprint(
   client: ProxmoxClient,
   options?: CallOptions,
 ): Promise<string | undefined> {
-  return client.call(get('/nodes/localhost/certificates/info', caFingerprintResponse, options));
+  return client.call(get(certificatesPath, caFingerprintResponse, options));
 }
 
 function isClusterCa({ filename, subject }: { filename?: string; subject?: string }): boolean {

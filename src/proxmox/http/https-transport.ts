@@ -9,24 +9,37 @@ import { decodeBody, responseLimits, responseTooLargeError } from './response.ts
 import { TrustedAgent, type TrustedAgentOptions } from './tls.ts';
 import { TransportError, type Transport, type TransportRequest } from './transport.ts';
 
+/** Wraps the transport of one configured host, so that it can refuse to use the host. */
+export type HostGuard = (endpoint: string, transport: Transport) => Transport;
+
 interface HttpsOptions extends Pick<TrustedAgentOptions, 'connectMs' | 'maxSockets' | 'onCertificate'> {
   connection: ProxmoxConnection;
   clock: Clock;
+  guardHost?: HostGuard;
 }
 
 /**
  * Creates an HTTPS transport for a cluster. If a node fails, the transport tries the other configured nodes
  * and then any automatically discovered nodes.
  */
-export function createHttpsTransport({ connection, clock, ...options }: HttpsOptions): HttpsTransport {
+export function createHttpsTransport({
+  connection,
+  clock,
+  guardHost = (_endpoint, transport) => transport,
+  ...options
+}: HttpsOptions): HttpsTransport {
   const { alternatives = [], host, port = defaultPort, tls } = connection;
   const open = (address: { host: string; port: number }, trust = tls): NodeConnection => ({
     endpoint: formatEndpoint(address),
     ...createHostTransport({ ...options, host: address.host, port: address.port, tls: trust }),
   });
   const members = new MemberDiscovery({ clock, tls, open: (ip, trust) => open({ host: ip, port }, trust) });
-  const first = members.watch(open({ host, port }));
-  const others = alternatives.map((address) => members.watch(open(address)));
+  const openConfigured = (address: { host: string; port: number }): NodeConnection => {
+    const node = members.watch(open(address));
+    return { ...node, transport: guardHost(node.endpoint, node.transport) };
+  };
+  const first = openConfigured({ host, port });
+  const others = alternatives.map(openConfigured);
   const firstNode = new FailoverNode(first, clock);
   const otherNodes = others.map((node) => new FailoverNode(node, clock));
   const failover = createFailover(() => [firstNode, ...otherNodes, ...members.nodes]);

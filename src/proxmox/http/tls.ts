@@ -3,7 +3,7 @@ import { Agent, type AgentOptions } from 'node:https';
 import { isIP, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { connect, type ConnectionOptions, type PeerCertificate, type TLSSocket } from 'node:tls';
-import type { NodeEndpoint, TlsTrust } from '../../lib/endpoint.ts';
+import { formatEndpoint, type Endpoint, type NodeEndpoint, type TlsTrust } from '../../lib/endpoint.ts';
 import { parseFingerprint } from '../../lib/fingerprint.ts';
 import { describeError } from '../../lib/hub-error.ts';
 import { openProxyTunnel } from '../../lib/proxy.ts';
@@ -84,10 +84,38 @@ export interface ServerCertificate {
   /** Start of the validity period, in the format `Nov 23 00:00:00 2026 GMT`. */
   validFrom: string;
   validTo: string;
+  /** Whether a trusted authority signed the certificate for this host, so that it needs no pin. */
+  isVerified: boolean;
+}
+
+interface CertificateOptions {
+  timeoutMs?: number;
+  signal?: AbortSignal;
+  /** The authority for `isVerified`, in PEM format. Default: those that Node trusts. */
+  ca?: string;
+}
+
+/** Fetches the certificates of the hosts that answer. The message of each failure starts with its host. */
+export async function fetchServerCertificates(
+  endpoints: readonly NodeEndpoint[],
+  options: CertificateOptions,
+): Promise<{ certificates: ServerCertificate[]; failures: string[] }> {
+  const results = await Promise.all(
+    endpoints.map((endpoint) =>
+      fetchServerCertificate({ ...endpoint, ...options }).catch((error: unknown) => {
+        if (!(error instanceof TransportError)) throw error;
+        return `${formatEndpoint(endpoint)}: ${error.message}`;
+      }),
+    ),
+  );
+  return {
+    certificates: results.filter((result) => typeof result !== 'string'),
+    failures: results.filter((result) => typeof result === 'string'),
+  };
 }
 
 /**
- * Fetches a server's certificate, unverified, for display or pinning. Performs only the TLS handshake.
+ * Fetches a server's certificate, even if it is untrusted, for display or pinning. Performs only the TLS handshake.
  *
  * @throws {TransportError} If the server is unreachable.
  */
@@ -96,14 +124,14 @@ export async function fetchServerCertificate({
   port = defaultPort,
   timeoutMs = 10_000,
   signal,
-}: {
-  host: string;
-  port?: number;
-  timeoutMs?: number;
-  signal?: AbortSignal;
-}): Promise<ServerCertificate> {
+  ca,
+}: Endpoint & CertificateOptions): Promise<ServerCertificate> {
   signal?.throwIfAborted();
-  const socket = await startHandshake({ host, port }, { rejectUnauthorized: false }, { timeoutMs, signal });
+  const socket = await startHandshake(
+    { host, port },
+    { rejectUnauthorized: false, ca },
+    { timeoutMs, signal },
+  );
   const onAbort = () => socket.destroy(new Error('aborted'));
   signal?.addEventListener('abort', onAbort);
   try {
@@ -117,6 +145,7 @@ export async function fetchServerCertificate({
       issuer: certificate.issuer.replaceAll('\n', ', '),
       validFrom: certificate.validFrom,
       validTo: certificate.validTo,
+      isVerified: socket.authorized,
     };
   } finally {
     signal?.removeEventListener('abort', onAbort);

@@ -2,12 +2,14 @@ import type { Command } from 'commander';
 import { chooseClustersFile } from '../../../config/clusters-file.ts';
 import type { ClusterConfig } from '../../../config/config.ts';
 import { writeFingerprint } from '../../../config/file-editor.ts';
-import type { ClusterEndpoints } from '../../../lib/endpoint.ts';
+import { listEndpoints, type TlsTrust } from '../../../lib/endpoint.ts';
 import { parseFingerprint } from '../../../lib/fingerprint.ts';
-import { fetchServerCertificate } from '../../../proxmox/http/tls.ts';
+import { reloadHint } from '../../../lib/reload.ts';
+import { fetchServerCertificates, type ServerCertificate } from '../../../proxmox/http/tls.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed } from '../../errors.ts';
-import { writeJson, writeLine } from '../../output/writer.ts';
+import { createNote, styled } from '../../output/text.ts';
+import { writeBlocks, writeJson, writeLine } from '../../output/writer.ts';
 import {
   addStoreOptions,
   selectConfiguredClusters,
@@ -21,7 +23,7 @@ interface PinOptions extends SettingOptions {
   readonly replace?: boolean;
 }
 
-const pinHelp = `\nAfter pinning, only this certificate is accepted. Verify the fingerprint with\n"pvenode cert info" on a node, or pass it with --expect.\n`;
+const pinHelp = `\nAfter pinning, only this certificate is accepted. Verify the fingerprint with\n"pvenode cert info" on a node, or pass it with --expect. A certificate that\na trusted authority signed for the host is not pinned.\n`;
 
 export function registerPin(group: Command, context: CliContext): void {
   const command = group
@@ -38,31 +40,67 @@ export function registerPin(group: Command, context: CliContext): void {
 async function pin(id: string, options: PinOptions, context: CliContext): Promise<void> {
   const [cluster] = selectConfiguredClusters(loadSettings(context, options), id);
   if (!cluster) return;
-  const received = await fetchFingerprints(cluster, context.signal);
-  assertExpectedFingerprints(received, { cluster, options });
+  const { tls } = cluster;
+  const { certificates, failures } = await fetchServerCertificates(listEndpoints(cluster), {
+    signal: context.signal,
+    ca: tls.mode === 'ca' ? tls.ca : undefined,
+  });
+  if (certificates.length === 0) throw createUnreachableError(failures);
+  assertExpectedFingerprints(listFingerprints(certificates), { cluster, options });
+  const pins = choosePins(tls, { certificates, isComplete: failures.length === 0, replace: options.replace });
   const { file } = chooseClustersFile(overrideEnvironment(context.environment, options), context.folder);
-  const isWritten = writeFingerprint(file, id, received);
-  const { stdout } = context;
+  const isChanged = pins.length > 0 || tls.mode === 'fingerprint' || tls.mode === 'insecure';
+  const isWritten = isChanged && writeFingerprint(file, id, pins);
+  const { stdout, stderr } = context;
+  const warnings = failures.map((failure) =>
+    createNote(
+      styled('yellow', '!'),
+      `Cannot connect to ${failure}. Earlier pins are kept. When the host is back, run this command again.`,
+    ),
+  );
   if (options.json) {
-    const [fingerprint, ...others] = received;
-    const all = others.length > 0 ? received : fingerprint;
-    return writeJson(stdout, { clusterId: id, fingerprint: all, file: isWritten ? file : null });
+    const fingerprint = pins.length > 1 ? pins : (pins[0] ?? null);
+    writeJson(stdout, { clusterId: id, fingerprint, file: isWritten ? file : null });
+  } else if (pins.length > 0) {
+    const from = 'This cluster is configured by environment variables. Set PVE_FINGERPRINT to';
+    writeBlocks(context, [isWritten ? `${file}: ${id} is pinned to` : from, ...pins]);
+  } else {
+    writeLine(stdout, `A trusted authority signed the certificate, so ${id} needs no pin.`);
+    if (isWritten) writeLine(stdout, `${file}: ${id} now accepts renewed certificates.`);
+    else if (isChanged) writeLine(stdout, 'Unset PVE_FINGERPRINT, PVE_CA_FILE and PVE_VERIFY.');
   }
-  const from = 'This cluster is configured by environment variables. Set PVE_FINGERPRINT to';
-  writeLine(stdout, isWritten ? `${file}: ${id} is pinned to` : from);
-  for (const fingerprint of received) writeLine(stdout, fingerprint);
+  const next = isChanged ? [isWritten ? reloadHint : 'Then restart the server.'] : [];
+  writeBlocks({ ...context, stdout: options.json ? stderr : stdout }, [...warnings, ...next]);
 }
 
-/** Fetches the distinct certificate fingerprints of a cluster's configured hosts. */
-export async function fetchFingerprints(
-  { host, port, alternatives = [] }: ClusterEndpoints,
-  signal: AbortSignal,
-): Promise<string[]> {
-  const endpoints = [{ host, port }, ...alternatives];
-  const certificates = await Promise.all(
-    endpoints.map((endpoint) => fetchServerCertificate({ ...endpoint, signal })),
-  );
+/**
+ * Chooses the fingerprints to save, or none if every certificate verifies. Only `replace` removes existing pins, and
+ * only if every host answered (`isComplete`), because the file does not say which pin belongs to which host.
+ */
+export function choosePins(
+  tls: TlsTrust,
+  seen: {
+    certificates: readonly Pick<ServerCertificate, 'sha256' | 'isVerified'>[];
+    isComplete: boolean;
+    replace?: boolean;
+  },
+): string[] {
+  const { certificates, isComplete, replace } = seen;
+  const earlier = tls.mode === 'fingerprint' ? [tls.sha256].flat() : [];
+  const isDroppable = earlier.length === 0 || (isComplete && replace);
+  if (isDroppable && certificates.every(({ isVerified }) => isVerified)) return [];
+  return [...new Set([...listFingerprints(certificates), ...(isComplete ? [] : earlier)])];
+}
+
+/** Lists the distinct fingerprints. */
+export function listFingerprints(certificates: readonly Pick<ServerCertificate, 'sha256'>[]): string[] {
   return [...new Set(certificates.map(({ sha256 }) => sha256))];
+}
+
+/** @param failures - The failures of `fetchServerCertificates`. */
+export function createUnreachableError(failures: readonly string[]): CommandFailed {
+  const message = `Cannot connect to ${failures.join('; ')}. Check the address, the port and the firewall.`;
+  return new CommandFailed('UNREACHABLE', message);
 }
 
 function assertExpectedFingerprints(

@@ -41,7 +41,7 @@ async function probe(target: string, options: ProbeOptions, context: CliContext)
   const { stdout } = context;
   if (!options.json) for (const line of describeCertificate(certificate, cluster)) writeLine(stdout, line);
   const details = cluster ? await fetchClusterDetails(cluster, context) : undefined;
-  const { pem: _pem, ...summary } = certificate;
+  const { pem: _pem, isVerified: _isVerified, ...summary } = certificate;
   if (options.json) return writeJson(stdout, { certificate: summary, clusterId: cluster?.id, ...details });
   writeBlocks(context, details ? describeClusterDetails(details) : unconfiguredHostHint);
 }

@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { InvalidArgumentError, type Command } from 'commander';
 import type { ClusterConfig } from '../../../config/config.ts';
 import { privateFileMode } from '../../../lib/file-permissions.ts';
+import { reloadHint } from '../../../lib/reload.ts';
 import { parsePortArgument } from '../../arguments.ts';
 import { waitForAbort, type CliContext } from '../../context.ts';
 import { writeJson, writeLine } from '../../output/writer.ts';
@@ -80,6 +81,7 @@ async function serveSimulator(options: SimulatorOptions, context: CliContext): P
       for (const { cluster, node, url, fingerprint } of addresses)
         writeLine(stdout, `${node ? `${cluster}/${node}` : cluster}  ${url}  fingerprint ${fingerprint}`);
       writeLine(stdout, `Debian 13 mirror  ${mirror.url}`);
+      if (options.writeClusters !== undefined) writeLine(stdout, reloadHint);
     }
     await waitForAbort(context.signal);
   } finally {

@@ -5,10 +5,10 @@ import type { InitOptions } from './prompts.ts';
 
 const help = `
 Creates clusters.yaml or adds a cluster to the existing clusters file. For a
-cluster that is already in the file, it adds cloud images or prepares classes.
-Changes nothing in Proxmox, but prints the commands that do. With --yes or
---paused there are no prompts, and the API token is read from PVE_TOKEN or from
-the file named by PVE_TOKEN_FILE.
+cluster that is already in the file, it adds cloud images, prepares classes or
+replaces the API token. Changes nothing in Proxmox, but prints the commands that
+do. With --yes or --paused there are no prompts, and the API token is read from
+PVE_TOKEN or from the file named by PVE_TOKEN_FILE.
 
 Examples:
   hub init
@@ -21,8 +21,8 @@ export function registerInit(program: Command, context: CliContext): void {
   program
     .command('init')
     .description('connect a Proxmox VE cluster with a guided setup')
-    .option('--address <host>', 'host[:port] or URL of a node; separate several nodes with commas')
-    .option('--fingerprint <sha256>', 'expected certificate fingerprint of each node')
+    .option('--address <host>', 'host[:port] or URL of a node; separate nodes of one cluster with commas')
+    .option('--fingerprint <sha256>', 'expected certificate fingerprint of each node, unless it verifies')
     .option('--id <id>', 'ID for the cluster (default: cluster1, cluster2, ...)')
     .addOption(
       new Option('--use <goal...>', 'what to set up (default: templates)').choices([

@@ -5,22 +5,24 @@ import { readCluster } from '../../../config/clusters.ts';
 import type { ClusterConfig } from '../../../config/config.ts';
 import { ConfigError, type ConfigIssue } from '../../../config/errors.ts';
 import { addClusterSecrets, requireSecrets } from '../../../config/secret-sources.ts';
+import { Secret } from '../../../config/secret.ts';
 import {
+  checkHosts,
   diagnoseCluster,
   withDiagnosticClient,
   withDuplicateClusterGuard,
   type CheckResult,
 } from '../../../features/doctor/index.ts';
 import { replicationPolicySchema } from '../../../features/replication/index.ts';
-import { formatToken } from '../../../lib/account.ts';
+import { formatToken, parseToken, type TokenId } from '../../../lib/account.ts';
 import { abortable } from '../../../lib/concurrency.ts';
 import { formatEndpoint, listEndpointAliases, type NodeEndpoint } from '../../../lib/endpoint.ts';
 import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
-import { TransportError } from '../../../proxmox/http/transport.ts';
+import { fetchServerCertificates } from '../../../proxmox/http/tls.ts';
 import { readLoginPageVersion } from '../../../proxmox/login-page.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
 import { writeBlocks } from '../../output/writer.ts';
-import { areAllExpected, fetchFingerprints } from '../clusters/pin.ts';
+import { areAllExpected, createUnreachableError, listFingerprints } from '../clusters/pin.ts';
 import { printDiagnosis } from '../doctor.ts';
 import { account, checkGoals, chooseGoals, formatSetupCommands } from './goals.ts';
 import { printWarnings, promptChoice, promptText, type Goal, type SetupContext } from './prompts.ts';
@@ -29,19 +31,24 @@ import { printWarnings, promptChoice, promptText, type Goal, type SetupContext }
 export interface ConnectionEntry {
   readonly id: string;
   readonly host: string | string[];
-  readonly fingerprint: string | string[];
+  /** Omitted if the certificates verify, because a pin would refuse their successors. */
+  readonly fingerprint?: string | string[];
   readonly token: string;
 }
 
 interface Server {
   readonly endpoints: readonly [NodeEndpoint, ...NodeEndpoint[]];
   readonly fingerprints: string[];
+  /** Whether a trusted authority signed the certificate of every endpoint. */
+  readonly isVerified: boolean;
 }
 
 export interface Connection {
   readonly cluster: ClusterConfig;
   /** Undefined if the clusters file already has the cluster. */
   readonly entry?: ConnectionEntry;
+  /** The token that replaces the credentials of a cluster that is already in the file. */
+  readonly newToken?: string;
   readonly goals: ReadonlySet<Goal>;
 }
 
@@ -56,17 +63,19 @@ const addressSchema = z
   .pipe(clusterEntrySchema.shape.host)
   .transform((host) => listNodeEndpoints({ host }));
 
-/** Parses a complete API token, or only the secret that `pveum` prints for the suggested account. */
-const tokenSchema = z
-  .string()
-  .trim()
-  .transform((text) => (z.guid().safeParse(text).success ? formatToken({ ...account, secret: text }) : text))
-  .pipe(clusterEntrySchema.shape.token.unwrap());
+/** Creates a parser for a complete API token, or only the secret that `pveum` prints for the token `id`. */
+function createTokenSchema(id: TokenId) {
+  return z
+    .string()
+    .trim()
+    .transform((text) => (z.guid().safeParse(text).success ? formatToken({ ...id, secret: text }) : text))
+    .pipe(clusterEntrySchema.shape.token.unwrap());
+}
 
 /**
  * Collects and checks the connection settings. The token is sent only after the certificate is confirmed.
  *
- * @throws {CommandFailed} `FINGERPRINT_MISMATCH`; `CHECKS_FAILED` in an unattended setup.
+ * @throws {CommandFailed} `FINGERPRINT_MISMATCH`, `OTHER_CLUSTER`; `CHECKS_FAILED` in an unattended setup.
  */
 export async function connectCluster(
   context: SetupContext,
@@ -77,18 +86,18 @@ export async function connectCluster(
   const known = existing.find((cluster) =>
     listEndpointAliases(cluster).some((alias) => addresses.has(alias.toLowerCase())),
   );
-  if (known) return reconnectCluster(context, known);
-  await confirmFingerprints(context, server.fingerprints);
+  if (known) return reconnectCluster(context, known, server);
+  await confirmFingerprints(context, server);
   const id = await promptId(context, existing);
   const version = await readVersion(context, server);
   const goals = await chooseGoals(context, version);
   const host = unwrapSingle(server.endpoints.map(formatEndpoint));
-  const fingerprint = unwrapSingle(server.fingerprints);
+  const pin = server.isVerified ? {} : { fingerprint: unwrapSingle(server.fingerprints) };
   const provided = requireSecrets(context)['PVE_TOKEN'] || undefined;
   if (provided === undefined) await printAccountCommands(context, goals, version);
   let token = await promptToken(context, provided);
   for (;;) {
-    const entry = { id, host, fingerprint, token };
+    const entry = { id, host, ...pin, token };
     const connection = { cluster: toClusterConfig(context, entry), entry, goals };
     const checks = await runChecks(context, connection, existing);
     const action = await chooseNextAction(context, checks, { canChangeToken: true });
@@ -97,16 +106,41 @@ export async function connectCluster(
   }
 }
 
-async function reconnectCluster(context: SetupContext, cluster: ClusterConfig): Promise<Connection> {
-  if ((context.options.id ?? cluster.id) !== cluster.id)
+/** Checks a cluster that is already in the file. A token in PVE_TOKEN or from the dialog replaces its credentials. */
+async function reconnectCluster(
+  context: SetupContext,
+  saved: ClusterConfig,
+  server: Server,
+): Promise<Connection> {
+  if ((context.options.id ?? saved.id) !== saved.id)
     throw new UsageError(
-      `--address is already in the clusters file as ${cluster.id}. Use that ID, or omit --id.`,
+      `--address is already in the clusters file as ${saved.id}. Use that ID, or omit --id.`,
     );
-  writeBlocks(context, ['', `This is cluster ${cluster.id}. Its connection and policy stay as they are.`]);
-  const connection = { cluster, goals: await chooseGoals(context) };
+  writeBlocks(context, ['', `This is cluster ${saved.id}. Its hosts and policy stay as they are.`]);
+  const aliases = listEndpointAliases(saved).map((alias) => alias.toLowerCase());
+  const ignored = server.endpoints
+    .map(formatEndpoint)
+    .filter((host) => !aliases.includes(host.toLowerCase()));
+  printWarnings(
+    context,
+    ignored.map(
+      (host) =>
+        `${host} is not added. List it under "host" in the clusters file if it is in this cluster, and otherwise run "hub init" for it alone.`,
+    ),
+  );
+  const goals = await chooseGoals(context);
+  const savedToken = saved.token?.reveal();
+  const tokenId = parseToken(savedToken ?? '');
+  const provided = requireSecrets(context)['PVE_TOKEN'] || undefined;
+  let token = provided && (await promptToken(context, provided, tokenId));
   for (;;) {
+    const newToken = token === savedToken ? undefined : token;
+    const cluster = newToken ? { ...saved, token: new Secret(newToken) } : saved;
+    const connection = { cluster, newToken, goals };
     const checks = await runChecks(context, connection, []);
-    if ((await chooseNextAction(context, checks)) === 'continue') return connection;
+    const action = await chooseNextAction(context, checks, { canChangeToken: true });
+    if (action === 'continue') return connection;
+    if (action === 'token') token = await promptToken(context, undefined, tokenId);
   }
 }
 
@@ -138,20 +172,21 @@ async function promptServer(context: SetupContext): Promise<Server> {
     provided,
     schema: addressSchema,
   });
-  const [first, ...alternatives] = endpoints;
-  try {
-    return { endpoints, fingerprints: await fetchFingerprints({ ...first, alternatives }, context.signal) };
-  } catch (error) {
-    if (!(error instanceof TransportError)) throw error;
-    const message = `Cannot connect to ${endpoints.map(formatEndpoint).join(', ')}: ${error.message}. Check the address, the port and the firewall.`;
-    if (provided !== undefined) throw new CommandFailed('UNREACHABLE', message, { cause: error });
-    printWarnings(context, [message]);
-    return promptServer(context);
-  }
+  const { certificates, failures } = await fetchServerCertificates(endpoints, { signal: context.signal });
+  const isVerified = certificates.every((certificate) => certificate.isVerified);
+  if (failures.length === 0) return { endpoints, fingerprints: listFingerprints(certificates), isVerified };
+  const error = createUnreachableError(failures);
+  if (provided !== undefined) throw error;
+  printWarnings(context, [error.message]);
+  return promptServer(context);
 }
 
-async function confirmFingerprints(context: SetupContext, received: readonly string[]): Promise<void> {
+async function confirmFingerprints(context: SetupContext, server: Server): Promise<void> {
+  const { fingerprints: received, isVerified } = server;
   const expected = context.options.fingerprint;
+  if (isVerified)
+    writeBlocks(context, ['', 'A trusted authority signed the certificate, so it is not pinned.']);
+  if (isVerified && expected === undefined) return;
   writeBlocks(context, ['', 'Certificate fingerprint (SHA-256):', ...received]);
   if (expected === undefined && !context.isInteractive)
     throw new UsageError('--fingerprint is required. Run "pvenode cert info" on the node to get it.');
@@ -218,9 +253,19 @@ async function printAccountCommands(
   ]);
 }
 
-function promptToken(context: SetupContext, provided: string | undefined): Promise<string> {
+function promptToken(
+  context: SetupContext,
+  provided: string | undefined,
+  id: TokenId = account,
+): Promise<string> {
   const message = 'API token: the "value" that pveum printed, or user@realm!id=secret';
-  return promptText(context, { message, option: 'PVE_TOKEN', provided, schema: tokenSchema, isSecret: true });
+  return promptText(context, {
+    message,
+    option: 'PVE_TOKEN',
+    provided,
+    schema: createTokenSchema(id),
+    isSecret: true,
+  });
 }
 
 async function runChecks(
@@ -229,6 +274,9 @@ async function runChecks(
   existing: readonly ClusterConfig[],
 ): Promise<CheckResult[]> {
   writeBlocks(context, ['', 'Checking the cluster...']);
+  const hosts = await abortable(checkHosts(cluster, context), context.signal);
+  const foreign = hosts.find(({ severity }) => severity === 'ERROR');
+  if (foreign) throw new CommandFailed('OTHER_CLUSTER', `Nothing was saved: ${foreign.message}.`);
   const comparable = existing.filter(({ token, password }) => token ?? password);
   const all = await withDuplicateClusterGuard([...comparable, cluster], context, (guard) =>
     withDiagnosticClient(cluster, { ...context, guard }, async (client) => {
@@ -238,7 +286,7 @@ async function runChecks(
     }),
   );
   // These findings depend on choices that come later. The plan review reports them.
-  const checks = all.filter(
+  const checks = [...all, ...hosts].filter(
     ({ subject, severity }) =>
       subject !== 'trust' && subject !== 'vmids' && (subject !== 'templates' || severity === 'ERROR'),
   );

@@ -4,8 +4,9 @@ import { dirname } from 'node:path';
 import { chooseClustersFile } from '../../../config/clusters-file.ts';
 import { readSingleCluster } from '../../../config/clusters.ts';
 import type { ClusterConfig, Config } from '../../../config/config.ts';
-import { appendEntries } from '../../../config/file-editor.ts';
+import { appendEntries, writeToken } from '../../../config/file-editor.ts';
 import { loadDatabaseUrl } from '../../../config/loader.ts';
+import { clusterSecretVariables } from '../../../config/secret-sources.ts';
 import { planInitialRun, scanForDoctor, withDiagnosticClient } from '../../../features/doctor/index.ts';
 import { familySchema, type FamilySpec } from '../../../features/families/index.ts';
 import {
@@ -17,6 +18,7 @@ import { readDefaultRange } from '../../../guests/index.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { previewProof, type StoreReader } from '../../../inventory/proof/verification.ts';
 import { abortable } from '../../../lib/concurrency.ts';
+import { reloadHint } from '../../../lib/reload.ts';
 import { quoteShell } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import type { CliContext } from '../../context.ts';
@@ -80,22 +82,35 @@ export async function runSetup(options: InitOptions, cli: CliContext): Promise<v
     collectChoices(context, client, { ...connection, existing: parseFamilies(existing.families) }),
   );
   context.signal.throwIfAborted();
-  const isChanged = entry !== undefined || families.length > 0;
-  if (isChanged) appendEntries(file, { clusters: entry ? [entry] : [], families });
+  const hasEntries = entry !== undefined || families.length > 0;
+  if (hasEntries) appendEntries(file, { clusters: entry ? [entry] : [], families });
+  const isChanged = saveToken(context, file, connection) || hasEntries;
 
   writeBlocks(context, [
     '',
     isChanged ? `Saved cluster ${connection.cluster.id} in ${file}.` : 'The clusters file needs no change.',
     ...describeNextSteps(connection, parseFamilies(families), policy),
+    // With systemd, the setup restarts the service itself.
+    ...(isChanged && existing.clusters.length > 0 && !service?.systemctl ? [reloadHint] : []),
   ]);
   if (service) return startService(context, service);
   writeBlocks(context, [
     '',
     `Start the server with: hub serve${options.clusters ? ` --clusters ${quoteShell(options.clusters)}` : ''}`,
-    ...(existing.clusters.length > 0
-      ? ['If the server is already running, restart it or send it SIGHUP.']
-      : []),
   ]);
+}
+
+/** Saves a replaced token, or says where it belongs. Returns whether the file changed. */
+function saveToken(context: SetupContext, file: string, { cluster, newToken }: Connection): boolean {
+  if (newToken === undefined) return false;
+  const isSaved = writeToken(file, cluster.id, newToken);
+  const { token: variable } = clusterSecretVariables(cluster.id);
+  if (isSaved) writeBlocks(context, ['', `Replaced the API token of cluster ${cluster.id}.`]);
+  else
+    printWarnings(context, [
+      `The token was not saved, because the clusters file holds no credentials of ${cluster.id}. If it is new, put it into ${variable} or its secret file, and restart the server.`,
+    ]);
+  return isSaved;
 }
 
 function describeNextSteps(

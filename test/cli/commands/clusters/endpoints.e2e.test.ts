@@ -112,8 +112,8 @@ describe('the connection error message', () => {
     expect((await hub('scan')).stderr).toContain('hub cluster probe lab');
   });
 
-  it('suggests `hub doctor` if the token is rejected', async () => {
+  it('suggests replacing the token and reloading if the token is rejected', async () => {
     configure({ host: `[::1]:${port}`, token: `${user}!hub=wrong` });
-    expect((await hub('scan')).stderr).toContain('hub doctor --cluster lab');
+    expect((await hub('scan')).stderr).toMatch(/clusters file[^]*hub init[^]*SIGHUP/);
   });
 });
