@@ -51,3 +51,10 @@ test('no list is a Prisma relation field, which would be loaded before the budge
   expect(relations.length).toBeGreaterThan(0);
   expect(relations.filter(({ type }) => isListType(getNullableType(type))).map(String)).toEqual([]);
 });
+
+test('the API answers a few aliases of `problems`, and rejects many', async () => {
+  const select = (length: number) =>
+    hub.query(`{ ${Array.from({ length }, (_, index) => `a${index}: problems { key }`).join(' ')} }`);
+  expect((await select(2)).errors).toBeUndefined();
+  expect((await select(15)).errors?.[0]?.extensions['code']).toBe('OPERATION_TOO_COMPLEX');
+});
