@@ -163,5 +163,12 @@ export {
 } from './tasks.ts';
 export { describePoolShortage, findPoolShortage, listTargetStorages, PoolWatch } from './thin-pools.ts';
 export { createUpdateStepHandler, readRejectedUpdates, type RemoteCopyAccess } from './update-step.ts';
-export { addAdvice, addVolumeAdvice, findLeftoverVolumes, findUnreferencedVolumes } from './volumes.ts';
+export {
+  addAdvice,
+  addLeftVolumes,
+  findLeftoverVolumes,
+  findUnreferencedVolumes,
+  removePartialVolumes,
+} from './volumes.ts';
 export { chooseDefaultRange, listVmidsAfter, readDefaultRange, readLastVmid, recordVmid } from './vmids.ts';
+export { readLeftVolumes } from './leftovers/volumes.ts';

@@ -166,11 +166,22 @@ const diskWriteSchema = z.object({
   pools: z.array(
     z.object({ storage: z.string(), vgname: z.string().optional(), thinpool: z.string().optional() }),
   ),
+  /** The nominal size of the disks, if it is known. */
+  bytes: z.number().optional(),
+  /** In KiB/s. */
+  bandwidthLimit: z.number().optional(),
   /** The deadline for the next check, in epoch milliseconds. Set while an unconfirmed write could fill a pool. */
   checkBy: z.number().optional(),
 });
 
 export type DiskWrite = z.output<typeof diskWriteSchema>;
+
+/** The volumes that the step's tasks left without a guest. Each is an error until a scan finds that it is gone. */
+export const leftVolumesSchema = z.array(
+  z.object({ clusterId: z.string(), node: z.string(), volume: z.string(), vmid: z.int() }),
+);
+
+export type LeftVolume = z.output<typeof leftVolumesSchema>[number];
 
 const cloneStateSchema = z.object({
   ...rollbackStateSchema.shape,
@@ -198,14 +209,14 @@ const cloneStateSchema = z.object({
   avoid: z.array(z.int()).default([]),
   /** The reason why the finished guest could not be started. */
   startError: z.string().optional(),
-  /** Warnings to report when the step finishes. */
-  advice: z.string().optional(),
+  leftVolumes: leftVolumesSchema.optional(),
 });
 
 const removeStateSchema = z.object({
   recipe: removeOptionsSchema,
   /** Warnings about disk volumes that remain on storage after the guest is deleted. */
   advice: z.string().optional(),
+  leftVolumes: leftVolumesSchema.optional(),
 });
 
 export type CloneState = z.output<typeof cloneStateSchema>;
@@ -226,6 +237,13 @@ export function readFailureCode(step: Pick<StepRow, 'parameters' | 'errorCode'>)
 /** Parses a removal step's `parameters`. @throws {ZodError} If the stored state is invalid. */
 export function readRemoveState(step: Pick<StepRow, 'parameters'>): RemoveState {
   return removeStateSchema.parse(JSON.parse(step.parameters));
+}
+
+const volumeStateSchema = z.looseObject({ leftVolumes: leftVolumesSchema.optional() });
+
+/** Parses the left volumes in the `parameters` of any step, and keeps the other keys. */
+export function readVolumeState(parameters: string): z.output<typeof volumeStateSchema> {
+  return volumeStateSchema.parse(JSON.parse(parameters));
 }
 
 export function readRemoveOptions(step: Pick<StepRow, 'parameters'>): RemoveOptions {

@@ -21,16 +21,22 @@ import { countDone, createCopySum, createRateMeter } from './copy-progress.ts';
 /**
  * Waits for a Proxmox task to finish and records its progress on the step. The outcome may be `unknown`.
  *
- * @param onPoll - `PoolWatch.poll`, if the task writes a disk.
+ * @param onPoll - `PoolWatch.poll`, if the task writes a disk. Receives the bytes that the log has reported.
  */
 export async function awaitTask(
   context: StepContext,
   step: StepRow,
   upid: string,
-  onPoll?: () => Promise<void>,
+  onPoll?: (sent: number) => Promise<void>,
 ): Promise<TaskResult> {
   const { client, progress, signal } = context;
-  const onProgress = createListener(context, step);
+  const addDisk = createCopySum();
+  const record = createProgressRecorder(context, step);
+  let sent = 0;
+  const onProgress = (disk: TaskProgress) => {
+    sent = addDisk(disk);
+    record(sent);
+  };
   const onUnreachable = (reason: string) =>
     context.logger.warn(
       { stepId: step.id, upid },
@@ -38,7 +44,13 @@ export async function awaitTask(
     );
   try {
     return await withSpan({ name: 'task', about: { upid, vmid: step.vmid } }, () =>
-      waitForTask(client, { upid, signal, onProgress, onPoll, onUnreachable }),
+      waitForTask(client, {
+        upid,
+        signal,
+        onProgress,
+        onPoll: onPoll && (() => onPoll(sent)),
+        onUnreachable,
+      }),
     );
   } finally {
     await progress.close(step);
@@ -50,14 +62,13 @@ export async function abortTask({ client, signal }: StepContext, upid: string): 
   await ignoreProxmoxError(stopTask(client, upid, { signal }), 'TASK_NOT_FOUND', 'FORBIDDEN');
 }
 
-/** Converts per-disk progress from the task log to the step's total progress and transfer rate. */
-function createListener({ progress, clock }: StepContext, step: StepRow): (disk: TaskProgress) => void {
-  const addDisk = createCopySum();
+/** Converts the bytes that a task has copied to the step's total progress and transfer rate. */
+function createProgressRecorder({ progress, clock }: StepContext, step: StepRow): (sent: number) => void {
   const sampleRate = createRateMeter();
-  return (disk) => {
+  return (sent) => {
     if (step.bytesTotal === 0n) return;
     const now = clock.now();
-    const bytesDone = countDone(step, addDisk(disk));
+    const bytesDone = countDone(step, sent);
     const bytesPerSecond = sampleRate(bytesDone, now) ?? null;
     progress.record(step, { bytesDone, bytesPerSecond, progressAt: new Date(now) });
   };

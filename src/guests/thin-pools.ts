@@ -14,6 +14,7 @@ import {
 } from '../proxmox/endpoints/storages.ts';
 import { isProxmoxError } from '../proxmox/errors.ts';
 import type { PresentGuest } from './inspection.ts';
+import { getReserveBytes } from './preconditions/space.ts';
 import { formatCloneState, readCloneState, type DiskWrite } from './step-state.ts';
 import { readTaskHistory } from './tasks.ts';
 
@@ -22,23 +23,72 @@ const noSpaceTimeoutMs = 60_000;
 const minPollIntervalMs = 2_000;
 /** The time needed for the next reading and for stopping the task. */
 const reactionMs = 15_000;
+/** The longest time that written data stays in the page cache, where the pool's usage does not show it. */
+const cacheMs = 35_000;
+/** The longest time between two polls of a task. */
+const pollMs = 5_000;
+/** A copy that reports a higher rate is taken to be skipping zeros. In KiB/s, like a bandwidth limit. */
+const maxWriteRate = 512 * 1024;
+
+/** The bytes that a task's log has reported at a poll, and the time of the poll in epoch milliseconds. */
+export interface SentSample {
+  at: number;
+  sent: number;
+}
 
 /**
- * Returns the part of a pool that is full or about to be. The margin is the space that the pool needs to keep
- * growing until a task is stopped: at least 1% or 1 GiB, whichever is less, and at most 5%.
+ * Estimates the most bytes that a copy would still add to a pool's usage if it were stopped after the next reading:
+ * those in the page cache, and those that it writes until then. Sent bytes include zeros, which take no space, so
+ * only the last 35 seconds count. A copy whose log shows no rate is taken to write as fast as it may.
  *
- * @param earlier - The previous reading and its age. Omit it if nothing is being written.
+ * @param samples - Every poll of the task, oldest first.
+ */
+export function estimatePendingBytes(
+  samples: readonly SentSample[],
+  { bytes = Infinity, bandwidthLimit = Infinity }: Pick<DiskWrite, 'bytes' | 'bandwidthLimit'>,
+): number {
+  // The log may be silent for 30 seconds, so the rate is measured between changes, starting at the last zero.
+  const changes = samples.filter(({ sent }, index) => sent !== samples[index + (sent === 0 ? 1 : -1)]?.sent);
+  const last = changes.at(-1);
+  const first = changes.findLast(({ at }) => at <= (last?.at ?? 0) - cacheMs) ?? changes[0];
+  if (!first || !last) return 0;
+  const rate = first === last ? Infinity : (last.sent - first.sent) / Math.max(pollMs, last.at - first.at);
+  const maxRate = (Math.min(bandwidthLimit, maxWriteRate) * 1024) / 1000;
+  const elapsedMs = (samples.at(-1)?.at ?? 0) - (samples[0]?.at ?? 0);
+  const horizonMs = cacheMs + reactionMs;
+  const unflushed = last.at - first.at >= cacheMs ? bytes - first.sent : bytes;
+  return Math.max(
+    0,
+    Math.min(rate * horizonMs, maxRate * Math.min(horizonMs, elapsedMs + pollMs), unflushed),
+  );
+}
+
+/** What is known about the writes to a pool. Empty if nothing is being written. */
+interface PoolLoad {
+  /** The previous reading and its age. */
+  earlier?: { usage: ThinPoolUsage; ageMs: number };
+  /** The share of the data space that the policy keeps free. */
+  reservePercent?: number;
+  /** The sum of `estimatePendingBytes` for all copies to the pool. */
+  pendingBytes?: number;
+}
+
+/**
+ * Returns the part of a pool that is full or about to be. Its data space must stay above the reserve and hold the
+ * pending bytes. Both parts also keep the space that they need to continue their visible growth until a task is
+ * stopped: at least 1% or 1 GiB, whichever is less, and at most 5%.
  */
 export function findPoolShortage(
   usage: ThinPoolUsage,
-  earlier?: { usage: ThinPoolUsage; ageMs: number },
+  { earlier, reservePercent = 0, pendingBytes = 0 }: PoolLoad = {},
 ): keyof ThinPoolUsage | undefined {
   return (['data', 'metadata'] as const).find((part) => {
     if (!usage[part]?.size) return false;
     const { size, used } = usage[part];
     const growth = used - (earlier?.usage[part]?.used ?? used);
     const expected = (growth * reactionMs) / Math.max(1, earlier?.ageMs ?? 1);
-    return size - used <= Math.max(Math.min(size * 0.01, 2 ** 30), Math.min(size * 0.05, expected));
+    const needed = part === 'data' ? Math.max(getReserveBytes(size, reservePercent), pendingBytes) : 0;
+    return size - used <= Math.max(needed, Math.min(size * 0.01, 2 ** 30), Math.min(size * 0.05, expected));
   });
 }
 
@@ -57,6 +107,8 @@ export class PoolWatch {
   readonly #context: StepContext;
   readonly #client: ProxmoxClient;
   readonly #phase: string;
+  readonly #stepId: number;
+  readonly #samples: SentSample[] = [];
   #write: DiskWrite | undefined;
   #last: { at: number; usages: ThinPoolUsage[] } | undefined;
 
@@ -65,6 +117,7 @@ export class PoolWatch {
     this.#context = context;
     this.#client = client;
     this.#phase = step.phase;
+    this.#stepId = step.id;
     this.#write = readCloneState(step).write;
   }
 
@@ -77,24 +130,39 @@ export class PoolWatch {
    */
   async begin(
     step: StepRow,
-    target: { node: string; storages: readonly string[]; bytes?: number },
+    target: { node: string; storages: readonly string[]; bytes?: number; bandwidthLimit?: number },
   ): Promise<StepRow> {
-    const { node, storages, bytes = Number(step.bytesTotal) || Infinity } = target;
+    const { node, storages, bytes = Number(step.bytesTotal) || undefined } = target;
+    const { bandwidthLimit = readCloneState(step).recipe.bandwidthLimit } = target;
     const pools = await this.#findPools(storages);
-    const write = { phase: this.#phase, clusterId: this.#client.clusterId, node, pools };
+    const write = {
+      phase: this.#phase,
+      clusterId: this.#client.clusterId,
+      node,
+      pools,
+      bytes,
+      bandwidthLimit,
+    };
+    const usages = await this.#check(write, await this.#readLoad(write, 0));
     // Twice the size leaves room for a concurrent copy.
-    const mayFill = (await this.#check(write)).some(({ data }) => data.size - data.used < 2 * bytes);
+    const mayFill = usages.some(({ data }) => data.size - data.used < 2 * (bytes ?? Infinity));
     const checkBy = mayFill ? this.#context.clock.now() + noSpaceTimeoutMs : undefined;
     return this.#save(step, { ...write, checkBy });
   }
 
-  /** @throws {StepFailure} `STORAGE_FULL`. The step's rollback then stops the task and removes the copy. */
-  readonly poll = async (): Promise<void> => {
+  /**
+   * @param sent - The bytes that the task's log has reported. Omit it if no task is being followed.
+   * @throws {StepFailure} `STORAGE_FULL`. The step's rollback then stops the task.
+   */
+  readonly poll = async (sent?: number): Promise<void> => {
     const write = this.#write;
     const { clock } = this.#context;
-    if (write?.phase !== this.#phase || clock.now() - (this.#last?.at ?? 0) < minPollIntervalMs) return;
+    if (write?.phase !== this.#phase || write.pools.length === 0) return;
+    if (sent !== undefined) this.#samples.push({ at: clock.now(), sent });
+    if (clock.now() - (this.#last?.at ?? 0) < minPollIntervalMs) return;
+    const pendingBytes = sent === undefined ? 0 : estimatePendingBytes(this.#samples, write);
     try {
-      await this.#check(write, this.#last);
+      await this.#check(write, await this.#readLoad(write, pendingBytes), this.#last);
     } catch (error) {
       // A missed reading matters only if `checkBy` passes.
       if (isProxmoxError(error) || (error instanceof StepFailure && error.action === 'retry')) return;
@@ -155,8 +223,35 @@ export class PoolWatch {
       .map(({ storage, vgname, thinpool }) => ({ storage, vgname, thinpool }));
   }
 
+  /** Adds the reserve and the other steps that write to the same pool, which are taken to be as fast as this one. */
+  async #readLoad(write: DiskWrite, ownBytes: number): Promise<PoolLoad> {
+    // A linked clone takes no space, so it may be made within the reserve.
+    if (write.pools.length === 0 || write.bytes === 0) return {};
+    const reservePercent = await this.#context.readReservePercent(write.clusterId);
+    if (ownBytes === 0) return { reservePercent };
+    const others = await this.#context.store.prisma.replicationStep.findMany({
+      where: {
+        id: { not: this.#stepId },
+        phase: { in: ['CLONING', 'MIGRATING', 'IMPORTING'] },
+        upid: { not: null },
+      },
+      select: { phase: true, parameters: true },
+    });
+    const pendingBytes = others.reduce((sum, step) => {
+      const other = readCloneState(step).write;
+      const isSamePool =
+        other?.phase === step.phase &&
+        other.clusterId === write.clusterId &&
+        other.node === write.node &&
+        other.pools.some((pool) => write.pools.some(({ storage }) => storage === pool.storage));
+      return isSamePool ? sum + Math.min(ownBytes, other.bytes ?? Infinity) : sum;
+    }, ownBytes);
+    return { reservePercent, pendingBytes };
+  }
+
   async #check(
     { node, pools }: Pick<DiskWrite, 'node' | 'pools'>,
+    load: PoolLoad = {},
     last?: { at: number; usages: ThinPoolUsage[] },
   ): Promise<ThinPoolUsage[]> {
     const { clock, signal } = this.#context;
@@ -167,10 +262,11 @@ export class PoolWatch {
         const message = `Cannot check the thin pool of storage ${pool.storage} on ${node}, because the storage is not active.`;
         throw new StepFailure('retry', { code: 'STORAGE_UNAVAILABLE', message });
       }
-      const earlier = last?.usages[index];
-      const part = findPoolShortage(usage, earlier && { usage: earlier, ageMs: clock.now() - last.at });
+      const before = last?.usages[index];
+      const earlier = before && { usage: before, ageMs: clock.now() - last.at };
+      const part = findPoolShortage(usage, { ...load, earlier });
       if (part !== undefined) {
-        const message = `Cannot write to storage ${pool.storage} on ${node}: ${describePoolShortage(usage, part)}. Free some space or extend the pool.`;
+        const message = `Cannot write to storage ${pool.storage} on ${node}: ${describePoolShortage(usage, part, load)}. Free some space or extend the pool.`;
         throw new StepFailure('give-up', { code: 'STORAGE_FULL', message });
       }
       usages.push(usage);
@@ -181,8 +277,18 @@ export class PoolWatch {
 }
 
 /** Explains a result of `findPoolShortage`. */
-export function describePoolShortage(usage: ThinPoolUsage, part: keyof ThinPoolUsage): string {
+export function describePoolShortage(
+  usage: ThinPoolUsage,
+  part: keyof ThinPoolUsage,
+  { reservePercent = 0, pendingBytes = 0 }: PoolLoad = {},
+): string {
   const { used, size }: Usage = usage[part] ?? usage.data;
-  const percent = Math.floor((100 * used) / size);
-  return `the thin pool has used ${percent}% of its ${part} space, and a full pool damages the disks in it`;
+  const state = `the thin pool has used ${Math.floor((100 * used) / size)}% of its ${part} space`;
+  if (part === 'data' && reservePercent > 0 && size - used <= getReserveBytes(size, reservePercent))
+    return `${state} and has reached the policy's ${reservePercent}% reserve (reservePercent)`;
+  const isTooFast = part === 'data' && size - used <= pendingBytes;
+  const risk = isTooFast
+    ? ', the copy could fill the rest before its data shows (a bandwidthLimit reduces this risk)'
+    : '';
+  return `${state}${risk}, and a full pool damages the disks in it`;
 }

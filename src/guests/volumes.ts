@@ -1,25 +1,34 @@
+import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
 import { finalPhases, isTransient, type StepContext, type StepRow } from '../jobs/index.ts';
 import { quoteShell } from '../lib/shell.ts';
-import { listStorageContent } from '../proxmox/endpoints/storages.ts';
+import { deleteVolume, listStorageContent } from '../proxmox/endpoints/storages.ts';
+import { getTaskLog } from '../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../proxmox/errors.ts';
+import { waitForTask } from '../proxmox/tasks/polling.ts';
+import { parseUpid } from '../proxmox/tasks/upid.ts';
+import type { Database } from '../store/database.ts';
 import { inspectVmid, type PresentGuest, type GuestInspection } from './inspection.ts';
-import { readCloneState, requireVmid } from './step-state.ts';
+import {
+  leftVolumesSchema,
+  readCloneState,
+  readVolumeState,
+  requireVmid,
+  type LeftVolume,
+} from './step-state.ts';
 
 /** A volume that is named after a VMID but not referenced by a guest configuration. */
-export interface UnreferencedVolume {
-  node: string;
-  volume: string;
+export type UnreferencedVolume = Pick<LeftVolume, 'node' | 'volume'>;
+
+interface ListedVolume extends LeftVolume, StorageLocation {
+  /** The creation time in epoch seconds, if the storage reports it. */
+  ctime?: number;
 }
 
 /**
- * Finds volumes left by a killed Proxmox worker or a failed migration. They are only reported, never deleted,
- * because on shared storage they may belong to another cluster. Returns an empty list if the account cannot
- * list volumes.
+ * Finds volumes left by a killed Proxmox worker or a failed migration. On shared storage, they may belong to
+ * another cluster. Returns an empty list if the account cannot list volumes.
  */
-export async function findUnreferencedVolumes(
-  context: StepContext,
-  step: StepRow,
-): Promise<UnreferencedVolume[]> {
+export async function findUnreferencedVolumes(context: StepContext, step: StepRow): Promise<ListedVolume[]> {
   const vmid = requireVmid(step);
   return emptyIfForbidden(async () => {
     const volumes = await listVolumes(context, step, vmid);
@@ -28,7 +37,43 @@ export async function findUnreferencedVolumes(
   });
 }
 
-async function emptyIfForbidden(find: () => Promise<UnreferencedVolume[]>): Promise<UnreferencedVolume[]> {
+/**
+ * Returns whether a task provably created a volume: it is on the local storage of the node that the task wrote to,
+ * it is not older than the task, and the task's log reports its creation.
+ */
+export function wasCreatedBy(
+  { node, volume, shared, ctime = 0 }: Pick<ListedVolume, 'node' | 'volume' | 'shared' | 'ctime'>,
+  task: { target: string; startTime: number; log: readonly string[] },
+): boolean {
+  const name = volume.replace(/^.*[:/]/, '');
+  const reportsCreation = (line: string) =>
+    line.includes(`Logical volume "${name}" created.`) ||
+    (line.includes("Formatting '") && line.includes(`/${name}', `));
+  return !shared && node === task.target && ctime >= task.startTime && task.log.some(reportsCreation);
+}
+
+/** More lines than a task writes before it creates its last volume. */
+const maxLogLines = 5000;
+
+/**
+ * Deletes the partial volumes of the step's last task, which must have ended. The step's guest must still exist, so
+ * that no other guest can own a volume with its VMID. A volume that cannot be deleted is reported by the rollback.
+ */
+export async function removePartialVolumes(context: StepContext, step: StepRow): Promise<void> {
+  const { client, signal } = context;
+  const { write } = readCloneState(step);
+  if (step.upid === null || write?.clusterId !== client.clusterId) return;
+  const volumes = (await ignoreProxmoxError(findUnreferencedVolumes(context, step))) ?? [];
+  if (volumes.length === 0) return;
+  const log = (await ignoreProxmoxError(getTaskLog(client, step.upid, { limit: maxLogLines, signal }))) ?? [];
+  const task = { target: write.node, startTime: parseUpid(step.upid).startTime, log };
+  for (const volume of volumes.filter((candidate) => wasCreatedBy(candidate, task))) {
+    const upid = await ignoreProxmoxError(deleteVolume(client, volume, { signal }));
+    if (upid !== undefined) await ignoreProxmoxError(waitForTask(client, { upid, signal }));
+  }
+}
+
+async function emptyIfForbidden<Volume>(find: () => Promise<Volume[]>): Promise<Volume[]> {
   try {
     return await find();
   } catch (error) {
@@ -56,7 +101,7 @@ export async function findConflictingVolumes(
 export async function findLeftoverVolumes(
   { client, signal }: Pick<StepContext, 'client' | 'signal'>,
   { address: { node, vmid }, config: { disks } }: PresentGuest,
-): Promise<UnreferencedVolume[]> {
+): Promise<LeftVolume[]> {
   const storages = new Set(disks.flatMap(({ storage }) => storage ?? []));
   const referenced = new Set(disks.map(({ volume }) => volume));
   return emptyIfForbidden(async () => {
@@ -64,7 +109,7 @@ export async function findLeftoverVolumes(
       [...storages].map((storage) => listStorageContent(client, { node, storage }, { vmid, signal })),
     );
     const leftovers = lists.flat().filter((entry) => entry.vmid === vmid && !referenced.has(entry.volume));
-    return leftovers.map(({ volume }) => ({ node, volume }));
+    return leftovers.map(({ volume }) => ({ clusterId: client.clusterId, node, volume, vmid }));
   });
 }
 
@@ -77,6 +122,39 @@ export function addVolumeAdvice<State extends { advice?: string }>(
   const commands = volumes.map(({ node, volume }) => `run "pvesm free ${quoteShell(volume)}" on ${node}`);
   const text = `Proxmox left behind volumes that no guest in this cluster uses. To delete them, ${commands.join(', ')}.`;
   return { ...state, advice: addAdvice(state.advice, text) };
+}
+
+/** Like `addVolumeAdvice`, for volumes that Template Hub's own tasks left. They are also reported in the status. */
+export function addLeftVolumes<State extends { advice?: string; leftVolumes?: LeftVolume[] }>(
+  state: State,
+  volumes: readonly LeftVolume[],
+): State {
+  if (volumes.length === 0) return state;
+  const added = leftVolumesSchema.parse(volumes);
+  return { ...addVolumeAdvice(state, volumes), leftVolumes: [...(state.leftVolumes ?? []), ...added] };
+}
+
+/** Removes the records and the `pvesm free` commands of a VMID's volumes from finished steps. */
+export async function withdrawVolumes(
+  { replicationStep }: Database,
+  where: Prisma.ReplicationStepWhereInput,
+  { vmid, isGone }: { vmid: number; isGone: (volume: UnreferencedVolume) => boolean },
+): Promise<void> {
+  const withdraw = (command: string, volume: string, node: string): string =>
+    isGone({ node, volume }) ? `skip the already deleted volume of VMID ${vmid} on ${node}` : command;
+  for (const { id, errorMessage, parameters } of await replicationStep.findMany({
+    where: { ...where, phase: { in: [...finalPhases] } },
+  })) {
+    const state = readVolumeState(parameters.replaceAll(volumeCommand, withdraw));
+    const data = {
+      errorMessage: errorMessage?.replaceAll(volumeCommand, withdraw),
+      parameters: JSON.stringify({
+        ...state,
+        leftVolumes: state.leftVolumes?.filter((left) => !isGone(left)),
+      }),
+    };
+    await replicationStep.update({ where: { id }, data });
+  }
 }
 
 /** Matches a command from `addVolumeAdvice`, in a message or in JSON. Captures the volume and the node. */
@@ -101,23 +179,15 @@ export async function withdrawVolumeAdvice(context: StepContext, step: StepRow):
   if ((await context.store.prisma.replicationStep.count({ where })) === 0) return;
   const existing = await listVolumes(context, step, vmid);
   const locations = listLocations(step);
-  const withdraw = (command: string, volume: string, node: string): string => {
-    const isOnNode = (other: { node: string; shared: boolean }) => other.shared || other.node === node;
-    const isDeleted =
+  const isGone = ({ node, volume }: UnreferencedVolume): boolean => {
+    const isOnNode = (other: StorageLocation) => other.shared || other.node === node;
+    return (
       volume.includes(infix) &&
       locations.some((location) => isOnNode(location) && volume.startsWith(`${location.storage}:`)) &&
-      !existing.some((other) => isOnNode(other) && other.volume === volume);
-    return isDeleted ? `skip the already deleted volume of VMID ${vmid} on ${node}` : command;
+      !existing.some((other) => isOnNode(other) && other.volume === volume)
+    );
   };
-  await context.journal.transaction(async ({ replicationStep }) => {
-    for (const { id, errorMessage, parameters } of await replicationStep.findMany({ where })) {
-      const data = {
-        errorMessage: errorMessage?.replaceAll(volumeCommand, withdraw),
-        parameters: parameters.replaceAll(volumeCommand, withdraw),
-      };
-      await replicationStep.update({ where: { id }, data });
-    }
-  });
+  await context.journal.transaction((database) => withdrawVolumes(database, where, { vmid, isGone }));
 }
 
 /** Appends `text` to the warnings that a step reports to the user, unless the text is already included. */
@@ -137,12 +207,15 @@ async function listVolumes(
   { client, signal }: StepContext,
   step: StepRow,
   vmid: number,
-): Promise<(UnreferencedVolume & { shared: boolean })[]> {
+): Promise<ListedVolume[]> {
   const content = step.guestKind === 'LXC' ? 'rootdir' : 'images';
   const lists = await Promise.all(
     listLocations(step).map(async ({ node, storage, shared }) => {
       const volumes = await listStorageContent(client, { node, storage }, { content, vmid, signal });
-      return volumes.filter((entry) => entry.vmid === vmid).map(({ volume }) => ({ node, volume, shared }));
+      const place = { clusterId: client.clusterId, node, storage, shared, vmid };
+      return volumes
+        .filter((entry) => entry.vmid === vmid)
+        .map(({ volume, ctime }) => ({ ...place, volume, ctime }));
     }),
   );
   return lists.flat();
@@ -163,7 +236,7 @@ function parseStorageKey(key: string, { cloneSourceNode, sourceNode, targetNode 
  * Returns whether the guest uses the volume. A local volume must also be on the guest's node, because a
  * migration may leave behind a volume with the same ID on the source node.
  */
-function isUsed(
+export function isUsed(
   { node, volume, shared }: UnreferencedVolume & { shared: boolean },
   inspection: GuestInspection,
 ): boolean {

@@ -96,6 +96,8 @@ export interface RunHandler {
 export interface ClusterScheduler {
   isPaused(clusterId: string): Promise<boolean>;
   readLimits(clusterId: string): Promise<ConcurrencyLimits>;
+  /** Returns the percentage of each storage that copies must leave free. */
+  readReservePercent(clusterId: string): Promise<number>;
   /** Starts periodic work that is due. Returns the next due time in epoch milliseconds, or Infinity. */
   runTimers(cluster: EngineCluster, signal: AbortSignal): Promise<number>;
   /** Reacts to a change of the cluster's policy. Called while this server holds the cluster's lease. */
@@ -132,7 +134,7 @@ export interface RejectionRecord {
 }
 
 /** The dependencies of a phase handler. */
-export interface StepContext {
+export interface StepContext extends Pick<ClusterScheduler, 'readReservePercent'> {
   client: ProxmoxClient;
   store: Store;
   journal: Journal;

@@ -106,7 +106,11 @@ async function cancel(context: StepContext, id: number, handler: StepHandler): P
   const reason = { errorCode: 'CANCELLED', errorMessage: 'The run was cancelled.' };
   if (step.vmid === null) {
     const finishedAt = new Date(context.clock.now());
-    return context.journal.writeStep(step, { phase: 'CANCELLED', finishedAt, ...reason });
+    return context.journal.writeStep(step, {
+      phase: 'CANCELLED',
+      finishedAt,
+      ...includeAdvice(step, reason),
+    });
   }
   return beginRollback(context, step, { verdict: 'CANCEL', reason });
 }
@@ -194,7 +198,18 @@ function failStep(
 ): Promise<StepRow> {
   const finishedAt = new Date(clock.now());
   const columns = step.phase === 'ROLLING_BACK' ? includeRollbackCause(step, change) : change;
-  return journal.writeStep(step, { phase: 'FAILED', upid: null, finishedAt, ...columns });
+  return journal.writeStep(step, {
+    phase: 'FAILED',
+    upid: null,
+    finishedAt,
+    ...includeAdvice(step, columns),
+  });
+}
+
+/** Adds the warnings of earlier attempts, which may name volumes that they left behind. */
+function includeAdvice<Change extends ErrorColumns>(step: StepRow, change: Change): Change {
+  const { advice } = readRollbackState(step);
+  return advice === undefined ? change : { ...change, errorMessage: `${change.errorMessage} ${advice}` };
 }
 
 /** Combines the error of a failed rollback with the error that caused the rollback. */

@@ -222,7 +222,20 @@ function traceStep({ context, cancelled, signal }: Execution, step: StepRow): Pr
 function toStepContext({ engine, cluster, lease, journal, progress, signal }: RunContext): StepContext {
   const { store, clock, random, logger, step: settings } = engine;
   const client = guardClient(cluster.client, lease);
-  return { client, store, journal, progress, lease, clock, random, logger, settings, signal };
+  const readReservePercent = (clusterId: string) => engine.scheduler.readReservePercent(clusterId);
+  return {
+    client,
+    store,
+    journal,
+    progress,
+    lease,
+    clock,
+    random,
+    logger,
+    settings,
+    signal,
+    readReservePercent,
+  };
 }
 
 export function readSteps({ engine }: RunContext, { id }: RunRow): Promise<StepRow[]> {

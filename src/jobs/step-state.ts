@@ -20,6 +20,8 @@ export const rollbackStateSchema = z.looseObject({
     .optional(),
   /** Number of times the step was rolled back and restarted. */
   rounds: z.int().default(0),
+  /** Warnings to report when the step finishes, in whatever way. */
+  advice: z.string().optional(),
 });
 
 type RollbackState = z.output<typeof rollbackStateSchema>;

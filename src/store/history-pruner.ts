@@ -79,6 +79,9 @@ export async function pruneHistory(
   await pruneChangeFeed(database);
 }
 
+/** Matches the steps that record volumes which they left behind and which still exist. */
+export const hasLeftVolumes = { parameters: { contains: '"leftVolumes":[{' } } as const;
+
 const stepFields = {
   runId: true,
   kind: true,
@@ -99,6 +102,7 @@ async function findPrunableRuns(database: Database, clusterId: string, cutoff: D
       clusterId,
       status: 'FINISHED',
       finishedAt: { lt: cutoff },
+      steps: { none: hasLeftVolumes },
       // A class derives its state and the ownership of its guests from its runs.
       OR: [{ classId: null }, { class: { state: 'DELETED', leftoverGuests: { none: {} } } }],
     },

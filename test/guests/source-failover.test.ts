@@ -28,6 +28,7 @@ function arrange() {
     logger: { warn: () => undefined },
     clock: { now: () => 0 },
     random: () => 0,
+    readReservePercent: async () => 0,
   } as unknown as StepContext;
   return { context, step };
 }

@@ -1,4 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
+import { listProblems } from '../../src/features/status/index.ts';
+import { runCommand } from '../campaigns/fault/support/administrator.ts';
 import { buildWorld } from '../features/replication/support/small-world.ts';
 import { createTestEnvironment, type TestEnvironment } from '../support/environment/environment.ts';
 
@@ -10,7 +12,7 @@ let lab: TestEnvironment;
 afterEach(() => lab.close());
 
 /** Opens two nodes with pools of 100 GiB. The template on pve1 has 20 GiB of data on a disk of `size` GiB. */
-async function open(size = 20): Promise<void> {
+async function open(size = 20, { canDeleteVolumes = true } = {}): Promise<void> {
   const disks = [{ key: 'scsi0', storage, size: size * gib, data: 20 * gib, image: 'good' }];
   const options = { vgname: 'pve', thinpool: 'data' };
   const clusters = buildWorld({ storage: 'data', nodes: 2, local: 1, shared: 0, foreign: [] }).clusters.map(
@@ -18,6 +20,9 @@ async function open(size = 20): Promise<void> {
       ...cluster,
       storages: [{ id: storage, type: 'lvmthin' as const, total: 100 * gib, options }],
       guests: cluster.guests?.map((guest) => ({ ...guest, disks })),
+      acl: cluster.acl?.flatMap((entry) =>
+        canDeleteVolumes ? entry : [entry, { ...entry, path: '/storage', role: 'PVEDatastoreUser' }],
+      ),
     }),
   );
   lab = await createTestEnvironment({
@@ -26,14 +31,14 @@ async function open(size = 20): Promise<void> {
   });
 }
 
-/** Starts a server, and lets another guest take all but 10 GiB of the pool once the phase has started its task. */
+/** Starts a server, and lets another guest take all but 14 GiB of the pool once the phase has started its task. */
 async function fillDuring(phase: 'CLONING' | 'MIGRATING') {
   const server = lab.boot();
   const started = new Promise<void>((resolve) => {
     server.replicator.events.on('step', (step) => step.phase === phase && step.upid !== null && resolve());
   });
   await lab.drive(server.replicator.start().then(() => started));
-  const [node, data] = phase === 'CLONING' ? ['pve1', 70 * gib] : ['pve2', 90 * gib];
+  const [node, data] = phase === 'CLONING' ? ['pve1', 66 * gib] : ['pve2', 86 * gib];
   await lab.simulator.control({
     do: 'add-volume',
     volume: { ...filler, node, format: 'raw', size: data, data },
@@ -62,10 +67,49 @@ test.each(['CLONING', 'MIGRATING'] as const)('%s is stopped before the pool is f
     return false;
   });
   expect(await readSteps()).toMatchObject([{ phase: 'FAILED', errorCode: 'STORAGE_FULL', vmid: null }]);
-  expect(mostData / gib).toBeGreaterThan(95);
+  expect(mostData / gib).toBeGreaterThan(86);
   expect(mostData / gib).toBeLessThan(100);
   expect(listImages()).toEqual(['good']);
 });
+
+test.each(['stopped', 'cancelled'])(
+  'the volume of a %s migration is an error until it is gone, if the account may not delete it',
+  async (how) => {
+    await open(20, { canDeleteVolumes: false });
+    const { server } = await fillDuring('MIGRATING');
+    const { replicator } = server;
+    if (how === 'cancelled') {
+      await lab.drive(lab.clock.sleep(2000));
+      await lab.drive(replicator.cancel((await readSteps())[0]?.runId ?? 0));
+    }
+    await lab.drive(replicator.settled());
+    const listVolumeProblems = async () =>
+      (await listProblems(lab.store, lab.clock)).filter(({ code }) => code === 'UNREFERENCED_VOLUMES');
+    const problem = { severity: 'ERROR', nodes: ['pve2'] };
+    expect(await listVolumeProblems()).toMatchObject([problem]);
+
+    // The pool reaches its reserve, which is a problem of its own.
+    const more = {
+      storage,
+      name: 'vm-8998-disk-0',
+      node: 'pve2',
+      format: 'raw',
+      size: 5 * gib,
+      data: 5 * gib,
+    };
+    await lab.simulator.control({ do: 'add-volume', volume: more });
+    await lab.drive(lab.clock.sleep(60_000));
+    await lab.drive(replicator.scan('lab'));
+    const problems = await listVolumeProblems();
+    expect(problems).toMatchObject([problem]);
+
+    const access = { cluster: 'lab', control: lab.simulator.control, state: () => lab.simulator.state() };
+    await runCommand(access, problems[0]?.remedy?.commands[0] ?? '', 'pve2');
+    await lab.drive(replicator.scan('lab'));
+    expect(await listVolumeProblems()).toEqual([]);
+    expect((await readSteps())[0]?.errorMessage).not.toContain('pvesm free');
+  },
+);
 
 test.each(['CLONING', 'MIGRATING'] as const)(
   'a copy is removed if the pool ran full in %s while the server was down',

@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { findPoolShortage, listTargetStorages } from '../../src/guests/thin-pools.ts';
+import {
+  estimatePendingBytes,
+  findPoolShortage,
+  listTargetStorages,
+  type SentSample,
+} from '../../src/guests/thin-pools.ts';
 import { parseDisks } from '../../src/proxmox/guests/disks.ts';
 
 const gib = 1024 ** 3;
@@ -21,7 +26,77 @@ test.each([
   ['metadata that will be full in 10 seconds', usage(50, 96), usage(50, 94), 'metadata'],
   ['unreadable metadata', { data: usage(50).data }, undefined, undefined],
 ])('the shortage of %s', (_, now, before, expected) => {
-  expect(findPoolShortage(now, before && { usage: before, ageMs: 5000 })).toBe(expected);
+  expect(findPoolShortage(now, { earlier: before && { usage: before, ageMs: 5000 } })).toBe(expected);
+});
+
+const mib = 1024 ** 2;
+
+interface Copy {
+  size: number;
+  free: number;
+  /** Bytes per second. */
+  rate: number;
+  /** The nominal size of the disk. */
+  bytes: number;
+  /** The share of the disk that is not zeros. */
+  density?: number;
+  /** The seconds between the start of the task and the first byte. */
+  setup?: number;
+  /** The seconds between the first byte and the first flush. */
+  firstFlush?: number;
+  isSilent?: boolean;
+}
+
+/** Polls a copy every 5.5 seconds, with the flushes and log intervals of Proxmox VE 9.2. Stopping takes a second. */
+function watch({ size, free, rate, bytes, density = 1, setup = 0, firstFlush = 30, isSilent }: Copy) {
+  const sentBy = (seconds: number) => Math.min(bytes, Math.max(0, seconds) * rate);
+  const samples: SentSample[] = [];
+  for (let at = 0; ; at += 5.5) {
+    const elapsed = at - setup;
+    if (sentBy(elapsed) === bytes) return bytes * density < free ? 'copied' : 'filled';
+    const interval = elapsed < 60 ? 3 : elapsed < 600 ? 10 : 30;
+    samples.push({ at: at * 1000, sent: isSilent ? 0 : sentBy(Math.floor(elapsed / interval) * interval) });
+    // The rule reads no older samples, and the slowest copies take hours.
+    if (samples.length > 30) samples.shift();
+    const flushed = sentBy(Math.floor((elapsed - firstFlush) / 30) * 30 + firstFlush) * density;
+    const load = { reservePercent: 10, pendingBytes: estimatePendingBytes(samples, { bytes }) };
+    if (findPoolShortage({ data: { size, used: size - free + flushed } }, load))
+      return sentBy(elapsed + 1) * density < free ? 'stopped' : 'filled';
+  }
+}
+
+test('no copy fills a pool whose reserve holds ten seconds of it', () => {
+  const timings = [0, 2, 4, 20].flatMap((setup) => [1, 14, 30].map((firstFlush) => ({ setup, firstFlush })));
+  const copies = [1, 4, 16, 40, 100, 256, 1024].flatMap((sizeGib) =>
+    [3, 10, 40, 110, 400].flatMap((rateMib) => {
+      const [size, rate] = [sizeGib * gib, rateMib * mib];
+      if (size / 10 < 10 * rate) return [];
+      // The copy starts some seconds before it would reach the reserve.
+      return [1, 7, 20, 33, 50, 95, 700].flatMap((seconds) => {
+        const free = Math.min(size, size / 10 + seconds * rate);
+        return timings.map((timing) => ({ size, rate, free, bytes: 2 * size, ...timing }));
+      });
+    }),
+  );
+  const all = [...copies, ...copies.map((copy) => ({ ...copy, isSilent: true }))];
+  expect(all.length).toBeGreaterThan(3000);
+  expect(all.filter((copy) => watch(copy) !== 'stopped')).toEqual([]);
+});
+
+test.each([
+  ['a nearly empty 100 GiB disk', { free: 200, bytes: 100, density: 0.01 }],
+  ['a nearly empty disk that is larger than the free space', { free: 60, bytes: 100, density: 0.01 }],
+  ['a full disk that ends just above the reserve', { free: 66, bytes: 40, density: 1 }],
+])('%s is copied at any rate', (_, { free, bytes, density }) => {
+  for (const rate of [3, 110, 400, 4000])
+    expect(watch({ size: 256 * gib, free: free * gib, bytes: bytes * gib, density, rate: rate * mib })).toBe(
+      'copied',
+    );
+});
+
+test('a bandwidth limit bounds the estimate for a copy without progress', () => {
+  const samples = [0, 60_000].map((at) => ({ at, sent: 0 }));
+  expect(estimatePendingBytes(samples, { bandwidthLimit: 3072 })).toBeCloseTo(150 * mib);
 });
 
 test.each([

@@ -78,6 +78,7 @@ function createEngine({ store, clients, clock }: TestServer, random: Random, ste
     scheduler: {
       isPaused: async () => false,
       readLimits: async () => ({ perCluster: 1, perSource: 1, perTarget: 1, perStorage: 1 }),
+      readReservePercent: async () => 0,
       runTimers: async () => Infinity,
       onPolicyChanged: async () => undefined,
     },

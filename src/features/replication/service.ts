@@ -71,6 +71,7 @@ export function createReplicator(runtime: ReplicationRuntime, parts: ReplicatorP
 function createScheduler(engine: ReplicationRuntime, parts: ReplicatorParts): ClusterScheduler {
   return {
     isPaused: (clusterId) => isPausedOrQuiet(engine, clusterId),
+    readReservePercent: async (clusterId) => (await readPolicy(engine, clusterId)).reservePercent,
     readLimits: async (clusterId) => {
       const { limits } = await readPolicy(engine, clusterId);
       const perCluster =

@@ -25,6 +25,7 @@ import {
   readLostOriginals,
 } from './templates.ts';
 import { isAcknowledged, severityRanks } from './transitions.ts';
+import { readVolumeProblems } from './volumes.ts';
 
 const sources: readonly ProblemSource[] = [
   readClusterProblems,
@@ -41,6 +42,7 @@ const sources: readonly ProblemSource[] = [
   readFailedRuns,
   readClassProblems,
   readLeftoverGuests,
+  readVolumeProblems,
   readPendingRemovals,
 ];
 

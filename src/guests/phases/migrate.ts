@@ -7,7 +7,7 @@ import { findOwnGuest } from '../ownership.ts';
 import { formatCloneState, nextPhase, readCloneState } from '../step-state.ts';
 import { awaitTask, describeTaskFailure, failWithoutEffect, findRunningTasks, isSuccess } from '../tasks.ts';
 import { listTargetStorages, PoolWatch } from '../thin-pools.ts';
-import { findUnreferencedVolumes, addVolumeAdvice } from '../volumes.ts';
+import { findUnreferencedVolumes, addLeftVolumes } from '../volumes.ts';
 
 /**
  * Handles the MIGRATING phase: moves the guest to its target node. Success is determined by the guest's
@@ -67,7 +67,7 @@ async function finishMigration(
   }
   const state = readCloneState(step);
   const unreferenced = state.recipe.cloneTarget ? [] : await findUnreferencedVolumes(context, step);
-  const parameters = formatCloneState(addVolumeAdvice(state, unreferenced));
+  const parameters = formatCloneState(addLeftVolumes(state, unreferenced));
   const phase = nextPhase('MIGRATING', state.recipe);
   const change = { phase, upid: null, attempts: 0, bytesDone: step.bytesTotal };
   return context.journal.writeStep(step, { ...change, parameters });

@@ -16,7 +16,7 @@ import {
   hasRunningTask,
   cloneTaskFilter,
 } from '../tasks.ts';
-import { addAdvice, findUnreferencedVolumes, addVolumeAdvice } from '../volumes.ts';
+import { addAdvice, findUnreferencedVolumes, addLeftVolumes, removePartialVolumes } from '../volumes.ts';
 
 const lockingTaskTypes = ['qmigrate', 'vzmigrate', 'qmtemplate', 'vztemplate', 'qmdestroy', 'vzdestroy'];
 
@@ -42,7 +42,7 @@ export async function rollbackPhase(context: StepContext, step: StepRow): Promis
   return finishRollback(
     context,
     step,
-    addVolumeAdvice(readCloneState(step), await findUnreferencedVolumes(context, step)),
+    addLeftVolumes(readCloneState(step), await findUnreferencedVolumes(context, step)),
   );
 }
 
@@ -78,6 +78,7 @@ async function removeOwn(context: StepContext, step: StepRow, guest: PresentGues
       message: `Guest ${guest.address.vmid} still exists after an attempt to remove it.`,
     });
   }
+  await removePartialVolumes(context, step);
   // Protection is inherited from the source until PREPARING clears it. After that, only a user can have set
   // it.
   const halfMade = !readCloneState(step).prepared;
@@ -118,5 +119,6 @@ export function finishRollback(context: StepContext, step: StepRow, state: Clone
   const reason = [cause, state.advice].filter((text) => text !== undefined && text !== null);
   const errorMessage = reason.length === 0 ? null : reason.join(' ');
   const finishedAt = new Date(now);
-  return journal.writeStep(step, { ...reset, ...state.because, phase, errorMessage, finishedAt });
+  const left = state.leftVolumes && { parameters: formatCloneState(state) };
+  return journal.writeStep(step, { ...reset, ...state.because, ...left, phase, errorMessage, finishedAt });
 }

@@ -16,7 +16,7 @@ import { checkRepurposed, hasFingerprint } from '../ownership.ts';
 import { type ResultWriter, completeStep } from '../phases/register.ts';
 import { readRemoveOptions, readRemoveState, requireVmid, type RetiredOriginal } from '../step-state.ts';
 import { awaitTask, failWithoutEffect, hasRunningTask, isSuccess } from '../tasks.ts';
-import { findLeftoverVolumes, addVolumeAdvice } from '../volumes.ts';
+import { findLeftoverVolumes, addLeftVolumes } from '../volumes.ts';
 import { beginDeletion } from './deletion.ts';
 
 /** Maximum number of times to poll a guest that an unrelated task has locked. */
@@ -147,7 +147,7 @@ async function recordLeftoverVolumes(
 ): Promise<StepRow> {
   const leftovers = await findLeftoverVolumes(context, guest);
   if (leftovers.length === 0) return step;
-  const parameters = JSON.stringify(addVolumeAdvice(readRemoveState(step), leftovers));
+  const parameters = JSON.stringify(addLeftVolumes(readRemoveState(step), leftovers));
   return context.journal.writeStep(step, { parameters });
 }
 

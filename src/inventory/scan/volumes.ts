@@ -133,8 +133,16 @@ async function isConfirmedAbsent(
   if (owner === undefined || storage === undefined) return false;
   const owned = await listStorageContent(client, { node, storage }, { vmid: Number(owner), signal });
   if (owned.some((entry) => toVolumeName(entry.volume) === name)) return false;
+  return canListVolumes({ client, signal }, { storage, vmid: Number(owner) });
+}
+
+/** Returns whether a storage's listing shows the account every volume of a VMID. */
+export async function canListVolumes(
+  { client, signal }: Pick<VolumeOptions, 'client' | 'signal'>,
+  { storage, vmid }: { storage: string; vmid: number },
+): Promise<boolean> {
   const onStorage = await readPrivileges(client, [`/storage/${storage}`], signal);
   if (onStorage.has(requiredTo.manageVolumes)) return true;
   if (!onStorage.has(requiredTo.readStorages)) return false;
-  return (await readPrivileges(client, [`/vms/${owner}`], signal)).has(requiredTo.listGuestVolumes);
+  return (await readPrivileges(client, [`/vms/${vmid}`], signal)).has(requiredTo.listGuestVolumes);
 }

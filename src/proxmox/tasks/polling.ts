@@ -58,8 +58,8 @@ export async function waitForTask(client: ProxmoxClient, options: WaitForTaskOpt
     const status = await polls.next();
     if (typeof status === 'string') return unknownResult(upid, status, await log.readRest());
     if (status?.running === false) return readResult(upid, status.exitStatus ?? 'unexpected status', log);
-    await options.onPoll?.();
     if (status !== undefined) await log.follow();
+    await options.onPoll?.();
     await client.clock.sleep(computeBackoff(attempt, pollBackoff, client.random), signal);
   }
 }

@@ -5,7 +5,7 @@ import { listZones } from '../engine/networks.ts';
 import type { GuestStatistics } from '../engine/statistics-cache.ts';
 import { findStatistics, hasStatistics } from '../engine/statistics.ts';
 import { ApiResult } from '../http/envelope.ts';
-import { isUsable, measureSpace, type Space } from '../storage/access.ts';
+import { isUsable, measureReportedSpace, type Space } from '../storage/access.ts';
 import type { ApiCall } from './call.ts';
 
 /** Handles `GET /cluster/resources`. Metrics come from each node's most recent status broadcast. */
@@ -96,7 +96,7 @@ function listStorageRows(call: ApiCall): object[] {
   );
   return visible.flatMap((storage) => {
     // A shared storage has the same usage on every node, so measure it once.
-    const shared = storage.shared ? measureSpace(cluster, storage, '') : undefined;
+    const shared = storage.shared ? measureReportedSpace(cluster, storage, '') : undefined;
     return [...cluster.nodes.keys()]
       .filter((node) => isUsable(storage, node))
       .map((node) => describeStorage(call, storage, node, shared));
@@ -108,7 +108,7 @@ export function describeStorage(
   { cluster, contacted }: ApiCall,
   storage: Storage,
   node: string,
-  space: Space = measureSpace(cluster, storage, node),
+  space: Space = measureReportedSpace(cluster, storage, node),
 ): object {
   const hasMetrics =
     hasStatistics(cluster, { node, viewer: contacted }) &&

@@ -6,7 +6,7 @@ import {
   describePath,
   isActive,
   isUsable,
-  measureSpace,
+  measureReportedSpace,
   measureUsed,
   requireActive,
 } from '../storage/access.ts';
@@ -127,7 +127,7 @@ function isFor({ nodes }: Storage, requested: readonly string[]): boolean {
 function describeState({ cluster, node }: ApiCall, storage: Storage): Record<string, unknown> {
   const active = isActive(cluster, storage, node);
   const { total, used, available } = active
-    ? measureSpace(cluster, storage, node)
+    ? measureReportedSpace(cluster, storage, node)
     : { total: 0, used: 0, available: 0 };
   return {
     storage: storage.id,

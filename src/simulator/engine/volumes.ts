@@ -13,6 +13,8 @@ export interface Volume {
   size: number;
   /** The number of bytes written to the volume. */
   data: number;
+  /** While a copy writes through the page cache: the part of `data` that has reached the storage, until `flushAt`. */
+  cache?: { readonly flushed: number; readonly flushAt: number };
   /** The bytes that a linked clone without a `parent`, as on LVM-thin, shares with its base. They take no space. */
   readonly sharedData?: number;
   /** A label for the data on the volume. Complete copies inherit it, and the Proxmox API never reveals it. */
@@ -73,6 +75,8 @@ export class VolumeRegistry {
 /** Gives a finished copy the contents of its source, with another `image` label if the copy is damaged. */
 export function inheritContents(copy: Volume, { image, system }: Volume, data: number): void {
   if (!copy.isDamaged) copy.data = data;
+  // Closing the device flushes it.
+  delete copy.cache;
   Object.assign(copy, { image: copy.isDamaged ? `damaged ${image ?? 'data'}` : image, system });
 }
 

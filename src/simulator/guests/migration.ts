@@ -4,7 +4,7 @@ import { changeDrive, formatDrive, isCloudinit, resetEfiSize } from '../engine/d
 import { describeConfigPath, type Guest } from '../engine/guests.ts';
 import type { IdMap } from '../engine/id-map.ts';
 import { describeVolume, inheritContents, type Volume } from '../engine/volumes.ts';
-import { serverError, WorkerKilled } from '../errors.ts';
+import { serverError, WorkerKilled, WorkerStopped } from '../errors.ts';
 import { allocateVolume, cleanUp, freeVolume } from '../storage/allocation.ts';
 import { measureData } from '../storage/copy.ts';
 import { explainNoTransfer } from '../storage/kinds.ts';
@@ -20,6 +20,8 @@ import { setRunning } from './power.ts';
 
 /** The duration of a migration's cleanup phase in milliseconds. */
 const finishTime = 500;
+/** How long a stopped task may clean up before Proxmox kills it, in milliseconds. */
+const killGraceTime = 5000;
 
 /** Migrates a guest to another node while holding the guest's file lock. */
 export async function migrateGuest(call: StorageCall, migration: Migration): Promise<void> {
@@ -64,7 +66,10 @@ interface Phase {
   readonly copies: CopiedVolume[];
 }
 
-/** Copies the local volumes. On failure, removes the copies and unlocks the source. */
+/**
+ * Copies the local volumes. On failure, removes the copies and unlocks the source. If the task is stopped, a thin
+ * volume with unflushed data stays open, so it remains and the task is killed, as recorded on Proxmox VE 9.2.
+ */
 async function copyOrRollBack(call: StorageCall, { migration, log, copies }: Phase): Promise<void> {
   try {
     const locals = scanVolumes(call.cluster, migration, log).map((local) => addMissingSize(local, log));
@@ -74,11 +79,14 @@ async function copyOrRollBack(call: StorageCall, { migration, log, copies }: Pha
     if (error instanceof WorkerKilled) throw error;
     log.write(`ERROR: ${describeError(error)}`);
     log.write('aborting phase 1 - cleanup resources');
-    await cleanUp(
-      { ...call, node: migration.target },
-      copies.map(({ copy }) => copy),
-    );
+    const volumes = copies.map(({ copy }) => copy);
+    const closed = error instanceof WorkerStopped ? volumes.filter(({ cache }) => !cache) : volumes;
+    await cleanUp({ ...call, node: migration.target }, closed);
     call.cluster.guests.setLock(migration.guest, undefined);
+    if (closed.length < volumes.length) {
+      await call.cluster.clock.sleep(killGraceTime);
+      throw new WorkerKilled();
+    }
     throw error;
   }
 }

@@ -45,8 +45,26 @@ export function measureUsed({ type, compression = 1 }: Storage, volume: Volume):
 
 /** Computes a storage's usage on a node by adding its simulated volumes to its configured `used` value. */
 export function measureSpace(cluster: Cluster, storage: Storage, node: string): Space {
+  return addUpSpace(cluster, storage, node, (volume) => measureUsed(storage, volume));
+}
+
+/** Computes the usage that the API reports, which lacks the data that is still in the page cache. */
+export function measureReportedSpace(cluster: Cluster, storage: Storage, node: string): Space {
+  return addUpSpace(cluster, storage, node, (volume) =>
+    volume.cache && cluster.clock.now() < volume.cache.flushAt
+      ? volume.cache.flushed
+      : measureUsed(storage, volume),
+  );
+}
+
+function addUpSpace(
+  cluster: Cluster,
+  storage: Storage,
+  node: string,
+  measure: (volume: Volume) => number,
+): Space {
   const volumes = cluster.volumes.listOn(storage.id, storage.shared ? undefined : node);
-  const taken = volumes.reduce((sum, volume) => sum + measureUsed(storage, volume), 0);
+  const taken = volumes.reduce((sum, volume) => sum + measure(volume), 0);
   const isFull = cluster.faults.affectsStorage('storage-full', storage.id, node);
   if (isFull) return { total: storage.total, used: storage.total - storage.reserved, available: 0 };
   const used = Math.min(storage.total, storage.used + taken);

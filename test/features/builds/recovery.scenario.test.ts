@@ -1,5 +1,6 @@
 /** Tests builds whose Proxmox tasks, node or server fail at an awkward moment. */
 import { expect, test } from 'vitest';
+import { listProblems } from '../../../src/features/status/index.ts';
 import type { FaultInput } from '../../../src/simulator/faults.ts';
 import { machine } from '../replication/support/small-world.ts';
 import { openBuildLab } from './support/build-lab.ts';
@@ -33,6 +34,37 @@ test('a build reports the volume of an import that was killed while no server wa
     phase: 'DONE',
     errorCode: 'UNREFERENCED_VOLUMES',
   });
+});
+
+test('a build that is cancelled before its next attempt reports the volume of the last one', async () => {
+  const lab = await openBuildLab({ source });
+  const { store, clock, drive } = lab.environment;
+  await inject(lab, { kind: 'worker-killed', type: 'qmconfig', afterMs: 500, times: 1 });
+  await inject(lab, {
+    kind: 'refuse',
+    status: 403,
+    reason: 'Permission check failed',
+    method: 'DELETE',
+    path: '/content/.*vm-100-',
+  });
+  const run = await lab.buildUntil(() => lab.countTasks('qmconfig') > 0);
+  const { replicator } = lab.server();
+  await drive(
+    new Promise<void>((resolve) => {
+      replicator.events.on('step', ({ phase }) => phase === 'PLANNED' && resolve());
+    }),
+  );
+
+  await replicator.cancel(run.id);
+  await lab.settle();
+
+  expect(await store.prisma.replicationStep.findFirst({ where: { kind: 'BUILD' } })).toMatchObject({
+    phase: 'CANCELLED',
+    errorMessage: expect.stringMatching(/pvesm free \S+vm-100-disk-0/),
+  });
+  expect(await listProblems(store, clock)).toContainEqual(
+    expect.objectContaining({ code: 'UNREFERENCED_VOLUMES', severity: 'ERROR' }),
+  );
 });
 
 test('the delayed rollback of a finished template yields to the next build', async () => {

@@ -1,13 +1,14 @@
 import {
   abortTask,
   addAdvice,
-  addVolumeAdvice,
+  addLeftVolumes,
   allocatePhase,
   awaitUnlock,
   cloneStepTraits,
   completeStep,
   findUnreferencedVolumes,
   finishRollback,
+  formatCloneState,
   hasCloned,
   inspectVmid,
   isVmidFree,
@@ -15,6 +16,7 @@ import {
   readCloneState,
   readFailureCode,
   recordCreatedOriginal,
+  removePartialVolumes,
   requireVmid,
   type PresentGuest,
 } from '../../../guests/index.ts';
@@ -319,9 +321,11 @@ async function register(job: BuildJob): Promise<StepRow> {
   // After a database restore, a signed template may have been in use for a long time, so it is not checked again.
   const result = describeResult(job, template && isFinished(job, template) ? template : await requireVm(job));
   // An import that was interrupted while no server was watching has been repeated, and its volume remains.
-  const { advice } = addVolumeAdvice(readCloneState(step), await findUnreferencedVolumes(job, step));
+  const volumes = await findUnreferencedVolumes(job, step);
+  const state = addLeftVolumes(readCloneState(step), volumes);
+  if (volumes.length > 0) await job.journal.writeStep(step, { parameters: formatCloneState(state) });
   return completeStep(job, step, {
-    advice,
+    advice: state.advice,
     warnings: leftovers === undefined ? [] : [{ code: 'STAGING_FILES_LEFT', message: leftovers }],
     write: async (database, done, now) => {
       const { errorCode, errorMessage } = done;
@@ -349,6 +353,7 @@ async function rollBack(job: BuildJob): Promise<StepRow> {
     guest !== undefined &&
     ((!hasFinished && hasProvenance(guest.config.description)) ||
       (await wasStartedManually(job, 'vm', guest)));
+  if (guest !== undefined && !isKept) await removePartialVolumes(job, job.step);
   if (!isKept) await removeBuildGuest(job, 'vm');
   const warnings = [
     isKept
@@ -357,7 +362,7 @@ async function rollBack(job: BuildJob): Promise<StepRow> {
     await removeStagingFiles(job),
   ];
   await assertNoStaleClone(job);
-  const state = addVolumeAdvice(readCloneState(job.step), await findUnreferencedVolumes(job, job.step));
+  const state = addLeftVolumes(readCloneState(job.step), await findUnreferencedVolumes(job, job.step));
   const advice = warnings
     .filter((warning) => warning !== undefined)
     .reduce<string | undefined>(addAdvice, state.advice);

@@ -1,5 +1,5 @@
 import {
-  addVolumeAdvice,
+  addLeftVolumes,
   awaitTask,
   awaitUnlock,
   beginDeletion,
@@ -173,7 +173,11 @@ async function startMigration(
   const endpoint = { host, port, token: token.reveal(), fingerprint };
   const { storage, bridge } = mapping;
   const storages = listTargetStorages(guest.config, storage);
-  await new PoolWatch(context, step, target.context.client).begin(step, { node: target.node, storages });
+  await new PoolWatch(context, step, target.context.client).begin(step, {
+    node: target.node,
+    storages,
+    bandwidthLimit: bwlimit,
+  });
   lease.assertHeld();
   const migration = { endpoint, vmid: target.vmid, storage, bridge, bwlimit, signal };
   const upid = await migrateToCluster(client, guest.address, migration);
@@ -212,6 +216,6 @@ export async function recordStaleVolumes(
   const stale = await findLeftoverVolumes(target.context, inspection);
   if (stale.length === 0) return step;
   return journal.writeStep(step, {
-    parameters: formatCloneState(addVolumeAdvice(readCloneState(step), stale)),
+    parameters: formatCloneState(addLeftVolumes(readCloneState(step), stale)),
   });
 }

@@ -1,0 +1,55 @@
+/** The volumes that steps have left behind (see `addLeftVolumes`). They are reported until a scan finds them gone. */
+import { canListVolumes } from '../../inventory/scan/volumes.ts';
+import { finalPhases } from '../../jobs/index.ts';
+import { listStorageContent } from '../../proxmox/endpoints/storages.ts';
+import { ignoreProxmoxError } from '../../proxmox/errors.ts';
+import type { Database } from '../../store/database.ts';
+import { hasLeftVolumes } from '../../store/history-pruner.ts';
+import { inspectVmid } from '../inspection.ts';
+import { readVolumeState, type LeftVolume } from '../step-state.ts';
+import { isUsed, withdrawVolumes, type UnreferencedVolume } from '../volumes.ts';
+import type { LeftoverScan } from './clones.ts';
+
+/** Lists the volumes that finished steps left in the given clusters. A volume may be listed more than once. */
+export async function readLeftVolumes(
+  { replicationStep }: Database,
+  clusterIds: string[],
+): Promise<(LeftVolume & { stepId: number })[]> {
+  const where = { phase: { in: [...finalPhases] }, errorMessage: { not: null }, ...hasLeftVolumes };
+  const steps = await replicationStep.findMany({ where, select: { id: true, parameters: true } });
+  return steps
+    .flatMap(({ id: stepId, parameters }) =>
+      (readVolumeState(parameters).leftVolumes ?? []).map((left) => ({
+        ...left,
+        stepId,
+      })),
+    )
+    .filter(({ clusterId }) => clusterIds.includes(clusterId));
+}
+
+/** Withdraws the reports of left volumes that have been deleted or now belong to a guest. */
+export async function updateLeftVolumes(scan: LeftoverScan): Promise<void> {
+  const { store, observation } = scan;
+  for (const left of await readLeftVolumes(store.prisma, [observation.clusterId])) {
+    if (!(await ignoreProxmoxError(isResolved(scan, left)))) continue;
+    const isGone = ({ node, volume }: UnreferencedVolume) => node === left.node && volume === left.volume;
+    await store.transaction((database) =>
+      withdrawVolumes(database, { id: left.stepId }, { ...left, isGone }),
+    );
+  }
+}
+
+async function isResolved(scan: LeftoverScan, { node, volume, vmid }: LeftVolume): Promise<boolean> {
+  const place = scan.observation.storages.find(
+    (item) => item.node === node && volume.startsWith(`${item.name}:`),
+  );
+  if (!place?.active) return false;
+  const listed = await listStorageContent(
+    scan.client,
+    { node, storage: place.name },
+    { vmid, signal: scan.signal },
+  );
+  if (listed.some((entry) => entry.volume === volume))
+    return isUsed({ node, volume, shared: place.shared }, await inspectVmid(scan.client, vmid, scan.signal));
+  return canListVolumes(scan, { storage: place.name, vmid });
+}
