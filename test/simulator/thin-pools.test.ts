@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { z } from 'zod';
+import { drive } from '../support/manual-clock.ts';
 import { Lab, createCluster } from './support.ts';
 
 const mib = 1024 ** 2;
@@ -13,11 +14,11 @@ test('a thin pool shows a migration in steps, and keeps growing after the task i
     }),
   );
   const readAfter = async (seconds: number) => {
-    await lab.control({ do: 'pause', ms: seconds * 1000 });
+    await drive(lab.clock, lab.clock.sleep(seconds * 1000));
     const { data } = await lab.call('GET', '/nodes/pve2/storage/thin/status');
     return z.object({ used: z.number() }).parse(data).used / mib;
   };
-  const { data } = await lab.start('POST', '/nodes/pve1/qemu/100/migrate', { body: { target: 'pve2' } });
+  const { data } = await lab.call('POST', '/nodes/pve1/qemu/100/migrate', { body: { target: 'pve2' } });
   const upid = z.string().parse(data);
 
   expect([await readAfter(25), await readAfter(10), await readAfter(10)]).toEqual([0, 90, 90]);
