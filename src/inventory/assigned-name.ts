@@ -1,20 +1,31 @@
 /**
  * While a template has an alias or is withdrawn, its notes keep its regular name, which is the name that Template
  * Hub works with. The note names the VMID and the assigned name, so it applies neither to a clone nor after a manual
- * rename.
+ * rename. Any owner can write such a note, so `proveObservation` discards it unless the guest's origin is proven.
  */
 import type { Database } from '../store/database.ts';
-import type { ClusterObservation } from './observation.ts';
+import type { ClusterObservation, ObservedTemplate } from './observation.ts';
 
 const nameLine = /\n*^template-hub-name: vmid=(\d+) regular=(\S+) assigned=(\S+)$/m;
+
+const hostNameLabel = /^[a-z\d](?:[a-z\d-]*[a-z\d])?$/i;
 
 /** Returns the name that a guest has when Template Hub assigns it no other. */
 export function readRegularName(
   vmid: number,
   { name, description = '' }: { name?: string; description?: string },
 ): string | undefined {
-  const [, owner, regular, assigned] = nameLine.exec(description) ?? [];
-  return Number(owner) === vmid && assigned === name ? regular : name;
+  const [, owner, regular = '', assigned] = nameLine.exec(description) ?? [];
+  // Proxmox allows only host names, so scripts do not expect to have to quote a guest's name.
+  const isValid = regular.split('.').every((label) => hostNameLabel.test(label));
+  return isValid && Number(owner) === vmid && assigned === name ? regular : name;
+}
+
+/** Returns a template under the name that Proxmox shows. */
+export function ignoreNameNote(template: ObservedTemplate): ObservedTemplate {
+  const { details } = template;
+  if (details?.assignedName === undefined) return template;
+  return { ...template, name: details.assignedName, details: { ...details, assignedName: undefined } };
 }
 
 /** Records the regular name in a guest's notes, or removes the record if no other name is assigned. */

@@ -12,6 +12,11 @@ test.each([
   expect(readRegularName(vmid, { name, description })).toBe(expected);
 });
 
+test.each(['$(id)', 'a;b', '-a', 'a..b', 'a_b'])('ignores a note with the invalid name %s', (regular) => {
+  const forged = writeNameNote('', { ...names, regular });
+  expect(readRegularName(100, { name: 'debian', description: forged })).toBe('debian');
+});
+
 test('removing the note restores the description', () => {
   expect(writeNameNote(description, { ...names, assigned: null })).toBe('Notes');
 });

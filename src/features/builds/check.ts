@@ -1,5 +1,6 @@
 /** Determines what a build of a family would do now. Both BUILD runs and `checkFamilySource` use this. */
 import type { ClusterObservation } from '../../inventory/observation.ts';
+import { isKeyedRecipeHash } from '../../inventory/proof/provenance.ts';
 import { getCluster, type Lease } from '../../jobs/index.ts';
 import type { Problem } from '../../lib/problem.ts';
 import { reportOn } from '../doctor/index.ts';
@@ -18,7 +19,6 @@ import type { ImageRelease } from './discovery/release.ts';
 import { decideBuild, type BuildDecision, type DecisionInput, type PastBuild } from './plan/decision.ts';
 import { createRecipe, hashSettings } from './plan/recipe.ts';
 import { checkPreconditions, type Preflight } from './preflight.ts';
-import { isKeyedRecipeHash } from './provenance.ts';
 
 export interface BuildContext {
   readonly engine: ReplicationRuntime;

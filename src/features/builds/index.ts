@@ -12,6 +12,6 @@ export { buildStepHandler } from './handlers/build-step.ts';
 export { listOperatorBuilds } from './handlers/job.ts';
 export { supportsImport } from './plan/placement.ts';
 export { checkPreconditions } from './preflight.ts';
-export { publishRecipeHash } from './provenance.ts';
+export { publishRecipeHash } from '../../inventory/proof/provenance.ts';
 export { listSources } from './requests.ts';
 export { createBuildJobs, restoreBuilds, type BuildService } from './service.ts';

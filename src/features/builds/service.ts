@@ -1,3 +1,4 @@
+import { recoverBuilds } from '../../inventory/proof/provenance.ts';
 import {
   getCluster,
   JobError,
@@ -19,7 +20,6 @@ import { readPolicy, scanOnce, type RecordedScan, type Replicator } from '../rep
 import { checkSource, type BuildContext, type SourceCheck } from './check.ts';
 import { createBuildRunHandler } from './handlers/build-run.ts';
 import { checkPreconditions } from './preflight.ts';
-import { recoverBuilds } from './provenance.ts';
 import { findNextCheck, listSources, queueBuild, type BuildRequest } from './requests.ts';
 
 /** Builds templates from the cloud images that families name as their source. */

@@ -6,7 +6,7 @@ import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
-import { keepRegularNames } from '../assigned-name.ts';
+import { ignoreNameNote, keepRegularNames } from '../assigned-name.ts';
 import { followAdoptedOriginals } from '../lineage/adoption.ts';
 import { fingerprintGeneration } from '../lineage/generation.ts';
 import { markDescription } from '../lineage/marker.ts';
@@ -16,6 +16,7 @@ import type { TemplateCache } from '../scan/cache.ts';
 import { readClusterAddress, whereInCluster } from '../template-rows.ts';
 import { listClaims, readClaim } from './claims.ts';
 import { readPins, unreadPin, updatePins, type Pins, type ProofContext } from './first-use.ts';
+import { readBuiltIds } from './provenance.ts';
 import {
   hashClaim,
   isCopy,
@@ -30,8 +31,8 @@ import {
 import { createMarkerSigner, signMarker, verifyMarker } from './signature.ts';
 
 /**
- * Returns the observation with only proven markers, and with a `proof` for each template. Every observation
- * must pass through this function before it is recorded or used for a plan.
+ * Returns the observation with only proven markers and name notes, and with a `proof` for each template. Every
+ * observation must pass through this function before it is recorded or used for a plan.
  */
 export async function proveObservation(
   context: ProofContext,
@@ -43,7 +44,7 @@ export async function proveObservation(
   const loaded = await loadEvidence(context.store, observation.clusterId, claims);
   const hasSignatures = loaded.some(({ claim, key }) => key && claim.marker?.guest !== undefined);
   const pins = await updatePins(context, { observation, claims, hasSignatures });
-  return applyEvidence(observation, loaded, pins);
+  return applyEvidence(observation, { loaded, pins, built: await readBuiltIds(context.store, observation) });
 }
 
 async function keepGenerations(
@@ -78,20 +79,43 @@ export async function previewProof(
   const stored = await readStore?.(async (store) => ({
     loaded: await loadEvidence(store, clusterId, claims),
     pins: await readPins(store.prisma, clusterId),
+    built: await readBuiltIds(store, observation),
   }));
   const loaded = stored?.loaded ?? claims.map((claim) => ({ claim, steps: [] }));
-  return applyEvidence(observation, loaded, stored?.pins ?? trustedCopies);
+  return applyEvidence(observation, { loaded, pins: stored?.pins ?? trustedCopies, built: stored?.built });
+}
+
+interface ClusterEvidence {
+  loaded: readonly (Evidence & { claim: Claim })[];
+  pins: Pins;
+  /** See `readBuiltIds`. */
+  built: ReadonlySet<string> | undefined;
 }
 
 function applyEvidence(
-  observation: ClusterObservation,
-  loaded: readonly (Evidence & { claim: Claim })[],
-  pins: Pins,
+  scanned: ClusterObservation,
+  { loaded, pins, built }: ClusterEvidence,
 ): ClusterObservation {
-  const cases = new Map(loaded.map((item) => [item.claim.vmid, { ...item, pin: pins[item.claim.vmid] }]));
+  const evidence = new Map(loaded.map((item) => [item.claim.vmid, { ...item, pin: pins[item.claim.vmid] }]));
+  const hasProvenOrigin = ({ vmid, details }: ObservedTemplate) => {
+    const found = evidence.get(vmid);
+    // The row's build ID lets a built template that was just modified still be renamed, to give up its alias.
+    const ids = [details?.generation, ...(details?.equivalentGenerations ?? []), found?.row?.buildId];
+    return (
+      ids.some((id) => id && built?.has(id)) || (found && proveTemplate(found.claim, found).basis !== 'none')
+    );
+  };
+  const named = scanned.templates.map((template) =>
+    template.details?.assignedName && !hasProvenOrigin(template) ? ignoreNameNote(template) : template,
+  );
+  // A name is also a claim, so the claims are listed again with the names that count.
+  const observation = { ...scanned, templates: named };
+  const cases = new Map(
+    listClaims(observation).map((claim) => [claim.vmid, { steps: [], ...evidence.get(claim.vmid), claim }]),
+  );
   const sources = new Set(
-    [...cases.values()].flatMap(({ claim, ...evidence }) =>
-      isMarkerProven(claim, evidence) ? `${claim.marker?.source}/${claim.marker?.generation}` : [],
+    [...cases.values()].flatMap(({ claim, ...found }) =>
+      isMarkerProven(claim, found) ? `${claim.marker?.source}/${claim.marker?.generation}` : [],
     ),
   );
   const templates = observation.templates.map((template): ObservedTemplate => {

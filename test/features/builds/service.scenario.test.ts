@@ -3,6 +3,7 @@ import { Secret } from '../../../src/config/secret.ts';
 import { publishRecipeHash } from '../../../src/features/builds/index.ts';
 import { listBuilds } from '../../../src/features/families/index.ts';
 import { linkRulesSchema } from '../../../src/features/links/index.ts';
+import { writeNameNote } from '../../../src/inventory/assigned-name.ts';
 import { buildTemplate } from '../replication/support/small-world.ts';
 import { buildCluster, buildPrivileges, dayMs, openBuildLab } from './support/build-lab.ts';
 
@@ -124,6 +125,38 @@ test('a renamed build stays a version, and a template with its name and notes do
 
   expect(await lab.served()).toEqual(['first', 'first']);
   expect(await lab.environment.store.prisma.familyVersion.count()).toBe(1);
+});
+
+test('a name note counts on a build, also after a lost database, but not on a template with its notes', async () => {
+  const lab = await openBuildLab();
+  await lab.settle();
+  const { simulator } = lab.environment;
+  const { vmid = 0, config = {} } = lab.state().guests.find(({ node }) => node === 'pve1') ?? {};
+  const toNote = (owner: number) =>
+    writeNameNote(config['description'] ?? '', { vmid: owner, regular: 'regular', assigned: 'linux' });
+  const disks = [{ key: 'scsi0', storage: 'local-lvm', size: '1G' }];
+  await simulator.control({ do: 'set-guest', vmid, config: { name: 'linux', description: toNote(vmid) } });
+  await simulator.control({
+    do: 'add-guest',
+    guest: {
+      vmid: 666,
+      node: 'pve1',
+      name: 'linux',
+      template: true,
+      disks,
+      config: { description: toNote(666) },
+    },
+  });
+  await simulator.control({ do: 'broadcast' });
+
+  await lab.restart({ loseDatabase: true });
+  await lab.settle();
+
+  const where = { vmid: { in: [vmid, 666] } };
+  const changes = await lab.environment.store.prisma.templateChange.findMany({ where });
+  expect(new Set(changes.map((change) => `${change.vmid} ${change.name}`))).toEqual(
+    new Set([`${vmid} regular`, '666 linux']),
+  );
 });
 
 test('a deleted original is built again, but a revoked image only if an administrator insists', async () => {

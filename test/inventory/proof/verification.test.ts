@@ -1,4 +1,7 @@
 import { assert, expect, it } from 'vitest';
+import { formatMarker } from '../../../src/inventory/lineage/marker.ts';
+import { listClaims } from '../../../src/inventory/proof/claims.ts';
+import { hashClaim } from '../../../src/inventory/proof/rules.ts';
 import { previewProof } from '../../../src/inventory/proof/verification.ts';
 import { cluster, template } from '../../features/replication/plan/support/observed.ts';
 
@@ -11,4 +14,32 @@ it('previewProof keeps the generation under which the replicas know a UEFI templ
   const replica = template({ vmid: 201, node: 'pve2', marker: { generation } });
   const { templates } = await previewProof(cluster(original, replica), {});
   expect(templates.find(({ vmid }) => vmid === 100)?.details?.generation).toBe(generation);
+});
+
+/** Returns a template as the scan reads it if its notes give `name` in place of `assignedName`. */
+function withNameNote(observed: ReturnType<typeof template>, name: string, assignedName: string) {
+  assert(observed.details);
+  const { marker } = observed.details;
+  const description = marker ? formatMarker(marker) : '';
+  return { ...observed, name, details: { ...observed.details, description, assignedName } };
+}
+
+it.each([
+  ['with a proven marker', true, { name: 'regular', assignedName: 'ubuntu' }],
+  ['with an unproven marker', false, { name: 'ubuntu', assignedName: undefined }],
+])('the names of a template %s', async (_title, isPinned, expected) => {
+  const observation = cluster(
+    withNameNote(template({ vmid: 201, node: 'pve2', marker: {} }), 'regular', 'ubuntu'),
+  );
+  const pins = listClaims(observation).map((claim) => [claim.vmid, hashClaim(claim)] as const);
+  const trustedCopies = Object.fromEntries(isPinned ? pins : []);
+  const [proven] = (await previewProof(observation, { trustedCopies })).templates;
+  expect({ name: proven?.name, assignedName: proven?.details?.assignedName }).toEqual(expected);
+});
+
+it('a name note does not hide that a template is named like a legacy replica', async () => {
+  const original = template({ vmid: 100, node: 'pve1', name: 'debian' });
+  const forged = withNameNote(template({ vmid: 501, node: 'pve2' }), 'mine', 'debian-replica-pve2');
+  const { templates } = await previewProof(cluster(original, forged), {});
+  expect(templates[1]).toMatchObject({ name: 'debian-replica-pve2', proof: { problem: expect.any(String) } });
 });

@@ -23,6 +23,7 @@ import {
 import { fingerprintGeneration, isCopiedDisk } from '../../../inventory/lineage/generation.ts';
 /** The phases of a BUILD step. The guest becomes a template only after its boot test, so nothing untested is served. */
 import { toIncompleteName } from '../../../inventory/lineage/incomplete-name.ts';
+import { formatProvenance, hasProvenance, readProvenance } from '../../../inventory/proof/provenance.ts';
 import { StepFailure, type PhaseHandler, type StepHandler, type StepRow } from '../../../jobs/index.ts';
 import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import {
@@ -36,7 +37,6 @@ import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
 import { needsCustomization } from '../../families/index.ts';
 import { cloudInitDrive, efiDrive, efiOptions, systemDrive } from '../plan/changes.ts';
-import { formatProvenance, hasProvenance, readProvenance } from '../provenance.ts';
 import { createBootTestSeed, createCustomizationSeed } from '../seed/cloud-init.ts';
 import {
   assertUnchanged,

@@ -6,7 +6,8 @@
 import { z } from 'zod';
 import { BootTestResult, ImageVerification } from '../../../prisma/generated/sqlite/enums.ts';
 import type { Vault } from '../../lib/vault.ts';
-import type { RecordedScan } from '../replication/index.ts';
+import type { Store } from '../../store/store.ts';
+import type { ClusterObservation } from '../observation.ts';
 
 const date = z.coerce.date();
 const provenanceSchema = z.object({
@@ -76,17 +77,32 @@ export function readProvenance(vault: Vault, description = ''): Provenance | und
   return provenanceSchema.parse(JSON.parse(Buffer.from(record, 'base64url').toString()));
 }
 
+/** Lists the valid records in the notes of a cluster's templates. */
+function listProvenance(vault: Vault, { templates }: ClusterObservation): Provenance[] {
+  // Copies inherit the record, so each distinct record is verified only once.
+  const lines = new Set(templates.map(({ details }) => recordLine.exec(details?.description ?? '')?.[0]));
+  return [...lines].flatMap((line) => readProvenance(vault, line) ?? []);
+}
+
+/** Reads the build IDs that Template Hub provably built, according to its database or a valid record. */
+export async function readBuiltIds(
+  { prisma, vault }: Pick<Store, 'prisma' | 'vault'>,
+  observation: ClusterObservation,
+): Promise<Set<string>> {
+  const { clusterId } = observation;
+  const rows = await prisma.imageBuild.findMany({ where: { clusterId }, select: { buildId: true } });
+  return new Set([...rows, ...listProvenance(vault, observation)].flatMap(({ buildId }) => buildId ?? []));
+}
+
 /** Restores the builds that have a valid record in a template's notes but no row. Returns whether there were any. */
 export async function recoverBuilds({
   store,
   observation,
-}: Pick<RecordedScan, 'store' | 'observation'>): Promise<boolean> {
-  // Copies inherit the record, so each distinct record is verified only once.
-  const lines = new Set(
-    observation.templates.map(({ details }) => recordLine.exec(details?.description ?? '')?.[0]),
-  );
-  const records = [...lines].flatMap((line) => readProvenance(store.vault, line) ?? []);
-  const builds = new Map(records.map((build) => [build.token, build]));
+}: {
+  store: Store;
+  observation: ClusterObservation;
+}): Promise<boolean> {
+  const builds = new Map(listProvenance(store.vault, observation).map((build) => [build.token, build]));
   if (builds.size === 0) return false;
   const stored = await store.prisma.imageBuild.findMany({
     where: { token: { in: [...builds.keys()] } },
