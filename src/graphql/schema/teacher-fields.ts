@@ -1,7 +1,15 @@
-/**
- * The fields that teachers may use, on the root types and on the types that also describe resources other than
- * classes. A field that is added to one of these types is denied until it is listed. The scoped store restricts rows.
- */
+/** What teachers may use. Every other type and field is denied until it is listed. The scoped store restricts rows. */
+
+/** The types whose fields teachers may all use. */
+const teacherTypes = `Activity AddStudentsPayload CancelReplicationRunPayload Class ClassConnection ClassEdge
+  ClassFailure ClassMachine ClassPlan ClassRunPayload CreateClassPayload DeleteClassPayload DeployClassPayload
+  FamilyChannel IncompleteGuest KeptClassGuest LeftoverGuest Node PageInfo Placement PlannedClassGuest
+  PlannedClassRemoval PowerResult PublishClassPayload RemoveStudentsPayload ReplicationRun ReplicationRunConnection
+  ReplicationRunEdge ReplicationStep ResetStudentPayload RetryReplicationRunPayload Roster RosterEntry RunWait
+  SetClassPowerPayload Template TemplateChange TemplateChangeConnection TemplateChangeEdge TemplateConnection
+  TemplateEdge UpdateClassPayload UpdateStudentPayload UserError Viewer`.split(/\s+/);
+
+/** The permitted fields of the root types and of the types that also describe resources other than classes. */
 const teacherFields: Readonly<Partial<Record<string, string>>> = {
   Query: `class classes classesConnection cluster clusters families family node rosterPreview replicationRun
     replicationRuns server template templates viewer`,
@@ -18,5 +26,5 @@ const teacherFields: Readonly<Partial<Record<string, string>>> = {
 
 /** Checks whether a teacher may use a field, given an object of its type. */
 export function isTeacherField(type: string, field: string): boolean {
-  return teacherFields[type]?.split(/\s+/).includes(field) ?? true;
+  return teacherFields[type]?.split(/\s+/).includes(field) ?? teacherTypes.includes(type);
 }
