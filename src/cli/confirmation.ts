@@ -1,4 +1,5 @@
 import { createInterface } from 'node:readline/promises';
+import { toSingleLine } from '../telemetry/printable.ts';
 import type { CliContext } from './context.ts';
 import { CommandFailed, UsageError } from './errors.ts';
 import { writeLine } from './output/writer.ts';
@@ -18,10 +19,13 @@ export interface Confirmation {
  * @throws {CommandFailed} `NOT_CONFIRMED` if the name does not match.
  */
 export async function confirmByName(
-  { options, action, names }: Confirmation,
+  confirmation: Confirmation,
   { stdin, stderr, signal }: CliContext,
 ): Promise<void> {
+  const { options } = confirmation;
   if (options.yes) return;
+  const action = toSingleLine(confirmation.action);
+  const names = confirmation.names.map(toSingleLine);
   const [name = ''] = names;
   if (options.json || !stdin?.isTTY || !stderr.isTTY)
     throw new UsageError(

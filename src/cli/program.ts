@@ -3,6 +3,7 @@ import manifest from '../../package.json' with { type: 'json' };
 import { describeDataOwner } from '../lib/data-owner.ts';
 import { describeError, HubError } from '../lib/hub-error.ts';
 import { rewriteCommandHints } from '../telemetry/command-hints.ts';
+import { toSingleLine } from '../telemetry/printable.ts';
 import { registerAudit } from './commands/audit.ts';
 import { registerClass } from './commands/classes/command.ts';
 import { registerCluster } from './commands/clusters/command.ts';
@@ -32,6 +33,7 @@ import { registerToken } from './commands/tokens.ts';
 import { registerWebhook } from './commands/webhooks.ts';
 import type { CliContext } from './context.ts';
 import { CommandFailed, signalExitCode, exitCodes, InterruptedError, UsageError } from './errors.ts';
+import { commandLine } from './output/text.ts';
 import { flush, writeJson, writeLine, writeText } from './output/writer.ts';
 import { enterDataDirectory, type SettingOptions } from './settings.ts';
 
@@ -77,7 +79,7 @@ function toHubError(error: unknown, { environment, signal }: CliContext): HubErr
   if (systemError) return systemError;
   const stack = environment['LOG_LEVEL'] === 'debug' && error instanceof Error ? error.stack : undefined;
   const advice = stack ?? 'Please report this bug. Set LOG_LEVEL=debug to include a stack trace.';
-  const message = `Internal error: ${describeError(error)}\n${advice}`;
+  const message = `Internal error: ${toSingleLine(describeError(error))}\n${advice}`;
   return new CommandFailed('UNEXPECTED', message, { cause: error });
 }
 
@@ -118,9 +120,12 @@ function printError(
   const advice = isDenied && process.getuid?.() ? ['Run the command as root or with sudo.'] : [];
   const owner = /permission denied/i.test(reason) ? describeDataOwner() : undefined;
   if (owner) advice.push(owner);
-  const message = [cause, ...(fix.length > 0 ? ['Run on a Proxmox node:'] : advice), ...fix].join('\n');
-  if (asJson) writeJson(stderr, { error: { code, message: rewriteCommandHints(message, stderr) } });
-  else writeText(stderr, message);
+  const message = [cause, ...advice].join('\n');
+  const remedy = fix.length > 0 ? { commands: fix } : undefined;
+  if (asJson)
+    return writeJson(stderr, { error: { code, message: rewriteCommandHints(message, stderr), ...remedy } });
+  writeText(stderr, remedy ? `${cause}\nRun on a Proxmox node:` : message);
+  for (const line of fix) writeLine(stderr, commandLine(line));
 }
 
 /** Commands, in the order shown by `--help`. */

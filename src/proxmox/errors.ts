@@ -1,5 +1,6 @@
 import { HubError } from '../lib/hub-error.ts';
 import { reloadHint } from '../lib/reload.ts';
+import { toSingleLine } from '../telemetry/printable.ts';
 import type { HttpMethod } from './http/transport.ts';
 
 export interface ProxmoxErrorOptions {
@@ -77,8 +78,8 @@ function formatMessage({
   serverMessage,
   advice,
 }: ProxmoxErrorOptions): string {
-  const detail = status === undefined ? serverMessage : `${status} ${serverMessage}`.trimEnd();
-  const message = `Cluster ${clusterId}, ${method} ${decodePath(path)}: ${detail}`;
+  const detail = status === undefined ? serverMessage : `${status} ${serverMessage}`;
+  const message = `Cluster ${clusterId}, ${method} ${decodePath(path)}: ${toSingleLine(detail)}`;
   return advice === undefined ? message : `${message}${/[.!]$/.test(message) ? '' : '.'} ${advice}`;
 }
 

@@ -10,7 +10,7 @@ import {
 import pretty from 'pino-pretty';
 import type { HubError } from '../lib/hub-error.ts';
 import { rewriteCommandHints, type CommandHintOptions } from './command-hints.ts';
-import { toPrintable, toPrintableLines } from './printable.ts';
+import { toPrintable, toSingleLine } from './printable.ts';
 
 export type { Logger } from 'pino';
 
@@ -65,7 +65,7 @@ export function createLogger(options: LoggerOptions): Logger {
 function createSerializer(explain: LoggerOptions['explain']) {
   return (error: unknown) => {
     const explained = explain?.(error);
-    if (explained) return { code: explained.code, message: explained.message.replaceAll('\n', ' ') };
+    if (explained) return { code: explained.code, message: explained.message };
     return error instanceof Error ? stdSerializers.err(error) : error;
   };
 }
@@ -111,7 +111,7 @@ function ignoreError(): void {
 /** Matches escaped and unescaped control characters in JSON. */
 const controlCharacters = /\\[bfnrtu]|[\u007F-\u009F\u061C\u200E\u200F\u2028-\u202E\u2066-\u2069\uFEFF]/;
 
-/** Strips control characters from the strings in a JSON log line. Stack traces keep their newlines. */
+/** Strips control characters from the strings in a JSON log line. Stack traces keep one line per frame. */
 function sanitizeLine(line: string): string {
   if (!controlCharacters.test(line)) return line;
   const cleaned: unknown = JSON.parse(line, sanitizeValue);
@@ -120,5 +120,9 @@ function sanitizeLine(line: string): string {
 
 function sanitizeValue(key: string, value: unknown): unknown {
   if (typeof value !== 'string') return value;
-  return key === 'stack' ? toPrintableLines(value) : toPrintable(value);
+  if (key !== 'stack') return toPrintable(value);
+  return value
+    .split(/\n {4}(?=at )/)
+    .map(toSingleLine)
+    .join('\n    ');
 }

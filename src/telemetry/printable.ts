@@ -12,10 +12,13 @@ export function toPrintable(text: string): string {
     .replaceAll(everyUnprintable, '');
 }
 
-/** Makes untrusted text safe for a terminal while preserving its line breaks. */
-export function toPrintableLines(text: string): string {
-  return text
-    .split(/\r?\n/)
-    .map((line) => toPrintable(line))
-    .join('\n');
+/** Whitespace, and characters that are not whitespace but are displayed as blanks. */
+const blanks = /[\s\u115F\u1160\u2800\u3164\uFFA0]+/g;
+
+/**
+ * Works like `toPrintable`, and also collapses blanks. Padding could make a line that wraps look like several
+ * lines, or like an indented command.
+ */
+export function toSingleLine(text: string): string {
+  return toPrintable(text).replaceAll(blanks, ' ').trim();
 }

@@ -2,11 +2,14 @@ import { z } from 'zod';
 import type { HubEvent, TemplateChange } from '../../prisma/generated/sqlite/client.ts';
 import type { ChangeKind, HubEventKind, WebhookFormat } from '../../prisma/generated/sqlite/enums.ts';
 import { rewriteCommandHints } from '../telemetry/command-hints.ts';
+import { toSingleLine } from '../telemetry/printable.ts';
 
 /** A human-readable description of a change or event. */
 export interface Notification {
-  /** Plain text. It contains names from Proxmox, so it must be escaped for the receiver. */
+  /** One line of plain text. It contains names from Proxmox, so it must be escaped for the receiver. */
   readonly text: string;
+  /** Commands that fix the cause. They get lines of their own, which `text` cannot imitate. */
+  readonly commands?: readonly string[];
   /** The dashboard page with the details, relative to the dashboard's URL. */
   readonly page: string;
   readonly isUrgent?: boolean;
@@ -113,10 +116,15 @@ function describeProblem(event: HubEvent): Notification {
   ];
   const sentence = toSentence(summary.filter(Boolean).join(' '), message);
   if (kind === 'PROBLEM_RESOLVED') return { text: `Resolved: ${sentence}`, page: '' };
-  const remedy = ` Run: ${commands.join(' && ')}`.replaceAll(/[\s\p{Cc}]+/gu, ' ');
-  // A truncated command could do something else, so it is omitted instead.
-  const hasRemedy = commands.length > 0 && sentence.length + remedy.length <= maxTextLength;
-  return { text: hasRemedy ? sentence + remedy : sentence, page: '', isUrgent: severity === 'ERROR' };
+  // A truncated or altered command could do something else, so the commands are omitted instead.
+  const fits = [sentence, ...commands].join('\n').length <= maxTextLength;
+  const isIntact = commands.every((command) => !/[`\p{Cc}\p{Zl}\p{Zp}]/u.test(command));
+  return {
+    text: sentence,
+    commands: fits && isIntact ? commands : [],
+    page: '',
+    isUrgent: severity === 'ERROR',
+  };
 }
 
 /**
@@ -126,13 +134,13 @@ function describeProblem(event: HubEvent): Notification {
 const maxTextLength = 700;
 
 function toSentence(summary: string, detail: string | null): string {
-  const text = (detail ? `${summary}: ${detail}` : summary).replaceAll(/[\s\p{Cc}]+/gu, ' ').trim();
+  const text = toSingleLine(detail ? `${summary}: ${detail}` : summary);
   if (text.length > maxTextLength) return `${text.slice(0, maxTextLength).toWellFormed()}…`;
   return /[.!?]$/.test(text) ? text : `${text}.`;
 }
 
 /**
- * Builds the request for a chat or push service. The text cannot mention users or disguise a link.
+ * Builds the request for a chat or push service. The text cannot mention users, disguise a link or start a code block.
  *
  * @param dashboardUrl - Absolute URL that ends with a slash. Without a URL, the link is omitted.
  * @see https://docs.slack.dev/messaging/formatting-message-text
@@ -155,17 +163,23 @@ interface NotificationRequest {
 type Formatter = (notification: Notification, link: string | undefined) => NotificationRequest;
 
 const formatters: Readonly<Record<Exclude<WebhookFormat, 'JSON'>, Formatter>> = {
-  SLACK: ({ text }, link) => ({
-    body: JSON.stringify({ text: escapeSlack(text) + (link ? ` <${link}|Open in Template Hub>` : '') }),
-  }),
-  DISCORD: ({ text }, link) => ({
+  SLACK: ({ text, commands }, link) => ({
     body: JSON.stringify({
-      content: text.replaceAll(/[\\*_~`|<[\]]/g, '\\$&') + (link ? `\n<${link}>` : ''),
+      text:
+        escapeSlack(text) +
+        (link ? ` <${link}|Open in Template Hub>` : '') +
+        escapeSlackMarkup(toCodeBlock(commands)),
+    }),
+  }),
+  DISCORD: ({ text, commands }, link) => ({
+    body: JSON.stringify({
+      content:
+        text.replaceAll(/[\\*_~`|<[\]]/g, '\\$&') + (link ? `\n<${link}>` : '') + toCodeBlock(commands),
       allowed_mentions: { parse: [] },
     }),
   }),
-  NTFY: ({ text, isUrgent }, link) => ({
-    body: link ? `${text}\n${link}` : text,
+  NTFY: ({ text, commands = [], isUrgent }, link) => ({
+    body: [text, ...(link ? [link] : []), ...(commands.length > 0 ? ['', ...commands] : [])].join('\n'),
     headers: {
       'content-type': 'text/plain; charset=utf-8',
       title: 'Template Hub',
@@ -175,8 +189,18 @@ const formatters: Readonly<Record<Exclude<WebhookFormat, 'JSON'>, Formatter>> = 
   }),
 };
 
+function toCodeBlock(commands: readonly string[] = []): string {
+  return commands.length > 0 ? ['', '```', ...commands, '```'].join('\n') : '';
+}
+
+/** Leaves `>` as it is, because compatible services do not decode entities in a code block. */
+function escapeSlackMarkup(text: string): string {
+  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+}
+
 function escapeSlack(text: string): string {
-  const escaped = text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+  // Slack has no escape for a backtick.
+  const escaped = escapeSlackMarkup(text).replaceAll('>', '&gt;').replaceAll('`', "'");
   // Slack-compatible services also interpret `@channel` and `[label](url)`. A zero-width space disables both.
   return escaped.replaceAll(/(?<![a-z\d])@|\](?=\()/gi, '$&\u200B');
 }

@@ -59,6 +59,14 @@ it.each(['json', 'pretty'] as const)(
   },
 );
 
+it('the message of an error cannot add lines to its stack trace', () => {
+  const { output, read } = capture();
+  createLogger({ level: 'info', format: 'json', output }).error({ err: new Error('a\npveum') }, 'x');
+  expect(JSON.parse(read())).toMatchObject({
+    err: { stack: expect.stringMatching(/^Error: a pveum\n +at /) },
+  });
+});
+
 it('the logger does not throw if its output stream is closed', () => {
   const { output } = capture();
   const logger = createLogger({ level: 'info', format: 'json', output });

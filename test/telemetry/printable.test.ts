@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { toPrintable, toPrintableLines } from '../../src/telemetry/printable.ts';
+import { toPrintable, toSingleLine } from '../../src/telemetry/printable.ts';
 
 it.each([
   ['debian-12', 'debian-12'],
@@ -39,6 +39,6 @@ it('toPrintable removes all control characters and is idempotent', () => {
   );
 });
 
-it('toPrintableLines preserves line breaks', () => {
-  expect(toPrintableLines('one\r\n\u001B[1mtwo\u001B[0m\nthree')).toBe('one\ntwo\nthree');
+it('toSingleLine removes line breaks and padding', () => {
+  expect(toSingleLine(' one\r\n\u001B[1mtwo\u001B[0m \u00A0\u2800 three')).toBe('one two three');
 });

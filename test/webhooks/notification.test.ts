@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { displayWebhookUrl, type CreateWebhookInput } from '../../src/webhooks/input.ts';
-import { formatNotification } from '../../src/webhooks/notification.ts';
+import { describeEvent, formatNotification } from '../../src/webhooks/notification.ts';
 import { openOutbox, secret, type Outbox } from './support/outbox.ts';
 import { startReceiver, type Receiver } from './support/receiver.ts';
 
@@ -77,6 +77,40 @@ test('text from Proxmox cannot inject user mentions or disguised links into a no
     content: String.raw`\<!here> @all \[a\](b) debian@stable`,
     allowed_mentions: { parse: [] },
   });
+});
+
+const command = 'pveum group add audit 2>/dev/null';
+
+test.each([
+  ['SLACK', JSON.stringify({ text: `'''id'''\n\`\`\`\n${command}\nhub scan\n\`\`\`` })],
+  [
+    'DISCORD',
+    JSON.stringify({
+      content: `\\\`\\\`\\\`id\\\`\\\`\\\`\n\`\`\`\n${command}\nhub scan\n\`\`\``,
+      allowed_mentions: { parse: [] },
+    }),
+  ],
+  ['NTFY', `\`\`\`id\`\`\`\n\n${command}\nhub scan`],
+] as const)('in the %s format, only commands get a block of their own', (format, body) => {
+  const notification = { text: '```id```', commands: [command, 'hub scan'], page: '' };
+  expect(formatNotification(format, notification, undefined).body).toBe(body);
+});
+
+test.each([
+  ['a line break', "pvesm free 'a\nid'"],
+  ['the end of a code block', "pvesm free 'a```id'"],
+  ['too many characters', 'x'.repeat(700)],
+])('a notification omits all commands if one has %s', async (_title, unsafe) => {
+  const problem = JSON.stringify({
+    title: 'Full',
+    severity: 'ERROR',
+    nodes: [],
+    commands: [command, unsafe],
+  });
+  const event = await outbox.store.prisma.hubEvent.create({
+    data: { at: new Date(0), kind: 'PROBLEM_OPENED', message: 'a\n\nb', problem },
+  });
+  expect(formatNotification('NTFY', describeEvent(event), undefined).body).toBe('Full: a b.');
 });
 
 test('updating a webhook with its masked URL leaves the stored URL unchanged', async () => {

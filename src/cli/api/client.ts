@@ -1,6 +1,7 @@
 import { Kind, parse, print, type DocumentNode, type SelectionSetNode } from '@0no-co/graphql.web';
 import type { TadaDocumentNode } from 'gql.tada';
 import { z } from 'zod';
+import { toSingleLine } from '../../telemetry/printable.ts';
 import { CommandFailed } from '../errors.ts';
 
 /** A client for the GraphQL API, either in-process or on a remote server. */
@@ -41,10 +42,7 @@ export function readResult<Data, Input>(result: unknown, document: TadaDocumentN
   const { data, errors = [] } = parsed.data ?? {};
   const [first] = errors;
   if (first) {
-    throw new CommandFailed(
-      first.extensions?.code ?? 'GRAPHQL',
-      errors.map((error) => error.message).join('\n'),
-    );
+    throw new CommandFailed(first.extensions?.code ?? 'GRAPHQL', joinMessages(errors));
   }
   const missing = new Set(findMissingFields(document, data ?? {}));
   if (missing.size > 0) {
@@ -54,6 +52,11 @@ export function readResult<Data, Input>(result: unknown, document: TadaDocumentN
   // Scalar values are not validated: the server serializes them according to its schema.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   return data as Data;
+}
+
+/** Gives each error one line, because a message may quote text that other people chose. */
+function joinMessages(errors: readonly { readonly message: string }[]): string {
+  return errors.map(({ message }) => toSingleLine(message)).join('\n');
 }
 
 /** Lists the fields that the query selects but `data` lacks. Does not support `@skip` or unions. */
@@ -102,7 +105,7 @@ type UserError = Readonly<Record<'code' | 'message', string>> & {
 /** Throws `CommandFailed` if a mutation returned user errors. The code is taken from the first error. */
 export function throwOnUserErrors(errors: readonly UserError[]): void {
   const [first] = errors;
-  const message = errors.map((error) => error.message).join('\n');
+  const message = joinMessages(errors);
   if (!first) return;
   const error = new CommandFailed(first.code, message).suggest(first.command ?? undefined);
   throw Object.assign(error, { commands: first.commands });

@@ -27,7 +27,7 @@ import { graphql } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
 import { createTable } from '../output/table.ts';
-import { styled } from '../output/text.ts';
+import { commandLine, styled } from '../output/text.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 import { addStoreOptions, loadSettings, selectConfiguredClusters, type SettingOptions } from '../settings.ts';
 import { listSources } from './families/builds.ts';
@@ -151,7 +151,9 @@ export function printDiagnosis({ clusterId, checks }: Diagnosis, context: CliCon
     [styled('bold', clusterId)],
     createTable(['', 'check', 'finding'], rows),
     // Commands are never truncated, so that users can copy them.
-    ...(commands.length > 0 ? ['Suggested fixes:', ...commands.map((command) => `  ${command}`)] : []),
+    ...(commands.length > 0
+      ? ['Suggested fixes:', ...commands.map((command) => commandLine(command, 2))]
+      : []),
   ]);
 }
 

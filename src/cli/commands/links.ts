@@ -5,7 +5,7 @@ import { graphql, mutation, type ResultOf } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
 import { createTable } from '../output/table.ts';
-import { createNote, styled } from '../output/text.ts';
+import { commandLine, createNote, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 import { describeLinkPlan, formatLinkName, linkPlanFields, type LinkPlanView } from './link-plan.ts';
 import { registerLinkRules } from './link-rules.ts';
@@ -124,7 +124,7 @@ function describeEndpoints(plan: LinkPlanView): Block[] {
         : createNote(styled('red', '✗'), `${address}: ${error}`),
     ),
     ...(commands.length > 0 ? [`Run on a node of cluster ${plan.toClusterId}:`] : []),
-    ...commands.map((command) => `  ${command}`),
+    ...commands.map((command) => commandLine(command)),
   ];
 }
 

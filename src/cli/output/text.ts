@@ -2,10 +2,10 @@ import { styleText } from 'node:util';
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
 import { rewriteCommandHints } from '../../telemetry/command-hints.ts';
-import { toPrintable } from '../../telemetry/printable.ts';
+import { toPrintable, toSingleLine } from '../../telemetry/printable.ts';
 import type { TextOutput } from '../context.ts';
 
-type Style = 'bold' | 'dim' | 'red' | 'green' | 'yellow';
+type Style = 'bold' | 'dim' | 'red' | 'green' | 'yellow' | 'cyan';
 
 /** Text with a style that applies only if the output supports color. */
 export interface Styled {
@@ -20,6 +20,14 @@ export type Line = string | readonly Text[];
 
 export function styled(style: Style, text: string): Styled {
   return { style, text };
+}
+
+/**
+ * Formats a command to paste. It is not wrapped. Messages cannot imitate it, because they lose their escape
+ * sequences, line breaks and padding.
+ */
+export function commandLine(command: string, indent = 4): Line {
+  return [' '.repeat(indent), styled('cyan', command)];
 }
 
 /** Transforms text while preserving its style. */
@@ -62,7 +70,7 @@ export function renderNote(
 ): string[] {
   const indent = stringWidth(plainText(mark)) + 1;
   const maxWidth = width === undefined ? undefined : Math.max(minWrapWidth, width - indent);
-  const [first = '', ...rest] = wrap(rewriteCommandHints(toPrintable(message), output), maxWidth);
+  const [first = '', ...rest] = wrap(rewriteCommandHints(toSingleLine(message), output), maxWidth);
   return [`${renderText(mark, output)} ${first}`, ...rest.map((line) => `${' '.repeat(indent)}${line}`)];
 }
 

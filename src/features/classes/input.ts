@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { maxLength, parseInput } from '../../lib/validation.ts';
 import { vmidSchema } from '../../lib/vmid.ts';
+import { toSingleLine } from '../../telemetry/printable.ts';
 import { ClassError } from './errors.ts';
 import { validateNamePattern } from './plan/names.ts';
 
@@ -11,6 +12,16 @@ const node = z
   .string()
   .check(maxLength(200))
   .regex(/^[A-Za-z0-9][A-Za-z0-9-]*$/, 'must be a valid node name');
+/** Text that messages show to other people. It may be empty. */
+const line = z
+  .string()
+  .trim()
+  .check(maxLength(200))
+  .regex(/^[^\p{Cc}\p{Zl}\p{Zp}]*$/u, 'must not contain line breaks or control characters')
+  .overwrite(toSingleLine);
+const displayName = line.min(1, 'must not be empty');
+const pool = nonEmpty.regex(/^[\w.-]+(?:\/[\w.-]+){0,2}$/, 'must be a valid Proxmox pool ID');
+const storage = nonEmpty.regex(/^[A-Za-z][\w.-]*[A-Za-z0-9]$/, 'must be a valid Proxmox storage ID');
 const tag = z
   .string()
   .check(maxLength(200))
@@ -78,8 +89,8 @@ const pattern = nonEmpty.superRefine((text, context) => {
 });
 
 export const createClassSchema = z.strictObject({
-  name: nonEmpty,
-  teacher: nonEmpty.optional(),
+  name: displayName,
+  teacher: displayName.optional(),
   description: z.string().max(10_000).optional(),
   clusterId: nonEmpty,
   /** VMID of the original template. */
@@ -97,7 +108,7 @@ export const createClassSchema = z.strictObject({
   owner: z.string().optional(),
   /** Nodes that may host student guests. Defaults to all nodes. */
   nodes: z.array(node).max(64).default([]),
-  pool: nonEmpty.optional(),
+  pool: pool.optional(),
   tags: z.array(tag).max(20).default([]),
   namePattern: pattern.optional(),
   /** The VMID range to reserve for the class. Defaults to a free range starting at 10000 or higher. */
@@ -105,7 +116,7 @@ export const createClassSchema = z.strictObject({
   /** Number of students. Defaults to the length of the roster, or 30 without a roster. */
   students: students.optional(),
   teacherMachine: z.boolean().default(true),
-  storage: nonEmpty.optional(),
+  storage: storage.optional(),
   snapshot: snapshotName.optional(),
   start: z.boolean().default(false),
   allowFullClones: z.boolean().default(false),
@@ -178,8 +189,8 @@ const clearable = (characters: number) =>
 
 export const updateClassSchema = z.strictObject({
   classId,
-  name: nonEmpty.optional(),
-  teacher: clearable(200),
+  name: displayName.optional(),
+  teacher: line.transform((text) => text || null).optional(),
   description: clearable(10_000),
   nodes: z.array(node).max(64).optional(),
   start: z.boolean().optional(),
@@ -217,7 +228,7 @@ export const registerClassTemplateSchema = z.strictObject({
   /** Whether to write a lineage marker to the template's description, for recovery after database loss. */
   writeMarker: z.boolean().default(false),
   /** The template name to record in offline mode, when the name cannot be read from Proxmox. */
-  name: nonEmpty.optional(),
+  name: displayName.optional(),
   /** Whether to validate the request without saving anything. */
   dryRun: z.boolean().default(false),
 });
@@ -226,7 +237,7 @@ export const attachMachineSchema = z.strictObject({
   classId,
   vmid: vmidSchema,
   role: z.enum(['TEACHER', 'STUDENT']).default('STUDENT'),
-  assignedTo: nonEmpty.optional(),
+  assignedTo: displayName.optional(),
 });
 
 export type RosterOptions = z.input<typeof rosterOptions>;

@@ -325,7 +325,7 @@ export const readClassProblems: ProblemSource = async ({ prisma }, clusterIds) =
         subject: 'classes',
         discriminator: id,
         title: 'Class incomplete',
-        message: `Class ${name} (${id}) has guests that are missing or could not be removed${cause}`,
+        message: `Class ${JSON.stringify(name)} (${id}) has guests that are missing or could not be removed${cause}`,
         remedy: { commands: [`hub class show ${id}`] },
       },
     );

@@ -29,7 +29,10 @@ export async function findDependentBlocker(
     orderBy: { id: 'asc' },
   });
   if (user)
-    return { code: 'USED_BY_CLASS', message: `Cannot remove original ${vmid}: class ${user.name} uses it.` };
+    return {
+      code: 'USED_BY_CLASS',
+      message: `Cannot remove original ${vmid}: class ${JSON.stringify(user.name)} uses it.`,
+    };
   const copying = await database.replicationStep.count({
     where: {
       clusterId,

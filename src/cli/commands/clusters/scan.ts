@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { toSingleLine } from '../../../telemetry/printable.ts';
 import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions, type ClusterOptions } from '../../api/connection.ts';
 import { graphql, mutation } from '../../api/graphql.ts';
@@ -55,6 +56,6 @@ export function printScan(outcomes: readonly ScanOutcome[], options: ApiOptions,
   if (failures.length === 0) return;
   throw new CommandFailed(
     'CLUSTER_UNREACHABLE',
-    failures.map((failure) => `${failure.clusterId}: ${failure.error ?? ''}`).join('\n'),
+    failures.map((failure) => `${failure.clusterId}: ${toSingleLine(failure.error ?? '')}`).join('\n'),
   );
 }

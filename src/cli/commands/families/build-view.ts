@@ -2,7 +2,7 @@
 import { graphql, type ResultOf } from '../../api/graphql.ts';
 import { formatEnum, formatRelative, formatState, pluralize } from '../../output/format.ts';
 import { createTable, toDateCell } from '../../output/table.ts';
-import { createNote, styled, type Text } from '../../output/text.ts';
+import { commandLine, createNote, styled, type Text } from '../../output/text.ts';
 import type { Block } from '../../output/writer.ts';
 import { describeRunError } from '../replication/run-view.ts';
 
@@ -204,7 +204,7 @@ export function describeCheck(title: string, check: CheckView): Block[] {
         chooseMark(isBlocking),
         commands.length > 0 ? `${message}. Run on a Proxmox node:` : message,
       ),
-      ...commands.map((command) => `    ${command}`),
+      ...commands.map((command) => commandLine(command)),
     ]),
   ];
 }

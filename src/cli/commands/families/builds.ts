@@ -1,10 +1,11 @@
-/** The `hub family` commands that build versions from a cloud image. */
 import type { Command } from 'commander';
 import {
   defaultKeptVersions,
   defineImageFamily,
   imagePresetNames,
 } from '../../../features/families/index.ts';
+/** The `hub family` commands that build versions from a cloud image. */
+import { toSingleLine } from '../../../telemetry/printable.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql, mutation, type InputOf } from '../../api/graphql.ts';
@@ -168,7 +169,7 @@ async function addFamily(name: string, options: AddOptions, context: CliContext)
   if (build?.outcome === 'FAILED' && build.stepsTotal === 0)
     throw new CommandFailed(
       'RUN_NOT_SUCCEEDED',
-      `${build.errorMessage}\nFamily ${name} was saved, but nothing was built.\nFix the problem, then run: hub family build ${name}\nTo start over, run: hub family remove ${name}`,
+      `${toSingleLine(build.errorMessage ?? '')}\nFamily ${name} was saved, but nothing was built.\nFix the problem, then run: hub family build ${name}\nTo start over, run: hub family remove ${name}`,
     );
   if (wait) assertRunsSucceeded(runs);
 }
@@ -204,7 +205,7 @@ async function buildFamily(
     // A run stores only the causes of its failure.
     const { check } = await mutate(api, checkDocument, { family: name });
     const commands = check?.preconditions.flatMap((item) => (item.isBlocking ? item.commands : [])) ?? [];
-    const message = `${build.errorMessage}\nFamily ${name} is saved but not built. After the fix, run: hub family build ${name}`;
+    const message = `${toSingleLine(build.errorMessage ?? '')}\nFamily ${name} is saved but not built. After the fix, run: hub family build ${name}`;
     if (commands.length > 0)
       throw Object.assign(new CommandFailed('RUN_NOT_SUCCEEDED', message), { commands });
   }

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { toSingleLine } from '../../../telemetry/printable.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ClusterOptions } from '../../api/connection.ts';
 import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
@@ -60,7 +61,7 @@ function describePlanError({ clusterId, errorCode, errorMessage }: PlanView): st
     errorCode === 'PAUSED'
       ? `\nResume with: hub replicate resume ${clusterId} (if paused by policy, see: hub replicate policy ${clusterId})`
       : '';
-  return `Cannot plan replication for ${clusterId}: ${errorMessage ?? errorCode ?? ''}${advice}`;
+  return `Cannot plan replication for ${clusterId}: ${toSingleLine(errorMessage ?? errorCode ?? '')}${advice}`;
 }
 
 /** The plan fields printed by `hub replicate plan --json`. */

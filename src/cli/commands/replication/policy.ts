@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { replicationPolicySchema } from '../../../features/replication/index.ts';
+import { toSingleLine } from '../../../telemetry/printable.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
@@ -153,6 +154,6 @@ async function printPolicyResult(
   if (plan.errorCode !== null)
     throw new CommandFailed(
       plan.errorCode,
-      `Cannot plan replication for ${clusterId}: ${plan.errorMessage ?? ''}`,
+      `Cannot plan replication for ${clusterId}: ${toSingleLine(plan.errorMessage ?? '')}`,
     );
 }

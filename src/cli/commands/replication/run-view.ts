@@ -158,11 +158,9 @@ export function describeRunDetails(run: RunDetails): Block[] {
   ];
 }
 
-/** Formats the error of a run. Lines after the first may be commands, so they are not wrapped. */
+/** Formats the error of a run. */
 export function describeRunError({ errorMessage }: Pick<RunView, 'errorMessage'>): Block[] {
-  if (errorMessage === null) return [];
-  const [first = '', ...rest] = errorMessage.split('\n');
-  return [createNote(styled('red', '✗'), first), ...rest.map((line) => `  ${line}`)];
+  return errorMessage === null ? [] : [createNote(styled('red', '✗'), errorMessage)];
 }
 
 function stepRow(step: RunStep): Cell[] {

@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { sleepUnlessAborted } from '../../../lib/clock.ts';
+import { toSingleLine } from '../../../telemetry/printable.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { graphql, mutation } from '../../api/graphql.ts';
 import { parseDurationArgument } from '../../arguments.ts';
@@ -212,7 +213,7 @@ function describeUnsuccessfulRun(run: RunView): string {
     stepsFailed > 0 && run.kind !== 'BUILD'
       ? `, ${stepsFailed} of ${pluralize(stepsTotal, 'step')} failed`
       : '';
-  const reason = errorMessage ? `: ${errorMessage}` : '';
+  const reason = errorMessage ? `: ${toSingleLine(errorMessage)}` : '';
   const result = formatEnum(run.outcome ?? run.status);
   return `Run ${id} on ${clusterId}: ${result}${failed}${reason}\nSee: hub replicate status ${id}; try again: hub replicate retry ${id}`;
 }

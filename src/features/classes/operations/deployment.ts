@@ -171,7 +171,7 @@ export async function planMachines(
     await assertStudentPrivileges(context, changed, { create, roster: facts.roster }).catch(
       (other: unknown) => {
         if (other instanceof ClassError)
-          Object.assign(error, { message: `${error.message}\n${other.message}`, commands: other.commands });
+          Object.assign(error, { message: `${error.message} ${other.message}`, commands: other.commands });
       },
     );
     throw error;
