@@ -6,6 +6,7 @@ import {
   describeService,
   describeServiceState,
   isHaActive,
+  isHaManaged,
   listServices,
 } from '../engine/high-availability.ts';
 import { serverError } from '../errors.ts';
@@ -25,7 +26,7 @@ function listStatus({ cluster, contacted }: ApiCall): object[] {
     { id: 'master', type: 'master', node: master, status: text, timestamp },
     ...describeFencing(cluster, { node: master, isArmed: true }),
     ...[...cluster.nodes.keys()].toSorted().map((node) => describeLrmRow(cluster, node)),
-    ...listServices(cluster).map(describeServiceRow),
+    ...listServices(cluster).map((guest) => describeServiceRow(cluster, guest)),
   ];
 }
 
@@ -46,7 +47,7 @@ function describeFencing(
 
 function describeLrmRow(cluster: Cluster, node: string): object {
   const state = describeNodeState(cluster, node);
-  const isBusy = listServices(cluster).some((guest) => guest.node === node && guest.running);
+  const isBusy = listServices(cluster).some((guest) => guest.node === node && isHaManaged(guest));
   const labels = {
     online: isBusy ? 'active' : 'idle',
     maintenance: 'maintenance mode',
@@ -60,7 +61,7 @@ function describeLrmRow(cluster: Cluster, node: string): object {
   return { id: `lrm:${node}`, type: 'lrm', node, status, timestamp };
 }
 
-function describeServiceRow(guest: Guest): object {
+function describeServiceRow({ behaviour }: Cluster, guest: Guest): object {
   const sid = describeService(guest);
   const crmState = describeServiceState(guest);
   const state = describeVerbose(guest);
@@ -72,6 +73,10 @@ function describeServiceRow(guest: Guest): object {
     crm_state: crmState,
     state,
     request_state: guest.ha,
+    max_relocate: 1,
+    max_restart: 1,
+    // Recorded only on the version that also reports watchdogs.
+    ...(behaviour.reportsWatchdogs && { failback: 1 }),
     status: `${sid} (${guest.node}, ${state})`,
   };
 }

@@ -167,35 +167,35 @@ function isVisible({ cluster, identity }: ApiCall, storage: Storage, volume: Vol
 
 function describeContent(storage: Storage, volume: Volume): object {
   const { layout, links } = findKind(storage.type);
-  const [isFile, isZfs] = [layout === 'file', storage.type === 'zfspool'];
+  const [isFile, isPool] = [layout === 'file', ['zfspool', 'rbd'].includes(storage.type)];
   const { format, size, content, createdAt: ctime } = volume;
   const row = {
     volid: describeVolume(volume),
     format,
     size,
     content,
-    ...(!isZfs && { ctime: storage.type.startsWith('lvm') ? String(ctime) : ctime }),
+    ...(!isPool && { ctime: storage.type.startsWith('lvm') ? String(ctime) : ctime }),
   };
   if (readFileFormat(volume.name) !== undefined) return row;
   const parent = isFile && volume.parent !== undefined ? `../${volume.parent}` : `${volume.parent}@__base__`;
-  const noParent = isFile || isZfs ? { parent: null } : {};
+  const noParent = isFile || isPool ? { parent: null } : {};
   const parentField = volume.parent === undefined ? noParent : { parent };
   return {
     ...row,
     ...(volume.vmid === undefined ? {} : { vmid: volume.vmid }),
-    ...(isZfs && { name: volume.name.split('/').at(-1) }),
+    ...(isPool && { name: volume.name.split('/').at(-1) }),
     ...(isFile ? { used: volume.data } : {}),
     ...(links === 'plain' || links === 'none' ? {} : parentField),
   };
 }
 
-/** LVM-thin reports `used: 0` for a base volume, which is inactive, whatever it holds. */
+/** LVM-thin and RBD report `used: 0` for a base volume, whatever it holds. */
 function getAttributes(call: ApiCall): object {
   const { storage, name, volume, volid } = findRequested(call);
   if (!volume) throw serverError(`volume_size_info on '${volid}' failed - no format`);
   if (!isVisible(call, storage, volume)) throw permissionError(`/vms/${volume.vmid}, VM.Config.Disk`);
   const taken = Math.max(measureUsed(storage, volume), storage.type === 'zfspool' ? emptyZvolBytes : 0);
-  const used = storage.type === 'lvmthin' && name.startsWith('base-') ? 0 : taken;
+  const used = ['lvmthin', 'rbd'].includes(storage.type) && /^base-[^/]+$/.test(name) ? 0 : taken;
   const size = volume.file?.virtualSize ?? volume.size;
   return { path: describePath(storage, name), format: volume.format, size, used };
 }

@@ -27,6 +27,8 @@ const stepSchema = z.union([
       user: z.string().default('root@pam'),
       /** An exchange that queries the task of this request. Its caller replaces `user`. */
       queriedBy: exchangeRefSchema.optional(),
+      /** Stops the task after this many seconds. */
+      stopAfter: z.number().positive().optional(),
     }),
   }),
   /** Any simulator control step (see src/simulator/control/schema.ts). */

@@ -70,5 +70,11 @@ async function runRequest(step: RequestStep, context: StepContext): Promise<void
     throw new SetupError('SETUP_REQUEST', `the request returned ${response.status} ${response.reason}`);
   if (query) translation.learn({ data: requestedUpid(query.request.path) ?? null }, response.body);
   const upid = announcedUpid(response.body);
-  if (upid !== undefined) await machine.control({ do: 'wait-task', upid });
+  if (upid === undefined) return;
+  if (step.stopAfter !== undefined) {
+    await machine.pause(step.stopAfter * 1000);
+    const path = `/api2/json/nodes/${address}/tasks/${encodeURIComponent(upid)}`;
+    await machine.send({ method: 'DELETE', path, headers: credentials, body: null }, address);
+  }
+  await machine.control({ do: 'wait-task', upid });
 }
