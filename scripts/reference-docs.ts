@@ -75,7 +75,7 @@ const clusterKeys: Record<keyof ClusterEntry, string> = {
   ca_file: 'PEM file of the certificate authority to trust.',
   trust: 'The `pools` and `vmidRanges` that hold [trusted originals](../guides/trusted-templates.md).',
   trusted_copies:
-    'The existing copies that you [accepted in `hub init`](../operations/hardening.md#trust-on-first-use).',
+    'The existing copies that you [accepted in `template-hub init`](../operations/hardening.md#trust-on-first-use).',
   teachers: 'The `pools`, `storages` and `maxVms` that [teachers may use](permissions.md#limits).',
   skip_duplicate_check: 'Use this entry even if it appears to be the same cluster as an earlier entry.',
   replication: '[Replication policy](../guides/replication-policies.md).',

@@ -67,5 +67,5 @@ async function start(command: string, pattern: RegExp): Promise<string> {
     const match = pattern.exec(line)?.[1];
     if (match !== undefined) return match;
   }
-  throw new Error(`"hub ${command}" ended before it printed its address`);
+  throw new Error(`"template-hub ${command}" ended before it printed its address`);
 }

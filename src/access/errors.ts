@@ -15,5 +15,7 @@ export class AccessError extends HubError {
 }
 
 export function tokenNotFoundError(id: number): AccessError {
-  return new AccessError('TOKEN_NOT_FOUND', `Token ${id} does not exist.`, ['id']).suggest('hub token list');
+  return new AccessError('TOKEN_NOT_FOUND', `Token ${id} does not exist.`, ['id']).suggest(
+    'template-hub token list',
+  );
 }

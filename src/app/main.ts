@@ -39,7 +39,7 @@ export interface TemplateHubOptions
   readonly leaseMs?: number;
   /** Aborts startup while the server is waiting for an unresponsive database. */
   readonly signal?: AbortSignal;
-  /** Whether to upgrade a database from an older version, as `hub serve` does. Default: true. */
+  /** Whether to upgrade a database from an older version, as `template-hub serve` does. Default: true. */
   readonly upgrade?: boolean;
 }
 
@@ -218,10 +218,10 @@ function createReloadableServices(
 }
 
 const openWarning =
-  'Authentication is disabled, so every local user has full access. Enable it with: hub token create <name> --role admin';
+  'Authentication is disabled, so every local user has full access. Enable it with: template-hub token create <name> --role admin';
 
 const proxyWarning =
-  'TRUST_PROXY or PUBLIC_URL is set but no token exists, so all API requests are denied. Run "hub token create <name> --role admin" or set API_TOKEN.';
+  'TRUST_PROXY or PUBLIC_URL is set but no token exists, so all API requests are denied. Run "template-hub token create <name> --role admin" or set API_TOKEN.';
 
 /** Exposes the cluster services through getters, because a configuration reload replaces them. */
 function createServices(

@@ -162,7 +162,7 @@ const commands = [
 
 /** Creates the Commander program with all commands registered. */
 export function createProgram(context: CliContext): Command {
-  const program = new Command(context.stdout.ownCommand ?? 'hub')
+  const program = new Command('template-hub')
     .description('Track Proxmox VE templates and replicate them across nodes and clusters.')
     .version(manifest.version)
     .configureOutput({

@@ -39,7 +39,7 @@ const fingerprintSchema = stringOrList.transform((raw, context): string | readon
   context.addIssue({
     code: 'custom',
     message:
-      'must be a SHA-256 fingerprint (64 hexadecimal digits, colons optional); to set the fingerprint automatically, remove this setting and run hub cluster pin',
+      'must be a SHA-256 fingerprint (64 hexadecimal digits, colons optional); to set the fingerprint automatically, remove this setting and run template-hub cluster pin',
   });
   return z.NEVER;
 });

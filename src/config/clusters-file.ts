@@ -82,7 +82,7 @@ function readText(options: { file: string; required: boolean }, issues: ConfigIs
     const isMissing = error instanceof Error && 'code' in error && error.code === 'ENOENT';
     if (isMissing && !options.required) return undefined;
     const message = isMissing
-      ? 'does not exist; create it with "hub init" or correct CLUSTERS_FILE'
+      ? 'does not exist; create it with "template-hub init" or correct CLUSTERS_FILE'
       : describeError(error);
     issues.push({ where: options.file, message });
     return undefined;

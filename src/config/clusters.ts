@@ -157,7 +157,7 @@ function chooseTrust(entry: Partial<ClusterEntry>, context: ClusterEntryContext)
   if (entry.verify_ssl) return { mode: 'system' };
   const { id = '<id>' } = entry;
   context.warnings.push(
-    `cluster ${id}: verify_ssl is false, so the certificate is NOT checked and credentials can be intercepted. Run: hub cluster pin ${id}`,
+    `cluster ${id}: verify_ssl is false, so the certificate is NOT checked and credentials can be intercepted. Run: template-hub cluster pin ${id}`,
   );
   return { mode: 'insecure' };
 }

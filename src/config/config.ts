@@ -36,7 +36,7 @@ export interface ClusterConfig {
   readonly tls: TlsTrust;
   /** Limits which originals are replicated and served. If omitted, every original is trusted. */
   readonly trust?: TrustRule;
-  /** The only lineage claims that the first scan trusts, as hashes keyed by VMID. Written by `hub init`. */
+  /** The only lineage claims that the first scan trusts, as hashes keyed by VMID. Written by `template-hub init`. */
   readonly trustedCopies?: Readonly<Record<string, string>>;
   /** If omitted, the default limits apply. */
   readonly teachers?: TeacherLimits;

@@ -54,7 +54,9 @@ export function appendEntries(
   const document = existsSync(file) ? readDocument(file) : createDocument();
   const list = findClusterList(document);
   if (!list || document.errors.length > 0)
-    throw new ConfigError([{ where: file, message: 'has no valid list of clusters; run: hub config check' }]);
+    throw new ConfigError([
+      { where: file, message: 'has no valid list of clusters; run: template-hub config check' },
+    ]);
   for (const entry of entries.clusters) appendEntry(document, list, entry);
   if (entries.families.length > 0) {
     // A file in the legacy format is only the list of clusters.

@@ -15,7 +15,7 @@ export function chooseDefaultRange(allowed: VmidRange = preferred): VmidRange {
   return first <= last ? { first, last } : allowed;
 }
 
-/** Returns the range that applies if none is configured. `hub init` proposes the same range. */
+/** Returns the range that applies if none is configured. `template-hub init` proposes the same range. */
 export async function readDefaultRange(client: ProxmoxClient, signal?: AbortSignal): Promise<VmidRange> {
   return chooseDefaultRange(await getNextIdRange(client, { signal }));
 }

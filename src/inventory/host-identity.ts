@@ -44,7 +44,7 @@ function conflict(a: string | undefined, b: string | undefined): boolean {
 
 /** Describes a host that must leave its entry. Both arguments are formatted endpoints. */
 export function describeForeignHost(endpoint: string, reference: string): string {
-  return `${endpoint} is not in the same cluster as ${reference}. Give each cluster and each stand-alone host its own entry: run "hub init" once for each`;
+  return `${endpoint} is not in the same cluster as ${reference}. Give each cluster and each stand-alone host its own entry: run "template-hub init" once for each`;
 }
 
 type Entry = ClusterEndpoints & { readonly id: string };

@@ -4,7 +4,7 @@
  */
 export class HubError extends Error {
   readonly code: string;
-  /** A `hub` command that helps. It is not part of the message, which API clients also receive. */
+  /** A `template-hub` command that helps. It is not part of the message, which API clients also receive. */
   declare command?: string;
   /** Commands to run on a Proxmox node that fix the cause. They are not part of the message either. */
   declare commands?: readonly string[];

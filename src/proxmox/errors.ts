@@ -183,19 +183,19 @@ export interface FailureClass {
 export function getConnectionHint(code: string, clusterId: string): string | undefined {
   if (code === 'PROXY_FAILED') return 'Check HTTPS_PROXY, or add the host to NO_PROXY to connect directly.';
   if (code === 'FINGERPRINT_MISMATCH')
-    return `Compare the fingerprint with "pvenode cert info" on the node. If the certificate was renewed, run: hub cluster pin ${clusterId} --replace`;
+    return `Compare the fingerprint with "pvenode cert info" on the node. If the certificate was renewed, run: template-hub cluster pin ${clusterId} --replace`;
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')
-    return `Use a host name or address listed in the certificate, or pin its fingerprint: hub cluster pin ${clusterId}`;
+    return `Use a host name or address listed in the certificate, or pin its fingerprint: template-hub cluster pin ${clusterId}`;
   if (/CERT|ISSUER|LEAF_SIGNATURE/.test(code))
-    return `Set ca_file to the cluster's CA (/etc/pve/pve-root-ca.pem), or pin the certificate fingerprint: hub cluster pin ${clusterId}`;
+    return `Set ca_file to the cluster's CA (/etc/pve/pve-root-ca.pem), or pin the certificate fingerprint: template-hub cluster pin ${clusterId}`;
   if (/^(ENOTFOUND|EAI_AGAIN)$/.test(code))
-    return `Correct the host of cluster ${clusterId} in the clusters file, then run: hub cluster probe ${clusterId}`;
+    return `Correct the host of cluster ${clusterId} in the clusters file, then run: template-hub cluster probe ${clusterId}`;
   if (/^(ECONNREFUSED|EHOSTUNREACH|ENETUNREACH|ETIMEDOUT)$/.test(code))
-    return `Check that the node is running and that the host and port are correct, then run: hub cluster probe ${clusterId}`;
+    return `Check that the node is running and that the host and port are correct, then run: template-hub cluster probe ${clusterId}`;
   return undefined;
 }
 
 /** Suggests a fix for rejected credentials. */
 export function getCredentialsHint(clusterId: string): string {
-  return `Correct the token or password of cluster ${clusterId} in the clusters file or its secret variable, or run "hub init" with a new token in PVE_TOKEN. ${reloadHint}`;
+  return `Correct the token or password of cluster ${clusterId} in the clusters file or its secret variable, or run "template-hub init" with a new token in PVE_TOKEN. ${reloadHint}`;
 }

@@ -1,5 +1,5 @@
 /**
- * The Proxmox privileges that each operation requires. Planners, `hub doctor` and `hub init` take the names from
+ * The Proxmox privileges that each operation requires. Planners, `template-hub doctor` and `template-hub init` take the names from
  * here, and a test compares the roles in the documentation with this table.
  *
  * @see Proxmox VE Administration Guide, "Permission Management"

@@ -27,7 +27,7 @@ class AuthNotConfiguredError extends HubError {
   constructor(host: string) {
     super(
       'AUTH_NOT_CONFIGURED',
-      `HOST=${host} is reachable from the network, but authentication is not configured. Run "hub token create <name> --role admin", set API_TOKEN (openssl rand -hex 32), or set HOST=127.0.0.1.`,
+      `HOST=${host} is reachable from the network, but authentication is not configured. Run "template-hub token create <name> --role admin", set API_TOKEN (openssl rand -hex 32), or set HOST=127.0.0.1.`,
     );
   }
 }

@@ -79,7 +79,7 @@ function diagnoseSqlite(file: string, error: unknown): Diagnosis {
       code: 'DATABASE_UNRECOGNIZED',
       reason: `it belongs to another program (${describeError(error)})`,
       advice:
-        'Choose another file. To migrate a database from the legacy Python application, run: hub import <file>',
+        'Choose another file. To migrate a database from the legacy Python application, run: template-hub import <file>',
     };
   return pathProblem(describeError(error));
 }

@@ -93,7 +93,7 @@ export function selectPendingMigrations(
   if (upgrade || applied.length === 0 || pending.length === 0) return pending;
   throw new DatabaseError(
     'DATABASE_OUTDATED',
-    'The database is from an older version. Upgrade it with: hub migrate --scan-only\nStarting "hub serve" also upgrades it. Stop older servers first, because they\ncannot use it afterwards. SQLite is backed up automatically; PostgreSQL is not.',
+    'The database is from an older version. Upgrade it with: template-hub migrate --scan-only\nStarting "template-hub serve" also upgrades it. Stop older servers first, because they\ncannot use it afterwards. SQLite is backed up automatically; PostgreSQL is not.',
   );
 }
 

@@ -21,7 +21,7 @@ export class WebhookError extends HubError {
 export function webhookNotFoundError(id: number): WebhookError {
   return new WebhookError(
     'WEBHOOK_NOT_FOUND',
-    `Webhook ${id} does not exist. Run "hub webhook list" to see the webhook IDs.`,
+    `Webhook ${id} does not exist. Run "template-hub webhook list" to see the webhook IDs.`,
     ['id'],
   );
 }

@@ -38,18 +38,25 @@ function node(args: readonly string[], NODE_OPTIONS = '') {
 test.each([
   ['serve', manifest.config.nodeFlags.split(' ')],
   ['import', []],
-])('`hub %s` runs with the Node options %j without spawning a child process', (command, execArgv) => {
-  const { pid, stdout, stderr, status } = node(['hub', command, '--json']);
-  expect(JSON.parse(stdout)).toMatchObject({ pid, execArgv, argv: [join(folder, 'hub'), command, '--json'] });
-  expect({ status, stderr }).toEqual({ status: 7, stderr: '' });
-});
+])(
+  '`template-hub %s` runs with the Node options %j without spawning a child process',
+  (command, execArgv) => {
+    const { pid, stdout, stderr, status } = node(['hub', command, '--json']);
+    expect(JSON.parse(stdout)).toMatchObject({
+      pid,
+      execArgv,
+      argv: [join(folder, 'hub'), command, '--json'],
+    });
+    expect({ status, stderr }).toEqual({ status: 7, stderr: '' });
+  },
+);
 
 test('every default Node option is allowed in NODE_OPTIONS', () => {
   expect(node(['-e', ''], manifest.config.nodeFlags).status).toBe(0);
 });
 
 test.each(['--max-old-space-size=7168', '--max_old_space_size=7168'])(
-  'the Node option %s raises the heap limit of `hub serve`',
+  'the Node option %s raises the heap limit of `template-hub serve`',
   (option) => {
     expect(JSON.parse(node(['hub', 'serve'], option).stdout)).toMatchObject({ heapGiB: 7 });
     expect(JSON.parse(node([option, 'hub', 'serve']).stdout)).toMatchObject({ heapGiB: 7 });

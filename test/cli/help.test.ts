@@ -20,7 +20,7 @@ describe('the CLI', () => {
   });
 
   it.each(all.map((args) => [args.join(' '), args] as const))(
-    'fits the help text of `hub %s` in 80 columns',
+    'fits the help text of `template-hub %s` in 80 columns',
     async (name, args) => {
       const { code, stdout, stderr } = await runHubInProcess([...args, '--help'], { folder: '/' });
       expect({ code, stderr }).toEqual({ code: 0, stderr: '' });

@@ -17,7 +17,7 @@ test('every GraphQL mutation is used by a CLI command', () => {
     /graphql\(\s*(?:`\s*mutation\b[^{]*\{\s*(?:\w+: )?|mutation\(\s*')(\w+)/g,
   );
   const sent = new Set(Array.from(documents, ([, mutation]) => mutation));
-  // `hub doctor` calls the diagnosis directly, because it must work without a database.
+  // `template-hub doctor` calls the diagnosis directly, because it must work without a database.
   expect(source).toMatch(/\bdiagnose\w*\(/);
   sent.add('diagnoseCluster');
   expect(sent).toEqual(new Set(Object.keys(schema.getMutationType()?.getFields() ?? {})));

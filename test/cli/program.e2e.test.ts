@@ -19,16 +19,16 @@ function hub(...args: string[]) {
 }
 
 describe('help', () => {
-  it('`hub --help` prints the usage text', async () => {
+  it('`template-hub --help` prints the usage text', async () => {
     const { code, stdout } = await hub('--help');
     expect({ code, stdout }).toMatchObject({ code: 0, stdout: expect.stringMatching(/^Usage: hub/) });
   });
 
-  it('`hub --version` prints the package version', async () => {
+  it('`template-hub --version` prints the package version', async () => {
     expect(await runHub(['--version'], temp)).toMatchObject({ code: 0, stdout: `${manifest.version}\n` });
   });
 
-  it('`hub --help` lists the top-level commands', async () => {
+  it('`template-hub --help` lists the top-level commands', async () => {
     const { stdout } = await hub('--help');
     const commands =
       'serve demo simulator migrate import scan template stats replicate class cluster webhook config completion';
@@ -39,7 +39,11 @@ describe('help', () => {
 describe('the argument parser', () => {
   it.each([
     ['an unknown command', ['frob'], /unknown command 'frob'/],
-    ['a subcommand without its parent', ['pause'], /unknown command 'pause'[^]*Try: hub replicate pause\n$/],
+    [
+      'a subcommand without its parent',
+      ['pause'],
+      /unknown command 'pause'[^]*Try: template-hub replicate pause\n$/,
+    ],
     ['an invalid duration', ['replicate', 'run', '--timeout', 'soon'], /Expected a duration such as 90s/],
     ['an unknown option', ['stats', '--frob'], /unknown option '--frob'/],
     ['a missing argument', ['import'], /missing required argument 'file'/],
@@ -60,7 +64,7 @@ describe('the argument parser', () => {
 });
 
 describe('config', () => {
-  it('`hub config check` reports all validation issues and exits with code 1', async () => {
+  it('`template-hub config check` reports all validation issues and exits with code 1', async () => {
     const environment = { HOST: '0.0.0.0', PORT: 'http', PVE_HOST: '10.0.0.1' };
     const { code, stderr } = await runHub(['config', 'check'], { folder: temp.folder, environment });
     expect(code).toBe(1);
@@ -79,14 +83,14 @@ describe('config', () => {
   });
 
   it(
-    '`hub serve` listens on a non-loopback address only if a token is configured',
+    '`template-hub serve` listens on a non-loopback address only if a token is configured',
     { timeout: 90_000 },
     async () => {
       const args = ['serve', '--offline', '--host', '0.0.0.0', '--port', '0', '--json'];
       const { code, stderr } = await runHub(args, { folder: temp.folder });
       expect(code).toBe(1);
       expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'AUTH_NOT_CONFIGURED' } });
-      expect(stderr).toMatch(/HOST=0\.0\.0\.0 is reachable .*"hub token create <name> --role admin/);
+      expect(stderr).toMatch(/HOST=0\.0\.0\.0 is reachable .*"template-hub token create <name> --role admin/);
       await runHubInProcess(['token', 'create', 'me', '--role', 'admin'], { folder: temp.folder });
       const server = startHub(args, { folder: temp.folder });
       const [, port] = await server.waitFor(/"url":"http:.*:(\d+)"/);
@@ -96,7 +100,7 @@ describe('config', () => {
     },
   );
 
-  it('`hub config check --json` prints errors as JSON', async () => {
+  it('`template-hub config check --json` prints errors as JSON', async () => {
     const environment = { PORT: 'x' };
     const { stdout, stderr } = await runHub(['config', 'check', '--json'], {
       folder: temp.folder,
@@ -108,7 +112,7 @@ describe('config', () => {
     });
   });
 
-  it('`hub config print` shows the effective configuration with secrets redacted', async () => {
+  it('`template-hub config print` shows the effective configuration with secrets redacted', async () => {
     const families = [{ password: 'hunter2' }, '#cloud-config\npassword: hunter2'].map(
       (cloudConfig, index) => ({
         name: `linux${index}`,
@@ -132,7 +136,7 @@ describe('config', () => {
   });
 });
 
-it('`hub migrate` upgrades an older database, which other commands refuse', async () => {
+it('`template-hub migrate` upgrades an older database, which other commands refuse', async () => {
   migrateSqlite(join(temp.folder, 'old.db'), readBundledMigrations('sqlite').slice(0, -1));
   const run = (...args: string[]) => hub(...args, '--database', 'file:old.db', '--json');
   for (const args of [['stats'], ['token', 'list'], ['scan']])

@@ -37,7 +37,7 @@ function splitCommands(script: string): string[] {
   return script
     .replaceAll('\\\n', ' ')
     .replaceAll(/ +(#.*|&)$/gm, '')
-    .replaceAll(/(?<=^|&& )npm run (-s hub -- )?/gm, 'hub ')
+    .replaceAll(/(?<=^|&& )npm run (-s hub -- )?/gm, 'template-hub ')
     .split(/\n| && /)
     .filter((command) => command !== '' && !prerequisites.test(command));
 }
@@ -87,12 +87,12 @@ function openTerminal() {
       expect(stdout).toMatch(/debian-12|"originalTemplates":/);
       return stdout;
     }
-    expect(program).toBe('hub');
-    if (/^hub (demo|serve|simulator)\b/.test(command)) {
+    expect(program).toBe('template-hub');
+    if (/^template-hub (demo|serve|simulator)\b/.test(command)) {
       await startServer(args);
       return '';
     }
-    if (command === 'hub init') {
+    if (command === 'template-hub init') {
       // These options are the tutorial's responses. `test/cli/commands/init.e2e.test.ts` tests the prompts.
       args.push(
         '--id=alpha',
@@ -106,7 +106,7 @@ function openTerminal() {
     const { code, stdout, stderr } = await runHubInProcess(args, options);
     expect(code, `${command}\n${stdout}${stderr}`).toBe(0);
     for (const version of stdout.match(/\b\d{8}\.\d+/g) ?? []) versions.add(version);
-    if (command.startsWith('hub template resolve')) resolved.push(stdout);
+    if (command.startsWith('template-hub template resolve')) resolved.push(stdout);
     return stdout;
   }
 
@@ -120,7 +120,7 @@ function openTerminal() {
   }
 
   async function readStats(clusterId: string): Promise<unknown> {
-    return JSON.parse(await run(`hub stats --cluster ${clusterId} --json --server ${url}`));
+    return JSON.parse(await run(`template-hub stats --cluster ${clusterId} --json --server ${url}`));
   }
 
   return { folder: directory.folder, run, follow, readStats, resolved };
@@ -146,7 +146,7 @@ test("the README's demo replicates a simulated cluster", { timeout }, async () =
 
 test('the manual setup connects a new cluster and replicates its templates', { timeout }, async () => {
   const terminal = openTerminal();
-  await terminal.run('hub simulator --world demo --speed 50 --write-clusters simulated.json');
+  await terminal.run('template-hub simulator --world demo --speed 50 --write-clusters simulated.json');
   const [{ host, port, token }] = z
     .tuple([z.object({ host: z.string(), port: z.number(), token: z.string() })], z.unknown())
     .parse(JSON.parse(readFileSync(join(terminal.folder, 'simulated.json'), 'utf8')));

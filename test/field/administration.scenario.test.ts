@@ -68,7 +68,7 @@ test('the CLI sorts templates by VMID and template changes by time', async () =>
   expect(await scenario.hubJson('template', 'history', '9000')).toMatchObject([{ kind: 'DISCOVERED' }]);
 });
 
-test('`hub doctor` explains that the SQLite database will be created later if it does not exist yet', async () => {
+test('`template-hub doctor` explains that the SQLite database will be created later if it does not exist yet', async () => {
   const scenario = await openScenario('three');
   scenario.loseDatabase();
   expect((await scenario.hub('doctor')).stdout).toContain('created on first use');

@@ -159,7 +159,7 @@ describe('the cleanup of a class of containers', { timeout: 120_000 }, () => {
     const base = scenario.state().guests.find(({ template, vmid }) => template && vmid !== 9000)?.vmid ?? 0;
     for (const more of [['--dry-run'], ['--yes']]) {
       const { code, stderr } = await scenario.hub('replicate', 'remove', String(base), ...more);
-      expect(stderr).toMatch(/is a base template of class 1, .*hub class delete/);
+      expect(stderr).toMatch(/is a base template of class 1, .*template-hub class delete/);
       expect(code).toBe(1);
     }
   });

@@ -5,7 +5,7 @@ const familiesWith = (cloudConfig: object) => [
   { name: 'linux', source: { cluster: 'lab', image: 'debian-13', cloudConfig } },
 ];
 
-test('`hub config check` names the entries of a cloud-config that clones undo or that end the build', async () => {
+test('`template-hub config check` names the entries of a cloud-config that clones undo or that end the build', async () => {
   const scenario = await openScenario('one', { families: familiesWith({ hostname: 'a' }) });
   expect(await scenario.hub('config', 'check')).toMatchObject({
     code: 0,

@@ -120,7 +120,7 @@ test('a pin is renewed while one host is off, which keeps its pin', async () => 
 test('the setup replaces a token as the doctor advises, but only with one that works', async () => {
   const { first, write, read, hub, init, scan } = await openLab();
   write({ token: 'hub@pve!next=regenerated' });
-  expect((await hub(['doctor'])).stdout).toMatch(/clusters file.*hub init.*PVE_TOKEN.*SIGHUP/);
+  expect((await hub(['doctor'])).stdout).toMatch(/clusters file.*template-hub init.*PVE_TOKEN.*SIGHUP/);
   const address = [`--address=${first.address}`];
   expect(await init(address, 'hub@pve!next=wrong')).toMatchObject({ code: 1 });
   expect(read().token).toBe('hub@pve!next=regenerated');

@@ -151,7 +151,7 @@ describe('a replica', () => {
     await scenario.set(vmid, Object.fromEntries(Object.entries(config)));
     await scenario.run();
     const status = await scenario.hub('status', '--json');
-    expect(status.stdout).toContain(`hub template restore ${vmid} --cluster lab`);
+    expect(status.stdout).toContain(`template-hub template restore ${vmid} --cluster lab`);
 
     expect(await scenario.hub('template', 'restore', String(vmid), '--cluster', 'lab')).toMatchObject({
       code: 0,

@@ -219,7 +219,9 @@ async function applyRemedy(lab: Lab, problem: Problem | undefined): Promise<void
   const asRoot = await lab.drive(logIn(lab));
   for (const command of commands) {
     const [program, ...args] = command.split(' ');
-    const outcome = await (program === 'hub' ? lab.hub(...args) : lab.drive(runShell(command, asRoot)));
+    const outcome = await (program === 'template-hub'
+      ? lab.hub(...args)
+      : lab.drive(runShell(command, asRoot)));
     expect(outcome).toMatchObject({ code: 0 });
   }
 }

@@ -18,7 +18,7 @@ const runSchema = z.object({
   steps: z.array(z.looseObject({ phase: z.string(), errorCode: z.string(), errorMessage: z.string() })),
 });
 
-/** Runs `hub replicate run` with an injected fault and returns its output and the recorded run. */
+/** Runs `template-hub replicate run` with an injected fault and returns its output and the recorded run. */
 async function runWith(fault: Fault) {
   scenario = await openCliEnvironment('ha');
   await scenario.control({ do: 'fault-on', fault });
@@ -38,7 +38,7 @@ describe('error reporting for a failed migration', { timeout: 120_000 }, () => {
     expect(run.errorCode).not.toBe('STORAGE_FULL');
     expect(run.steps.map(({ errorMessage }) => errorMessage)).toEqual([run.errorMessage]);
     expect(output).toContain('no such logical volume pve/data');
-    expect(output).toContain(`hub replicate status ${run.databaseId}`);
+    expect(output).toContain(`template-hub replicate status ${run.databaseId}`);
     for (const never of ['migration aborted', 'TASK ERROR', '<run>', 'UPID:'])
       expect(output).not.toContain(never);
   });

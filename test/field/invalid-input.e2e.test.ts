@@ -16,7 +16,11 @@ afterAll(() => scenario.close());
 
 describe('the "replicate plan" and "replicate run" commands', () => {
   it.each([
-    ['an unknown VMID', ['--vmid', '9001'], /Template 9001 does not exist in lab.*hub template list/],
+    [
+      'an unknown VMID',
+      ['--vmid', '9001'],
+      /Template 9001 does not exist in lab.*template-hub template list/,
+    ],
     ['a misspelled node', ['--node', 'pve22'], /Node "pve22" does not exist in lab; did you mean "pve2"\?/],
     [
       'an unknown node without a similar name',
@@ -135,8 +139,8 @@ describe('without configured clusters', () => {
   afterAll(() => place.remove());
 
   it.each([
-    [['serve', '--port', '0'], /or serve stored data with: hub serve --offline/],
-    [['replicate', 'plan'], /No clusters are configured\. Run "hub init"/],
+    [['serve', '--port', '0'], /or serve stored data with: template-hub serve --offline/],
+    [['replicate', 'plan'], /No clusters are configured\. Run "template-hub init"/],
     [['replicate', 'run'], /No clusters are configured/],
     [['scan'], /No clusters are configured/],
     [['doctor'], /No clusters are configured/],

@@ -18,7 +18,12 @@ test('the "family show" and "doctor" commands report versions that are invalid f
   expect(await scenario.hubJson('doctor')).toMatchObject([
     {
       checks: expect.arrayContaining([
-        { level: 'warn', subject: 'family ubuntu', message: warning, commands: ['hub family show ubuntu'] },
+        {
+          level: 'warn',
+          subject: 'family ubuntu',
+          message: warning,
+          commands: ['template-hub family show ubuntu'],
+        },
       ]),
     },
   ]);

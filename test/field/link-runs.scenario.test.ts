@@ -58,7 +58,7 @@ describe('a run without a server', () => {
     await scenario.hub('replicate', 'pause', 'edge');
     const { code, stderr } = await scenario.run('--cluster', 'lab');
     expect(code).toBe(0);
-    expect(stderr).toContain('hub replicate run --cluster edge');
+    expect(stderr).toContain('template-hub replicate run --cluster edge');
   });
 });
 

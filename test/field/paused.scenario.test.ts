@@ -20,10 +20,10 @@ describe('on a paused cluster', () => {
     const { code, stdout, stderr } = await scenario.hub('replicate', 'run', '--timeout', '5s');
     expect(code).toBe(1);
     expect(stdout).toMatch(
-      /^run 1 is waiting: Replication of lab has been paused since .*\. To resume it, run: hub replicate resume lab$/m,
+      /^run 1 is waiting: Replication of lab has been paused since .*\. To resume it, run: template-hub replicate resume lab$/m,
     );
     // The timeout error does not repeat the reason.
-    expect(stderr).toMatch(/^Run 1 had not finished after 5s\.\n.* See: hub replicate status 1\n$/);
+    expect(stderr).toMatch(/^Run 1 had not finished after 5s\.\n.* See: template-hub replicate status 1\n$/);
     expect(`${stdout}${stderr}`.match(/paused since/g)).toHaveLength(1);
     expect(await scenario.hubJson('replicate', 'status')).toMatchObject([
       { databaseId: 1, status: 'QUEUED', waitingFor: { reason: 'PAUSED' } },
@@ -37,7 +37,7 @@ describe('on a paused cluster', () => {
     const { code, stderr } = await scenario.hub('replicate', 'plan');
     expect(code).toBe(1);
     expect(stderr).toMatch(
-      /^Cannot plan replication for lab: .*paused\nResume with: hub replicate resume lab /,
+      /^Cannot plan replication for lab: .*paused\nResume with: template-hub replicate resume lab /,
     );
   });
 

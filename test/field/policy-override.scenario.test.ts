@@ -42,20 +42,20 @@ test('reloading the clusters file warns if a stored policy overrides the file', 
   }
 });
 
-test('`hub doctor` warns if a stored policy overrides the clusters file', async () => {
+test('`template-hub doctor` warns if a stored policy overrides the clusters file', async () => {
   expect((await scenario.hub('config', 'check')).stdout).not.toContain('overrides');
   scenario.configure({ replication: { paused: true } });
   expect((await scenario.hub('config', 'check')).stdout).toContain(warning);
   expect((await scenario.hub('doctor')).stdout).toContain(warning);
 });
 
-test('`hub replicate resume` fails while the cluster is paused in the clusters file', async () => {
+test('`template-hub replicate resume` fails while the cluster is paused in the clusters file', async () => {
   scenario.configure({ replication: { paused: true } });
   const { stderr } = await scenario.hub('replicate', 'resume', '--json');
   expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'PAUSED' } });
 });
 
-test('`hub config check` neither requires a database nor migrates an existing database', async () => {
+test('`template-hub config check` neither requires a database nor migrates an existing database', async () => {
   scenario.configure({ replication: { paused: true } });
   const database = new Database(join(scenario.folder, 'empty.db'));
   onTestFinished(() => void database.close());

@@ -1,4 +1,4 @@
-/** Tests that the status, `hub doctor` and `hub link check` give the same privilege advice, and that it works. */
+/** Tests that the status, `template-hub doctor` and `template-hub link check` give the same privilege advice, and that it works. */
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import type { WorldCluster } from '../../src/simulator/world/schema.ts';
@@ -36,7 +36,7 @@ test('the status leaves the paths of a restricted account to the doctor', async 
   });
   await lab.run();
   const { status, doctor } = await readAdvice(lab);
-  expect(status).toContain('hub doctor --cluster lab');
+  expect(status).toContain('template-hub doctor --cluster lab');
   expect(status.filter((command) => command.startsWith('pveum'))).toEqual([]);
   expect(doctor.join('\n')).toContain('acl modify /storage/local-lvm ');
   expect(doctor.join('\n')).not.toContain('acl modify /storage ');
@@ -71,7 +71,7 @@ test.for<[string, (cluster: WorldCluster) => Partial<WorldCluster>]>([
     'pveum',
   );
   expect(doctor.join('\n')).not.toMatch(/TemplateHub\b/);
-  expect(status).toContain('hub link check --from lab --to edge');
+  expect(status).toContain('template-hub link check --from lab --to edge');
 
   const send: SendAsRoot = async (...request) => ({
     status: 200,

@@ -57,7 +57,7 @@ test('a node in maintenance mode does not prevent a version from becoming ready'
   );
 });
 
-test('`hub family show` explains why a version is not ready', async () => {
+test('`template-hub family show` explains why a version is not ready', async () => {
   const scenario = await openScenario('san', { families });
   await scenario.run();
   const explanation = /pve2.*fullCloneOnly/s;

@@ -1,4 +1,4 @@
-/** Runs the `pveum` commands from the README and from `hub doctor` verbatim as root. */
+/** Runs the `pveum` commands from the README and from `template-hub doctor` verbatim as root. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';

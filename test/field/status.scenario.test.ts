@@ -35,7 +35,9 @@ describe('status reporting', { timeout: 120_000 }, () => {
     await lab.delete(9000);
     await lab.add(9000, 'debian-1.0.0');
     await lab.hub('scan');
-    expect((await lab.hub('status')).stdout).toContain('hub replicate run --cluster lab --vmid 9000');
+    expect((await lab.hub('status')).stdout).toContain(
+      'template-hub replicate run --cluster lab --vmid 9000',
+    );
   });
 
   it('counts blocked transfers until their link is removed', async () => {
@@ -100,10 +102,10 @@ describe('status reporting', { timeout: 120_000 }, () => {
     expect(await lab.hubJson('replicate', 'run')).toMatchObject([
       { problems: [{ kind: 'DUPLICATED', vmid: 101 }] },
     ]);
-    expect((await lab.hub('doctor')).stdout).toContain('hub replicate remove 101');
+    expect((await lab.hub('doctor')).stdout).toContain('template-hub replicate remove 101');
   });
 
-  it('fails `hub doctor` while the disk of a replica is missing', async () => {
+  it('fails `template-hub doctor` while the disk of a replica is missing', async () => {
     const lab = await openScenario('one');
     await lab.run();
     await lab.apply({ do: 'remove-volume', storage: 'local-lvm', node: 'pve2', name: 'base-100-disk-0' });
@@ -119,7 +121,7 @@ describe('status reporting', { timeout: 120_000 }, () => {
     const volume = { storage: 'local-lvm', node: 'edge1', name: `base-${vmid}-disk-0` };
     await lab.apply({ do: 'remove-volume', cluster: 'edge', ...volume });
     await lab.hub('scan');
-    const command = 'hub replicate run --cluster lab --vmid 9000';
+    const command = 'template-hub replicate run --cluster lab --vmid 9000';
     expect(await lab.hubJson('status')).toMatchObject([{ code: 'DISK_MISSING', vmid, commands: [command] }]);
     expect(await lab.hub(...command.split(' ').slice(1))).toMatchObject({ code: 0 });
     expect([null, vmid]).not.toContain(await lab.resolve(name, 'edge1'));

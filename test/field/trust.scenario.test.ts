@@ -80,7 +80,7 @@ test.each([
   [undefined, 'ok'],
   [{ pools: ['typo'] }, 'warn'],
   [trust, 'ok'],
-])('`hub doctor` reports the trust rule %j with the severity "%s"', async (rule, level) => {
+])('`template-hub doctor` reports the trust rule %j with the severity "%s"', async (rule, level) => {
   const scenario = await openScenario('one');
   scenario.configure({ trust: rule });
   expect(JSON.stringify(await scenario.hubJson('doctor'))).toContain(`"level":"${level}","subject":"trust"`);

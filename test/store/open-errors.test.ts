@@ -55,7 +55,12 @@ describe('openStore on SQLite', () => {
     ['a directory', 'file:./a-folder', 'DATABASE_PATH', 'is a directory'],
     ['a text file', 'file:./text.txt', 'DATABASE_PATH', 'not a SQLite database'],
     ['a path through a file', 'file:./text.txt/hub.db', 'DATABASE_PATH', 'not a directory'],
-    ['another program’s database', 'file:./lab_portal.db', 'DATABASE_UNRECOGNIZED', 'hub import <file>'],
+    [
+      'another program’s database',
+      'file:./lab_portal.db',
+      'DATABASE_UNRECOGNIZED',
+      'template-hub import <file>',
+    ],
   ])('fails with an explanation if the URL points to %s', async (_name, url, code, reason) => {
     const path = join(folder, url.slice('file:./'.length));
     expect(await fail(url)).toMatchObject({
@@ -99,7 +104,9 @@ describe('openStore on SQLite', () => {
   });
 
   it('does not create a missing database if mustExist is set', async () => {
-    const message = expect.stringMatching(/^The database .*missing\.db does not exist\.\n.*hub scan/);
+    const message = expect.stringMatching(
+      /^The database .*missing\.db does not exist\.\n.*template-hub scan/,
+    );
     expect(await fail('file:./missing.db', true)).toMatchObject({ code: 'DATABASE_MISSING', message });
     await expect(fail('file:./missing.db', true)).resolves.toBeDefined();
   });

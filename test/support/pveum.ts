@@ -1,5 +1,5 @@
 /**
- * Emulates enough of a shell, `pveum` and `pvesm` to run the commands from the documentation and `hub doctor` against
+ * Emulates enough of a shell, `pveum` and `pvesm` to run the commands from the documentation and `template-hub doctor` against
  * the API. Unsupported commands throw, so that none is silently ignored.
  */
 import { z } from 'zod';

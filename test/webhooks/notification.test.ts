@@ -82,17 +82,17 @@ test('text from Proxmox cannot inject user mentions or disguised links into a no
 const command = 'pveum group add audit 2>/dev/null';
 
 test.each([
-  ['SLACK', JSON.stringify({ text: `'''id'''\n\`\`\`\n${command}\nhub scan\n\`\`\`` })],
+  ['SLACK', JSON.stringify({ text: `'''id'''\n\`\`\`\n${command}\ntemplate-hub scan\n\`\`\`` })],
   [
     'DISCORD',
     JSON.stringify({
-      content: `\\\`\\\`\\\`id\\\`\\\`\\\`\n\`\`\`\n${command}\nhub scan\n\`\`\``,
+      content: `\\\`\\\`\\\`id\\\`\\\`\\\`\n\`\`\`\n${command}\ntemplate-hub scan\n\`\`\``,
       allowed_mentions: { parse: [] },
     }),
   ],
-  ['NTFY', `\`\`\`id\`\`\`\n\n${command}\nhub scan`],
+  ['NTFY', `\`\`\`id\`\`\`\n\n${command}\ntemplate-hub scan`],
 ] as const)('in the %s format, only commands get a block of their own', (format, body) => {
-  const notification = { text: '```id```', commands: [command, 'hub scan'], page: '' };
+  const notification = { text: '```id```', commands: [command, 'template-hub scan'], page: '' };
   expect(formatNotification(format, notification, undefined).body).toBe(body);
 });
 

@@ -104,7 +104,7 @@ it('the server encrypts plaintext webhook secrets at startup', async () => {
   expect(receiver.requests.map((request) => isSigned(request, secret))).toEqual([true]);
 });
 
-it('`hub secret rotate` re-encrypts the secrets with a new key', async () => {
+it('`template-hub secret rotate` re-encrypts the secrets with a new key', async () => {
   await createDatabase();
   await hub(['webhook', 'create', receiver.url], { WEBHOOK_SECRET: secret });
   const before = await readEncrypted();
@@ -117,7 +117,7 @@ it('`hub secret rotate` re-encrypts the secrets with a new key', async () => {
   expect((await hub(['webhook', 'test', '1'])).code).toBe(0);
 });
 
-it('`hub secret rotate` requires SECRET_KEY_PREVIOUS to switch to a new SECRET_KEY', async () => {
+it('`template-hub secret rotate` requires SECRET_KEY_PREVIOUS to switch to a new SECRET_KEY', async () => {
   await createDatabase();
   await hub(['webhook', 'create', receiver.url], { WEBHOOK_SECRET: secret, SECRET_KEY: key });
   expect(readdirSync(temp.folder)).not.toContain('hub.db.key');

@@ -45,7 +45,7 @@ const adoptDocument = graphql(`
 
 const restoreDocument = graphql(mutation('restoreTemplate', 'run { ...RunFields }'), [runFields]);
 
-/** Registers `hub template restore`. */
+/** Registers `template-hub template restore`. */
 export function registerRestore(group: Command, context: CliContext): void {
   const restore = group
     .command('restore')
@@ -63,7 +63,7 @@ export function registerRestore(group: Command, context: CliContext): void {
   );
 }
 
-/** Registers `hub template adopt`. */
+/** Registers `template-hub template adopt`. */
 export function registerAdopt(group: Command, context: CliContext): void {
   const adopt = group
     .command('adopt')
@@ -73,7 +73,7 @@ export function registerAdopt(group: Command, context: CliContext): void {
     .option('--as-original', 'make the template an original')
     .option('--as-copy', 'make an unverified template a replica, which is served and deleted like any other')
     .option('--yes', 'skip confirmation (required without a terminal)')
-    .addHelpText('after', '\nExample:\n  hub template adopt 100 --as-original\n');
+    .addHelpText('after', '\nExample:\n  template-hub template adopt 100 --as-original\n');
   addApiOptions(adopt).action((vmid: number, options: AdoptOptions) => adoptTemplate(vmid, options, context));
 }
 

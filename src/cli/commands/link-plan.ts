@@ -4,7 +4,7 @@ import { createTable } from '../output/table.ts';
 import { createNote, styled } from '../output/text.ts';
 import type { Block } from '../output/writer.ts';
 
-/** The fields of a link's transfer plan, as printed by `hub link plan --json`. */
+/** The fields of a link's transfer plan, as printed by `template-hub link plan --json`. */
 export const linkPlanFields = graphql(`
   fragment LinkPlanFields on LinkPlan {
     fromClusterId

@@ -34,8 +34,8 @@ const examples = `
 Values are YAML. An empty value restores the default.
 
 Examples:
-  hub link rules set lab edge paused=true
-  hub link rules set lab edge storage=ceph bandwidthLimit=51200 --dry-run
+  template-hub link rules set lab edge paused=true
+  template-hub link rules set lab edge storage=ceph bandwidthLimit=51200 --dry-run
 `;
 
 export function registerLinkRules(parent: Command, context: CliContext): void {
@@ -77,7 +77,8 @@ async function fetchRules({ api, link }: RulesRequest) {
   const { links } = await api.request(rulesDocument, {});
   const name = formatLinkName(link);
   const found = links.find((candidate) => formatLinkName(candidate) === name);
-  if (!found) throw new CommandFailed('CLUSTER_NOT_FOUND', `Link ${name} not found. See: hub link list`);
+  if (!found)
+    throw new CommandFailed('CLUSTER_NOT_FOUND', `Link ${name} not found. See: template-hub link list`);
   const { fromClusterId, toClusterId, storedAt, storage, bridge, outdated, ...rest } = found;
   const rules = { ...rest, storage: toMap(storage), bridge: toMap(bridge), outdated: outdated.toLowerCase() };
   return { fromClusterId, toClusterId, storedAt, rules: linkRulesSchema.parse(dropAllNulls(rules)) };

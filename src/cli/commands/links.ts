@@ -74,7 +74,7 @@ function hasError({ errorCode, endpoints }: LinkPlanView): boolean {
   return errorCode !== null || endpoints.some(({ error }) => error !== null);
 }
 
-/** The link fields printed by `hub link list --json`. */
+/** The link fields printed by `template-hub link list --json`. */
 const linksDocument = graphql(`
   {
     links {

@@ -16,7 +16,7 @@ interface MigrateOptions extends ApiOptions {
   readonly timeout?: number;
 }
 
-/** Registers `hub migrate`, which replaces the legacy application's migration script. */
+/** Registers `template-hub migrate`, which replaces the legacy application's migration script. */
 export function registerMigrate(program: Command, context: CliContext): void {
   const command = program
     .command('migrate')

@@ -15,9 +15,14 @@ const acknowledgeDocument = graphql(
 const unacknowledgeDocument = graphql(mutation('unacknowledgeProblem', 'problem { key acknowledged }'));
 
 export function registerProblem(program: Command, context: CliContext): void {
-  const group = program.command('problem').description('acknowledge the problems that "hub status" lists');
+  const group = program
+    .command('problem')
+    .description('acknowledge the problems that "template-hub status" lists');
   const define = (name: string, description: string) =>
-    group.command(name).description(description).argument('<key>', 'problem key, as shown by "hub status"');
+    group
+      .command(name)
+      .description(description)
+      .argument('<key>', 'problem key, as shown by "template-hub status"');
   const acknowledge = define('acknowledge', 'ignore a problem until it gets worse or recurs').option(
     '--until <time>',
     'end at a date (2027-01-31, in UTC), an RFC 3339 time, or after a duration (7d)',

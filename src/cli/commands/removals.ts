@@ -77,7 +77,7 @@ async function listRemovals(options: RemovalOptions, context: CliContext): Promi
     const waiting = new Set(pendingRemovals.flatMap((item) => (item.needsApproval ? item.clusterId : [])));
     return writeBlocks(context, [
       ...describe(pendingRemovals),
-      ...[...waiting].map((id) => `To approve, run: hub removal approve --cluster ${id}`),
+      ...[...waiting].map((id) => `To approve, run: template-hub removal approve --cluster ${id}`),
     ]);
   });
 }

@@ -32,7 +32,7 @@ export function registerTemplate(program: Command, context: CliContext): void {
     .option('--name <name>', 'filter by exact name')
     .option('--vmid <number>', 'filter by VMID', parseVmidArgument)
     .option('--role <role>', 'filter by role: original, replica or class', parseRole)
-    .addHelpText('after', '\nExample:\n  hub template list --node pve1 --role replica\n');
+    .addHelpText('after', '\nExample:\n  template-hub template list --node pve1 --role replica\n');
   addApiOptions(list).action((options: ListOptions) => printList(options, context));
   const show = group
     .command('show')
@@ -160,7 +160,7 @@ const resolveDocument = graphql(`
   }
 `);
 
-/** Registers `hub template resolve`, which prints only a VMID for use in scripts. */
+/** Registers `template-hub template resolve`, which prints only a VMID for use in scripts. */
 function registerResolve(group: Command, context: CliContext): void {
   const resolve = group
     .command('resolve')
@@ -170,7 +170,7 @@ function registerResolve(group: Command, context: CliContext): void {
     .option('--cluster <id>', 'target cluster for the clone')
     .addHelpText(
       'after',
-      '\nExample:\n  qm clone $(hub template resolve ubuntu-24.04@stable --node pve3) 1234\n',
+      '\nExample:\n  qm clone $(template-hub template resolve ubuntu-24.04@stable --node pve3) 1234\n',
     );
   addApiOptions(resolve).action((name: string, options: ListOptions) => printVmid(name, options, context));
 }

@@ -10,7 +10,7 @@ import { createTable, toDateCell } from '../output/table.ts';
 import { styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 
-/** The token fields printed by `hub token` commands with `--json`. */
+/** The token fields printed by `template-hub token` commands with `--json`. */
 export const tokenFields = graphql(`
   fragment TokenFields on ApiToken {
     databaseId
@@ -88,9 +88,9 @@ their own classes. The token is shown only once. Creating the first token turns
 on authentication, so make it an admin token.
 
 Examples:
-  hub token create grafana
-  hub token create terraform --role operator --cluster lab
-  hub token create me --role admin --expires 30d
+  template-hub token create grafana
+  template-hub token create terraform --role operator --cluster lab
+  template-hub token create me --role admin --expires 30d
 `;
 
 export function registerToken(program: Command, context: CliContext): void {
@@ -176,6 +176,6 @@ async function revokeToken(id: number, options: ApiOptions, context: CliContext)
 async function printTokens(options: ApiOptions, context: CliContext): Promise<void> {
   const tokens = await withApi(options, context, listTokens);
   if (options.json) return writeJson(context.stdout, tokens);
-  const hint = 'No tokens found. Create one with: hub token create <name> --role admin';
+  const hint = 'No tokens found. Create one with: template-hub token create <name> --role admin';
   writeBlocks(context, tokens.length > 0 ? describeTokens(tokens) : [hint]);
 }

@@ -21,9 +21,9 @@ neither is set, a secret is generated and shown only once. Without --kind
 or --event, a Slack, Discord or ntfy webhook reports problems and their end.
 
 Examples:
-  hub webhook create https://portal.example.org/hub
-  hub webhook create https://portal.example.org --kind replicated missing
-  hub webhook create https://ntfy.sh/my-topic --format ntfy
+  template-hub webhook create https://portal.example.org/hub
+  template-hub webhook create https://portal.example.org --kind replicated missing
+  template-hub webhook create https://ntfy.sh/my-topic --format ntfy
 `;
 
 export function registerWebhook(program: Command, context: CliContext): void {
@@ -94,7 +94,7 @@ function collectEnumValues(kinds: Readonly<Record<string, string>>) {
 async function printWebhooks(options: ApiOptions, context: CliContext): Promise<void> {
   const webhooks = await withApi(options, context, listWebhooks);
   if (options.json) return writeJson(context.stdout, webhooks);
-  const hint = 'No webhooks found. Create one with: hub webhook create <url>';
+  const hint = 'No webhooks found. Create one with: template-hub webhook create <url>';
   writeBlocks(context, webhooks.length > 0 ? describeWebhooks(webhooks) : [hint]);
 }
 
@@ -103,12 +103,15 @@ async function printWebhook(webhookId: number, options: WebhookOptions, context:
   const { webhooks } = await withApi(options, context, (api) => api.request(detailsDocument, { first }));
   const found = webhooks.find(({ databaseId }) => databaseId === webhookId);
   if (!found)
-    throw new CommandFailed('WEBHOOK_NOT_FOUND', `Webhook ${webhookId} not found. See: hub webhook list`);
+    throw new CommandFailed(
+      'WEBHOOK_NOT_FOUND',
+      `Webhook ${webhookId} not found. See: template-hub webhook list`,
+    );
   if (options.json) writeJson(context.stdout, found);
   else writeBlocks(context, describeWebhookDetails(found));
 }
 
-/** The webhook fields printed by `hub webhook` commands with `--json`. */
+/** The webhook fields printed by `template-hub webhook` commands with `--json`. */
 export const webhookFields = graphql(`
   fragment WebhookFields on Webhook {
     databaseId
@@ -261,7 +264,7 @@ async function createWebhook(url: string, options: WebhookOptions, context: CliC
     ...(providedSecret === undefined && created?.format === 'JSON'
       ? [`Secret (shown only once): ${secret}`]
       : []),
-    `Test it with: hub webhook test ${created?.databaseId ?? ''}`,
+    `Test it with: template-hub webhook test ${created?.databaseId ?? ''}`,
   ]);
 }
 

@@ -68,7 +68,7 @@ export interface OutputGuard {
 }
 
 /**
- * Prevents write errors from crashing the process. A broken pipe (`hub doctor | head`) is ignored. Other
+ * Prevents write errors from crashing the process. A broken pipe (`template-hub doctor | head`) is ignored. Other
  * errors, such as a full disk, are reported once on stderr.
  */
 export function guardOutputs({ stdout, stderr }: { stdout: TextOutput; stderr: TextOutput }): OutputGuard {

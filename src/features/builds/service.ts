@@ -115,7 +115,7 @@ export async function restoreBuilds(
 function requireSource({ name: family, source }: FamilySpec): Pick<BuildRequest, 'family' | 'source'> {
   if (source) return { family, source };
   const message = `Family ${family} has no source, so Template Hub does not build its templates. Create a family that has a source.`;
-  throw new FamilyError('FAMILY_HAS_NO_SOURCE', message, ['family']).suggest('hub family add');
+  throw new FamilyError('FAMILY_HAS_NO_SOURCE', message, ['family']).suggest('template-hub family add');
 }
 
 /** Queues a run that removes the guests of builds whose rollback failed, for example while their node was offline. */

@@ -35,7 +35,7 @@ export async function findOriginal(
   const found = await database.template.findFirst({ where: { clusterId, vmid, state: { not: 'MISSING' } } });
   if (found === null || found.node === null) {
     const message = `Template ${vmid} was not found in the last scan of cluster "${clusterId}".`;
-    throw new ClassError('SOURCE_NOT_FOUND', message, { field }).suggest('hub scan');
+    throw new ClassError('SOURCE_NOT_FOUND', message, { field }).suggest('template-hub scan');
   }
   if (!found.isClassTemplate) return { ...found, node: found.node };
   const message = `Template ${vmid} is the base template of a class and cannot be used as a source. Choose the original template instead.`;

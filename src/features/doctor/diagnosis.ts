@@ -189,7 +189,7 @@ function checkPolicy(cluster: ClusterConfig, policy: ReplicationPolicy): CheckRe
 function checkTlsMode({ id, tls }: ClusterConfig): CheckResult[] {
   if (tls.mode !== 'insecure') return [];
   const message = 'certificate verification is disabled, so credentials can be intercepted';
-  return [reportOn('certificate').warn('TLS_UNVERIFIED', message, [`hub cluster pin ${id}`])];
+  return [reportOn('certificate').warn('TLS_UNVERIFIED', message, [`template-hub cluster pin ${id}`])];
 }
 
 function checkMembers(result: RequestResult<ClusterStatus>): CheckResult[] {
@@ -222,6 +222,6 @@ export function checkCertificate(
   const verb = end > now ? 'expires' : 'expired';
   const message = `${verb} on ${day}: Proxmox VE automatically renews its default certificate in the two weeks before expiry, but you must renew a custom certificate yourself`;
   const commands =
-    tls.mode === 'fingerprint' ? [`hub cluster pin ${id} --replace   # after the renewal`] : [];
+    tls.mode === 'fingerprint' ? [`template-hub cluster pin ${id} --replace   # after the renewal`] : [];
   return [warn('CERTIFICATE_EXPIRING', message, commands)];
 }

@@ -68,7 +68,9 @@ async function checkPrivileges(
       title: 'Privilege missing',
       message: message + cause,
       // Only the doctor knows which storages, nodes and guests a restricted account needs.
-      commands: paths.every((path) => path === '/') ? commands : [`hub doctor --cluster ${client.clusterId}`],
+      commands: paths.every((path) => path === '/')
+        ? commands
+        : [`template-hub doctor --cluster ${client.clusterId}`],
     };
     return { kind: 'BLOCKED', code: 'PRIVILEGE_MISSING', ...details } as const;
   });

@@ -178,7 +178,7 @@ export async function readLinkGaps({ prisma, scope }: CoverageStore, versionId?:
       .map(({ id }) => id);
     const reason = link.paused
       ? `The link from cluster ${fromId} is paused`
-      : `The link from cluster ${fromId} has not transferred the version yet (see: hub link plan)`;
+      : `The link from cluster ${fromId} has not transferred the version yet (see: template-hub link plan)`;
     const copies = (byCluster.get(toId) ?? []).filter(
       ({ sourceClusterId, version }) =>
         sourceClusterId === fromId && (versionId === undefined || version?.id === versionId),
@@ -204,6 +204,6 @@ function findSourceGap(clusterId: string, sources: readonly Member[], copies: re
     .filter(({ version }) => version && families.has(version.familyId) && !versions.has(version.id))
     .map(({ id }) => id);
   const reason =
-    'The original no longer exists. Rebuild the template, or make a replica the new original with: hub template adopt --as-original';
+    'The original no longer exists. Rebuild the template, or make a replica the new original with: template-hub template adopt --as-original';
   return { ids, clusterId, node: null, reason, kind: 'LACKING', isOrphaned: true };
 }

@@ -186,7 +186,7 @@ const cloudConfigValues = z.record(z.string(), z.json(), cloudConfigForms).super
   if ('file' in config)
     reject(
       'file',
-      'works only as the sole key, in the clusters file or with "hub family save"; send the text instead',
+      'works only as the sole key, in the clusters file or with "template-hub family save"; send the text instead',
     );
   for (const { path, message } of mergedKeysSchema.safeParse(config).error?.issues ?? [])
     context.addIssue({ code: 'custom', path, message });

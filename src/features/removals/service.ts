@@ -145,7 +145,7 @@ export async function approveRemovals(
     throw new JobError(
       'TEMPLATE_NOT_FOUND',
       `Template ${unknown} in cluster ${clusterId} has no pending removal that needs approval.`,
-    ).suggest('hub removal list');
+    ).suggest('template-hub removal list');
   if (dryRun) return waiting;
   const unconfirmed = findConfirmationError({ count: waiting.length, name: clusterId, confirm });
   if (unconfirmed !== undefined) throw new JobError('CONFIRMATION_NEEDED', unconfirmed);

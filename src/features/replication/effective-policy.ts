@@ -64,7 +64,7 @@ export function listOverrideWarnings(
   if (keys.length === 0) return [];
   const pause = file.paused ? ' The pause in the file still applies.' : '';
   return [
-    `The stored replication policy of cluster ${id} overrides the clusters file (${keys.join(', ')}).${pause} To use the file, run: hub replicate policy reset ${id}`,
+    `The stored replication policy of cluster ${id} overrides the clusters file (${keys.join(', ')}).${pause} To use the file, run: template-hub replicate policy reset ${id}`,
   ];
 }
 

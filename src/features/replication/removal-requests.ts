@@ -149,7 +149,7 @@ async function findMatchingReplicas(
       return replicas.filter((row) => sourceVmids.some((vmid) => vmid === row.sourceVmid));
     const message = `Cluster ${clusterId} has no original template with VMID ${unknown}.`;
     throw new JobError('TEMPLATE_NOT_FOUND', message, { field: ['sourceVmids'] }).suggest(
-      'hub template list --role original',
+      'template-hub template list --role original',
     );
   }
   if (!excluded) return replicas;
@@ -198,7 +198,7 @@ function toRequestedRemoval(
     throw new JobError(
       'NOT_A_REPLICA',
       `Template ${vmid} is a base template of ${owner}, whose VMs depend on it. To remove the template, delete the class.`,
-    ).suggest('hub class delete');
+    ).suggest('template-hub class delete');
   }
   const { node, name, kind, sourceVmid } = row;
   return { vmid, node, name, sourceVmid, guestKind: fromRowKind(kind), cause: 'REQUESTED' };

@@ -249,7 +249,7 @@ function findUnknownName(clusterNames: readonly ClusterNames[], scope: RequestSc
   const { vmid, node = '', field } = unknown;
   if (vmid !== undefined)
     return new JobError('TEMPLATE_NOT_FOUND', describeVmid(vmid, { clusterNames, where }), { field }).suggest(
-      'hub template list',
+      'template-hub template list',
     );
   const names = [...nodes].sort();
   const message = `Node "${node}" does not exist in ${where}${didYouMean(node, names) || `; available nodes: ${names.join(', ')}`}`;

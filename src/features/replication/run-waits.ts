@@ -142,7 +142,7 @@ function isLater(notBefore: Date | null, now: number): boolean {
 /** Detects a run whose server stopped before finishing it. */
 function findDeadServer({ run, worker, now }: RunWaitFacts): RunWait | undefined {
   if (run.status !== 'RUNNING' || (worker !== undefined && worker.expiresAt > now)) return undefined;
-  const message = `No server is processing runs for cluster ${run.clusterId}. To resume the run, start a server with: hub serve`;
+  const message = `No server is processing runs for cluster ${run.clusterId}. To resume the run, start a server with: template-hub serve`;
   return { reason: 'NO_SERVER', since: worker?.expiresAt || undefined, message };
 }
 
@@ -152,11 +152,11 @@ function findPause({ run, pause, policy, now }: RunWaitFacts): RunWait | undefin
   if (runPriorities[run.kind] !== 'BACKGROUND') return undefined;
   if (pause !== undefined) {
     const since = pause.since === undefined ? '' : ` since ${describeTime(pause.since)}`;
-    const message = `Replication of ${clusterId} has been paused${since}. To resume it, run: hub replicate resume ${clusterId}`;
+    const message = `Replication of ${clusterId} has been paused${since}. To resume it, run: template-hub replicate resume ${clusterId}`;
     return { reason: 'PAUSED', since: pause.since, message };
   }
   if (policy?.paused) {
-    const message = `Replication of ${clusterId} is paused by its policy; see: hub replicate policy ${clusterId}`;
+    const message = `Replication of ${clusterId} is paused by its policy; see: template-hub replicate policy ${clusterId}`;
     return { reason: 'PAUSED', message };
   }
   if (policy === undefined || !inQuietHours(policy, now)) return undefined;
@@ -172,7 +172,7 @@ function findQueue({ run, before, configured, worker, now }: RunWaitFacts): RunW
   if (before !== undefined) {
     const since = (before.startedAt ?? before.createdAt).getTime();
     const state = before.status === 'RUNNING' ? 'is in progress' : 'is ahead in the queue';
-    const message = `Run ${before.id} ${state}, and cluster ${clusterId} executes one run at a time; see: hub replicate status ${before.id}`;
+    const message = `Run ${before.id} ${state}, and cluster ${clusterId} executes one run at a time; see: template-hub replicate status ${before.id}`;
     return { reason: 'OTHER_RUN', since, message };
   }
   if (configured === false) {

@@ -72,8 +72,8 @@ function describeFailure({ family, clusterId, failedRun }: SourceHealth): Proble
       subject: `family ${family}`,
       title: 'Build failed',
       message: `Build run ${id} of family ${family} failed${errorMessage === null ? '' : `: ${errorMessage}`}`,
-      // `hub family check` records no run, so it would not clear the problem.
-      remedy: createRemedy(`hub family build ${family}${force ? ' --force' : ''}`, {
+      // `template-hub family check` records no run, so it would not clear the problem.
+      remedy: createRemedy(`template-hub family build ${family}${force ? ' --force' : ''}`, {
         label: 'Build again',
         mutation: 'buildFamily',
         input: { family, force },
@@ -98,7 +98,7 @@ function describeStaleness({ family, clusterId, image }: SourceHealth): Problem[
         subject: `family ${family}`,
         title: 'Image is stale',
         message: `The image of ${family}@latest is ${days} ${days === 1 ? 'day' : 'days'} old and may lack security updates; check whether the source still gets new images, or raise source.staleAfterDays`,
-        remedy: { commands: [`hub family check ${family}`] },
+        remedy: { commands: [`template-hub family check ${family}`] },
       },
     ),
   ];
@@ -120,7 +120,7 @@ export const readBuildLeftovers: ProblemSource = async ({ prisma }, clusterIds) 
         subject: 'leftovers',
         title: 'Guest left behind',
         message: `A failed build could not remove ${formatGuest({ name, vmid, node })} or its test clone${errorMessage === null ? '' : `: ${errorMessage}`}`,
-        remedy: createRemedy(`hub replicate retry ${runId}`, {
+        remedy: createRemedy(`template-hub replicate retry ${runId}`, {
           label: 'Retry removal',
           mutation: 'retryReplicationRun',
           input: { id: String(runId) },

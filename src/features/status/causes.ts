@@ -28,7 +28,9 @@ export function identifyCause(
 
 /** Returns the command that shows how to grant a privilege, if the lack of one is the cause. */
 export function listGrantCommands(code: string | null, clusterId: string | null): string[] {
-  return code === 'FORBIDDEN' || code === 'PRIVILEGE_MISSING' ? [`hub doctor --cluster ${clusterId}`] : [];
+  return code === 'FORBIDDEN' || code === 'PRIVILEGE_MISSING'
+    ? [`template-hub doctor --cluster ${clusterId}`]
+    : [];
 }
 
 /** Creates a remedy that is available both as a command and as a mutation. */
@@ -39,7 +41,10 @@ export function createRemedy(command: string, action: NonNullable<Remedy['action
 /** Creates the remedy for a problem that the next replication run resolves. */
 export function createRunRemedy(clusterId: string | null, label: string, vmid?: number | null): Remedy {
   const action = { label, mutation: 'replicate', input: { clusterId, ...(vmid && { vmids: [vmid] }) } };
-  return createRemedy(`hub replicate run --cluster ${clusterId}${vmid ? ` --vmid ${vmid}` : ''}`, action);
+  return createRemedy(
+    `template-hub replicate run --cluster ${clusterId}${vmid ? ` --vmid ${vmid}` : ''}`,
+    action,
+  );
 }
 
 /**

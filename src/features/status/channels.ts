@@ -91,8 +91,8 @@ export async function addChannelProblems(
       title: 'Channel cannot be cloned',
       message: `${family}@${channel} cannot be cloned because ${reason}`,
       remedy: canRollBack
-        ? { commands: [`hub family rollback ${family} ${channel}`], action }
-        : { commands: [`hub family show ${family}`] },
+        ? { commands: [`template-hub family rollback ${family} ${channel}`], action }
+        : { commands: [`template-hub family show ${family}`] },
     });
   });
   return [...escalated, ...added];

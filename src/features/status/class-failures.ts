@@ -13,7 +13,7 @@ export interface ClassFailure {
 }
 
 const fixes: Readonly<Record<string, string>> = {
-  FORBIDDEN: 'Grant the missing privilege to the Proxmox account (see hub doctor)',
+  FORBIDDEN: 'Grant the missing privilege to the Proxmox account (see template-hub doctor)',
   NO_SPACE: 'Free some space on the storage',
   STORAGE_FULL: 'Free some space on the storage',
   ACCESS_NOT_GRANTED: 'Create the user in Proxmox',

@@ -25,14 +25,14 @@ export function describeExpiry(
       title: 'Certificate expiring',
       name: 'A pinned certificate',
       advice: 'Its successor is refused until you pin it. Do that after the renewal.',
-      remedy: { commands: [`hub cluster pin ${clusterId} --replace`] },
+      remedy: { commands: [`template-hub cluster pin ${clusterId} --replace`] },
     },
     {
       end: tokenExpiresAt,
       code: 'TOKEN_EXPIRING',
       title: 'Token expiring',
       name: 'The API token',
-      advice: `Extend the token and its user in Proxmox, or run "hub init" with a new token in PVE_TOKEN. ${reloadHint}`,
+      advice: `Extend the token and its user in Proxmox, or run "template-hub init" with a new token in PVE_TOKEN. ${reloadHint}`,
     },
   ];
   return credentials.flatMap(({ end, name, advice, ...details }) => {

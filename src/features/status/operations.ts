@@ -89,10 +89,10 @@ function describeFinding(clusterId: string, { linkTo, ...finding }: PlanFinding)
   const { title, discriminator } = identifyCause(finding.code, finding, findingTitles[subject][finding.kind]);
   const command =
     linkTo === undefined
-      ? `hub replicate plan --cluster ${clusterId}`
-      : `hub link plan --from ${clusterId} --to ${linkTo}`;
+      ? `template-hub replicate plan --cluster ${clusterId}`
+      : `template-hub link plan --from ${clusterId} --to ${linkTo}`;
   const needsCheck = linkTo !== undefined && ['PRIVILEGE_MISSING', 'NO_ENDPOINT'].includes(finding.code);
-  const check = needsCheck ? [`hub link check --from ${clusterId} --to ${linkTo}`] : [];
+  const check = needsCheck ? [`template-hub link check --from ${clusterId} --to ${linkTo}`] : [];
   return createProblem(
     { ...finding, clusterId },
     {
@@ -114,7 +114,7 @@ function describeAvailability(cluster: Cluster & { nodes: Node[] }): Problem[] {
       { kind: 'UNAVAILABLE', code, subject: 'cluster', discriminator: details.nodes?.[0], ...details },
     );
   const action = { label: 'Scan now', mutation: 'scanCluster', input: { clusterId } };
-  const remedy = createRemedy('hub scan', action);
+  const remedy = createRemedy('template-hub scan', action);
   if (status === 'NEVER_SCANNED')
     return [
       report(status, {
@@ -126,7 +126,7 @@ function describeAvailability(cluster: Cluster & { nodes: Node[] }): Problem[] {
   const scanError = {
     title: 'Scan failed',
     message: `The last scan of cluster ${clusterId} failed: ${lastErrorMessage ?? status}`,
-    remedy: createRemedy(`hub doctor --cluster ${clusterId}`, action),
+    remedy: createRemedy(`template-hub doctor --cluster ${clusterId}`, action),
   };
   if (status === 'UNREACHABLE') {
     // One outage can show as several codes, such as a timeout and then a refused connection.
@@ -155,7 +155,7 @@ function describeAvailability(cluster: Cluster & { nodes: Node[] }): Problem[] {
         kind: 'BLOCKED',
         title: 'Replication paused',
         message: `Replication of cluster ${clusterId} is paused`,
-        remedy: createRemedy(`hub replicate resume ${clusterId}`, {
+        remedy: createRemedy(`template-hub replicate resume ${clusterId}`, {
           ...action,
           label: 'Resume',
           mutation: 'resumeReplication',
@@ -180,7 +180,7 @@ export const readFamilyProblems: ProblemSource = async ({ prisma, scope }) => {
           discriminator: about,
           title: 'Family needs review',
           message,
-          remedy: { commands: [`hub family show ${name}`] },
+          remedy: { commands: [`template-hub family show ${name}`] },
         },
       ),
     ),
@@ -225,7 +225,7 @@ export const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds)
             kind: 'BLOCKED',
             ...identifyCause(code, guest, 'Removal blocked'),
           });
-    const commands = [`hub removal approve --cluster ${clusterId}`];
+    const commands = [`template-hub removal approve --cluster ${clusterId}`];
     const input = { clusterId, vmids: [vmid] };
     // A large removal needs a typed confirmation, which an action must not supply.
     const batch = { count: waiting.get(clusterId)?.length ?? 0, name: clusterId, confirm: undefined };
@@ -296,7 +296,7 @@ export const readFailedRuns: ProblemSource = async ({ prisma }, clusterIds) => {
         subject: 'runs',
         title: 'Run failed',
         message: `Run ${id} did not complete its work${errorMessage === null ? '' : `: ${errorMessage}`}`,
-        remedy: createRemedy(`hub replicate retry ${id}`, {
+        remedy: createRemedy(`template-hub replicate retry ${id}`, {
           label: 'Retry',
           mutation: 'retryReplicationRun',
           input: { id: String(id) },
@@ -326,7 +326,7 @@ export const readClassProblems: ProblemSource = async ({ prisma }, clusterIds) =
         discriminator: id,
         title: 'Class incomplete',
         message: `Class ${JSON.stringify(name)} (${id}) has guests that are missing or could not be removed${cause}`,
-        remedy: { commands: [`hub class show ${id}`] },
+        remedy: { commands: [`template-hub class show ${id}`] },
       },
     );
   });

@@ -160,7 +160,7 @@ function toProblem(
   // A change of privileges lifts a rejection by itself.
   const retry = status === 'FAILED' && grant.length === 0;
   // Under ON_DEMAND, a run that names no template would copy all of them.
-  const run = `hub replicate run --cluster ${clusterId}${retry ? ' --retry' : ''} --vmid ${vmid}`;
+  const run = `template-hub replicate run --cluster ${clusterId}${retry ? ' --retry' : ''} --vmid ${vmid}`;
   const input = { clusterId, retry, vmids: [vmid] };
   return createProblem(
     { clusterId, node, vmid },

@@ -66,7 +66,7 @@ function suggestRemedy(
   if (code === 'MODIFIED' && state === 'PRESENT') {
     const input = { clusterId, vmid };
     const action = { label: 'Restore from original', mutation: 'restoreTemplate', input };
-    return { remedy: createRemedy(`hub template restore ${vmid} --cluster ${clusterId}`, action) };
+    return { remedy: createRemedy(`template-hub template restore ${vmid} --cluster ${clusterId}`, action) };
   }
   if (code === 'MODIFIED')
     return { advice: 'Undo the edits, remove the copy, or accept the edits by adopting it' };
@@ -79,13 +79,13 @@ function suggestRemedy(
   if (takenNames.has(name) || stripReplicaSuffix(name) !== name)
     return {
       advice: 'If it was customized, rename it and adopt it as an original; otherwise delete it',
-      remedy: { commands: [`hub template show ${vmid} --cluster ${clusterId}`] },
+      remedy: { commands: [`template-hub template show ${vmid} --cluster ${clusterId}`] },
     };
   return { remedy: adoptAsOriginal({ clusterId, vmid }) };
 }
 
 function adoptAsOriginal({ clusterId, vmid }: Pick<TemplateRow, 'clusterId' | 'vmid'>): Remedy {
-  return createRemedy(`hub template adopt ${vmid} --cluster ${clusterId} --as-original`, {
+  return createRemedy(`template-hub template adopt ${vmid} --cluster ${clusterId} --as-original`, {
     label: 'Adopt as original',
     mutation: 'adoptTemplate',
     input: { clusterId, vmid, asOriginal: true },
@@ -120,7 +120,7 @@ export const readDuplicates: ProblemSource = async ({ prisma }, clusterIds) => {
         code: 'DUPLICATE_REPLICA',
         subject,
         message: `Node ${node} has ${count} replicas of template ${sourceVmid}, so replica ${vmid} is not needed`,
-        remedy: createRemedy(`hub replicate remove ${vmid} --cluster ${clusterId}`, {
+        remedy: createRemedy(`template-hub replicate remove ${vmid} --cluster ${clusterId}`, {
           label: 'Remove replica',
           mutation: 'removeReplicas',
           input: { clusterId, vmids: [vmid] },

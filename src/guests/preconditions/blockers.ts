@@ -99,7 +99,7 @@ export const findMissingPrivileges: Rule = ({ guest, source, facts: targetFacts 
     .filter(({ path, privilege }) => facts.privileges.get(path)?.has(privilege) === false)
     .map(({ key, description, path, privilege }) => ({
       code: 'PRIVILEGE_MISSING',
-      message: `Cannot clone template ${vmid}: ${key} is ${description}, and the Proxmox account does not have ${privilege} on ${path}. Grant the privilege (hub doctor shows the command) or remove ${key} from the template`,
+      message: `Cannot clone template ${vmid}: ${key} is ${description}, and the Proxmox account does not have ${privilege} on ${path}. Grant the privilege (template-hub doctor shows the command) or remove ${key} from the template`,
     }));
 };
 
@@ -136,7 +136,7 @@ export function findPrivilegeBlocker(
   const where = pool === undefined ? '/vms' : `/pool/${pool} and on /vms`;
   const otherwise =
     pool === undefined ? ', or change the policy to use a pool on which the account has this privilege' : '';
-  const message = `The Proxmox account cannot create guests: ${requiredTo.createGuests} is missing on ${where}. Grant the privilege (hub doctor shows the command)${otherwise}`;
+  const message = `The Proxmox account cannot create guests: ${requiredTo.createGuests} is missing on ${where}. Grant the privilege (template-hub doctor shows the command)${otherwise}`;
   return { code: 'PRIVILEGE_MISSING', message };
 }
 

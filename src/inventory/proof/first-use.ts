@@ -1,7 +1,7 @@
 /**
  * Implements trust on first use: lineage claims found in a cluster's first scan are recorded (pinned) as
  * trusted, unless they are outside the cluster's trust rule. The cluster's `trusted_copies` setting replaces
- * this selection with the claims that an administrator accepted in `hub init`.
+ * this selection with the claims that an administrator accepted in `template-hub init`.
  */
 import { z } from 'zod';
 import { createLimiter } from '../../lib/concurrency.ts';

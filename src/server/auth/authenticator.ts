@@ -123,8 +123,8 @@ const crossOriginMessage =
 
 const invalidTokenMessages = {
   UNKNOWN: 'Invalid token. Send a valid API token in the header "Authorization: Bearer <token>".',
-  EXPIRED: 'The token has expired. Ask an administrator to rotate it (hub token rotate).',
-  REVOKED: 'The token was revoked. Ask an administrator for a new one (hub token create).',
+  EXPIRED: 'The token has expired. Ask an administrator to rotate it (template-hub token rotate).',
+  REVOKED: 'The token was revoked. Ask an administrator for a new one (template-hub token create).',
 } as const;
 
 const issuerUnavailableMessage =

@@ -23,7 +23,7 @@ export function checkLocalRequest(headers: IncomingHttpHeaders, isBehindProxy: b
 }
 
 const proxiedMessage =
-  'Access through a proxy requires authentication, but no API token is configured. Run "hub token create <name> --role admin" on the server, or set API_TOKEN.';
+  'Access through a proxy requires authentication, but no API token is configured. Run "template-hub token create <name> --role admin" on the server, or set API_TOKEN.';
 const untrustedHostMessage =
   'Authentication is not configured, so requests to this host name are not allowed. Connect to localhost or an IP address, or create a token to enable authentication.';
 const untrustedOriginMessage =

@@ -1,4 +1,4 @@
-# Two three-node clusters for `hub demo`, with templates on local and shared storage and one offline node.
+# Two three-node clusters for `template-hub demo`, with templates on local and shared storage and one offline node.
 # Cluster alpha can send templates to beta using the token link@pve!alpha, and can build cloud images.
 clusters:
   - id: alpha

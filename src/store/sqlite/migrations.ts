@@ -118,7 +118,7 @@ function unrecognizedDatabaseError(file: string, names: readonly string[]): Data
   return new DatabaseError(
     'DATABASE_UNRECOGNIZED',
     `The database ${file} cannot be opened: it belongs to another program (it has the tables ${some}${names.length > 3 ? ' …' : ''}).
-Choose another file. To migrate a database from the legacy Python application, run: hub import <file>`,
+Choose another file. To migrate a database from the legacy Python application, run: template-hub import <file>`,
   );
 }
 

@@ -47,7 +47,7 @@ async function runJson(...args: string[]): Promise<unknown> {
   return JSON.parse(stdout);
 }
 
-describe('hub class', { timeout: 60_000 }, () => {
+describe('template-hub class', { timeout: 60_000 }, () => {
   it('creates a draft class', async () => {
     const args = 'class create Rust --cluster classroom --source 9000 --students 2 --teacher ada'.split(' ');
     expect(await runJson(...args)).toMatchObject({
@@ -58,9 +58,9 @@ describe('hub class', { timeout: 60_000 }, () => {
       machines: [],
     });
     const { stdout } = await hub('class', 'show', '1');
-    expect(stdout.match(/hub class deploy.*/g)).toEqual([
-      'hub class deploy 1',
-      'hub class deploy 1 --teacher-only',
+    expect(stdout.match(/template-hub class deploy.*/g)).toEqual([
+      'template-hub class deploy 1',
+      'template-hub class deploy 1 --teacher-only',
     ]);
   });
 
@@ -144,11 +144,13 @@ describe('hub class', { timeout: 60_000 }, () => {
     const { code, stderr } = await hub('class', 'deploy', '99', '--json');
     expect(code).toBe(1);
     expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'CLASS_NOT_FOUND' } });
-    expect((await hub('class', 'show', '99')).stderr).toBe('Class 99 not found. See: hub class list\n');
+    expect((await hub('class', 'show', '99')).stderr).toBe(
+      'Class 99 not found. See: template-hub class list\n',
+    );
   });
 });
 
-describe('hub class with a roster', { timeout: 60_000 }, () => {
+describe('template-hub class with a roster', { timeout: 60_000 }, () => {
   const create =
     'class create Go --cluster classroom --source 9000 --node room1 --no-teacher-machine --roster students.csv'.split(
       ' ',
@@ -197,7 +199,7 @@ describe('hub class with a roster', { timeout: 60_000 }, () => {
   });
 });
 
-describe('hub replicate cancel and retry', { timeout: 60_000 }, () => {
+describe('template-hub replicate cancel and retry', { timeout: 60_000 }, () => {
   it('retrying a cancelled run completes the replication', async () => {
     const runs = z.array(z.looseObject({ databaseId: z.int() }));
     const [run] = runs.parse(await runJson('replicate', 'run', '--vmid', '9001', '--no-wait'));

@@ -1,4 +1,4 @@
-/** `hub doctor`, `cluster probe` and `cluster pin` with an account that lacks privileges. */
+/** `template-hub doctor`, `cluster probe` and `cluster pin` with an account that lacks privileges. */
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -55,7 +55,7 @@ afterAll(async () => {
   temp.remove();
 });
 
-describe('hub doctor', () => {
+describe('template-hub doctor', () => {
   it('explains how to grant a missing privilege', async () => {
     const { code, stdout, stderr } = await hub('doctor');
     expect(code).toBe(1);
@@ -95,7 +95,7 @@ describe('hub doctor', () => {
   });
 });
 
-describe('hub doctor with a stored policy', () => {
+describe('template-hub doctor with a stored policy', () => {
   it('checks the policy saved in the database instead of the policy in the clusters file', async () => {
     const run = async (...args: string[]) => runHubInProcess(args, temp);
     await run('scan');
@@ -108,7 +108,7 @@ describe('hub doctor with a stored policy', () => {
   });
 });
 
-describe('hub doctor', () => {
+describe('template-hub doctor', () => {
   it('warns about a world-readable clusters file and suggests chmod', async () => {
     const file = join(temp.folder, 'clusters.json');
     chmodSync(temp.folder, 0o755);
@@ -121,12 +121,12 @@ describe('hub doctor', () => {
   });
 });
 
-describe('hub cluster pin', () => {
+describe('template-hub cluster pin', () => {
   it('saves the fingerprint in the clusters file and preserves other keys', async () => {
     const before = readEntries();
     const pinned = before[0]?.fingerprint ?? '';
     writeEntries({ fingerprint: undefined, verify_ssl: false, comment: 'ours' });
-    expect((await hub('doctor')).stdout).toMatch(/^ {2}hub cluster pin lab$/m);
+    expect((await hub('doctor')).stdout).toMatch(/^ {2}template-hub cluster pin lab$/m);
     const { code, stdout } = await hub('cluster', 'pin', 'lab', '--json');
     expect(code).toBe(0);
     expect(JSON.parse(stdout)).toEqual({
@@ -144,12 +144,14 @@ describe('hub cluster pin', () => {
     writeEntries({ fingerprint: 'ab'.repeat(32) });
     const changed = await hub('cluster', 'pin', 'lab');
     expect(changed.code).toBe(1);
-    expect(changed.stderr).toMatch(/If the certificate was renewed, run: hub cluster pin lab --replace/);
+    expect(changed.stderr).toMatch(
+      /If the certificate was renewed, run: template-hub cluster pin lab --replace/,
+    );
     expect((await hub('cluster', 'pin', 'lab', '--replace')).code).toBe(0);
   });
 });
 
-describe('hub cluster probe', () => {
+describe('template-hub cluster probe', () => {
   it('shows the certificate, version, nodes and storages of a configured cluster', async () => {
     const { code, stdout } = await hub('cluster', 'probe', 'lab', '--json');
     expect(code).toBe(0);

@@ -53,15 +53,18 @@ describe('if a template is named like a replica', () => {
     return { ...cluster, scan };
   }
 
-  test.each([[[]], [['--trusted-pool=templates']]])('`hub init --yes` %j does not trust it', async (args) => {
-    const { init, scan } = await openWithClaim();
-    const { stdout } = await init(['--yes', '--template=debian-12', ...args]);
-    expect(stdout).toMatch(/500 +debian-12-replica-pve2[^]*Plan: 1 replica/);
-    expect(stdout).not.toContain('pool modify');
-    expect(await scan()).toMatchObject([{ integrity: 'UNVERIFIED', isReplica: false }]);
-  });
+  test.each([[[]], [['--trusted-pool=templates']]])(
+    '`template-hub init --yes` %j does not trust it',
+    async (args) => {
+      const { init, scan } = await openWithClaim();
+      const { stdout } = await init(['--yes', '--template=debian-12', ...args]);
+      expect(stdout).toMatch(/500 +debian-12-replica-pve2[^]*Plan: 1 replica/);
+      expect(stdout).not.toContain('pool modify');
+      expect(await scan()).toMatchObject([{ integrity: 'UNVERIFIED', isReplica: false }]);
+    },
+  );
 
-  test('`hub init` trusts it outside the trusted pool if the user agrees', async () => {
+  test('`template-hub init` trusts it outside the trusted pool if the user agrees', async () => {
     const { folder, flags, scan } = await openWithClaim();
     const terminal = startOnTerminal(
       [...flags, '--use=templates', '--template=debian-12', '--trusted-pool=templates'],
@@ -78,7 +81,7 @@ describe('if a template is named like a replica', () => {
 });
 
 describe('in a terminal', () => {
-  test('`hub init` lets the user correct mistakes during the first-time setup', async () => {
+  test('`template-hub init` lets the user correct mistakes during the first-time setup', async () => {
     const { scenario, folder, file, server } = await openCluster();
     const send = await logIn(scenario);
     const runPrintedCommands = async (screen: string) => {
@@ -139,7 +142,7 @@ describe('in a terminal', () => {
   test.each([
     ['Ctrl-C', ctrlC],
     ['Ctrl-D', ctrlD],
-  ])('`hub init` exits without saving on %s', async (_name, key) => {
+  ])('`template-hub init` exits without saving on %s', async (_name, key) => {
     const { folder, flags } = await openCluster();
     const terminal = startOnTerminal(flags, { folder, environment: { PVE_TOKEN: token } });
     await terminal.respond('What do you want', key);
@@ -147,7 +150,7 @@ describe('in a terminal', () => {
     expect(readdirSync(folder)).toEqual([]);
   });
 
-  test('`hub init` pauses replication if the user declines a revised plan', async () => {
+  test('`template-hub init` pauses replication if the user declines a revised plan', async () => {
     const { folder, file, flags } = await openCluster();
     const terminal = startOnTerminal([...flags, '--use=templates', '--select-by=vmid'], {
       folder,
@@ -164,7 +167,7 @@ describe('in a terminal', () => {
 });
 
 describe('in non-interactive mode', () => {
-  test('`hub init` writes a file that conforms to its JSON Schema', async () => {
+  test('`template-hub init` writes a file that conforms to its JSON Schema', async () => {
     const { file, init } = await openCluster();
     expect((await init(['--yes'])).stdout).toMatch(
       /Plan: 2 replicas, 16\.0 GiB[^]*pve2\/local-lvm +16\.0 GiB/,
@@ -174,7 +177,7 @@ describe('in non-interactive mode', () => {
     expect(new Ajv({ allowUnionTypes: true }).validate(schema, parse(text))).toBe(true);
   });
 
-  test('`hub init` adds a cluster to an existing JSON file', async () => {
+  test('`template-hub init` adds a cluster to an existing JSON file', async () => {
     const { folder, init } = await openCluster();
     const file = join(folder, 'clusters.json');
     const other = { id: 'other', host: '127.0.0.1:1', note: 'kept' };
@@ -187,7 +190,7 @@ describe('in non-interactive mode', () => {
     expect(statSync(file).mode & 0o777).toBe(0o600);
   });
 
-  test('`hub init` rejects a cluster that is already configured, even under another address', async () => {
+  test('`template-hub init` rejects a cluster that is already configured, even under another address', async () => {
     const { file, init, server } = await openCluster();
     await init(['--yes']);
     const before = readFileSync(file, 'utf8');
@@ -198,14 +201,14 @@ describe('in non-interactive mode', () => {
     expect(readFileSync(file, 'utf8')).toBe(before);
   });
 
-  test('`hub init` does not suggest the SDN.Use privilege on Proxmox VE 7', async () => {
+  test('`template-hub init` does not suggest the SDN.Use privilege on Proxmox VE 7', async () => {
     const { init } = await openCluster('7.4.19');
     const { stdout } = await init(['--yes'], { PVE_TOKEN: '' });
     expect(stdout).toMatch(/Proxmox VE 7\.4[^]*pveum role add/);
     expect(stdout).not.toContain('SDN.Use');
   });
 
-  test('`hub init` lists the privileges required to deploy classes', async () => {
+  test('`template-hub init` lists the privileges required to deploy classes', async () => {
     const { init } = await openCluster();
     expect((await init(['--print-commands', '--use=classes'])).stdout).toContain('VM.Config.Network');
   });
@@ -218,7 +221,7 @@ describe('in non-interactive mode', () => {
     ['--address must be', ['--yes', '--address=http://pve1/'], {}, 2],
     ['--vmid-range must be', ['--yes', '--vmid-range=900-100'], {}, 2],
     ['PVE_HOST defines a cluster', ['--yes'], { PVE_HOST: 'pve9' }, 2],
-  ])('`hub init` saves nothing after the error "%s"', async (message, args, environment, code) => {
+  ])('`template-hub init` saves nothing after the error "%s"', async (message, args, environment, code) => {
     const { folder, init } = await openCluster();
     expect(await init(args, environment)).toMatchObject({ code, stderr: expect.stringContaining(message) });
     expect(readdirSync(folder)).toEqual([]);

@@ -29,7 +29,7 @@ function countRows(table: string): number {
   }
 }
 
-describe('hub import', () => {
+describe('template-hub import', () => {
   it('imports lab_portal.db and prints a summary', async () => {
     const { code, stdout, stderr } = await hub(
       'import',

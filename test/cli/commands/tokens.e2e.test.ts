@@ -30,7 +30,7 @@ const withToken = (token: string, ...args: string[]) =>
 const tokenSchema = z.object({ databaseId: z.int(), token: z.string().regex(/^thub_\d+_[\da-f]{64}$/) });
 
 it('a server without tokens warns that authentication is disabled', async () => {
-  await server.waitFor(/Authentication is disabled.*hub token create <name> --role admin/);
+  await server.waitFor(/Authentication is disabled.*template-hub token create <name> --role admin/);
 });
 
 it(
@@ -38,7 +38,7 @@ it(
   { timeout: 90_000 },
   async () => {
     expect((await hub('token', 'list')).stdout).toMatch(
-      /^No tokens found\. Create one with: hub token create/,
+      /^No tokens found\. Create one with: template-hub token create/,
     );
     expect((await hub('stats', '--server', url)).code).toBe(0);
     const created = await hub('token', 'create', 'me', '--role', 'admin', '--expires', '30d', '--json');
@@ -81,7 +81,7 @@ it(
   },
 );
 
-it('`hub audit` lists actions from both local commands and HTTP requests', async () => {
+it('`template-hub audit` lists actions from both local commands and HTTP requests', async () => {
   const audit = (await hub('audit', '--action', 'createToken')).stdout;
   expect(audit).toMatch(/me +127\.0\.0\.1 +createToken +done/);
   expect(audit).toMatch(/command line +– +createToken +done/);
@@ -89,7 +89,7 @@ it('`hub audit` lists actions from both local commands and HTTP requests', async
   expect((await hub('audit', '--outcome', 'denied')).stdout).toMatch(/unknown .*POST \/graphql/);
 });
 
-it('the output of `hub token create` fits in 80 columns', async () => {
+it('the output of `template-hub token create` fits in 80 columns', async () => {
   const { stdout } = await hub('token', 'create', 'grafana');
   expect(stdout).toMatch(/grafana +viewer +all +active/);
   expect(stdout).toMatch(/^Token \(shown only once\):\nthub_\d+_[\da-f]{64}\n/m);

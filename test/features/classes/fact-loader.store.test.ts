@@ -217,6 +217,6 @@ describe('class lookup', () => {
 
 it('findOriginal suggests a scan for a template that no scan has found', async () => {
   await expect(findOriginal(store.prisma, { clusterId, vmid: 900 })).rejects.toMatchObject({
-    command: 'hub scan',
+    command: 'template-hub scan',
   });
 });

@@ -1,4 +1,4 @@
-/** Tests duplicate cluster detection in `hub doctor` without a database. */
+/** Tests duplicate cluster detection in `template-hub doctor` without a database. */
 import { expect, it } from 'vitest';
 import type { ClusterConfig } from '../../../src/config/config.ts';
 import { Secret } from '../../../src/config/secret.ts';

@@ -1,4 +1,4 @@
-/** Runs the commands suggested by `hub doctor` against the simulator. */
+/** Runs the commands suggested by `template-hub doctor` against the simulator. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';

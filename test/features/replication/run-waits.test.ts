@@ -42,10 +42,10 @@ test('a paused run reports when the pause began and how to resume replication', 
     reason: 'PAUSED',
     since,
     message:
-      'Replication of lab has been paused since 27 Nov 2026, 18:56 UTC. To resume it, run: hub replicate resume lab',
+      'Replication of lab has been paused since 27 Nov 2026, 18:56 UTC. To resume it, run: template-hub replicate resume lab',
   });
   expect(findWait({ pause: {} })?.message).toBe(
-    'Replication of lab has been paused. To resume it, run: hub replicate resume lab',
+    'Replication of lab has been paused. To resume it, run: template-hub replicate resume lab',
   );
   expect(findWait({ policy: { ...plain, paused: true } })).toMatchObject({ reason: 'PAUSED' });
 });
@@ -83,7 +83,7 @@ test('a queued run reports why it is waiting', () => {
     reason: 'OTHER_RUN',
     since: now - 5 * minute,
     message:
-      'Run 20 is in progress, and cluster lab executes one run at a time; see: hub replicate status 20',
+      'Run 20 is in progress, and cluster lab executes one run at a time; see: template-hub replicate status 20',
   });
   expect(findWait({ worker: theirs })).toEqual({
     reason: 'OTHER_SERVER',

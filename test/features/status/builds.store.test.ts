@@ -73,7 +73,7 @@ test('a failed check is reported until a later run of the same family succeeds',
   await addRun({ status: 'RUNNING' });
   const problems = await listProblems(store, clock);
   expect(problems).toMatchObject([
-    { code: 'KEY_MISMATCH', severity: 'ERROR', remedy: { commands: ['hub family build debian'] } },
+    { code: 'KEY_MISMATCH', severity: 'ERROR', remedy: { commands: ['template-hub family build debian'] } },
   ]);
   expect(problems[0]?.message).toMatch(/debian.*Wrong key/);
   await addRun({ outcome: 'SUCCEEDED' });
@@ -96,7 +96,7 @@ test('a successful check does not clear a failed replication run', async () => {
 test('a failed build that was rolled back leaves no guest to report', async () => {
   await addFailedBuild(null);
   expect(await listProblems(store, clock)).toMatchObject([
-    { code: 'BOOT_TEST_FAILED', remedy: { commands: ['hub family build debian --force'] } },
+    { code: 'BOOT_TEST_FAILED', remedy: { commands: ['template-hub family build debian --force'] } },
   ]);
 });
 
@@ -108,7 +108,7 @@ test('a guest that a rollback left behind is reported even after a later success
       code: 'LEFTOVER_GUEST',
       nodes: ['pve1'],
       vmid: 100,
-      remedy: { commands: [`hub replicate retry ${runId}`] },
+      remedy: { commands: [`template-hub replicate retry ${runId}`] },
     },
   ]);
 });

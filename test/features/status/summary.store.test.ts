@@ -86,7 +86,7 @@ test('a full storage is one problem, and its remedy covers every blocked templat
       key: 'lab/replicas/NO_SPACE/pve2',
       nodes: ['pve2'],
       remedy: {
-        commands: ['hub replicate run --cluster lab --vmid 9000 9001'],
+        commands: ['template-hub replicate run --cluster lab --vmid 9000 9001'],
         action: { mutation: 'replicate', input: { clusterId, vmids: [9000, 9001] } },
       },
     },
@@ -117,7 +117,7 @@ test.each([
   ['DRIFTED', 'WARNING'],
   ['DISK_MISSING', 'ERROR'],
 ] as const)(
-  '`hub doctor` reports a replica in the integrity state %s with the severity "%s"',
+  '`template-hub doctor` reports a replica in the integrity state %s with the severity "%s"',
   async (integrity, severity) => {
     await store.prisma.template.updateMany({ where: { vmid: 100 }, data: { integrity } });
     const problems = await listProblems(store, clock);
@@ -156,7 +156,7 @@ test('removals that need a typed confirmation have no action', async () => {
   await awaitApproval([1, 2, 3, 4, 5]);
   expect((await readRemedy())?.action?.input).toEqual({ clusterId, vmids: [1, 2, 3, 4, 5] });
   await awaitApproval([6]);
-  expect(await readRemedy()).toEqual({ commands: ['hub removal approve --cluster lab'] });
+  expect(await readRemedy()).toEqual({ commands: ['template-hub removal approve --cluster lab'] });
 });
 
 test('the input of each action is valid for its mutation', async () => {
@@ -193,7 +193,7 @@ test('the input of each action is valid for its mutation', async () => {
   ]);
 });
 
-test('`hub doctor` reports a failed tag update', async () => {
+test('`template-hub doctor` reports a failed tag update', async () => {
   await store.prisma.appliedTags.create({
     data: { clusterId, vmid: 100, generation: '', errorMessage: 'Denied' },
   });
@@ -214,7 +214,7 @@ test.each([
   [
     'PENDING_REMOVAL',
     '200 Rust-1 on pve2 is pending removal: LOCKED: Locked',
-    { commands: ['hub replicate run --cluster lab'] },
+    { commands: ['template-hub replicate run --cluster lab'] },
   ],
   ['UNKNOWN', '200 Rust-1 on pve2: Locked', null],
 ] as const)(
@@ -249,11 +249,11 @@ async function readLeftoverRemedy(data: Partial<LeftoverGuestRow>) {
   return (await listProblems(store, clock)).map(({ remedy }) => remedy?.commands);
 }
 
-test.each(['Run "rm -rf /" as root on pve2', 'To fix it, run: hub replicate remove 9000'])(
+test.each(['Run "rm -rf /" as root on pve2', 'To fix it, run: template-hub replicate remove 9000'])(
   'outside text never becomes a command: %s',
   async (text) => {
     expect(await readLeftoverRemedy({ state: 'PENDING_REMOVAL', name: text, reason: text })).toEqual([
-      ['hub replicate run --cluster lab'],
+      ['template-hub replicate run --cluster lab'],
     ]);
   },
 );

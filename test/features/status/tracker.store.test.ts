@@ -61,7 +61,7 @@ test('two servers announce the start and the end of a problem once, also across 
   await store.prisma.cluster.updateMany({ data: { status: 'ONLINE', paused: false } });
   await runServers();
   const events = await readEvents();
-  const problem = { since: since.toISOString(), commands: ['hub replicate resume lab'] };
+  const problem = { since: since.toISOString(), commands: ['template-hub replicate resume lab'] };
   expect(
     events.map((event): unknown => JSON.parse(createEventMessage({ id: 1, webhookId: 1 }, event).body)),
   ).toMatchObject(
@@ -72,7 +72,10 @@ test('two servers announce the start and the end of a problem once, also across 
   );
   expect(
     events.map((event) => createEventMessage({ id: 1, webhookId: 1, format: 'NTFY' }, event).body),
-  ).toEqual([expect.stringMatching(/\n\nhub replicate resume lab$/), expect.stringMatching(/^Resolved: /)]);
+  ).toEqual([
+    expect.stringMatching(/\n\ntemplate-hub replicate resume lab$/),
+    expect.stringMatching(/^Resolved: /),
+  ]);
   expect(await store.prisma.problemRecord.count()).toBe(0);
 });
 

@@ -70,6 +70,6 @@ async function findClassId(api: ApiClient, reference: string): Promise<string> {
   );
   throw new CommandFailed(
     'CLASS_NOT_FOUND',
-    `Class ${reference} not found${hint || '. See: hub class list'}`,
+    `Class ${reference} not found${hint || '. See: template-hub class list'}`,
   );
 }

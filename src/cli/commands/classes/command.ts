@@ -36,9 +36,9 @@ interface CreateOptions extends RosterFlags {
 
 const createExample = `
 Example:
-  hub class create "Rust 101" --cluster lab --source 9000 --roster students.csv
-  hub class deploy "Rust 101" --teacher-only
-  hub class publish "Rust 101"
+  template-hub class create "Rust 101" --cluster lab --source 9000 --roster students.csv
+  template-hub class deploy "Rust 101" --teacher-only
+  template-hub class publish "Rust 101"
 `;
 
 export function registerClass(program: Command, context: CliContext): void {

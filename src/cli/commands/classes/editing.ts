@@ -40,7 +40,7 @@ const studentDocument = graphql(mutation('updateStudent', '__typename'));
 const attachDocument = graphql(mutation('attachClassMachine', '__typename'));
 const templateDocument = graphql(mutation('registerClassTemplate', 'template { vmid name node }'));
 
-/** Registers `hub class edit` and `edit-student`. */
+/** Registers `template-hub class edit` and `edit-student`. */
 export function registerClassEditing(group: Command, context: CliContext): void {
   addClassCommand(group, 'edit', 'change the settings or the owner of a class')
     .option('--name <name>', 'class name')
@@ -82,7 +82,7 @@ export function registerClassEditing(group: Command, context: CliContext): void 
     );
 }
 
-/** Registers `hub class attach` and `register-template`. */
+/** Registers `template-hub class attach` and `register-template`. */
 export function registerClassAttachments(group: Command, context: CliContext): void {
   addClassCommand(group, 'attach', 'add an existing VM to a class')
     .argument('<vmid>', 'VMID of the VM', parseVmidArgument)

@@ -69,7 +69,7 @@ interface ClassOperation {
   readonly describe?: (classView: ClassView) => Omit<Confirmation, 'options'>;
 }
 
-/** Registers `hub class deploy`, `publish`, `add-students`, `remove-students`, `reset` and `delete`. */
+/** Registers `template-hub class deploy`, `publish`, `add-students`, `remove-students`, `reset` and `delete`. */
 export function registerClassOperations(group: Command, context: CliContext): void {
   addOperation(group, 'deploy', "create a class's missing VMs; safe to repeat")
     .option('--teacher-only', 'create only the teacher VM, to prepare and publish it')

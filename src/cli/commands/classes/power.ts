@@ -19,7 +19,7 @@ const actions = [
   ['STOP', 'power off the VMs of a class; unsaved data is lost'],
 ] as const;
 
-/** Registers `hub class start`, `shutdown` and `stop`. */
+/** Registers `template-hub class start`, `shutdown` and `stop`. */
 export function registerClassPower(group: Command, context: CliContext): void {
   for (const [action, description] of actions)
     addClassCommand(group, action.toLowerCase(), description)
@@ -43,7 +43,8 @@ export function registerClassPower(group: Command, context: CliContext): void {
 }
 
 function describeResults({ results }: ResultOf<typeof powerDocument>['payload']): Block {
-  if (results.length === 0) return 'The class has no matching VMs. Create the VMs with: hub class deploy';
+  if (results.length === 0)
+    return 'The class has no matching VMs. Create the VMs with: template-hub class deploy';
   return createTable(
     ['n', 'name', 'vmid', 'result', 'cause'],
     results.map(({ machine, outcome, message }) => [

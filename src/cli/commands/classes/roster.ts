@@ -1,4 +1,4 @@
-/** The roster options of `hub class create` and `hub class add-students`. */
+/** The roster options of `template-hub class create` and `template-hub class add-students`. */
 import { resolve } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import type { Command } from 'commander';

@@ -196,7 +196,8 @@ const detailsDocument = graphql(
 /** Loads a class with its failures and the live status of its VMs. */
 export async function findClass(api: ApiClient, id: string) {
   const { class: found } = await api.request(detailsDocument, { id });
-  if (!found) throw new CommandFailed('CLASS_NOT_FOUND', `Class ${id} not found. See: hub class list`);
+  if (!found)
+    throw new CommandFailed('CLASS_NOT_FOUND', `Class ${id} not found. See: template-hub class list`);
   const { status, machines, ...fields } = found;
   const byId = new Map(status.map((item) => [item.databaseId, item]));
   return {
@@ -222,7 +223,7 @@ function countExisting({ machines }: ClassView): number {
 
 /** Formats classes as a table with totals. */
 export function describeClasses(classes: readonly ClassView[]): Block[] {
-  if (classes.length === 0) return ['No classes found. Create one with: hub class create'];
+  if (classes.length === 0) return ['No classes found. Create one with: template-hub class create'];
   const machines = classes.reduce((sum, classView) => sum + countExisting(classView), 0);
   return [
     createTable(
@@ -316,15 +317,15 @@ function describeNextStep(classView: ClassView): Block[] {
   const created = machines.filter(({ vmid }) => vmid !== null).map(({ role }) => role);
   if (state === 'DRAFT')
     return [
-      `To create all VMs, run: hub class deploy ${databaseId}`,
-      `For only the teacher VM, run: hub class deploy ${databaseId} --teacher-only`,
+      `To create all VMs, run: template-hub class deploy ${databaseId}`,
+      `For only the teacher VM, run: template-hub class deploy ${databaseId} --teacher-only`,
     ];
   if (behind > 0)
     return [
-      `${pluralize(behind, 'VM is', 'VMs are')} behind revision ${revision}. To update, run: hub class reset ${databaseId} <number...>`,
+      `${pluralize(behind, 'VM is', 'VMs are')} behind revision ${revision}. To update, run: template-hub class reset ${databaseId} <number...>`,
     ];
   return state === 'READY' && revision === 0 && created.join() === 'TEACHER'
-    ? [`Waiting to be published. Prepare the teacher VM, then run: hub class publish ${databaseId}`]
+    ? [`Waiting to be published. Prepare the teacher VM, then run: template-hub class publish ${databaseId}`]
     : [];
 }
 

@@ -115,7 +115,7 @@ function assertExpectedFingerprints(
     );
   const { id, tls } = cluster;
   if (options.replace || tls.mode !== 'fingerprint' || areAllExpected(received, [tls.sha256].flat())) return;
-  const message = `The certificate does not match the pinned fingerprint. Received: ${formatted}. If the certificate was renewed, run: hub cluster pin ${id} --replace`;
+  const message = `The certificate does not match the pinned fingerprint. Received: ${formatted}. If the certificate was renewed, run: template-hub cluster pin ${id} --replace`;
   throw new CommandFailed('FINGERPRINT_MISMATCH', message);
 }
 

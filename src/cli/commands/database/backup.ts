@@ -35,7 +35,7 @@ async function backUp(file: string, options: BackupCommandOptions, context: CliC
   writeLine(context.stdout, `Wrote and verified ${file} (${formatBytes(bytes)}).`);
   if (key)
     writeLine(context.stdout, `The encryption key is not included. Back it up separately: ${key.keyFile}`);
-  writeLine(context.stdout, `Restore with: hub restore ${file}`);
+  writeLine(context.stdout, `Restore with: template-hub restore ${file}`);
 }
 
 export function registerRestore(program: Command, context: CliContext): void {
@@ -60,13 +60,13 @@ async function restore(file: string, options: SettingOptions, context: CliContex
   const summary = `${pluralize(templates, 'template')}, ${formatBytes(bytes)}`;
   const start = context.environment['SERVICE_ENVIRONMENT_FILE']
     ? 'systemctl start template-hub'
-    : 'hub serve';
+    : 'template-hub serve';
   const lines = [
     `Restored ${database} from ${file}: ${summary}.`,
     ...(kept === undefined ? [] : [`Moved the previous database to ${kept}`]),
     ...(pending === 0 ? [] : [`${pluralize(pending, 'migration')} will be applied on the next start.`]),
     'Promotions made after the backup are lost. Grace periods restart, and the',
-    'removal of existing builds needs approval. See: hub removal list',
+    'removal of existing builds needs approval. See: template-hub removal list',
     'Tokens and webhooks were restored from the backup. The next scan will detect',
     `any changes on the clusters. Start the server with: ${start}`,
   ];

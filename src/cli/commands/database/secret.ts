@@ -52,6 +52,6 @@ async function rotateKey(options: SettingOptions, context: CliContext): Promise<
 }
 
 function undecryptableSecretsError(ids: readonly number[]): CommandFailed {
-  const message = `No configured key can decrypt the secrets of webhooks ${ids.join(', ')}. Set new secrets with: hub webhook update <id> --secret-file <path>`;
+  const message = `No configured key can decrypt the secrets of webhooks ${ids.join(', ')}. Set new secrets with: template-hub webhook update <id> --secret-file <path>`;
   return new CommandFailed('SECRET_KEY_MISSING', message);
 }

@@ -20,8 +20,8 @@ interface SimulatorOptions {
 
 const examples = `
 Example: run the simulator in one terminal and the server in another
-  hub simulator --world demo --speed 20 --write-clusters clusters.json
-  hub serve
+  template-hub simulator --world demo --speed 20 --write-clusters clusters.json
+  template-hub serve
 `;
 
 export function registerSimulator(program: Command, context: CliContext): void {

@@ -141,7 +141,7 @@ export function describeSource(source: SourceView, now: number): Block[] {
     // If the run has a step, its build shows the error.
     ...(lastRun?.stepsTotal === 0 ? describeRunError(lastRun) : []),
     ...(lastRun?.stepsTotal === 0 && lastRun.outcome === 'FAILED'
-      ? ['To see the fix, run: hub family check']
+      ? ['To see the fix, run: template-hub family check']
       : []),
   ];
 }

@@ -4,7 +4,7 @@ import {
   defineImageFamily,
   imagePresetNames,
 } from '../../../features/families/index.ts';
-/** The `hub family` commands that build versions from a cloud image. */
+/** The `template-hub family` commands that build versions from a cloud image. */
 import { toSingleLine } from '../../../telemetry/printable.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
@@ -52,20 +52,20 @@ interface AddOptions extends BuildOptions, SourceOptions {
 }
 
 const addExamples = `
-For other settings, write a family definition and run: hub family save <file>
+For other settings, write a family definition and run: template-hub family save <file>
 
 Examples:
-  hub family add debian-13 --image debian-13 --ssh-key ~/.ssh/id_ed25519.pub
-  hub family add ubuntu --image ubuntu-24.04 --package qemu-guest-agent
+  template-hub family add debian-13 --image debian-13 --ssh-key ~/.ssh/id_ed25519.pub
+  template-hub family add ubuntu --image ubuntu-24.04 --package qemu-guest-agent
 `;
 
 const checkExamples = `
 Exits with status 1 if a build would be blocked.
 
 Examples:
-  hub family check debian-13        check a saved family
-  hub family check --image rocky-9  try a preset without saving a family
-  hub family check                  check every family that has a source
+  template-hub family check debian-13        check a saved family
+  template-hub family check --image rocky-9  try a preset without saving a family
+  template-hub family check                  check every family that has a source
 `;
 
 export function registerBuildCommands(group: Command, context: CliContext): void {
@@ -158,7 +158,7 @@ async function addFamily(name: string, options: AddOptions, context: CliContext)
     if ((await api.request(buildsDocument, { name })).family)
       throw new CommandFailed(
         'FAMILY_EXISTS',
-        `Family ${name} already exists.\nTo build it, run: hub family build ${name}\nTo change it, run: hub family save <file>`,
+        `Family ${name} already exists.\nTo build it, run: template-hub family build ${name}\nTo change it, run: template-hub family save <file>`,
       );
     const source = { ...(await createSource(api, options)), packages, bootTest, user, sshKeys, bridge };
     await requestSave(api, defineImageFamily(name, source, keep));
@@ -169,7 +169,7 @@ async function addFamily(name: string, options: AddOptions, context: CliContext)
   if (build?.outcome === 'FAILED' && build.stepsTotal === 0)
     throw new CommandFailed(
       'RUN_NOT_SUCCEEDED',
-      `${toSingleLine(build.errorMessage ?? '')}\nFamily ${name} was saved, but nothing was built.\nFix the problem, then run: hub family build ${name}\nTo start over, run: hub family remove ${name}`,
+      `${toSingleLine(build.errorMessage ?? '')}\nFamily ${name} was saved, but nothing was built.\nFix the problem, then run: template-hub family build ${name}\nTo start over, run: template-hub family remove ${name}`,
     );
   if (wait) assertRunsSucceeded(runs);
 }
@@ -196,16 +196,16 @@ async function buildFamily(
       isIdle(build)
         ? [
             `Family ${name} is up to date${version ? ` (version ${version})` : ''}. Nothing was built.`,
-            `To build anyway, run: hub family build ${name} --force`,
+            `To build anyway, run: template-hub family build ${name} --force`,
           ]
-        : [...describeRuns(runs), `Built version ${version}. See: hub family show ${name}`],
+        : [...describeRuns(runs), `Built version ${version}. See: template-hub family show ${name}`],
     );
   }
   if (build?.outcome === 'FAILED' && build.stepsTotal === 0) {
     // A run stores only the causes of its failure.
     const { check } = await mutate(api, checkDocument, { family: name });
     const commands = check?.preconditions.flatMap((item) => (item.isBlocking ? item.commands : [])) ?? [];
-    const message = `${toSingleLine(build.errorMessage ?? '')}\nFamily ${name} is saved but not built. After the fix, run: hub family build ${name}`;
+    const message = `${toSingleLine(build.errorMessage ?? '')}\nFamily ${name} is saved but not built. After the fix, run: template-hub family build ${name}`;
     if (commands.length > 0)
       throw Object.assign(new CommandFailed('RUN_NOT_SUCCEEDED', message), { commands });
   }
@@ -248,7 +248,9 @@ async function listCheckInputs(
   if (name !== undefined) return [{ family: name }];
   const sources = await listSources(api);
   if (sources.length > 0) return sources.map(({ name: family }) => ({ family }));
-  throw new UsageError('No family has a source. To try a preset, run: hub family check --image <preset>');
+  throw new UsageError(
+    'No family has a source. To try a preset, run: template-hub family check --image <preset>',
+  );
 }
 
 async function checkSources(

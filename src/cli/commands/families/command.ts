@@ -78,7 +78,8 @@ async function printFamilies(options: ApiOptions, context: CliContext): Promise<
 
 async function printFamily(name: string, options: ApiOptions, context: CliContext): Promise<void> {
   const { family } = await withApi(options, context, (api) => api.request(familyDocument, { name }));
-  if (!family) throw new CommandFailed('FAMILY_NOT_FOUND', `Family ${name} not found. See: hub family list`);
+  if (!family)
+    throw new CommandFailed('FAMILY_NOT_FOUND', `Family ${name} not found. See: template-hub family list`);
   if (options.json) writeJson(context.stdout, family);
   else writeBlocks(context, describeFamily(family, context.clock.now()));
 }
@@ -86,7 +87,7 @@ async function printFamily(name: string, options: ApiOptions, context: CliContex
 const removesOriginalsSchema = z.object({ removeOriginals: z.literal(true) });
 const hasSourceSchema = z.object({ name: z.string(), source: z.object({}) });
 const removalNote =
-  'Originals of retired versions will be removed after a grace period. See: hub replicate plan';
+  'Originals of retired versions will be removed after a grace period. See: template-hub replicate plan';
 
 async function readFamily(file: string, context: CliContext): Promise<unknown> {
   const family = await readRulesFile(file, 'INVALID_INPUT', context);
@@ -114,7 +115,7 @@ async function saveFamily(file: string, options: SaveOptions, context: CliContex
   const none = built ? 'This family has no versions yet.' : 'No original templates match this family.';
   writeBlocks(context, [
     found.length === 0 ? none : createTable(['version', 'name', 'vmid', 'cluster'], rows),
-    ...(built && !options.dryRun ? [`To build it now, run: hub family build ${built.name}`] : []),
+    ...(built && !options.dryRun ? [`To build it now, run: template-hub family build ${built.name}`] : []),
     ...(removesOriginalsSchema.safeParse(rules).success ? [removalNote] : []),
     ...(options.dryRun ? ['Nothing was saved (--dry-run).'] : []),
   ]);
@@ -201,8 +202,8 @@ function describeFamilies(families: readonly FamilySummary[], now: number): Bloc
   if (families.length === 0)
     return [
       'No families found. To create one, run either command:',
-      '  hub family add <family> --image <preset>',
-      '  hub family save <file>',
+      '  template-hub family add <family> --image <preset>',
+      '  template-hub family save <file>',
     ];
   const rows = families.map(({ name, channels, source }) => [
     name,

@@ -13,7 +13,7 @@ interface MoveOptions extends ApiOptions {
   readonly dryRun?: boolean;
 }
 
-/** Registers the `hub family` commands that change channels and revocations. */
+/** Registers the `template-hub family` commands that change channels and revocations. */
 export function registerReleaseCommands(group: Command, context: CliContext): void {
   const promote = group
     .command('promote')
@@ -56,7 +56,7 @@ export function registerReleaseCommands(group: Command, context: CliContext): vo
   });
   const revoke = group
     .command('revoke')
-    .description('revoke a template version so that "hub template resolve" no longer returns it')
+    .description('revoke a template version so that "template-hub template resolve" no longer returns it')
     .argument('<family>', 'family name')
     .argument('<version>', 'version to revoke');
   addMoveOptions(revoke).action((family: string, version: string, options: MoveOptions) =>
@@ -139,7 +139,7 @@ async function revokeVersion(
     `Version ${version} of ${family} ${options.dryRun ? 'would be' : 'is'} revoked.`,
     ...channels.map(
       (channel) =>
-        `Channel ${channel} still points to this version. Run: hub family rollback ${family} ${channel}`,
+        `Channel ${channel} still points to this version. Run: template-hub family rollback ${family} ${channel}`,
     ),
     ...(classIds.length === 0 ? [] : [`Classes created from this version: ${classIds.join(', ')}`]),
   ]);

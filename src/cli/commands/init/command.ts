@@ -11,9 +11,9 @@ do. With --yes or --paused there are no prompts, and the API token is read from
 PVE_TOKEN or from the file named by PVE_TOKEN_FILE.
 
 Examples:
-  hub init
-  hub init --address pve1.example.org --image debian-13 --print-commands
-  PVE_TOKEN_FILE=token.txt hub init --id lab --address pve1.example.org \\
+  template-hub init
+  template-hub init --address pve1.example.org --image debian-13 --print-commands
+  PVE_TOKEN_FILE=token.txt template-hub init --id lab --address pve1.example.org \\
     --fingerprint AB:CD:... --image debian-13 --ssh-key admin.pub --yes
 `;
 

@@ -125,7 +125,7 @@ async function reconnectCluster(
     context,
     ignored.map(
       (host) =>
-        `${host} is not added. List it under "host" in the clusters file if it is in this cluster, and otherwise run "hub init" for it alone.`,
+        `${host} is not added. List it under "host" in the clusters file if it is in this cluster, and otherwise run "template-hub init" for it alone.`,
     ),
   );
   const goals = await chooseGoals(context);
@@ -310,7 +310,7 @@ export async function chooseNextAction(
   if (!context.isInteractive)
     throw new CommandFailed(
       'CHECKS_FAILED',
-      `${failed.length} of the checks failed, so nothing was saved. Fix them and run "hub init" again.`,
+      `${failed.length} of the checks failed, so nothing was saved. Fix them and run "template-hub init" again.`,
     );
   const retry = ['retry', 'Check again'] as const;
   const token = ['token', 'Enter another token'] as const;

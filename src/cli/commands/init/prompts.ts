@@ -70,7 +70,7 @@ export async function promptText<Value>(context: SetupContext, prompt: TextPromp
   const text = provided ?? (context.isInteractive ? await show(context, read) : defaultValue);
   if (text === undefined)
     throw new UsageError(
-      `${option} is required. Set it, or run "hub init" in a terminal without --yes and --paused.`,
+      `${option} is required. Set it, or run "template-hub init" in a terminal without --yes and --paused.`,
     );
   const issue = validate(text);
   if (issue !== undefined) throw new UsageError(`${option} ${issue}`);

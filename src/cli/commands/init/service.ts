@@ -43,7 +43,7 @@ export function findService(context: SetupContext, clustersFile: string): Servic
     const file = readVariables(environmentFile)['CLUSTERS_FILE'] || 'clusters.yaml';
     if (resolve(dirname(environmentFile), file) === clustersFile) {
       if (process.getuid?.() !== 0)
-        throw new UsageError('Only root can configure the service. Run: sudo hub init');
+        throw new UsageError('Only root can configure the service. Run: sudo template-hub init');
       const systemctl = (command: string) =>
         withAccessTo(environmentFile, () => promisify(execFile)('systemctl', [command, 'template-hub']));
       const hasSystemd = existsSync('/run/systemd/system');
@@ -88,7 +88,7 @@ export async function startService(context: SetupContext, service: Service): Pro
   else
     writeBlocks(context, [
       'systemd is not running. Start the server with:',
-      '  runuser -u template-hub -- hub serve',
+      '  runuser -u template-hub -- template-hub serve',
     ]);
   writeBlocks(context, ['', `Dashboard: ${config.publicUrl ?? formatUrl(config, findOwnAddress)}`]);
   if (!isLoopback(config.host) && !config.certificate && !config.publicUrl?.startsWith('https:'))

@@ -1,4 +1,4 @@
-/** Runs `hub init`. Nothing is written before the last step, so an interrupted setup leaves nothing behind. */
+/** Runs `template-hub init`. Nothing is written before the last step, so an interrupted setup leaves nothing behind. */
 import { accessSync, constants, existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { chooseClustersFile } from '../../../config/clusters-file.ts';
@@ -65,7 +65,9 @@ interface Choices {
 export async function runSetup(options: InitOptions, cli: CliContext): Promise<void> {
   const isInteractive = !options.yes && !options.paused && !options.printCommands;
   if (isInteractive && !(cli.stdin?.isTTY && cli.stdout.isTTY))
-    throw new UsageError('Cannot prompt without a terminal. Pass --yes or --paused; see: hub init --help');
+    throw new UsageError(
+      'Cannot prompt without a terminal. Pass --yes or --paused; see: template-hub init --help',
+    );
   const context = { ...cli, options, isInteractive };
   if (options.printCommands) return printCommandsOnly(context);
   const { file } = chooseClustersFile(overrideEnvironment(cli.environment, options), cli.folder);
@@ -96,7 +98,7 @@ export async function runSetup(options: InitOptions, cli: CliContext): Promise<v
   if (service) return startService(context, service);
   writeBlocks(context, [
     '',
-    `Start the server with: hub serve${options.clusters ? ` --clusters ${quoteShell(options.clusters)}` : ''}`,
+    `Start the server with: template-hub serve${options.clusters ? ` --clusters ${quoteShell(options.clusters)}` : ''}`,
   ]);
 }
 
@@ -134,9 +136,9 @@ function describeNextSteps(
         ({ name, aliases, channels }) =>
           `  ${aliases['latest']}${channels === 'tags' ? ` (or the tags ${name} and channel-latest)` : ''}`,
       ),
-      `To see the progress, run: hub family show ${families[0]?.name}`,
+      `To see the progress, run: template-hub family show ${families[0]?.name}`,
     );
-  if (goals.has('classes')) lines.push('Create a class in the dashboard, or with: hub class create');
+  if (goals.has('classes')) lines.push('Create a class in the dashboard, or with: template-hub class create');
   return lines;
 }
 
@@ -149,7 +151,7 @@ function readExistingEntries(context: SetupContext, file: string): Pick<Config, 
   if (existsSync(file)) return loadSettings(context, { clusters: file, offline: true });
   if (!readSingleCluster(context.environment)) return { clusters: [] };
   throw new UsageError(
-    'PVE_HOST defines a cluster, which a clusters file would replace. Unset PVE_HOST, then run "hub init" for each cluster. Keep the existing cluster ID (PVE_CLUSTER_ID, or cluster1).',
+    'PVE_HOST defines a cluster, which a clusters file would replace. Unset PVE_HOST, then run "template-hub init" for each cluster. Keep the existing cluster ID (PVE_CLUSTER_ID, or cluster1).',
   );
 }
 

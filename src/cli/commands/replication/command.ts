@@ -29,9 +29,9 @@ interface StatusOptions extends ClusterOptions {
 
 const runExamples = `
 Examples:
-  hub replicate run
-  hub replicate run --vmid 9000 --node pve2 --retry
-  hub replicate run --vmid 9000 --node pve2 --server http://127.0.0.1:8080
+  template-hub replicate run
+  template-hub replicate run --vmid 9000 --node pve2 --retry
+  template-hub replicate run --vmid 9000 --node pve2 --server http://127.0.0.1:8080
 `;
 
 export function registerReplicate(program: Command, context: CliContext): void {

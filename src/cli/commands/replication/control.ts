@@ -28,7 +28,7 @@ const runCommands = {
   },
 } as const;
 
-/** Registers `hub replicate cancel` or `hub replicate retry`. */
+/** Registers `template-hub replicate cancel` or `template-hub replicate retry`. */
 export function registerRunControl(
   group: Command,
   verb: keyof typeof runCommands,
@@ -54,17 +54,19 @@ const pauseCommands = {
     description: 'pause replication after active steps finish',
     describeResult: (id: string) => [
       `Paused replication on ${id}. Active steps will finish; no new steps will start.`,
-      `Resume with: hub replicate resume ${id}`,
+      `Resume with: template-hub replicate resume ${id}`,
     ],
   },
   resume: {
     document: graphql(mutation('resumeReplication', 'cluster { ...ClusterFields }'), [clusterFields]),
     description: 'resume replication on a cluster',
-    describeResult: (id: string) => [`Resumed replication on ${id}. See: hub replicate plan --cluster ${id}`],
+    describeResult: (id: string) => [
+      `Resumed replication on ${id}. See: template-hub replicate plan --cluster ${id}`,
+    ],
   },
 } as const;
 
-/** Registers `hub replicate pause` or `hub replicate resume`. */
+/** Registers `template-hub replicate pause` or `template-hub replicate resume`. */
 export function registerPause(group: Command, verb: keyof typeof pauseCommands, context: CliContext): void {
   const { document, description, describeResult } = pauseCommands[verb];
   const command = group
@@ -104,6 +106,6 @@ async function assertNoPolicyPause(api: ApiClient, clusterId: string): Promise<v
   if (!cluster?.policy?.paused) return;
   throw new CommandFailed(
     'PAUSED',
-    `Replication of ${clusterId} is still paused by its policy.\nRemove "paused: true" from the clusters file and from any stored policy.\nSee: hub replicate policy ${clusterId}`,
+    `Replication of ${clusterId} is still paused by its policy.\nRemove "paused: true" from the clusters file and from any stored policy.\nSee: template-hub replicate policy ${clusterId}`,
   );
 }

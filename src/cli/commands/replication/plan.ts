@@ -59,12 +59,12 @@ async function printPlan(options: PlanOptions, context: CliContext): Promise<voi
 function describePlanError({ clusterId, errorCode, errorMessage }: PlanView): string {
   const advice =
     errorCode === 'PAUSED'
-      ? `\nResume with: hub replicate resume ${clusterId} (if paused by policy, see: hub replicate policy ${clusterId})`
+      ? `\nResume with: template-hub replicate resume ${clusterId} (if paused by policy, see: template-hub replicate policy ${clusterId})`
       : '';
   return `Cannot plan replication for ${clusterId}: ${toSingleLine(errorMessage ?? errorCode ?? '')}${advice}`;
 }
 
-/** The plan fields printed by `hub replicate plan --json`. */
+/** The plan fields printed by `template-hub replicate plan --json`. */
 export const planFields = graphql(
   `
     fragment PlanFields on ReplicationPlan {

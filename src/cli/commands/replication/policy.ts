@@ -37,10 +37,10 @@ Values are YAML. An empty value restores the default. --file takes a complete
 policy in the format of "replication" in the clusters file; use - for stdin.
 
 Examples:
-  hub replicate policy set lab outdated=keep limits.perCluster=2
-  hub replicate policy set lab 'quietHours=[{from: "08:00", to: "18:00"}]'
-  hub replicate policy set lab outdated=keep --dry-run
-  hub replicate policy set lab --file policy.yaml
+  template-hub replicate policy set lab outdated=keep limits.perCluster=2
+  template-hub replicate policy set lab 'quietHours=[{from: "08:00", to: "18:00"}]'
+  template-hub replicate policy set lab outdated=keep --dry-run
+  template-hub replicate policy set lab --file policy.yaml
 `;
 
 export function registerPolicy(group: Command, context: CliContext): void {
@@ -115,7 +115,9 @@ async function setPolicy(
   { options, context }: { options: PolicyOptions; context: CliContext },
 ): Promise<void> {
   if (clusterId.includes('='))
-    throw new UsageError(`Specify the cluster first: hub replicate policy set <cluster> ${clusterId}`);
+    throw new UsageError(
+      `Specify the cluster first: template-hub replicate policy set <cluster> ${clusterId}`,
+    );
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
     const before = await findPolicy(api, clusterId);
     const updated = await editRules(

@@ -79,9 +79,9 @@ interface RemoveOptions extends ApiOptions, WatchOptions {
 
 const examples = `
 Examples:
-  hub replicate remove 20001 20002
-  hub replicate remove --source 9000 --exclude-sources
-  hub replicate remove --all --dry-run
+  template-hub replicate remove 20001 20002
+  template-hub replicate remove --source 9000 --exclude-sources
+  template-hub replicate remove --all --dry-run
 `;
 
 export function registerRemove(group: Command, context: CliContext): void {

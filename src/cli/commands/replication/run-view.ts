@@ -100,7 +100,8 @@ export async function listRuns(
 /** Fetches a run with its steps. @throws {CommandFailed} `RUN_NOT_FOUND` */
 export async function fetchRun(api: ApiClient, runId: number): Promise<RunDetails> {
   const { replicationRun: run } = await api.request(runDocument, { id: String(runId) });
-  if (!run) throw new CommandFailed('RUN_NOT_FOUND', `Run ${runId} not found. See: hub replicate status`);
+  if (!run)
+    throw new CommandFailed('RUN_NOT_FOUND', `Run ${runId} not found. See: template-hub replicate status`);
   const steps = run.steps.map(({ remoteClusterId, remoteNode, targetNode, ...step }) => ({
     ...step,
     targetNode: formatStepTarget({ remoteClusterId, remoteNode, targetNode }),

@@ -88,7 +88,7 @@ export async function followReplication(
   }
   for (const { databaseId, clusterId } of related.filter(isSuspended))
     invocation.context.stderr.write(
-      `Run ${databaseId} on ${clusterId} has not finished. Unless a server is running, continue it\nlater with: hub replicate run --cluster ${clusterId}\n`,
+      `Run ${databaseId} on ${clusterId} has not finished. Unless a server is running, continue it\nlater with: template-hub replicate run --cluster ${clusterId}\n`,
     );
   return [...requested, ...related.filter((run) => isFinished(run) && !isIdle(run))];
 }
@@ -190,7 +190,7 @@ function watchEndedError(
   const executor = server === undefined ? 'The next server or command' : 'The server';
   const lines = [
     `${summary.charAt(0).toUpperCase()}${summary.slice(1)}.`,
-    `${executor} will continue the remaining steps. See: hub replicate status ${ids[0] ?? ''}`,
+    `${executor} will continue the remaining steps. See: template-hub replicate status ${ids[0] ?? ''}`,
   ];
   return new CommandFailed(end, lines.join('\n'));
 }
@@ -215,7 +215,7 @@ function describeUnsuccessfulRun(run: RunView): string {
       : '';
   const reason = errorMessage ? `: ${toSingleLine(errorMessage)}` : '';
   const result = formatEnum(run.outcome ?? run.status);
-  return `Run ${id} on ${clusterId}: ${result}${failed}${reason}\nSee: hub replicate status ${id}; try again: hub replicate retry ${id}`;
+  return `Run ${id} on ${clusterId}: ${result}${failed}${reason}\nSee: template-hub replicate status ${id}; try again: template-hub replicate retry ${id}`;
 }
 
 /** Initial and maximum polling intervals. Polling starts fast so that short runs return promptly. */

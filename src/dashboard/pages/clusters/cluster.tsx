@@ -137,7 +137,7 @@ function Facts({ cluster }: { cluster: ClusterView }) {
   );
 }
 
-/** Shows the remaining certificate lifetime. The 30-day warning threshold matches `hub doctor`. */
+/** Shows the remaining certificate lifetime. The 30-day warning threshold matches `template-hub doctor`. */
 function Certificate({ end }: { end: string }) {
   const left = Date.parse(end) - now.value;
   return (

@@ -12,7 +12,7 @@ type Finding = ResultOf<typeof diagnoseDocument>['payload']['findings'][number];
 
 const levelClasses = { OK: 'good', WARNING: 'warn', FAILURE: 'bad' };
 
-/** Renders a button that runs the `hub doctor` checks, followed by the results and suggested fixes. */
+/** Renders a button that runs the `template-hub doctor` checks, followed by the results and suggested fixes. */
 export function Findings({ clusterId }: { clusterId: string }) {
   const [findings, setFindings] = useState<readonly Finding[]>();
   const diagnose = async () => {

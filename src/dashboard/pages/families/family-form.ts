@@ -92,7 +92,7 @@ function toLoginForm({ ciuser = '', sshkeys = '', net0 = '' }: SourceRules['opti
   };
 }
 
-/** Changes the origin of a new family, and applies the defaults that `hub family add` has for a cloud image. */
+/** Changes the origin of a new family, and applies the defaults that `template-hub family add` has for a cloud image. */
 export function withOrigin(form: RulesForm, origin: RulesForm['origin']): RulesForm {
   const [before, after] = origin === 'image' ? ['', '3'] : ['3', ''];
   const versions = form['keep.versions'] === before ? after : form['keep.versions'];

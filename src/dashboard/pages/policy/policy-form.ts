@@ -185,7 +185,7 @@ const lowercaseOptions = new Set([
   'orphans',
 ]);
 
-/** Serializes a policy as JSON for use in the clusters file or with `hub replicate policy set --file`. */
+/** Serializes a policy as JSON for use in the clusters file or with `template-hub replicate policy set --file`. */
 export function toFile({ storage, ...policy }: PolicyInput): string {
   const choices = Object.fromEntries((storage ?? []).map((choice) => [choice.node, choice.storage]));
   const replacer = (name: string, value: unknown) => {

@@ -60,7 +60,7 @@ export function decideBuild({
   if (unchanged && !force) return { action: 'UP_TO_DATE', version: unchanged.version };
   const revoked = succeeded.findLast(({ digest, revocation }) => revocation && digest === release.digest);
   if (revoked && !(force && isAdmin)) {
-    const message = `The image at ${release.url} was used for version ${revoked.version}, which is revoked. Wait for the next image. If the image was not at fault, an administrator can run: hub family build ${revoked.family} --force`;
+    const message = `The image at ${release.url} was used for version ${revoked.version}, which is revoked. Wait for the next image. If the image was not at fault, an administrator can run: template-hub family build ${revoked.family} --force`;
     return { action: 'BLOCKED', code: 'IMAGE_REVOKED', message };
   }
   if (force) return { action: 'BUILD' };
@@ -68,7 +68,7 @@ export function decideBuild({
     .slice(current ? builds.indexOf(current) : 0)
     .findLast((build) => hasSameInput(build) && inputFailures.includes(build.errorCode));
   if (failed === undefined || retry) return { action: 'BUILD' };
-  const message = `Version ${failed.version} failed with the same image and settings: ${failed.errorMessage} To try again anyway, run: hub family build ${failed.family} --force`;
+  const message = `Version ${failed.version} failed with the same image and settings: ${failed.errorMessage} To try again anyway, run: template-hub family build ${failed.family} --force`;
   return { action: 'BLOCKED', code: 'PREVIOUSLY_FAILED', message };
 }
 

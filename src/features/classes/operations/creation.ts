@@ -71,7 +71,7 @@ async function resolveSource(
   const message = `${source} has no usable template in cluster "${clusterId}". Check the family's channels.`;
   throw new ClassError(reasonCode === 'REVOKED' ? 'SOURCE_NOT_USABLE' : 'SOURCE_NOT_FOUND', message, {
     field,
-  }).suggest('hub family list');
+  }).suggest('template-hub family list');
 }
 
 /** Returns a function that builds the class row. The VMID range is chosen when that function is called. */

@@ -63,7 +63,7 @@ async function findOwnerName(database: Database, ownerId: string): Promise<strin
   const token = await database.apiToken.findFirst({ where: { id: Number(key), revokedAt: null } });
   if (token) return token.name;
   const message = `Token ${key} does not exist or was revoked.`;
-  throw new ClassError('INVALID_INPUT', message, { field: ['ownerId'] }).suggest('hub token list');
+  throw new ClassError('INVALID_INPUT', message, { field: ['ownerId'] }).suggest('template-hub token list');
 }
 
 /** Changes a student's name or Proxmox user. An existing guest keeps its name. */

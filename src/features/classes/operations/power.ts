@@ -106,7 +106,7 @@ function describeError({ code, message }: ProxmoxError): Omit<PowerResult, 'mach
   if (code !== 'FORBIDDEN') return { outcome: 'FAILED', message };
   return {
     outcome: 'FAILED',
-    message: `The Proxmox account lacks ${requiredTo.startGuests}. "hub doctor" prints the commands that grant it.`,
+    message: `The Proxmox account lacks ${requiredTo.startGuests}. "template-hub doctor" prints the commands that grant it.`,
   };
 }
 

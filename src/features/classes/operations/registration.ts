@@ -112,7 +112,7 @@ async function validateRegistration(
   const problem = findIntegrityProblem(vmid, { row: existingRow, confirmed, trust });
   if (problem !== undefined) {
     const message = `Cannot register template ${vmid} as a class base template. ${problem}.`;
-    const command = existingRow ? `hub template show ${vmid}` : 'hub scan';
+    const command = existingRow ? `template-hub template show ${vmid}` : 'template-hub scan';
     throw new ClassError('SOURCE_NOT_USABLE', message, { field: ['vmid'] }).suggest(command);
   }
   return { registration, owner, original, existingRow, host: cluster.host, confirmed };

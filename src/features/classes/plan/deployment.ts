@@ -275,7 +275,7 @@ function listPrivilegeWarnings({ spec, cluster }: ClassFacts, create: readonly P
   if (!spec.start || create.length === 0 || !lacksGuestPrivilege(cluster, requiredTo.startGuests, location))
     return [];
   return [
-    `The student VMs will be created but not started, because the Proxmox account lacks ${requiredTo.startGuests}. "hub doctor" prints the commands that grant it.`,
+    `The student VMs will be created but not started, because the Proxmox account lacks ${requiredTo.startGuests}. "template-hub doctor" prints the commands that grant it.`,
   ];
 }
 

@@ -74,7 +74,7 @@ const featureNeeds: readonly (readonly [keyof FeatureUse, path: string, readonly
 
 /**
  * Lists the privileges that the features in use need and that the account has on no guest, storage or node. Each
- * privilege is listed once. Narrow grants count, because only a plan or `hub doctor` knows the exact paths.
+ * privilege is listed once. Narrow grants count, because only a plan or `template-hub doctor` knows the exact paths.
  *
  * @param pool - The policy's pool, to which the privileges on guests are limited.
  */

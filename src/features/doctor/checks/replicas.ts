@@ -84,7 +84,10 @@ export function checkPlacements(placements: readonly PlannedPlacement[]): CheckR
     return [pass('nothing prevents replicas from being created')];
   }
   const more = unique.length - maxMessages;
-  const rest = warn('LIST_TRUNCATED', `${more} more not shown; run "hub replicate plan" for the full list`);
+  const rest = warn(
+    'LIST_TRUNCATED',
+    `${more} more not shown; run "template-hub replicate plan" for the full list`,
+  );
   return more > 0 ? [...unique.slice(0, maxMessages), rest] : unique;
 }
 

@@ -142,7 +142,7 @@ function findTokenBlocker(
     removed: prepare.remove,
   });
   if (missing.length === 0) return other;
-  const message = `${describeMissingPrivileges(missing, link.to)}. See: hub link check`;
+  const message = `${describeMissingPrivileges(missing, link.to)}. See: template-hub link check`;
   return { code: 'PRIVILEGE_MISSING', message: other ? `${other.message}. ${message}` : message };
 }
 

@@ -247,7 +247,7 @@ function findLinkBlocker(input: LinkPlanInput, existing: ClusterModel): Reason<L
   if (clusterBlocker) return clusterBlocker;
   if (link.paused) return { code: 'PAUSED', message: `The link to cluster ${link.to} is paused` };
   if (target.paused) {
-    const message = `Replication is paused in target cluster ${link.to}; to resume transfers, run: hub replicate resume ${link.to}`;
+    const message = `Replication is paused in target cluster ${link.to}; to resume transfers, run: template-hub replicate resume ${link.to}`;
     return { code: 'PAUSED', message };
   }
   const trackedVmids = new Set(target.rows.map(({ vmid }) => vmid));

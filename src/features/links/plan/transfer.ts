@@ -191,7 +191,7 @@ export function formatMapping(names: readonly string[], map: Readonly<Record<str
 function findPreviousRejection(step: PlannedTransfer, { rejections = [], request, link }: LinkPlanInput) {
   const previous = rejections.find(({ sourceVmid }) => sourceVmid === step.sourceVmid);
   if (previous === undefined || previous.basis !== step.basis || request?.retry) return undefined;
-  const message = `${previous.message.replace(/\.$/, '')} (run ${previous.runId}). The transfer is not retried until the template, the link or the token's privileges change. To retry now, run: hub replicate run --retry --cluster ${link.from} --vmid ${step.sourceVmid}`;
+  const message = `${previous.message.replace(/\.$/, '')} (run ${previous.runId}). The transfer is not retried until the template, the link or the token's privileges change. To retry now, run: template-hub replicate run --retry --cluster ${link.from} --vmid ${step.sourceVmid}`;
   return { code: 'PREVIOUSLY_REJECTED', message } as const;
 }
 

@@ -172,7 +172,7 @@ function logPlan(
   const bytes = sizes.reduce((sum, size) => sum + size, 0);
   const total = `${copies} ${copies === 1 ? 'copy' : 'copies'}, ${filesize(bytes, { standard: 'iec', round: 1 })}`;
   const summary =
-    copies === 0 ? 'nothing to copy' : `${total}. To pause, run: hub replicate pause ${cluster.id}`;
+    copies === 0 ? 'nothing to copy' : `${total}. To pause, run: template-hub replicate pause ${cluster.id}`;
   engine.logger.info(
     { runId: run.id, clusterId: cluster.id, steps: specs.length, copies, bytes, reasons },
     `Template replication planned: ${summary}`,

@@ -24,7 +24,7 @@ export function listRepairWarnings(copy: PlanTemplate | undefined): Reason<Warni
 export function describeModifiedCopy({ vmid, integrityDetail }: PlanTemplate): Reason<ReasonCode> {
   return {
     code: 'COPY_MODIFIED',
-    message: `Template copy ${vmid} is excluded from lookups and will not be overwritten. ${integrityDetail}. Undo the edits with "hub template restore", or accept them with "hub template adopt"`,
+    message: `Template copy ${vmid} is excluded from lookups and will not be overwritten. ${integrityDetail}. Undo the edits with "template-hub template restore", or accept them with "template-hub template adopt"`,
   };
 }
 
@@ -32,7 +32,7 @@ export function describeModifiedCopy({ vmid, integrityDetail }: PlanTemplate): R
 export function findRepeatedDiskLoss(replicas: readonly PlanTemplate[]): Reason<ReasonCode> | undefined {
   const damaged = replicas.filter(({ integrity }) => integrity === 'DISK_MISSING').map(({ vmid }) => vmid);
   if (damaged.length < 2) return undefined;
-  const message = `No new replica will be created because several replicas on this node have missing disks. Check the storage, then run: hub replicate remove ${damaged.join(' ')}`;
+  const message = `No new replica will be created because several replicas on this node have missing disks. Check the storage, then run: template-hub replicate remove ${damaged.join(' ')}`;
   return { code: 'REPEATED_DISK_LOSS', message };
 }
 

@@ -135,7 +135,7 @@ function isTimezone(zone: string): boolean {
 /** The origin of a policy. STORED policies are set through the API. */
 export type PolicySource = 'DEFAULT' | 'CLUSTERS_FILE' | 'STORED';
 
-/** The policy in effect for a cluster. Running `hub replicate pause` does not change `policy.paused`. */
+/** The policy in effect for a cluster. Running `template-hub replicate pause` does not change `policy.paused`. */
 export interface EffectivePolicy {
   clusterId: string;
   policy: ReplicationPolicy;

@@ -77,7 +77,7 @@ const ClusterFinding = builder.objectRef<CheckResult>('ClusterFinding').implemen
     message: t.exposeString('message', { description: 'Description of the finding.' }),
     commands: t.stringList({
       description:
-        'Commands that fix the problem. Run `pveum` commands on a cluster node and `hub` commands on the Template Hub host.',
+        'Commands that fix the problem. Run `pveum` commands on a cluster node and `template-hub` commands on the Template Hub host.',
       resolve: ({ remedy }) => remedy?.commands ?? [],
     }),
   }),
@@ -100,6 +100,6 @@ defineMutation('diagnoseCluster', {
   type: DiagnosePayload,
   args: inputArgument(DiagnoseInput, 'The cluster to diagnose.'),
   description:
-    'Runs the read-only checks of `hub doctor` and returns problems that affect replication, with commands to fix them. An unreachable cluster is reported as a finding.',
+    'Runs the read-only checks of `template-hub doctor` and returns problems that affect replication, with commands to fix them. An unreachable cluster is reported as a finding.',
   run: ({ input }, context) => requireService(context, 'doctor').diagnose(input.clusterId),
 });

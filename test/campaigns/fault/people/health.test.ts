@@ -64,11 +64,16 @@ test.each<[string, Partial<Problem>, Partial<HealthView>, boolean]>([
   ['a blocked copy of another build', { vmid: 9001 }, {}, true],
   [
     'blocked copies of both builds',
-    { vmid: 9001, commands: ['hub replicate run --vmid 9001 9000'] },
+    { vmid: 9001, commands: ['template-hub replicate run --vmid 9001 9000'] },
     {},
     false,
   ],
-  ['a remedy for another build', { vmid: 9001, commands: ['hub replicate run --vmid 9001'] }, {}, true],
+  [
+    'a remedy for another build',
+    { vmid: 9001, commands: ['template-hub replicate run --vmid 9001'] },
+    {},
+    true,
+  ],
   ['a problem with the channel', channel, {}, false],
   ['a problem with another channel', { ...channel, message: 'debian@latest' }, {}, true],
   ['an offline node', offline, {}, false],

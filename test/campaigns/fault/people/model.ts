@@ -27,7 +27,7 @@ export interface Model {
   readonly foreign: Set<string>;
   /** IDs of copies that were edited by hand. */
   readonly edited: Set<string>;
-  /** IDs of edited copies whose edits an administrator gave up with `hub template restore`. */
+  /** IDs of edited copies whose edits an administrator gave up with `template-hub template restore`. */
   readonly restored: Set<string>;
   /** IDs of guests that a printed remedy gave a new role. Users' guests remain in `foreign`. */
   readonly adopted: Set<string>;

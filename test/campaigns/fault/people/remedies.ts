@@ -1,4 +1,4 @@
-/** Plays an administrator who pastes every `hub` command that the status prints, and confirms every prompt. */
+/** Plays an administrator who pastes every `template-hub` command that the status prints, and confirms every prompt. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
@@ -30,7 +30,9 @@ export async function runRemedies(session: Session): Promise<void> {
   const done = new Set<string>();
   for (let round = 0; round < rounds; round += 1) {
     const problems = await session.oracle.listProblems();
-    const remedies = problems.flatMap(({ commands }) => commands.filter((text) => text.startsWith('hub ')));
+    const remedies = problems.flatMap(({ commands }) =>
+      commands.filter((text) => text.startsWith('template-hub ')),
+    );
     const mentions = problems.flatMap(({ message }) => message?.match(commandPattern) ?? []);
     const commands = new Set([...remedies, ...mentions].filter((command) => !done.has(command)));
     if (commands.size === 0) return;
@@ -38,7 +40,7 @@ export async function runRemedies(session: Session): Promise<void> {
       done.add(command);
       const { code, stderr } = await paste(session, command);
       session.log?.(`  ${command}: exit code ${code} ${stderr.split('\n')[0]}`);
-      // A message may mention a command without its arguments, and `hub doctor` cannot use a server.
+      // A message may mention a command without its arguments, and `template-hub doctor` cannot use a server.
       if (code === exitCodes.usage && remedies.includes(command) && !stderr.includes("'--server'"))
         throw new Error(`The remedy "${command}" is not a valid command: ${stderr}`);
     }
@@ -51,13 +53,13 @@ async function paste(session: Session, command: string) {
   const { model, guests } = session;
   if (command.includes(' approve')) recordApproval(model);
   const restored = guests.find(
-    ({ vmid, clusterId }) => command === `hub template restore ${vmid} --cluster ${clusterId}`,
+    ({ vmid, clusterId }) => command === `template-hub template restore ${vmid} --cluster ${clusterId}`,
   );
   if (restored) model.restored.add(restored.id);
   const outcome = await withServer(session, async (url) => {
     const run = (...flags: string[]) =>
       runHubInProcess([...command.split(' ').slice(1), '--server', url, ...flags], { folder: tmpdir() });
-    if (command === 'hub family rollback debian stable') {
+    if (command === 'template-hub family rollback debian stable') {
       // The preview lets the model record the decision before the resulting work acts on it.
       const [, version] = /would point to (\S+) \(was/.exec((await run('--dry-run')).stdout) ?? [];
       if (version !== undefined) recordRollback(model, version);

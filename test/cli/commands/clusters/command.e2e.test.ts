@@ -30,7 +30,7 @@ async function runJson(...args: string[]): Promise<unknown> {
   return JSON.parse(stdout);
 }
 
-describe('hub scan', () => {
+describe('template-hub scan', () => {
   it('records the inventory without replicating', async () => {
     expect(await runJson('scan')).toMatchObject([
       {
@@ -60,7 +60,7 @@ describe('hub scan', () => {
   });
 });
 
-describe('hub replicate plan', () => {
+describe('template-hub replicate plan', () => {
   it('lists the replicas that would be created and the replicas that are blocked', async () => {
     const { code, stdout } = await hub('replicate', 'plan');
     expect(code).toBe(0);
@@ -73,7 +73,7 @@ describe('hub replicate plan', () => {
 });
 
 describe('a cluster whose replication is paused', () => {
-  it('is reported as paused by `hub replicate plan`', async () => {
+  it('is reported as paused by `template-hub replicate plan`', async () => {
     const configured = z
       .array(z.looseObject({ id: z.string() }))
       .parse(JSON.parse(readFileSync(join(temp.folder, 'clusters.json'), 'utf8')));
@@ -90,7 +90,7 @@ describe('a cluster whose replication is paused', () => {
   });
 });
 
-describe('hub replicate run', () => {
+describe('template-hub replicate run', () => {
   it('creates the requested replica and shows progress', async () => {
     const { code, stdout } = await hub(
       'replicate',
@@ -107,7 +107,7 @@ describe('hub replicate run', () => {
     expect(stdout).toMatch(/^ +1 +alpha +replication +\w+ +succeeded +1\/1 +\d+\.0 GiB/m);
   });
 
-  it('records a run whose steps appear in `hub replicate status`', async () => {
+  it('records a run whose steps appear in `template-hub replicate status`', async () => {
     expect(await runJson('replicate', 'status')).toMatchObject([
       { databaseId: 1, trigger: 'COMMAND', status: 'FINISHED', outcome: 'SUCCEEDED' },
     ]);
@@ -154,7 +154,7 @@ describe('while a server is running', () => {
     expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'UNAUTHENTICATED' } });
   });
 
-  it('`hub replicate run` streams progress from the server', { timeout: 60_000 }, async () => {
+  it('`template-hub replicate run` streams progress from the server', { timeout: 60_000 }, async () => {
     const environment = { API_TOKEN: 'a-long-random-token-of-32-characters' };
     const args = ['replicate', 'run', '--vmid', '9002', '--server', url];
     const { code, stdout, stderr } = await runHubInProcess(args, { folder: temp.folder, environment });
@@ -164,7 +164,7 @@ describe('while a server is running', () => {
   });
 
   it(
-    '`hub replicate run` without --server waits for the server to execute the run',
+    '`template-hub replicate run` without --server waits for the server to execute the run',
     { timeout: 60_000 },
     async () => {
       const { code, stdout } = await hub('replicate', 'run', '--vmid', '9001');
@@ -174,7 +174,7 @@ describe('while a server is running', () => {
   );
 });
 
-describe('hub migrate', () => {
+describe('template-hub migrate', () => {
   it('skips replication with --scan-only', async () => {
     const before = await runJson('stats');
     expect(await runJson('migrate', '--scan-only')).toMatchObject({ runs: [], stats: before });
@@ -190,14 +190,14 @@ describe('hub migrate', () => {
   });
 });
 
-describe('hub class create', () => {
+describe('template-hub class create', () => {
   it('creates a class without a running server', async () => {
     const args = 'class create Rust --cluster alpha --source 9001'.split(' ');
     expect(await runJson(...args)).toMatchObject({ name: 'Rust', state: 'DRAFT', sourceVmid: 9001 });
   });
 });
 
-describe('hub cluster list', () => {
+describe('template-hub cluster list', () => {
   it('shows each cluster as of its last scan', async () => {
     const { stdout } = await hub('cluster', 'list');
     expect(stdout).toMatch(/^alpha +127\.0\.0\.1:\d+ +9\.2\.11 +3\/3 online +9 /m);

@@ -94,26 +94,26 @@ describe('the CLI', () => {
 });
 
 describe('the connection error message', () => {
-  it('suggests `hub cluster pin` if the certificate is untrusted', async () => {
+  it('suggests `template-hub cluster pin` if the certificate is untrusted', async () => {
     configure({ host: `[::1]:${port}`, fingerprint: undefined });
-    expect((await hub('scan')).stderr).toContain('hub cluster pin lab');
+    expect((await hub('scan')).stderr).toContain('template-hub cluster pin lab');
   });
 
   it('suggests --replace if the certificate does not match the pinned fingerprint', async () => {
     configure({ host: `[::1]:${port}`, fingerprint: 'ab'.repeat(32) });
     const { stderr } = await hub('scan');
-    expect(stderr).toContain('hub cluster pin lab --replace');
+    expect(stderr).toContain('template-hub cluster pin lab --replace');
     expect(stderr).toContain(`certificate has SHA-256 fingerprint ${fingerprint}`);
     expect(stderr).toContain(`pinned fingerprint is ${Array(32).fill('AB').join(':')}`);
   });
 
-  it('suggests `hub cluster probe` if the host is unreachable', async () => {
+  it('suggests `template-hub cluster probe` if the host is unreachable', async () => {
     configure({ host: '127.0.0.9:9' });
-    expect((await hub('scan')).stderr).toContain('hub cluster probe lab');
+    expect((await hub('scan')).stderr).toContain('template-hub cluster probe lab');
   });
 
   it('suggests replacing the token and reloading if the token is rejected', async () => {
     configure({ host: `[::1]:${port}`, token: `${user}!hub=wrong` });
-    expect((await hub('scan')).stderr).toMatch(/clusters file[^]*hub init[^]*SIGHUP/);
+    expect((await hub('scan')).stderr).toMatch(/clusters file[^]*template-hub init[^]*SIGHUP/);
   });
 });

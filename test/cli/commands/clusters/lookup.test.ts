@@ -26,13 +26,13 @@ it.each([
   [['resume', '--cluster', 'lab'], 0],
   [['resume', '--cluster', 'west'], 1],
   [['resume', 'west', '--cluster', 'lab'], 2],
-])('hub replicate %j exits with %i', async (args, code) => {
+])('template-hub replicate %j exits with %i', async (args, code) => {
   expect(await runHubInProcess(['replicate', ...args], temp)).toMatchObject({ code });
 });
 
 it('the CLI adds the command that an API error suggests', async () => {
   const { stderr } = await runHubInProcess(['token', 'revoke', '99'], temp);
-  expect(stderr).toBe('Token 99 does not exist. See: hub token list\n');
+  expect(stderr).toBe('Token 99 does not exist. See: template-hub token list\n');
 });
 
 describe('a read-only command', { timeout: 60_000 }, () => {
@@ -47,7 +47,7 @@ describe('a read-only command', { timeout: 60_000 }, () => {
 
   it.each([
     [['template', 'list', '--cluster', 'lab'], 'No templates found.\n'],
-    [['class', 'list'], 'No classes found. Create one with: hub class create\n'],
+    [['class', 'list'], 'No classes found. Create one with: template-hub class create\n'],
     [['replicate', 'status'], 'No runs yet.\n'],
   ])('prints a message if the arguments %j produce no results', async (args, stdout) => {
     expect(await runHubInProcess(args, temp)).toMatchObject({ code: 0, stdout, stderr: '' });

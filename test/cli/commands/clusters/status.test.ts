@@ -26,7 +26,7 @@ beforeAll(async () => {
 
 afterAll(() => temp.remove());
 
-it('`hub cluster list` shows the status of each cluster', async () => {
+it('`template-hub cluster list` shows the status of each cluster', async () => {
   const { stdout } = await runHubInProcess(['cluster', 'list'], temp);
   expect(stdout).toMatch(/^away .* 2 unknown .* unreachable/m);
   expect(stdout).toMatch(/^half .* 2\/2 online .* degraded/m);
@@ -41,7 +41,7 @@ it('`hub cluster list` shows the status of each cluster', async () => {
   ]);
 });
 
-it('`hub stats` warns about clusters whose counts may be stale', async () => {
+it('`template-hub stats` warns about clusters whose counts may be stale', async () => {
   const { stdout } = await runHubInProcess(['stats'], temp);
   expect(stdout.match(/^! .*$/gm)).toEqual([
     '! away is unreachable; showing the last known counts.',

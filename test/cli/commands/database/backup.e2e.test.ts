@@ -89,7 +89,7 @@ function inspectDatabase(file: string): {
   }
 }
 
-describe('hub backup', () => {
+describe('template-hub backup', () => {
   it('takes a consistent snapshot while a server is writing', { timeout: 60_000 }, async () => {
     await hub('import', findSample('lab_portal'));
     const { url } = await serve();
@@ -181,7 +181,7 @@ function damage(file: string): void {
   writeFileSync(file, bytes);
 }
 
-describe('hub restore', () => {
+describe('template-hub restore', () => {
   it('restores all data if the database no longer exists', async () => {
     await hub('import', findSample('lab_portal'));
     await hub('backup', 'backup.db');
@@ -268,11 +268,14 @@ describe('with a PostgreSQL database', () => {
   it.each([
     ['backup', 'pg_dump --format=custom --file='],
     ['restore', 'pg_restore --clean --if-exists'],
-  ])('`hub %s` prints the equivalent PostgreSQL command without the password', async (command, message) => {
-    const { code, stderr } = await runHubInProcess([command, 'hub.dump'], { ...temp, environment });
-    expect(code).toBe(1);
-    expect(stderr).toContain(message);
-    expect(stderr).toContain('"postgresql://hub@db.example.org:5433/hub"');
-    expect(stderr).not.toContain('s3cret');
-  });
+  ])(
+    '`template-hub %s` prints the equivalent PostgreSQL command without the password',
+    async (command, message) => {
+      const { code, stderr } = await runHubInProcess([command, 'hub.dump'], { ...temp, environment });
+      expect(code).toBe(1);
+      expect(stderr).toContain(message);
+      expect(stderr).toContain('"postgresql://hub@db.example.org:5433/hub"');
+      expect(stderr).not.toContain('s3cret');
+    },
+  );
 });

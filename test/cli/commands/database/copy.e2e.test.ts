@@ -1,4 +1,4 @@
-/** `hub db copy`: from SQLite to PostgreSQL and back. */
+/** `template-hub db copy`: from SQLite to PostgreSQL and back. */
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
@@ -51,7 +51,7 @@ const readAll = (url: string) =>
     steps: await prisma.replicationStep.findMany({ orderBy: { id: 'asc' } }),
   }));
 
-it('`hub db copy` copies all rows from SQLite to PostgreSQL and back', async () => {
+it('`template-hub db copy` copies all rows from SQLite to PostgreSQL and back', async () => {
   const result = await copy(first, target);
   expect(result).toMatchObject({ code: 0, stderr: '' });
   expect(result.stdout).toMatch(/^Copied and verified \d+ rows in \d+ tables\.\n/);
@@ -70,7 +70,7 @@ it('`hub db copy` copies all rows from SQLite to PostgreSQL and back', async () 
   expect(id).toBe(last + 1);
 });
 
-it('`hub db copy` overwrites a non-empty target database only with --force', async () => {
+it('`template-hub db copy` overwrites a non-empty target database only with --force', async () => {
   const rejected = await copy(first, target);
   expect(rejected).toMatchObject({ code: 1, stdout: '' });
   expect(rejected.stderr).toContain('nothing was changed');
@@ -78,18 +78,18 @@ it('`hub db copy` overwrites a non-empty target database only with --force', asy
   expect(await readAll(target)).toEqual(await readAll(first));
 });
 
-it('`hub db copy` refuses to copy a PostgreSQL database onto itself through a different address', async () => {
+it('`template-hub db copy` refuses to copy a PostgreSQL database onto itself through a different address', async () => {
   const alias = target.replace('127.0.0.1', 'localhost');
   expect(await copy(target, alias, '--force')).toMatchObject({ code: 2, stdout: '' });
 });
 
-it('`hub db copy` refuses to copy a SQLite file onto itself through a different path', async () => {
+it('`template-hub db copy` refuses to copy a SQLite file onto itself through a different path', async () => {
   const alias = join(temp.folder, 'alias.db');
   symlinkSync('first.db', alias);
   expect(await copy(first, `file:${alias}`, '--force')).toMatchObject({ code: 2, stdout: '' });
 });
 
-it('`hub db copy` fails while the source database is in use', async () => {
+it('`template-hub db copy` fails while the source database is in use', async () => {
   const rejected = await withStore(`${target}?application_name=hub2`, () =>
     copy(target, `file:${join(temp.folder, 'third.db')}`),
   );
@@ -101,7 +101,7 @@ it('`hub db copy` fails while the source database is in use', async () => {
 });
 
 it.each(['SQLite', 'PostgreSQL'])(
-  '`hub db copy` rolls back if another client connects to the source database (%s)',
+  '`template-hub db copy` rolls back if another client connects to the source database (%s)',
   async (kind) => {
     const source = kind === 'SQLite' ? first : target;
     const slow = await postgres.createDatabase(`slow${kind}`);
@@ -151,7 +151,7 @@ async function connectPostgres(url: string): Promise<() => Promise<void>> {
   return () => client.end();
 }
 
-it('`hub db copy` copies tables that are larger than one batch', async () => {
+it('`template-hub db copy` copies tables that are larger than one batch', async () => {
   const large = `file:${join(temp.folder, 'large.db')}`;
   const numbers = Array.from({ length: 600 }, (_, index) => index);
   await withStore(large, async ({ prisma }) => {
@@ -174,7 +174,7 @@ it('`hub db copy` copies tables that are larger than one batch', async () => {
   expect(counts).toEqual([numbers.length, numbers.length]);
 });
 
-it('`hub db copy` rejects a connection through PgBouncer', async () => {
+it('`template-hub db copy` rejects a connection through PgBouncer', async () => {
   const rejected = await copy(first, `${target}?pgbouncer=true`);
   expect(rejected.stderr).toContain('Connect directly to PostgreSQL');
 });
@@ -184,7 +184,7 @@ it.each([
   [['--to', 'postgresql://hub:secret@127.0.0.1/hub'], 'must not contain a password'],
   [['--from', 'data/hub.db', '--to', 'file:b.db'], 'must be file:<path>'],
   [['--from', 'file:nowhere.db', '--to', 'file:b.db'], 'nowhere.db does not exist'],
-])('`hub db copy` rejects the arguments %j with the error "%s"', async (args, message) => {
+])('`template-hub db copy` rejects the arguments %j with the error "%s"', async (args, message) => {
   const rejected = await runHubInProcess(['db', 'copy', ...args], { folder: temp.folder });
   expect(rejected.code).not.toBe(0);
   expect(rejected.stderr).toContain(message);

@@ -73,7 +73,7 @@ afterAll(async () => {
 
 const hub = (...args: string[]) => runHubInProcess(args, { ...temp, clock, environment: { COLUMNS: '80' } });
 
-test('`hub family check` tries a preset without saving a family', async () => {
+test('`template-hub family check` tries a preset without saving a family', async () => {
   expect(await hub('family', 'check', ...debian)).toMatchObject({
     code: 0,
     stdout: expect.stringMatching(/20200101-2537\.qcow2\n[^]*node pve1, storage data/),
@@ -86,7 +86,7 @@ test('`hub family check` tries a preset without saving a family', async () => {
   expect(await hub('family', 'check', 'debian', ...debian)).toMatchObject({ code: 2 });
 });
 
-test('`hub family add` builds and replicates a version, and only once', async () => {
+test('`template-hub family add` builds and replicates a version, and only once', async () => {
   const keyFile = join(temp.folder, 'id.pub');
   const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA a@b';
   writeFileSync(keyFile, `${key}\n`);
@@ -117,13 +117,13 @@ test('a failed build exits with an error and can be retried', async () => {
   const failed = await hub('family', 'add', 'appliance', '--url', url, '--digest', digest, '--no-boot-test');
   expect(failed.code).toBe(1);
   expect((await hub('family', 'show', 'appliance')).stdout).toMatch(/^\d{8}\.1 +failed/m);
-  const [, runId = ''] = /hub replicate retry (\d+)/.exec(failed.stderr) ?? [];
+  const [, runId = ''] = /template-hub replicate retry (\d+)/.exec(failed.stderr) ?? [];
   mirror.files.set(paths.image, image);
   expect(await hub('replicate', 'retry', runId)).toMatchObject({ code: 0 });
   expect(await hub('template', 'resolve', 'appliance', '--node', 'pve2')).toMatchObject({ code: 0 });
 });
 
-test('`hub family add --server` builds the version on that server', async () => {
+test('`template-hub family add --server` builds the version on that server', async () => {
   const config = createTestConfig({
     databaseUrl: `file:${join(temp.folder, 'data', 'template-hub.db')}`,
     clusters: simulatedClusterConfigs(world, simulator.addresses),
@@ -143,12 +143,12 @@ test('`hub family add --server` builds the version on that server', async () => 
 test('a blocked family is saved, and the commands print the fix', async () => {
   const { code, stderr } = await hub('family', 'add', 'blocked', ...debian, '--node', 'pve2');
   expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringMatching(fix) });
-  expect(stderr).toContain('hub family build blocked');
-  expect((await hub('family', 'show', 'blocked')).stdout).toContain('hub family check');
+  expect(stderr).toContain('template-hub family build blocked');
+  expect((await hub('family', 'show', 'blocked')).stdout).toContain('template-hub family check');
   expect(await hub('doctor')).toMatchObject({ code: 1, stdout: expect.stringMatching(fix) });
 });
 
-test('`hub doctor` checks a source in the clusters file without creating the database', async ({
+test('`template-hub doctor` checks a source in the clusters file without creating the database', async ({
   onTestFinished,
 }) => {
   const fresh = createTempFolder();

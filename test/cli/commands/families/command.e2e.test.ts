@@ -50,7 +50,7 @@ afterAll(async () => {
 
 const hub = (...args: string[]) => runHubInProcess(args, temp);
 
-test('`hub template resolve` returns the version that the requested channel points to', async () => {
+test('`template-hub template resolve` returns the version that the requested channel points to', async () => {
   expect((await hub('scan')).code).toBe(0);
   const resolve = (name: string) => hub('template', 'resolve', name, '--node', 'pve1');
   expect(await resolve('debian')).toMatchObject({ code: 0, stdout: '9002\n' });
@@ -63,7 +63,7 @@ test('`hub template resolve` returns the version that the requested channel poin
   expect(await hub('family', 'remove', 'debian')).toMatchObject({ code: 1, stdout: '' });
 });
 
-test('`hub family` previews, saves and removes a template family', async () => {
+test('`template-hub family` previews, saves and removes a template family', async () => {
   const originals = { names: ['alpine-*'] };
   const family = { name: 'alpine', originals, version: { from: 'CREATED' }, removeOriginals: true };
   writeFileSync(join(temp.folder, 'alpine.json'), JSON.stringify(family));
@@ -76,7 +76,7 @@ test('`hub family` previews, saves and removes a template family', async () => {
   expect((await hub('family', 'remove', 'alpine')).code).toBe(0);
 });
 
-test('`hub family list` shows a teacher the channels', async () => {
+test('`template-hub family list` shows a teacher the channels', async () => {
   const created = await hub('token', 'create', 'ada', '--role', 'teacher', '--json');
   const { token } = z.object({ token: z.string() }).parse(JSON.parse(created.stdout));
   const server = startHub(['serve', '--port', '0', '--json'], temp);

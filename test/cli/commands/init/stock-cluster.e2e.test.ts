@@ -1,4 +1,4 @@
-/** From a freshly installed cluster to a usable template, using only what `hub init` prints. */
+/** From a freshly installed cluster to a usable template, using only what `template-hub init` prints. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';

@@ -26,11 +26,11 @@ function hub(...args: string[]) {
   return runHubInProcess(args, temp);
 }
 
-describe('hub replicate', { timeout: 60_000 }, () => {
+describe('template-hub replicate', { timeout: 60_000 }, () => {
   it('pauses and resumes replication', async () => {
     const paused = await hub('replicate', 'pause', 'lab');
     expect(paused).toMatchObject({ code: 0, stderr: '' });
-    expect(paused.stdout).toMatch(/^Paused replication on lab.*\n.*hub replicate resume lab\n$/);
+    expect(paused.stdout).toMatch(/^Paused replication on lab.*\n.*template-hub replicate resume lab\n$/);
     const listed = (await hub('cluster', 'list')).stdout;
     expect(listed).toMatch(/^lab +.* paused/m);
     expect(listed).toMatch(/^! lab: paused since \S+ by command line$/m);
@@ -48,7 +48,7 @@ describe('hub replicate', { timeout: 60_000 }, () => {
   });
 });
 
-describe('hub cluster probe', () => {
+describe('template-hub cluster probe', () => {
   it('lists the configured clusters and suggests a match for a mistyped ID', async () => {
     const { code, stderr } = await hub('cluster', 'probe', 'labb');
     expect(code).toBe(1);
@@ -59,7 +59,7 @@ describe('hub cluster probe', () => {
   });
 });
 
-describe('hub replicate policy', { timeout: 90_000 }, () => {
+describe('template-hub replicate policy', { timeout: 90_000 }, () => {
   it('requests every policy field from the API', () => {
     for (const key of Object.keys(replicationPolicySchema.shape))
       expect(print(policyFields)).toMatch(new RegExp(`\\b${key}\\b`));
@@ -128,7 +128,7 @@ describe('hub replicate policy', { timeout: 90_000 }, () => {
   });
 });
 
-describe('hub webhook', { timeout: 90_000 }, () => {
+describe('template-hub webhook', { timeout: 90_000 }, () => {
   it('manages a webhook from creation to deletion', async () => {
     const events: string[] = [];
     const receiver = createServer((request, response) => {
@@ -142,7 +142,7 @@ describe('hub webhook', { timeout: 90_000 }, () => {
       const created = await hub('webhook', 'create', url, '--kind', 'replicated', '--cluster', 'lab');
       expect(created).toMatchObject({ code: 0, stderr: '' });
       expect(created.stdout).toMatch(
-        /^Secret \(shown only once\): whsec_[A-Za-z\d+/]{32}\nTest it with: hub webhook test 1\n$/m,
+        /^Secret \(shown only once\): whsec_[A-Za-z\d+/]{32}\nTest it with: template-hub webhook test 1\n$/m,
       );
       const rejected = await hub('webhook', 'test', '1');
       expect(rejected.stderr).toMatch(
@@ -189,7 +189,9 @@ describe('hub webhook', { timeout: 90_000 }, () => {
       /Expected discovered, /,
     );
     expect((await hub('webhook', 'create', 'ftp://x')).stderr).toMatch(/must begin with https:\/\//);
-    expect((await hub('webhook', 'show', '7')).stderr).toMatch(/Webhook 7 not found\. See: hub webhook list/);
+    expect((await hub('webhook', 'show', '7')).stderr).toMatch(
+      /Webhook 7 not found\. See: template-hub webhook list/,
+    );
   });
 });
 
@@ -198,7 +200,7 @@ function readPort(address: AddressInfo | string | null): number {
   return address.port;
 }
 
-describe('hub problem', { timeout: 60_000 }, () => {
+describe('template-hub problem', { timeout: 60_000 }, () => {
   it('acknowledges a problem until a date, and rejects an unknown key or a bad date', async () => {
     const acknowledge = (...args: string[]) => hub('problem', 'acknowledge', ...args);
     await hub('replicate', 'resume', 'lab');
@@ -217,7 +219,7 @@ describe('hub problem', { timeout: 60_000 }, () => {
     expect(await acknowledge(key, '--until', 'soon')).toMatchObject({ code: 2 });
   });
 
-  it('audits an acknowledgement, after which the error no longer fails `hub status`', async () => {
+  it('audits an acknowledgement, after which the error no longer fails `template-hub status`', async () => {
     const key = 'lab/cluster/UNREACHABLE';
     const status = () => hub('status', '--cluster', 'lab', '--json');
     await hub('scan', '--cluster', 'lab');

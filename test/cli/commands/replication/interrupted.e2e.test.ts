@@ -25,7 +25,7 @@ afterAll(async () => {
   temp.remove();
 });
 
-describe('hub replicate run', { timeout: 120_000 }, () => {
+describe('template-hub replicate run', { timeout: 120_000 }, () => {
   it.each([
     ['SIGINT', 130],
     ['SIGTERM', 143],
@@ -40,7 +40,7 @@ describe('hub replicate run', { timeout: 120_000 }, () => {
       watching.kill(signal);
       const { code, stderr } = await watching.ended;
       expect(stderr).toMatch(
-        /^Stopped watching run (\d+)\.\nThe server will continue the remaining steps\. See: hub replicate status \1\n$/,
+        /^Stopped watching run (\d+)\.\nThe server will continue the remaining steps\. See: template-hub replicate status \1\n$/,
       );
       expect(code).toBe(expected);
     },

@@ -34,7 +34,7 @@ const waitingPattern = /"port":(\d+).*"msg":"(.*) Waiting for the database\."/;
 
 const longTimeout = { timeout: 60_000 };
 
-describe('hub serve', longTimeout, () => {
+describe('template-hub serve', longTimeout, () => {
   it('becomes ready only after PostgreSQL is available', async () => {
     const server = startHub(['serve'], { folder: temp.folder, environment });
     const [, port, reason] = await server.waitFor(waitingPattern);
@@ -85,7 +85,7 @@ async function listen(server: Server): Promise<string> {
 }
 
 it.each(['stats', 'token list', 'migrate'])(
-  '`hub %s` prints an actionable error if PostgreSQL is unreachable',
+  '`template-hub %s` prints an actionable error if PostgreSQL is unreachable',
   longTimeout,
   async (command) => {
     const { code, stdout, stderr } = await runHubInProcess(command.split(' '), {

@@ -37,7 +37,7 @@ afterAll(async () => {
   temp.remove();
 });
 
-describe('`hub serve --offline` with imported data', () => {
+describe('`template-hub serve --offline` with imported data', () => {
   it.each(cases)('returns the expected response for $path', async ({ path, status, body }) => {
     const response = await fetch(`${url}${path}`);
     const text = await response.text();

@@ -38,5 +38,7 @@ it('doctor truncates a long list of findings', () => {
   const many = Array.from({ length: 14 }, (_, index) => impossible('NO_STORAGE', `no storage ${index}`));
   const checks = checkPlacements(many);
   expect(checks).toHaveLength(11);
-  expect(checks.at(-1)?.message).toBe('4 more not shown; run "hub replicate plan" for the full list');
+  expect(checks.at(-1)?.message).toBe(
+    '4 more not shown; run "template-hub replicate plan" for the full list',
+  );
 });

@@ -100,7 +100,7 @@ test('the API reports that a run is waiting because its cluster is paused', asyn
       reason: 'PAUSED',
       since: pausedAt.toISOString(),
       until: null,
-      message: expect.stringContaining('hub replicate resume cluster2'),
+      message: expect.stringContaining('template-hub replicate resume cluster2'),
     },
   });
   const { data } = await hub.query('{ clusters { clusterId paused pausedAt } }');
