@@ -49,21 +49,18 @@ function assertPlace(limits: TeacherLimits, pool: string | undefined, storages: 
   }
 }
 
-/** Counts the VMs that a class has or will have once it is deployed. Base templates do not count. */
+/**
+ * Counts the student VMs that a class has or will have once it is deployed. A class without students counts as one,
+ * so that the limit also bounds the number of teacher VMs and base templates.
+ */
 export function countVms({ machines, ...classRow }: SizedClass): number {
-  const { students, removedStudents = [], teacherMachine } = parseClassSettings(classRow);
+  const { students, removedStudents = [] } = parseClassSettings(classRow);
   const isWanted = (number: number | null) =>
     number !== null && number <= students && !removedStudents.includes(number);
   // Lowering the number of students removes no guest.
-  const surplus = machines.filter(({ role, number }) =>
-    role === 'TEACHER' ? !teacherMachine : !isWanted(number),
-  );
-  return (
-    students -
-    removedStudents.filter((number) => number <= students).length +
-    Number(teacherMachine) +
-    surplus.length
-  );
+  const surplus = machines.filter(({ role, number }) => role !== 'TEACHER' && !isWanted(number));
+  const removed = removedStudents.filter((number) => number <= students);
+  return Math.max(1, students - removed.length + surplus.length);
 }
 
 /**
@@ -105,7 +102,7 @@ export async function assertWithinLimits(
   if (!isGrowing || total <= limits.maxVms) return;
   throw limitError(
     'students',
-    `Your classes in this cluster, including drafts, would have ${total} VMs, but a teacher can have ${limits.maxVms}. Reduce the number of students or delete a class`,
+    `Your classes in this cluster, including drafts, would have ${total} student VMs, but a teacher can have ${limits.maxVms}. Reduce the number of students or delete a class`,
     'maxVms',
   );
 }

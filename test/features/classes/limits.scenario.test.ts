@@ -26,23 +26,23 @@ async function openAsTeacher() {
 test('by default, a teacher has 200 VMs across all classes and no choice of pool', async () => {
   const { room, classes, create } = await openAsTeacher();
   await expect(create({ pool: 'lab-pool' })).rejects.toMatchObject(refused('pool'));
-  await expect(room.drive(classes.previewClass({ ...draft, students: 200 }))).rejects.toMatchObject(
+  await expect(room.drive(classes.previewClass({ ...draft, students: 201 }))).rejects.toMatchObject(
     refused('students'),
   );
-  const both = [1, 2].map(() => classes.createClass({ ...draft, students: 100 }));
+  const both = [1, 2].map(() => classes.createClass({ ...draft, students: 101 }));
   const results = await room.drive(Promise.allSettled(both));
   expect(results.map(({ status }) => status).toSorted()).toEqual(['fulfilled', 'rejected']);
   await room.drive(
     room.classes.createClass({ ...draft, ownerId: 'token:8', students: 1000, pool: 'lab-pool' }),
   );
-  expect(await create({ students: 98 })).toMatchObject({ state: 'DRAFT' });
+  expect(await create({ students: 99 })).toMatchObject({ state: 'DRAFT' });
   await expect(create({ students: 0 })).rejects.toMatchObject(refused('students'));
 });
 
 test('the limits apply to every request that creates VMs', async () => {
   const { room, classes, create, limit } = await openAsTeacher();
   const { drive, finish } = room;
-  limit({ maxVms: 3, pools: ['lab-pool'] });
+  limit({ maxVms: 2, pools: ['lab-pool'] });
   const { id: classId, pool } = await create({ students: 2 });
   expect(pool).toBe('lab-pool');
   const request = { classId, trigger: 'MUTATION' } as const;
@@ -54,7 +54,7 @@ test('the limits apply to every request that creates VMs', async () => {
   await expect(drive(classes.addStudents({ ...request, count: 1 }))).rejects.toMatchObject(
     refused('students'),
   );
-  limit({ maxVms: 2 });
+  limit({ maxVms: 1 });
   await expect(drive(classes.publishClass(confirmed))).rejects.toMatchObject(refused('students'));
   await finish(room.classes.publishClass(confirmed));
 

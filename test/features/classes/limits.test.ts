@@ -27,14 +27,15 @@ const student = (number: number) => ({ role: 'STUDENT', number }) as const;
 const teacher = { role: 'TEACHER', number: null } as const;
 
 test.each([
-  ['a draft', { students: 3 }, [], 4],
-  ['a deployed class', { students: 2 }, [teacher, student(1), student(2)], 3],
+  ['a draft', { students: 3 }, [], 3],
+  ['a class without students', { students: 0 }, [teacher], 1],
+  ['a deployed class', { students: 2 }, [teacher, student(1), student(2)], 2],
   ['removed students', { students: 3, removedStudents: [2, 9], teacherMachine: false }, [student(1)], 2],
   [
     'guests beyond the settings',
     { students: 1, teacherMachine: false },
     [teacher, student(1), student(2)],
-    3,
+    2,
   ],
 ])('countVms counts %s', (_name, settings, machines, count) => {
   expect(countVms({ settings: JSON.stringify(settings), machines })).toBe(count);
