@@ -11,7 +11,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 30
     # .ci/run installs Debian packages, and the package check needs root and mount namespaces.
     container:
       image: node:${{ matrix.node }}-bookworm
@@ -20,12 +20,13 @@ jobs:
       fail-fast: false
       matrix:
         node: [22, 24]
+        stage: [checks, test, scenarios, e2e, postgresql, external, package]
     steps:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0
           persist-credentials: false
       - run: git config --global --add safe.directory '*'
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.stage }}
         env:
           SCHEMA_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
