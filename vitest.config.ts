@@ -1,4 +1,4 @@
-import { tmpdir } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 
@@ -7,13 +7,20 @@ import { defineConfig } from 'vitest/config';
 //   *.smoke.test.ts      sqlite       the few whole-system scenarios that `npm test` runs
 //   *.scenario.test.ts   scenarios    all other whole-system scenarios
 //   *.e2e.test.ts        e2e          starts the application, a process, a browser or its own PostgreSQL
+//   *.external.test.ts   external     needs Ansible, cloud-init, nginx, PgBouncer or Prometheus
 //   *.store.*            postgresql   runs on PostgreSQL as well as in its own tier
 // `npm test` runs every project whose name starts with "sqlite".
 const allTests = 'test/**/*.test.ts';
 const scenarioTests = 'test/**/*.scenario.test.ts';
 const e2eTests = 'test/**/*.e2e.test.ts';
+const externalTests = 'test/**/*.external.test.ts';
 const storeTests = 'test/**/*.store.{,smoke.,scenario.,e2e.}test.ts';
 const dashboardTests = 'test/dashboard/**/*.test.ts';
+
+// Every tier has these limits, and no test has its own. They only detect hangs: split a test that comes near them.
+const testLimitMs = 120_000;
+/** A wait for a condition ends first, so that the failure names the condition. */
+const waitLimitMs = 50_000;
 
 export default defineConfig({
   // graphql 17 selects its build by export condition. Using the same conditions for bundled and external modules loads
@@ -39,10 +46,15 @@ export default defineConfig({
       },
       {
         extends: true,
-        test: { name: 'sqlite', include: [allTests], exclude: [scenarioTests, e2eTests, dashboardTests] },
+        test: {
+          name: 'sqlite',
+          include: [allTests],
+          exclude: [scenarioTests, e2eTests, externalTests, dashboardTests],
+        },
       },
       { extends: true, test: { name: 'scenarios', include: [scenarioTests] } },
       { extends: true, test: { name: 'e2e', include: [e2eTests] } },
+      { extends: true, test: { name: 'external', include: [externalTests] } },
       {
         extends: true,
         test: {
@@ -56,19 +68,19 @@ export default defineConfig({
     // Node loads the sources itself, as it does in a checkout, which is faster than Vite's module runner. This rules
     // out `vi.mock`.
     experimental: { viteModuleRunner: false, nodeLoader: false },
-    // Tests often wait for processes and timers, so four workers keep two cores busy.
-    maxWorkers: 4,
+    // A test may start a server and a browser, so more workers than cores would starve each other.
+    maxWorkers: availableParallelism(),
     // Test files share a process: importing the sources again for each file would dominate the run time.
     isolate: false,
     // The workers already use every core, so fewer garbage collections without helper threads cost less.
     execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc'],
     setupFiles: './test/support/setup.ts',
-    // The tests start the CLI several hundred times.
+    // Speeds up the processes that tests start.
     env: { NODE_COMPILE_CACHE: join(tmpdir(), 'template-hub-compile-cache') },
-    // Time limits detect hangs. They are generous so that a loaded machine does not fail a test.
-    testTimeout: 120_000,
-    expect: { poll: { timeout: 15_000 } },
-    hookTimeout: 120_000,
+    testTimeout: testLimitMs,
+    hookTimeout: testLimitMs,
+    expect: { poll: { timeout: waitLimitMs } },
+    provide: { waitLimitMs },
     coverage: { include: ['src/**/*.{ts,tsx}'], reporter: ['text-summary', 'html'] },
   },
 });

@@ -9,6 +9,6 @@ export default defineConfig({
     projects: undefined,
     experimental: undefined,
     include: ['test/**/*.test.ts'],
-    exclude: ['**/*.e2e.test.ts'],
+    exclude: ['**/*.{e2e,external}.test.ts'],
   },
 });

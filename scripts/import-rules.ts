@@ -91,7 +91,7 @@ export function findTierViolations(sources: ReadonlyMap<string, string>): Import
   for (const used of users)
     for (const { file, targets } of graph) if (targets.includes(used)) users.add(file);
   return [...users]
-    .filter((file) => /(?<!\.(smoke|scenario|e2e))\.test\.ts$/.test(file))
+    .filter((file) => /(?<!\.(smoke|scenario|e2e|external))\.test\.ts$/.test(file))
     .map((file) => ({
       code: 'WRONG_TIER',
       message: `test/${file} imports the test environment: rename it to *.scenario.test.ts`,

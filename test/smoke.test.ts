@@ -14,7 +14,7 @@ const templates = z.array(z.object({ node: z.string(), proxmox_vmid: z.number(),
 const graphqlResponse = z.strictObject({ data: z.object({ templates: z.object({ nodes: templates }) }) });
 const query = '{ templates(first: 100) { nodes { node proxmox_vmid: vmid is_replica: isReplica } } }';
 
-test('the server replicates templates at startup', { timeout: 120_000 }, async () => {
+test('the server replicates templates at startup', async () => {
   const directory = createTempFolder();
   onTestFinished(() => directory.remove());
   const world = await readWorld(findWorld('demo'));

@@ -15,6 +15,7 @@ import { createSilentLogger } from '../../src/telemetry/logger.ts';
 import { buildWorld, password, user } from '../features/replication/support/small-world.ts';
 import { createTestConfig } from '../support/config.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
+import { waitUntil } from '../support/time-limit.ts';
 
 const servers = new Map<TemplateHub, string>();
 let postgres: PostgresServer;
@@ -104,10 +105,7 @@ async function readState(hub: TemplateHub) {
 
 /** Promotes the only version to stable, revokes it, and returns the expected family state. */
 async function promoteAndRevoke(hub: TemplateHub) {
-  const version = await vi.waitUntil(
-    async () => (await readState(hub)).families[0]?.versions[0]?.name,
-    20_000,
-  );
+  const version = await waitUntil(async () => (await readState(hub)).families[0]?.versions[0]?.name, 20_000);
   const { families } = hub.services;
   if (!families) throw new Error('no families');
   const target = { family: family.name, version, actor: 'somebody' };

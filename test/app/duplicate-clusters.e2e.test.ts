@@ -70,7 +70,7 @@ async function boot(...ports: readonly number[]): Promise<TemplateHub> {
 /** Waits until every cluster has had a scan attempt and replication is idle. */
 async function settle({ store, replicator }: TemplateHub): Promise<void> {
   const waiting = () => store.prisma.cluster.count({ where: { configured: true, status: 'NEVER_SCANNED' } });
-  await expect.poll(waiting, { timeout: 30_000 }).toBe(0);
+  await expect.poll(waiting).toBe(0);
   await replicator?.settled();
 }
 

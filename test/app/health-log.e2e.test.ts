@@ -111,22 +111,20 @@ const events = () => receiver.requests.map(({ event }) => event);
 const status = async () =>
   (await hub.store.prisma.cluster.findUniqueOrThrow({ where: { id: 'lab' } })).status;
 
-const longTimeout = { timeout: 30_000 };
-
 /** Waits for three more scans to finish. */
 async function scanMore(): Promise<void> {
   let scans = 0;
   const off = hub.replicator?.events.on('scan', () => (scans += 1));
-  await expect.poll(() => scans, longTimeout).toBeGreaterThan(2);
+  await expect.poll(() => scans).toBeGreaterThan(2);
   off?.();
 }
 
 it('the server reports a cluster outage once and the recovery once', async () => {
   await boot();
-  await expect.poll(status, longTimeout).toBe('ONLINE');
+  await expect.poll(status).toBe('ONLINE');
   const { host, port } = address();
   await simulator.close();
-  await expect.poll(events, longTimeout).toEqual(['CLUSTER_UNREACHABLE']);
+  await expect.poll(events).toEqual(['CLUSTER_UNREACHABLE']);
   expect(await status()).toBe('UNREACHABLE');
   const { nodes } = await hub.store.prisma.cluster.findUniqueOrThrow({
     where: { id: 'lab' },
@@ -135,7 +133,7 @@ it('the server reports a cluster outage once and the recovery once', async () =>
   expect(nodes.map(({ state }) => state)).toEqual(['UNKNOWN', 'UNKNOWN']);
   await scanMore();
   simulator = await startSimulator({ world, host, port });
-  await expect.poll(events, longTimeout).toEqual(['CLUSTER_UNREACHABLE', 'CLUSTER_RECOVERED']);
+  await expect.poll(events).toEqual(['CLUSTER_UNREACHABLE', 'CLUSTER_RECOVERED']);
   await scanMore();
   expect(events()).toHaveLength(2);
   expect(readHealthLog()).toEqual([
@@ -151,7 +149,7 @@ it('the server reports a cluster outage once and the recovery once', async () =>
 
 it('the server reports a changed cluster certificate only once across repeated scans', async () => {
   await boot({ tls: { mode: 'fingerprint', sha256: 'ab'.repeat(32) } });
-  await expect.poll(events, longTimeout).toEqual(['CLUSTER_CERTIFICATE_CHANGED']);
+  await expect.poll(events).toEqual(['CLUSTER_CERTIFICATE_CHANGED']);
   await scanMore();
   expect(events()).toHaveLength(1);
   expect(readHealthLog()).toEqual(['warn Cluster certificate is not trusted; no requests will be sent']);
@@ -160,7 +158,7 @@ it('the server reports a changed cluster certificate only once across repeated s
 
 it('the server reports an authentication failure once without leaking the password', async () => {
   await boot({ password: new Secret('swordfish') });
-  await expect.poll(events, longTimeout).toEqual(['CLUSTER_AUTH_FAILED']);
+  await expect.poll(events).toEqual(['CLUSTER_AUTH_FAILED']);
   expect(readHealthLog()).toEqual(['warn Cluster authentication failed']);
   expect(log + JSON.stringify(receiver.requests)).not.toContain('swordfish');
 });
@@ -168,7 +166,7 @@ it('the server reports an authentication failure once without leaking the passwo
 it('the server keeps scanning without warnings after the clock is set back by a day', async () => {
   let behind = 0;
   await boot({}, { ...fastClock, now: () => fastClock.now() - behind });
-  await expect.poll(status, longTimeout).toBe('ONLINE');
+  await expect.poll(status).toBe('ONLINE');
   behind = 86_400_000;
   await scanMore();
   const { lastScanAt } = await hub.store.prisma.cluster.findUniqueOrThrow({ where: { id: 'lab' } });

@@ -42,7 +42,7 @@ const databases = [
   { provider: 'PostgreSQL', createUrl: () => postgres.createDatabase('hub') },
 ];
 
-describe.each(databases)('the application on $provider', { timeout: 120_000 }, ({ createUrl }) => {
+describe.each(databases)('the application on $provider', ({ createUrl }) => {
   it('continues replicating while another cluster is unreachable', async () => {
     const databaseUrl = await createUrl();
     const dead = await describeDeadCluster();

@@ -38,9 +38,7 @@ test('an upgraded server finishes the runs that version 0.1.0 started', async ()
   ]);
 
   await hub.start();
-  await expect
-    .poll(() => runs.count({ where: { status: { not: 'FINISHED' } } }), { timeout: 50_000 })
-    .toBe(0);
+  await expect.poll(() => runs.count({ where: { status: { not: 'FINISHED' } } })).toBe(0);
 
   expect(await steps.findMany({ where: { phase: { not: 'DONE' } } })).toEqual([]);
   expect(

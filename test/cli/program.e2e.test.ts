@@ -82,23 +82,19 @@ describe('config', () => {
     expect(stderr).toMatch(/none\.json: does not exist; create it with ".* init" or correct --clusters$/m);
   });
 
-  it(
-    '`template-hub serve` listens on a non-loopback address only if a token is configured',
-    { timeout: 90_000 },
-    async () => {
-      const args = ['serve', '--offline', '--host', '0.0.0.0', '--port', '0', '--json'];
-      const { code, stderr } = await runHub(args, { folder: temp.folder });
-      expect(code).toBe(1);
-      expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'AUTH_NOT_CONFIGURED' } });
-      expect(stderr).toMatch(/HOST=0\.0\.0\.0 is reachable .*"template-hub token create <name> --role admin/);
-      await runHubInProcess(['token', 'create', 'me', '--role', 'admin'], { folder: temp.folder });
-      const server = startHub(args, { folder: temp.folder });
-      const [, port] = await server.waitFor(/"url":"http:.*:(\d+)"/);
-      expect((await fetch(`http://127.0.0.1:${port}/health`)).status).toBe(401);
-      server.kill();
-      expect((await server.ended).code).toBe(0);
-    },
-  );
+  it('`template-hub serve` listens on a non-loopback address only if a token is configured', async () => {
+    const args = ['serve', '--offline', '--host', '0.0.0.0', '--port', '0', '--json'];
+    const { code, stderr } = await runHub(args, { folder: temp.folder });
+    expect(code).toBe(1);
+    expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'AUTH_NOT_CONFIGURED' } });
+    expect(stderr).toMatch(/HOST=0\.0\.0\.0 is reachable .*"template-hub token create <name> --role admin/);
+    await runHubInProcess(['token', 'create', 'me', '--role', 'admin'], { folder: temp.folder });
+    const server = startHub(args, { folder: temp.folder });
+    const [, port] = await server.waitFor(/"url":"http:.*:(\d+)"/);
+    expect((await fetch(`http://127.0.0.1:${port}/health`)).status).toBe(401);
+    server.kill();
+    expect((await server.ended).code).toBe(0);
+  });
 
   it('`template-hub config check --json` prints errors as JSON', async () => {
     const environment = { PORT: 'x' };

@@ -10,7 +10,7 @@ const temp = createTempFolder();
 
 beforeAll(async () => {
   await runHub(['import', findSample('s3_december')], temp);
-}, 60_000);
+});
 
 afterAll(() => temp.remove());
 
@@ -18,7 +18,7 @@ function linesOf(shown: string): string[] {
   return stripVTControlCharacters(shown).split(/\r?\n/);
 }
 
-describe('tables', { timeout: 120_000 }, () => {
+describe('tables', () => {
   it('fit an 80-column terminal and use colors', async () => {
     const shown = await runOnTerminal(['template', 'list'], temp);
     const lines = linesOf(shown);

@@ -49,7 +49,7 @@ export function startOnTerminal(args: readonly string[], options: TerminalOption
   const readRecent = () => stripVTControlCharacters(shown.slice(offset));
   /** Waits for a text, and returns the output since the last input. */
   const waitFor = async (text: string) => {
-    await expect.poll(readRecent, { timeout: 60_000 }).toContain(text);
+    await expect.poll(readRecent).toContain(text);
     return readRecent();
   };
   return {

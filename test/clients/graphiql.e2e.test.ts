@@ -33,7 +33,7 @@ describe('GraphiQL in Chromium', () => {
   async function execute(tab: string): Promise<void> {
     await page.locator('.graphiql-tab-button', { hasText: tab }).click();
     const readDocument = () => page.locator('.graphiql-query-editor').innerText();
-    await expect.poll(readDocument, { timeout: 20_000 }).toContain(tab);
+    await expect.poll(readDocument).toContain(tab);
     // GraphiQL debounces parsing the document.
     await page.clock.runFor(2000);
     await page.locator('.graphiql-execute-button').click();
@@ -44,15 +44,15 @@ describe('GraphiQL in Chromium', () => {
     // The editor renders spaces as non-breaking spaces.
     const readResult = async () =>
       (await page.locator('.result-window').innerText()).replaceAll('\u00a0', ' ');
-    await expect.poll(readResult, { timeout: 20_000 }).toContain(text);
+    await expect.poll(readResult).toContain(text);
   }
 
-  test('runs the query in the Templates tab', { timeout: 60_000 }, async () => {
+  test('runs the query in the Templates tab', async () => {
     await execute('Templates');
     await waitForResult('"totalCount": 25');
   });
 
-  test('streams run progress in the Progress tab', { timeout: 60_000 }, async () => {
+  test('streams run progress in the Progress tab', async () => {
     // The tab subscribes to run 1.
     const { databaseId } = await hub.startRun();
     expect(databaseId).toBe(1);
@@ -76,7 +76,7 @@ describe('GraphiQL in Chromium', () => {
     expect(violations).toHaveLength(1);
   });
 
-  test('accepts the API token as a Basic authentication password', { timeout: 60_000 }, async () => {
+  test('accepts the API token as a Basic authentication password', async () => {
     const apiToken = 'a-token-that-is-long-enough-for-this';
     const secured = await startHub({ settings: { apiToken } });
     try {
@@ -85,7 +85,7 @@ describe('GraphiQL in Chromium', () => {
       await securedPage.goto(`${secured.url}/graphiql`);
       await securedPage.locator('.graphiql-execute-button').click();
       const readResult = () => securedPage.locator('.result-window').innerText();
-      await expect.poll(readResult, { timeout: 20_000 }).toContain('"data"');
+      await expect.poll(readResult).toContain('"data"');
       await context.close();
     } finally {
       await secured.close();

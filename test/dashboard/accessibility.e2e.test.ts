@@ -37,7 +37,7 @@ const family = {
   version: { pattern: 'debian-(?<version>.+)' },
 };
 
-describe('dashboard accessibility', { timeout: 120_000 }, () => {
+describe('dashboard accessibility', () => {
   let dashboard: Dashboard;
   let page: Page;
   beforeAll(async () => {

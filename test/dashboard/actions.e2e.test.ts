@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
-describe('the dashboard', { timeout: 120_000 }, () => {
+describe('the dashboard', () => {
   let dashboard: Dashboard;
   let page: Page;
   let receiver: Server;
@@ -25,15 +25,14 @@ describe('the dashboard', { timeout: 120_000 }, () => {
   const go = (path: string) => page.goto(`${dashboard.url}${path}`);
   const press = (name: string | RegExp) => page.getByRole('button', { name }).first().click();
   const sheet = () => page.getByRole('dialog');
-  const waitForText = (text: string | RegExp, timeout = 60_000) =>
-    page.locator('body').getByText(text).first().waitFor({ timeout });
+  const waitForText = (text: string | RegExp) => page.locator('body').getByText(text).first().waitFor();
 
   test('cancels an active run and retries it', async () => {
     await go('/runs');
     await page.getByRole('link', { name: 'Replication' }).first().click();
     await press('Cancel run');
     await sheet().getByRole('button', { name: 'Cancel run' }).click();
-    await page.locator('.page-header').getByText('Cancelled').waitFor({ timeout: 60_000 });
+    await page.locator('.page-header').getByText('Cancelled').waitFor();
     dashboard.speedUp(200);
     await press('Retry');
     await sheet().getByRole('button', { name: 'Retry run' }).click();
@@ -53,13 +52,13 @@ describe('the dashboard', { timeout: 120_000 }, () => {
     await press('Copy to this node');
     await sheet().getByText('1 copy, 8 GiB').waitFor();
     await press('Start replication');
-    await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).waitFor({ timeout: 60_000 });
+    await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).waitFor();
   });
 
   test('previews replication of a whole cluster', async () => {
     await go('/clusters/beta');
     await press('Replicate now');
-    await expect.poll(() => sheet().textContent(), { timeout: 20_000 }).toContain('beta3 is offline');
+    await expect.poll(() => sheet().textContent()).toContain('beta3 is offline');
   });
 
   test('pauses and resumes replication of a cluster', async () => {

@@ -30,4 +30,4 @@ test('adopting an unverified template has no default role, and a copy needs a co
   await dialog.waitFor({ state: 'hidden' });
   const adopted = await dashboard.hub().store.prisma.template.findFirst({ where: { vmid: 151 } });
   expect(adopted).toMatchObject({ isReplica: true, sourceVmid: 9000 });
-}, 120_000);
+});

@@ -22,7 +22,7 @@ const world = worldSchema.parse({
   ],
 });
 
-test('creates a family from a preset and follows its builds', { timeout: 120_000 }, async () => {
+test('creates a family from a preset and follows its builds', async () => {
   const mirror = await startMirror();
   onTestFinished(() => mirror.close());
   const publish = (daysAgo: number) =>
@@ -86,7 +86,7 @@ test('creates a family from a preset and follows its builds', { timeout: 120_000
   expect(dashboard.violations).toEqual([]);
 });
 
-test('shows the commands that fix a blocked build as a code block', { timeout: 120_000 }, async () => {
+test('shows the commands that fix a blocked build as a code block', async () => {
   const mirror = await startMirror();
   onTestFinished(() => mirror.close());
   await mirror.publish('debian-13', { image: createSimulatedImage({ name: 'debian' }), date: new Date() });

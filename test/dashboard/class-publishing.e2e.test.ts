@@ -14,7 +14,6 @@ const moodleExport = [
   '\u{FEFF}"First name","Last name","Email address",Groups',
   ...students.map(({ first, email }) => `${first},Berg,${email},A`),
 ].join('\r\n');
-const slow = { timeout: 90_000 };
 
 let dashboard: Dashboard;
 let page: Page;
@@ -49,7 +48,7 @@ async function confirm(name: string): Promise<void> {
   const succeeded = page.getByRole('row', { name: /Succeeded/ });
   const before = await succeeded.count();
   await sheet().getByRole('button', { name, exact: true }).click();
-  await expect.poll(() => succeeded.count(), slow).toBe(before + 1);
+  await expect.poll(() => succeeded.count()).toBe(before + 1);
 }
 
 function readCluster() {
@@ -74,59 +73,55 @@ async function editAndPublish(vmid: number, image: string): Promise<void> {
   await confirm('Shut down and publish');
 }
 
-test(
-  'publishes two revisions, resets five students and leaves nothing behind',
-  { timeout: 240_000 },
-  async () => {
-    const before = readCluster();
-    await press('New class');
-    await page.getByLabel('Name', { exact: true }).fill('Linux');
-    await page.getByLabel('Teacher’s Proxmox user or group').fill('ada@pve');
-    await page
-      .locator('[type=file]')
-      .setInputFiles({ name: 'moodle.csv', mimeType: 'text/csv', buffer: Buffer.from(moodleExport) });
-    await page.getByLabel('Proxmox user column').selectOption({ label: 'Email address' });
-    await page.getByLabel('Realm to append').fill('pve');
-    await page.getByText('Anna Berg (s1@example.edu@pve)').waitFor();
-    await page.getByText('guests would be created').waitFor();
-    await press('Create class');
+test('publishes two revisions, resets five students and leaves nothing behind', async () => {
+  const before = readCluster();
+  await press('New class');
+  await page.getByLabel('Name', { exact: true }).fill('Linux');
+  await page.getByLabel('Teacher’s Proxmox user or group').fill('ada@pve');
+  await page
+    .locator('[type=file]')
+    .setInputFiles({ name: 'moodle.csv', mimeType: 'text/csv', buffer: Buffer.from(moodleExport) });
+  await page.getByLabel('Proxmox user column').selectOption({ label: 'Email address' });
+  await page.getByLabel('Realm to append').fill('pve');
+  await page.getByText('Anna Berg (s1@example.edu@pve)').waitFor();
+  await page.getByText('guests would be created').waitFor();
+  await press('Create class');
 
-    await press('Deploy teacher VM');
-    await confirm('Deploy');
-    await page.getByText('Waiting to be published').waitFor();
-    expect(readCluster().guests).toHaveLength(before.guests.length + 1);
-    const teacherVmid = (await readMachines('TEACHER'))[0]?.vmid ?? 0;
-    await press('Start all');
-    await rows('Teacher VM').getByText('Running').waitFor(slow);
+  await press('Deploy teacher VM');
+  await confirm('Deploy');
+  await page.getByText('Waiting to be published').waitFor();
+  expect(readCluster().guests).toHaveLength(before.guests.length + 1);
+  const teacherVmid = (await readMachines('TEACHER'))[0]?.vmid ?? 0;
+  await press('Start all');
+  await rows('Teacher VM').getByText('Running').waitFor();
 
-    await editAndPublish(teacherVmid, 'first');
-    await editAndPublish(teacherVmid, 'second');
-    expect(await readStudentDisks()).toEqual(students.map(() => 'first'));
-    expect(readCluster().guests.find(({ vmid }) => vmid === teacherVmid)).toMatchObject({
-      running: true,
-      template: false,
-    });
+  await editAndPublish(teacherVmid, 'first');
+  await editAndPublish(teacherVmid, 'second');
+  expect(await readStudentDisks()).toEqual(students.map(() => 'first'));
+  expect(readCluster().guests.find(({ vmid }) => vmid === teacherVmid)).toMatchObject({
+    running: true,
+    template: false,
+  });
 
-    const selected = students.filter((_, index) => index % 5 === 0);
-    for (const { name } of selected) await page.getByLabel(`Select ${name}`).check();
-    await press('Reset 5 VMs');
-    for (const { name } of selected) await sheet().locator('.notice.bad').getByText(name).waitFor();
-    await confirm('Reset 5 VMs');
-    expect(await readStudentDisks()).toEqual(
-      students.map((student) => (selected.includes(student) ? 'second' : 'first')),
-    );
-    await expect
-      .poll(() => rows('Revision 2').getByRole('rowheader').allInnerTexts())
-      .toEqual(selected.map(({ name, email }) => `${name}\n${email}@pve`));
-    expect(await rows('Revision 1, behind').count()).toBe(20);
-    // The teacher has access to 26 VMs, and each student to one.
-    expect(readCluster().acl).toHaveLength(before.acl.length + 26 + 25);
+  const selected = students.filter((_, index) => index % 5 === 0);
+  for (const { name } of selected) await page.getByLabel(`Select ${name}`).check();
+  await press('Reset 5 VMs');
+  for (const { name } of selected) await sheet().locator('.notice.bad').getByText(name).waitFor();
+  await confirm('Reset 5 VMs');
+  expect(await readStudentDisks()).toEqual(
+    students.map((student) => (selected.includes(student) ? 'second' : 'first')),
+  );
+  await expect
+    .poll(() => rows('Revision 2').getByRole('rowheader').allInnerTexts())
+    .toEqual(selected.map(({ name, email }) => `${name}\n${email}@pve`));
+  expect(await rows('Revision 1, behind').count()).toBe(20);
+  // The teacher has access to 26 VMs, and each student to one.
+  expect(readCluster().acl).toHaveLength(before.acl.length + 26 + 25);
 
-    await press('More actions');
-    await press('Delete class');
-    await sheet().getByLabel('Type “Linux”').fill('Linux');
-    await confirm('Delete class and VMs');
-    expect(readCluster()).toEqual(before);
-    expect(dashboard.violations).toEqual([]);
-  },
-);
+  await press('More actions');
+  await press('Delete class');
+  await sheet().getByLabel('Type “Linux”').fill('Linux');
+  await confirm('Delete class and VMs');
+  expect(readCluster()).toEqual(before);
+  expect(dashboard.violations).toEqual([]);
+});

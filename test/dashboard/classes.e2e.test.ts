@@ -15,9 +15,8 @@ const family = {
   originals: { names: ['debian-*'] },
   version: { pattern: 'debian-(?<version>.+)' },
 };
-const slow = { timeout: 90_000 };
 
-describe('a teacher', { timeout: 240_000 }, () => {
+describe('a teacher', () => {
   let dashboard: Dashboard;
   let page: Page;
   let adminToken: string | undefined;
@@ -44,7 +43,7 @@ describe('a teacher', { timeout: 240_000 }, () => {
   };
   const table = () => page.getByRole('table', { name: 'Students' });
   const row = (name: string) => table().getByRole('row').filter({ hasText: name });
-  const waitForState = (state: string) => page.locator('.page-header').getByText(state).waitFor(slow);
+  const waitForState = (state: string) => page.locator('.page-header').getByText(state).waitFor();
   const readCluster = () => dashboard.simulator.state().clusters[0];
   // Replicas start at VMID 90000.
   const listGuests = () => readCluster()?.guests.filter(({ vmid }) => vmid >= 10_000 && vmid < 90_000) ?? [];
@@ -77,7 +76,7 @@ describe('a teacher', { timeout: 240_000 }, () => {
 
   test('starts all VMs and exports the list', async () => {
     await press('Start all');
-    await expect.poll(() => row('Running').count(), slow).toBe(25);
+    await expect.poll(() => row('Running').count()).toBe(25);
     expect(await exportCsv()).toMatchObject(names.map((Name) => ({ Name, Power: 'running' })));
     expect(await row('Anna').getByRole('link').getAttribute('href')).toContain('console=kvm');
   });
@@ -95,7 +94,7 @@ describe('a teacher', { timeout: 240_000 }, () => {
     await choose('Cleo', 'Reset VM');
     await sheet().getByText('All data on this VM will be deleted').waitFor();
     await confirm('Reset VM');
-    await page.getByRole('row', { name: /VM reset.*Succeeded/ }).waitFor(slow);
+    await page.getByRole('row', { name: /VM reset.*Succeeded/ }).waitFor();
     expect(await exportCsv()).toMatchObject(before);
   });
 
@@ -105,7 +104,7 @@ describe('a teacher', { timeout: 240_000 }, () => {
     await confirm('Save student');
     await choose('Gustav', 'Remove student');
     await confirm('Remove student and delete VM');
-    await expect.poll(() => table().getByRole('rowheader').count(), slow).toBe(24);
+    await expect.poll(() => table().getByRole('rowheader').count()).toBe(24);
   });
 
   test('adds a student to a deployed class', async () => {
@@ -113,7 +112,7 @@ describe('a teacher', { timeout: 240_000 }, () => {
     await press('Add students');
     await sheet().getByLabel('Students').fill('Xavier');
     await confirm('Add students');
-    await expect.poll(() => row('Xavier').innerText(), slow).toContain('Stopped');
+    await expect.poll(() => row('Xavier').innerText()).toContain('Stopped');
   });
 
   test("sees no action buttons for another teacher's class", async () => {
@@ -151,7 +150,7 @@ describe('a teacher', { timeout: 240_000 }, () => {
     await press('Create class');
     await press('Deploy all VMs');
     await confirm('Deploy');
-    await page.getByRole('alert').getByText(message).waitFor(slow);
+    await page.getByRole('alert').getByText(message).waitFor();
     await row('Student 1').getByText('Failed').waitFor();
     await page.goto(dashboard.url);
     await page.locator('main').getByText(message).first().waitFor();

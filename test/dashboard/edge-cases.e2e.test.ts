@@ -8,7 +8,7 @@ import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 const oddName = '<i>Büro & Söhne</i>, 100 % "alles", was hier je gewesen ist';
 const longName = `template-${'x'.repeat(51)}`;
 
-describe('the dashboard with large clusters and unusual names', { timeout: 120_000 }, () => {
+describe('the dashboard with large clusters and unusual names', () => {
   let dashboard: Dashboard;
   let page: Page;
   beforeAll(async () => {
@@ -99,7 +99,7 @@ describe('the dashboard with large clusters and unusual names', { timeout: 120_0
     expect(dashboard.violations).toEqual([]));
 });
 
-describe('a template matrix that is taller than the viewport', { timeout: 60_000 }, () => {
+describe('a template matrix that is taller than the viewport', () => {
   test('renders the cells of a row only if the row is visible or has keyboard focus', async () => {
     const guests = Array.from({ length: 90 }, (_, index) =>
       buildTemplate(9000 + index, 'pve1', { storage: 'data', bytes: 2 ** 30 }),
@@ -124,7 +124,7 @@ describe('a template matrix that is taller than the viewport', { timeout: 60_000
   });
 });
 
-describe('the dashboard during the first replication of 16 nodes', { timeout: 60_000 }, () => {
+describe('the dashboard during the first replication of 16 nodes', () => {
   const names = ['debian-9', 'debian-10', longName];
   let dashboard: Dashboard;
   let page: Page;
@@ -138,10 +138,8 @@ describe('the dashboard during the first replication of 16 nodes', { timeout: 60
   });
   afterAll(() => dashboard.close());
 
-  const slow = { timeout: 30_000 };
-
   test('shows the whole matrix in natural order', async () => {
-    await expect.poll(() => page.locator('.matrix tbody a').allInnerTexts(), slow).toEqual(names);
+    await expect.poll(() => page.locator('.matrix tbody a').allInnerTexts()).toEqual(names);
     const scroller = page.locator('.cluster-matrix > .scroll');
     expect(await scroller.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
   });
@@ -160,7 +158,7 @@ describe('the dashboard during the first replication of 16 nodes', { timeout: 60
   });
 });
 
-describe('the dashboard of an empty or offline server', { timeout: 60_000 }, () => {
+describe('the dashboard of an empty or offline server', () => {
   test('shows setup instructions if no clusters are configured', async () => {
     const dashboard = await openDashboard({ config: { clusters: [] } });
     const page = await dashboard.open('/');

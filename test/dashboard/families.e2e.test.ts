@@ -10,7 +10,7 @@ const family = {
   version: { pattern: '[a-z]+-(?<version>.+)' },
 };
 
-describe('family page', { timeout: 120_000 }, () => {
+describe('family page', () => {
   let dashboard: Dashboard;
   let page: Page;
   beforeAll(async () => {
@@ -31,7 +31,7 @@ describe('family page', { timeout: 120_000 }, () => {
 
   test('promotes a version to the stable channel', async () => {
     await page.getByRole('link', { name: 'linux' }).click();
-    await version('9000 in alpha').getByText('Ready', { exact: true }).waitFor({ timeout: 60_000 });
+    await version('9000 in alpha').getByText('Ready', { exact: true }).waitFor();
     expect(await resolveChannel('stable')).toMatchObject({ status: 404 });
     await version('9000 in alpha').getByRole('button', { name: 'Promote' }).click();
     await sheet().getByLabel('Reason').fill('tests are green');
@@ -51,7 +51,7 @@ describe('family page', { timeout: 120_000 }, () => {
     expect(
       await request(`mutation { promoteVersion(input: { ${variables} }) { userErrors { code } } }`),
     ).toContain('"userErrors":[]');
-    await version('9000 in alpha').getByText('candidate').waitFor({ timeout: 5000 });
+    await version('9000 in alpha').getByText('candidate').waitFor();
   });
 
   test('shows which version a rollback will restore', async () => {

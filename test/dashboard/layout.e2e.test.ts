@@ -14,7 +14,7 @@ test('the dashboard has at most 250 kB of gzipped JavaScript', () => {
   ).toBeLessThanOrEqual(250_000);
 });
 
-describe('the dashboard layout', { timeout: 60_000 }, () => {
+describe('the dashboard layout', () => {
   let dashboard: Dashboard;
   let page: Page;
   beforeAll(async () => {

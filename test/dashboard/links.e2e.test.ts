@@ -5,7 +5,7 @@ import { worldSchema } from '../../src/simulator/world/schema.ts';
 import { northToSouth, readSites } from '../features/links/support/two-sites.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
-describe('links in the dashboard', { timeout: 60_000 }, () => {
+describe('links in the dashboard', () => {
   let dashboard: Dashboard;
   beforeAll(async () => {
     const link = northToSouth({ endpoints: [{ host: '127.0.0.1', port: 1 }] });
@@ -27,9 +27,7 @@ describe('links in the dashboard', { timeout: 60_000 }, () => {
     await row.getByRole('button', { name: 'Preview transfers' }).click();
     const sheet = page.getByRole('dialog', { name: /north.* → .*south/i });
     // No server listens on the link's endpoint.
-    await expect
-      .poll(() => sheet.innerText(), { timeout: 12_000 })
-      .toContain('Cannot connect to cluster south');
+    await expect.poll(() => sheet.innerText()).toContain('Cannot connect to cluster south');
     expect(dashboard.violations).toEqual([]);
   });
 

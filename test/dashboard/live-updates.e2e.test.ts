@@ -5,7 +5,7 @@ import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
 const status = (page: Page) => page.locator('.connection');
 
-describe('the live dashboard', { timeout: 120_000 }, () => {
+describe('the live dashboard', () => {
   let dashboard: Dashboard;
   beforeAll(async () => {
     dashboard = await openDashboard({ speed: 200 });
@@ -19,11 +19,11 @@ describe('the live dashboard', { timeout: 120_000 }, () => {
     await expect.poll(() => page.locator('.cell.state-PRESENT').count()).toBe(8);
     await expect.poll(() => status(page).innerText()).toBe('Live');
     await dashboard.restart(async () => {
-      await expect.poll(() => status(page).innerText(), { timeout: 20_000 }).toBe('Reconnecting');
+      await expect.poll(() => status(page).innerText()).toBe('Reconnecting');
       // The last loaded data stays visible.
       expect(await page.locator('.cell.state-PRESENT').count()).toBe(8);
     });
-    await expect.poll(() => status(page).innerText(), { timeout: 60_000 }).toBe('Live');
+    await expect.poll(() => status(page).innerText()).toBe('Live');
     await page.context().close();
   });
 
@@ -38,9 +38,9 @@ describe('the live dashboard', { timeout: 120_000 }, () => {
     });
     const again = await context.newPage();
     await again.goto(`${dashboard.url}/clusters`);
-    await expect.poll(() => status(again).innerText(), { timeout: 30_000 }).toBe('Polling every 5 s');
+    await expect.poll(() => status(again).innerText()).toBe('Polling every 5 s');
     await dashboard.hub().replicator?.pause('alpha');
-    await expect.poll(() => again.locator('main').innerText(), { timeout: 20_000 }).toContain('Paused');
+    await expect.poll(() => again.locator('main').innerText()).toContain('Paused');
     await dashboard.hub().replicator?.resume('alpha');
     await page.context().close();
   });
@@ -55,9 +55,9 @@ describe('the live dashboard', { timeout: 120_000 }, () => {
       fault: { kind: 'cut-connection', when: 'before' },
       id: 'dead',
     });
-    await card.getByText('Unreachable').first().waitFor({ timeout: 60_000 });
+    await card.getByText('Unreachable').first().waitFor();
     await dashboard.simulator.control({ do: 'fault-off', cluster: 'beta', id: 'dead' });
-    await card.getByText('Degraded').waitFor({ timeout: 60_000 });
+    await card.getByText('Degraded').waitFor();
     await page.context().close();
   });
 
@@ -67,7 +67,7 @@ describe('the live dashboard', { timeout: 120_000 }, () => {
 });
 
 // Each tab starts a renderer process, which takes several seconds on a loaded machine.
-describe('the dashboard in many tabs', { timeout: 240_000 }, () => {
+describe('the dashboard in many tabs', () => {
   let dashboard: Dashboard;
   beforeAll(async () => {
     // Periodic scans would make every open tab refetch, and starve the tabs that are still loading.
@@ -88,7 +88,7 @@ describe('the dashboard in many tabs', { timeout: 240_000 }, () => {
     const page = tabs[7] ?? first;
     await page.goto(`${dashboard.url}/clusters`);
     await dashboard.hub().replicator?.pause('beta');
-    await expect.poll(() => page.locator('main').innerText(), { timeout: 20_000 }).toContain('Paused');
+    await expect.poll(() => page.locator('main').innerText()).toContain('Paused');
     for (const tab of tabs) expect(await status(tab).innerText()).toBe('Live');
     expect(dashboard.violations).toEqual([]);
   });

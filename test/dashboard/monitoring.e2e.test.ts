@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
-describe('template matrix', { timeout: 120_000 }, () => {
+describe('template matrix', () => {
   let dashboard: Dashboard;
   let page: Page;
   beforeAll(async () => {
@@ -25,7 +25,7 @@ describe('template matrix', { timeout: 120_000 }, () => {
       }
       return page.locator('.cell.state-PRESENT').count();
     };
-    await expect.poll(isSettled, { timeout: 100_000, interval: 100 }).toBe(8);
+    await expect.poll(isSettled, { interval: 100 }).toBe(8);
     expect(seen.size).toBeGreaterThan(4);
     for (const percents of seen.values()) expect(percents).toEqual(percents.toSorted((a, b) => a - b));
     expect(await page.evaluate(() => Reflect.get(window, 'isFirst'))).toBe(true);

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
-describe('overview', { timeout: 120_000 }, () => {
+describe('overview', () => {
   let dashboard: Dashboard;
   let page: Page;
   beforeAll(async () => {
@@ -13,7 +13,6 @@ describe('overview', { timeout: 120_000 }, () => {
   });
   afterAll(() => dashboard.close());
 
-  const slow = { timeout: 20_000 };
   const state = () => page.locator('.page-header .tag').innerText();
   const problem = (text: string) => page.locator('.problems > li').filter({ hasText: text });
   const confirm = () => page.getByRole('dialog').locator('button.primary').click();
@@ -26,15 +25,15 @@ describe('overview', { timeout: 120_000 }, () => {
   });
 
   test('an acknowledged problem leaves the overall state, but not the answer about cloning', async () => {
-    await expect.poll(state, slow).toBe('Warnings');
+    await expect.poll(state).toBe('Warnings');
     await problem('beta3').getByRole('button', { name: 'Acknowledge' }).click();
     await page.getByLabel('Until').fill(`${new Date().getFullYear() + 1}-06-01`);
     await confirm();
-    await expect.poll(state, slow).toBe('Healthy');
+    await expect.poll(state).toBe('Healthy');
     expect(await page.locator('.verdict.good').count()).toBe(0);
     await page.getByText('1 acknowledged problem').click();
     await problem('Acknowledged until').getByRole('button', { name: 'Reopen' }).click();
-    await expect.poll(state, slow).toBe('Warnings');
+    await expect.poll(state).toBe('Warnings');
     expect(dashboard.violations).toEqual([]);
   });
 });

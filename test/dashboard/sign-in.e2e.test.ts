@@ -5,7 +5,7 @@ import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
 const apiToken = 'a-token-that-is-long-enough-for-this-test';
 
-describe('dashboard with token authentication', { timeout: 120_000 }, () => {
+describe('dashboard with token authentication', () => {
   let dashboard: Dashboard;
   let viewer: string;
   beforeAll(async () => {
@@ -100,11 +100,11 @@ describe('dashboard with token authentication', { timeout: 120_000 }, () => {
     // A short lifetime could end before the page has loaded.
     const { apiToken: tokens } = dashboard.hub().store.prisma;
     await tokens.updateMany({ where: { name: 'expiring' }, data: { expiresAt: new Date() } });
-    await page.getByRole('dialog', { name: 'Sign in' }).waitFor({ timeout: 40_000 });
+    await page.getByRole('dialog', { name: 'Sign in' }).waitFor();
     expect(await page.locator('main').innerText()).toContain('debian-12');
     await page.getByLabel('Token').fill(viewer);
     await page.getByRole('button', { name: 'Sign in' }).click();
-    await expect.poll(() => page.locator('.connection').innerText(), { timeout: 20_000 }).toBe('Live');
+    await expect.poll(() => page.locator('.connection').innerText()).toBe('Live');
     expect(await page.getByRole('dialog').count()).toBe(0);
     await page.context().close();
   });
@@ -114,9 +114,9 @@ describe('dashboard with token authentication', { timeout: 120_000 }, () => {
     await page.getByRole('heading', { name: 'Links', exact: true }).waitFor();
     const { apiToken: tokens } = dashboard.hub().store.prisma;
     await tokens.updateMany({ where: { name: 'replaced' }, data: { expiresAt: new Date() } });
-    await page.getByLabel('Token').fill(await createViewer('Grace', 'TEACHER'), { timeout: 40_000 });
+    await page.getByLabel('Token').fill(await createViewer('Grace', 'TEACHER'));
     await page.getByRole('button', { name: 'Sign in' }).click();
-    await expect.poll(() => new URL(page.url()).pathname, { timeout: 20_000 }).toBe('/classes');
+    await expect.poll(() => new URL(page.url()).pathname).toBe('/classes');
     await page.context().close();
   });
 

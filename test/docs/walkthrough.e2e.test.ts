@@ -7,7 +7,6 @@ import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
 import { createTempFolder, runHubInProcess, startHub, type RunningHub } from '../cli/support.ts';
 
-const timeout = 240_000;
 const documentedUrl = 'http://127.0.0.1:8080';
 const documentedMirror = 'http://127.0.0.1:8008';
 const serverUrl = /http:\/\/127\.0\.0\.1:\d+/;
@@ -128,7 +127,7 @@ function openTerminal() {
 
 const replicated = { originalTemplates: 3, replicaTemplates: 6 };
 
-test('the tutorial replicates templates, builds a cloud image and rolls it back', { timeout }, async () => {
+test('the tutorial replicates templates, builds a cloud image and rolls it back', async () => {
   const terminal = openTerminal();
   await terminal.follow(readBlocks('docs/getting-started.md'));
   const [first, second, rolledBack] = terminal.resolved;
@@ -137,14 +136,14 @@ test('the tutorial replicates templates, builds a cloud image and rolls it back'
   expect(rolledBack).toBe(first);
 });
 
-test("the README's demo replicates a simulated cluster", { timeout }, async () => {
+test("the README's demo replicates a simulated cluster", async () => {
   const terminal = openTerminal();
   await terminal.follow(readBlocks('README.md', 'Try it without Proxmox'));
   // The demo adds two more Debian versions and builds a cloud image.
   expect(await terminal.readStats('alpha')).toMatchObject({ originalTemplates: 6, replicaTemplates: 12 });
 });
 
-test('the manual setup connects a new cluster and replicates its templates', { timeout }, async () => {
+test('the manual setup connects a new cluster and replicates its templates', async () => {
   const terminal = openTerminal();
   await terminal.run('template-hub simulator --world demo --speed 50 --write-clusters simulated.json');
   const [{ host, port, token }] = z
@@ -159,5 +158,5 @@ test('the manual setup connects a new cluster and replicates its templates', { t
 
   await terminal.follow(blocks.filter(({ language }) => language === 'sh'));
 
-  await expect.poll(() => terminal.readStats('lab'), { timeout, interval: 500 }).toMatchObject(replicated);
+  await expect.poll(() => terminal.readStats('lab'), { interval: 500 }).toMatchObject(replicated);
 });

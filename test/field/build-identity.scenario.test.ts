@@ -37,7 +37,7 @@ function withWarning(pattern: RegExp) {
   return { warnings: expect.arrayContaining([expect.stringMatching(pattern)]) };
 }
 
-describe('builds that claim the same version', { timeout: 60_000 }, () => {
+describe('builds that claim the same version', () => {
   test('a clone that inherited a version tag is never assigned to that version', async () => {
     const scenario = await openReplicated('tagged', { families: [talos] });
     await cloneOriginal(scenario, 500, 'team-database');
@@ -50,7 +50,7 @@ describe('builds that claim the same version', { timeout: 60_000 }, () => {
   });
 });
 
-describe('a revoked build', { timeout: 60_000 }, () => {
+describe('a revoked build', () => {
   test('stays revoked after it is renamed or restored under another VMID', async () => {
     const scenario = await openScenario('one', { families });
     const config = { smbios1: 'uuid=00000000-0000-4000-8000-000000009001', meta: 'ctime=1790000000' };
@@ -72,7 +72,7 @@ describe('a revoked build', { timeout: 60_000 }, () => {
   });
 });
 
-describe('a promoted build', { timeout: 60_000 }, () => {
+describe('a promoted build', () => {
   async function openPromoted() {
     const scenario = await openReplicated('one', { families: [familyOf('debian', { channels: 'tags' })] });
     await changeFamily(scenario, 'promote', 'debian', '1.0.0', 'stable');
@@ -114,7 +114,7 @@ describe('a promoted build', { timeout: 60_000 }, () => {
   });
 });
 
-describe('an unrelated template that reuses a VMID', { timeout: 60_000 }, () => {
+describe('an unrelated template that reuses a VMID', () => {
   test('is not deployed for a class that was created from the previous template', async () => {
     const scenario = await openScenario('one');
     await scenario.hub('scan');
@@ -141,22 +141,18 @@ describe('an unrelated template that reuses a VMID', { timeout: 60_000 }, () => 
   });
 });
 
-test(
-  'the replica of a container without network interfaces is replaced after a rebuild',
-  { timeout: 60_000 },
-  async () => {
-    const scenario = await openScenario('one', { families: [familyOf('alpine')] });
-    const disks = [{ key: 'rootfs', storage: 'local-lvm', size: '1G' }];
-    const rebuild = async () => {
-      await scenario.delete(9000);
-      await scenario.apply({
-        do: 'add-guest',
-        guest: { vmid: 9000, type: 'lxc', name: 'alpine-3', node: 'pve1', template: true, disks },
-      });
-      await scenario.run();
-      return scenario.resolve('alpine@latest', 'pve2');
-    };
-    expect(await rebuild()).toBe(100);
-    expect(await rebuild()).toBe(101);
-  },
-);
+test('the replica of a container without network interfaces is replaced after a rebuild', async () => {
+  const scenario = await openScenario('one', { families: [familyOf('alpine')] });
+  const disks = [{ key: 'rootfs', storage: 'local-lvm', size: '1G' }];
+  const rebuild = async () => {
+    await scenario.delete(9000);
+    await scenario.apply({
+      do: 'add-guest',
+      guest: { vmid: 9000, type: 'lxc', name: 'alpine-3', node: 'pve1', template: true, disks },
+    });
+    await scenario.run();
+    return scenario.resolve('alpine@latest', 'pve2');
+  };
+  expect(await rebuild()).toBe(100);
+  expect(await rebuild()).toBe(101);
+});

@@ -16,7 +16,7 @@ function students() {
   return found.map(({ node, running }) => ({ node, running }));
 }
 
-describe('deploying a class to nodes that lack a bridge or snippet', { timeout: 90_000 }, () => {
+describe('deploying a class to nodes that lack a bridge or snippet', () => {
   it.each([
     [9000, /^ {2}warning: Node pve2 has no bridge or network vmbr1 \(net0\): /m],
     [9001, /^ {2}warning: Node pve2 is missing the file local:snippets\/user\.yaml \(cicustom\): /m],
@@ -37,45 +37,41 @@ describe('deploying a class to nodes that lack a bridge or snippet', { timeout: 
   );
 });
 
-describe(
-  'class deployment from an original that Proxmox cannot clone or migrate',
-  { timeout: 90_000 },
-  () => {
-    it.each([
-      ['a mapped device without Mapping.Use', 'fg', /does not have Mapping\.Use on \/mapping\/pci\/gpu/],
-      ['an ISO image on a removed storage', 'h', /template 9000: CD drive \w+ contains/],
-    ] as const)('fails before cloning if the original has %s', async (_title, world, reason) => {
-      scenario = await openCliEnvironment(world);
-      await openClass(9000);
-      for (const more of [['--dry-run'], []]) {
-        const { code, stderr } = await scenario.hub('class', 'deploy', '1', ...more);
-        expect(stderr).toMatch(reason);
-        expect(code).toBe(1);
-      }
-      expect(scenario.state().tasks).toEqual([]);
-      expect(await scenario.hubJson('class', 'show', '1')).toMatchObject({ state: 'DRAFT' });
-    });
-
-    it('can use only the node that hosts the original if migration is impossible', async () => {
-      scenario = await openCliEnvironment('prot', {
-        change: (cluster) => ({
-          ...cluster,
-          guests: cluster.guests.map((guest) => ({
-            ...guest,
-            config: { ...guest.config, serial0: '/dev/ttyS0' },
-          })),
-        }),
-      });
-      await openClass(9000);
-      expect((await scenario.hub('class', 'deploy', '1')).code).toBe(0);
-      expect(students()).toMatchObject([{ node: 'pve1' }, { node: 'pve1' }]);
-      const far = ['--cluster', 'lab', '--source', '9000', '--students', '1', '--node', 'pve2'];
-      await scenario.hub('class', 'create', 'Far', ...far);
-      const { code, stderr } = await scenario.hub('class', 'deploy', '2');
-      expect(stderr).toMatch(
-        /cannot use node pve2: Template 9000 cannot be copied because it uses a local device on node pve1 \(serial0\)/,
-      );
+describe('class deployment from an original that Proxmox cannot clone or migrate', () => {
+  it.each([
+    ['a mapped device without Mapping.Use', 'fg', /does not have Mapping\.Use on \/mapping\/pci\/gpu/],
+    ['an ISO image on a removed storage', 'h', /template 9000: CD drive \w+ contains/],
+  ] as const)('fails before cloning if the original has %s', async (_title, world, reason) => {
+    scenario = await openCliEnvironment(world);
+    await openClass(9000);
+    for (const more of [['--dry-run'], []]) {
+      const { code, stderr } = await scenario.hub('class', 'deploy', '1', ...more);
+      expect(stderr).toMatch(reason);
       expect(code).toBe(1);
+    }
+    expect(scenario.state().tasks).toEqual([]);
+    expect(await scenario.hubJson('class', 'show', '1')).toMatchObject({ state: 'DRAFT' });
+  });
+
+  it('can use only the node that hosts the original if migration is impossible', async () => {
+    scenario = await openCliEnvironment('prot', {
+      change: (cluster) => ({
+        ...cluster,
+        guests: cluster.guests.map((guest) => ({
+          ...guest,
+          config: { ...guest.config, serial0: '/dev/ttyS0' },
+        })),
+      }),
     });
-  },
-);
+    await openClass(9000);
+    expect((await scenario.hub('class', 'deploy', '1')).code).toBe(0);
+    expect(students()).toMatchObject([{ node: 'pve1' }, { node: 'pve1' }]);
+    const far = ['--cluster', 'lab', '--source', '9000', '--students', '1', '--node', 'pve2'];
+    await scenario.hub('class', 'create', 'Far', ...far);
+    const { code, stderr } = await scenario.hub('class', 'deploy', '2');
+    expect(stderr).toMatch(
+      /cannot use node pve2: Template 9000 cannot be copied because it uses a local device on node pve1 \(serial0\)/,
+    );
+    expect(code).toBe(1);
+  });
+});

@@ -31,7 +31,7 @@ function show() {
   return scenario.hubJson('class', 'show', '1');
 }
 
-describe('a running VM without VM.PowerMgmt', { timeout: 120_000 }, () => {
+describe('a running VM without VM.PowerMgmt', () => {
   it('cannot be reset', async () => {
     const old = await openClass('pm');
     await run(old);
@@ -69,7 +69,7 @@ describe('a running VM without VM.PowerMgmt', { timeout: 120_000 }, () => {
   });
 });
 
-describe('an HA-managed VM', { timeout: 120_000 }, () => {
+describe('an HA-managed VM', () => {
   it('remains pending removal if its HA status is discovered only when Proxmox returns an error', async () => {
     const old = await openClass('ha');
     const reason = `unable to remove VM ${old} - used in HA resources and purge parameter not set.`;
@@ -88,7 +88,7 @@ describe('an HA-managed VM', { timeout: 120_000 }, () => {
   });
 });
 
-describe('protected class guests', { timeout: 120_000 }, () => {
+describe('protected class guests', () => {
   it('a protected teacher VM and base template are kept when the class is deleted', async () => {
     await openClass('prot');
     const [teacher] = find('Rust-teacher');

@@ -60,7 +60,7 @@ function allow(vmid: number): Promise<void> {
 
 const show = () => scenario.hubJson('class', 'show', '1');
 
-describe('the cleanup of a class of containers', { timeout: 120_000 }, () => {
+describe('the cleanup of a class of containers', () => {
   it('keeps a protected guest until protection is disabled', async () => {
     const old = await openClass('prot');
     await change(old, { protection: '1' });

@@ -222,31 +222,27 @@ test('promoting a version detects that the original template has been rebuilt si
   expect(outcome.stdout + outcome.stderr).toContain('VERSION_NOT_READY');
 });
 
-test(
-  'a running server detects a rebuilt original template during a manually requested scan or run',
-  { timeout: 120_000 },
-  async () => {
-    const scenario = await openScenario('one', { families: [familyOf('debian')], simulatorSpeed: 100 });
-    const environment = { SCAN_INTERVAL: '0' };
-    const server = startHub(['serve', '--port', '0'], { folder: scenario.folder, environment });
-    onTestFinished(async () => {
-      server.kill();
-      await server.ended;
-    });
-    const [url] = await server.waitFor(/http:\/\/[\w.]+:\d+/);
-    const request = (...args: string[]) => scenario.hubJson(...args, '--server', url);
-    const rebuild = async () => {
-      await scenario.delete(9000);
-      await scenario.add(9000, 'debian-1.0.0');
-    };
-    await request('replicate', 'run');
+test('a running server detects a rebuilt original template during a manually requested scan or run', async () => {
+  const scenario = await openScenario('one', { families: [familyOf('debian')], simulatorSpeed: 100 });
+  const environment = { SCAN_INTERVAL: '0' };
+  const server = startHub(['serve', '--port', '0'], { folder: scenario.folder, environment });
+  onTestFinished(async () => {
+    server.kill();
+    await server.ended;
+  });
+  const [url] = await server.waitFor(/http:\/\/[\w.]+:\d+/);
+  const request = (...args: string[]) => scenario.hubJson(...args, '--server', url);
+  const rebuild = async () => {
+    await scenario.delete(9000);
+    await scenario.add(9000, 'debian-1.0.0');
+  };
+  await request('replicate', 'run');
 
-    await rebuild();
-    await request('replicate', 'run', '--vmid', '9000');
-    expect(await request('template', 'show', '101')).toMatchObject([{ state: 'PRESENT', sourceVmid: 9000 }]);
+  await rebuild();
+  await request('replicate', 'run', '--vmid', '9000');
+  expect(await request('template', 'show', '101')).toMatchObject([{ state: 'PRESENT', sourceVmid: 9000 }]);
 
-    await rebuild();
-    await request('scan');
-    expect(await request('template', 'show', '101')).toMatchObject([{ state: 'OUTDATED' }]);
-  },
-);
+  await rebuild();
+  await request('scan');
+  expect(await request('template', 'show', '101')).toMatchObject([{ state: 'OUTDATED' }]);
+});

@@ -108,76 +108,72 @@ const failures: Failure[] = [
   },
 ];
 
-test.each(failures)(
-  '$name: announced once, resolved by its remedy',
-  { timeout: 120_000 },
-  async (failure) => {
-    const lab = await openScenario('one', {
-      families: [familyOf('debian')],
-      // With a third node, the cluster keeps its quorum when one is offline.
-      change: (cluster) => ({
-        ...cluster,
-        nodes: cluster.nodes.flatMap((node) =>
-          node.name === 'pve2' ? [node, { ...node, name: 'pve3', ip: '10.0.0.13' }] : node,
-        ),
-      }),
-    });
-    const receiver = await startReceiver();
-    onTestFinished(() => receiver.close());
-    const received = (event: string) =>
-      receiver.requests.flatMap((request) =>
-        request.event === event ? deliverySchema.parse(JSON.parse(request.body)).data : [],
-      );
-    const listKeys = (event: string) =>
-      received(event)
-        .map(({ problem }) => problem?.key ?? '')
-        .sort();
-    /** Lets the problems last until they are announced, with a restart in between. */
-    const observe = async () => {
-      await serve(lab, async () => undefined);
-      await lab.advance(announceDelayMs);
-      const problems = await serve(lab, ({ store }) => listProblems(store, lab.clock));
-      return problems.filter(({ severity }) => severity !== 'INFO');
-    };
-    await lab.run();
-    await family(lab, 'promote', '1.0.0', 'stable');
-    const events = ['PROBLEM_OPENED', 'PROBLEM_RESOLVED', 'RUN_FINISHED'] as const;
-    await serve(lab, async ({ services }) =>
-      services.webhooks?.create({
-        url: receiver.url,
-        secret: 'webhook secret for tests',
-        events: [...events],
-      }),
+test.each(failures)('$name: announced once, resolved by its remedy', async (failure) => {
+  const lab = await openScenario('one', {
+    families: [familyOf('debian')],
+    // With a third node, the cluster keeps its quorum when one is offline.
+    change: (cluster) => ({
+      ...cluster,
+      nodes: cluster.nodes.flatMap((node) =>
+        node.name === 'pve2' ? [node, { ...node, name: 'pve3', ip: '10.0.0.13' }] : node,
+      ),
+    }),
+  });
+  const receiver = await startReceiver();
+  onTestFinished(() => receiver.close());
+  const received = (event: string) =>
+    receiver.requests.flatMap((request) =>
+      request.event === event ? deliverySchema.parse(JSON.parse(request.body)).data : [],
     );
+  const listKeys = (event: string) =>
+    received(event)
+      .map(({ problem }) => problem?.key ?? '')
+      .sort();
+  /** Lets the problems last until they are announced, with a restart in between. */
+  const observe = async () => {
+    await serve(lab, async () => undefined);
+    await lab.advance(announceDelayMs);
+    const problems = await serve(lab, ({ store }) => listProblems(store, lab.clock));
+    return problems.filter(({ severity }) => severity !== 'INFO');
+  };
+  await lab.run();
+  await family(lab, 'promote', '1.0.0', 'stable');
+  const events = ['PROBLEM_OPENED', 'PROBLEM_RESOLVED', 'RUN_FINISHED'] as const;
+  await serve(lab, async ({ services }) =>
+    services.webhooks?.create({
+      url: receiver.url,
+      secret: 'webhook secret for tests',
+      events: [...events],
+    }),
+  );
 
-    await failure.cause(lab);
-    await lab.run();
-    const problems = await observe();
-    const [name, succeeds] = failure.lookup;
-    expect((await lab.resolve(name, 'pve2')) !== null).toBe(succeeds);
-    expect(computeOverallState(problems), JSON.stringify(problems)).toBe(failure.state);
-    expect(problems, JSON.stringify(problems, null, 1)).toMatchObject([failure.problem]);
-    const [problem] = problems;
-    expect(problems.flatMap(({ remedy }) => remedy?.commands ?? []).join()).not.toContain('--retry');
-    const blocked = received('RUN_FINISHED').filter(({ code }) => code === 'COPIES_BLOCKED');
-    expect(blocked).toHaveLength(failure.blocksCopies ? 1 : 0);
-    const { stdout: lastRun } = await lab.hub('replicate', 'status', '--limit', '1');
-    expect(lastRun.includes('copies blocked')).toBe(failure.blocksCopies ?? false);
-    await observe();
-    const keys = problems.map(({ key }) => key).sort();
-    expect(listKeys('PROBLEM_OPENED')).toEqual(keys);
-    expect(listKeys('PROBLEM_RESOLVED')).toEqual([]);
+  await failure.cause(lab);
+  await lab.run();
+  const problems = await observe();
+  const [name, succeeds] = failure.lookup;
+  expect((await lab.resolve(name, 'pve2')) !== null).toBe(succeeds);
+  expect(computeOverallState(problems), JSON.stringify(problems)).toBe(failure.state);
+  expect(problems, JSON.stringify(problems, null, 1)).toMatchObject([failure.problem]);
+  const [problem] = problems;
+  expect(problems.flatMap(({ remedy }) => remedy?.commands ?? []).join()).not.toContain('--retry');
+  const blocked = received('RUN_FINISHED').filter(({ code }) => code === 'COPIES_BLOCKED');
+  expect(blocked).toHaveLength(failure.blocksCopies ? 1 : 0);
+  const { stdout: lastRun } = await lab.hub('replicate', 'status', '--limit', '1');
+  expect(lastRun.includes('copies blocked')).toBe(failure.blocksCopies ?? false);
+  await observe();
+  const keys = problems.map(({ key }) => key).sort();
+  expect(listKeys('PROBLEM_OPENED')).toEqual(keys);
+  expect(listKeys('PROBLEM_RESOLVED')).toEqual([]);
 
-    await (failure.repair ? failure.repair(lab) : applyRemedy(lab, problem));
-    expect((await lab.run()).code).toBe(0);
-    expect(await observe()).toEqual([]);
-    expect(await lab.resolve(name, 'pve2')).not.toBeNull();
-    expect(listKeys('PROBLEM_OPENED')).toEqual(keys);
-    expect(listKeys('PROBLEM_RESOLVED')).toEqual(keys);
-  },
-);
+  await (failure.repair ? failure.repair(lab) : applyRemedy(lab, problem));
+  expect((await lab.run()).code).toBe(0);
+  expect(await observe()).toEqual([]);
+  expect(await lab.resolve(name, 'pve2')).not.toBeNull();
+  expect(listKeys('PROBLEM_OPENED')).toEqual(keys);
+  expect(listKeys('PROBLEM_RESOLVED')).toEqual(keys);
+});
 
-test('a transfer into a full storage is no problem of its own', { timeout: 120_000 }, async () => {
+test('a transfer into a full storage is no problem of its own', async () => {
   const lab = await openScenario('link', { links: [labToEdge] });
   await lab.run();
   const fault = { kind: 'storage-full', storage: 'local-lvm', node: 'edge1' } as const;
@@ -245,7 +241,7 @@ async function serve<Result>(lab: Lab, work: (hub: TemplateHub) => Promise<Resul
     const result = await lab.drive(work(hub));
     await lab.drive(clock.sleep(5000));
     const where = { deliveredAt: null };
-    await expect.poll(() => hub.store.prisma.webhookDelivery.count({ where }), { timeout: 20_000 }).toBe(0);
+    await expect.poll(() => hub.store.prisma.webhookDelivery.count({ where })).toBe(0);
     return result;
   } finally {
     await lab.drive(hub.stop());

@@ -30,7 +30,7 @@ async function runWith(fault: Fault) {
   return { code, output: stdout + stderr, run };
 }
 
-describe('error reporting for a failed migration', { timeout: 120_000 }, () => {
+describe('error reporting for a failed migration', () => {
   it('reports the cause from the task log instead of "migration aborted"', async () => {
     const { code, output, run } = await runWith({ kind: 'migration-breaks', when: 'early', message: noPool });
     expect(code).toBe(1);
@@ -44,7 +44,7 @@ describe('error reporting for a failed migration', { timeout: 120_000 }, () => {
   });
 });
 
-describe('error reporting for failed clone and conversion tasks', { timeout: 120_000 }, () => {
+describe('error reporting for failed clone and conversion tasks', () => {
   it('states which operation failed if a guest cannot be converted to a template', async () => {
     const { run } = await runWith({ kind: 'task-fails', type: 'qmtemplate', message: 'unable to rename' });
     expect(run.errorMessage).toBe('The conversion to a template on pve2 failed: unable to rename');

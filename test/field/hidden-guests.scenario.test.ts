@@ -25,7 +25,7 @@ function copies() {
   return scenario.state().guests.filter(({ vmid }) => vmid !== 9000);
 }
 
-describe('a clone that the account cannot read', { timeout: 90_000 }, () => {
+describe('a clone that the account cannot read', () => {
   it.each([
     ['after a lost response', true],
     ['after a successful task', false],

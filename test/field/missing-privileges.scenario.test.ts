@@ -38,7 +38,7 @@ async function tryAll({ hub, hubJson }: CliEnvironment) {
 const noGuestsVisible =
   /No guests are visible to the Proxmox account on cluster lab: the account does not have VM\.Audit on \/vms and below/;
 
-describe('an account that cannot see any guests', { timeout: 60_000 }, () => {
+describe('an account that cannot see any guests', () => {
   it('causes the replication commands to fail', async () => {
     const lab = await open('n');
     const { scan, plan, run, clusters, codes } = await tryAll(lab);

@@ -16,7 +16,7 @@ function guests(place: number): number[] {
   return scenario.simulator.state().clusters[place]?.guests.map(({ vmid }) => vmid) ?? [];
 }
 
-describe('clusters on one host with different ports', { timeout: 120_000 }, () => {
+describe('clusters on one host with different ports', () => {
   it('are scanned and replicated independently', async () => {
     expect(await scenario.hub('scan')).toMatchObject({ code: 0, stderr: '' });
     expect(await scenario.hub('replicate', 'run', '--cluster', 'lab2')).toMatchObject({

@@ -37,7 +37,7 @@ function limitToPool(cluster: WorldCluster): WorldCluster {
 }
 
 describe('an account restricted to a pool', () => {
-  it('creates replicas in the pool that the policy specifies', { timeout: 90_000 }, async () => {
+  it('creates replicas in the pool that the policy specifies', async () => {
     const lab = await open('n', { change: limitToPool, policy: { pool: 'copies' } });
     expect(await lab.hub('doctor')).toMatchObject({ code: 0 });
     expect(await lab.hub('replicate', 'run')).toMatchObject({ code: 0 });

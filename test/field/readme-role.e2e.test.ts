@@ -25,7 +25,7 @@ function withoutAccounts(cluster: WorldCluster): WorldCluster {
 }
 
 describe("the README's commands", () => {
-  it('create an account that can scan and replicate', { timeout: 90_000 }, async () => {
+  it('create an account that can scan and replicate', async () => {
     const lab = await open('n', { change: withoutAccounts });
     const send = await logIn(lab);
     let printed = '';
@@ -49,28 +49,22 @@ describe("the README's commands", () => {
 });
 
 describe('the commands that "doctor" suggests', () => {
-  it.each(['n', 'n2'])(
-    'grant the missing privileges on the simulated cluster %s',
-    { timeout: 90_000 },
-    async (name) => {
-      const lab = await open(name);
-      const send = await logIn(lab);
-      const { code, stdout } = await lab.hub('doctor');
-      expect(code).toBe(1);
-      expect(stdout).toContain('privilege separation');
-      expect(stdout).not.toMatch(/available for disk images: *$/m);
-      const commands = stdout.split('\n').flatMap((line) => /^ {2}(pveum .*)$/.exec(line)?.[1] ?? []);
-      for (const command of commands)
-        expect({ command, code: (await runShell(command, send)).code }).toEqual({ command, code: 0 });
-      const second = await lab.hub('doctor');
-      expect(second.code).toBe(0);
-      expect(second.stdout).not.toContain('pvesm');
-      expect((await lab.hub('replicate', 'run')).code).toBe(0);
-      expect(await lab.hubJson('replicate', 'status')).toMatchObject([
-        { outcome: 'SUCCEEDED', stepsDone: 1 },
-      ]);
-    },
-  );
+  it.each(['n', 'n2'])('grant the missing privileges on the simulated cluster %s', async (name) => {
+    const lab = await open(name);
+    const send = await logIn(lab);
+    const { code, stdout } = await lab.hub('doctor');
+    expect(code).toBe(1);
+    expect(stdout).toContain('privilege separation');
+    expect(stdout).not.toMatch(/available for disk images: *$/m);
+    const commands = stdout.split('\n').flatMap((line) => /^ {2}(pveum .*)$/.exec(line)?.[1] ?? []);
+    for (const command of commands)
+      expect({ command, code: (await runShell(command, send)).code }).toEqual({ command, code: 0 });
+    const second = await lab.hub('doctor');
+    expect(second.code).toBe(0);
+    expect(second.stdout).not.toContain('pvesm');
+    expect((await lab.hub('replicate', 'run')).code).toBe(0);
+    expect(await lab.hubJson('replicate', 'status')).toMatchObject([{ outcome: 'SUCCEEDED', stepsDone: 1 }]);
+  });
 });
 
 describe('the clock check of the "doctor" command', () => {

@@ -7,7 +7,7 @@ import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
 const including = (...items: object[]) =>
   expect.arrayContaining(items.map((item) => expect.objectContaining(item)));
 
-describe('status reporting', { timeout: 120_000 }, () => {
+describe('status reporting', () => {
   it('lists blocked copies and warnings at the end of a successful run', async () => {
     const lab = await openScenario('sdn');
     const { code, stdout } = await lab.run();

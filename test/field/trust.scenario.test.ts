@@ -45,23 +45,19 @@ test('a link sends only trusted originals, and the target trusts the copies', as
   expect(await scenario.resolve('debian@1.0.0', 'edge2')).not.toBeNull();
 });
 
-test(
-  "changes to a source cluster's trust rule also apply to copies in linked clusters",
-  { timeout: 60_000 },
-  async () => {
-    const scenario = await openScenario('link', { families: [familyOf('debian')], links: [labToEdge] });
-    await scenario.run();
-    scenario.configure({ trust: { pools: ['templates'] } });
-    await scenario.run();
-    await scenario.hub('scan');
-    expect(await scenario.resolve('debian@1.0.0', 'edge1')).toBeNull();
+test("changes to a source cluster's trust rule also apply to copies in linked clusters", async () => {
+  const scenario = await openScenario('link', { families: [familyOf('debian')], links: [labToEdge] });
+  await scenario.run();
+  scenario.configure({ trust: { pools: ['templates'] } });
+  await scenario.run();
+  await scenario.hub('scan');
+  expect(await scenario.resolve('debian@1.0.0', 'edge1')).toBeNull();
 
-    scenario.configure({ trust });
-    await scenario.run();
-    await scenario.run();
-    expect(await scenario.resolve('debian@1.0.0', 'edge2')).toBe(101);
-  },
-);
+  scenario.configure({ trust });
+  await scenario.run();
+  await scenario.run();
+  expect(await scenario.resolve('debian@1.0.0', 'edge2')).toBe(101);
+});
 
 test('the removeOriginals option requires a trust rule', async () => {
   const scenario = await openScenario('one', { families: [removing] });

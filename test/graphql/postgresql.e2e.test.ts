@@ -33,7 +33,7 @@ test('the REST API returns the expected responses when the database is PostgreSQ
   }
 });
 
-test('filters match the same rows on SQLite and PostgreSQL', { timeout: 60_000 }, async () => {
+test('filters match the same rows on SQLite and PostgreSQL', async () => {
   const document = `query ($where: TemplateWhere) {
     templates(where: $where) { totalCount nodes { databaseId lastVerifiedAt source { vmid } replicas { name } } }
   }`;

@@ -57,7 +57,7 @@ function find(lab: TestEnvironment, vmid: number) {
 const rebuilt = { smbios1: 'uuid=00000000-0000-4000-8000-00000000beef' };
 
 // These tests simulate half an hour of polling.
-describe('a replica whose removal waits for quiet hours to end', { timeout: 120_000 }, () => {
+describe('a replica whose removal waits for quiet hours to end', () => {
   const world = buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 20 * 2 ** 30 });
   const policy = { quietHours: [{ from: '00:20', to: '00:50' }] };
 

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createJobServices } from '../../src/app/job-services.ts';
 import type { Replicator } from '../../src/features/replication/types.ts';
 import { readServers } from '../../src/jobs/membership.ts';
@@ -11,6 +11,7 @@ import { createSimulatorTransport } from '../proxmox/support/simulator-transport
 import { silentLogger } from '../support/environment/environment.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
 import { createScaledClock } from '../support/scaled-clock.ts';
+import { waitFor } from '../support/time-limit.ts';
 
 // Polls are one real minute apart, so any faster reaction must come from a notification.
 const clock = createScaledClock(2);
@@ -39,7 +40,7 @@ beforeAll(async () => {
     replicators.set(owner, replicator);
     await replicator.start({ shares: true });
   }
-}, 60_000);
+});
 
 afterAll(async () => {
   for (const replicator of replicators.values()) await replicator.stop();
@@ -55,7 +56,7 @@ test('one server can cancel a run that another server is executing', async () =>
   const requester = replicators.get(other?.owner ?? '');
   const [run] = (await requester?.request({ clusterId, trigger: 'MUTATION' })) ?? [];
   const id = run?.id ?? 0;
-  await vi.waitFor(async () => {
+  await waitFor(async () => {
     const { owner } = await store.prisma.lease.findFirstOrThrow({
       where: { name: `replication/${clusterId}` },
     });
@@ -66,4 +67,4 @@ test('one server can cancel a run that another server is executing', async () =>
   await requester?.cancel(id);
   expect(await requester?.finished(id)).toMatchObject({ outcome: 'CANCELLED' });
   expect(Date.now() - cancelledAt).toBeLessThan(30_000);
-}, 60_000);
+});

@@ -53,7 +53,7 @@ beforeAll(async () => {
   const args = ['serve', '--json', '--log-level', 'trace', '--port', '0'];
   server = startHub(args, { folder: temp.folder, environment });
   [, url = ''] = await server.waitFor(/^\{"url":"([^"]+)"\}$/);
-}, 60_000);
+});
 
 afterAll(async () => {
   server.kill();
@@ -155,7 +155,7 @@ async function replicate(): Promise<void> {
   const query =
     '{ replicationRuns { nodes { outcome stepsDone } } clusters { clusterId status } auditEvents { nodes { actor action input code } } }';
   const read = () => send('/graphql', { method: 'POST', body: JSON.stringify({ query }) });
-  await expect.poll(read, { timeout: 90_000, interval: 500 }).not.toContain('"outcome":null');
+  await expect.poll(read, { interval: 500 }).not.toContain('"outcome":null');
   outputs.push(await read());
   expect(outputs.at(-1)).toMatch(/"outcome":"SUCCEEDED","stepsDone":[1-9]/);
 }
@@ -199,7 +199,7 @@ it('the server does not expose secrets in its output or database', async () => {
   expect(Object.keys(secrets)).toEqual(
     expect.arrayContaining(['ticket', 'csrf', 'createdToken', 'rotatedToken']),
   );
-}, 240_000);
+});
 
 it('findSecrets detects a secret in every encoding and at any offset', () => {
   const text = 'pa/55 wörd+';

@@ -38,7 +38,7 @@ const isReachable = (url: string) =>
     () => false,
   );
 
-describe('sending SIGTERM to npm', { timeout: 180_000 }, () => {
+describe('sending SIGTERM to npm', () => {
   it.each([
     ['stops the demo during replication', ['demo', '--', '--port', '0', '--data-dir', folder], {}],
     [
@@ -48,6 +48,6 @@ describe('sending SIGTERM to npm', { timeout: 180_000 }, () => {
     ],
   ])('%s', async (_what, args, environment) => {
     const url = await endScript(args, environment);
-    await expect.poll(() => isReachable(url), { timeout: 60_000 }).toBe(false);
+    await expect.poll(() => isReachable(url)).toBe(false);
   });
 });

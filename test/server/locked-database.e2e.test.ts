@@ -50,7 +50,7 @@ async function measure(path: string): Promise<number> {
   return performance.now() - started;
 }
 
-it('the server keeps serving reads while the database is locked', { timeout: 60_000 }, async () => {
+it('the server keeps serving reads while the database is locked', async () => {
   const { released } = await lock();
   const document =
     'mutation ($input: CreateWebhookInput!) { createWebhook(input: $input) { webhook { databaseId } } }';

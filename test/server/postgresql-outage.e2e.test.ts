@@ -12,7 +12,7 @@ beforeAll(async () => {
   postgres = await startPostgres();
   url = await postgres.createDatabase('hub');
   hub = await startHub({ databaseUrl: url });
-}, 90_000);
+});
 
 afterAll(async () => {
   await hub.close();
@@ -24,7 +24,7 @@ const read = async (path: string) => {
   return { status: response.status, text: (await response.text()).trim() };
 };
 
-it('the server reports a database outage on /readyz until the outage ends', { timeout: 60_000 }, async () => {
+it('the server reports a database outage on /readyz until the outage ends', async () => {
   expect(await read('/readyz')).toMatchObject({ status: 200 });
   const resume = await postgres.pause();
   expect(await read('/livez')).toMatchObject({ status: 200 });
@@ -39,7 +39,7 @@ it('the server reports a database outage on /readyz until the outage ends', { ti
     /^The database hub at 127\.0\.0\.1:\d+ cannot be used: PostgreSQL is unreachable .*\nStart PostgreSQL or check DATABASE_URL\.$/,
   );
   await resume();
-  await expect.poll(async () => (await read('/readyz')).status, { timeout: 20_000 }).toBe(200);
+  await expect.poll(async () => (await read('/readyz')).status).toBe(200);
   expect(await read('/api/templates?limit=7')).toMatchObject({ status: 200 });
   const created = await hub.store.prisma.lease.create({
     data: { name: 'x', owner: 'test', expiresAt: new Date(0) },

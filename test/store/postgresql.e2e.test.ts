@@ -1,5 +1,5 @@
 import pg from 'pg';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Database } from '../../src/store/database.ts';
 import { readBundledMigrations } from '../../src/store/migrations.ts';
 import { createClientConfig, createPoolConfig } from '../../src/store/postgresql/connection.ts';
@@ -7,6 +7,7 @@ import { migratePostgresql } from '../../src/store/postgresql/migrations.ts';
 import { isUnchanged, type TableVersions } from '../../src/store/revision.ts';
 import { openStore } from '../../src/store/store.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
+import { waitFor, waitUntil } from '../support/time-limit.ts';
 
 let server: PostgresServer;
 
@@ -163,7 +164,7 @@ describe('a store on PostgreSQL', () => {
       const [store, other] = [await openStore({ url }), await openStore({ url })];
       const read = () => store.revision.current();
       const isNew = (before: TableVersions) => !isUnchanged(['templates'], before, read());
-      const settle = () => vi.waitUntil(() => read() === read(), { timeout: 5_000 });
+      const settle = () => waitUntil(() => read() === read());
       await settle();
       const before = read();
       await store.prisma.template.create({ data: { name: 'a', vmid: 100 } });
@@ -171,7 +172,7 @@ describe('a store on PostgreSQL', () => {
       await settle();
       const quiet = read();
       await other.prisma.template.deleteMany();
-      await vi.waitUntil(() => isNew(quiet), { timeout: 1_000 });
+      await waitUntil(() => isNew(quiet));
       await Promise.all([store.close(), other.close()]);
     },
   );
@@ -205,14 +206,14 @@ describe('a store on PostgreSQL', () => {
     const [store, other] = [await openStore({ url }), await openStore({ url })];
     let attempt = 0;
     // A stall can make the listener invalidate every table, so the comparison is repeated if it fails.
-    await vi.waitFor(async () => {
-      await vi.waitUntil(() => store.revision.current() === store.revision.current(), { timeout: 5_000 });
+    await waitFor(async () => {
+      await waitUntil(() => store.revision.current() === store.revision.current());
       const before = store.revision.current();
       await other.prisma.lease.create({
         data: { name: `x${(attempt += 1)}`, owner: 'y', expiresAt: new Date(0) },
       });
-      await vi.waitUntil(() => !isUnchanged(['leases'], before, store.revision.current()));
-      await vi.waitUntil(() => isUnchanged(['templates'], before, store.revision.current()));
+      await waitUntil(() => !isUnchanged(['leases'], before, store.revision.current()));
+      await waitUntil(() => isUnchanged(['templates'], before, store.revision.current()));
     }, 30_000);
     await Promise.all([store.close(), other.close()]);
   });

@@ -14,7 +14,6 @@ afterAll(async () => {
 });
 
 const preload = { NODE_OPTIONS: `--import=${new URL('support/preload-sdk.ts', import.meta.url).href}` };
-const longTimeout = { timeout: 240_000 };
 
 /** Returns the span names from the root of the trace to this span. */
 function listAncestry(span: ReceivedSpan): string[] {
@@ -22,7 +21,7 @@ function listAncestry(span: ReceivedSpan): string[] {
   return parent ? [...listAncestry(parent), span.name] : [span.name];
 }
 
-it('the tracing span of a Proxmox request is nested under the span of its run', longTimeout, async () => {
+it('the tracing span of a Proxmox request is nested under the span of its run', async () => {
   const environment = { ...preload, OTEL_EXPORTER_OTLP_ENDPOINT: receiver.url };
   const { code, stderr } = await runHub(['demo', '--exit-when-settled', '--port', '0'], {
     folder: temp.folder,
@@ -55,7 +54,7 @@ it('the tracing span of a Proxmox request is nested under the span of its run', 
   expect(receiver.text()).not.toMatch(/password|PVEAuthCookie|PVE:root@pam:|CSRF/i);
 });
 
-it("the server adds its spans to the client's trace", longTimeout, async () => {
+it("the server adds its spans to the client's trace", async () => {
   const apiToken = 'a-token-that-no-trace-may-ever-tell';
   await runHubInProcess(['import', findSample('lab_portal')], { folder: temp.folder });
   const environment = {

@@ -79,4 +79,4 @@ test('a webhook receives all changes in order even if the server crashes', async
     expect(order, where).toEqual([...order].sort((a, b) => a - b));
   }
   expect(point).toBeGreaterThan(15);
-}, 120_000);
+});

@@ -28,13 +28,13 @@ test('a server in offline mode sends webhooks for changes made by other processe
 
   await createWebhook(hub.server.url, receiver.url);
   await write('first');
-  await expect.poll(received, { timeout: 20_000 }).toEqual(['first']);
+  await expect.poll(received).toEqual(['first']);
   // A delivery that the shutdown interrupts before it is recorded would be sent again.
   await expect.poll(() => log).toContain('Webhook delivered');
   await hub.stop();
   await write('second');
   hub = await boot();
-  await expect.poll(received, { timeout: 20_000 }).toEqual(['first', 'second']);
+  await expect.poll(received).toEqual(['first', 'second']);
 
   await hub.stop();
   await other.close();

@@ -29,7 +29,7 @@ describe('simulator contract for cloud images', () => {
 
   beforeAll(async () => {
     run = await runContract({ file });
-  }, 60_000);
+  });
 
   it('the simulator differs from the recording only where a difference is explicitly allowed', () => {
     const different = run.results.filter((result) => result.outcome === 'different');

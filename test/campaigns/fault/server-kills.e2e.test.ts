@@ -7,7 +7,7 @@ test('writes that the server has acknowledged are preserved when it is killed wi
   const report = await killServers({ kills: 3, random: createRandom(1) });
   expect(report).toMatchObject({ kills: 3, integrity: 3, lost: [] });
   expect(report.acknowledged).toBeGreaterThan(10);
-}, 300_000);
+});
 
 test('AckTracker reports a lost write only if the write was acknowledged', () => {
   const tracker = new AckTracker();

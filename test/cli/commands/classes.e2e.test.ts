@@ -47,7 +47,7 @@ async function runJson(...args: string[]): Promise<unknown> {
   return JSON.parse(stdout);
 }
 
-describe('template-hub class', { timeout: 60_000 }, () => {
+describe('template-hub class', () => {
   it('creates a draft class', async () => {
     const args = 'class create Rust --cluster classroom --source 9000 --students 2 --teacher ada'.split(' ');
     expect(await runJson(...args)).toMatchObject({
@@ -150,7 +150,7 @@ describe('template-hub class', { timeout: 60_000 }, () => {
   });
 });
 
-describe('template-hub class with a roster', { timeout: 60_000 }, () => {
+describe('template-hub class with a roster', () => {
   const create =
     'class create Go --cluster classroom --source 9000 --node room1 --no-teacher-machine --roster students.csv'.split(
       ' ',
@@ -199,14 +199,14 @@ describe('template-hub class with a roster', { timeout: 60_000 }, () => {
   });
 });
 
-describe('template-hub replicate cancel and retry', { timeout: 60_000 }, () => {
+describe('template-hub replicate cancel and retry', () => {
   it('retrying a cancelled run completes the replication', async () => {
     const runs = z.array(z.looseObject({ databaseId: z.int() }));
     const [run] = runs.parse(await runJson('replicate', 'run', '--vmid', '9001', '--no-wait'));
     const runId = String(run?.databaseId);
     expect(await runJson('replicate', 'cancel', runId)).toMatchObject([{ databaseId: run?.databaseId }]);
     await expect
-      .poll(() => runJson('replicate', 'status', runId), { timeout: 20_000 })
+      .poll(() => runJson('replicate', 'status', runId))
       .toMatchObject({
         status: 'FINISHED',
         outcome: 'CANCELLED',

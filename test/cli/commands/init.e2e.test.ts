@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Ajv } from 'ajv';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { poolSchema } from '../../../src/simulator/world/schema.ts';
@@ -9,8 +9,6 @@ import { openCliEnvironment } from '../../field/support/cli-environment.ts';
 import { logIn, pasteCommands, runShell } from '../../support/pveum.ts';
 import { createTempFolder, runHubInProcess, startHub } from '../support.ts';
 import { startOnTerminal } from '../terminal.ts';
-
-vi.setConfig({ testTimeout: 180_000 });
 
 const [enter, down, ctrlC, ctrlD] = ['\r', '\u001B[B', '\u0003', '\u0004'];
 const token = 'hub@pve!hub=00000000-0000-4000-8000-000000000001';
@@ -134,7 +132,7 @@ describe('in a terminal', () => {
     });
     await hub.waitFor(/replication planned: 1 copy, 8 GiB/);
     await expect
-      .poll(() => scenario.state().guests.find(({ vmid }) => vmid === 5000), { timeout: 90_000 })
+      .poll(() => scenario.state().guests.find(({ vmid }) => vmid === 5000))
       .toMatchObject({ node: 'pve2', template: true });
     expect(scenario.state().counts.clones).toBe(1);
   });

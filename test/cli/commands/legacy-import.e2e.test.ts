@@ -122,7 +122,7 @@ describe('an import killed mid-transaction', () => {
     return file;
   }
 
-  it('leaves the database unchanged', { timeout: 60_000 }, async () => {
+  it('leaves the database unchanged', async () => {
     const file = createLargeDatabase();
     await hub('import', findSample('s0_before_tracking'));
     const log = join(temp.folder, `${database}-wal`);

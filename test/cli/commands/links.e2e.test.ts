@@ -122,4 +122,4 @@ test('a template that was transferred between clusters is visible in the CLI and
   } finally {
     await server.stop();
   }
-}, 120_000);
+});

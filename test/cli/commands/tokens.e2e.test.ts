@@ -33,53 +33,49 @@ it('a server without tokens warns that authentication is disabled', async () => 
   await server.waitFor(/Authentication is disabled.*template-hub token create <name> --role admin/);
 });
 
-it(
-  'a running server picks up tokens that the CLI creates, rotates or revokes',
-  { timeout: 90_000 },
-  async () => {
-    expect((await hub('token', 'list')).stdout).toMatch(
-      /^No tokens found\. Create one with: template-hub token create/,
-    );
-    expect((await hub('stats', '--server', url)).code).toBe(0);
-    const created = await hub('token', 'create', 'me', '--role', 'admin', '--expires', '30d', '--json');
-    const { token } = tokenSchema.parse(JSON.parse(created.stdout));
-    const closed = await hub('stats', '--server', url, '--json');
-    expect(JSON.parse(closed.stderr)).toMatchObject({ error: { code: 'UNAUTHENTICATED' } });
-    expect(closed.stderr).toContain('Authentication required');
-    expect((await withToken(`${token}0`, 'stats')).stderr).toContain('Invalid token');
-    expect((await withToken(token, 'stats')).code).toBe(0);
+it('a running server picks up tokens that the CLI creates, rotates or revokes', async () => {
+  expect((await hub('token', 'list')).stdout).toMatch(
+    /^No tokens found\. Create one with: template-hub token create/,
+  );
+  expect((await hub('stats', '--server', url)).code).toBe(0);
+  const created = await hub('token', 'create', 'me', '--role', 'admin', '--expires', '30d', '--json');
+  const { token } = tokenSchema.parse(JSON.parse(created.stdout));
+  const closed = await hub('stats', '--server', url, '--json');
+  expect(JSON.parse(closed.stderr)).toMatchObject({ error: { code: 'UNAUTHENTICATED' } });
+  expect(closed.stderr).toContain('Authentication required');
+  expect((await withToken(`${token}0`, 'stats')).stderr).toContain('Invalid token');
+  expect((await withToken(token, 'stats')).code).toBe(0);
 
-    const viewer = await withToken(
-      token,
-      'token',
-      'create',
-      'a viewer of the lab',
-      '--cluster',
-      'lab',
-      '--json',
-    );
-    const viewerToken = tokenSchema.parse(JSON.parse(viewer.stdout));
-    const rejected = await withToken(viewerToken.token, 'token', 'list', '--json');
-    expect(JSON.parse(rejected.stderr)).toMatchObject({ error: { code: 'FORBIDDEN' } });
-    expect((await withToken(viewerToken.token, 'stats')).code).toBe(0);
+  const viewer = await withToken(
+    token,
+    'token',
+    'create',
+    'a viewer of the lab',
+    '--cluster',
+    'lab',
+    '--json',
+  );
+  const viewerToken = tokenSchema.parse(JSON.parse(viewer.stdout));
+  const rejected = await withToken(viewerToken.token, 'token', 'list', '--json');
+  expect(JSON.parse(rejected.stderr)).toMatchObject({ error: { code: 'FORBIDDEN' } });
+  expect((await withToken(viewerToken.token, 'stats')).code).toBe(0);
 
-    const rotated = await hub('token', 'rotate', String(viewerToken.databaseId), '--json');
-    expect((await withToken(viewerToken.token, 'stats')).code).toBe(1);
-    const rotatedToken = tokenSchema.parse(JSON.parse(rotated.stdout));
-    expect((await withToken(rotatedToken.token, 'stats')).code).toBe(0);
-    const revoked = await hub('token', 'revoke', String(viewerToken.databaseId));
-    expect(revoked.stdout).toBe(
-      `Revoked token ${viewerToken.databaseId}. Its subscriptions will close within 5 seconds.\n`,
-    );
-    expect((await withToken(rotatedToken.token, 'stats')).code).toBe(1);
+  const rotated = await hub('token', 'rotate', String(viewerToken.databaseId), '--json');
+  expect((await withToken(viewerToken.token, 'stats')).code).toBe(1);
+  const rotatedToken = tokenSchema.parse(JSON.parse(rotated.stdout));
+  expect((await withToken(rotatedToken.token, 'stats')).code).toBe(0);
+  const revoked = await hub('token', 'revoke', String(viewerToken.databaseId));
+  expect(revoked.stdout).toBe(
+    `Revoked token ${viewerToken.databaseId}. Its subscriptions will close within 5 seconds.\n`,
+  );
+  expect((await withToken(rotatedToken.token, 'stats')).code).toBe(1);
 
-    const list = (await hub('token', 'list')).stdout;
-    expect(list).toMatch(/1 +me +admin +all +active/);
-    expect(list).toMatch(/2 +a viewer of the lab +viewer +lab +revoked/);
-    for (const line of list.split('\n')) expect(line.length).toBeLessThanOrEqual(80);
-    expect(list).not.toContain(token.slice(-64));
-  },
-);
+  const list = (await hub('token', 'list')).stdout;
+  expect(list).toMatch(/1 +me +admin +all +active/);
+  expect(list).toMatch(/2 +a viewer of the lab +viewer +lab +revoked/);
+  for (const line of list.split('\n')) expect(line.length).toBeLessThanOrEqual(80);
+  expect(list).not.toContain(token.slice(-64));
+});
 
 it('`template-hub audit` lists actions from both local commands and HTTP requests', async () => {
   const audit = (await hub('audit', '--action', 'createToken')).stdout;

@@ -21,7 +21,7 @@ async function isServed(url: string): Promise<boolean> {
   return (await fetch(`${url}/health`)).ok && (await fetch(`${url}/api/templates`)).ok;
 }
 
-describe('a server', { timeout: 120_000 }, () => {
+describe('a server', () => {
   it.each(['json', 'pretty'])(
     'keeps serving after its log pipe is closed (log format: %s)',
     async (format) => {
@@ -39,16 +39,14 @@ describe('a server', { timeout: 120_000 }, () => {
     const port = 18_000 + (process.pid % 1000);
     const full = openSync('/dev/full', 'w');
     const server = startHub(['serve', '--offline', '--port', String(port)], { ...temp, stdout: full });
-    await expect
-      .poll(() => isServed(`http://127.0.0.1:${port}`).catch(() => false), { timeout: 30_000 })
-      .toBe(true);
+    await expect.poll(() => isServed(`http://127.0.0.1:${port}`).catch(() => false)).toBe(true);
     server.kill();
     const { stderr } = await server.ended;
     expect(stderr).toMatch(/^Cannot write output: ENOSPC.*Continuing without it\.\n$/);
   });
 });
 
-describe('a command', { timeout: 120_000 }, () => {
+describe('a command', () => {
   it('exits quietly if its output pipe is closed', async () => {
     const command = startHub(['completion', 'bash'], temp);
     command.stopReading();

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
+import { inject } from 'vitest';
 import { createTemplateHub, type TemplateHub } from '../../../src/app/main.ts';
 import { createScaledClock } from '../../../src/cli/commands/demo/scaled-clock.ts';
 import { simulatedClusterConfigs } from '../../../src/cli/commands/demo/simulated-config.ts';
@@ -109,6 +110,7 @@ interface OpenOptions {
 
 async function openPage(browser: Browser, { url, origin, violations, context }: OpenOptions): Promise<Page> {
   const profile = await browser.newContext(context);
+  profile.setDefaultTimeout(inject('waitLimitMs'));
   const page = await profile.newPage();
   page.on('request', (request) => {
     if (!request.url().startsWith(`${origin}/`)) violations.push(`request to ${request.url()}`);

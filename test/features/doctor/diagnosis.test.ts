@@ -279,7 +279,7 @@ describe('running the commands that doctor suggests', () => {
     expect(await listPrivileges(lab)).not.toContain(`${tokenId} / Permissions.Modify`);
   });
 
-  it('grants the missing privileges for randomly generated ACLs', { timeout: 180_000 }, async () => {
+  it('grants the missing privileges for randomly generated ACLs', async () => {
     const roles = [
       'TemplateHub',
       'PVEAuditor',

@@ -18,4 +18,4 @@ test('the transfer of a template that has a hook script is blocked before any cl
   } finally {
     await open.close();
   }
-}, 120_000);
+});

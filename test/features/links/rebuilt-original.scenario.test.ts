@@ -45,4 +45,4 @@ test('a rebuilt original template replaces its old copies on the linked cluster'
   } finally {
     await open.close();
   }
-}, 120_000);
+});

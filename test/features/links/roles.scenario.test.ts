@@ -68,4 +68,4 @@ test('the documented roles are sufficient for a cross-cluster transfer', async (
     await environment.close();
   }
   environment = undefined;
-}, 240_000);
+});

@@ -60,7 +60,7 @@ test('a link starts one run at each scheduled time', async () => {
   await open.drive(open.clock.sleep(7 * hour));
   await runReplication(open, server);
   expect(arrivals(open)).toBe(3);
-}, 120_000);
+});
 
 const weekly = northToSouth({ templates: pick('debian-12'), schedule: '0 3 * * 0', timezone: 'UTC' });
 
@@ -83,7 +83,7 @@ test('a scheduled transfer is not lost if the server crashes while triggering it
     await open.close();
   }
   environment = undefined;
-}, 120_000);
+});
 
 test('a scheduled transfer remains pending until a backup releases its lock on the template', async () => {
   const open = await openSites({ links: [weekly] });
@@ -102,7 +102,7 @@ test('a scheduled transfer remains pending until a backup releases its lock on t
   await set(open, server, { schedule, timezone, storage, bridge });
   await runReplication(open, server);
   expect(arrivals(open)).toBe(1);
-}, 120_000);
+});
 
 test('quiet hours delay transfers but not other runs', async () => {
   const open = await openSites();
@@ -129,7 +129,7 @@ test('quiet hours delay transfers but not other runs', async () => {
   expect(arrivals(open)).toBe(3);
   expect(open.clock.now() - startedAt).toBeGreaterThan(1.9 * hour);
   expect(maxConcurrent).toBe(1);
-}, 120_000);
+});
 
 test('link rules stored in the database override the clusters file until the rules are reset', async () => {
   const open = await openSites({ links: [northToSouth({ bandwidthLimit: 1000 })] });
@@ -150,7 +150,7 @@ test('link rules stored in the database override the clusters file until the rul
   expect(held?.storedAt).toBeInstanceOf(Date);
   await links.reset(name);
   expect(await links.list()).toEqual([northToSouth({ bandwidthLimit: 1000, token: held?.token })]);
-}, 60_000);
+});
 
 test('link rules in the database cannot resume a link that is paused in the clusters file', async () => {
   environment = await openSites({ links: [northToSouth({ paused: true })] });

@@ -31,7 +31,7 @@ test('a guest left behind by a failed transfer is reported', async () => {
   } finally {
     await open.close();
   }
-}, 120_000);
+});
 
 test('a transfer reports a leftover volume on the target cluster', async () => {
   const open = await openSites({ links: [northToSouth({ templates: pick('alpine-3-20') })] });
@@ -58,7 +58,7 @@ test('a transfer reports a leftover volume on the target cluster', async () => {
   } finally {
     await open.close();
   }
-}, 120_000);
+});
 
 test("the target cluster's run leaves an unlocked copy for the source cluster's run to finish", async () => {
   const open = await openSites({ links: [northToSouth({ templates: pick('debian-12') })] });

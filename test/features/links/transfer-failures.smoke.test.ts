@@ -46,7 +46,7 @@ test('a transfer creates exactly one copy after a server crash, even if the data
     await open.close();
     environment = undefined;
   }
-}, 240_000);
+});
 
 type Failure = Extract<FaultInput, { kind: 'transfer-breaks' }>;
 const failurePoints: readonly Failure['at'][] = [
@@ -101,7 +101,6 @@ describe('an interrupted transfer', () => {
       const locked = left.some(({ name }) => name?.startsWith('debian-12-incomplete-'));
       expect(copies.length).toBe(1 - Number(locked && copies.length === 0));
     },
-    120_000,
   );
 });
 
@@ -126,4 +125,4 @@ test('a transfer chooses a VMID that is free in both clusters if the planned VMI
   const copy = found.find(({ name }) => name === 'debian-12');
   expect(copy).toMatchObject({ template: true });
   expect(listIds(open, 'north')).not.toContain(copy?.vmid);
-}, 120_000);
+});

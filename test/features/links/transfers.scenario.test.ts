@@ -45,7 +45,7 @@ test('a link transfers each original exactly once despite server restarts and da
     await environment.drive(server.replicator.stop());
   }
   expect(arrivals(environment)).toBe(3);
-}, 120_000);
+});
 
 test('a transfer creates no duplicate if the database is lost during cloning or migration', async () => {
   for (const phase of ['CLONING', 'MIGRATING'] as const) {
@@ -77,7 +77,7 @@ test('a transfer creates no duplicate if the database is lost during cloning or 
     await open.close();
     environment = undefined;
   }
-}, 120_000);
+});
 
 test('a slow transfer does not block other runs', async () => {
   environment = await openSites({
@@ -99,7 +99,7 @@ test('a slow transfer does not block other runs', async () => {
   await open.drive(server.replicator.settled());
   expect(arrivals(open)).toBe(1);
   expect(open.clock.now() - startedAt).toBeGreaterThan(120_000);
-}, 120_000);
+});
 
 test('a template is transferred once and then replicated within the target cluster', async () => {
   environment = await openSites({
@@ -116,7 +116,7 @@ test('a template is transferred once and then replicated within the target clust
     'south2 true',
   ]);
   expect(arrivals(environment)).toBe(1);
-}, 120_000);
+});
 
 test('a server cannot continue a transfer after losing its lease', async () => {
   const converted: string[] = [];
@@ -142,4 +142,4 @@ test('a server cannot continue a transfer after losing its lease', async () => {
   await open.drive(open.clock.sleep(120_000));
   expect(templates(open)).toContain('debian-12');
   expect(converted).toHaveLength(1);
-}, 120_000);
+});

@@ -81,7 +81,6 @@ async function runFirst(
 
 test.for(['replicas', 'link copies'] as const)(
   'a run does not succeed without its %s if a read fails',
-  { timeout: 120_000 },
   async (kind) => {
     const options = await setups[kind]();
     const { reads, result } = await runFirst(options);

@@ -89,4 +89,4 @@ test('a crash before or after any change in Proxmox leaves nothing behind, even 
       expect(readState()?.counts.fullClones).toBe(0);
     }
   }
-}, 240_000);
+});

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { createJobServices } from '../../../src/app/job-services.ts';
 import { createProxmoxClient } from '../../../src/proxmox/client.ts';
 import { startSimulator } from '../../../src/simulator/simulator.ts';
@@ -9,6 +9,7 @@ import { startTcpProxy } from '../../campaigns/fault/multi-server/tcp-proxy.ts';
 import { createTestDatabase, openTestStore } from '../../support/database.ts';
 import { silentLogger } from '../../support/environment/environment.ts';
 import { createScaledClock } from '../../support/scaled-clock.ts';
+import { waitUntil } from '../../support/time-limit.ts';
 import { createRandom } from './support/random.ts';
 import { buildWorld, clusterId, password, user } from './support/small-world.ts';
 
@@ -38,7 +39,7 @@ test('replication fails over to the second cluster address during a copy without
   // On LVM-thin, the linked clone can end between two polls. The migration then copies the disk.
   const isCopying = () =>
     readCluster()?.tasks.some(({ type, status }) => /^qm(clone|igrate)$/.test(type) && status === 'running');
-  await vi.waitUntil(isCopying, { timeout: 20_000, interval: 20 });
+  await waitUntil(isCopying);
   await first.die();
   await replicator.settled();
   const phases = await store.prisma.replicationStep.findMany({ select: { phase: true } });
@@ -50,4 +51,4 @@ test('replication fails over to the second cluster address during a copy without
   client.close();
   await close();
   rmSync(folder, { recursive: true });
-}, 60_000);
+});

@@ -138,5 +138,4 @@ test.each([
     expect(names.filter((item) => /^(?:debian|windows)/.test(item)).sort()).toEqual(expected);
     expect(lab.simulator.state().clusters[1]?.counts.arrivals).toBe(2);
   },
-  120_000,
 );

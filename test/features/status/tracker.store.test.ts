@@ -10,6 +10,7 @@ import type { Store } from '../../../src/store/store.ts';
 import { createEventMessage } from '../../../src/webhooks/message.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
 import { ManualClock } from '../../support/manual-clock.ts';
+import { waitUntil } from '../../support/time-limit.ts';
 
 let store: Store;
 let remove: () => Promise<void>;
@@ -34,7 +35,7 @@ async function runServers(...advances: number[]): Promise<void> {
   const options = { store, clock, logger, settled: async () => undefined };
   const servers = [1, 2].map(() => createProblemTracker(options).run(stopping.signal));
   for (const ms of [...advances, 0]) {
-    await vi.waitUntil(() => clock.sleeping === 2, { timeout: 10_000 });
+    await waitUntil(() => clock.sleeping === 2);
     await clock.advance(ms);
   }
   stopping.abort();

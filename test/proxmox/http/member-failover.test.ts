@@ -1,11 +1,12 @@
 /** Failover to discovered members if the configured node goes down. */
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
 import type { TlsTrust } from '../../../src/lib/endpoint.ts';
 import { createProxmoxClient, type ProxmoxClient } from '../../../src/proxmox/client.ts';
 import { getClusterStatus } from '../../../src/proxmox/endpoints/cluster.ts';
 import { getVersion } from '../../../src/proxmox/endpoints/nodes.ts';
 import { startSimulator, type StartedSimulator } from '../../../src/simulator/simulator.ts';
 import { buildWorld, clusterId, password, user } from '../../features/replication/support/small-world.ts';
+import { waitUntil } from '../../support/time-limit.ts';
 import { fastClock } from '../support/raw-server.ts';
 
 let started: StartedSimulator;
@@ -38,7 +39,7 @@ async function open(
 /** Stops the configured node after discovery and returns the name of the node that takes over. */
 async function loseFirst({ fingerprints = false } = {}): Promise<string | undefined> {
   await getClusterStatus(client);
-  if (fingerprints) await vi.waitUntil(() => requestPaths.some((path) => path.endsWith('/nodes')), 15_000);
+  if (fingerprints) await waitUntil(() => requestPaths.some((path) => path.endsWith('/nodes')));
   await getVersion(client);
   await started.simulator.control({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve1' } });
   const { members } = await getClusterStatus(client);

@@ -37,7 +37,7 @@ it('the server rejects a token after another process revokes it in PostgreSQL', 
   const scan = 'mutation { scanCluster(input: { clusterId: "cluster2" }) { userErrors { code } } }';
   await hub.query(scan, {}, headers);
   await tokens.revoke(row.id);
-  await expect.poll(async () => (await send()).status, { timeout: 2000 }).toBe(401);
+  await expect.poll(async () => (await send()).status).toBe(401);
   const rows = () => hub.store.prisma.auditEvent.findMany({ orderBy: { id: 'asc' } });
   await expect
     .poll(async () => (await rows()).map(({ actor, action, outcome }) => [actor, action, outcome]))

@@ -15,7 +15,7 @@ beforeAll(async () => {
   postgres = await startPostgres();
   const databaseUrl = await postgres.createDatabase('fresh');
   for (const registry of registries) hubs.push(await startHub({ databaseUrl, registry, empty: true }));
-}, 90_000);
+});
 afterAll(async () => {
   for (const hub of hubs) await hub.close();
   await postgres.stop();
@@ -68,4 +68,4 @@ test('a database write invalidates cached responses on all servers within a seco
   stop.abort();
   expect(Math.max(...(await Promise.all(ages)))).toBeLessThan(oldestMs);
   for (const registry of registries) expect(await countHits(registry)).toBeGreaterThan(20);
-}, 60_000);
+});

@@ -20,13 +20,9 @@ test.each([
   ['a removal is no longer reported when its version is back', 'operator-revoke:2 run unrevoke scan'],
   ['a link copy is no longer reported after its repair', 'edit-original:2 run'],
   ['replication continues after root removes a reported stale lock', 'disrupt-source:28'],
-])(
-  '%s',
-  async (_title, sequence) => {
-    expect(await executeSequence(sequence.split(' '))).toEqual({ violations: [], converged: true });
-  },
-  240_000,
-);
+])('%s', async (_title, sequence) => {
+  expect(await executeSequence(sequence.split(' '))).toEqual({ violations: [], converged: true });
+});
 
 test('the campaign loses, edits and deletes a replica while that replica is cloned', async () => {
   const lines: string[] = [];
@@ -36,7 +32,7 @@ test('the campaign loses, edits and deletes a replica while that replica is clon
   // The action does nothing if no replica becomes a source.
   const changes = lines.flatMap((line) => /(\w+) the source \d+ on pve/.exec(line)?.[1] ?? []);
   expect(changes).toEqual(['lose', 'edit', 'delete']);
-}, 120_000);
+});
 
 test('minimizing a failing test scenario keeps only the actions that cause the failure', async () => {
   const shrunk = await shrinkSequence(['build', 'revoke', 'run', 'wait', 'rename', 'scan'], (candidate) =>

@@ -154,7 +154,7 @@ describe('while a server is running', () => {
     expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'UNAUTHENTICATED' } });
   });
 
-  it('`template-hub replicate run` streams progress from the server', { timeout: 60_000 }, async () => {
+  it('`template-hub replicate run` streams progress from the server', async () => {
     const environment = { API_TOKEN: 'a-long-random-token-of-32-characters' };
     const args = ['replicate', 'run', '--vmid', '9002', '--server', url];
     const { code, stdout, stderr } = await runHubInProcess(args, { folder: temp.folder, environment });
@@ -163,15 +163,11 @@ describe('while a server is running', () => {
     expect(stdout.match(/^done +100% {2}alpine-3\.20-replica/gm)).toHaveLength(2);
   });
 
-  it(
-    '`template-hub replicate run` without --server waits for the server to execute the run',
-    { timeout: 60_000 },
-    async () => {
-      const { code, stdout } = await hub('replicate', 'run', '--vmid', '9001');
-      expect(code).toBe(0);
-      expect(stdout).toMatch(/succeeded +2\/2/);
-    },
-  );
+  it('`template-hub replicate run` without --server waits for the server to execute the run', async () => {
+    const { code, stdout } = await hub('replicate', 'run', '--vmid', '9001');
+    expect(code).toBe(0);
+    expect(stdout).toMatch(/succeeded +2\/2/);
+  });
 });
 
 describe('template-hub migrate', () => {
@@ -180,7 +176,7 @@ describe('template-hub migrate', () => {
     expect(await runJson('migrate', '--scan-only')).toMatchObject({ runs: [], stats: before });
   });
 
-  it('scans, creates missing replicas and prints statistics', { timeout: 60_000 }, async () => {
+  it('scans, creates missing replicas and prints statistics', async () => {
     const { code, stdout } = await hub('migrate');
     expect(code).toBe(0);
     expect(stdout).toMatch(/^13 templates \(5 originals, 8 replicas, 0 class templates\)/m);

@@ -35,7 +35,7 @@ it('the CLI adds the command that an API error suggests', async () => {
   expect(stderr).toBe('Token 99 does not exist. See: template-hub token list\n');
 });
 
-describe('a read-only command', { timeout: 60_000 }, () => {
+describe('a read-only command', () => {
   it.each([
     [['template', 'list', '--cluster', 'lba'], 'Unknown cluster "lba"; did you mean "lab"?\n'],
     [['template', 'show', '100', '--cluster', 'lba'], 'Unknown cluster "lba"; did you mean "lab"?\n'],

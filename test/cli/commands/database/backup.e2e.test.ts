@@ -90,7 +90,7 @@ function inspectDatabase(file: string): {
 }
 
 describe('template-hub backup', () => {
-  it('takes a consistent snapshot while a server is writing', { timeout: 60_000 }, async () => {
+  it('takes a consistent snapshot while a server is writing', async () => {
     await hub('import', findSample('lab_portal'));
     const { url } = await serve();
     const writer = keepWriting(url);
@@ -206,7 +206,7 @@ describe('template-hub restore', () => {
     expect(folder).toEqual(['template-hub.db', kept.slice(tempPath('data').length + 1)]);
   });
 
-  it('fails while a server is running, even in offline mode', { timeout: 60_000 }, async () => {
+  it('fails while a server is running, even in offline mode', async () => {
     await hub('import', findSample('lab_portal'));
     await hub('backup', 'backup.db');
     const { server, url } = await serve();

@@ -3,12 +3,13 @@ import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import pg from 'pg';
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, expect, it } from 'vitest';
 import { importLegacy } from '../../../../src/features/legacy-import/service.ts';
 import { systemClock } from '../../../../src/lib/clock.ts';
 import { openStore, type Store } from '../../../../src/store/store.ts';
 import { startPostgres, type PostgresServer } from '../../../support/postgres.ts';
 import { seedStore } from '../../../support/seed.ts';
+import { waitUntil } from '../../../support/time-limit.ts';
 import { findSample, createTempFolder, runHubInProcess } from '../../support.ts';
 
 const temp = createTempFolder();
@@ -135,7 +136,7 @@ async function waitUntilCopying(name: string): Promise<void> {
     const text = "SELECT 1 FROM pg_stat_activity WHERE datname = $1 AND wait_event = 'PgSleep'";
     return (await client.query(text, [name])).rows.length > 0;
   };
-  await vi.waitUntil(isWaiting, { timeout: 20_000, interval: 20 });
+  await waitUntil(isWaiting);
   await client.end();
 }
 

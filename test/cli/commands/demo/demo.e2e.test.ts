@@ -15,7 +15,7 @@ function demo(...args: string[]) {
   return runHub(['demo', '--port', '0', ...args], { folder: temp.folder });
 }
 
-describe('template-hub demo --exit-when-settled', { timeout: 240_000 }, () => {
+describe('template-hub demo --exit-when-settled', () => {
   it('creates no replica twice, even if the database is lost before the restart', async () => {
     const { code, stdout } = await demo('--exit-when-settled', '--json', '--forget-database');
     expect(code).toBe(0);
@@ -48,7 +48,7 @@ describe('template-hub demo --exit-when-settled', { timeout: 240_000 }, () => {
   });
 });
 
-describe('template-hub demo', { timeout: 240_000 }, () => {
+describe('template-hub demo', () => {
   it('reuses its state after a restart', async () => {
     const first = startHub(['demo', '--port', '0'], { folder: temp.folder });
     const [, url] = await first.waitFor(/GraphiQL +(http:\S+)\/graphql/);

@@ -1,7 +1,7 @@
 /** From a freshly installed cluster to a usable template, using only what `template-hub init` prints. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
 import { createSimulatedImage } from '../../../../src/simulator/images.ts';
 import { createSimulator } from '../../../../src/simulator/simulator.ts';
@@ -11,8 +11,6 @@ import { startFastClock } from '../../../support/idle-clock.ts';
 import { logIn, pasteCommands } from '../../../support/pveum.ts';
 import { createTempFolder, runHubInProcess, startHub } from '../../support.ts';
 import { startOnTerminal } from '../../terminal.ts';
-
-vi.setConfig({ testTimeout: 240_000 });
 
 const [enter, down] = ['\r', '\u001B[B'];
 const nodes = ['pve1', 'pve2', 'pve3'];
@@ -64,7 +62,7 @@ async function openStockCluster(version: string) {
     const [, url = ''] = await hub.waitFor(/^\{"url":"(.*)"\}$/);
     const listNodes = () =>
       listGuests().flatMap(({ name, node, template }) => (template && name === nameOn(node) ? node : []));
-    await expect.poll(() => listNodes().sort(), { timeout: 90_000 }).toEqual(nodes);
+    await expect.poll(() => listNodes().sort()).toEqual(nodes);
     return (...args: string[]) => runHubInProcess([...args, '--server', url], { folder });
   }
 

@@ -26,7 +26,7 @@ function hub(...args: string[]) {
   return runHubInProcess(args, temp);
 }
 
-describe('template-hub replicate', { timeout: 60_000 }, () => {
+describe('template-hub replicate', () => {
   it('pauses and resumes replication', async () => {
     const paused = await hub('replicate', 'pause', 'lab');
     expect(paused).toMatchObject({ code: 0, stderr: '' });
@@ -59,7 +59,7 @@ describe('template-hub cluster probe', () => {
   });
 });
 
-describe('template-hub replicate policy', { timeout: 90_000 }, () => {
+describe('template-hub replicate policy', () => {
   it('requests every policy field from the API', () => {
     for (const key of Object.keys(replicationPolicySchema.shape))
       expect(print(policyFields)).toMatch(new RegExp(`\\b${key}\\b`));
@@ -128,7 +128,7 @@ describe('template-hub replicate policy', { timeout: 90_000 }, () => {
   });
 });
 
-describe('template-hub webhook', { timeout: 90_000 }, () => {
+describe('template-hub webhook', () => {
   it('manages a webhook from creation to deletion', async () => {
     const events: string[] = [];
     const receiver = createServer((request, response) => {
@@ -200,7 +200,7 @@ function readPort(address: AddressInfo | string | null): number {
   return address.port;
 }
 
-describe('template-hub problem', { timeout: 60_000 }, () => {
+describe('template-hub problem', () => {
   it('acknowledges a problem until a date, and rejects an unknown key or a bad date', async () => {
     const acknowledge = (...args: string[]) => hub('problem', 'acknowledge', ...args);
     await hub('replicate', 'resume', 'lab');

@@ -15,7 +15,7 @@ beforeAll(async () => {
   await simulator.waitFor(/^lab {2}https:/);
   server = startHub(['serve', '--port', '0', '--json'], temp);
   url = (await server.waitFor(/^\{"url":"(.*)"\}$/))[1] ?? '';
-}, 120_000);
+});
 
 afterAll(async () => {
   for (const running of [server, simulator]) {
@@ -25,7 +25,7 @@ afterAll(async () => {
   temp.remove();
 });
 
-describe('template-hub replicate run', { timeout: 120_000 }, () => {
+describe('template-hub replicate run', () => {
   it.each([
     ['SIGINT', 130],
     ['SIGTERM', 143],
@@ -54,6 +54,6 @@ describe('template-hub replicate run', { timeout: 120_000 }, () => {
       const { stdout } = await runHubInProcess(['replicate', 'status', '--server', url, '--json'], temp);
       return z.array(z.unknown()).parse(JSON.parse(stdout))[0];
     };
-    await expect.poll(read, { timeout: 60_000 }).toMatchObject({ status: 'FINISHED', outcome: 'SUCCEEDED' });
+    await expect.poll(read).toMatchObject({ status: 'FINISHED', outcome: 'SUCCEEDED' });
   });
 });

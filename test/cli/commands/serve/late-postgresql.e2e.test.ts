@@ -17,7 +17,7 @@ beforeAll(async () => {
   url.password = 'hunter2';
   environment = { DATABASE_URL: url.href, OFFLINE: 'true', PORT: '0', LOG_FORMAT: 'json' };
   resume = await postgres.pause();
-}, 90_000);
+});
 
 afterAll(async () => {
   await postgres.stop();
@@ -32,9 +32,7 @@ async function read(port: string | undefined, path: string) {
 /** Captures the port and the reason from the log entry of a waiting server. */
 const waitingPattern = /"port":(\d+).*"msg":"(.*) Waiting for the database\."/;
 
-const longTimeout = { timeout: 60_000 };
-
-describe('template-hub serve', longTimeout, () => {
+describe('template-hub serve', () => {
   it('becomes ready only after PostgreSQL is available', async () => {
     const server = startHub(['serve'], { folder: temp.folder, environment });
     const [, port, reason] = await server.waitFor(waitingPattern);
@@ -86,7 +84,6 @@ async function listen(server: Server): Promise<string> {
 
 it.each(['stats', 'token list', 'migrate'])(
   '`template-hub %s` prints an actionable error if PostgreSQL is unreachable',
-  longTimeout,
   async (command) => {
     const { code, stdout, stderr } = await runHubInProcess(command.split(' '), {
       folder: temp.folder,

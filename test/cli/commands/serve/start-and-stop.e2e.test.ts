@@ -139,7 +139,7 @@ const launchers: readonly (readonly [string, string, readonly string[]])[] = [
 
 const shutdownTimedOut = /Shutdown timed out/;
 
-describe('SIGTERM', { timeout: 120_000 }, () => {
+describe('SIGTERM', () => {
   it.each(launchers)('stops the server gracefully when sent to %s', async (_name, command, args) => {
     const started = start(command, args);
     const url = await started.waitFor(listening);
@@ -177,7 +177,7 @@ async function startRequest(url: string) {
   return hanging;
 }
 
-describe('signal handling', { timeout: 120_000 }, () => {
+describe('signal handling', () => {
   it.each([
     ['SIGTERM', 'SIGTERM', 143],
     ['SIGTERM', 'SIGINT', 130],

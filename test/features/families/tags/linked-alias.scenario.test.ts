@@ -111,4 +111,4 @@ test('an alias follows promotions, revocations and rollbacks across a link', asy
   expect(await store.prisma.replicationStep.count({ where: { kind: 'REPLICA' } })).toBe(6);
   expect(simulator.state().clusters[1]?.counts.arrivals).toBe(2);
   expect(await store.prisma.template.count({ where: { integrity: 'VERIFIED' } })).toBe(10);
-}, 120_000);
+});

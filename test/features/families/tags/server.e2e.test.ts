@@ -47,7 +47,7 @@ beforeAll(async () => {
   hub = await createTemplateHub({ config, logger: createSilentLogger(), clock, folder: place.folder });
   ({ url } = await hub.start());
   await hub.replicator?.settled();
-}, 120_000);
+});
 afterAll(async () => {
   await hub.stop();
   await simulator.close();
@@ -73,28 +73,24 @@ function findTagged(tag: string): string[] {
     .toSorted();
 }
 
-test(
-  'promoting a version updates the channel tags without waiting for a scan',
-  { timeout: 60_000 },
-  async () => {
-    const promote = (version: string) =>
-      query(
-        `mutation { promoteVersion(input: { family: "template", version: "${version}", channel: "stable" }) { userErrors { code } } }`,
-      );
-    for (const version of ['9000', '9001']) {
-      expect(await promote(version)).toEqual({ data: { promoteVersion: { userErrors: [] } } });
-      await expect
-        .poll(() => findTagged('channel-stable'), { timeout: 20_000 })
-        .toEqual([`template-${version}`, `template-${version}-replica`]);
-    }
-    const reported = await query('{ templates(where: { vmid: { eq: 9001 } }) { nodes { tags state } } }');
-    expect(reported).toEqual({
-      data: { templates: { nodes: [{ tags: ['channel-latest', 'channel-stable'], state: 'PRESENT' }] } },
-    });
-  },
-);
+test('promoting a version updates the channel tags without waiting for a scan', async () => {
+  const promote = (version: string) =>
+    query(
+      `mutation { promoteVersion(input: { family: "template", version: "${version}", channel: "stable" }) { userErrors { code } } }`,
+    );
+  for (const version of ['9000', '9001']) {
+    expect(await promote(version)).toEqual({ data: { promoteVersion: { userErrors: [] } } });
+    await expect
+      .poll(() => findTagged('channel-stable'))
+      .toEqual([`template-${version}`, `template-${version}-replica`]);
+  }
+  const reported = await query('{ templates(where: { vmid: { eq: 9001 } }) { nodes { tags state } } }');
+  expect(reported).toEqual({
+    data: { templates: { nodes: [{ tags: ['channel-latest', 'channel-stable'], state: 'PRESENT' }] } },
+  });
+});
 
-test('a new tag policy applies to existing replicas', { timeout: 60_000 }, async () => {
+test('a new tag policy applies to existing replicas', async () => {
   const set = (tags: string) =>
     query(`mutation { setReplicationPolicy(input: { clusterId: "lab", policy: { tags: ${tags} } }) {
       policy { tags { copy add remove } } userErrors { field message } } }`);
@@ -116,18 +112,16 @@ test('a new tag policy applies to existing replicas', { timeout: 60_000 }, async
       setReplicationPolicy: { policy: { tags: { copy: null, add: ['copy'], remove: [] } }, userErrors: [] },
     },
   });
-  await expect
-    .poll(() => findTagged('copy'), { timeout: 20_000 })
-    .toEqual(['template-9000-replica', 'template-9001-replica']);
+  await expect.poll(() => findTagged('copy')).toEqual(['template-9000-replica', 'template-9001-replica']);
 });
 
-test('a failed tag update appears in the family warnings', { timeout: 60_000 }, async () => {
+test('a failed tag update appears in the family warnings', async () => {
   await simulator.simulator.control({ do: 'set-guest', vmid: 9000, config: { lock: 'backup' } });
   await query(
     'mutation { promoteVersion(input: { family: "template", version: "9000", channel: "next" }) { userErrors { code } } }',
   );
   const warnings = () => query('{ family(name: "template") { warnings } }');
-  await expect.poll(warnings, { timeout: 20_000 }).toEqual({
+  await expect.poll(warnings).toEqual({
     data: {
       family: {
         warnings: [expect.stringMatching(/^Failed to update the name or tags of template-9000 .*locked/)],

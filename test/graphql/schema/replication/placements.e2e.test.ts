@@ -52,7 +52,7 @@ describe.each(['sqlite', 'postgresql'] as const)('the GraphQL API on %s', (provi
     if (provider === 'postgresql') server = await startPostgres();
     hub = await startHub({ empty: true, databaseUrl: await server?.createDatabase('matrix') });
     await seedMatrix(hub.store);
-  }, 60_000);
+  });
   afterAll(async () => {
     await hub.close();
     await server?.stop();

@@ -34,44 +34,40 @@ function subscribe(runId: number, started: () => void): Promise<string> {
   });
 }
 
-test(
-  'the server delivers the final state of a 200-step run to 1,000 subscribers',
-  { timeout: 240_000 },
-  async () => {
-    const { prisma } = hub.store;
-    const [run] = await replicator.request({ clusterId: 'cluster1', trigger: 'MUTATION' });
-    if (!run) throw new TypeError('no run');
-    await prisma.replicationStep.createMany({
-      data: Array.from({ length: steps }, (_, index) => ({
-        runId: run.id,
-        clusterId: 'cluster1',
-        sourceVmid: 111,
-        targetNode: `pve${index}`,
-        method: 'SHARED_TARGET',
-        name: 'replica',
-        token: `token-${index}`,
-      })),
-    });
-    let started = 0;
-    const streams: Promise<string>[] = [];
-    // Connect in batches. The clients share this process, and the server drops those that send headers too
-    // late.
-    while (streams.length < subscribers) {
-      streams.push(...Array.from({ length: 250 }, () => subscribe(run.id, () => (started += 1))));
-      await expect.poll(() => started, { timeout: 60_000 }).toBe(streams.length);
-    }
-    for (let step = 0; step < steps; step += 1) {
-      await prisma.replicationStep.updateMany({ where: { token: `token-${step}` }, data: { phase: 'DONE' } });
-      await replicator.advance(run.id);
-    }
-    await replicator.finish(run.id, 'SUCCEEDED');
-    const last = (text: string) => text.trim().split('\n\n').slice(-2);
-    const ends = new Set((await Promise.all(streams)).map((text) => last(text).join('\n')));
-    expect(started).toBe(subscribers);
-    expect([...ends]).toHaveLength(1);
-    const [end = ''] = ends;
-    expect(end).toContain('"status":"FINISHED","outcome":"SUCCEEDED","stepsDone":200');
-    expect(end.match(/"phase":"DONE"/g)).toHaveLength(steps);
-    expect(end).toMatch(/event: complete/);
-  },
-);
+test('the server delivers the final state of a 200-step run to 1,000 subscribers', async () => {
+  const { prisma } = hub.store;
+  const [run] = await replicator.request({ clusterId: 'cluster1', trigger: 'MUTATION' });
+  if (!run) throw new TypeError('no run');
+  await prisma.replicationStep.createMany({
+    data: Array.from({ length: steps }, (_, index) => ({
+      runId: run.id,
+      clusterId: 'cluster1',
+      sourceVmid: 111,
+      targetNode: `pve${index}`,
+      method: 'SHARED_TARGET',
+      name: 'replica',
+      token: `token-${index}`,
+    })),
+  });
+  let started = 0;
+  const streams: Promise<string>[] = [];
+  // Connect in batches. The clients share this process, and the server drops those that send headers too
+  // late.
+  while (streams.length < subscribers) {
+    streams.push(...Array.from({ length: 250 }, () => subscribe(run.id, () => (started += 1))));
+    await expect.poll(() => started).toBe(streams.length);
+  }
+  for (let step = 0; step < steps; step += 1) {
+    await prisma.replicationStep.updateMany({ where: { token: `token-${step}` }, data: { phase: 'DONE' } });
+    await replicator.advance(run.id);
+  }
+  await replicator.finish(run.id, 'SUCCEEDED');
+  const last = (text: string) => text.trim().split('\n\n').slice(-2);
+  const ends = new Set((await Promise.all(streams)).map((text) => last(text).join('\n')));
+  expect(started).toBe(subscribers);
+  expect([...ends]).toHaveLength(1);
+  const [end = ''] = ends;
+  expect(end).toContain('"status":"FINISHED","outcome":"SUCCEEDED","stepsDone":200');
+  expect(end.match(/"phase":"DONE"/g)).toHaveLength(steps);
+  expect(end).toMatch(/event: complete/);
+});

@@ -8,6 +8,7 @@ import { createSchema } from '../../../../src/graphql/schema/index.ts';
 import { createServerState, type ServerState } from '../../../../src/graphql/server-state.ts';
 import { systemClock as clock } from '../../../../src/lib/clock.ts';
 import { startHub, type StartedHub } from '../../../server/start-hub.ts';
+import { waitUntil } from '../../../support/time-limit.ts';
 import { watchStatements } from '../../../support/watch-statements.ts';
 
 let hub: StartedHub;
@@ -48,10 +49,10 @@ async function countReads(work: () => Promise<unknown>): Promise<number> {
   return reads;
 }
 
-test('500 identical activity subscriptions share their database queries', { timeout: 60_000 }, async () => {
+test('500 identical activity subscriptions share their database queries', async () => {
   const rename = (name: string) => async () => {
     await hub.store.prisma.cluster.update({ where: { id: 'cluster1' }, data: { name, status: 'ONLINE' } });
-    await vi.waitUntil(() => streams.every((stream) => stream.read().includes(name)), { timeout: 20_000 });
+    await waitUntil(() => streams.every((stream) => stream.read().includes(name)));
   };
   const streams = [await openStream('')];
   const forOne = await countReads(rename('single subscriber'));

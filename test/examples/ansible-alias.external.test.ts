@@ -118,4 +118,4 @@ test('Ansible clones the stable image on every node after a promotion and after 
   expect(await cloneEverywhere('promoted')).toEqual(nodes.map((node) => `${node} image-9001`));
   await administer('rollbackChannel(input: { family: "template", channel: "stable" })');
   expect(await cloneEverywhere('restored')).toEqual(nodes.map((node) => `${node} image-9000`));
-}, 240_000);
+});

@@ -4,6 +4,7 @@ import { isUnchanged, type TableVersions } from '../../src/store/revision.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
 import { startPgbouncer, type Pgbouncer } from '../support/pgbouncer.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
+import { waitUntil } from '../support/time-limit.ts';
 
 const ignoring = 'ignore_startup_parameters = statement_timeout,idle_in_transaction_session_timeout';
 
@@ -26,7 +27,7 @@ afterAll(async () => {
 async function expectFresh(store: Store, other: Store): Promise<void> {
   const read = () => store.revision.current();
   const isNew = (before: TableVersions) => !isUnchanged(['templates'], before, read());
-  const settle = () => vi.waitUntil(() => read() === read(), { timeout: 10_000 });
+  const settle = () => waitUntil(() => read() === read());
   for (let vmid = 100; vmid < 103; vmid += 1) {
     await settle();
     const before = read();
@@ -36,7 +37,7 @@ async function expectFresh(store: Store, other: Store): Promise<void> {
     expect(isNew(before)).toBe(true);
     const quiet = read();
     await other.prisma.template.create({ data: { name: 'another’s', vmid: vmid + 100 } });
-    await vi.waitUntil(() => isNew(quiet), { timeout: 1_000 });
+    await waitUntil(() => isNew(quiet));
   }
 }
 

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import got from 'got';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { Secret } from '../../src/config/secret.ts';
 import { createTempFolder } from '../cli/support.ts';
 import { openDashboard } from '../dashboard/support/open-dashboard.ts';
@@ -13,6 +13,7 @@ import { startHub } from '../server/start-hub.ts';
 import { createKeyPair } from '../support/certificates.ts';
 import { findProgram } from '../support/find-program.ts';
 import { reservePort } from '../support/reserve-port.ts';
+import { waitFor } from '../support/time-limit.ts';
 
 const example = readFileSync(join(import.meta.dirname, '../../examples/deploy/nginx.conf'), 'utf8');
 const client = got.extend({
@@ -49,7 +50,7 @@ async function startNginx(url: URL, upstream: string): Promise<void> {
     await exited;
     temp.remove();
   });
-  await vi.waitFor(() => client(new URL('livez', url)), { timeout: 15_000 });
+  await waitFor(() => client(new URL('livez', url)));
 }
 
 test.each([{ trustProxy }, {}])(
@@ -76,7 +77,7 @@ test('a session passes the origin check on a non-default port without PUBLIC_URL
   expect((await client(session, { headers: { cookie, origin: url.origin } })).statusCode).toBe(200);
 });
 
-test('the dashboard works under a sub-path, from sign-in to sign-out', { timeout: 120_000 }, async () => {
+test('the dashboard works under a sub-path, from sign-in to sign-out', async () => {
   const url = await reserveUrl('/hub/');
   const config = { publicUrl: url.href, trustProxy, apiToken: new Secret(apiToken) };
   const dashboard = await openDashboard({ world: 'small', config });
@@ -85,7 +86,7 @@ test('the dashboard works under a sub-path, from sign-in to sign-out', { timeout
   const page = await dashboard.open('/clusters/small', { ignoreHTTPSErrors: true });
   await page.getByLabel('Token').fill(apiToken);
   await page.getByRole('button', { name: 'Sign in' }).click();
-  await expect.poll(() => page.locator('.connection').innerText(), { timeout: 20_000 }).toBe('Live');
+  await expect.poll(() => page.locator('.connection').innerText()).toBe('Live');
   await page.getByRole('button', { name: 'Pause replication' }).click();
   await page.getByText('by API_TOKEN').first().waitFor();
 

@@ -110,9 +110,7 @@ ${inspect}`,
   return output.split('---\n').map((text): unknown => parse(text));
 }
 
-const slow = { timeout: 180_000 };
-
-test('unquoted modes and booleans have the effect that cloud-init gives them', slow, () => {
+test('unquoted modes and booleans have the effect that cloud-init gives them', () => {
   const cloudConfig = readFileSync(new URL('../../../data/cloud-config.yaml', import.meta.url), 'utf8');
   const expected = {
     '/etc/course': '750',
@@ -131,52 +129,45 @@ account course; account auditor; contains ^auditor '/etc/sudoers.d/*'`;
   expect(buildAndClone({ cloudConfig }, inspect)).toEqual([expected, expected]);
 });
 
-test(
-  "the password and the apt settings survive a clone's first boot, and ciuser is the only user",
-  slow,
-  () => {
-    const cloudConfig = {
-      password: 'change-me',
-      chpasswd: { expire: false },
-      ssh_pwauth: true,
-      apt: {
-        http_proxy: 'http://127.0.0.1:3142',
-        conf: 'APT::Install-Recommends "0"; // it\'s smaller\n',
-        primary: [{ arches: ['default'], uri: 'http://127.0.0.1/mirror' }],
-      },
-    };
-    const inspect = `account admin; account debian; contains ^debian '/etc/sudoers.d/*'
+test("the password and the apt settings survive a clone's first boot, and ciuser is the only user", () => {
+  const cloudConfig = {
+    password: 'change-me',
+    chpasswd: { expire: false },
+    ssh_pwauth: true,
+    apt: {
+      http_proxy: 'http://127.0.0.1:3142',
+      conf: 'APT::Install-Recommends "0"; // it\'s smaller\n',
+      primary: [{ arches: ['default'], uri: 'http://127.0.0.1/mirror' }],
+    },
+  };
+  const inspect = `account admin; account debian; contains ^debian '/etc/sudoers.d/*'
 contains 3142 /etc/apt/apt.conf.d/90cloud-init-aptproxy; contains Recommends /etc/apt/apt.conf.d/94cloud-init-config
 contains 127.0.0.1/mirror '/etc/apt/sources.list /etc/apt/sources.list.d/*'
 contains '^PasswordAuthentication yes' '/etc/ssh/sshd_config /etc/ssh/sshd_config.d/*'
 contains change-me '/etc/cloud/cloud.cfg.d/*'`;
-    const present = expect.stringMatching(/^[1-9]/);
-    const expected = {
-      admin: '1000 P',
-      debian: '',
-      '^debian': '0',
-      3142: '1',
-      Recommends: '1',
-      '127.0.0.1/mirror': present,
-      '^PasswordAuthentication yes': present,
-      'change-me': '0',
-    };
+  const present = expect.stringMatching(/^[1-9]/);
+  const expected = {
+    admin: '1000 P',
+    debian: '',
+    '^debian': '0',
+    3142: '1',
+    Recommends: '1',
+    '127.0.0.1/mirror': present,
+    '^PasswordAuthentication yes': present,
+    'change-me': '0',
+  };
 
-    expect(buildAndClone({ cloudConfig, options: { ciuser: 'admin' } }, inspect)).toEqual([
-      expected,
-      expected,
-    ]);
-  },
-);
+  expect(buildAndClone({ cloudConfig, options: { ciuser: 'admin' } }, inspect)).toEqual([expected, expected]);
+});
 
-test('a template has no user unless the recipe asks for one', slow, () => {
+test('a template has no user unless the recipe asks for one', () => {
   expect(buildAndClone({ cloudConfig: { runcmd: ['true'] } }, 'account debian')).toEqual([
     { debian: '' },
     { debian: '1000 L' },
   ]);
 });
 
-test("cloud-init renders the build's address for the VM's network device", slow, () => {
+test("cloud-init renders the build's address for the VM's network device", () => {
   const options = { net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0', nameserver: '127.0.5.2 127.0.5.3' };
   const buildAddress = 'ip=127.0.5.10/24,gw=127.0.5.1';
   const cwd = createInput(
