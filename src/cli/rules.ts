@@ -1,21 +1,14 @@
-/** Reads, edits and converts rules in the format of the clusters file: policies, link rules and families. */
+/** Reads, edits and converts rules in the format of the clusters file: policies and families. */
 import { resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { readTextFile } from '../config/text-file.ts';
+import { replicationPolicySchema, type ReplicationPolicy } from '../features/replication/index.ts';
 import { rereadCloudConfigs } from '../lib/cloud-config.ts';
 import { describeError } from '../lib/hub-error.ts';
 import type { CliContext } from './context.ts';
 import { CommandFailed, UsageError } from './errors.ts';
-
-export interface RuleFormat<Rules> {
-  readonly schema: z.ZodType<Rules>;
-  /** The name of the rules in messages, such as `policy`. */
-  readonly subject: string;
-  /** Path of the page that lists the settings. */
-  readonly guide: string;
-}
 
 /**
  * Applies changes such as `limits.perCluster=2`, or replaces the rules with those in a file. Values are YAML,
@@ -24,21 +17,26 @@ export interface RuleFormat<Rules> {
  * @throws {UsageError} If a change is not in `key=value` form, or unless exactly one kind of edit is given.
  * @throws {CommandFailed} `INVALID_POLICY`, listing every validation issue.
  */
-export async function editRules<Rules>(
-  { schema, subject, guide }: RuleFormat<Rules>,
-  { current, changes, file }: { current: Rules; changes: readonly string[]; file?: string },
+export async function editPolicy(
+  { current, changes, file }: { current: ReplicationPolicy; changes: readonly string[]; file?: string },
   context: CliContext,
-): Promise<Rules> {
+): Promise<ReplicationPolicy> {
   if ((changes.length === 0) === (file === undefined))
-    throw new UsageError(`Specify either key=value changes or the complete ${subject} with --file.`);
-  const result = schema.safeParse(
+    throw new UsageError('Specify either key=value changes or the complete policy with --file.');
+  const result = replicationPolicySchema.safeParse(
     file === undefined
-      ? changes.reduce<unknown>((rules, change) => applyChange(schema, rules, change), current)
+      ? changes.reduce<unknown>(applyChange, current)
       : await readRulesFile(file, 'INVALID_POLICY', context),
   );
   if (result.success) return result.data;
-  const issues = result.error.issues.map(({ path, message }) => `  ${path.join('.') || subject}: ${message}`);
-  const lines = [`Invalid ${subject}:`, ...issues, `See ${guide} for the available settings.`];
+  const issues = result.error.issues.map(
+    ({ path, message }) => `  ${path.join('.') || 'policy'}: ${message}`,
+  );
+  const lines = [
+    'Invalid policy:',
+    ...issues,
+    'See docs/reference/replication.md for the available settings.',
+  ];
   throw new CommandFailed('INVALID_POLICY', lines.join('\n'), { cause: result.error });
 }
 
@@ -61,7 +59,7 @@ export async function readRulesFile(
   return parseYaml(contents, file === '-' ? 'The input' : file, syntaxCode) ?? {};
 }
 
-function applyChange(schema: z.ZodType, rules: unknown, change: string): unknown {
+function applyChange(rules: unknown, change: string): unknown {
   const [, key, source] = /^([\w.*-]+)=(.*)$/s.exec(change) ?? [];
   if (key === undefined || source === undefined)
     throw new UsageError(`Invalid change "${change}". Use key=value, such as outdated=keep.`);
@@ -70,7 +68,7 @@ function applyChange(schema: z.ZodType, rules: unknown, change: string): unknown
   // YAML would read a pattern or cron expression that starts with "*" as an alias.
   const value = source.startsWith('*') ? source : parseYaml(source, `The value of ${key}`, 'INVALID_POLICY');
   const changed = setAtPath(rules, path, value);
-  const needsList = schema
+  const needsList = replicationPolicySchema
     .safeParse(changed)
     .error?.issues.some(
       (issue) => issue.code === 'invalid_type' && issue.expected === 'array' && issue.path.join('.') === key,

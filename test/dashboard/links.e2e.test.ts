@@ -12,7 +12,9 @@ describe('links in the dashboard', () => {
     dashboard = await openDashboard({
       world: worldSchema.parse(await readSites()),
       config: {
-        links: [{ ...link, token: new Secret(link.token.reveal()), rules: {} }],
+        links: [
+          { ...link, token: new Secret(link.token.reveal()), rules: { bandwidthLimit: 1536, bridge: 'lan' } },
+        ],
         replicateAtStart: false,
       },
     });
@@ -31,22 +33,13 @@ describe('links in the dashboard', () => {
     expect(dashboard.violations).toEqual([]);
   });
 
-  test('can have their rules saved and reset', async () => {
+  test('show their rules and can be paused and resumed', async () => {
     const page = await dashboard.open('/links');
-    const sheet = page.getByRole('dialog');
-    await page.getByRole('button', { name: 'Edit rules' }).click();
-    await sheet.getByLabel('Excluded templates').fill('old-*');
-    await sheet.getByLabel('Bridge mappings').fill('vmbr0 = vmbr1');
-    await sheet.getByLabel('Bandwidth (MiB/s)').fill('1.5');
-    await sheet.getByRole('button', { name: 'Save rules' }).click();
-    await page.getByText('All originals except old-*').waitFor();
-    const query = '{ links { bandwidthLimit bridge { source target } } }';
-    const response = await page.request.post(`${dashboard.url}/graphql`, { data: { query } });
-    expect(await response.json()).toMatchObject({
-      data: { links: [{ bandwidthLimit: 1536, bridge: [{ source: 'vmbr0', target: 'vmbr1' }] }] },
-    });
-    await page.getByRole('button', { name: 'Reset rules' }).click();
-    await sheet.getByRole('button', { name: 'Reset rules' }).click();
-    await page.getByText('All originals', { exact: true }).waitFor();
+    await page.getByRole('button', { name: 'Pause' }).click();
+    await page.getByText('Paused', { exact: true }).waitFor();
+    await page.getByRole('button', { name: 'Resume' }).click();
+    await page.getByText('Enabled', { exact: true }).waitFor();
+    await page.getByRole('button', { name: 'View rules' }).click();
+    expect(await page.getByRole('dialog').innerText()).toMatch(/\* → lan[^]*1\.5 MiB\/s/);
   });
 });

@@ -2,22 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
-
-test('link rules can be previewed, changed and reset', async () => {
-  const scenario = await openScenario('link', { links: [{ ...labToEdge, concurrency: 3 }] });
-  const rules = (verb: string, ...args: string[]) =>
-    scenario.hubJson('link', 'rules', verb, 'lab', 'edge', ...args);
-  expect(await rules('set', 'templates.exclude.vmids=9000', '--dry-run')).toMatchObject({
-    plan: { lines: [{ state: 'EXCLUDED' }] },
-  });
-  const original = await rules('show');
-  expect(original).toMatchObject({ storedAt: null });
-  expect(await rules('set', 'storage=ceph', 'outdated=keep')).toMatchObject({
-    rules: { concurrency: 3, storage: { '*': 'ceph' }, outdated: 'keep' },
-  });
-  expect(await rules('reset')).toEqual(original);
-});
+import { familyOf, openScenario } from './support/scenario.ts';
 
 test('a list setting accepts a single value but requires brackets around multiple values', async () => {
   const scenario = await openScenario('three');

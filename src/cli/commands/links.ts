@@ -8,13 +8,27 @@ import { createTable } from '../output/table.ts';
 import { commandLine, createNote, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 import { describeLinkPlan, formatLinkName, linkPlanFields, type LinkPlanView } from './link-plan.ts';
-import { registerLinkRules } from './link-rules.ts';
 
 interface PlanOptions extends ApiOptions {
   readonly from?: string;
   readonly to?: string;
   readonly all?: boolean;
 }
+
+const pauseCommands = [
+  {
+    name: 'pause',
+    description: 'stop planning transfers over a link until it is resumed',
+    document: graphql(mutation('pauseLink', 'link { fromClusterId toClusterId paused }')),
+    done: 'Paused',
+  },
+  {
+    name: 'resume',
+    description: 'resume a paused link',
+    document: graphql(mutation('resumeLink', 'link { fromClusterId toClusterId paused }')),
+    done: 'Resumed',
+  },
+];
 
 export function registerLink(program: Command, context: CliContext): void {
   const group = program.command('link').description('manage cross-cluster replication links');
@@ -37,7 +51,19 @@ export function registerLink(program: Command, context: CliContext): void {
       .command('check')
       .description("check each link's endpoints, privileges and storages without copying templates"),
   ).action((options: PlanOptions) => checkLinks(options, context));
-  registerLinkRules(group, context);
+  for (const { name, description, document, done } of pauseCommands) {
+    const command = group.command(name).description(description);
+    addApiOptions(
+      command.argument('<from>', 'source cluster ID').argument('<to>', 'target cluster ID'),
+    ).action(async (fromClusterId: string, toClusterId: string, options: ApiOptions) => {
+      const input = { fromClusterId, toClusterId };
+      const { link } = await withApi(options, { ...context, needsClusters: true }, (api) =>
+        mutate(api, document, input),
+      );
+      if (options.json) writeJson(context.stdout, link);
+      else writeBlocks(context, [`${done} the link ${formatLinkName(input)}.`]);
+    });
+  }
 }
 
 function addLinkFilterOptions(command: Command): Command {
@@ -80,6 +106,7 @@ const linksDocument = graphql(`
     links {
       fromClusterId
       toClusterId
+      paused
       endpoints
       copies {
         vmid
@@ -98,16 +125,17 @@ const linksDocument = graphql(`
 /** Formats links as a table, with warnings about leftover guests that need manual cleanup. */
 function describeLinks(links: ResultOf<typeof linksDocument>['links']): Block[] {
   if (links.length === 0) return ['No links are configured. See docs/guides/cross-cluster-replication.md.'];
-  const rows = links.map(({ fromClusterId, toClusterId, endpoints, copies, transfers }) => [
+  const rows = links.map(({ fromClusterId, toClusterId, paused, endpoints, copies, transfers }) => [
     fromClusterId,
     toClusterId,
+    paused ? 'paused' : 'enabled',
     endpoints.join(', '),
     copies.length,
     transfers.length,
   ]);
   const left = new Set(links.flatMap(({ leftovers }) => leftovers.flatMap(({ reason }) => reason ?? [])));
   return [
-    createTable(['from', 'to', 'endpoints', 'copies', 'in progress'], rows),
+    createTable(['from', 'to', 'state', 'endpoints', 'copies', 'in progress'], rows),
     ...[...left].map((reason) => createNote(styled('yellow', '!'), reason)),
   ];
 }

@@ -164,10 +164,8 @@ export async function readLinkGaps({ prisma, scope }: CoverageStore, versionId?:
     select: { ...originalColumns, version: { select: { id: true, familyId: true, retiredAt: true } } },
   });
   const byCluster = Map.groupBy(originals, ({ clusterId }) => clusterId);
-  return links.flatMap(({ fromId, toId, rules, fileRules }): Gap[] => {
-    const link =
-      linkSelection.safeParse(JSON.parse(rules ?? 'null')).data ??
-      linkSelection.parse(JSON.parse(fileRules ?? '{}'));
+  return links.flatMap(({ fromId, toId, storedAt, fileRules }): Gap[] => {
+    const link = linkSelection.parse(JSON.parse(fileRules ?? '{}'));
     const { include, exclude } = link.templates;
     const transferred = new Set(byCluster.get(toId)?.map(({ buildId }) => buildId));
     const ids = (byCluster.get(fromId) ?? [])
@@ -176,9 +174,10 @@ export async function readLinkGaps({ prisma, scope }: CoverageStore, versionId?:
       .map((row) => ({ ...row, tags: splitNames(row.tags), pool: row.pool ?? undefined }))
       .filter((row) => !matchesSelector(exclude, row) && (!include || matchesSelector(include, row)))
       .map(({ id }) => id);
-    const reason = link.paused
-      ? `The link from cluster ${fromId} is paused`
-      : `The link from cluster ${fromId} has not transferred the version yet (see: template-hub link plan)`;
+    const reason =
+      link.paused || storedAt !== null
+        ? `The link from cluster ${fromId} is paused`
+        : `The link from cluster ${fromId} has not transferred the version yet (see: template-hub link plan)`;
     const copies = (byCluster.get(toId) ?? []).filter(
       ({ sourceClusterId, version }) =>
         sourceClusterId === fromId && (versionId === undefined || version?.id === versionId),

@@ -4,9 +4,7 @@ import { maxLength } from '../../lib/validation.ts';
 import type { NetworkDevice } from '../../proxmox/guests/host-requirements.ts';
 import { replicationPolicySchema } from '../replication/index.ts';
 
-/**
- * Connection settings for a link's target. They include a secret, so they come only from the clusters file.
- */
+/** Connection settings for a link's target. */
 export interface LinkAccess {
   /** The ID of the source cluster. */
   readonly from: string;
@@ -19,10 +17,7 @@ export interface LinkAccess {
 }
 
 /** A connection that replicates original templates from one cluster to another. */
-export interface Link extends LinkAccess, Readonly<LinkRules> {
-  /** When the rules were set through the API. Undefined if the rules from the clusters file apply. */
-  readonly storedAt?: Date;
-}
+export type Link = LinkAccess & Readonly<z.output<typeof linkRulesSchema>>;
 
 /** Maps a storage or bridge name in the source cluster to its name in the target cluster. */
 export function mapName(map: Readonly<Record<string, string>>, name: string): string {
@@ -40,7 +35,7 @@ const nameMap = z
 const { paused, templates, bandwidthLimit, schedule, quietHours, timezone, outdated } =
   replicationPolicySchema.shape;
 
-/** Validates the rules of a link, whether they come from the clusters file or the API. */
+/** Validates the rules of a link in the clusters file. */
 export const linkRulesSchema = z.strictObject({
   paused,
   templates,
@@ -59,8 +54,6 @@ export const linkRulesSchema = z.strictObject({
   /** What to do with a copy whose original has changed: replace it or keep it. */
   outdated,
 });
-
-export type LinkRules = z.output<typeof linkRulesSchema>;
 
 /** Returns the network devices with the bridges that they use in the link's target cluster. */
 export function mapNetworkDevices(

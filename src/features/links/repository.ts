@@ -1,24 +1,17 @@
-import type { LinkState } from '../../../prisma/generated/sqlite/client.ts';
 import { JobError } from '../../jobs/index.ts';
+import { HubError } from '../../lib/hub-error.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import type { Database } from '../../store/database.ts';
-import { parseRules } from '../replication/index.ts';
 import type { LinkContext } from './context.ts';
-import { linkRulesSchema, type Link, type LinkRules } from './link.ts';
+import { linkRulesSchema, type Link } from './link.ts';
 
-type ReadContext = Pick<LinkContext, 'links' | 'store' | 'logger'>;
-
-/**
- * Returns the links with their effective rules. Rules set through the API replace those from the clusters
- * file, except that a pause in either place applies.
- */
-export async function readLinks({ links, store, logger }: ReadContext): Promise<Link[]> {
-  const states = await store.prisma.linkState.findMany({ where: { rules: { not: null } } });
-  return links.map((link) => {
-    const state = states.find(({ fromId, toId }) => fromId === link.from && toId === link.to);
-    const rules = state && parseStored(state, logger);
-    return rules ? { ...applyRules(link, rules), storedAt: state.storedAt ?? undefined } : link;
-  });
+/** Returns the links of the clusters file. A link is paused if the file or the database says so. */
+export async function readLinks({ links, store }: Pick<LinkContext, 'links' | 'store'>): Promise<Link[]> {
+  const paused = await store.prisma.linkState.findMany({ where: { storedAt: { not: null } } });
+  return links.map((link) => ({
+    ...link,
+    paused: link.paused || paused.some(({ fromId, toId }) => fromId === link.from && toId === link.to),
+  }));
 }
 
 /**
@@ -34,7 +27,7 @@ export async function recordConfiguredLinks(
     await linkState.findMany({ where: { fromId: { in: [...clusterIds] }, fileRules: { not: null } } }),
   );
   for (const link of links) {
-    const fileRules = JSON.stringify(parseRules(linkRulesSchema, link.rules));
+    const fileRules = JSON.stringify(linkRulesSchema.parse(link.rules));
     const stored = [...obsolete].find(({ fromId, toId }) => fromId === link.from && toId === link.to);
     if (stored) obsolete.delete(stored);
     if (stored?.fileRules === fileRules) continue;
@@ -43,25 +36,6 @@ export async function recordConfiguredLinks(
   }
   for (const { fromId, toId } of obsolete)
     await linkState.updateMany({ where: { fromId, toId }, data: { fileRules: null } });
-}
-
-/** Replaces the rules of a configured link, keeping its connection settings and paused state. */
-function applyRules({ from, to, token, fingerprint, endpoints, paused }: Link, rules: LinkRules): Link {
-  return { from, to, token, fingerprint, endpoints, ...rules, paused: paused || rules.paused };
-}
-
-function parseStored(
-  { fromId, toId, rules }: LinkState,
-  logger: ReadContext['logger'],
-): LinkRules | undefined {
-  const parsed = linkRulesSchema.safeParse(JSON.parse(rules ?? '{}'));
-  if (parsed.success) return parsed.data;
-  const issues = parsed.error.issues;
-  logger.warn(
-    { from: fromId, to: toId, issues },
-    'The stored link rules are invalid; using the rules from the clusters file',
-  );
-  return undefined;
 }
 
 /** Returns the unique key of the database row that stores a link's state. */
@@ -99,44 +73,25 @@ export interface LinkKey {
 }
 
 /**
- * Stores link rules that override the clusters file from the next run onwards. Connection settings are
- * unaffected.
+ * Pauses or resumes a link from the next run onwards.
  *
- * @throws {InvalidPolicyError} If the rules are invalid.
- * @throws {JobError} `CLUSTER_NOT_FOUND`
+ * @throws {HubError} `CLUSTER_NOT_FOUND`, or `INVALID_INPUT` to resume a link that the clusters file pauses.
  */
-export async function setRules(context: LinkContext, key: LinkKey, input: unknown): Promise<Link> {
-  const changed = await previewRules(context, key, input);
-  const storedAt = new Date(context.clock.now());
-  const { from: fromId, to: toId } = key;
-  const rules = JSON.stringify(parseRules(linkRulesSchema, input));
+export async function setPaused(context: LinkContext, key: LinkKey, paused: boolean): Promise<Link> {
+  const link = findLink(context.links, key);
+  if (link.paused && !paused) {
+    const message = `Cannot resume the link from ${key.from} to ${key.to}: it is paused in the clusters file. Remove "paused: true" from the link there.`;
+    throw new HubError('INVALID_INPUT', message);
+  }
+  const where = toLinkStateKey(key);
+  const state = { storedAt: paused ? new Date(context.clock.now()) : null };
   await context.store.prisma.linkState.upsert({
-    where: toLinkStateKey(key),
-    create: { fromId, toId, rules, storedAt },
-    update: { rules, storedAt },
+    where,
+    create: { ...where.fromId_toId, ...state },
+    update: state,
   });
-  context.logger.info({ from: fromId, to: toId, rules }, 'Saved link rules');
-  return { ...changed, storedAt };
-}
-
-/** Returns the link with the rules applied, without storing them. Throws the same errors as `setRules`. */
-export async function previewRules(context: LinkContext, key: LinkKey, input: unknown): Promise<Link> {
-  return applyRules(findLink(context.links, key), parseRules(linkRulesSchema, input));
-}
-
-/**
- * Deletes the stored rules, so that those from the clusters file apply again.
- *
- * @throws {JobError} `CLUSTER_NOT_FOUND`
- */
-export async function resetRules(context: LinkContext, key: LinkKey): Promise<Link> {
-  const configured = findLink(context.links, key);
-  const { count } = await context.store.prisma.linkState.updateMany({
-    where: { fromId: key.from, toId: key.to, rules: { not: null } },
-    data: { rules: null, storedAt: null },
-  });
-  if (count > 0) context.logger.info({ ...key }, 'Reset the link rules to the values in the clusters file');
-  return configured;
+  context.logger.info({ ...key }, paused ? 'Paused the link' : 'Resumed the link');
+  return { ...link, paused };
 }
 
 function findLink(links: readonly Link[], key: LinkKey): Link {

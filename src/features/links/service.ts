@@ -2,31 +2,16 @@ import { confirmLinkedCluster, observeLinkedCluster, type LinkContext } from './
 import type { Link } from './link.ts';
 import { loadLinkPlan, type LinkPlanResult } from './plan-loader.ts';
 import { checkLinkEndpoints } from './plan/privileges.ts';
-import {
-  filterLinks,
-  previewRules,
-  readLinks,
-  resetRules,
-  setRules,
-  type LinkFilter,
-  type LinkKey,
-} from './repository.ts';
+import { filterLinks, readLinks, setPaused, type LinkFilter, type LinkKey } from './repository.ts';
 
-/**
- * Lists, plans and configures links. Methods throw `JobError` (`CLUSTER_NOT_FOUND`) for an unknown link and
- * `InvalidPolicyError` for invalid rules.
- */
+/** Lists, plans and pauses links. Methods throw `JobError` (`CLUSTER_NOT_FOUND`) for an unknown link. */
 export interface LinkService {
-  /** Lists the links with their effective rules, in the order of the clusters file. */
+  /** Lists the links in the order of the clusters file. */
   list(): Promise<readonly Link[]>;
   /** Computes the plans of the matching links without starting any transfer. */
   plan(filter: LinkFilter): Promise<readonly LinkPlanResult[]>;
-  /** Stores rules that replace those from the clusters file. */
-  set(key: LinkKey, rules: unknown): Promise<Link>;
-  /** Previews the link and its plan under the given rules, without storing the rules. */
-  preview(key: LinkKey, rules: unknown): Promise<{ readonly link: Link; readonly plan: LinkPlanResult }>;
-  /** Restores the rules from the clusters file. */
-  reset(key: LinkKey): Promise<Link>;
+  /** Pauses or resumes a link. A pause in the clusters file cannot be ended here. */
+  setPaused(key: LinkKey, paused: boolean): Promise<Link>;
 }
 
 export function createLinkService(context: LinkContext): LinkService {
@@ -38,12 +23,7 @@ export function createLinkService(context: LinkContext): LinkService {
   return {
     list: () => readLinks(context),
     plan: async (filter) => Promise.all(filterLinks(await readLinks(context), filter).map(plan)),
-    set: (key, rules) => setRules(context, key, rules),
-    preview: async (key, rules) => {
-      const link = await previewRules(context, key, rules);
-      return { link, plan: await plan(link) };
-    },
-    reset: (key) => resetRules(context, key),
+    setPaused: (key, paused) => setPaused(context, key, paused),
   };
 }
 

@@ -55,7 +55,7 @@ export {
 } from './policy/replica-tags.ts';
 export { findNodeExclusion, matchesSelector, type SelectableTemplate } from './policy/selection.ts';
 export { findNextRunTime, findQuietEnd } from './policy/timing.ts';
-export { InvalidPolicyError, parseRules, validatePolicy } from './policy/validation.ts';
+export { InvalidPolicyError, validatePolicy } from './policy/validation.ts';
 export { readRunWaits, type RunWait } from './run-waits.ts';
 export {
   createReplicationRuntime,

@@ -184,7 +184,7 @@ interface MutationOptions<Args extends InputFieldMap, Result> {
   readonly args: Args;
   readonly description: string;
   run(args: InputShapeFromFields<Args>, context: GraphqlContext): Promise<NoInfer<Result>>;
-  /** Returns the input path of an issue in a policy or in link rules. Each issue becomes one user error. */
+  /** Returns the input path of an issue in a policy. Each issue becomes one user error. */
   readonly locateIssue?: (path: readonly string[], args: InputShapeFromFields<Args>) => readonly string[];
 }
 

@@ -1,5 +1,4 @@
 import { afterEach, expect, test } from 'vitest';
-import { InvalidPolicyError } from '../../../src/features/replication/policy/validation.ts';
 import type { TestEnvironment, TestServer } from '../../support/environment/environment.ts';
 import { northToSouth, openSites, pick } from './support/two-sites.ts';
 
@@ -10,7 +9,6 @@ afterEach(async () => {
 });
 
 const hour = 60 * 60_000;
-const name = { from: 'north', to: 'south' };
 
 function arrivals({ simulator }: TestEnvironment): number | undefined {
   return simulator.state().clusters[1]?.counts.arrivals;
@@ -22,12 +20,6 @@ async function runReplication(open: TestEnvironment, { replicator }: TestServer)
   await open.drive(replicator.finished(run?.id ?? 0));
 }
 
-/** Replaces the link rules. */
-async function set(open: TestEnvironment, { links }: TestServer, rules: unknown): Promise<void> {
-  if (!links) throw new Error('expected a link service');
-  await open.drive(links.set(name, rules));
-}
-
 /** Returns the simulated UTC time as `HH:MM`, offset by `hours`. */
 function timeIn({ clock }: TestEnvironment, hours: number): string {
   return new Date(clock.now() + hours * hour).toISOString().slice(11, 16);
@@ -36,19 +28,18 @@ function timeIn({ clock }: TestEnvironment, hours: number): string {
 test('a link starts one run at each scheduled time', async () => {
   // Polling at the default interval for seven simulated hours would dominate the run time.
   const intervals = { pollMs: 120_000 };
-  const open = await openSites({ links: [northToSouth({ templates: pick('debian-12') })], intervals });
+  const links = [northToSouth({ templates: pick('debian-12') })];
+  const open = await openSites({ links, intervals });
   environment = open;
   const [hours, minutes] = timeIn(open, 6).split(':').map(Number);
   const later = northToSouth({ schedule: `${minutes} ${hours} * * *` });
   const server = open.boot();
   await open.settle(server);
   expect(arrivals(open)).toBe(1);
-  const { schedule, storage, bridge } = later;
   // The new schedule has no recorded slot yet, so the first run uses one.
-  const rules = { schedule, storage, bridge, templates: { include: { names: ['debian-12'] } } };
-  await set(open, server, rules);
+  links[0] = { ...later, templates: pick('debian-12') };
   await runReplication(open, server);
-  await set(open, server, { schedule, storage, bridge });
+  links[0] = later;
   await runReplication(open, server);
   expect(arrivals(open)).toBe(1);
 
@@ -86,7 +77,8 @@ test('a scheduled transfer is not lost if the server crashes while triggering it
 });
 
 test('a scheduled transfer remains pending until a backup releases its lock on the template', async () => {
-  const open = await openSites({ links: [weekly] });
+  const links = [weekly];
+  const open = await openSites({ links });
   environment = open;
   const lock = (value: string | null) =>
     open.simulator.control({ do: 'set-guest', cluster: 'north', vmid: 9000, config: { lock: value } });
@@ -98,20 +90,19 @@ test('a scheduled transfer remains pending until a backup releases its lock on t
   await runReplication(open, server);
   expect(arrivals(open)).toBe(1);
   // The slot is now complete, so other templates wait for the next one.
-  const { schedule, timezone, storage, bridge } = weekly;
-  await set(open, server, { schedule, timezone, storage, bridge });
+  links[0] = { ...weekly, templates: northToSouth().templates };
   await runReplication(open, server);
   expect(arrivals(open)).toBe(1);
 });
 
 test('quiet hours delay transfers but not other runs', async () => {
-  const open = await openSites();
+  const links = [northToSouth()];
+  const open = await openSites({ links });
   environment = open;
   const quietHours = [{ from: timeIn(open, -1), to: timeIn(open, 2), days: [0, 1, 2, 3, 4, 5, 6] }];
   const server = open.boot();
   const startedAt = open.clock.now();
-  const { storage, bridge } = northToSouth();
-  await set(open, server, { quietHours, storage, bridge, concurrency: 1 });
+  links[0] = northToSouth({ quietHours, concurrency: 1 });
   let maxConcurrent = 0;
   const inspect = async (): Promise<void> => {
     const steps = await open.store.prisma.replicationStep.findMany({ where: { remoteClusterId: 'south' } });
@@ -129,32 +120,4 @@ test('quiet hours delay transfers but not other runs', async () => {
   expect(arrivals(open)).toBe(3);
   expect(open.clock.now() - startedAt).toBeGreaterThan(1.9 * hour);
   expect(maxConcurrent).toBe(1);
-});
-
-test('link rules stored in the database override the clusters file until the rules are reset', async () => {
-  const open = await openSites({ links: [northToSouth({ bandwidthLimit: 1000 })] });
-  environment = open;
-  const { links } = open.boot();
-  if (!links) throw new Error('expected a link service');
-  await expect(links.set(name, { concurrency: 0, speed: 1 })).rejects.toBeInstanceOf(InvalidPolicyError);
-  await expect(links.set({ from: 'south', to: 'north' }, {})).rejects.toMatchObject({
-    code: 'CLUSTER_NOT_FOUND',
-  });
-  const tried = await open.drive(links.preview(name, { paused: true }));
-  expect(tried?.plan.plan.blocker).toMatchObject({ code: 'PAUSED' });
-  expect(await links.list()).toMatchObject([{ bandwidthLimit: 1000, paused: false }]);
-  await links.set(name, { paused: true });
-  const [held] = await links.list();
-  expect(held).toMatchObject({ paused: true, storage: {}, endpoints: northToSouth().endpoints });
-  expect(held?.bandwidthLimit).toBeUndefined();
-  expect(held?.storedAt).toBeInstanceOf(Date);
-  await links.reset(name);
-  expect(await links.list()).toEqual([northToSouth({ bandwidthLimit: 1000, token: held?.token })]);
-});
-
-test('link rules in the database cannot resume a link that is paused in the clusters file', async () => {
-  environment = await openSites({ links: [northToSouth({ paused: true })] });
-  const { links } = environment.boot();
-  await links?.set(name, { concurrency: 1 });
-  expect(await links?.list()).toMatchObject([{ concurrency: 1, paused: true }]);
 });

@@ -1,5 +1,4 @@
 import type { Command } from 'commander';
-import { replicationPolicySchema } from '../../../features/replication/index.ts';
 import { toSingleLine } from '../../../telemetry/printable.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
@@ -7,7 +6,7 @@ import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
-import { editRules } from '../../rules.ts';
+import { editPolicy } from '../../rules.ts';
 import { selectCluster } from '../clusters/view.ts';
 import { fetchProblems } from '../status.ts';
 import { describePlan, describePolicyWarnings, planFields } from './plan.ts';
@@ -25,12 +24,6 @@ interface PolicyOptions extends ApiOptions {
   readonly file?: string;
   readonly dryRun?: boolean;
 }
-
-const policyFormat = {
-  schema: replicationPolicySchema,
-  subject: 'policy',
-  guide: 'docs/reference/replication.md',
-};
 
 const setExamples = `
 Values are YAML. An empty value restores the default. --file takes a complete
@@ -120,11 +113,7 @@ async function setPolicy(
     );
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
     const before = await findPolicy(api, clusterId);
-    const updated = await editRules(
-      policyFormat,
-      { current: before.policy, changes, file: options.file },
-      context,
-    );
+    const updated = await editPolicy({ current: before.policy, changes, file: options.file }, context);
     const input = { clusterId, policy: toPolicyInput(updated), dryRun: options.dryRun ?? false };
     const payload = await mutate(api, setDocument, input);
     await printPolicyResult(clusterId, payload, { options, context });

@@ -1,8 +1,9 @@
 import { ArrowLeftRight } from 'lucide-preact';
 import { useState } from 'preact/hooks';
-import { UserErrors } from '../../actions/action.tsx';
+import { ActionButton, UserErrors } from '../../actions/action.tsx';
 import { usePreview } from '../../actions/use-preview.ts';
 import { DataTable } from '../../components/data-table.tsx';
+import { Fact } from '../../components/fact.tsx';
 import { Card, EmptyState, PageHeader } from '../../components/page.tsx';
 import { formatReason, Lines } from '../../components/plan-lines.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
@@ -10,43 +11,70 @@ import { Sheet } from '../../components/sheet.tsx';
 import { ErrorNotice } from '../../components/snippet.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
-import { useQuery } from '../../live/queries.ts';
+import { refetchAll, useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { formatBytes } from '../../texts/format.ts';
-import { ruleFields } from './rules-form.ts';
-import { EditRulesSheet, ResetRulesSheet, type LinkSheetProps } from './rules-sheets.tsx';
+import { formatBandwidth, outdatedLabels } from '../policy/policy-form.ts';
 
-const linksDocument = graphql(
-  `
-    query Links {
-      links {
-        fromClusterId
-        toClusterId
-        storedAt
-        ...LinkRules
-        copies {
-          id
+const linksDocument = graphql(`
+  query Links {
+    links {
+      fromClusterId
+      toClusterId
+      paused
+      templates {
+        include {
+          names
+          tags
+          pools
+          vmids
         }
-        transfers {
-          id
-          name
-          percent
-          run {
-            databaseId
-          }
+        exclude {
+          names
+          tags
+          pools
+          vmids
+        }
+      }
+      storage {
+        source
+        target
+      }
+      bridge {
+        source
+        target
+      }
+      bandwidthLimit
+      concurrency
+      outdated
+      schedule
+      timezone
+      quietHours {
+        from
+        to
+        days
+      }
+      copies {
+        id
+      }
+      transfers {
+        id
+        name
+        percent
+        run {
+          databaseId
         }
       }
     }
-  `,
-  [ruleFields],
-);
+  }
+`);
 
 type Link = ResultOf<typeof linksDocument>['links'][number];
 
 const useLinks = () => useQuery(linksDocument, {}, { kinds: ['clusters', 'runs', 'templates'] });
 
-/** Lists all links and lets an administrator edit their rules. */
+/** Lists all links. */
 export function LinksPage() {
   const result = useLinks();
   return (
@@ -67,7 +95,7 @@ export function LinksPage() {
                 </a>
               }
             >
-              Define a link in the clusters file, then edit its rules here.
+              Define a link in the clusters file.
             </EmptyState>
           )
         }
@@ -89,9 +117,15 @@ export function Links({ clusterId }: { clusterId: string }) {
   );
 }
 
-const sheets = { plan: PlanSheet, edit: EditRulesSheet, reset: ResetRulesSheet };
+const sheets = { rules: RulesSheet, plan: PlanSheet };
 
-const actionLabels = { plan: 'Preview transfers', edit: 'Edit rules', reset: 'Reset rules' };
+const actionLabels = { rules: 'View rules', plan: 'Preview transfers' };
+
+interface LinkSheetProps {
+  readonly link: Link;
+  readonly title: string;
+  onClose(): void;
+}
 
 function LinkTable({ links }: { links: readonly Link[] }) {
   const [opened, setOpened] = useState<{ link: Link; action: keyof typeof sheets }>();
@@ -127,9 +161,13 @@ function LinkTable({ links }: { links: readonly Link[] }) {
             isActions: true,
             render: (link) => (
               <div class="actions">
+                {renderButton(link, 'rules')}
                 {canActAs('OPERATOR') && renderButton(link, 'plan')}
-                {canActAs('ADMIN') && renderButton(link, 'edit')}
-                {canActAs('ADMIN') && link.storedAt !== null && renderButton(link, 'reset')}
+                {canActAs('ADMIN') && (
+                  <ActionButton action={() => togglePause(link)}>
+                    {link.paused ? 'Resume' : 'Pause'}
+                  </ActionButton>
+                )}
               </div>
             ),
           },
@@ -144,6 +182,52 @@ function LinkTable({ links }: { links: readonly Link[] }) {
       )}
     </>
   );
+}
+
+const pauseDocument = graphql(mutation('pauseLink', '__typename'));
+const resumeDocument = graphql(mutation('resumeLink', '__typename'));
+
+async function togglePause({ fromClusterId, toClusterId, paused }: Link) {
+  const input = { fromClusterId, toClusterId };
+  const { userErrors } = await (paused ? mutate(resumeDocument, input) : mutate(pauseDocument, input));
+  refetchAll();
+  return userErrors;
+}
+
+const dayNames = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
+
+function RulesSheet({ link, title, onClose }: LinkSheetProps) {
+  const quietHours = link.quietHours.map(
+    ({ from, to, days }) => `${from}–${to} (${days.map((day) => dayNames[day]).join(', ')})`,
+  );
+  const rules = {
+    Templates: formatSelection(link),
+    Storages: formatMappings(link.storage),
+    Bridges: formatMappings(link.bridge),
+    Bandwidth:
+      link.bandwidthLimit === null ? 'Proxmox default' : `${formatBandwidth(link.bandwidthLimit)} MiB/s`,
+    'Concurrent transfers': link.concurrency,
+    Schedule: link.schedule ?? 'Every run',
+    'Quiet hours': quietHours.join('; ') || 'None',
+    'Time zone': link.timezone,
+    'Outdated copies': outdatedLabels[link.outdated],
+  };
+  return (
+    <Sheet title={title} onClose={onClose}>
+      <p>To change these rules, edit the link in the clusters file.</p>
+      <dl class="facts">
+        {Object.entries(rules).map(([name, value]) => (
+          <Fact key={name} name={name}>
+            {value}
+          </Fact>
+        ))}
+      </dl>
+    </Sheet>
+  );
+}
+
+function formatMappings(mappings: Link['storage']): string {
+  return mappings.map(({ source, target }) => `${source} → ${target}`).join(', ') || 'Same as the source';
 }
 
 function formatSelection({ templates: { include, exclude } }: Link): string {

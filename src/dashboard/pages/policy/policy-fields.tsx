@@ -18,7 +18,6 @@ import {
   type IncludeMode,
   type Policy,
   type PolicyForm,
-  type SelectionForm,
   type TagRule,
 } from './policy-form.ts';
 import '../clusters/clusters.css';
@@ -57,7 +56,6 @@ const sameNameLabels = {
 
 export function PolicyFields({ cluster, isPausedByPolicy, form, change }: PolicyFieldsProps) {
   const bind = bindForm(form, change, policyFieldTexts);
-  const merge = (values: Partial<PolicyForm>) => change({ ...form, ...values });
   const nodes = cluster.nodes.map(({ name }) => name).sort(compareNames);
   return (
     <>
@@ -71,10 +69,10 @@ export function PolicyFields({ cluster, isPausedByPolicy, form, change }: Policy
           <NamesField {...bind('nodes.include.names')} prompt="Add node" names={nodes} />
         )}
         <NamesField {...bind('nodes.exclude')} prompt="Add node" names={nodes} />
-        <SelectionFields clusterId={cluster.clusterId} form={form} change={merge} />
+        <SelectionFields clusterId={cluster.clusterId} form={form} change={change} />
       </Card>
       <Card title="Schedule and bandwidth">
-        <ScheduleFields form={form} change={merge} />
+        <ScheduleFields form={form} change={change} />
       </Card>
       <details class="card">
         <summary>Replica storage, names and tags</summary>
@@ -117,10 +115,7 @@ export function PolicyFields({ cluster, isPausedByPolicy, form, change }: Policy
   );
 }
 
-interface FormPartProps<Form> {
-  readonly form: Form;
-  change(form: Form): void;
-}
+type FormPartProps = Pick<PolicyFieldsProps, 'form' | 'change'>;
 
 const namesDocument = graphql(`
   query OriginalNames($clusterId: String!) {
@@ -152,11 +147,7 @@ const templateModeLabels = {
 } satisfies Record<IncludeMode, string>;
 
 /** Renders the fields that include and exclude the templates of a cluster. */
-export function SelectionFields({
-  clusterId,
-  form,
-  change,
-}: FormPartProps<SelectionForm> & { clusterId: string }) {
+function SelectionFields({ clusterId, form, change }: FormPartProps & { clusterId: string }) {
   const bind = bindForm(form, change, policyFieldTexts);
   const { data } = useQuery(namesDocument, { clusterId }, { kinds: [] });
   const names = data?.templates.nodes.map(({ name }) => name) ?? [];
@@ -188,8 +179,6 @@ export function SelectionFields({
   );
 }
 
-type ScheduleForm = Pick<PolicyForm, 'schedule' | 'timezone' | 'bandwidthLimit' | 'quietHours'>;
-
 const schedulePresets = {
   'Server default': '',
   'Every hour': '0 * * * *',
@@ -198,7 +187,7 @@ const schedulePresets = {
 };
 
 /** Renders the fields that control when and how fast templates are copied. */
-export function ScheduleFields({ form, change }: FormPartProps<ScheduleForm>) {
+function ScheduleFields({ form, change }: FormPartProps) {
   const bind = bindForm(form, change, policyFieldTexts);
   return (
     <>

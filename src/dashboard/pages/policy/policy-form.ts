@@ -95,11 +95,20 @@ export type PolicyForm = ReturnType<typeof toForm>;
 
 /** Converts a policy to form values. */
 export function toForm(policy: Policy) {
-  const { templates, nodes, tags, vmidRange, limits } = policy;
+  const { nodes, tags, vmidRange, limits } = policy;
+  const { include, exclude } = policy.templates;
   return {
     paused: policy.paused,
     mode: policy.mode,
-    ...toSelectionForm(templates),
+    'templates.include': include === null ? 'ALL' : 'LISTED',
+    'templates.include.names': formatList(include?.names),
+    'templates.include.tags': formatList(include?.tags),
+    'templates.include.pools': formatList(include?.pools),
+    'templates.include.vmids': formatList(include?.vmids),
+    'templates.exclude.names': formatList(exclude.names),
+    'templates.exclude.tags': formatList(exclude.tags),
+    'templates.exclude.pools': formatList(exclude.pools),
+    'templates.exclude.vmids': formatList(exclude.vmids),
     'nodes.include': nodes.include === null ? 'ALL' : 'LISTED',
     'nodes.include.names': formatList(nodes.include),
     'nodes.exclude': formatList(nodes.exclude),
@@ -135,7 +144,10 @@ export function toInput(form: PolicyForm): PolicyInput {
   return {
     paused: form.paused,
     mode: form.mode,
-    templates: readSelection(form),
+    templates: {
+      include: form['templates.include'] === 'ALL' ? null : readSelector(form, 'templates.include'),
+      exclude: readSelector(form, 'templates.exclude'),
+    },
     nodes: {
       include: form['nodes.include'] === 'ALL' ? null : parseList(form['nodes.include.names']),
       exclude: parseList(form['nodes.exclude']),
@@ -195,41 +207,17 @@ export function toFile({ storage, ...policy }: PolicyInput): string {
   return JSON.stringify({ ...policy, storage: choices }, replacer, 2);
 }
 
-/** The form values that select templates, in a policy or in the rules of a link. */
-export type SelectionForm = ReturnType<typeof toSelectionForm>;
-
-export function toSelectionForm({ include, exclude }: Policy['templates']) {
-  return {
-    'templates.include': include === null ? 'ALL' : 'LISTED',
-    'templates.include.names': formatList(include?.names),
-    'templates.include.tags': formatList(include?.tags),
-    'templates.include.pools': formatList(include?.pools),
-    'templates.include.vmids': formatList(include?.vmids),
-    'templates.exclude.names': formatList(exclude.names),
-    'templates.exclude.tags': formatList(exclude.tags),
-    'templates.exclude.pools': formatList(exclude.pools),
-    'templates.exclude.vmids': formatList(exclude.vmids),
-  } as const;
-}
-
-export function readSelection(form: SelectionForm): Policy['templates'] {
-  return {
-    include: form['templates.include'] === 'ALL' ? null : readSelector(form, 'templates.include'),
-    exclude: readSelector(form, 'templates.exclude'),
-  };
-}
-
 /** Converts KiB/s to MiB/s, with enough decimals to convert back without loss. */
 export function formatBandwidth(limit: number | null): string {
   return limit === null ? '' : String(Number((limit / 1024).toFixed(4)));
 }
 
 /** Converts MiB/s to KiB/s. Invalid text becomes -1, which the server rejects. */
-export function parseBandwidth(text: string): number | null {
+function parseBandwidth(text: string): number | null {
   return readOptional(text, (value) => Math.round(Number(value) * 1024) || -1);
 }
 
-function readSelector(form: SelectionForm, prefix: 'templates.include' | 'templates.exclude'): Selector {
+function readSelector(form: PolicyForm, prefix: 'templates.include' | 'templates.exclude'): Selector {
   return {
     names: parseList(form[`${prefix}.names`]),
     tags: parseList(form[`${prefix}.tags`]),

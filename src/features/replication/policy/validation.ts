@@ -1,4 +1,3 @@
-import type { ZodType } from 'zod';
 import { matchesGlob } from '../../../lib/glob.ts';
 import { HubError } from '../../../lib/hub-error.ts';
 import { didYouMean } from '../../../lib/suggestions.ts';
@@ -24,12 +23,7 @@ export class InvalidPolicyError extends HubError {
 
 /** Validates a policy and applies the defaults. @throws {InvalidPolicyError} Lists every issue. */
 export function validatePolicy(input: unknown): ReplicationPolicy {
-  return parseRules(replicationPolicySchema, input);
-}
-
-/** Validates a policy or link rules and applies the defaults. @throws {InvalidPolicyError} Lists every issue. */
-export function parseRules<Rules>(schema: ZodType<Rules>, input: unknown): Rules {
-  const result = schema.safeParse(input);
+  const result = replicationPolicySchema.safeParse(input);
   if (result.success) return result.data;
   throw new InvalidPolicyError(
     result.error.issues.map(({ path, message }) => ({ path: path.map(String), message })),

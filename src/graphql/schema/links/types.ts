@@ -1,57 +1,45 @@
-import { z } from 'zod';
 import { linkRulesSchema, mapName, type Link } from '../../../features/links/index.ts';
 import { finalPhases } from '../../../jobs/index.ts';
 import { builder } from '../builder.ts';
-import { defineOptionTypes, deriveOutputFields, type OptionFields } from '../option-types.ts';
+import { deriveOutputFields, type OptionFields } from '../option-types.ts';
 import { OutdatedRule, policyFields, TemplateSelection } from '../replication/policy.ts';
 
-const nameMapping = z.object({ source: z.string(), target: z.string() });
-
-export const NameMapping = defineOptionTypes('NameMapping', nameMapping, {
+const NameMapping = builder.objectRef<{ source: string; target: string }>('NameMapping').implement({
   description: 'Maps a storage or bridge in the source cluster to one in the target cluster.',
-  fields: {
-    source: {
+  fields: (t) => ({
+    source: t.exposeString('source', {
       description:
         'Storage or bridge name in the source cluster. `*` matches any name that is not mapped explicitly.',
-    },
-    target: {
-      description: 'Storage or bridge name in the target cluster.',
-      inputDescription: 'Name of the storage or network bridge to use in the target cluster.',
-    },
-  },
+    }),
+    target: t.exposeString('target', { description: 'Storage or bridge name in the target cluster.' }),
+  }),
 });
 
-/** The rules shared by the input and output types. The mappings are separate, because GraphQL has no map type. */
-export const linkRuleOptions = {
+/** The rules of a link. The mappings are separate, because GraphQL has no map type. */
+const linkRuleOptions = {
   shape: linkRulesSchema.shape,
   fields: {
-    paused: { description: 'Whether transfers are paused.' },
+    paused: { description: 'Whether transfers are paused, by `pauseLink` or in the clusters file.' },
     templates: {
       type: TemplateSelection,
       description: 'Originals to transfer.',
-      inputNote: 'Defaults to all.',
     },
     bandwidthLimit: {
-      description: 'Bandwidth limit for each transfer, in KiB/s.',
-      outputNote: 'If null, the bandwidth limits configured in Proxmox apply.',
-      inputNote: 'If omitted, the bandwidth limits configured in Proxmox apply.',
+      description:
+        'Bandwidth limit for each transfer, in KiB/s. If null, the bandwidth limits configured in Proxmox apply.',
     },
     concurrency: {
       description: 'Maximum concurrent transfers.',
-      inputDescription: 'Maximum concurrent transfers, 1 to 64.',
     },
     schedule: {
       description:
-        "Cron schedule for transfers. Transfers start in the source cluster's first replication run after each scheduled time.",
-      outputNote: 'If null, transfers start in every run.',
-      inputNote: 'If omitted, transfers start in every run.',
+        "Cron schedule for transfers. Transfers start in the source cluster's first replication run after each scheduled time. If null, transfers start in every run.",
     },
     quietHours: policyFields.quietHours,
     timezone: policyFields.timezone,
     outdated: {
       type: OutdatedRule,
       description: 'How to handle a transferred copy after its original template has changed.',
-      inputDescription: policyFields.outdated.description,
     },
   } satisfies OptionFields<Omit<typeof linkRulesSchema.shape, 'storage' | 'bridge'>>,
 };
@@ -61,21 +49,15 @@ export const LinkRef = builder.objectRef<Link>('ClusterLink').implement({
   fields: (t) => ({
     fromClusterId: t.exposeString('from', { description: 'ID of the source cluster.' }),
     toClusterId: t.exposeString('to', { description: 'ID of the target cluster.' }),
-    storedAt: t.expose('storedAt', {
-      type: 'DateTime',
-      nullable: true,
-      description:
-        'When the transfer rules were last saved with `setLinkRules`. Null if the link uses the rules in the clusters file.',
-    }),
     ...deriveOutputFields(t, linkRuleOptions, (link) => ({ ...link })),
     storage: t.field({
-      type: [NameMapping.output],
+      type: [NameMapping],
       description:
         'Mappings from source storages to target storages. Disks on an unmapped storage are copied to the storage with the same name in the target cluster.',
       resolve: ({ storage }) => listMappings(storage),
     }),
     bridge: t.field({
-      type: [NameMapping.output],
+      type: [NameMapping],
       description:
         'Mappings from source network bridges to target bridges. If a bridge is not mapped, the copy is connected to the bridge with the same name in the target cluster.',
       resolve: ({ bridge }) => listMappings(bridge),
