@@ -50,8 +50,9 @@ export class MemberDiscovery {
   }
 
   /**
-   * Updates the members from a `/cluster/status` response, at most hourly. If certificates are pinned,
-   * fetches the members' fingerprints through `transport`, which is already verified.
+   * Updates the members from a `/cluster/status` response, at most hourly. Fetches the members'
+   * fingerprints through `transport`, which is already verified, unless the cluster's own CA vouches for them.
+   * A public authority does not: members are reached by IP address, which its certificates do not name.
    */
   async discover(
     { headers }: TransportRequest,
@@ -64,7 +65,7 @@ export class MemberDiscovery {
     if (listed.length === 0) return;
     const members = listed.filter(({ ip }) => !this.#reached.has(ip));
     const fingerprints =
-      tls.mode === 'fingerprint' && members.length > 0
+      (tls.mode === 'fingerprint' || tls.mode === 'system') && members.length > 0
         ? readFingerprints(await transport({ method: 'GET', path: '/api2/json/nodes', headers }))
         : undefined;
     this.#refreshedAt = clock.now();
