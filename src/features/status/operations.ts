@@ -2,6 +2,7 @@
 import type { Cluster, Node, PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
 import { findConfirmationError, formatLockRemedy, type LeftoverGuestRow } from '../../guests/index.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
+import { quoteShell } from '../../lib/shell.ts';
 import type { Database } from '../../store/database.ts';
 import { getBuildKey, parseFamilyWarnings, parseVersionBuilds } from '../families/index.ts';
 import { parsePlanFindings, type PlanFinding } from '../replication/index.ts';
@@ -358,7 +359,9 @@ export const readLeftoverGuests: ProblemSource = async (store, clusterIds, clock
       });
     const detail = reason === null ? 'in progress' : `${reasonCode ?? 'FAILED'}: ${reason}`;
     // A replication run removes the guest once its blocker has cleared.
-    const remedy = createRunRemedy(clusterId, 'Retry removal');
+    const retry = createRunRemedy(clusterId, 'Retry removal');
+    const release = `ha-manager remove ${guest.kind === 'QEMU' ? 'vm' : 'ct'}:${vmid} # as root on ${quoteShell(node)}`;
+    const remedy = reasonCode === 'HA_MANAGED' ? { ...retry, commands: [release, ...retry.commands] } : retry;
     return createProblem(guest, { ...common, message: `${label} is pending removal: ${detail}`, remedy });
   });
 };

@@ -258,6 +258,13 @@ test.each(['Run "rm -rf /" as root on pve2', 'To fix it, run: template-hub repli
   },
 );
 
+test('a removal that HA blocks is retried only after the resource is removed', async () => {
+  const guest = { state: 'PENDING_REMOVAL', kind: 'LXC', reasonCode: 'HA_MANAGED' } as const;
+  expect(await readLeftoverRemedy(guest)).toEqual([
+    ['ha-manager remove ct:200 # as root on pve2', 'template-hub replicate run --cluster lab'],
+  ]);
+});
+
 const destroy = 'destroy 200 --purge --destroy-unreferenced-disks 1';
 
 test.each([
