@@ -12,7 +12,7 @@ import type { Session } from './session.ts';
 const requestSchema = z.object({ query: z.string(), variables: z.record(z.string(), z.unknown()) });
 
 /** Matches a command in a message, up to a quotation mark, a parenthesis or the end of the sentence. */
-const commandPattern = /\bhub [a-z].*?(?=[")]|\.?$|\. )/gm;
+const commandPattern = /\btemplate-hub [a-z].*?(?=[")]|\.?$|\. )/gm;
 
 /** Lists the commands of a remedy that root must run on a node. */
 export function listRootCommands(commands: readonly string[]): { command: string; node: string }[] {
