@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { z } from 'zod';
-import type { NodeEndpoint } from '../lib/endpoint.ts';
+import { listEndpoints, type NodeEndpoint } from '../lib/endpoint.ts';
 import { didYouMean } from '../lib/suggestions.ts';
 import { clusterEntrySchema, listNodeEndpoints } from './cluster-entry.ts';
 import { readSection } from './clusters-file.ts';
@@ -139,5 +139,5 @@ function listLinkEndpoints(
   target: ClusterConfig,
 ): readonly NodeEndpoint[] {
   if (endpoints !== undefined) return listNodeEndpoints({ host: endpoints, port: undefined });
-  return [{ host: target.host, port: target.port }, ...(target.alternatives ?? [])];
+  return listEndpoints(target);
 }

@@ -1,6 +1,6 @@
 import type { Clock } from '../lib/clock.ts';
 import { abortable, withDeadline } from '../lib/concurrency.ts';
-import { formatEndpoint, type NodeEndpoint } from '../lib/endpoint.ts';
+import { formatEndpoint, listEndpoints, type NodeEndpoint } from '../lib/endpoint.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { getClusterStatus } from '../proxmox/endpoints/cluster.ts';
 import { getClusterCaFingerprint } from '../proxmox/endpoints/nodes.ts';
@@ -155,7 +155,7 @@ export class DuplicateClusterGuard {
 
 /** Formats an entry's endpoints in the syntax of the clusters file. */
 function listAddresses(entry: GuardedCluster): string[] {
-  return [entry, ...(entry.alternatives ?? [])].map(({ host, port }) =>
+  return listEndpoints(entry).map(({ host, port }) =>
     formatEndpoint(port === defaultPort ? { host } : { host, port }),
   );
 }

@@ -8,7 +8,7 @@ import {
   listSourceWarnings,
 } from '../../features/families/index.ts';
 import { listOverrideWarnings } from '../../features/replication/index.ts';
-import { formatEndpoint } from '../../lib/endpoint.ts';
+import { formatEndpoint, listEndpoints } from '../../lib/endpoint.ts';
 import { redactUrl } from '../../lib/url-redaction.ts';
 import type { CliContext } from '../context.ts';
 import { noClustersError } from '../errors.ts';
@@ -70,8 +70,8 @@ function describeConfig(config: Config): string[] {
     ...settings
       .filter(([, value]) => value !== undefined)
       .map(([name, value]) => `${name.padEnd(20)} ${formatValue(value)}`),
-    ...clusters.map(({ id, host, port, alternatives = [], user, token, tls }) => {
-      const endpoints = [{ host, port }, ...alternatives].map(formatEndpoint).join(', ');
+    ...clusters.map(({ id, user, token, tls, ...hosts }) => {
+      const endpoints = listEndpoints(hosts).map(formatEndpoint).join(', ');
       const login = token ? 'token ***' : `user ${user ?? ''}`;
       return `cluster ${id.padEnd(12)} ${endpoints}, ${login}, tls ${tls.mode}`;
     }),

@@ -1,10 +1,10 @@
+/** The `template-hub family` commands that build versions from a cloud image. */
 import type { Command } from 'commander';
 import {
   defaultKeptVersions,
   defineImageFamily,
   imagePresetNames,
 } from '../../../features/families/index.ts';
-/** The `template-hub family` commands that build versions from a cloud image. */
 import { toSingleLine } from '../../../telemetry/printable.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
