@@ -1,15 +1,13 @@
 import { constants } from 'node:os';
-import { basename } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
 import type { TemplateHubOptions } from '../app/main.ts';
 import type { Environment } from '../config/environment.ts';
 import { systemClock, type Clock, type Random } from '../lib/clock.ts';
 import { workAsOwnerOf } from '../lib/data-owner.ts';
-import { installation, type CommandHintOptions } from '../telemetry/command-hints.ts';
 import { InterruptedError } from './errors.ts';
 
 /** An output stream that may be a terminal. */
-export interface TextOutput extends Writable, CommandHintOptions {
+export interface TextOutput extends Writable {
   readonly isTTY?: boolean;
   readonly columns?: number;
   readonly rows?: number;
@@ -41,25 +39,17 @@ export interface CliContext extends Pick<TemplateHubOptions, 'createClient' | 'c
 
 /** Creates the context for the current process and installs signal handlers. */
 export function createProcessContext(): CliContext {
-  const ownCommand = detectCommandName(process.argv[1] ?? '');
   return {
     environment: process.env,
     folder: process.cwd(),
     stdin: process.stdin,
-    stdout: Object.assign(process.stdout, { ownCommand }),
-    stderr: Object.assign(process.stderr, { ownCommand }),
+    stdout: process.stdout,
+    stderr: process.stderr,
     clock: systemClock,
     random: Math.random,
     workAsOwnerOf,
     ...listenToSignals(),
   };
-}
-
-/** Returns the command name to show in hints, based on the path that was used to start the CLI. */
-export function detectCommandName(script: string): string {
-  const name = basename(script);
-  if (name === 'hub' || name === 'template-hub') return name;
-  return installation.isCheckout ? 'npm run -s hub --' : 'template-hub';
 }
 
 export function waitForAbort(signal: AbortSignal): Promise<void> {

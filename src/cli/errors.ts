@@ -30,6 +30,6 @@ export class UsageError extends HubError {
 
 /** Creates the "no clusters configured" error. The usual cause is a wrong working directory. */
 export function noClustersError(otherwise = ''): CommandFailed {
-  const message = `No clusters are configured. Run "template-hub init" to connect one, or set CLUSTERS_FILE${otherwise}`;
+  const message = `No clusters are configured.\nRun "template-hub init" to connect one, or set CLUSTERS_FILE${otherwise}`;
   return new CommandFailed('NO_CLUSTERS', message);
 }

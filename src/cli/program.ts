@@ -2,7 +2,6 @@ import { Command, CommanderError } from 'commander';
 import manifest from '../../package.json' with { type: 'json' };
 import { describeDataOwner } from '../lib/data-owner.ts';
 import { describeError, HubError } from '../lib/hub-error.ts';
-import { rewriteCommandHints } from '../telemetry/command-hints.ts';
 import { toSingleLine } from '../telemetry/printable.ts';
 import { registerAudit } from './commands/audit.ts';
 import { registerClass } from './commands/classes/command.ts';
@@ -122,8 +121,7 @@ function printError(
   if (owner) advice.push(owner);
   const message = [cause, ...advice].join('\n');
   const remedy = fix.length > 0 ? { commands: fix } : undefined;
-  if (asJson)
-    return writeJson(stderr, { error: { code, message: rewriteCommandHints(message, stderr), ...remedy } });
+  if (asJson) return writeJson(stderr, { error: { code, message, ...remedy } });
   writeText(stderr, remedy ? `${cause}\nRun on a Proxmox node:` : message);
   for (const line of fix) writeLine(stderr, commandLine(line));
 }
@@ -166,8 +164,8 @@ export function createProgram(context: CliContext): Command {
     .description('Track Proxmox VE templates and replicate them across nodes and clusters.')
     .version(manifest.version)
     .configureOutput({
-      writeOut: (text) => context.stdout.write(rewriteCommandHints(text, context.stdout)),
-      writeErr: (text) => context.stderr.write(rewriteCommandHints(text, context.stderr)),
+      writeOut: (text) => context.stdout.write(text),
+      writeErr: (text) => context.stderr.write(text),
       getOutHelpWidth: () => Math.min(80, context.stdout.columns ?? 80),
       getErrHelpWidth: () => Math.min(80, context.stderr.columns ?? 80),
     })

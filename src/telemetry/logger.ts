@@ -9,7 +9,6 @@ import {
 } from 'pino';
 import pretty from 'pino-pretty';
 import type { HubError } from '../lib/hub-error.ts';
-import { rewriteCommandHints, type CommandHintOptions } from './command-hints.ts';
 import { toPrintable, toSingleLine } from './printable.ts';
 
 export type { Logger } from 'pino';
@@ -25,7 +24,7 @@ export interface LoggerOptions {
 }
 
 /** A writable log destination, which may be a terminal. */
-export interface LogOutput extends NodeJS.WritableStream, CommandHintOptions {
+export interface LogOutput extends NodeJS.WritableStream {
   readonly isTTY?: boolean;
   /** Returns whether the terminal supports color, respecting NO_COLOR. */
   hasColors?(): boolean;
@@ -82,12 +81,12 @@ function prettify(output: LogOutput): DestinationStream {
     singleLine: true,
     destination: createTolerantStream(output),
   });
-  return { write: (line) => void stream.write(rewriteCommandHints(sanitizeLine(line), output)) };
+  return { write: (line) => void stream.write(sanitizeLine(line)) };
 }
 
 function writeTo(output: LogOutput): DestinationStream {
   ignoreWriteErrors(output);
-  return { write: (line) => void output.write(rewriteCommandHints(sanitizeLine(line), output)) };
+  return { write: (line) => void output.write(sanitizeLine(line)) };
 }
 
 /** Wraps a stream to ignore write errors, because pino-pretty stops after the first one. */

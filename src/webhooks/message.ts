@@ -1,5 +1,4 @@
 import type { HubEvent, TemplateChange, WebhookFormat } from '../../prisma/generated/sqlite/client.ts';
-import { rewriteCommandHints } from '../telemetry/command-hints.ts';
 import {
   describeChange,
   describeEvent,
@@ -40,8 +39,19 @@ export function createChangeMessage(delivery: DeliveryRef, change: TemplateChang
 
 /** Builds the webhook message for an event, such as a finished run or an unreachable cluster. */
 export function createEventMessage(delivery: DeliveryRef, event: HubEvent): WebhookMessage {
-  const { id: databaseId, at, kind, clusterId, runId, outcome, code, family, version, channel } = event;
-  const message = event.message && rewriteCommandHints(event.message);
+  const {
+    id: databaseId,
+    at,
+    kind,
+    clusterId,
+    runId,
+    outcome,
+    code,
+    family,
+    version,
+    channel,
+    message,
+  } = event;
   const data = {
     databaseId,
     at: at.toISOString(),

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import type { HubEvent, TemplateChange } from '../../prisma/generated/sqlite/client.ts';
 import type { ChangeKind, HubEventKind, WebhookFormat } from '../../prisma/generated/sqlite/enums.ts';
-import { rewriteCommandHints } from '../telemetry/command-hints.ts';
 import { toSingleLine } from '../telemetry/printable.ts';
 
 /** A human-readable description of a change or event. */
@@ -98,7 +97,7 @@ const problemSchema = z.looseObject({
   title: z.string(),
   severity: z.string(),
   nodes: z.array(z.string()),
-  commands: z.array(z.string().transform((command) => rewriteCommandHints(command))),
+  commands: z.array(z.string()),
 });
 
 /** Parses the `problem` column of a problem event. */

@@ -24,7 +24,7 @@ describe('the CLI', () => {
     async (name, args) => {
       const { code, stdout, stderr } = await runHubInProcess([...args, '--help'], { folder: '/' });
       expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
-      expect(stdout).toMatch(new RegExp(`^Usage: hub${name === '' ? '' : ` ${name}`}\\b`));
+      expect(stdout).toMatch(new RegExp(`^Usage: template-hub${name === '' ? '' : ` ${name}`}\\b`));
       expect(stdout.split('\n').filter((line) => line.length > 80 || line !== line.trimEnd())).toEqual([]);
     },
   );

@@ -21,7 +21,10 @@ function hub(...args: string[]) {
 describe('help', () => {
   it('`template-hub --help` prints the usage text', async () => {
     const { code, stdout } = await hub('--help');
-    expect({ code, stdout }).toMatchObject({ code: 0, stdout: expect.stringMatching(/^Usage: hub/) });
+    expect({ code, stdout }).toMatchObject({
+      code: 0,
+      stdout: expect.stringMatching(/^Usage: template-hub/),
+    });
   });
 
   it('`template-hub --version` prints the package version', async () => {
@@ -144,7 +147,7 @@ it('`template-hub migrate` upgrades an older database, which other commands refu
 describe('shell completion', () => {
   it('completes commands and options in bash', async () => {
     const { stdout } = await hub('completion', 'bash');
-    expect(stdout).toContain('complete -o default -F _template_hub template-hub hub');
+    expect(stdout).toContain('complete -o default -F _template_hub template-hub\n');
     expect(stdout).toMatch(/'template'\) words='list show nodes/);
     expect(stdout).toMatch(/'replicate run'\) words='--cluster --vmid/);
   });

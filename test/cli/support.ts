@@ -9,8 +9,7 @@ import { systemClock, type Clock } from '../../src/lib/clock.ts';
 import { reusePrisma } from '../support/reused-prisma.ts';
 import { bareEnvironment } from './bare-environment.ts';
 
-/** A link to the launcher, as npm installs it. */
-const program = join(import.meta.dirname, 'hub');
+const program = join(import.meta.dirname, '../../bin/template-hub.js');
 
 export interface Outcome {
   readonly code: number | null;

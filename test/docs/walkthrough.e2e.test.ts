@@ -12,7 +12,7 @@ const documentedMirror = 'http://127.0.0.1:8008';
 const serverUrl = /http:\/\/127\.0\.0\.1:\d+/;
 
 /** The test run already depends on the npm commands. `test/field/readme-role.e2e.test.ts` runs the `pveum` commands. */
-const prerequisites = /^(npm ci|npm test|alias hub='npm run -s hub --'|pveum .*)$/;
+const prerequisites = /^(npm ci|npm test|alias template-hub='npm run -s hub --'|pveum .*)$/;
 
 interface CodeBlock {
   readonly language: string;

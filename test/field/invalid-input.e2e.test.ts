@@ -140,7 +140,7 @@ describe('without configured clusters', () => {
 
   it.each([
     [['serve', '--port', '0'], /or serve stored data with: template-hub serve --offline/],
-    [['replicate', 'plan'], /No clusters are configured\. Run "template-hub init"/],
+    [['replicate', 'plan'], /No clusters are configured\.\nRun "template-hub init"/],
     [['replicate', 'run'], /No clusters are configured/],
     [['scan'], /No clusters are configured/],
     [['doctor'], /No clusters are configured/],

@@ -37,7 +37,7 @@ describe('on a paused cluster', () => {
     const { code, stderr } = await scenario.hub('replicate', 'plan');
     expect(code).toBe(1);
     expect(stderr).toMatch(
-      /^Cannot plan replication for lab: .*paused\nResume with: template-hub replicate resume lab /,
+      /^Cannot plan replication for lab: .*paused\nResume with: template-hub replicate resume lab\n/,
     );
   });
 

@@ -105,7 +105,7 @@ describe('openStore on SQLite', () => {
 
   it('does not create a missing database if mustExist is set', async () => {
     const message = expect.stringMatching(
-      /^The database .*missing\.db does not exist\.\n.*template-hub scan/,
+      /^The database .*missing\.db does not exist\.\n[^]*template-hub scan/,
     );
     expect(await fail('file:./missing.db', true)).toMatchObject({ code: 'DATABASE_MISSING', message });
     await expect(fail('file:./missing.db', true)).resolves.toBeDefined();

@@ -41,5 +41,5 @@ ${cases.join('\n')}
   esac
   COMPREPLY=($(compgen -W "$words" -- "\${COMP_WORDS[COMP_CWORD]}"))
 }
-complete -o default -F _template_hub template-hub hub`;
+complete -o default -F _template_hub template-hub`;
 }

@@ -114,7 +114,7 @@ function describeCandidates(candidates: readonly ReplicaCandidate[]): string[] {
   if (candidates.length === 0) return [];
   return [
     'These templates are named like legacy replicas but have no recorded original, so they will not be replicated.',
-    'Check them, then see "template-hub template adopt --help", or delete them in Proxmox:',
+    'Check them. See "template-hub template adopt --help", or delete them in Proxmox:',
     ...candidates.map(
       (candidate) =>
         `  ${candidate.vmid} on ${candidate.node ?? 'unknown'} of ${candidate.clusterIp ?? 'unknown'}: ${candidate.chain.join(' ← ')}`,

@@ -18,10 +18,7 @@ export function registerStatus(program: Command, context: CliContext): void {
     if (options.json) writeJson(context.stdout, problems);
     else if (problems.length === 0) writeBlocks(context, ['No problems found.']);
     else {
-      const hint = [
-        '',
-        'To stop a problem from affecting the state, run: template-hub problem acknowledge <key>',
-      ];
+      const hint = ['', 'To keep a problem out of the state, run: template-hub problem acknowledge <key>'];
       const isOk = computeOverallState(problems) === 'OK';
       writeBlocks(context, [...describeStatus(problems, true), ...(isOk ? [] : hint)]);
     }

@@ -22,7 +22,7 @@ or --event, a Slack, Discord or ntfy webhook reports problems and their end.
 
 Examples:
   template-hub webhook create https://portal.example.org/hub
-  template-hub webhook create https://portal.example.org --kind replicated missing
+  template-hub webhook create https://example.org --kind replicated missing
   template-hub webhook create https://ntfy.sh/my-topic --format ntfy
 `;
 

@@ -1,7 +1,6 @@
 import { styleText } from 'node:util';
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
-import { rewriteCommandHints } from '../../telemetry/command-hints.ts';
 import { toPrintable, toSingleLine } from '../../telemetry/printable.ts';
 import type { TextOutput } from '../context.ts';
 
@@ -41,7 +40,7 @@ export function plainText(text: Text): string {
 
 /** Renders text without control characters. Styles apply only on a terminal with NO_COLOR unset. */
 export function renderText(text: Text, output: TextOutput): string {
-  const message = rewriteCommandHints(toPrintable(plainText(text)), output);
+  const message = toPrintable(plainText(text));
   if (typeof text === 'string') return message;
   return styleText(text.style, message, { stream: output, validateStream: true });
 }
@@ -70,7 +69,7 @@ export function renderNote(
 ): string[] {
   const indent = stringWidth(plainText(mark)) + 1;
   const maxWidth = width === undefined ? undefined : Math.max(minWrapWidth, width - indent);
-  const [first = '', ...rest] = wrap(rewriteCommandHints(toSingleLine(message), output), maxWidth);
+  const [first = '', ...rest] = wrap(toSingleLine(message), maxWidth);
   return [`${renderText(mark, output)} ${first}`, ...rest.map((line) => `${' '.repeat(indent)}${line}`)];
 }
 

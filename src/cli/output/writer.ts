@@ -1,5 +1,4 @@
 import { describeError } from '../../lib/hub-error.ts';
-import { adviceFields, rewriteAdvice } from '../../telemetry/command-hints.ts';
 import type { CliContext, TextOutput } from '../context.ts';
 import { renderTable, type RenderOptions, type Table } from './table.ts';
 import { renderLine, renderNote, type Line, type Note } from './text.ts';
@@ -47,8 +46,8 @@ const unescapedControls = /[\u007F-\u009F\u061C\u200E\u200F\u2028-\u202E\u2066-\
 
 /** Writes one line of JSON, escaping all control characters and converting bigints to strings. */
 export function writeJson(output: TextOutput, value: unknown): void {
-  const json = JSON.stringify(value, (key, part: unknown) =>
-    typeof part === 'bigint' ? String(part) : adviceFields.test(key) ? rewriteAdvice(part) : part,
+  const json = JSON.stringify(value, (_key, part: unknown) =>
+    typeof part === 'bigint' ? String(part) : part,
   );
   output.write(`${json.replaceAll(unescapedControls, escapeCharacter)}\n`);
 }

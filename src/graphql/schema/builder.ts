@@ -10,14 +10,7 @@ import { hasRole, isHubAdmin } from '../../access/caller.ts';
 import type { GraphqlContext } from '../context.ts';
 import { parseGlobalId } from '../ids.ts';
 import { pageSize } from '../reads/pagination.ts';
-import {
-  auditPlugin,
-  budgetPlugin,
-  commandHintsPlugin,
-  denyField,
-  idempotencyPlugin,
-  teacherPlugin,
-} from './plugins.ts';
+import { auditPlugin, budgetPlugin, denyField, idempotencyPlugin, teacherPlugin } from './plugins.ts';
 
 /** Assumed length of an unpaginated list in cost estimates. */
 const listCost = 5;
@@ -54,7 +47,6 @@ export const builder = new SchemaBuilder<{
     teacherPlugin,
     ScopeAuthPlugin,
     idempotencyPlugin,
-    commandHintsPlugin,
     ComplexityPlugin,
     RelayPlugin,
     PrismaPlugin,

@@ -10,7 +10,6 @@ import { z } from 'zod';
 import type { AuditResult } from '../../access/audit-log.ts';
 import { describeCaller } from '../../access/caller.ts';
 import { isValidIdempotencyKey } from '../../store/idempotency.ts';
-import { adviceFields, rewriteAdvice } from '../../telemetry/command-hints.ts';
 import type { GraphqlContext } from '../context.ts';
 import { RequestError } from '../errors.ts';
 import { measureField, measureValue, type Budget } from '../execution/budget.ts';
@@ -35,7 +34,6 @@ declare global {
     interface Plugins<Types extends SchemaTypes> {
       audit: AuditPlugin<Types>;
       budget: BudgetPlugin<Types>;
-      commandHints: CommandHintsPlugin<Types>;
       idempotency: IdempotencyPlugin<Types>;
       teacher: TeacherPlugin<Types>;
     }
@@ -151,13 +149,3 @@ class IdempotencyPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
 
 export const idempotencyPlugin = 'idempotency';
 SchemaBuilder.registerPlugin(idempotencyPlugin, IdempotencyPlugin);
-
-/** Makes suggested commands name the installed CLI. */
-class CommandHintsPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
-  override wrapResolve(resolve: Resolver<Types>, field: PothosOutputFieldConfig<Types>): Resolver<Types> {
-    return adviceFields.test(field.name) ? (...args) => rewriteAdvice(resolve(...args)) : resolve;
-  }
-}
-
-export const commandHintsPlugin = 'commandHints';
-SchemaBuilder.registerPlugin(commandHintsPlugin, CommandHintsPlugin);

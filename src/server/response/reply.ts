@@ -1,6 +1,5 @@
 import type { Readable } from 'node:stream';
 import type { FastifyReply } from 'fastify';
-import { rewriteCommandHints } from '../../telemetry/command-hints.ts';
 
 /** A buffered HTTP response. */
 export interface Reply {
@@ -37,7 +36,7 @@ export function replyText(status: number, text: string, headers: Reply['headers'
 
 /** Creates a non-GraphQL error response: `{"error": "…"}`. */
 export function replyError(status: number, message: string, headers: Reply['headers'] = {}): Reply {
-  return replyJson(status, { error: rewriteCommandHints(message) }, headers);
+  return replyJson(status, { error: message }, headers);
 }
 
 /** Sends a response. Fastify's plugins then add the ETag and compress the body. */

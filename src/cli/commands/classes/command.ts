@@ -36,7 +36,8 @@ interface CreateOptions extends RosterFlags {
 
 const createExample = `
 Example:
-  template-hub class create "Rust 101" --cluster lab --source 9000 --roster students.csv
+  template-hub class create "Rust 101" --cluster lab --source 9000 \\
+    --roster students.csv
   template-hub class deploy "Rust 101" --teacher-only
   template-hub class publish "Rust 101"
 `;

@@ -322,10 +322,14 @@ function describeNextStep(classView: ClassView): Block[] {
     ];
   if (behind > 0)
     return [
-      `${pluralize(behind, 'VM is', 'VMs are')} behind revision ${revision}. To update, run: template-hub class reset ${databaseId} <number...>`,
+      `${pluralize(behind, 'VM is', 'VMs are')} behind revision ${revision}.`,
+      `To update, run: template-hub class reset ${databaseId} <number...>`,
     ];
   return state === 'READY' && revision === 0 && created.join() === 'TEACHER'
-    ? [`Waiting to be published. Prepare the teacher VM, then run: template-hub class publish ${databaseId}`]
+    ? [
+        'Waiting to be published.',
+        `Prepare the teacher VM, then run: template-hub class publish ${databaseId}`,
+      ]
     : [];
 }
 

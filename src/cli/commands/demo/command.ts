@@ -19,8 +19,8 @@ export function registerDemo(program: Command, context: CliContext): void {
 --exit-when-settled uses a temporary directory unless --data-dir is set.
 
 Examples:
-  template-hub demo                                     run until Ctrl-C
-  template-hub demo --exit-when-settled --json          print a summary and exit
+  template-hub demo                             run until Ctrl-C
+  template-hub demo --exit-when-settled --json  print a summary and exit
 `,
     )
     .action(async (options: DemoOptions) => {

@@ -52,10 +52,12 @@ interface AddOptions extends BuildOptions, SourceOptions {
 }
 
 const addExamples = `
-For other settings, write a family definition and run: template-hub family save <file>
+For other settings, write a family definition and run:
+  template-hub family save <file>
 
 Examples:
-  template-hub family add debian-13 --image debian-13 --ssh-key ~/.ssh/id_ed25519.pub
+  template-hub family add debian-13 --image debian-13 \\
+    --ssh-key ~/.ssh/id_ed25519.pub
   template-hub family add ubuntu --image ubuntu-24.04 --package qemu-guest-agent
 `;
 
@@ -64,8 +66,8 @@ Exits with status 1 if a build would be blocked.
 
 Examples:
   template-hub family check debian-13        check a saved family
-  template-hub family check --image rocky-9  try a preset without saving a family
-  template-hub family check                  check every family that has a source
+  template-hub family check --image rocky-9  try a preset without saving it
+  template-hub family check                  check all families with a source
 `;
 
 export function registerBuildCommands(group: Command, context: CliContext): void {
@@ -205,7 +207,7 @@ async function buildFamily(
     // A run stores only the causes of its failure.
     const { check } = await mutate(api, checkDocument, { family: name });
     const commands = check?.preconditions.flatMap((item) => (item.isBlocking ? item.commands : [])) ?? [];
-    const message = `${toSingleLine(build.errorMessage ?? '')}\nFamily ${name} is saved but not built. After the fix, run: template-hub family build ${name}`;
+    const message = `${toSingleLine(build.errorMessage ?? '')}\nFamily ${name} is saved but not built.\nAfter the fix, run: template-hub family build ${name}`;
     if (commands.length > 0)
       throw Object.assign(new CommandFailed('RUN_NOT_SUCCEEDED', message), { commands });
   }
@@ -249,7 +251,7 @@ async function listCheckInputs(
   const sources = await listSources(api);
   if (sources.length > 0) return sources.map(({ name: family }) => ({ family }));
   throw new UsageError(
-    'No family has a source. To try a preset, run: template-hub family check --image <preset>',
+    'No family has a source.\nTo try a preset, run: template-hub family check --image <preset>',
   );
 }
 

@@ -86,8 +86,10 @@ async function printFamily(name: string, options: ApiOptions, context: CliContex
 
 const removesOriginalsSchema = z.object({ removeOriginals: z.literal(true) });
 const hasSourceSchema = z.object({ name: z.string(), source: z.object({}) });
-const removalNote =
-  'Originals of retired versions will be removed after a grace period. See: template-hub replicate plan';
+const removalNote = [
+  'Originals of retired versions will be removed after a grace period.',
+  'See: template-hub replicate plan',
+];
 
 async function readFamily(file: string, context: CliContext): Promise<unknown> {
   const family = await readRulesFile(file, 'INVALID_INPUT', context);
@@ -116,7 +118,7 @@ async function saveFamily(file: string, options: SaveOptions, context: CliContex
   writeBlocks(context, [
     found.length === 0 ? none : createTable(['version', 'name', 'vmid', 'cluster'], rows),
     ...(built && !options.dryRun ? [`To build it now, run: template-hub family build ${built.name}`] : []),
-    ...(removesOriginalsSchema.safeParse(rules).success ? [removalNote] : []),
+    ...(removesOriginalsSchema.safeParse(rules).success ? removalNote : []),
     ...(options.dryRun ? ['Nothing was saved (--dry-run).'] : []),
   ]);
 }

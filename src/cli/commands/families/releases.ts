@@ -137,10 +137,10 @@ async function revokeVersion(
   const { family, version } = target;
   writeBlocks(context, [
     `Version ${version} of ${family} ${options.dryRun ? 'would be' : 'is'} revoked.`,
-    ...channels.map(
-      (channel) =>
-        `Channel ${channel} still points to this version. Run: template-hub family rollback ${family} ${channel}`,
-    ),
+    ...channels.flatMap((channel) => [
+      `Channel ${channel} still points to this version.`,
+      `Run: template-hub family rollback ${family} ${channel}`,
+    ]),
     ...(classIds.length === 0 ? [] : [`Classes created from this version: ${classIds.join(', ')}`]),
   ]);
 }

@@ -12,8 +12,8 @@ PVE_TOKEN or from the file named by PVE_TOKEN_FILE.
 
 Examples:
   template-hub init
-  template-hub init --address pve1.example.org --image debian-13 --print-commands
-  PVE_TOKEN_FILE=token.txt template-hub init --id lab --address pve1.example.org \\
+  template-hub init --address pve1 --image debian-13 --print-commands
+  PVE_TOKEN_FILE=token.txt template-hub init --id lab --address pve1 \\
     --fingerprint AB:CD:... --image debian-13 --ssh-key admin.pub --yes
 `;
 

@@ -66,7 +66,7 @@ export async function runSetup(options: InitOptions, cli: CliContext): Promise<v
   const isInteractive = !options.yes && !options.paused && !options.printCommands;
   if (isInteractive && !(cli.stdin?.isTTY && cli.stdout.isTTY))
     throw new UsageError(
-      'Cannot prompt without a terminal. Pass --yes or --paused; see: template-hub init --help',
+      'Cannot prompt without a terminal. Pass --yes or --paused.\nSee: template-hub init --help',
     );
   const context = { ...cli, options, isInteractive };
   if (options.printCommands) return printCommandsOnly(context);

@@ -31,7 +31,7 @@ const runExamples = `
 Examples:
   template-hub replicate run
   template-hub replicate run --vmid 9000 --node pve2 --retry
-  template-hub replicate run --vmid 9000 --node pve2 --server http://127.0.0.1:8080
+  template-hub replicate run --vmid 9000 --server http://127.0.0.1:8080
 `;
 
 export function registerReplicate(program: Command, context: CliContext): void {

@@ -59,7 +59,7 @@ async function printPlan(options: PlanOptions, context: CliContext): Promise<voi
 function describePlanError({ clusterId, errorCode, errorMessage }: PlanView): string {
   const advice =
     errorCode === 'PAUSED'
-      ? `\nResume with: template-hub replicate resume ${clusterId} (if paused by policy, see: template-hub replicate policy ${clusterId})`
+      ? `\nResume with: template-hub replicate resume ${clusterId}\nIf paused by policy, see: template-hub replicate policy ${clusterId}`
       : '';
   return `Cannot plan replication for ${clusterId}: ${toSingleLine(errorMessage ?? errorCode ?? '')}${advice}`;
 }

@@ -31,7 +31,8 @@ policy in the format of "replication" in the clusters file; use - for stdin.
 
 Examples:
   template-hub replicate policy set lab outdated=keep limits.perCluster=2
-  template-hub replicate policy set lab 'quietHours=[{from: "08:00", to: "18:00"}]'
+  template-hub replicate policy set lab \\
+    'quietHours=[{from: "08:00", to: "18:00"}]'
   template-hub replicate policy set lab outdated=keep --dry-run
   template-hub replicate policy set lab --file policy.yaml
 `;

@@ -215,7 +215,7 @@ function describeUnsuccessfulRun(run: RunView): string {
       : '';
   const reason = errorMessage ? `: ${toSingleLine(errorMessage)}` : '';
   const result = formatEnum(run.outcome ?? run.status);
-  return `Run ${id} on ${clusterId}: ${result}${failed}${reason}\nSee: template-hub replicate status ${id}; try again: template-hub replicate retry ${id}`;
+  return `Run ${id} on ${clusterId}: ${result}${failed}${reason}\nSee: template-hub replicate status ${id}\nTry again: template-hub replicate retry ${id}`;
 }
 
 /** Initial and maximum polling intervals. Polling starts fast so that short runs return promptly. */

@@ -16,7 +16,6 @@ export function FirstSteps() {
         <li>
           <p>Stop this server and start it again:</p>
           <Snippet text="template-hub serve" label="Stop this server and start it again:" />
-          <small>In a source checkout, use “npm run -s hub --” instead of “template-hub”.</small>
         </li>
       </ol>
     </>

@@ -74,7 +74,7 @@ function Commands(variables: ResolveVariables) {
             <h3>Look up the current VMID</h3>
             <Snippet
               text={`template-hub template resolve ${family}@${channel} --cluster ${clusterId} --node ${node}`}
-              label="hub"
+              label="template-hub"
             />
             <Snippet text={`${curlCommand.value} -H 'Accept: text/plain' '${url}'`} label="curl" />
             <h3>Clone this version on the selected node</h3>
