@@ -163,9 +163,7 @@ function guardLinks(inner: LinkService, { clusters }: Caller, guard: AccessGuard
   });
   return {
     list: async () => (await inner.list()).filter(isVisible),
-    set: async (name, rules) => inner.set(requireLink(name), rules),
-    preview: async (name, rules) => inner.preview(requireLink(name), rules),
-    reset: async (name) => inner.reset(requireLink(name)),
+    setPaused: async (key, paused) => inner.setPaused(requireLink(key), paused),
     plan: async ({ from, to }) => {
       const plans = await inner.plan({ from: requireOptionalCluster(from), to: requireOptionalCluster(to) });
       return plans.filter(({ plan }) => isVisible(plan));

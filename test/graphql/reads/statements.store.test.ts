@@ -90,7 +90,7 @@ async function run(document: string, store: Store, caller: Caller) {
   });
   const link = { ...linkRulesSchema.parse({}), from: 'a', token: { reveal: () => '' }, endpoints: [] };
   const list = async () => targets.map(({ id }) => ({ ...link, to: id }));
-  const links: LinkService = { list, plan: vi.fn(), set: vi.fn(), preview: vi.fn(), reset: vi.fn() };
+  const links: LinkService = { list, plan: vi.fn(), setPaused: vi.fn() };
   const contextValue = createContext({
     store: createScopedStore(store, getAccessScope(caller)),
     services: { links },

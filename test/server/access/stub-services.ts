@@ -48,7 +48,7 @@ export function createStubServices(): Services {
       updateStudent: reach,
     },
     doctor: { diagnose: reach },
-    links: { list: async () => [], plan: reach, reset: reach, set: reach, preview: reach },
+    links: { list: async () => [], plan: reach, setPaused: reach },
     builds: { build: reach, check: reach, diagnose: reach },
     families: {
       promote: reach,
