@@ -168,7 +168,8 @@ export {
   addLeftVolumes,
   findLeftoverVolumes,
   findUnreferencedVolumes,
-  removePartialVolumes,
+  findPartialVolumes,
+  toUnusedDisks,
 } from './volumes.ts';
 export { chooseDefaultRange, listVmidsAfter, readDefaultRange, readLastVmid, recordVmid } from './vmids.ts';
 export { readLeftVolumes } from './leftovers/volumes.ts';

@@ -197,6 +197,13 @@ const cloneStateSchema = z.object({
   /** Identity of a class guest, which survives snapshot rollbacks (see `fingerprintMachine`). */
   machine: z.string().optional(),
   write: diskWriteSchema.optional(),
+  /** The volumes that the rollback may delete, and whether it has requested their holder (see `volume-holder.ts`). */
+  partial: z
+    .object({
+      volumes: z.array(z.object({ node: z.string(), volume: z.string(), ctime: z.number().optional() })),
+      isRequested: z.boolean(),
+    })
+    .optional(),
   /** Whether a capture must start the teacher VM again, how often it was started before, and whether it stayed off. */
   teacher: z
     .object({ mustStart: z.boolean(), starts: z.int(), isCaptured: z.boolean().optional() })

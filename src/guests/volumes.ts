@@ -1,10 +1,9 @@
 import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
 import { finalPhases, isTransient, type StepContext, type StepRow } from '../jobs/index.ts';
 import { quoteShell } from '../lib/shell.ts';
-import { deleteVolume, listStorageContent } from '../proxmox/endpoints/storages.ts';
+import { listStorageContent } from '../proxmox/endpoints/storages.ts';
 import { getTaskLog } from '../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../proxmox/errors.ts';
-import { waitForTask } from '../proxmox/tasks/polling.ts';
 import { parseUpid } from '../proxmox/tasks/upid.ts';
 import type { Database } from '../store/database.ts';
 import { inspectVmid, type PresentGuest, type GuestInspection } from './inspection.ts';
@@ -39,7 +38,8 @@ export async function findUnreferencedVolumes(context: StepContext, step: StepRo
 
 /**
  * Returns whether a task provably created a volume: it is on the local storage of the node that the task wrote to,
- * it is not older than the task, and the task's log reports its creation.
+ * it is not older than the task, and the task's log reports its creation. The log does not name the storage, so only
+ * the age rules out a namesake. If the target's clock is behind, the proof may therefore fail.
  */
 export function wasCreatedBy(
   { node, volume, shared, ctime = 0 }: Pick<ListedVolume, 'node' | 'volume' | 'shared' | 'ctime'>,
@@ -56,21 +56,33 @@ export function wasCreatedBy(
 const maxLogLines = 5000;
 
 /**
- * Deletes the partial volumes of the step's last task, which must have ended. The step's guest must still exist, so
- * that no other guest can own a volume with its VMID. A volume that cannot be deleted is reported by the rollback.
+ * Finds the partial volumes that the step's last task, which must have ended, provably created. The step's guest must
+ * still exist, so that no other guest can own a volume with its VMID.
  */
-export async function removePartialVolumes(context: StepContext, step: StepRow): Promise<void> {
+export async function findPartialVolumes(context: StepContext, step: StepRow): Promise<ListedVolume[]> {
   const { client, signal } = context;
   const { write } = readCloneState(step);
-  if (step.upid === null || write?.clusterId !== client.clusterId) return;
+  if (step.upid === null || write?.clusterId !== client.clusterId) return [];
   const volumes = (await ignoreProxmoxError(findUnreferencedVolumes(context, step))) ?? [];
-  if (volumes.length === 0) return;
+  if (volumes.length === 0) return [];
   const log = (await ignoreProxmoxError(getTaskLog(client, step.upid, { limit: maxLogLines, signal }))) ?? [];
   const task = { target: write.node, startTime: parseUpid(step.upid).startTime, log };
-  for (const volume of volumes.filter((candidate) => wasCreatedBy(candidate, task))) {
-    const upid = await ignoreProxmoxError(deleteVolume(client, volume, { signal }));
-    if (upid !== undefined) await ignoreProxmoxError(waitForTask(client, { upid, signal }));
-  }
+  return volumes.filter((volume) => wasCreatedBy(volume, task));
+}
+
+/**
+ * Returns the options that add volumes to a VM as unused disks, so that Proxmox deletes them with the VM. Deleting a
+ * volume directly needs `Datastore.Allocate`, which allows deleting every volume on the storage.
+ *
+ * @param existing - The VM's current options, which are not overwritten.
+ */
+export function toUnusedDisks(
+  volumes: readonly UnreferencedVolume[],
+  existing: Readonly<Record<string, string>> = {},
+): Record<string, string> {
+  const first =
+    Math.max(-1, ...Object.keys(existing).map((key) => Number(/^unused(\d+)$/.exec(key)?.[1] ?? -1))) + 1;
+  return Object.fromEntries(volumes.map(({ volume }, index) => [`unused${first + index}`, volume]));
 }
 
 async function emptyIfForbidden<Volume>(find: () => Promise<Volume[]>): Promise<Volume[]> {

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { afterEach, expect, test } from 'vitest';
 import { listProblems } from '../../src/features/status/index.ts';
 import { runCommand } from '../campaigns/fault/support/administrator.ts';
@@ -7,12 +8,17 @@ import { createTestEnvironment, type TestEnvironment } from '../support/environm
 const gib = 1024 ** 3;
 const storage = 'thin';
 const filler = { storage, name: 'vm-8999-disk-0' };
+const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
+const privileges = /role add TemplateHub -privs "(.+)"/.exec(readme)?.[1]?.split(' ') ?? [];
 let lab: TestEnvironment;
 
 afterEach(() => lab.close());
 
-/** Opens two nodes with pools of 100 GiB. The template on pve1 has 20 GiB of data on a disk of `size` GiB. */
-async function open(size = 20, { canDeleteVolumes = true } = {}): Promise<void> {
+/**
+ * Opens two nodes with pools of 100 GiB, and grants only the README's role. The template on pve1 has 20 GiB of data on
+ * a disk of `size` GiB.
+ */
+async function open(size = 20): Promise<void> {
   const disks = [{ key: 'scsi0', storage, size: size * gib, data: 20 * gib, image: 'good' }];
   const options = { vgname: 'pve', thinpool: 'data' };
   const clusters = buildWorld({ storage: 'data', nodes: 2, local: 1, shared: 0, foreign: [] }).clusters.map(
@@ -20,9 +26,8 @@ async function open(size = 20, { canDeleteVolumes = true } = {}): Promise<void> 
       ...cluster,
       storages: [{ id: storage, type: 'lvmthin' as const, total: 100 * gib, options }],
       guests: cluster.guests?.map((guest) => ({ ...guest, disks })),
-      acl: cluster.acl?.flatMap((entry) =>
-        canDeleteVolumes ? entry : [entry, { ...entry, path: '/storage', role: 'PVEDatastoreUser' }],
-      ),
+      roles: [{ id: 'TemplateHub', privileges }],
+      acl: cluster.acl?.map((entry) => ({ ...entry, role: 'TemplateHub' })),
     }),
   );
   lab = await createTestEnvironment({
@@ -72,10 +77,37 @@ test.each(['CLONING', 'MIGRATING'] as const)('%s is stopped before the pool is f
   expect(listImages()).toEqual(['good']);
 });
 
+test('the volume of a stopped migration is deleted although the server crashes after creating its holder', async () => {
+  await open();
+  const { server } = await fillDuring('MIGRATING');
+  const readCluster = () => lab.simulator.state().clusters[0];
+  const listCreations = () => readCluster()?.tasks.filter(({ type }) => type === 'qmcreate') ?? [];
+  // The server never learns the UPID.
+  const fault = { kind: 'slow-answers', ms: 5000, method: 'POST', path: '/pve2/qemu$' } as const;
+  await lab.simulator.control({ do: 'fault-on', fault });
+  await lab.drive(server.replicator.settled(), () => listCreations().length > 0);
+  server.lifetime.kill();
+  await lab.drive(lab.clock.sleep(10_000));
+  const listOnTarget = () => readCluster()?.guests.filter(({ node }) => node === 'pve2');
+  expect(listOnTarget()).toMatchObject([{ config: { unused0: expect.stringMatching(/^thin:vm-/) } }]);
+  expect(await readSteps()).toMatchObject([{ phase: 'ROLLING_BACK', upid: null }]);
+
+  await lab.settle(lab.boot());
+
+  expect((await readSteps())[0]).toMatchObject({ phase: 'FAILED', errorCode: 'STORAGE_FULL', vmid: null });
+  expect(listCreations()).toHaveLength(1);
+  expect(listOnTarget()).toEqual([]);
+  expect(listImages()).toEqual(['good']);
+});
+
 test.each(['stopped', 'cancelled'])(
-  'the volume of a %s migration is an error until it is gone, if the account may not delete it',
+  'the volume of a %s migration is an error until it is gone, if its holder cannot be created',
   async (how) => {
-    await open(20, { canDeleteVolumes: false });
+    await open();
+    await lab.simulator.control({
+      do: 'fault-on',
+      fault: { kind: 'task-fails', type: 'qmcreate', message: 'unable to create VM' },
+    });
     const { server } = await fillDuring('MIGRATING');
     const { replicator } = server;
     if (how === 'cancelled') {

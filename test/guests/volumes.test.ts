@@ -1,5 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { addAdvice, addVolumeAdvice, wasCreatedBy } from '../../src/guests/volumes.ts';
+import { z } from 'zod';
+import { addAdvice, addVolumeAdvice, toUnusedDisks, wasCreatedBy } from '../../src/guests/volumes.ts';
 
 const volume = { node: 'pve1', volume: 'data:100/vm-100-disk-0.qcow2' };
 
@@ -27,4 +29,26 @@ test.each([
   ];
   const volume = { node: 'pve2', volume: 'thin:vm-100-disk-0', shared: false, ctime: 1000, ...change };
   expect(wasCreatedBy(volume, { target: 'pve2', startTime: 1000, log })).toBe(expected);
+});
+
+test.each([
+  [0, true],
+  [3600, true],
+  [-20, true],
+  [-60, false],
+])("the proof for a real stopped migration, if the target's clock is off by %i s", (offset, expected) => {
+  const lines = readFileSync(new URL('../data/recorded-5.jsonl', import.meta.url), 'utf8').split('\n');
+  const read = <Data>(index: number, data: z.ZodType<Data>) =>
+    z.object({ response: z.object({ body: z.object({ data }) }) }).parse(JSON.parse(lines[index] ?? ''))
+      .response.body.data;
+  const log = read(0, z.array(z.object({ t: z.string() }))).map(({ t }) => t);
+  const { starttime: startTime } = read(1, z.object({ starttime: z.number() }));
+  const [{ volid, ctime }] = read(2, z.tuple([z.object({ volid: z.string(), ctime: z.coerce.number() })]));
+  const listed = { node: 'pve3', volume: volid, shared: false, ctime: ctime + offset };
+  expect(wasCreatedBy(listed, { target: 'pve3', startTime, log })).toBe(expected);
+});
+
+test('unused disks do not replace those that a VM has', () => {
+  expect(toUnusedDisks([volume])).toEqual({ unused0: volume.volume });
+  expect(toUnusedDisks([volume], { scsi5: 'a', unused1: 'b' })).toEqual({ unused2: volume.volume });
 });

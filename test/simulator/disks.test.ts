@@ -103,6 +103,22 @@ describe('the simulator', () => {
     expect(exit).toBe("unable to create VM 150 - ide2 - cloud-init drive is already attached at 'ide0'");
   });
 
+  test('a failed creation frees only the volumes that it allocated', async () => {
+    const lab = createLab();
+    const volume = {
+      storage: 'local',
+      node: 'pve1',
+      name: '150/vm-150-disk-0.raw',
+      format: 'raw',
+      size: 1024,
+    };
+    await lab.simulator.control({ do: 'add-volume', volume });
+    const { exit } = await create(lab, { ide0: 'local:cloudinit', ide2: 'local:cloudinit' });
+    expect(exit).not.toBe('OK');
+    const volumes = lab.simulator.state().clusters[0]?.volumes.map(({ volid }) => volid);
+    expect(volumes?.filter((volid) => volid.includes('vm-150-'))).toEqual([`local:${volume.name}`]);
+  });
+
   test('records the size of an ISO image when it is attached', async () => {
     const lab = createLab();
     await create(lab, { ide2: 'local:iso/x.iso,media=cdrom' });

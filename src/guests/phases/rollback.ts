@@ -16,7 +16,8 @@ import {
   hasRunningTask,
   cloneTaskFilter,
 } from '../tasks.ts';
-import { addAdvice, findUnreferencedVolumes, addLeftVolumes, removePartialVolumes } from '../volumes.ts';
+import { addAdvice, findUnreferencedVolumes, addLeftVolumes } from '../volumes.ts';
+import { isHolder, recordPartialVolumes, requestHolder } from './volume-holder.ts';
 
 const lockingTaskTypes = ['qmigrate', 'vzmigrate', 'qmtemplate', 'vztemplate', 'qmdestroy', 'vzdestroy'];
 
@@ -28,7 +29,7 @@ export async function rollbackPhase(context: StepContext, step: StepRow): Promis
   if (step.upid !== null) await endTask(context, step, step.upid);
   const inspection = await inspectVmid(context.client, requireVmid(step), context.signal);
   if (inspection.state === 'hidden') throw new StepFailure('leave', describeHidden(requireVmid(step)));
-  const ownership = classifyOwnership(inspection, step);
+  const ownership = isHolder(inspection, step) ? 'OURS' : classifyOwnership(inspection, step);
   if (ownership === 'OURS' && inspection.state === 'present') {
     const manualStart = await detectManualStart(context, step, inspection);
     if (manualStart === undefined) return removeOwn(context, step, inspection);
@@ -39,6 +40,8 @@ export async function rollbackPhase(context: StepContext, step: StepRow): Promis
     await awaitLock(context, step);
     return step;
   }
+  const holding = ownership === 'ABSENT' ? await requestHolder(context, step) : undefined;
+  if (holding !== undefined) return holding;
   return finishRollback(
     context,
     step,
@@ -47,13 +50,13 @@ export async function rollbackPhase(context: StepContext, step: StepRow): Promis
 }
 
 /**
- * Aborts the step's task and waits for Proxmox to clean up. Delete tasks, stop tasks and nearly complete
+ * Aborts the step's task and waits for Proxmox to clean up. Create, delete and stop tasks and nearly complete
  * migrations are allowed to finish instead.
  */
 async function endTask(context: StepContext, step: StepRow, upid: string): Promise<void> {
   const { type } = parseUpid(upid);
   const mustFinish =
-    /(?:destroy|stop)$/.test(type) || (type.endsWith('migrate') && (await hasArrived(context, step)));
+    /(?:create|destroy|stop)$/.test(type) || (type.endsWith('migrate') && (await hasArrived(context, step)));
   if (!mustFinish) await abortTask(context, upid);
   await awaitTask(context, step, upid);
 }
@@ -78,11 +81,10 @@ async function removeOwn(context: StepContext, step: StepRow, guest: PresentGues
       message: `Guest ${guest.address.vmid} still exists after an attempt to remove it.`,
     });
   }
-  await removePartialVolumes(context, step);
   // Protection is inherited from the source until PREPARING clears it. After that, only a user can have set
   // it.
   const halfMade = !readCloneState(step).prepared;
-  return beginDeletion(context, step, { guest, stop: true, halfMade });
+  return beginDeletion(context, await recordPartialVolumes(context, step), { guest, stop: true, halfMade });
 }
 
 /** Waits for a running task to unlock the guest. Fails if no running task can release the lock. */
@@ -109,6 +111,7 @@ export function finishRollback(context: StepContext, step: StepRow, state: Clone
       made: undefined,
       identity: undefined,
       write: undefined,
+      partial: undefined,
     };
     const parameters = formatCloneState({ ...state, ...cleared, rounds });
     const notBefore = new Date(now + delayMs);

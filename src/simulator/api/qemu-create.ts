@@ -17,7 +17,7 @@ import {
   requirePrivilege,
 } from '../guests/privileges.ts';
 import { checkSshKeys } from '../guests/ssh-keys.ts';
-import { cleanUp, listGuestVolumes } from '../storage/allocation.ts';
+import { cleanUp } from '../storage/allocation.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { type ApiCall, forkWorker } from './call.ts';
 
@@ -100,12 +100,16 @@ async function run(call: StorageCall, { vmid, options, pool, start }: Creation):
       throw serverError(`unable to create VM ${vmid}: config file already exists`);
     const guest = createGuest({ vmid, type: 'qemu', node }, [['lock', 'create']]);
     cluster.guests.add(guest);
+    const existing = new Set(cluster.volumes.list());
     try {
       cluster.guests.replaceConfig(guest, await composeConfig(call, guest, options));
     } catch (error) {
       if (error instanceof WorkerKilled) throw error;
-      for (const storage of cluster.storages.values())
-        await cleanUp(call, listGuestVolumes(cluster, storage, vmid));
+      // Proxmox frees only the volumes that this task allocated.
+      await cleanUp(
+        call,
+        cluster.volumes.list().filter((volume) => volume.vmid === vmid && !existing.has(volume)),
+      );
       removeGuest(cluster, guest);
       throw serverError(`unable to create VM ${vmid} - ${describeError(error)}`);
     }

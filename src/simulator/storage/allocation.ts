@@ -75,11 +75,6 @@ export async function freeVolume(call: StorageCall, volume: Volume): Promise<voi
   });
 }
 
-/** Lists a guest's volumes on a storage, across all nodes. */
-export function listGuestVolumes(cluster: Cluster, storage: Storage, vmid: number): Volume[] {
-  return cluster.volumes.list().filter((volume) => volume.storage === storage.id && volume.vmid === vmid);
-}
-
 async function spendCreationTime({ cluster, worker, node }: StorageCall, storage: Storage): Promise<void> {
   const slow = cluster.faults.find(
     'slow-volumes',

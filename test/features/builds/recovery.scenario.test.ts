@@ -36,6 +36,22 @@ test('a build reports the volume of an import that was killed while no server wa
   });
 });
 
+test('a build deletes the volume of a killed import together with its VM', async () => {
+  const lab = await openBuildLab({ source });
+  await inject(lab, { kind: 'worker-killed', type: 'qmconfig', afterMs: 500, times: 1 });
+  await inject(lab, {
+    kind: 'refuse',
+    status: 403,
+    reason: 'Permission check failed',
+    method: 'DELETE',
+    path: '/content/.*vm-100-',
+  });
+
+  expect(await lab.build()).toMatchObject({ outcome: 'SUCCEEDED' });
+  expect(lab.countTasks('qmcreate')).toBe(2);
+  expect(lab.state().volumes.filter(({ volid }) => volid.includes('vm-100-disk'))).toEqual([]);
+});
+
 test('a build that is cancelled before its next attempt reports the volume of the last one', async () => {
   const lab = await openBuildLab({ source });
   const { store, clock, drive } = lab.environment;
@@ -44,8 +60,8 @@ test('a build that is cancelled before its next attempt reports the volume of th
     kind: 'refuse',
     status: 403,
     reason: 'Permission check failed',
-    method: 'DELETE',
-    path: '/content/.*vm-100-',
+    method: 'PUT',
+    path: '/qemu/100/config',
   });
   const run = await lab.buildUntil(() => lab.countTasks('qmconfig') > 0);
   const { replicator } = lab.server();

@@ -16,7 +16,6 @@ import {
   readCloneState,
   readFailureCode,
   recordCreatedOriginal,
-  removePartialVolumes,
   requireVmid,
   type PresentGuest,
 } from '../../../guests/index.ts';
@@ -40,6 +39,7 @@ import { cloudInitDrive, efiDrive, efiOptions, systemDrive } from '../plan/chang
 import { createBootTestSeed, createCustomizationSeed } from '../seed/cloud-init.ts';
 import {
   assertUnchanged,
+  attachPartialVolumes,
   bootWithSeed,
   describeUnfinished,
   findBuildGuest,
@@ -353,7 +353,7 @@ async function rollBack(job: BuildJob): Promise<StepRow> {
     guest !== undefined &&
     ((!hasFinished && hasProvenance(guest.config.description)) ||
       (await wasStartedManually(job, 'vm', guest)));
-  if (guest !== undefined && !isKept) await removePartialVolumes(job, job.step);
+  if (guest !== undefined && !isKept) await attachPartialVolumes(job, guest);
   if (!isKept) await removeBuildGuest(job, 'vm');
   const warnings = [
     isKept

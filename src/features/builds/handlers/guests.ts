@@ -1,9 +1,11 @@
 import {
   beginDeletion,
+  findPartialVolumes,
   inspectVmid,
   isSuccess,
   describeHidden,
   readTaskHistory,
+  toUnusedDisks,
   type PresentGuest,
 } from '../../../guests/index.ts';
 import { fingerprintIdentity } from '../../../inventory/lineage/generation.ts';
@@ -16,6 +18,7 @@ import { getGuestStatus } from '../../../proxmox/endpoints/guests.ts';
 import { getNodeUptime } from '../../../proxmox/endpoints/nodes.ts';
 import { listNodeTasks } from '../../../proxmox/endpoints/tasks.ts';
 import { getTaskOutcome } from '../../../proxmox/error-classification.ts';
+import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
 import { cloudInitDrive, findChangedOptions, systemDrive } from '../plan/changes.ts';
 import { beginWrite, runTask, saveState, type BuildJob } from './job.ts';
@@ -200,6 +203,14 @@ async function findInterruption(
 /** Must be a separate request after a CD drive is added, because Proxmox appends new drives in random order. */
 export function setBootOrder({ client, signal }: BuildJob, { address }: PresentGuest): Promise<void> {
   return updateGuestConfig(client, address, { set: { boot: `order=${systemDrive}` }, signal });
+}
+
+/** Lets the deletion of the VM include the volume of an interrupted import. If that fails, the volume is reported. */
+export async function attachPartialVolumes(job: BuildJob, { address, config }: PresentGuest): Promise<void> {
+  const volumes = (await findPartialVolumes(job, job.step)).filter(({ node }) => node === address.node);
+  if (volumes.length === 0) return;
+  const change = { set: toUnusedDisks(volumes, config.options), digest: config.digest, signal: job.signal };
+  await ignoreProxmoxError(updateGuestConfig(job.client, address, change));
 }
 
 /**

@@ -41,6 +41,7 @@ function view(reported: Problem, overrides: Partial<HealthView> = {}): HealthVie
     },
     offlineNodes: [],
     fullNodes: [],
+    volumes: [],
     restrictedClusters: [],
     lookups: [failed],
     problems: [reported],
@@ -101,8 +102,18 @@ const unrevokedElsewhere: HealthView['model'] = {
   builds: [{ ...build, names: ['debian-1.0.0'], vmids: [9000], revoked: false, unrevokedElsewhere: true }],
 };
 const marked = (set: 'edited' | 'foreign') => ({ model: { ...createModel(), [set]: new Set(['id-200']) } });
+const volid = 'thin:vm-200-disk-0';
+const leftVolume = {
+  code: 'UNREFERENCED_VOLUMES',
+  subject: 'volumes',
+  vmid: null,
+  commands: [`pvesm free ${volid} # as root on pve2`],
+};
+const volumeOn = (node: string) => ({ volumes: [{ clusterId: 'lab', node, volid }] });
 
 test.each<[Partial<Problem>, Partial<HealthView>, Partial<HealthView>]>([
+  [leftVolume, volumeOn('pve2'), volumeOn('pve1')],
+  [leftVolume, volumeOn('pve2'), { ...volumeOn('pve2'), guests: [guest(200, { config: { scsi0: volid } })] }],
   [channel, {}, served],
   [offline, { offlineNodes: ['pve2'] }, {}],
   [{ ...offline, nodes: ['pve2', 'pve3'] }, { offlineNodes: ['pve2', 'pve3'] }, { offlineNodes: ['pve2'] }],

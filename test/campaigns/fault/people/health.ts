@@ -37,6 +37,8 @@ export interface HealthView {
   readonly fullNodes: readonly string[];
   /** The clusters in which the account has only the role for replication, which does not cover classes. */
   readonly restrictedClusters: readonly string[];
+  /** The volumes in the simulator. `node` is null on shared storage. */
+  readonly volumes: readonly { clusterId: string; node?: string | null; volid: string }[];
   readonly lookups: readonly Lookup[];
   readonly problems: readonly Problem[];
   /** For problems with the replicas of a template, the nodes on which `nearestTemplate` finds a replica. */
@@ -118,6 +120,7 @@ function hasCause(problem: Problem, view: HealthView): boolean {
   if (kind === 'UNAVAILABLE') return onEveryNode((node) => offlineNodes.includes(node));
   if (subject.startsWith('storage')) return onEveryNode((node) => fullNodes.includes(node));
   if (subject === 'privileges for classes') return view.restrictedClusters.includes(problem.clusterId ?? '');
+  if (code === 'UNREFERENCED_VOLUMES' && subject === 'volumes') return hasUnreferencedVolume(problem, view);
   if (code === 'FAMILY_WARNING') return hasAmbiguousOriginals(problem, view);
   if (subject === 'runs') return hasUnfinishedWork(view);
   if (code === 'COPY_MODIFIED')
@@ -196,6 +199,22 @@ const guestCauses: Partial<Record<string, (guest: Guest, view: HealthView) => bo
         !model.foreign.has(copy.id),
     ),
 };
+
+/** Checks that the volume that the remedy deletes exists on the node, and that no guest there refers to it. */
+function hasUnreferencedVolume(
+  { clusterId, nodes, commands }: Problem,
+  { volumes, guests }: HealthView,
+): boolean {
+  const named = /^pvesm free '?([^\s']+)/.exec(commands[0] ?? '')?.[1];
+  return volumes.some(({ volid, node, ...volume }) => {
+    const isUser = (guest: Guest) =>
+      guest.clusterId === clusterId &&
+      guest.node === (node ?? guest.node) &&
+      Object.values(guest.config).some((value) => value.split(',')[0] === volid);
+    const isNamed = volid === named && volume.clusterId === clusterId && (!node || nodes.includes(node));
+    return isNamed && !guests.some(isUser);
+  });
+}
 
 /** Checks that the templates that a warning names exist, and that people have renamed, restored or duplicated one. */
 function hasAmbiguousOriginals({ message }: Problem, { guests, model }: HealthView): boolean {

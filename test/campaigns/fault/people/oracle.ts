@@ -188,6 +188,7 @@ export class Oracle {
         nodes.flatMap(({ name, online }) => (online ? [] : name)),
       ),
       fullNodes: [...this.fullNodes],
+      volumes: clusters.flatMap(({ id, volumes }) => volumes.map((volume) => ({ ...volume, clusterId: id }))),
       restrictedClusters: clusters
         .filter(({ acl }) => !acl.some(({ role }) => role === 'PVEVMAdmin'))
         .map(({ id }) => id),

@@ -1,0 +1,72 @@
+/**
+ * A stopped migration leaves partial volumes on the target node, while its guest stays on the source node. Once the
+ * rollback has deleted that guest, it creates a holder on the target: a VM with the same VMID and nothing but those
+ * volumes, which it then deletes too. Proxmox lets a VM refer to the volumes of its own VMID without further
+ * privileges, and a failed creation deletes only the volumes that it allocated.
+ *
+ * @see `check_volume_access` in pve-storage, and `create_vm` and `destroy_vm` in qemu-server
+ */
+import { toIncompleteName } from '../../inventory/lineage/incomplete-name.ts';
+import { markDescription, unknownGeneration } from '../../inventory/lineage/marker.ts';
+import { signMarker } from '../../inventory/proof/signature.ts';
+import type { StepContext, StepRow } from '../../jobs/index.ts';
+import { createVm } from '../../proxmox/endpoints/guest-tasks.ts';
+import { ignoreProxmoxError } from '../../proxmox/errors.ts';
+import { describeLineage } from '../clone-source.ts';
+import type { GuestInspection } from '../inspection.ts';
+import { formatCloneState, readCloneState, requireVmid } from '../step-state.ts';
+import { findPartialVolumes, findUnreferencedVolumes, toUnusedDisks } from '../volumes.ts';
+
+/** Records the proven volumes before the step's guest is deleted, because the deletion replaces the step's UPID. */
+export async function recordPartialVolumes(context: StepContext, step: StepRow): Promise<StepRow> {
+  const found = await findPartialVolumes(context, step);
+  if (found.length === 0) return step;
+  const volumes = found.map(({ node, volume, ctime }) => ({ node, volume, ctime }));
+  const parameters = formatCloneState({ ...readCloneState(step), partial: { volumes, isRequested: false } });
+  return context.journal.writeStep(step, { parameters });
+}
+
+/**
+ * Requests the holder of the recorded volumes that are unchanged. The step's VMID must be free. The request is not
+ * repeated once it has ended, so the rollback reports the volumes if another guest takes the VMID or the deletion fails.
+ *
+ * @returns Undefined if there is nothing to request.
+ */
+export async function requestHolder(context: StepContext, step: StepRow): Promise<StepRow | undefined> {
+  const { client, journal, store, signal } = context;
+  const state = readCloneState(step);
+  const { partial } = state;
+  if (partial === undefined || partial.isRequested) return undefined;
+  const volumes = (await findUnreferencedVolumes(context, step)).filter(({ node, volume, ctime }) =>
+    partial.volumes.some(
+      (proven) => proven.node === node && proven.volume === volume && proven.ctime === ctime,
+    ),
+  );
+  const [place] = volumes;
+  if (place === undefined) return undefined;
+  // With an unknown generation, the holder cannot pass for a copy even if the database is lost.
+  const marker = signMarker(store.vault, step.clusterId, describeLineage(step, unknownGeneration));
+  const set = {
+    name: toIncompleteName(step.name, requireVmid(step)),
+    description: markDescription('Template Hub is deleting the volumes of an interrupted copy.', marker),
+    pool: state.recipe.pool,
+    ...toUnusedDisks(volumes),
+  };
+  // After a crash, the holder must not look like a guest that survived the last task.
+  const idle = await journal.writeStep(step, { upid: null });
+  const upid = (await ignoreProxmoxError(createVm(client, place, { set, signal }))) ?? null;
+  const parameters = formatCloneState({ ...state, partial: { ...partial, isRequested: true } });
+  return journal.writeStep(idle, { upid, parameters });
+}
+
+/** Returns whether a guest is the step's unlocked holder. Anyone can copy a marker, so it must have no other disk. */
+export function isHolder(inspection: GuestInspection, step: Pick<StepRow, 'token' | 'parameters'>): boolean {
+  if (inspection.state !== 'present' || inspection.marker?.token !== step.token) return false;
+  const { address, config } = inspection;
+  const proven = readCloneState(step).partial?.volumes.filter(({ node }) => node === address.node) ?? [];
+  return (
+    config.lock === undefined &&
+    config.disks.length > 0 &&
+    config.disks.every((disk) => disk.unused && proven.some(({ volume }) => volume === disk.volume))
+  );
+}
