@@ -105,7 +105,7 @@ async function readState(hub: TemplateHub) {
 
 /** Promotes the only version to stable, revokes it, and returns the expected family state. */
 async function promoteAndRevoke(hub: TemplateHub) {
-  const version = await waitUntil(async () => (await readState(hub)).families[0]?.versions[0]?.name, 20_000);
+  const version = await waitUntil(async () => (await readState(hub)).families[0]?.versions[0]?.name);
   const { families } = hub.services;
   if (!families) throw new Error('no families');
   const target = { family: family.name, version, actor: 'somebody' };

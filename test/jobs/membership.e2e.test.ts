@@ -62,7 +62,7 @@ test('one server can cancel a run that another server is executing', async () =>
     });
     expect(owner).toBe(servers.find(({ holds }) => holds.length > 0)?.owner);
     expect(await store.prisma.replicationStep.count({ where: { phase: { not: 'PLANNED' } } })).toBe(1);
-  }, 20_000);
+  });
   const cancelledAt = Date.now();
   await requester?.cancel(id);
   expect(await requester?.finished(id)).toMatchObject({ outcome: 'CANCELLED' });

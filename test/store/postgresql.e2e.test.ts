@@ -205,16 +205,18 @@ describe('a store on PostgreSQL', () => {
     const url = await server.createDatabase('tables');
     const [store, other] = [await openStore({ url }), await openStore({ url })];
     let attempt = 0;
+    const settle = () => waitUntil(() => store.revision.current() === store.revision.current());
     // A stall can make the listener invalidate every table, so the comparison is repeated if it fails.
     await waitFor(async () => {
-      await waitUntil(() => store.revision.current() === store.revision.current());
+      await settle();
       const before = store.revision.current();
       await other.prisma.lease.create({
         data: { name: `x${(attempt += 1)}`, owner: 'y', expiresAt: new Date(0) },
       });
       await waitUntil(() => !isUnchanged(['leases'], before, store.revision.current()));
-      await waitUntil(() => isUnchanged(['templates'], before, store.revision.current()));
-    }, 30_000);
+      await settle();
+      expect(isUnchanged(['templates'], before, store.revision.current())).toBe(true);
+    });
     await Promise.all([store.close(), other.close()]);
   });
 });
