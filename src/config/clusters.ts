@@ -15,7 +15,6 @@ import {
 import type { ClusterConfig } from './config.ts';
 import type { Environment } from './environment.ts';
 import { toConfigIssues, type ConfigIssue } from './errors.ts';
-import { describeRenamedKey } from './renamed.ts';
 import { Secret } from './secret.ts';
 import { readTextFile } from './text-file.ts';
 
@@ -135,14 +134,9 @@ function checkCredentials(input: RawEntry, { offline, issues, where }: ClusterEn
  * Warns about unknown keys. A key is printed only if it resembles a valid key, because it could otherwise be
  * a misplaced password.
  */
-function reportUnknownKeys(input: RawEntry, { where, warnings, issues }: ClusterEntryContext): void {
+function reportUnknownKeys(input: RawEntry, { where, warnings }: ClusterEntryContext): void {
   for (const [index, key] of Object.keys(input).entries()) {
     if (clusterEntryKeys.includes(key)) continue;
-    const message = describeRenamedKey(key, clusterEntryKeys);
-    if (message) {
-      issues.push({ where: where(key), message });
-      continue;
-    }
     const isTypo = findSimilar(key, clusterEntryKeys, maxTypoDistance) !== undefined;
     const location = isTypo ? where(key) : `${where('')}: key number ${index + 1}`;
     const suggestion = isTypo ? didYouMean(key, clusterEntryKeys) : '';

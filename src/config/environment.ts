@@ -6,7 +6,6 @@ import { defaultLimits, logFormats, logLevels } from './config.ts';
 import type { ConfigIssue } from './errors.ts';
 import { countField, durationField, booleanField, listField, optionalString, portField } from './fields.ts';
 import { validateOidcSettings, oidcFields } from './oidc.ts';
-import { findRenamedVariables } from './renamed.ts';
 import { Secret } from './secret.ts';
 
 /** Environment variables, as in `process.env`. */
@@ -58,7 +57,6 @@ export type Settings = z.output<typeof environmentSchema>;
 
 /** Parses the environment and records validation issues. Returns undefined if any field is invalid. */
 export function readSettings(environment: Environment, issues: ConfigIssue[]): Settings | undefined {
-  issues.push(...findRenamedVariables(Object.keys(environment).filter((name) => environment[name])));
   const result = environmentSchema.safeParse(environment);
   const zodIssues = result.error?.issues ?? [];
   issues.push(...zodIssues.map((issue) => ({ where: issue.path.join('.'), message: issue.message })));

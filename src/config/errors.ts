@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { HubError } from '../lib/hub-error.ts';
 import { didYouMean } from '../lib/suggestions.ts';
-import { describeRenamedKey } from './renamed.ts';
 
 export interface ConfigIssue {
   /** The location of the issue: a variable name or a path such as `clusters.json: [1].host`. */
@@ -48,7 +47,7 @@ export function toConfigIssues(error: z.ZodError, { schema, where }: IssueContex
     const validKeys = listKeys(schema, path);
     return issue.keys.map((key) => ({
       where: where([...path, redactKey(key)].join('.')),
-      message: describeRenamedKey(key, validKeys) ?? `is not recognized${didYouMean(key, validKeys)}`,
+      message: `is not recognized${didYouMean(key, validKeys)}`,
     }));
   });
 }

@@ -6,7 +6,6 @@ import { isWorldReadable } from '../lib/file-permissions.ts';
 import { describeError } from '../lib/hub-error.ts';
 import type { Environment } from './environment.ts';
 import { ConfigError, type ConfigIssue } from './errors.ts';
-import { findRenamedVariables } from './renamed.ts';
 import { readTextFile } from './text-file.ts';
 
 /** Settings that contain a secret. */
@@ -42,7 +41,6 @@ export interface SecretsContext {
  */
 export function withSecrets(context: SecretsContext): Environment {
   const credentials = listCredentials(context);
-  context.issues.push(...findRenamedVariables(credentials.map((name) => name.toUpperCase())));
   const named = [clusterSecretPattern, linkSecretPattern].flatMap((kind) =>
     listNames(context.environment, kind, credentials),
   );

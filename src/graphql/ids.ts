@@ -35,32 +35,3 @@ export function parseId(type: string, id: string): number {
     `${JSON.stringify(id)} is ${reason}. Expected an ID of type ${type}.`,
   );
 }
-
-/** Options for an argument or input field that `id` has replaced. */
-export const replacedById = { description: 'An alternative to `id`.', deprecationReason: 'Use `id`.' };
-
-/** `id` and its deprecated alternatives. */
-const idNames = ['id', 'databaseId', 'classId', 'runId'] as const;
-
-type IdArguments = Partial<Record<(typeof idNames)[number], string | number | null>>;
-
-/**
- * Returns the row ID given by `id` or a deprecated alternative, or undefined if none is set.
- * @throws {RequestError} `BAD_USER_INPUT` if both are set or the ID is invalid.
- */
-export function parseIdArguments(type: string, args: IdArguments): number | undefined {
-  const [name, other] = idNames.filter((key) => args[key] !== undefined && args[key] !== null);
-  if (other) throw new RequestError('BAD_USER_INPUT', `Specify either "${name}" or "${other}", not both.`);
-  const id = name && args[name];
-  return typeof id === 'string' ? parseId(type, id) : (id ?? undefined);
-}
-
-/**
- * Like `parseIdArguments`, but the ID is required. `label` names the type in error messages.
- * @throws {RequestError} `BAD_USER_INPUT` unless exactly one ID is set and valid.
- */
-export function requireIdArgument(type: string, label: string, args: IdArguments): number {
-  const id = parseIdArguments(type, args);
-  if (id !== undefined) return id;
-  throw new RequestError('BAD_USER_INPUT', `Specify the ${label} by "id".`);
-}

@@ -116,7 +116,7 @@ test.each([
 
 test('the `node` query resolves the global IDs of clusters, classes, class VMs and templates', async () => {
   const { data } = await hub.query(
-    '{ clusters { id } classes { id machines { id } } templates(first: 1) { nodes { id } } }',
+    '{ clusters { id } classes { nodes { id machines { id } } } templates(first: 1) { nodes { id } } }',
   );
   const ids = [...JSON.stringify(data).matchAll(/"id":"([^"]+)"/g)].map(([, id]) => id);
   expect(ids.length).toBeGreaterThan(4);

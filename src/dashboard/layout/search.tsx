@@ -50,7 +50,7 @@ const indexDocument = graphql(`
 
 const classesDocument = graphql(`
   query SearchClasses($after: String) {
-    page: classesConnection(first: 25, after: $after) {
+    page: classes(first: 25, after: $after) {
       nodes {
         databaseId
         name

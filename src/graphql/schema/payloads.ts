@@ -218,17 +218,17 @@ const inputPathsByCode: Partial<Record<UserErrorCode, readonly string[]>> = {
   IDEMPOTENCY_CONFLICT: ['input', 'idempotencyKey'],
   NODE_NOT_FOUND: ['input', 'nodes'],
   NOT_A_REPLICA: ['input', 'vmids'],
-  NOTHING_TO_RETRY: ['input', 'runId'],
+  NOTHING_TO_RETRY: ['input', 'id'],
   PROBLEM_NOT_FOUND: ['input', 'key'],
   REMOVAL_NOT_ALLOWED: ['input', 'vmids'],
-  RUN_FINISHED: ['input', 'runId'],
-  RUN_NOT_FINISHED: ['input', 'runId'],
-  RUN_NOT_FOUND: ['input', 'runId'],
+  RUN_FINISHED: ['input', 'id'],
+  RUN_NOT_FINISHED: ['input', 'id'],
+  RUN_NOT_FOUND: ['input', 'id'],
   SECRET_KEY_MISSING: ['input', 'secret'],
   TEMPLATE_NOT_FOUND: ['input', 'vmids'],
 };
 
-/** Arguments that use `id`, so that errors must not point to its deprecated alternatives. */
+/** Matches a mutation that takes its object as `id`. The class service reports that field as `classId`. */
 const withId = z.object({ input: z.object({ id: z.string() }) });
 
 /** Runs a mutation and converts errors with a `UserErrorCode` to `userErrors`. Other errors are rethrown. */
@@ -242,7 +242,7 @@ async function runMutation<Result>(
     if (!(error instanceof HubError) || !isUserErrorCode(error.code)) throw error;
     const { code, command, commands } = error;
     const path = findField(error, code);
-    const isId = (path?.[1] === 'classId' || path?.[1] === 'runId') && withId.safeParse(args).success;
+    const isId = path?.[1] === 'classId' && withId.safeParse(args).success;
     const field = isId ? ['input', 'id'] : path;
     const messages = error instanceof RosterError ? error.issues : [error.message];
     return {

@@ -11,7 +11,7 @@ const teacherTypes = `Activity AddStudentsPayload CancelReplicationRunPayload Cl
 
 /** The permitted fields of the root types and of the types that also describe resources other than classes. */
 const teacherFields: Readonly<Partial<Record<string, string>>> = {
-  Query: `class classes classesConnection cluster clusters families family node rosterPreview replicationRun
+  Query: `class classes cluster clusters families family node rosterPreview replicationRun
     replicationRuns server template templates viewer`,
   Mutation: `addStudents cancelReplicationRun createClass deleteClass deployClass publishClass removeStudents
     resetStudent retryReplicationRun setClassPower updateClass updateStudent`,

@@ -135,7 +135,7 @@ test('placements on an unreachable cluster have the status UNKNOWN', async () =>
 
 const replicate = `mutation ($input: ReplicateInput!) {
   replicate(input: $input) {
-    run { databaseId }
+    runs { databaseId }
     plans { lines { sourceVmid targetNode state } }
     userErrors { code field }
   }
@@ -153,14 +153,14 @@ test('a request for specific placements creates only the requested replicas', as
     state: 'PLANNED',
   }));
   expect(await query(replicate, { input: { clusterId, placements, dryRun: true } })).toEqual({
-    replicate: { run: null, plans: [{ lines }], userErrors: [] },
+    replicate: { runs: [], plans: [{ lines }], userErrors: [] },
   });
   const input = { clusterId, placements, idempotencyKey: 'once' };
   const first = await query(replicate, { input });
   const { replicate: answer } = z
-    .object({ replicate: z.object({ run: z.object({ databaseId: z.int() }) }) })
+    .object({ replicate: z.object({ runs: z.tuple([z.object({ databaseId: z.int() })]) }) })
     .parse(first);
-  await environment.drive(server.replicator.finished(answer.run.databaseId));
+  await environment.drive(server.replicator.finished(answer.runs[0].databaseId));
   const onDemand = 'EXCLUDED ON_DEMAND';
   expect(await readPlacements(9000)).toEqual(['PRESENT', 'PRESENT', onDemand, onDemand]);
   expect(await readPlacements(9500)).toEqual(['PRESENT', onDemand, 'PRESENT', onDemand]);
@@ -201,7 +201,7 @@ test.each([
   const placements = [{ vmid: 9000, node: 'pve2' }, wrong];
   for (const dryRun of [true, false])
     expect(await query(replicate, { input: { clusterId, placements, dryRun } })).toMatchObject({
-      replicate: { run: null, userErrors: [{ code, field: ['input', ...field] }] },
+      replicate: { runs: [], userErrors: [{ code, field: ['input', ...field] }] },
     });
 });
 
@@ -210,7 +210,7 @@ test('a request for specific placements requires a valid cluster ID', async () =
   const placements = [{ vmid: 9000, node: 'pve2' }];
   const expectUserError = async (input: object, code: string, field: string) =>
     expect(await query(replicate, { input })).toMatchObject({
-      replicate: { run: null, userErrors: [{ code, field: ['input', field] }] },
+      replicate: { runs: [], userErrors: [{ code, field: ['input', field] }] },
     });
   await expectUserError({ placements }, 'INVALID_INPUT', 'clusterId');
   await expectUserError({ placements, clusterId: 'nowhere' }, 'CLUSTER_NOT_FOUND', 'clusterId');

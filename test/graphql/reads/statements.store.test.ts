@@ -122,17 +122,19 @@ async function run(document: string, store: Store, caller: Caller) {
 describe.each([localAdmin, restricted])('for the caller $name', (caller) => {
   test('batched lists give each parent its own rows', async () => {
     const document = `{
-      classes { failures { guests } incompleteGuests { name } }
+      classes { nodes { failures { guests } incompleteGuests { name } } }
       links { copies { clusterId } leftovers { name } }
       families { versions { originals { clusterId } } }
     }`;
     expect((await run(document, large.store, caller)).data).toEqual({
-      classes: [1, 2, 3, 4, 5].flatMap((index) =>
-        clusterIds.map(() => ({
-          failures: [{ guests: [`pve${index}`] }],
-          incompleteGuests: [{ name: `pve${index}` }],
-        })),
-      ),
+      classes: {
+        nodes: [1, 2, 3, 4, 5].flatMap((index) =>
+          clusterIds.map(() => ({
+            failures: [{ guests: [`pve${index}`] }],
+            incompleteGuests: [{ name: `pve${index}` }],
+          })),
+        ),
+      },
       links: ['b', 'c', 'd'].map((clusterId) => ({
         copies: [{ clusterId }],
         leftovers: [{ name: clusterId }],
@@ -144,7 +146,7 @@ describe.each([localAdmin, restricted])('for the caller $name', (caller) => {
   test.each([
     ['{ templates { nodes { name vmid } } }', 1],
     ['{ templates { totalCount edges { cursor node { name tags } } } }', 2],
-    ['{ template(databaseId: 1) { name } }', 1],
+    ['{ template(id: 1) { name } }', 1],
     ['{ node(id: "VGVtcGxhdGU6MQ==") { ... on Template { name } } }', 1],
   ])('%s runs %i statements', async (document, statements) => {
     expect((await run(document, large.store, caller)).count).toBe(statements);
@@ -159,8 +161,8 @@ describe.each([localAdmin, restricted])('for the caller $name', (caller) => {
     '{ nodeDistribution(vmid: 100) { nodes { node template { tags cluster { name } } } } }',
     '{ templateChanges { nodes { template { source { name } } } } }',
     '{ clusters { templateCount nodes { memoryUsed } storages { availableBytes } } }',
-    '{ classes { machines { role } students { number } teacherMachine { vmid } runs { percent } } }',
-    '{ classes { failures { code } incompleteGuests { vmid } } }',
+    '{ classes { nodes { machines { role } students { number } teacherMachine { vmid } runs { percent } } } }',
+    '{ classes { nodes { failures { code } incompleteGuests { vmid } } } }',
     '{ families { versions { originals { cluster { name } } } } }',
     '{ links { copies { cluster { name } } transfers { phase } leftovers { vmid } } }',
     '{ replicationRuns { nodes { cluster { name } class { name } steps { percent remoteNode } } } }',

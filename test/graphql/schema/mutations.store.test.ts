@@ -21,7 +21,7 @@ afterAll(() => hub.close());
 
 const replicate = `mutation ($input: ReplicateInput!) {
   replicate(input: $input) {
-    run { databaseId status clusterId }
+    runs { databaseId status clusterId }
     plans { clusterId lines { sourceVmid targetNode state method bytes } }
     userErrors { code field message }
   }
@@ -31,7 +31,7 @@ test('the `replicate` mutation returns the same run for a repeated idempotency k
   const input = { clusterId: 'cluster1', vmids: [111], idempotencyKey: 'once' };
   const first = await hub.query(replicate, { input });
   expect(first.data).toMatchObject({
-    replicate: { run: { status: 'QUEUED', clusterId: 'cluster1' }, plans: null, userErrors: [] },
+    replicate: { runs: [{ status: 'QUEUED', clusterId: 'cluster1' }], plans: null, userErrors: [] },
   });
   expect(await hub.query(replicate, { input })).toEqual(first);
 });
@@ -43,7 +43,7 @@ test('`replicate` with dryRun returns the plan and does not start replication', 
     { sourceVmid: 111, targetNode: 'pve4', state: 'PLANNED', method: 'SHARED_TARGET', bytes: 5_000_000_000 },
   ];
   expect(data).toEqual({
-    replicate: { run: null, plans: [{ clusterId: 'cluster1', lines }], userErrors: [] },
+    replicate: { runs: [], plans: [{ clusterId: 'cluster1', lines }], userErrors: [] },
   });
   expect(await hub.store.prisma.replicationRun.count()).toBe(before);
 });
@@ -52,13 +52,13 @@ test('mutations return a user error if the specified cluster or run does not exi
   const unknown = await hub.query(replicate, { input: { clusterId: 'nowhere' } });
   expect(unknown.errors).toBeUndefined();
   expect(unknown.data).toMatchObject({
-    replicate: { run: null, userErrors: [{ code: 'CLUSTER_NOT_FOUND', field: ['input', 'clusterId'] }] },
+    replicate: { runs: [], userErrors: [{ code: 'CLUSTER_NOT_FOUND', field: ['input', 'clusterId'] }] },
   });
   const runId = Buffer.from('ReplicationRun:4711').toString('base64');
   const cancel =
-    'mutation ($runId: ID!) { cancelReplicationRun(input: { runId: $runId }) { run { id } userErrors { code } } }';
+    'mutation ($runId: ID!) { cancelReplicationRun(input: { id: $runId }) { run { id } userErrors { code field } } }';
   expect((await hub.query(cancel, { runId })).data).toEqual({
-    cancelReplicationRun: { run: null, userErrors: [{ code: 'RUN_NOT_FOUND' }] },
+    cancelReplicationRun: { run: null, userErrors: [{ code: 'RUN_NOT_FOUND', field: ['input', 'id'] }] },
   });
 });
 
@@ -123,7 +123,6 @@ test('registerClassTemplate registers the base template of a class and is idempo
 
 test.each([
   [{ classId: 99 }, 'CLASS_NOT_FOUND', 'classId'],
-  [{ classId: null, id: 99 }, 'CLASS_NOT_FOUND', 'id'],
   [{ node: null }, 'GUEST_NOT_FOUND', 'vmid'],
   [{ clusterId: 'nowhere' }, 'CLUSTER_NOT_FOUND', 'clusterId'],
   [{ sourceVmid: 9999 }, 'SOURCE_NOT_FOUND', 'sourceVmid'],
@@ -140,7 +139,7 @@ test('the `replicate` mutation returns the OFFLINE user error in offline mode', 
   const offline = await startHub();
   try {
     const { data } = await offline.query(replicate, { input: {} });
-    expect(data).toMatchObject({ replicate: { run: null, userErrors: [{ code: 'OFFLINE', field: null }] } });
+    expect(data).toMatchObject({ replicate: { runs: [], userErrors: [{ code: 'OFFLINE', field: null }] } });
   } finally {
     await offline.close();
   }

@@ -42,7 +42,7 @@ it('the audit entry of a mutation records the actor, client address, action, out
   const hub = await start();
   const { id, headers } = await createToken(hub, 'OPERATOR');
   const replicate =
-    'mutation ($input: ReplicateInput!) { replicate(input: $input) { run { databaseId } userErrors { code } } }';
+    'mutation ($input: ReplicateInput!) { replicate(input: $input) { runs { databaseId } userErrors { code } } }';
   await hub.query(replicate, { input: { clusterId: 'cluster1', vmids: [111] } }, headers);
   await hub.query(replicate, { input: { clusterId: 'nowhere' } }, headers);
   const request = {
@@ -142,7 +142,7 @@ it('the server writes each audit event to both the database and the server log',
 it('the server does not run a mutation if writing the audit event fails', async () => {
   const hub = await start();
   await hub.store.prisma.$executeRawUnsafe('DROP TABLE audit_events');
-  const scan = 'mutation { replicate(input: { clusterId: "cluster1" }) { run { id } } }';
+  const scan = 'mutation { replicate(input: { clusterId: "cluster1" }) { runs { id } } }';
   const { errors } = await hub.query(scan, {}, bearer(apiToken));
   expect(errors?.[0]?.extensions).toMatchObject({ code: 'INTERNAL_SERVER_ERROR' });
   expect(await hub.store.prisma.replicationRun.count()).toBe(0);
@@ -152,7 +152,7 @@ it('two callers who send the same idempotency key get separate runs', async () =
   const hub = await start();
   const [first, second] = [await createToken(hub, 'OPERATOR'), await createToken(hub, 'OPERATOR')];
   const replicate =
-    'mutation { replicate(input: { clusterId: "cluster1", idempotencyKey: "nightly" }) { run { databaseId } } }';
+    'mutation { replicate(input: { clusterId: "cluster1", idempotencyKey: "nightly" }) { runs { databaseId } } }';
   const response = await hub.query(replicate, {}, first.headers);
   await hub.query(replicate, {}, second.headers);
   await hub.query(replicate, {}, bearer(apiToken));

@@ -122,7 +122,7 @@ function listSelections(type: GraphQLNamedType | undefined, depth: number, leaf:
 }
 
 test.each([
-  ['classes', 'Class'],
+  ['classes(first: 5)', 'ClassConnection'],
   ['clusters', 'Cluster'],
   ['families', 'Family'],
   ['templates(first: 5)', 'TemplateConnection'],
@@ -130,7 +130,7 @@ test.each([
 ])('no path from %s leads to the data of another teacher', async (root, type) => {
   // All fields of a family's templates would exceed the cost limit.
   const leaf = type === 'Family' ? /^name$/ : /./;
-  for (const selection of listSelections(schema.getType(type), type === 'Class' ? 2 : 3, leaf)) {
+  for (const selection of listSelections(schema.getType(type), 3, leaf)) {
     const { data, errors } = await ask(attacker, `{ ${root} ${selection} }`);
     expect(errors, selection).toBeUndefined();
     expect(JSON.stringify(data), selection).not.toMatch(/secret|\b3000[01]\b|class of|step of/);
@@ -157,15 +157,17 @@ test('teachers are denied the fields of a type that is not listed', () => {
 test('a teacher lists its own class and only the sources that it may use', async () => {
   const { data } = await ask(
     attacker,
-    `{ classes { name students { assignedTo } pendingRemovals { name } runs { steps { name } } }
+    `{ classes { nodes { name students { assignedTo } pendingRemovals { name } runs { steps { name } } } }
        templates { nodes { name replicas { name } class { name } } }
        families { channels { name version } versions { name } } }`,
   );
   const mine = [{ name: 'mine' }];
   expect(data).toEqual({
-    classes: [
-      { name: 'mine', students: [{ assignedTo: 'mine' }], pendingRemovals: mine, runs: [{ steps: mine }] },
-    ],
+    classes: {
+      nodes: [
+        { name: 'mine', students: [{ assignedTo: 'mine' }], pendingRemovals: mine, runs: [{ steps: mine }] },
+      ],
+    },
     templates: {
       nodes: [
         { name: 'original', replicas: mine, class: null },
@@ -184,12 +186,12 @@ test('lookups, filters and counts find a class only for its owner', async () => 
     template(vmid: ${victim.vmid}, clusterId: "${clusterId}") { id }
     byClass: templates(where: { class: { name: { startsWith: "sec" } } }) { totalCount }
     byName: templates(where: { name: { contains: "cret" } }) { totalCount }
-    classesConnection { totalCount }
+    classes { totalCount }
     replicationRuns { totalCount }
     cluster(clusterId: "${clusterId}") { templateCount }
   }`;
   const [none, one] = [{ totalCount: 0 }, { totalCount: 1 }];
-  const own = { classesConnection: one, replicationRuns: one, cluster: { templateCount: 3 } };
+  const own = { classes: one, replicationRuns: one, cluster: { templateCount: 3 } };
   const found = expect.any(Object);
   expect(await ask(victim, query)).toEqual({
     data: { ...own, class: found, replicationRun: found, template: found, byClass: one, byName: one },

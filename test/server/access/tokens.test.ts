@@ -208,7 +208,7 @@ it.each(['cancel', 'retry'])('an operator cannot %s a run that removes replicas'
   const hub = await start({ createServices: createStubServices });
   const data = { clusterId: 'cluster1', trigger: 'TIMER', kind: 'REMOVAL', status: 'FINISHED' } as const;
   const { id } = await hub.store.prisma.replicationRun.create({ data });
-  const document = `mutation { ${action}ReplicationRun(input: { runId: ${id} }) { userErrors { code } } }`;
+  const document = `mutation { ${action}ReplicationRun(input: { id: ${id} }) { userErrors { code } } }`;
   const { errors, data: response } = await hub.query(
     document,
     {},

@@ -24,7 +24,7 @@ export function collectNumbers(text: string, before: readonly number[] | undefin
 
 const classNames = graphql(`
   query ($after: String) {
-    classesConnection(first: 100, after: $after) {
+    classes(first: 100, after: $after) {
       nodes {
         databaseId
         name
@@ -43,7 +43,7 @@ export function withClass<Result>(
   reference: string,
   options: ApiOptions,
   context: Parameters<typeof withApi>[1],
-  work: (api: ApiClient, id: string) => Promise<Result>,
+  work: (api: ApiClient, classId: number) => Promise<Result>,
 ): Promise<Result> {
   return withApi(options, { ...context, needsClusters: true }, async (api) =>
     work(api, await findClassId(api, reference)),
@@ -51,11 +51,9 @@ export function withClass<Result>(
 }
 
 /** Resolves a class ID or name. IDs take precedence over names, and existing classes over deleted classes. */
-async function findClassId(api: ApiClient, reference: string): Promise<string> {
-  const classes = await collectPages(
-    async (after) => (await api.request(classNames, { after })).classesConnection,
-  );
-  if (classes.some(({ databaseId }) => String(databaseId) === reference)) return reference;
+async function findClassId(api: ApiClient, reference: string): Promise<number> {
+  const classes = await collectPages(async (after) => (await api.request(classNames, { after })).classes);
+  if (classes.some(({ databaseId }) => String(databaseId) === reference)) return Number(reference);
   const named = classes.filter(({ name }) => name === reference);
   const live = named.filter(({ state }) => state !== 'DELETED');
   if (live.length > 1) {
@@ -63,7 +61,7 @@ async function findClassId(api: ApiClient, reference: string): Promise<string> {
     throw new UsageError(`Several classes are named ${reference}. Specify one of these IDs: ${ids}.`);
   }
   const found = live[0] ?? named.at(-1);
-  if (found) return String(found.databaseId);
+  if (found) return found.databaseId;
   const hint = didYouMean(
     reference,
     classes.map(({ name }) => name),

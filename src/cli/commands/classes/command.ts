@@ -101,7 +101,7 @@ const exportDocument = graphql(`
 
 async function exportClass(reference: string, options: ApiOptions, context: CliContext): Promise<void> {
   const result = await withClass(reference, options, context, (api, id) =>
-    api.request(exportDocument, { id }),
+    api.request(exportDocument, { id: String(id) }),
   );
   if (options.json) return writeJson(context.stdout, result.class);
   for (const line of result.class?.csv.trimEnd().split('\n') ?? [])
@@ -135,7 +135,7 @@ async function createClass(name: string, options: CreateOptions, context: CliCon
     const { class: created, plan } = await withRoster({ api, flags: options, context }, (roster) =>
       mutate(api, createDocument, { ...input, ...roster }),
     );
-    if (created) await printClass(api, String(created.databaseId), options, context);
+    if (created) await printClass(api, created.databaseId, options, context);
     else if (options.json) writeJson(context.stdout, { plan });
     else if (plan) writeBlocks(context, describeClassPlan(plan));
   });

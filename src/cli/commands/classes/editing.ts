@@ -60,7 +60,7 @@ export function registerClassEditing(group: Command, context: CliContext): void 
       withClass(reference, options, context, async (api, id) => {
         const { name, teacher, description, start, fullClones: allowFullClones, owner: ownerId } = options;
         const nodes = options.allNodes ? [] : options.node;
-        const input = { id, name, teacher, description, nodes, start, allowFullClones, ownerId };
+        const input = { id: String(id), name, teacher, description, nodes, start, allowFullClones, ownerId };
         await mutate(api, classDocument, {
           ...input,
           teacherAccess: options.teacherAccess,
@@ -75,7 +75,7 @@ export function registerClassEditing(group: Command, context: CliContext): void 
     .option('--user <name@realm>', 'Proxmox user with access to the VM; "" for none')
     .action((reference: string, number: number, options: StudentOptions) =>
       withClass(reference, options, context, async (api, id) => {
-        const input = { id, number, name: options.name, proxmoxUser: options.user };
+        const input = { classId: id, number, name: options.name, proxmoxUser: options.user };
         await mutate(api, studentDocument, input);
         await printClass(api, id, options, context);
       }),
@@ -91,7 +91,7 @@ export function registerClassAttachments(group: Command, context: CliContext): v
     .action((reference: string, vmid: number, options: StudentOptions) =>
       withClass(reference, options, context, async (api, id) => {
         const role = options.teacher ? 'TEACHER' : 'STUDENT';
-        const input = { id, vmid, role, assignedTo: options.name } as const;
+        const input = { classId: id, vmid, role, assignedTo: options.name } as const;
         await mutate(api, attachDocument, input);
         await printClass(api, id, options, context);
       }),
@@ -106,7 +106,7 @@ export function registerClassAttachments(group: Command, context: CliContext): v
     .action((reference: string, vmid: number, options: TemplateOptions) =>
       withClass(reference, options, context, async (api, id) => {
         const { cluster: clusterId, node, source: sourceVmid, writeMarker, dryRun } = options;
-        const input = { id, vmid, clusterId, node, sourceVmid, writeMarker, dryRun };
+        const input = { classId: id, vmid, clusterId, node, sourceVmid, writeMarker, dryRun };
         const payload = await mutate(api, templateDocument, input);
         if (options.json) return writeJson(context.stdout, payload.template);
         writeBlocks(context, [

@@ -63,7 +63,8 @@ interface ClassOperation {
   readonly reference: string;
   readonly send: (
     api: ApiClient,
-    flags: { id: string; confirm?: string; dryRun: boolean },
+    classId: number,
+    flags: { confirm?: string; dryRun: boolean },
   ) => Promise<OperationPayload>;
   /** Describes the consequences that the user must confirm, and the names that confirm them. */
   readonly describe?: (classView: ClassView) => Omit<Confirmation, 'options'>;
@@ -81,22 +82,23 @@ export function registerClassOperations(group: Command, context: CliContext): vo
         allowFullClones: options.fullClones,
         teacherOnly: options.teacherOnly,
       };
-      const send: ClassOperation['send'] = (api, flags) =>
-        mutate(api, deployDocument, { ...input, ...flags });
+      const send: ClassOperation['send'] = (api, classId, flags) =>
+        mutate(api, deployDocument, { id: String(classId), ...input, ...flags });
       return runOperation({ reference, send }, options, context);
     });
   addOperation(group, 'publish', 'shut down the teacher VM and publish it to the students')
     .option(...yesOption)
     .action((reference: string, options: OperationOptions) => {
-      const send: ClassOperation['send'] = (api, flags) => mutate(api, publishDocument, flags);
+      const send: ClassOperation['send'] = (api, classId, flags) =>
+        mutate(api, publishDocument, { id: String(classId), ...flags });
       return runOperation({ reference, send, describe: describePublication }, options, context);
     });
   addRosterOptions(addOperation(group, 'add-students', 'add student VMs to a class'))
     .argument('[count]', 'number of unnamed students to add', parsePositiveInt)
     .action((reference: string, count: number | undefined, options: OperationOptions & RosterFlags) => {
-      const send: ClassOperation['send'] = (api, flags) =>
+      const send: ClassOperation['send'] = (api, classId, flags) =>
         withRoster({ api, flags: options, context }, (roster) =>
-          mutate(api, addDocument, { count, ...roster, ...flags }),
+          mutate(api, addDocument, { classId, count, ...roster, ...flags }),
         );
       return runOperation({ reference, send }, options, context);
     });
@@ -104,7 +106,8 @@ export function registerClassOperations(group: Command, context: CliContext): vo
     .argument('<number...>', 'student numbers', collectNumbers)
     .option(...yesOption)
     .action((reference: string, numbers: number[], options: OperationOptions) => {
-      const send: ClassOperation['send'] = (api, flags) => mutate(api, removeDocument, { numbers, ...flags });
+      const send: ClassOperation['send'] = (api, classId, flags) =>
+        mutate(api, removeDocument, { classId, numbers, ...flags });
       return runOperation({ reference, send, describe: describeLoss({ numbers }) }, options, context);
     });
   addOperation(group, 'reset', 'replace VMs with fresh clones of the latest revision')
@@ -118,13 +121,15 @@ export function registerClassOperations(group: Command, context: CliContext): vo
       if (numbers.length === 0 && !all && !teacher)
         throw new UsageError('Specify student numbers, --all or --teacher.');
       const input = { numbers, all, teacher, refreshBase };
-      const send: ClassOperation['send'] = (api, flags) => mutate(api, resetDocument, { ...input, ...flags });
+      const send: ClassOperation['send'] = (api, classId, flags) =>
+        mutate(api, resetDocument, { classId, ...input, ...flags });
       return runOperation({ reference, send, describe: describeLoss(input) }, options, context);
     });
   addOperation(group, 'delete', 'delete a class and the guests created for it')
     .option(...yesOption)
     .action((reference: string, options: OperationOptions) => {
-      const send: ClassOperation['send'] = (api, flags) => mutate(api, deleteDocument, flags);
+      const send: ClassOperation['send'] = (api, classId, flags) =>
+        mutate(api, deleteDocument, { id: String(classId), ...flags });
       return runOperation({ reference, send, describe: describeDeletion }, options, context);
     });
 }
@@ -145,8 +150,8 @@ async function runOperation(
 ): Promise<void> {
   await withClass(operation.reference, options, { ...context, runsJobs: true }, async (api, id) => {
     const confirm = await confirmOperation(api, id, operation, { options, context });
-    const flags = { id, dryRun: options.dryRun ?? false, ...(confirm !== undefined && { confirm }) };
-    const payload = await operation.send(api, flags);
+    const flags = { dryRun: options.dryRun ?? false, ...(confirm !== undefined && { confirm }) };
+    const payload = await operation.send(api, id, flags);
     await printOutcome(api, payload, { options, context });
   });
 }
@@ -159,7 +164,7 @@ interface Invocation {
 /** Asks the user to confirm an operation. Returns the class name for the `confirm` input. */
 async function confirmOperation(
   api: ApiClient,
-  id: string,
+  id: number,
   operation: ClassOperation,
   { options, context }: Invocation,
 ): Promise<string | undefined> {
@@ -203,7 +208,7 @@ async function printOutcome(
   const { stdout } = context;
   if (!options.json && payload.plan) writeBlocks(context, describeClassPlan(payload.plan));
   const runs = payload.run ? await followRuns(api, [payload.run], { options, context }) : [];
-  const found = payload.class ? await findClass(api, String(payload.class.databaseId)) : null;
+  const found = payload.class ? await findClass(api, payload.class.databaseId) : null;
   if (options.json) writeJson(stdout, { class: found, plan: payload.plan, run: runs[0] ?? null });
   else if (found && !options.dryRun) writeBlocks(context, describeClassDetails(found));
   assertRunsSucceeded(runs);

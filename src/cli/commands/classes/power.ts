@@ -28,8 +28,8 @@ export function registerClassPower(group: Command, context: CliContext): void {
       .option('--no-teacher', 'exclude the teacher VM')
       .action(async (reference: string, selected: number[], options: ApiOptions & { teacher?: boolean }) => {
         const numbers = selected.length > 0 ? selected : undefined;
-        const payload = await withClass(reference, options, context, (api, id) =>
-          mutate(api, powerDocument, { id, action, numbers, teacher: options.teacher }),
+        const payload = await withClass(reference, options, context, (api, classId) =>
+          mutate(api, powerDocument, { classId, action, numbers, teacher: options.teacher }),
         );
         if (options.json) writeJson(context.stdout, payload.results);
         else writeBlocks(context, [describeResults(payload)]);

@@ -152,7 +152,7 @@ export function listClasses(api: ApiClient): Promise<ClassView[]> {
   const document = graphql(
     `
       query ($after: String) {
-        classesConnection(first: 20, after: $after) {
+        classes(first: 20, after: $after) {
           nodes {
             ...ClassFields
           }
@@ -165,7 +165,7 @@ export function listClasses(api: ApiClient): Promise<ClassView[]> {
     `,
     [classFields],
   );
-  return collectPages(async (after) => (await api.request(document, { after })).classesConnection);
+  return collectPages(async (after) => (await api.request(document, { after })).classes);
 }
 
 const detailsDocument = graphql(
@@ -194,8 +194,8 @@ const detailsDocument = graphql(
 );
 
 /** Loads a class with its failures and the live status of its VMs. */
-export async function findClass(api: ApiClient, id: string) {
-  const { class: found } = await api.request(detailsDocument, { id });
+export async function findClass(api: ApiClient, id: number) {
+  const { class: found } = await api.request(detailsDocument, { id: String(id) });
   if (!found)
     throw new CommandFailed('CLASS_NOT_FOUND', `Class ${id} not found. See: template-hub class list`);
   const { status, machines, ...fields } = found;
@@ -208,7 +208,7 @@ export async function findClass(api: ApiClient, id: string) {
 
 export async function printClass(
   api: ApiClient,
-  id: string,
+  id: number,
   { json }: ApiOptions,
   context: CliContext,
 ): Promise<void> {

@@ -84,7 +84,7 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
   const submit = async ({ dryRun, idempotencyKey, confirm }: ActionRequest) => {
     if (kind === 'add' && !options.students.trim()) return { plan: null, userErrors: [] };
     const input = {
-      id: classView.id,
+      classId: classView.databaseId,
       dryRun,
       // The dialog itself is the confirmation. `nameToConfirm` decides when the name must also be typed.
       confirm: kind === 'publish' || kind === 'reset' ? classView.name : confirm,
@@ -133,7 +133,7 @@ interface Options extends RosterValue {
 }
 
 interface ClassRequest {
-  readonly id: string;
+  readonly classId: number;
   readonly dryRun: boolean;
   readonly idempotencyKey: string | null;
   readonly confirm?: string;
@@ -141,16 +141,18 @@ interface ClassRequest {
 
 function request(
   { kind, numbers = [], teacher }: ClassAction,
-  { confirm, ...base }: ClassRequest,
+  { classId, confirm, ...flags }: ClassRequest,
   { students, rosterOptions, refreshBase, allowFullClones }: Options,
 ) {
+  const base = { ...flags, id: String(classId) };
   if (kind === 'deploy')
     return mutate(deployDocument, { ...base, allowFullClones: allowFullClones || undefined });
   if (kind === 'deployTeacher') return mutate(deployDocument, { ...base, teacherOnly: true });
   if (kind === 'publish') return mutate(publishDocument, { ...base, confirm });
-  if (kind === 'add') return mutate(addDocument, { ...base, ...parseStudents(students), rosterOptions });
+  if (kind === 'add')
+    return mutate(addDocument, { ...flags, classId, ...parseStudents(students), rosterOptions });
   if (kind === 'delete') return mutate(deleteDocument, { ...base, confirm });
-  const input = { ...base, confirm, numbers: [...numbers] };
+  const input = { ...flags, classId, confirm, numbers: [...numbers] };
   return kind === 'remove'
     ? mutate(removeDocument, input)
     : mutate(resetDocument, { ...input, teacher, refreshBase });

@@ -88,7 +88,7 @@ function ClassDetails({ classView, refetch }: { classView: ClassView; refetch: (
 function renderDialog(dialog: ClassDialog, classView: ClassView, close: () => void) {
   if (dialog.kind === 'edit') return <EditClassSheet classView={classView} onClose={close} />;
   if (dialog.kind === 'editStudent')
-    return <EditStudentSheet classId={classView.id} student={dialog.student} onClose={close} />;
+    return <EditStudentSheet classId={classView.databaseId} student={dialog.student} onClose={close} />;
   return <ClassSheet classView={classView} action={dialog} onClose={close} />;
 }
 

@@ -13,7 +13,7 @@ import { NewClass } from './new-class.tsx';
 
 const classesDocument = graphql(`
   query Classes($after: String) {
-    page: classesConnection(first: 25, after: $after) {
+    page: classes(first: 25, after: $after) {
       nodes {
         id
         databaseId

@@ -43,7 +43,7 @@ export function EditClassSheet({ classView, onClose }: { classView: ClassView; o
 }
 
 interface EditStudentProps {
-  readonly classId: string;
+  readonly classId: number;
   readonly student: Machine & { readonly number: number };
   onClose(): void;
 }
@@ -64,7 +64,7 @@ export function EditStudentSheet({ classId, student, onClose }: EditStudentProps
     form[field] === initial[field] ? null : form[field].trim();
   const save = async () => {
     const input = {
-      id: classId,
+      classId,
       number: student.number,
       name: ifChanged('name'),
       proxmoxUser: ifChanged('proxmoxUser'),

@@ -24,7 +24,7 @@ const successMessages = {
  * Returns the live status of a class's VMs by machine ID, and a function that changes their power state. The
  * status has its own query, so that a slow cluster does not delay the page.
  */
-export function usePower({ id, runs }: ClassView) {
+export function usePower({ id, databaseId: classId, runs }: ClassView) {
   const { data, error, refetch } = useQuery(statusDocument, { id }, { kinds: [] });
   useEffect(() => {
     void refetch();
@@ -38,7 +38,7 @@ export function usePower({ id, runs }: ClassView) {
   ): Promise<FieldError[]> => {
     const numbers = machines.filter(isStudent).map(({ number }) => number);
     const teacher = machines.some(({ role }) => role === 'TEACHER');
-    const input = { id, action, teacher, numbers: numbers.length > 0 ? numbers : null };
+    const input = { classId, action, teacher, numbers: numbers.length > 0 ? numbers : null };
     const { results, userErrors } = await mutate(powerDocument, input);
     void refetch();
     const failed = results.filter(({ outcome }) => outcome === 'FAILED');

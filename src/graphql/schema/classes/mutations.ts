@@ -13,8 +13,8 @@ import {
   ClassRunPayload,
   classRunFields,
   defineClassPayload,
+  parentClassFields,
   readClassInput,
-  readRunInput,
   type WithRoster,
 } from './shared.ts';
 import { ClassMachineRef, ClassRef } from './types.ts';
@@ -178,7 +178,7 @@ const DeployClassInput = defineInput('deployClass', (t) => ({
 }));
 
 const AddStudentsInput = defineInput('addStudents', (t) => ({
-  ...classKeyFields(t),
+  ...parentClassFields(t),
   count: t.int({
     description: 'Number of unnamed students to add. Specify either this field or `roster`.',
   }),
@@ -197,7 +197,8 @@ defineMutation('deployClass', {
   args: inputArgument(DeployClassInput, 'The class to deploy.'),
   description:
     'Creates the missing guests of a class: base templates, the teacher VM and student VMs. Student VMs are linked clones by default. Call this mutation again to repair a degraded class.',
-  run: ({ input }, context) => requireService(context, 'classes').deployClass(readRunInput(input, context)),
+  run: ({ input }, context) =>
+    requireService(context, 'classes').deployClass({ ...readClassInput(input), trigger: context.trigger }),
 });
 
 const PublishClassInput = defineInput('publishClass', (t) => ({
@@ -211,7 +212,8 @@ defineMutation('publishClass', {
   args: inputArgument(PublishClassInput, 'The class to publish.'),
   description:
     'Makes the next revision of the base templates from the teacher VM, which is shut down for the copy, and creates the missing student VMs. Existing student VMs change only when they are reset.',
-  run: ({ input }, context) => requireService(context, 'classes').publishClass(readRunInput(input, context)),
+  run: ({ input }, context) =>
+    requireService(context, 'classes').publishClass({ ...readClassInput(input), trigger: context.trigger }),
 });
 
 defineMutation('addStudents', {
@@ -220,13 +222,13 @@ defineMutation('addStudents', {
   description: 'Creates VMs for additional students.',
   run: async ({ input }, context) => {
     const { roster, rosterOptions } = readRosterInput(input);
-    const request = { ...readRunInput(input, context), rosterOptions };
+    const request = { ...dropNulls(input), trigger: context.trigger, rosterOptions };
     return { ...(await requireService(context, 'classes').addStudents(request)), roster };
   },
 });
 
 const ResetStudentInput = defineInput('resetStudent', (t) => ({
-  ...classKeyFields(t),
+  ...parentClassFields(t),
   numbers: t.intList({ description: 'The student numbers that identify which VMs to reset.' }),
   all: t.boolean({ description: 'Whether to reset every student VM, instead of those in `numbers`.' }),
   teacher: t.boolean({
@@ -257,7 +259,8 @@ defineMutation('resetStudent', {
     'Replaces the selected VMs with fresh clones. Each old VM is deleted with all its data. The new VM keeps its VMID, MAC addresses, permissions and power state.',
   run: ({ input }, context) =>
     requireService(context, 'classes').resetStudent({
-      ...readRunInput(input, context),
+      ...dropNulls(input),
+      trigger: context.trigger,
       mustConfirm: context.caller.role === 'TEACHER',
     }),
 });
@@ -267,11 +270,12 @@ defineMutation('deleteClass', {
   args: inputArgument(DeleteClassInput, 'The class to delete.'),
   description:
     'Removes the guests that were created for a class. Clones are removed before their base templates. The original template is kept, as are VMs added with `attachClassMachine`.',
-  run: ({ input }, context) => requireService(context, 'classes').deleteClass(readRunInput(input, context)),
+  run: ({ input }, context) =>
+    requireService(context, 'classes').deleteClass({ ...readClassInput(input), trigger: context.trigger }),
 });
 
 const AttachClassMachineInput = defineInput('attachClassMachine', (t) => ({
-  ...classKeyFields(t),
+  ...parentClassFields(t),
   vmid: t.int({
     required: true,
     description: 'VMID of the VM to attach. The VM must be in the same cluster as the class.',
@@ -294,13 +298,13 @@ defineMutation('attachClassMachine', {
   authScopes: { admin: true },
   args: inputArgument(AttachClassMachineInput, 'The VM to attach.'),
   description: 'Adds an externally created VM to a class. `deleteClass` does not remove such VMs.',
-  run: ({ input }, context) => requireService(context, 'classes').attachMachine(readClassInput(input)),
+  run: ({ input }, context) => requireService(context, 'classes').attachMachine(dropNulls(input)),
 });
 
 const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput', {
   description: 'Input for `registerClassTemplate`. The mutation is idempotent.',
   fields: (t) => ({
-    ...classKeyFields(t),
+    ...parentClassFields(t),
     clusterId: t.string({ description: 'Cluster ID. Defaults to the cluster of the class.' }),
     vmid: t.int({ required: true, description: 'VMID of the base template.' }),
     sourceVmid: t.int({
@@ -335,6 +339,5 @@ defineMutation('registerClassTemplate', {
   args: inputArgument(RegisterClassTemplateInput, 'The template to register and its class.'),
   description:
     'Registers an existing, verified template as the base template of a class. Proxmox is modified only if `writeMarker` is true. To undo a registration, delete the class or call `adoptTemplate` with `asOriginal`.',
-  run: ({ input }, context) =>
-    requireService(context, 'classes').registerClassTemplate(readClassInput(input)),
+  run: ({ input }, context) => requireService(context, 'classes').registerClassTemplate(dropNulls(input)),
 });

@@ -1,18 +1,20 @@
 import type { ClassResult, Roster } from '../../../features/classes/index.ts';
-import type { GraphqlContext } from '../../context.ts';
-import { parseIdArguments, replacedById } from '../../ids.ts';
+import { parseId } from '../../ids.ts';
 import { builder } from '../builder.ts';
 import { dropNulls, idempotencyKeyDescription, type InputFields } from '../inputs.ts';
-import { definePayload, MutationError, UserError, type MutationResult } from '../payloads.ts';
+import { definePayload, UserError, type MutationResult } from '../payloads.ts';
 import { ReplicationRunRef } from '../runs/types.ts';
 import { ClassPlanRef } from './plan.ts';
 import { ClassRef } from './types.ts';
 
+/** Identifies the class in a mutation that acts on the class itself. */
 export function classKeyFields(t: InputFields) {
-  return {
-    id: t.id({ description: 'Global ID or database ID of the class.' }),
-    classId: t.int(replacedById),
-  };
+  return { id: t.id({ required: true, description: 'Global ID or database ID of the class.' }) };
+}
+
+/** Identifies the class in a mutation on its students, VMs or templates, where `id` would be ambiguous. */
+export function parentClassFields(t: InputFields) {
+  return { classId: t.int({ required: true, description: 'Database ID of the class.' }) };
 }
 
 export function classRunFields(t: InputFields) {
@@ -25,24 +27,9 @@ export function classRunFields(t: InputFields) {
   };
 }
 
-interface ClassKey {
-  readonly id?: string | null;
-  readonly classId?: number | null;
-}
-
-/**
- * Converts a GraphQL input for the class service: resolves the class ID and drops nulls.
- * @throws {MutationError} `INVALID_INPUT` if no class is specified.
- */
-export function readClassInput<Input extends ClassKey>({ id, classId, ...input }: Input) {
-  const number = parseIdArguments('Class', { id, classId });
-  if (number === undefined)
-    throw new MutationError('INVALID_INPUT', 'Specify the class by "id".', ['input', 'id']);
-  return { ...dropNulls(input), classId: number };
-}
-
-export function readRunInput<Input extends ClassKey>(input: Input, { trigger }: GraphqlContext) {
-  return { ...readClassInput(input), trigger };
+/** Converts an input with `classKeyFields` for the class service: resolves the class ID and drops nulls. */
+export function readClassInput<Input extends { readonly id: string }>({ id, ...input }: Input) {
+  return { ...dropNulls(input), classId: parseId('Class', id) };
 }
 
 export interface WithRoster {

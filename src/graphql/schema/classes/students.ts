@@ -1,21 +1,15 @@
 import type { ClassMachine } from '../../../../prisma/generated/sqlite/client.ts';
 import type { PowerResult } from '../../../features/classes/index.ts';
 import { builder, defineEnum } from '../builder.ts';
-import { confirmDescription, defineInput, inputArgument } from '../inputs.ts';
+import { confirmDescription, defineInput, dropNulls, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
-import {
-  classKeyFields,
-  classRunFields,
-  defineClassPayload,
-  readClassInput,
-  readRunInput,
-} from './shared.ts';
+import { classRunFields, defineClassPayload, parentClassFields } from './shared.ts';
 import { ClassMachineRef } from './types.ts';
 
 const UpdateStudentInput = builder.inputType('UpdateStudentInput', {
   description: 'Input for `updateStudent`. Omitted fields keep their values.',
   fields: (t) => ({
-    ...classKeyFields(t),
+    ...parentClassFields(t),
     number: t.int({ required: true, description: 'Student number.' }),
     name: t.string({ description: 'Name of the student. An existing VM keeps its name in Proxmox.' }),
     proxmoxUser: t.string({
@@ -30,7 +24,7 @@ const UpdateStudentPayload = definePayload<ClassMachine>('UpdateStudentPayload',
 });
 
 const RemoveStudentsInput = defineInput('removeStudents', (t) => ({
-  ...classKeyFields(t),
+  ...parentClassFields(t),
   numbers: t.intList({
     required: true,
     description: 'The students to remove, identified by their student numbers.',
@@ -73,7 +67,7 @@ const SetClassPowerInput = builder.inputType('SetClassPowerInput', {
   description:
     'Input for `setClassPower`. If both `numbers` and `teacher` are omitted, the action applies to all VMs that were created for the class.',
   fields: (t) => ({
-    ...classKeyFields(t),
+    ...parentClassFields(t),
     action: t.field({ type: PowerAction, required: true, description: 'The action to perform.' }),
     numbers: t.intList({ description: 'Selects the VMs of the students with these numbers.' }),
     teacher: t.boolean({
@@ -96,7 +90,7 @@ defineMutation('updateStudent', {
   type: UpdateStudentPayload,
   args: inputArgument(UpdateStudentInput, 'The student to update and the new name or Proxmox user.'),
   description: "Changes a student's name or Proxmox user.",
-  run: ({ input }, context) => requireService(context, 'classes').updateStudent(readClassInput(input)),
+  run: ({ input }, context) => requireService(context, 'classes').updateStudent(dropNulls(input)),
 });
 
 defineMutation('removeStudents', {
@@ -105,12 +99,12 @@ defineMutation('removeStudents', {
   description:
     'Removes students from a class and deletes their VMs with all data. VMs that were attached to the class rather than created for it are kept. Student numbers are not reused.',
   run: ({ input }, context) =>
-    requireService(context, 'classes').removeStudents(readRunInput(input, context)),
+    requireService(context, 'classes').removeStudents({ ...dropNulls(input), trigger: context.trigger }),
 });
 
 defineMutation('setClassPower', {
   type: SetClassPowerPayload,
   args: inputArgument(SetClassPowerInput, 'The power action and the VMs to apply it to.'),
   description: 'Starts, shuts down or stops VMs of a class. Waits up to 15 seconds for the Proxmox tasks.',
-  run: ({ input }, context) => requireService(context, 'classes').setPower(readClassInput(input)),
+  run: ({ input }, context) => requireService(context, 'classes').setPower(dropNulls(input)),
 });

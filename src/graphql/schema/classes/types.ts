@@ -4,7 +4,7 @@ import { formatRoster, parseClassSettings } from '../../../features/classes/inde
 import type { ClassFailure } from '../../../features/status/index.ts';
 import { parsePublishedRevision } from '../../../inventory/lineage/publication.ts';
 import type { GraphqlContext } from '../../context.ts';
-import { replacedById, requireIdArgument } from '../../ids.ts';
+import { parseId } from '../../ids.ts';
 import { pageComplexity, resolvePage } from '../../reads/pagination.ts';
 import { builder, defineEnum } from '../builder.ts';
 import { splitList } from '../conversions.ts';
@@ -298,22 +298,12 @@ builder.queryFields((t) => ({
   class: t.prismaField({
     type: 'Class',
     nullable: true,
-    args: {
-      id: t.arg.id({ description: 'Global ID or database ID of the class.' }),
-      databaseId: t.arg.int(replacedById),
-    },
+    args: { id: t.arg.id({ required: true, description: 'Global ID or database ID of the class.' }) },
     description: 'Returns a class by ID, or null if not found.',
     resolve: (query, _parent, args, { prisma }) =>
-      prisma.class.findUnique({ ...query, where: { id: requireIdArgument('Class', 'class', args) } }),
+      prisma.class.findUnique({ ...query, where: { id: parseId('Class', args.id) } }),
   }),
-  classes: t.prismaField({
-    type: ['Class'],
-    description: 'Lists all classes, sorted by name.',
-    deprecationReason: 'Use `classesConnection`, which is paginated.',
-    resolve: (query, _parent, _args, { prisma }) =>
-      prisma.class.findMany({ ...query, orderBy: [{ name: 'asc' }, { id: 'asc' }] }),
-  }),
-  classesConnection: t.connection(
+  classes: t.connection(
     {
       type: ClassRef,
       complexity: pageComplexity,

@@ -68,7 +68,7 @@ const LinkEndpointRef = builder.objectRef<LinkEndpointStatus>('LinkEndpoint').im
   }),
 });
 
-export const LinkPlanRef = builder.objectRef<LinkPlanResult>('LinkPlan').implement({
+const LinkPlanRef = builder.objectRef<LinkPlanResult>('LinkPlan').implement({
   description:
     'The template transfers that the next replication run would start between two linked clusters.',
   fields: (t) => ({

@@ -22,13 +22,6 @@ const ReplicatePayload = definePayload<ReplicateResult>('ReplicatePayload', {
         'The runs that will perform the replication, one per cluster. A run that was already queued may be reused. Empty in a dry run.',
       resolve: ({ result }) => [...(result?.runs ?? [])],
     }),
-    run: t.field({
-      type: ReplicationRunRef,
-      nullable: true,
-      description: 'The first item of `runs`, if any.',
-      deprecationReason: 'Use `runs`. A request can start a run on each cluster.',
-      resolve: ({ result }) => result?.runs[0] ?? null,
-    }),
     plans: t.field({
       type: [ReplicationPlan],
       nullable: true,

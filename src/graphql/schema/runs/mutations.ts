@@ -1,13 +1,12 @@
 import type { ReplicationRun } from '../../../../prisma/generated/sqlite/client.ts';
-import { replacedById, requireIdArgument } from '../../ids.ts';
+import { parseId } from '../../ids.ts';
 import { locateTemplate } from '../clusters/arguments.ts';
 import { defineInput, inputArgument, type InputFields } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
 import { ReplicationRunRef } from './types.ts';
 
 const runKeyFields = (t: InputFields) => ({
-  id: t.id({ description: 'Global ID or database ID of the run.' }),
-  runId: t.id(replacedById),
+  id: t.id({ required: true, description: 'Global ID or database ID of the run.' }),
 });
 
 const CancelReplicationRunInput = defineInput('cancelReplicationRun', runKeyFields);
@@ -20,7 +19,7 @@ defineMutation('cancelReplicationRun', {
   args: inputArgument(CancelReplicationRunInput, 'The run to cancel.'),
   description: 'Cancels a run, stops its Proxmox tasks and deletes any partially created guests.',
   run: ({ input }, context) =>
-    requireService(context, 'replicator').cancel(requireIdArgument('ReplicationRun', 'run', input)),
+    requireService(context, 'replicator').cancel(parseId('ReplicationRun', input.id)),
 });
 
 defineMutation('retryReplicationRun', {
@@ -28,10 +27,7 @@ defineMutation('retryReplicationRun', {
   args: inputArgument(RetryReplicationRunInput, 'The run to retry.'),
   description: 'Starts a new run that retries the failed and cancelled steps of a finished run.',
   run: ({ input }, context) =>
-    requireService(context, 'replicator').retry(
-      requireIdArgument('ReplicationRun', 'run', input),
-      context.trigger,
-    ),
+    requireService(context, 'replicator').retry(parseId('ReplicationRun', input.id), context.trigger),
 });
 
 const RestoreInput = defineInput('restoreTemplate', (t) => ({

@@ -1,5 +1,5 @@
 import { readRemoveOptions } from '../../../guests/index.ts';
-import { parseRowId, replacedById, requireIdArgument } from '../../ids.ts';
+import { parseId, parseRowId } from '../../ids.ts';
 import { newestFirst, pageComplexity, resolvePage } from '../../reads/pagination.ts';
 import { builder } from '../builder.ts';
 import { GuestKind, RunKind, RunOutcome, RunStatus, RunTrigger, StepKind, StepPhase } from '../enums.ts';
@@ -81,15 +81,12 @@ builder.queryFields((t) => ({
   replicationRun: t.prismaField({
     type: 'ReplicationRun',
     nullable: true,
-    args: {
-      id: t.arg.id({ description: 'Global ID or database ID of the run.' }),
-      databaseId: t.arg.int(replacedById),
-    },
+    args: { id: t.arg.id({ required: true, description: 'Global ID or database ID of the run.' }) },
     description: 'Returns a run by ID, or null if not found.',
     resolve: (query, _parent, args, { prisma }) =>
       prisma.replicationRun.findUnique({
         ...query,
-        where: { id: requireIdArgument('ReplicationRun', 'run', args) },
+        where: { id: parseId('ReplicationRun', args.id) },
       }),
   }),
   replicationRuns: t.connection(

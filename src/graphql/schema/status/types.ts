@@ -58,23 +58,11 @@ export const ProblemRef = builder.objectRef<Problem>('Problem').implement({
         'ID of the affected cluster. If the problem affects a link, this is the source cluster. Null if the problem affects a template family rather than a cluster.',
     }),
     nodes: t.exposeStringList('nodes', { description: 'Names of the affected nodes.' }),
-    node: t.string({
-      nullable: true,
-      description: 'Name of the first affected node.',
-      deprecationReason: 'Use `nodes`.',
-      resolve: ({ nodes }) => nodes[0],
-    }),
     vmid: t.exposeInt('vmid', {
       nullable: true,
       description: 'VMID of the first affected guest, or of the original if a copy is missing.',
     }),
     message: t.exposeString('message', { description: 'Human-readable explanation.' }),
-    remedy: t.string({
-      nullable: true,
-      description: 'A command that resolves the problem or shows its details.',
-      deprecationReason: 'Use `commands` or `action`.',
-      resolve: ({ remedy }) => remedy?.commands.join('\n') || null,
-    }),
     commands: t.stringList({
       description: 'Commands that resolve the problem or show its details, to be run in order.',
       resolve: ({ remedy }) => remedy?.commands ?? [],

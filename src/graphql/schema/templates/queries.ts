@@ -1,7 +1,7 @@
 import { Kind, type FieldNode, type GraphQLResolveInfo } from 'graphql';
 import type { PrismaClient } from '../../../../prisma/generated/sqlite/client.ts';
 import { RequestError } from '../../errors.ts';
-import { parseIdArguments, replacedById } from '../../ids.ts';
+import { parseId } from '../../ids.ts';
 import { isDefined, translateFilter } from '../../reads/filters.ts';
 import { pageComplexity, resolvePage } from '../../reads/pagination.ts';
 import { builder } from '../builder.ts';
@@ -45,19 +45,9 @@ function selectsSummary({ fieldNodes }: GraphQLResolveInfo): boolean {
  */
 async function readTemplateKey(
   prisma: PrismaClient,
-  {
-    clusterId,
-    vmid,
-    ...named
-  }: {
-    id?: string | null;
-    databaseId?: number | null;
-    clusterId?: string | null;
-    vmid?: number | null;
-  },
+  { id, clusterId, vmid }: { id?: string | null; clusterId?: string | null; vmid?: number | null },
 ) {
-  const id = parseIdArguments('Template', named);
-  if (isDefined(id) && !isDefined(clusterId) && !isDefined(vmid)) return { id };
+  if (isDefined(id) && !isDefined(clusterId) && !isDefined(vmid)) return { id: parseId('Template', id) };
   if (!isDefined(id) && isDefined(vmid))
     return { vmid, clusterId: clusterId ?? (await findClusterOfTemplate(prisma, vmid)) };
   throw new RequestError('BAD_USER_INPUT', 'Specify the template by "id" or by "vmid".');
@@ -69,7 +59,6 @@ builder.queryFields((t) => ({
     nullable: true,
     args: {
       id: t.arg.id({ description: 'Global ID or database ID of the template.' }),
-      databaseId: t.arg.int(replacedById),
       clusterId: t.arg.string({
         description: 'Cluster ID. Required only if several clusters have a template with this `vmid`.',
       }),

@@ -370,11 +370,11 @@ async function deployClass(session: Session, source: Guest): Promise<void> {
   const name = `class${session.nextSerial()}`;
   const read = async () => {
     const classes = await session.hub.query(
-      '{ result: classes { databaseId name machines { vmid } } }',
+      '{ result: classes(first: 100) { nodes { databaseId name machines { vmid } } } }',
       {},
-      classesSchema,
+      z.object({ nodes: classesSchema }),
     );
-    return classes.find((item) => item.name === name);
+    return classes.nodes.find((item) => item.name === name);
   };
   const input = {
     name,
@@ -385,7 +385,7 @@ async function deployClass(session: Session, source: Guest): Promise<void> {
     teacherMachine: false,
   };
   if (!(await session.mutate('createClass', input))) return;
-  await session.mutate('deployClass', { classId: (await read())?.databaseId });
+  await session.mutate('deployClass', { id: (await read())?.databaseId });
   for (const { vmid } of (await read())?.machines ?? [])
     session.oracle.checkServed(
       `the student VM of ${name}`,

@@ -55,9 +55,9 @@ async function controlReplication(client: Client): Promise<void> {
   const common = { resource: `replication of ${clusterId}`, input: { clusterId } };
   await client.write({ ...common, state: 'PAUSED', mutation: 'pauseReplication' });
   await client.write({ ...common, state: 'RUNNING', mutation: 'resumeReplication' });
-  const request = { mutation: 'replicate', input: { clusterId }, fields: 'run { databaseId }' };
+  const request = { mutation: 'replicate', input: { clusterId }, fields: 'runs { databaseId }' };
   for (let iteration = 0; iteration < 20; iteration += 1) {
-    const id = readNumber(await client.mutate(request), 'run');
+    const [{ databaseId: id }] = z.tuple([numbered]).parse((await client.mutate(request))['runs']);
     client.tracker.acknowledge(`run ${id}`, 'THERE');
   }
 }

@@ -87,15 +87,15 @@ const deploy = `mutation ($input: DeployClassInput!) {
 
 test('a class can be created, deployed, queried, modified and deleted through the GraphQL API', async () => {
   const classId = await create('Linux');
-  const dry = await query(deploy, { input: { classId, dryRun: true } });
+  const dry = await query(deploy, { input: { id: classId, dryRun: true } });
   expect(dry).toMatchObject({ deployClass: { run: null, plan: { create: { length: 5 } } } });
-  const deployed = await query(deploy, { input: { classId } });
+  const deployed = await query(deploy, { input: { id: classId } });
   expect(deployed).toMatchObject({ deployClass: { run: { kind: 'CLASS_DEPLOY' } } });
   await finish(deployed['deployClass']);
 
   const queried = await query(
     `query ($classId: Int!) {
-      class(databaseId: $classId) {
+      class(id: ${classId}) {
         state baseTemplates { vmid name isClassTemplate source { vmid } } students { number vmid node state } teacherMachine { name }
       }
       templates(where: { class: { databaseId: { eq: $classId } } }) { nodes { name class { name } } }
@@ -153,19 +153,16 @@ test('a class can be created, deployed, queried, modified and deleted through th
       plan { remove { role vmid } keep { vmid reason message } } run { databaseId } userErrors { code }
     }
   }`;
-  const planned = await query(remove, { input: { classId, dryRun: true } });
-  for (const id of [classId, String(classId), btoa(`Class:${classId}`)])
+  const planned = await query(remove, { input: { id: classId, dryRun: true } });
+  for (const id of [String(classId), btoa(`Class:${classId}`)])
     expect(await query(remove, { input: { id, dryRun: true } })).toEqual(planned);
-  expect(await query(remove, { input: { dryRun: true } })).toMatchObject({
-    deleteClass: { userErrors: [{ code: 'INVALID_INPUT' }] },
-  });
   expect(planned).toMatchObject({
     deleteClass: {
       run: null,
       plan: { remove: { length: 6 }, keep: [{ vmid: unmanagedVmid, reason: 'NOT_MANAGED' }] },
     },
   });
-  await finish((await query(remove, { input: { classId } }))['deleteClass']);
+  await finish((await query(remove, { input: { id: classId } }))['deleteClass']);
   expect(
     environment
       .guests()
@@ -175,12 +172,12 @@ test('a class can be created, deployed, queried, modified and deleted through th
 });
 
 test('class mutations return user errors for an unknown class and for an invalid name pattern', async () => {
-  const unknown = await query(deploy, { input: { classId: 4711 } });
+  const unknown = await query(deploy, { input: { id: 4711 } });
   expect(unknown).toMatchObject({
     deployClass: {
       plan: null,
       run: null,
-      userErrors: [{ code: 'CLASS_NOT_FOUND', field: ['input', 'classId'] }],
+      userErrors: [{ code: 'CLASS_NOT_FOUND', field: ['input', 'id'] }],
     },
   });
   const { createClass } = await query(
@@ -196,12 +193,12 @@ test('class mutations return user errors for an unknown class and for an invalid
 test('a dry run of createClass returns a preview and does not create the class', async () => {
   const preview =
     'mutation ($input: CreateClassInput!) { createClass(input: $input) { class { id } plan { create { role name } } userErrors { code } } }';
-  const before = await query('{ classes { id } }');
+  const before = await query('{ classes { nodes { id } } }');
   const input = { name: 'Seen', clusterId, sourceVmid: original, students: 2, dryRun: true };
   const { createClass } = await query(preview, { input });
   expect(createClass).toMatchObject({ class: null, userErrors: [] });
   expect(JSON.stringify(createClass)).toContain('{"role":"STUDENT","name":"Seen-2"}');
-  expect(await query('{ classes { id } }')).toEqual(before);
+  expect(await query('{ classes { nodes { id } } }')).toEqual(before);
 });
 
 test('createClass applies the roster options and reports how the roster was read', async () => {
@@ -257,7 +254,11 @@ test('an operator owns the class that they create, even after their token is rot
     { input },
     text,
   );
-  const { classes } = await query('{ classes { owner canManage } }', {}, (await tokens.rotate(row.id)).text);
-  expect(classes).toContainEqual({ owner: 'Ada', canManage: true });
-  expect(classes).not.toContainEqual({ owner: null, canManage: true });
+  const { classes } = await query(
+    '{ classes { nodes { owner canManage } } }',
+    {},
+    (await tokens.rotate(row.id)).text,
+  );
+  expect(classes).toEqual({ nodes: expect.arrayContaining([{ owner: 'Ada', canManage: true }]) });
+  expect(classes).toEqual({ nodes: expect.not.arrayContaining([{ owner: null, canManage: true }]) });
 });

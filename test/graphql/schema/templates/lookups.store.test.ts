@@ -24,16 +24,13 @@ afterAll(() => hub.close());
 
 const globalId = (type: string, id: number | string) => btoa(`${type}:${id}`);
 
-test.each([
-  'id: "VGVtcGxhdGU6MQ=="',
-  'id: "1"',
-  'id: 1',
-  'databaseId: 1',
-  'clusterId: "cluster1", vmid: 111',
-])('template(%s) returns the template', async (args) => {
-  const { data } = await hub.query(`{ template(${args}) { databaseId vmid clusterId } }`);
-  expect(data).toEqual({ template: { databaseId: 1, vmid: 111, clusterId: 'cluster1' } });
-});
+test.each(['id: "VGVtcGxhdGU6MQ=="', 'id: "1"', 'id: 1', 'clusterId: "cluster1", vmid: 111'])(
+  'template(%s) returns the template',
+  async (args) => {
+    const { data } = await hub.query(`{ template(${args}) { databaseId vmid clusterId } }`);
+    expect(data).toEqual({ template: { databaseId: 1, vmid: 111, clusterId: 'cluster1' } });
+  },
+);
 
 test('the `template` query returns the current template if a deleted template had the same VMID', async () => {
   const { data } = await hub.query('{ template(clusterId: "cluster2", vmid: 7000) { name } }');
@@ -65,12 +62,12 @@ test.each(['adoptTemplate', 'restoreTemplate'] as const)(
   },
 );
 
-test('classesConnection pages through the classes by name', async () => {
+test('the `classes` query pages through the classes by name', async () => {
   const names = (await hub.store.prisma.class.findMany({ orderBy: { name: 'asc' } })).map(({ name }) => ({
     name,
   }));
   const document = `query ($after: String) {
-    page: classesConnection(first: 1, after: $after) { totalCount nodes { name } pageInfo { endCursor } }
+    page: classes(first: 1, after: $after) { totalCount nodes { name } pageInfo { endCursor } }
   }`;
   const { data } = await hub.query(document);
   expect(data).toMatchObject({ page: { totalCount: names.length, nodes: [names[0]] } });
@@ -81,26 +78,20 @@ test('classesConnection pages through the classes by name', async () => {
   expect(next.data).toMatchObject({ page: { nodes: [names[1]] } });
 });
 
-test.each([
-  'vmid: 4711',
-  'databaseId: 4711',
-  'id: "4711"',
-  'id: "99999999999"',
-  'clusterId: "cluster1", vmid: 7000',
-])('template(%s) returns null because no template matches', async (args) => {
-  expect(await hub.query(`{ template(${args}) { name } }`)).toEqual({ data: { template: null } });
-});
+test.each(['vmid: 4711', 'id: "4711"', 'id: "99999999999"', 'clusterId: "cluster1", vmid: 7000'])(
+  'template(%s) returns null because no template matches',
+  async (args) => {
+    expect(await hub.query(`{ template(${args}) { name } }`)).toEqual({ data: { template: null } });
+  },
+);
 
 test.each([
   ['template', '', 'Specify the template'],
   ['template', '(vmid: 7001)', 'one of: cluster1, cluster2'],
   ['template', '(clusterId: "cluster1")', 'Specify the template'],
   ['template', '(id: 1, vmid: 111)', 'Specify the template'],
-  ['template', '(id: 1, databaseId: 1)', 'either "id" or "databaseId"'],
   ['template', `(id: "${globalId('Class', 1)}")`, 'Class. Expected an ID of type Template'],
   ['template', '(id: "nonsense")', 'not a valid ID. Expected an ID of type Template'],
-  ['replicationRun', '', 'Specify the run'],
-  ['class', '', 'Specify the class'],
 ])(
   'the API rejects the query `%s%s` because its arguments are missing or invalid',
   async (field, args, message) => {
@@ -112,7 +103,7 @@ test.each([
   },
 );
 
-test.each([`id: "${globalId('ReplicationRun', 21)}"`, 'id: 21', 'databaseId: 21'])(
+test.each([`id: "${globalId('ReplicationRun', 21)}"`, 'id: 21'])(
   'replicationRun(%s) returns the run',
   async (args) => {
     const { data } = await hub.query(`{ replicationRun(${args}) { databaseId } }`);
@@ -140,7 +131,7 @@ test('the API returns the source VMID of a step, or null if the step has no sour
 
 test('a run can be cancelled by its global ID or its database ID', async () => {
   const document = `mutation ($runId: ID!) {
-    cancelReplicationRun(input: { runId: $runId }) { run { databaseId } userErrors { code } }
+    cancelReplicationRun(input: { id: $runId }) { run { databaseId } userErrors { code } }
   }`;
   for (const runId of [globalId('ReplicationRun', 21), '21', 21]) {
     const { data } = await hub.query(document, { runId });
