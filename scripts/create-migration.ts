@@ -2,8 +2,8 @@
  * `npm run make-migration -- <name>`: creates the next migration for SQLite and PostgreSQL.
  *
  * Compares prisma/models with the snapshot in prisma/migrated-models.txt, then updates the snapshot. Review
- * the SQL before you commit it: some statements must be removed by hand (see the comments in earlier
- * migrations).
+ * the SQL before you commit it: Prisma writes a rename as a drop, and a rebuilt `templates` table must keep
+ * the exceptions that the comments in the initial migration describe.
  */
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

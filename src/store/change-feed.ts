@@ -94,7 +94,7 @@ export const feedTriggers: readonly FeedTrigger[] = [
     columns: { only: ['active', 'enabled', 'shared', 'content'] },
   },
   { kind: 'Placements', table: 'replication_policies', ...keyedByCluster, columns: exceptTimestamps },
-  { kind: 'Placements', table: 'plan_verdicts', ...keyedByCluster, columns: { allBut: [] } },
+  { kind: 'Placements', table: 'placement_decisions', ...keyedByCluster, columns: { allBut: [] } },
 ];
 
 /** Returns the name prefix of the SQL triggers and functions that implement a `FeedTrigger`. */

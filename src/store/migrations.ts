@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -56,22 +56,54 @@ export function readMigrations(folder: string): Migration[] {
     .sort()
     .map((name) => {
       const sql = readFileSync(join(folder, name, 'migration.sql'), 'utf8');
-      return { name, sql, checksum: createHash('sha256').update(sql).digest('hex') };
+      return { name, sql, checksum: hash('sha256', sql) };
     });
+}
+
+/** The 48 migrations of version 0.3.0, which the initial migration replaces. */
+const squashedHistory = {
+  first: '20261123004328_initial',
+  last: '20261226161936_teachers',
+  /** SHA-256 of the sorted, comma-separated checksums, for SQLite and for PostgreSQL. */
+  digests: [
+    '3e811282742da1226d4826e4bb70d388b1769e1547060d1c1f3ff9fa3e33245f',
+    '5f6d6e2d7a313c637ed6640a7dea86e175d3c59eac922b74778a9554dc20db94',
+  ],
+};
+
+/**
+ * Counts the complete history of version 0.3.0 as the initial migration.
+ *
+ * @throws {MigrationError} `DATABASE_TOO_OLD` if the database has only a part of that history.
+ */
+function squashHistory(
+  [initial]: readonly Migration[],
+  applied: readonly AppliedMigration[],
+): readonly AppliedMigration[] {
+  const { first, last, digests } = squashedHistory;
+  if (!initial || !applied.some(({ name }) => name === first)) return applied;
+  const checksums = applied.filter(({ name }) => name <= last).map(({ checksum }) => checksum);
+  if (digests.includes(hash('sha256', checksums.toSorted().join())))
+    return [initial, ...applied.filter(({ name }) => name > last)];
+  throw new MigrationError(
+    'DATABASE_TOO_OLD',
+    'The database is from a version before 0.3.0 and was not changed.\nInstall version 0.3.0 and start its server once, which upgrades the database.\nThen install this version again. Restore an old backup with 0.3.0, too.',
+  );
 }
 
 /**
  * Returns the migrations that have not been applied.
  *
- * @throws {MigrationError} `MIGRATION_UNKNOWN` if a newer version migrated the database, or
- * `MIGRATION_CHANGED` if a checksum differs.
+ * @throws {MigrationError} `MIGRATION_UNKNOWN` if a newer version migrated the database,
+ * `MIGRATION_CHANGED` if a checksum differs, or `DATABASE_TOO_OLD` if it predates version 0.3.0.
  * @throws {DatabaseError} `DATABASE_OUTDATED` if an existing database needs an upgrade and `upgrade` is false.
  */
 export function selectPendingMigrations(
   migrations: readonly Migration[],
-  applied: readonly AppliedMigration[],
+  history: readonly AppliedMigration[],
   upgrade = true,
 ): Migration[] {
+  const applied = squashHistory(migrations, history);
   const byName = new Map(migrations.map((migration) => [migration.name, migration]));
   for (const { name, checksum } of applied) {
     const migration = byName.get(name);

@@ -158,7 +158,7 @@ function selectPlacementRows(prisma: Database, originalIds: readonly number[], s
       SELECT max(id) FROM replication_steps
       WHERE cluster_id = original.cluster_id AND source_vmid = original.proxmox_vmid
         AND target_node = node.name AND kind = 'REPLICA')
-    LEFT JOIN plan_verdicts decision ON decision.cluster_id = original.cluster_id
+    LEFT JOIN placement_decisions decision ON decision.cluster_id = original.cluster_id
       AND decision.source_vmid = original.proxmox_vmid AND decision.node = node.name
     WHERE original.id IN (${raw(originalIds.join(','))}) AND node.cluster_id = original.cluster_id
       ${skipHealthy ? isNotHealthy : empty}`);

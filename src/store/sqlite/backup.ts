@@ -81,7 +81,7 @@ export interface RestoreResult extends BackupContents {
  * Replaces a SQLite database with a backup, keeping the previous file under a new name. On failure, nothing changes.
  *
  * @throws {DatabaseError | MigrationError} `BACKUP_MISSING`, `DATABASE_IN_USE`, `DATABASE_DAMAGED`,
- * `DATABASE_UNRECOGNIZED`, `MIGRATION_UNKNOWN` or `MIGRATION_CHANGED`.
+ * `DATABASE_UNRECOGNIZED`, or an error of `selectPendingMigrations`.
  */
 export async function restoreSqlite({ file, database, now }: RestoreOptions): Promise<RestoreResult> {
   if (!existsSync(file)) throw new DatabaseError('BACKUP_MISSING', `The backup ${file} does not exist.`);
@@ -188,7 +188,7 @@ export interface BackupContents {
 /**
  * Checks that a copy is compatible with this version and summarizes it. `from` names the source in errors.
  *
- * @throws {DatabaseError | MigrationError} `DATABASE_UNRECOGNIZED`, `MIGRATION_UNKNOWN` or `MIGRATION_CHANGED`.
+ * @throws {DatabaseError | MigrationError} `DATABASE_UNRECOGNIZED`, or an error of `selectPendingMigrations`.
  */
 function readContents(file: string, from: string, migrations: readonly Migration[]): BackupContents {
   return withHubDatabase(file, from, (database) => ({

@@ -39,6 +39,7 @@ export function installWriteCounters(database: Database.Database): void {
   database.exec(
     'CREATE TABLE IF NOT EXISTS write_counts (name TEXT PRIMARY KEY, number INTEGER NOT NULL) WITHOUT ROWID',
   );
+  database.exec('DELETE FROM write_counts WHERE name NOT IN (SELECT name FROM sqlite_master)');
   const tables = database
     .prepare(
       `SELECT name FROM sqlite_master

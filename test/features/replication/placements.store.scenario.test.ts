@@ -68,7 +68,7 @@ async function readPlacements(vmid: number): Promise<string[]> {
 }
 
 /** Returns the revision of the placement decision table. */
-const countWrites = () => environment.store.revision.current().get('plan_verdicts');
+const countWrites = () => environment.store.revision.current().get('placement_decisions');
 
 test('a run does not rewrite unchanged placement statuses', async () => {
   await boot({ nodes: { exclude: ['pve4'] }, sharedStorage: 'skip' });

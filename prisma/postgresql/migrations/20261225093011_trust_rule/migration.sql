@@ -1,1 +1,0 @@
-ALTER TABLE "clusters" ADD COLUMN "trust" TEXT COLLATE "C";

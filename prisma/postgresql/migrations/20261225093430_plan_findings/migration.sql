@@ -1,2 +1,0 @@
--- AlterTable
-ALTER TABLE "clusters" ADD COLUMN     "plan_findings" TEXT COLLATE "C" NOT NULL DEFAULT '[]';

@@ -1,2 +1,0 @@
--- AlterTable
-ALTER TABLE "replication_runs" ADD COLUMN     "overlap_bytes" BIGINT NOT NULL DEFAULT 0;

@@ -1,2 +1,0 @@
--- AlterTable
-ALTER TABLE "clusters" ADD COLUMN     "last_vmids" TEXT COLLATE "C" NOT NULL DEFAULT '{}';

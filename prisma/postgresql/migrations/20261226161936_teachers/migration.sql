@@ -1,5 +1,0 @@
--- AlterEnum
-ALTER TYPE "RunKind" ADD VALUE 'CLASS_PUBLISH';
-
--- AlterEnum
-ALTER TYPE "AccessRole" ADD VALUE 'TEACHER';

@@ -1,1 +1,0 @@
--- SQLite compares texts by code point as it is.

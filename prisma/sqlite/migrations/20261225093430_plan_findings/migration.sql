@@ -1,1 +1,0 @@
-ALTER TABLE "clusters" ADD COLUMN "plan_findings" TEXT NOT NULL DEFAULT '[]';

@@ -1,2 +1,0 @@
--- AlterTable
-ALTER TABLE "templates" ADD COLUMN "disk_created_at" DATETIME;

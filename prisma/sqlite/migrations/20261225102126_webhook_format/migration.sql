@@ -1,1 +1,0 @@
-ALTER TABLE "webhooks" ADD COLUMN "format" TEXT NOT NULL DEFAULT 'JSON';

@@ -1,2 +1,0 @@
--- AlterTable
-ALTER TABLE "channel_moves" ADD COLUMN "from_builds" TEXT;

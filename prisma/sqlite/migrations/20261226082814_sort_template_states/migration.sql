@@ -1,1 +1,0 @@
--- Only PostgreSQL changes: SQLite stores enums as text.

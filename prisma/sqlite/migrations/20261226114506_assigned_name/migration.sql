@@ -1,2 +1,0 @@
--- AlterTable
-ALTER TABLE "templates" ADD COLUMN "assigned_name" TEXT;

@@ -1,1 +1,0 @@
-ALTER TABLE "clusters" ADD COLUMN "last_vmids" TEXT NOT NULL DEFAULT '{}';
