@@ -5,7 +5,7 @@ import { describeConfigChanges, describeRestartRequired, describeSettings } from
 import { isBehindProxy } from '../config/environment.ts';
 import { createFamilyService } from '../features/families/index.ts';
 import type { Replicator } from '../features/replication/index.ts';
-import { createProblemService } from '../features/status/index.ts';
+import { createProblemService, readEditedRuleProblems } from '../features/status/index.ts';
 import type { Services } from '../graphql/services.ts';
 import { createAddressRule } from '../lib/address-rule.ts';
 import { systemClock, type Clock, type Random } from '../lib/clock.ts';
@@ -64,6 +64,11 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
   const { config, logger, clock = systemClock, random = Math.random } = options;
   const store = await openConfigured(options);
   await recordConfigured({ store, clock }, config);
+  if (options.upgrade !== false) {
+    const clusterIds = config.clusters.map(({ id }) => id);
+    for (const { message, remedy } of await readEditedRuleProblems(store, clusterIds))
+      logger.warn({ commands: remedy?.commands }, message);
+  }
   const dependencies = { store, clock, random, logger, leaseMs: options.leaseMs };
   const registry = new Registry();
   const observe = createProxmoxMetrics(registry);

@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { z } from 'zod';
 import { createMigrationCheck, readBundledMigrations } from '../../src/store/migrations.ts';
 import { migratePostgresql } from '../../src/store/postgresql/migrations.ts';
 import { restoreSqlite } from '../../src/store/sqlite/backup.ts';
@@ -27,6 +28,8 @@ const renamed: Record<string, string> = {
   'families.remarks': 'warnings',
   'family_versions.appeared_at': 'first_seen_at',
   'link_states.last_turn_at': 'last_scheduled_at',
+  'link_states.rules': 'edited_rules',
+  'link_states.stored_at': 'paused_at',
   'loose_guests.looked_at': 'last_checked_at',
   'replication_steps.copy_node': 'clone_source_node',
   'replication_steps.copy_vmid': 'clone_source_vmid',
@@ -114,6 +117,19 @@ function applyRenames([table, rows]: [string, Row[]]): [string, Row[]] {
   return [renamed[table] ?? table, rows.map(rename)];
 }
 
+function parseEditedRules(row: Row): Row {
+  return { ...row, edited_rules: JSON.parse(String(row['edited_rules'])) as unknown };
+}
+
+/** Returns the row that a stored link should have after the upgrade. Each link's target is named after its case. */
+function expectLinkState(row: Row): Row {
+  if (row['to_id'] === 'paused') return { ...row, edited_rules: null };
+  if (row['to_id'] === 'same' || row['to_id'] === 'untouched')
+    return { ...row, edited_rules: null, paused_at: null };
+  const { paused: _paused, ...rules } = z.looseObject({}).parse(parseEditedRules(row)['edited_rules']);
+  return { ...row, edited_rules: rules };
+}
+
 describe.each(['sqlite', 'postgresql'] as const)('a 0.3.0 database on %s', (provider) => {
   test('is upgraded once by concurrent servers, keeps every row, and gets the schema of a new database', async () => {
     const url = await createDatabase(provider, 'upgraded');
@@ -132,7 +148,12 @@ describe.each(['sqlite', 'postgresql'] as const)('a 0.3.0 database on %s', (prov
       later.map(({ name }) => name),
     );
     expect(mismatch).toBeUndefined();
-    expect(await readRows(provider, url)).toMatchObject(Object.fromEntries(before.map(applyRenames)));
+    const expected = Object.fromEntries(before.map(applyRenames));
+    const { link_states: links = [], ...tables } = await readRows(provider, url);
+    expect({ ...tables, link_states: links.map(parseEditedRules) }).toMatchObject({
+      ...expected,
+      link_states: expected['link_states']?.map(expectLinkState),
+    });
     expect(await readSequences(provider, url)).toEqual(sequences);
     const fresh = await createDatabase(provider, 'fresh', '');
     await (await openStore({ url: fresh })).close();

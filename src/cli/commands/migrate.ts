@@ -3,6 +3,7 @@ import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import type { CliContext } from '../context.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 import { printScan, scanClusters } from './clusters/scan.ts';
+import { fetchEditedRules } from './links.ts';
 import {
   addWatchOptions,
   followReplication,
@@ -37,7 +38,7 @@ async function migrate(options: MigrateOptions, context: CliContext): Promise<vo
       : await followReplication(api, await requestRuns(api, {}), { options, context });
     const stats = await readStats(api);
     if (options.json) writeJson(context.stdout, { scans, runs, stats });
-    else writeBlocks(context, describeStats(stats));
+    else writeBlocks(context, [...describeStats(stats), ...(await fetchEditedRules(api))]);
     assertRunsSucceeded(runs);
     printScan(failed, { ...options, json: false }, context);
   });

@@ -164,7 +164,7 @@ export async function readLinkGaps({ prisma, scope }: CoverageStore, versionId?:
     select: { ...originalColumns, version: { select: { id: true, familyId: true, retiredAt: true } } },
   });
   const byCluster = Map.groupBy(originals, ({ clusterId }) => clusterId);
-  return links.flatMap(({ fromId, toId, storedAt, fileRules }): Gap[] => {
+  return links.flatMap(({ fromId, toId, pausedAt, fileRules }): Gap[] => {
     const link = linkSelection.parse(JSON.parse(fileRules ?? '{}'));
     const { include, exclude } = link.templates;
     const transferred = new Set(byCluster.get(toId)?.map(({ buildId }) => buildId));
@@ -175,7 +175,7 @@ export async function readLinkGaps({ prisma, scope }: CoverageStore, versionId?:
       .filter((row) => !matchesSelector(exclude, row) && (!include || matchesSelector(include, row)))
       .map(({ id }) => id);
     const reason =
-      link.paused || storedAt !== null
+      link.paused || pausedAt !== null
         ? `The link from cluster ${fromId} is paused`
         : `The link from cluster ${fromId} has not transferred the version yet (see: template-hub link plan)`;
     const copies = (byCluster.get(toId) ?? []).filter(

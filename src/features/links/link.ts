@@ -17,7 +17,11 @@ export interface LinkAccess {
 }
 
 /** A connection that replicates original templates from one cluster to another. */
-export type Link = LinkAccess & Readonly<z.output<typeof linkRulesSchema>>;
+export type Link = LinkAccess &
+  Readonly<z.output<typeof linkRulesSchema>> & {
+    /** See `LinkState.editedRules`. */
+    readonly editedRules?: string | null;
+  };
 
 /** Maps a storage or bridge name in the source cluster to its name in the target cluster. */
 export function mapName(map: Readonly<Record<string, string>>, name: string): string {

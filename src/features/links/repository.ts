@@ -7,11 +7,11 @@ import { linkRulesSchema, type Link } from './link.ts';
 
 /** Returns the links of the clusters file. A link is paused if the file or the database says so. */
 export async function readLinks({ links, store }: Pick<LinkContext, 'links' | 'store'>): Promise<Link[]> {
-  const paused = await store.prisma.linkState.findMany({ where: { storedAt: { not: null } } });
-  return links.map((link) => ({
-    ...link,
-    paused: link.paused || paused.some(({ fromId, toId }) => fromId === link.from && toId === link.to),
-  }));
+  const paused = await store.prisma.linkState.findMany({ where: { pausedAt: { not: null } } });
+  return links.map((link) => {
+    const state = paused.find(({ fromId, toId }) => fromId === link.from && toId === link.to);
+    return state ? { ...link, paused: true, editedRules: state.editedRules } : link;
+  });
 }
 
 /**
@@ -84,14 +84,14 @@ export async function setPaused(context: LinkContext, key: LinkKey, paused: bool
     throw new HubError('INVALID_INPUT', message);
   }
   const where = toLinkStateKey(key);
-  const state = { storedAt: paused ? new Date(context.clock.now()) : null };
-  await context.store.prisma.linkState.upsert({
+  const state = paused ? { pausedAt: new Date(context.clock.now()) } : { pausedAt: null, editedRules: null };
+  const { editedRules } = await context.store.prisma.linkState.upsert({
     where,
     create: { ...where.fromId_toId, ...state },
     update: state,
   });
   context.logger.info({ ...key }, paused ? 'Paused the link' : 'Resumed the link');
-  return { ...link, paused };
+  return { ...link, paused, editedRules };
 }
 
 function findLink(links: readonly Link[], key: LinkKey): Link {

@@ -6,6 +6,7 @@
 export { createProblemService, requireProblem, type ProblemService } from './acknowledgements.ts';
 export { readSourceHealth, type SourceHealth } from './builds.ts';
 export { readClassFailures, type ClassFailure } from './class-failures.ts';
+export { readEditedRuleProblems } from './edited-link-rules.ts';
 export { countPlacements, type PlacementCount } from './placements.ts';
 export { listProblems } from './summary.ts';
 export { createProblemTracker } from './tracker.ts';

@@ -6,6 +6,7 @@ import type { Store } from '../../store/store.ts';
 import { readBuildLeftovers, readSourceProblems } from './builds.ts';
 import { attributeToCauses, groupProblems } from './causes.ts';
 import { addChannelProblems } from './channels.ts';
+import { readEditedRuleProblems } from './edited-link-rules.ts';
 import { readExpiryProblems } from './expiry.ts';
 import {
   readClassProblems,
@@ -30,6 +31,7 @@ import { readVolumeProblems } from './volumes.ts';
 const sources: readonly ProblemSource[] = [
   readClusterProblems,
   readExpiryProblems,
+  readEditedRuleProblems,
   readPlacementProblems,
   readIntegrityProblems,
   readDuplicates,

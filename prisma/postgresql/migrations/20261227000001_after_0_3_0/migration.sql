@@ -37,3 +37,12 @@ ALTER TABLE "replication_steps" RENAME COLUMN "refused_at" TO "rejected_at";
 ALTER TABLE "clusters" ADD COLUMN "pin_expires_at" TIMESTAMP(3);
 ALTER TABLE "clusters" ADD COLUMN "reference_host" TEXT COLLATE "C";
 ALTER TABLE "clusters" ADD COLUMN "token_expires_at" TIMESTAMP(3);
+
+-- Link rules now come from the clusters file only. A link whose stored rules differ from the file is paused, and keeps
+-- them to be reported. Otherwise only a stored pause remains.
+ALTER TABLE "link_states" RENAME COLUMN "rules" TO "edited_rules";
+ALTER TABLE "link_states" RENAME COLUMN "stored_at" TO "paused_at";
+UPDATE "link_states"
+SET "edited_rules" = NULL, "paused_at" = CASE WHEN "edited_rules"::jsonb ->> 'paused' = 'true' THEN "paused_at" END
+WHERE "edited_rules"::jsonb - 'paused' = "file_rules"::jsonb - 'paused';
+UPDATE "link_states" SET "edited_rules" = ("edited_rules"::jsonb - 'paused')::text;

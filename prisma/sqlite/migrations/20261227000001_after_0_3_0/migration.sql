@@ -95,3 +95,17 @@ ALTER TABLE "replication_steps" RENAME COLUMN "refused_at" TO "rejected_at";
 ALTER TABLE "clusters" ADD COLUMN "pin_expires_at" DATETIME;
 ALTER TABLE "clusters" ADD COLUMN "reference_host" TEXT;
 ALTER TABLE "clusters" ADD COLUMN "token_expires_at" DATETIME;
+
+-- Link rules now come from the clusters file only. A link whose stored rules differ from the file is paused, and keeps
+-- them to be reported. Otherwise only a stored pause remains.
+ALTER TABLE "link_states" RENAME COLUMN "rules" TO "edited_rules";
+ALTER TABLE "link_states" RENAME COLUMN "stored_at" TO "paused_at";
+UPDATE "link_states"
+SET "edited_rules" = NULL, "paused_at" = CASE WHEN "edited_rules" ->> 'paused' THEN "paused_at" END
+-- Compares the rules regardless of key order: every value occurs in both.
+WHERE NOT EXISTS (
+    SELECT 1 FROM (
+        SELECT fullkey, atom FROM json_tree("edited_rules") UNION ALL SELECT fullkey, atom FROM json_tree("file_rules")
+    ) WHERE fullkey <> '$.paused' GROUP BY fullkey, atom HAVING count(*) = 1
+);
+UPDATE "link_states" SET "edited_rules" = json_remove("edited_rules", '$.paused');

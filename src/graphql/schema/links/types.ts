@@ -1,3 +1,4 @@
+import { stringify } from 'yaml';
 import { linkRulesSchema, mapName, type Link } from '../../../features/links/index.ts';
 import { finalPhases } from '../../../jobs/index.ts';
 import { builder } from '../builder.ts';
@@ -50,6 +51,13 @@ export const LinkRef = builder.objectRef<Link>('ClusterLink').implement({
     fromClusterId: t.exposeString('from', { description: 'ID of the source cluster.' }),
     toClusterId: t.exposeString('to', { description: 'ID of the target cluster.' }),
     ...deriveOutputFields(t, linkRuleOptions, (link) => ({ ...link })),
+    editedRules: t.string({
+      nullable: true,
+      description:
+        'Rules that were set through the API of version 0.3.0, as YAML for the clusters file. They do not apply. Null once the link is resumed.',
+      resolve: ({ editedRules }) =>
+        editedRules && stringify(JSON.parse(editedRules), { lineWidth: 0 }).trimEnd(),
+    }),
     storage: t.field({
       type: [NameMapping],
       description:
