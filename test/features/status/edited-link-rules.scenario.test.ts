@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { z } from 'zod';
 import { loadConfig } from '../../../src/config/loader.ts';
+import { linkRulesSchema } from '../../../src/features/links/index.ts';
 import { labToEdge, openScenario } from '../../field/support/scenario.ts';
 import { executeSql, querySql, readReleaseDump } from '../../store/support/release-databases.ts';
 
@@ -26,7 +27,6 @@ test('edited rules pause their link and are reported until it is resumed, as YAM
   expect(migration.stderr).toContain('bandwidthLimit: 51200');
   expect(simulator.state().clusters[1]?.counts.arrivals).toBe(0);
   expect(await readStatus()).toContain('LINK_RULES_EDITED');
-  if (process.env['SHOW']) console.log(migration.stderr, migration.stdout, (await hub('status')).stdout);
 
   const listed = (await hub('link', 'list')).stdout;
   const yaml = /^ {4}templates:.*(\n {4}.*)*/m.exec(listed)?.[0] ?? 'no rules';
@@ -34,7 +34,7 @@ test('edited rules pause their link and are reported until it is resumed, as YAM
   const file = z.looseObject({}).parse(JSON.parse(readFileSync(join(folder, 'clusters.json'), 'utf8')));
   writeFileSync(join(folder, 'pasted.yaml'), `${stringify(file)}${yaml}\n`);
   const { links } = loadConfig({ folder, environment: { CLUSTERS_FILE: 'pasted.yaml' } });
-  expect(links?.map((link) => link.rules)).toEqual([rules]);
+  expect(links?.map((link) => linkRulesSchema.parse(link.rules))).toEqual([rules]);
 
   const resume = /template-hub (link resume .*)/.exec(listed)?.[1] ?? 'no command';
   expect(await hub(...resume.split(' '))).toMatchObject({ code: 0 });
