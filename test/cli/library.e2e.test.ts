@@ -4,7 +4,7 @@ import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { findSample, legacyClusters, createTempFolder, runHub } from './support.ts';
+import { findSample, legacyClusters, createTempFolder, runHubInProcess } from './support.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 const temp = createTempFolder();
@@ -15,7 +15,7 @@ const examples = [
 beforeAll(async () => {
   writeFileSync(join(temp.folder, 'clusters.json'), JSON.stringify(legacyClusters));
   copyFileSync(findSample('lab_portal'), join(temp.folder, 'lab_portal.db'));
-  await runHub(['import', 'lab_portal.db'], temp);
+  await runHubInProcess(['import', 'lab_portal.db'], temp);
 });
 
 afterAll(() => temp.remove());

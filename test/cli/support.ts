@@ -2,8 +2,9 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Writable } from 'node:stream';
+import { PassThrough, type Readable } from 'node:stream';
 import type { CliContext } from '../../src/cli/context.ts';
+import { InterruptedError } from '../../src/cli/errors.ts';
 import { runCli } from '../../src/cli/program.ts';
 import { systemClock, type Clock } from '../../src/lib/clock.ts';
 import { reusePrisma } from '../support/reused-prisma.ts';
@@ -34,7 +35,7 @@ export interface RunningHub {
   readonly ended: Promise<Outcome>;
 }
 
-/** Spawns the CLI with a minimal environment. */
+/** Spawns the CLI with a minimal environment. Use it only to test what needs a process, such as signals and pipes. */
 export function startHub(
   args: readonly string[],
   { folder, environment = {}, stdout: stdoutFd }: RunOptions,
@@ -57,20 +58,31 @@ export function startHub(
     ended,
     kill: (signal = 'SIGTERM') => void child.kill(signal),
     stopReading: () => void child.stdout?.destroy(),
-    waitFor: (pattern) =>
-      new Promise((resolve, reject) => {
-        const check = () => {
-          const found = stdout
-            .split('\n')
-            .map((line) => pattern.exec(line))
-            .find((match) => match !== null);
-          if (found) resolve(found);
-        };
-        child.stdout?.on('data', check);
-        check();
-        void ended.then(() => reject(new Error(`the command ended before ${pattern}: ${stdout}${stderr}`)));
-      }),
+    waitFor: (pattern) => waitForLine(pattern, { stream: child.stdout, read: () => stdout, ended }),
   };
+}
+
+function waitForLine(
+  pattern: RegExp,
+  { stream, read, ended }: { stream: Readable | null; read: () => string; ended: Promise<Outcome> },
+): Promise<RegExpExecArray> {
+  return new Promise((resolve, reject) => {
+    const check = () => {
+      const found = read()
+        .split('\n')
+        .map((line) => pattern.exec(line))
+        .find((match) => match !== null);
+      if (!found) return;
+      stream?.off('data', check);
+      resolve(found);
+    };
+    stream?.on('data', check);
+    check();
+    ended.then(
+      ({ stdout, stderr }) => reject(new Error(`the command ended before ${pattern}: ${stdout}${stderr}`)),
+      reject,
+    );
+  });
 }
 
 /** Spawns the CLI and waits for it to exit. */
@@ -82,25 +94,54 @@ export interface InProcessOptions extends RunOptions, Pick<CliContext, 'createCl
   readonly clock?: Clock;
 }
 
-/** Runs the CLI in this process, which is faster than spawning and allows injecting a clock. */
-export async function runHubInProcess(args: readonly string[], options: InProcessOptions): Promise<Outcome> {
-  const { folder, environment = {}, clock = systemClock, createClient } = options;
-  const [stdout, stderr] = [collect(), collect()];
-  const signal = new AbortController().signal;
-  const context = { environment, folder, stdout, stderr, clock, random: Math.random, signal };
-  const code = await runCli(args, { ...context, createClient, createPrisma: reusePrisma });
-  return { code, stdout: stdout.text(), stderr: stderr.text() };
+/** A command that runs in this process. */
+export interface InProcessHub extends Pick<RunningHub, 'waitFor' | 'ended'> {
+  /** Asks the command to shut down, as SIGTERM does, and waits for it. */
+  stop(): Promise<Outcome>;
 }
 
-function collect(): Writable & { text(): string } {
-  const parts: string[] = [];
-  const stream = new Writable({
-    write: (chunk: Buffer | string, _encoding, done) => {
-      parts.push(String(chunk));
-      done();
+/** Starts the CLI in this process, which is faster than spawning and allows injecting a clock. */
+export function startHubInProcess(args: readonly string[], options: InProcessOptions): InProcessHub {
+  const [stdout, stderr] = [collect(), collect()];
+  const shutdown = new AbortController();
+  const context = { ...createTestContext(options), stdout, stderr, signal: shutdown.signal };
+  const ended = runCli(args, context).then((code) => ({
+    code,
+    stdout: stdout.text(),
+    stderr: stderr.text(),
+  }));
+  return {
+    ended,
+    waitFor: (pattern) => waitForLine(pattern, { stream: stdout, read: stdout.text, ended }),
+    stop: () => {
+      shutdown.abort(new InterruptedError('SIGTERM'));
+      return ended;
     },
-  });
-  return Object.assign(stream, { text: () => parts.join('') });
+  };
+}
+
+/** Runs the CLI in this process and waits for it to finish. */
+export function runHubInProcess(args: readonly string[], options: InProcessOptions): Promise<Outcome> {
+  return startHubInProcess(args, options).ended;
+}
+
+/** Runs `template-hub serve` in this process on a free port, and waits until it listens. */
+export async function serveInProcess(args: readonly string[], options: InProcessOptions) {
+  const server = startHubInProcess(['serve', '--port', '0', '--json', ...args], options);
+  const [, url = ''] = await server.waitFor(/^\{"url":"(.*)"\}$/);
+  return { ...server, url };
+}
+
+/** Returns the context of a command in this process, without its streams and its signal. */
+export function createTestContext(options: InProcessOptions) {
+  const { folder, environment = {}, clock = systemClock, createClient } = options;
+  return { environment, folder, clock, random: Math.random, createClient, createPrisma: reusePrisma };
+}
+
+function collect() {
+  let text = '';
+  const stream = new PassThrough({ encoding: 'utf8' }).on('data', (part: string) => (text += part));
+  return Object.assign(stream, { text: () => text });
 }
 
 export function createTempFolder(): { folder: string; remove(): void } {

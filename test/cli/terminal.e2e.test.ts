@@ -3,13 +3,13 @@ import { createServer, type Server } from 'node:http';
 import { stripVTControlCharacters } from 'node:util';
 import stringWidth from 'string-width';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { findSample, createTempFolder, runHub, runHubInProcess } from './support.ts';
+import { findSample, createTempFolder, runHubInProcess } from './support.ts';
 import { runOnTerminal } from './terminal.ts';
 
 const temp = createTempFolder();
 
 beforeAll(async () => {
-  await runHub(['import', findSample('s3_december')], temp);
+  await runHubInProcess(['import', findSample('s3_december')], temp);
 });
 
 afterAll(() => temp.remove());

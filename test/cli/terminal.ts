@@ -1,8 +1,11 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
+import { PassThrough, type Readable, type Writable } from 'node:stream';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, onTestFinished } from 'vitest';
+import { runCli } from '../../src/cli/program.ts';
 import { bareEnvironment } from './bare-environment.ts';
+import { createTestContext, type InProcessOptions } from './support.ts';
 
 const program = join(import.meta.dirname, '..', '..', 'src', 'cli', 'main.ts');
 
@@ -43,9 +46,24 @@ export function runOnTerminal(args: readonly string[], options: TerminalOptions)
 export function startOnTerminal(args: readonly string[], options: TerminalOptions) {
   const child = spawnOnTerminal(args, options);
   onTestFinished(() => void child.kill());
+  const exitCode = new Promise<number | null>((resolve) => child.once('close', resolve));
+  return { ...openDialog(child.stdin, child.stdout), exitCode };
+}
+
+/** Starts a dialog in this process, on streams that behave like an 80-column terminal. */
+export function startDialogInProcess(args: readonly string[], options: InProcessOptions) {
+  const stdin = Object.assign(new PassThrough(), { isTTY: true, setRawMode: () => undefined });
+  const stdout = Object.assign(new PassThrough(), { isTTY: true, columns: 80, rows: 24 });
+  const shutdown = new AbortController();
+  onTestFinished(() => shutdown.abort());
+  const context = { ...createTestContext(options), stdin, stdout, stderr: stdout, signal: shutdown.signal };
+  return { ...openDialog(stdin, stdout), exitCode: runCli(args, context) };
+}
+
+function openDialog(keyboard: Writable, screen: Readable) {
   let shown = '';
   let offset = 0;
-  child.stdout.setEncoding('utf8').on('data', (text: string) => (shown += text));
+  screen.setEncoding('utf8').on('data', (text: string) => (shown += text));
   const readRecent = () => stripVTControlCharacters(shown.slice(offset));
   /** Waits for a text, and returns the output since the last input. */
   const waitFor = async (text: string) => {
@@ -57,9 +75,8 @@ export function startOnTerminal(args: readonly string[], options: TerminalOption
     async respond(prompt: string, keys: string) {
       await waitFor(prompt);
       offset = shown.length;
-      child.stdin.write(keys);
+      keyboard.write(keys);
     },
     output: () => stripVTControlCharacters(shown),
-    exitCode: new Promise<number | null>((resolve) => child.once('close', resolve)),
   };
 }

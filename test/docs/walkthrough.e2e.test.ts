@@ -5,13 +5,14 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
-import { createTempFolder, runHubInProcess, startHub, type RunningHub } from '../cli/support.ts';
+import { openCliSession } from '../cli/session.ts';
+import { runHubInProcess } from '../cli/support.ts';
 
 const documentedUrl = 'http://127.0.0.1:8080';
 const documentedMirror = 'http://127.0.0.1:8008';
 const serverUrl = /http:\/\/127\.0\.0\.1:\d+/;
 
-/** The test run already depends on the npm commands. `test/field/readme-role.e2e.test.ts` runs the `pveum` commands. */
+/** The test run already depends on the npm commands. `test/field/readme-role.scenario.test.ts` runs the `pveum` commands. */
 const prerequisites = /^(npm ci|npm test|alias template-hub='npm run -s hub --'|pveum .*)$/;
 
 interface CodeBlock {
@@ -43,10 +44,9 @@ function splitCommands(script: string): string[] {
 
 /** Emulates the reader's terminal. Servers run in the background and listen on a free port. */
 function openTerminal() {
-  const directory = createTempFolder();
+  const session = openCliSession();
   const environment: Record<string, string> = {};
-  const options = { folder: directory.folder, environment };
-  const processes: RunningHub[] = [];
+  const options = { ...session, environment };
   let url = '';
   let address = '';
   let fingerprint = '';
@@ -54,20 +54,15 @@ function openTerminal() {
   /** The versions that builds printed, and the VMIDs that lookups printed, in order. */
   const versions = new Set<string>();
   const resolved: string[] = [];
-  onTestFinished(async () => {
-    for (const child of processes) child.kill('SIGKILL');
-    await Promise.all(processes.map((child) => child.ended));
-    directory.remove();
-  });
+  onTestFinished(() => session.close());
 
   async function startServer(args: string[]): Promise<void> {
-    const child = startHub([...args, '--port', '0'], options);
-    processes.push(child);
+    const server = session.start([...args, '--port', '0'], { ...environment });
     if (args[0] === 'simulator') {
-      [, address = '', fingerprint = ''] = await child.waitFor(/^alpha +(\S+) +fingerprint (\S+)/);
-      [, mirror = ''] = await child.waitFor(/mirror +(\S+)/);
-    } else [url] = await child.waitFor(serverUrl);
-    if (args[0] === 'demo') await child.waitFor(/Ctrl-C/);
+      [, address = '', fingerprint = ''] = await server.waitFor(/^alpha +(\S+) +fingerprint (\S+)/);
+      [, mirror = ''] = await server.waitFor(/mirror +(\S+)/);
+    } else [url] = await server.waitFor(serverUrl);
+    if (args[0] === 'demo') await server.waitFor(/Ctrl-C/);
   }
 
   /** Runs a command, asserts that it succeeds, and returns its output. */
@@ -92,7 +87,7 @@ function openTerminal() {
       return '';
     }
     if (command === 'template-hub init') {
-      // These options are the tutorial's responses. `test/cli/commands/init.e2e.test.ts` tests the prompts.
+      // These options are the tutorial's responses. `test/cli/commands/init.scenario.test.ts` tests the prompts.
       args.push(
         '--id=alpha',
         `--address=${address}`,
@@ -122,7 +117,7 @@ function openTerminal() {
     return JSON.parse(await run(`template-hub stats --cluster ${clusterId} --json --server ${url}`));
   }
 
-  return { folder: directory.folder, run, follow, readStats, resolved };
+  return { folder: session.folder, run, follow, readStats, resolved };
 }
 
 const replicated = { originalTemplates: 3, replicaTemplates: 6 };
@@ -145,7 +140,7 @@ test("the README's demo replicates a simulated cluster", async () => {
 
 test('the manual setup connects a new cluster and replicates its templates', async () => {
   const terminal = openTerminal();
-  await terminal.run('template-hub simulator --world demo --speed 50 --write-clusters simulated.json');
+  await terminal.run('template-hub simulator --world demo --write-clusters simulated.json');
   const [{ host, port, token }] = z
     .tuple([z.object({ host: z.string(), port: z.number(), token: z.string() })], z.unknown())
     .parse(JSON.parse(readFileSync(join(terminal.folder, 'simulated.json'), 'utf8')));

@@ -9,7 +9,7 @@ import { systemClock } from '../../src/lib/clock.ts';
 import type { SimulatorRequest } from '../../src/simulator/http/message.ts';
 import { startSimulator, type StartedSimulator } from '../../src/simulator/simulator.ts';
 import type { WorldInput } from '../../src/simulator/world/schema.ts';
-import { createTempFolder, runHub, startHub, type RunningHub } from '../cli/support.ts';
+import { createTempFolder, runHub, runHubInProcess, startHub, type RunningHub } from '../cli/support.ts';
 import { buildWorld, user } from '../features/replication/support/small-world.ts';
 import { isSigned, startReceiver, type Receiver } from '../webhooks/support/receiver.ts';
 import { findInFiles, findSecrets, listForms, readProcessList } from './support/find-secrets.ts';
@@ -218,7 +218,7 @@ it.each([
 ])(
   'the CLI rejects the option "%s %s" because the password would appear in the process list',
   async (option, value, instead) => {
-    const { code, stderr } = await runHub(['stats', option, value], temp);
+    const { code, stderr } = await runHubInProcess(['stats', option, value], temp);
     expect(code).not.toBe(0);
     expect(stderr).toContain(instead);
     expect(stderr).not.toContain('hunter2');

@@ -15,27 +15,14 @@ interface TickingClock {
  * slow machine does not use up timeouts or leases. Both ends of every connection must run in this process.
  */
 export function startIdleClock(startMs = Date.now()): TickingClock {
-  return startTicking(startMs, async (clock) => {
-    const before = performance.eventLoopUtilization();
-    await delay(tickMs);
-    if (performance.eventLoopUtilization(before).utilization < 0.5) await clock.advance(stepMs);
-  });
-}
-
-/** Starts a clock that runs at `speed` times real time, for a simulator whose clients use real time. */
-export function startFastClock(speed: number): TickingClock {
-  const startMs = Date.now();
-  return startTicking(startMs, async (clock) => {
-    await delay(tickMs);
-    await clock.advance(startMs + (Date.now() - startMs) * speed - clock.now());
-  });
-}
-
-function startTicking(startMs: number, tick: (clock: ManualClock) => Promise<void>): TickingClock {
   const clock = new ManualClock(startMs);
   const stopped = new AbortController();
   const run = async () => {
-    while (!stopped.signal.aborted) await tick(clock);
+    while (!stopped.signal.aborted) {
+      const before = performance.eventLoopUtilization();
+      await delay(tickMs);
+      if (performance.eventLoopUtilization(before).utilization < 0.5) await clock.advance(stepMs);
+    }
   };
   const running = run();
   return {

@@ -3,42 +3,29 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { createTempFolder, runHubInProcess, startHub, type RunningHub } from '../support.ts';
+import { openCliSession } from '../session.ts';
+import { runHubInProcess } from '../support.ts';
 import { runOnTerminal } from '../terminal.ts';
 
-const temp = createTempFolder();
-const processes: RunningHub[] = [];
+const session = openCliSession();
 let url = '';
 
 beforeAll(async () => {
-  const args = '--world classroom --speed 50 --write-clusters clusters.json --json'.split(' ');
-  const simulator = startHub(['simulator', ...args], temp);
-  processes.push(simulator);
-  await simulator.waitFor(/^\{"addresses"/);
-  const server = startHub(['serve', '--port', '0', '--json'], {
-    ...temp,
-    environment: { REPLICATE_AT_START: 'false' },
-  });
-  processes.push(server);
-  url = (await server.waitFor(/^\{"url":"(.*)"\}$/))[1] ?? '';
-  await runHubInProcess(['scan', '--server', url], temp);
+  const args = '--world classroom --write-clusters clusters.json --json'.split(' ');
+  await session.start(['simulator', ...args]).waitFor(/^\{"addresses"/);
+  ({ url } = await session.serve([], { REPLICATE_AT_START: 'false', REPLICATION_INTERVAL: '0' }));
+  await runHubInProcess(['scan', '--server', url], session);
 });
 
-afterAll(async () => {
-  for (const running of processes.reverse()) {
-    running.kill();
-    expect((await running.ended).code).toBe(0);
-  }
-  temp.remove();
-});
+afterAll(() => session.close());
 
 function hub(...args: string[]) {
-  return runHubInProcess([...args, '--server', url], temp);
+  return runHubInProcess([...args, '--server', url], session);
 }
 
 /** Returns a function that runs the command in a terminal and responds to its prompt. */
 function onTerminal(...args: string[]) {
-  return (typed: string) => runOnTerminal(args, { ...temp, typed });
+  return (typed: string) => runOnTerminal(args, { ...session, typed });
 }
 
 async function runJson(...args: string[]): Promise<unknown> {
@@ -155,7 +142,7 @@ describe('template-hub class with a roster', () => {
     'class create Go --cluster classroom --source 9000 --node room1 --no-teacher-machine --roster students.csv'.split(
       ' ',
     );
-  const writeRoster = (text: string) => writeFileSync(join(temp.folder, 'students.csv'), text);
+  const writeRoster = (text: string) => writeFileSync(join(session.folder, 'students.csv'), text);
 
   it('reports each invalid line', async () => {
     writeRoster('anna, ben, cleo\nDora\nEmil,emil\n');

@@ -2,7 +2,7 @@
 import { mkdirSync, openSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { createTempFolder, runHub, startHub } from '../support.ts';
+import { createTempFolder, runHub, runHubInProcess, startHub } from '../support.ts';
 
 const temp = createTempFolder();
 const stack = /^ +at .*:\d+/m;
@@ -70,7 +70,7 @@ describe('a command', () => {
       /x at 127\.0\.0\.1:1 cannot be opened/,
     ],
   ])('explains the error if DATABASE_URL refers to %s', async (_name, database, message) => {
-    const { code, stderr } = await runHub(['stats'], {
+    const { code, stderr } = await runHubInProcess(['stats'], {
       ...temp,
       environment: { DATABASE_URL: database },
     });

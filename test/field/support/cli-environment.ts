@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import '../../../src/app/main.ts';
 import '../../../src/cli/api/local.ts';
 import { simulatedClusterConfigs } from '../../../src/cli/commands/demo/simulated-config.ts';
-import { systemClock, type Clock } from '../../../src/lib/clock.ts';
+import type { Clock } from '../../../src/lib/clock.ts';
 import { createProxmoxClient } from '../../../src/proxmox/client.ts';
 import type { Simulator, SimulatorAddress } from '../../../src/simulator/simulator.ts';
 import type { ClusterState } from '../../../src/simulator/state.ts';
@@ -13,7 +13,7 @@ import { runHubInProcess, type Outcome } from '../../cli/support.ts';
 import { createSimulatorTransport } from '../../proxmox/support/simulator-transport.ts';
 import { createTestDatabase } from '../../support/database.ts';
 import { createTestEnvironment } from '../../support/environment/environment.ts';
-import { startFastClock, startIdleClock } from '../../support/idle-clock.ts';
+import { startIdleClock } from '../../support/idle-clock.ts';
 import { ManualClock } from '../../support/manual-clock.ts';
 
 /** A test environment that is used through the CLI. Each command opens the database in `data/` anew. */
@@ -57,8 +57,6 @@ export interface CliEnvironmentOptions {
   readonly links?: readonly object[];
   /** Connects over HTTPS instead of in process. Simulated time then passes whenever the process is idle. */
   readonly tls?: boolean;
-  /** Runs the simulator this many times faster than real time, and the CLI on real time. Implies `tls`. */
-  readonly simulatorSpeed?: number;
 }
 
 /** Opens `test/field/worlds/<name>.yaml`. */
@@ -66,15 +64,11 @@ export async function openCliEnvironment(
   name: string,
   options: CliEnvironmentOptions = {},
 ): Promise<CliEnvironment> {
-  const { change = (cluster) => cluster, beside, policy, families, links, simulatorSpeed } = options;
+  const { change = (cluster) => cluster, beside, policy, families, links } = options;
   const read = await readWorld(join(import.meta.dirname, '..', 'worlds', `${name}.yaml`));
   const changed = read.clusters.map((item) => change(adaptForTests(item)));
   const world: World = { clusters: [...changed, ...(beside ? changed.map(beside) : [])] };
-  const ticking = simulatorSpeed
-    ? startFastClock(simulatorSpeed)
-    : options.tls
-      ? startIdleClock()
-      : undefined;
+  const ticking = options.tls ? startIdleClock() : undefined;
   const environment = await createTestEnvironment({
     world,
     clock: ticking?.clock ?? new ManualClock(Date.now()),
@@ -112,9 +106,7 @@ export async function openCliEnvironment(
   const hubIn: CliEnvironment['hubIn'] = async (folder, ...args) => {
     // No two commands start at the same time.
     if (!ticking) await clock.advance(1000);
-    return drive(
-      runHubInProcess(args, { folder, clock: simulatorSpeed ? systemClock : clock, createClient }),
-    );
+    return drive(runHubInProcess(args, { folder, clock, createClient }));
   };
   const hub = (...args: string[]) => hubIn(folder, ...args);
   return {

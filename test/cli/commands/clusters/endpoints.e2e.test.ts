@@ -3,10 +3,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { createTempFolder, runHubInProcess, startHub, type RunningHub } from '../../support.ts';
+import { openCliSession } from '../../session.ts';
+import { runHubInProcess } from '../../support.ts';
 
-const temp = createTempFolder();
-let simulator: RunningHub;
+const session = openCliSession();
 let port = 0;
 let fingerprint = '';
 let otherFingerprint = '';
@@ -30,8 +30,8 @@ const world = {
 };
 
 beforeAll(async () => {
-  writeFileSync(join(temp.folder, 'world.json'), JSON.stringify(world));
-  simulator = startHub(['simulator', '--world', 'world.json', '--json'], temp);
+  writeFileSync(join(session.folder, 'world.json'), JSON.stringify(world));
+  const simulator = session.start(['simulator', '--world', 'world.json', '--json']);
   const [line] = await simulator.waitFor(/^\{"addresses":.*$/);
   const schema = z.object({ addresses: z.array(z.object({ url: z.string(), fingerprint: z.string() })) });
   const [address, other] = schema.parse(JSON.parse(line)).addresses;
@@ -40,20 +40,16 @@ beforeAll(async () => {
   otherFingerprint = other?.fingerprint ?? '';
 });
 
-afterAll(async () => {
-  simulator.kill();
-  await simulator.ended;
-  temp.remove();
-});
+afterAll(() => session.close());
 
 function hub(...args: string[]) {
-  return runHubInProcess(args, temp);
+  return runHubInProcess(args, session);
 }
 
 function configure(entry: Record<string, unknown>): void {
   const token = `${user}!hub=${secret}`;
   writeFileSync(
-    join(temp.folder, 'clusters.json'),
+    join(session.folder, 'clusters.json'),
     JSON.stringify([{ id: 'lab', token, fingerprint, ...entry }]),
   );
 }
@@ -66,7 +62,7 @@ describe('the CLI', () => {
     ['a list whose first node is offline', () => ({ host: ['127.0.0.9:9', `[::1]:${port}`] })],
   ])('scans a cluster when the user name contains an @ and the host is given as %s', async (_name, entry) => {
     configure(entry());
-    const { code, stdout, stderr } = await runHubInProcess(['scan', '--json'], temp);
+    const { code, stdout, stderr } = await runHubInProcess(['scan', '--json'], session);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     expect(JSON.parse(stdout)).toMatchObject([{ cluster: { templateCount: 1, lastErrorCode: null } }]);
   });

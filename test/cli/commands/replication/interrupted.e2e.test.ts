@@ -1,29 +1,21 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { createTempFolder, runHubInProcess, startHub, type RunningHub } from '../../support.ts';
+import { openCliSession } from '../../session.ts';
+import { runHubInProcess, startHub } from '../../support.ts';
 
-const temp = createTempFolder();
+const session = openCliSession();
 const world = join(import.meta.dirname, '..', '..', '..', 'field', 'worlds', 'prot.yaml');
-let simulator: RunningHub;
-let server: RunningHub;
 let url = '';
 
 beforeAll(async () => {
-  const args = ['--world', world, '--speed', '20', '--write-clusters', 'clusters.json'];
-  simulator = startHub(['simulator', ...args], temp);
-  await simulator.waitFor(/^lab {2}https:/);
-  server = startHub(['serve', '--port', '0', '--json'], temp);
-  url = (await server.waitFor(/^\{"url":"(.*)"\}$/))[1] ?? '';
+  await session
+    .start(['simulator', '--world', world, '--write-clusters', 'clusters.json'])
+    .waitFor(/^lab {2}https:/);
+  ({ url } = await session.serve([], { SCAN_INTERVAL: '0', REPLICATION_INTERVAL: '0' }));
 });
 
-afterAll(async () => {
-  for (const running of [server, simulator]) {
-    running.kill();
-    await running.ended;
-  }
-  temp.remove();
-});
+afterAll(() => session.close());
 
 describe('template-hub replicate run', () => {
   it.each([
@@ -32,10 +24,10 @@ describe('template-hub replicate run', () => {
   ] as const)(
     'responds to %s by exiting with code %i without cancelling the run',
     async (signal, expected) => {
-      expect(await runHubInProcess(['replicate', 'pause', 'lab', '--server', url], temp)).toMatchObject({
+      expect(await runHubInProcess(['replicate', 'pause', 'lab', '--server', url], session)).toMatchObject({
         code: 0,
       });
-      const watching = startHub(['replicate', 'run', '--server', url], temp);
+      const watching = startHub(['replicate', 'run', '--server', url], session);
       await watching.waitFor(/^run \d+ is waiting: /);
       watching.kill(signal);
       const { code, stderr } = await watching.ended;
@@ -47,11 +39,11 @@ describe('template-hub replicate run', () => {
   );
 
   it('can be interrupted without stopping the run on the server', async () => {
-    expect(await runHubInProcess(['replicate', 'resume', 'lab', '--server', url], temp)).toMatchObject({
+    expect(await runHubInProcess(['replicate', 'resume', 'lab', '--server', url], session)).toMatchObject({
       code: 0,
     });
     const read = async () => {
-      const { stdout } = await runHubInProcess(['replicate', 'status', '--server', url, '--json'], temp);
+      const { stdout } = await runHubInProcess(['replicate', 'status', '--server', url, '--json'], session);
       return z.array(z.unknown()).parse(JSON.parse(stdout))[0];
     };
     await expect.poll(read).toMatchObject({ status: 'FINISHED', outcome: 'SUCCEEDED' });

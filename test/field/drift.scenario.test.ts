@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { WorldCluster } from '../../src/simulator/world/schema.ts';
-import { startHub } from '../cli/support.ts';
+import { serveInProcess } from '../cli/support.ts';
 import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
 
 /** Adds the privileges that in-place updates need to every role. */
@@ -223,15 +223,11 @@ test('promoting a version detects that the original template has been rebuilt si
 });
 
 test('a running server detects a rebuilt original template during a manually requested scan or run', async () => {
-  const scenario = await openScenario('one', { families: [familyOf('debian')], simulatorSpeed: 100 });
-  const environment = { SCAN_INTERVAL: '0' };
-  const server = startHub(['serve', '--port', '0'], { folder: scenario.folder, environment });
-  onTestFinished(async () => {
-    server.kill();
-    await server.ended;
-  });
-  const [url] = await server.waitFor(/http:\/\/[\w.]+:\d+/);
-  const request = (...args: string[]) => scenario.hubJson(...args, '--server', url);
+  const scenario = await openScenario('one', { families: [familyOf('debian')], tls: true });
+  const environment = { SCAN_INTERVAL: '0', REPLICATION_INTERVAL: '0' };
+  const server = await serveInProcess([], { ...scenario, environment });
+  onTestFinished(async () => void (await server.stop()));
+  const request = (...args: string[]) => scenario.hubJson(...args, '--server', server.url);
   const rebuild = async () => {
     await scenario.delete(9000);
     await scenario.add(9000, 'debian-1.0.0');

@@ -3,14 +3,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import {
-  findSample,
-  legacyClusters,
-  createTempFolder,
-  runHub,
-  startHub,
-  type RunningHub,
-} from '../../support.ts';
+import { openCliSession } from '../../session.ts';
+import { findSample, legacyClusters, runHubInProcess } from '../../support.ts';
 
 const caseSchema = z.object({ path: z.string(), status: z.int(), body: z.unknown() });
 const cases = z
@@ -19,23 +13,20 @@ const cases = z
     JSON.parse(readFileSync(join(import.meta.dirname, '..', '..', '..', 'data', 'rest-cases.json'), 'utf8')),
   );
 
-const temp = createTempFolder();
-let server: RunningHub;
+const session = openCliSession();
 let url = '';
 
 beforeAll(async () => {
-  writeFileSync(join(temp.folder, 'clusters.json'), JSON.stringify(legacyClusters));
-  const imported = await runHub(['import', findSample('lab_portal'), '--clusters', 'clusters.json'], temp);
+  writeFileSync(join(session.folder, 'clusters.json'), JSON.stringify(legacyClusters));
+  const imported = await runHubInProcess(
+    ['import', findSample('lab_portal'), '--clusters', 'clusters.json'],
+    session,
+  );
   expect(imported).toMatchObject({ code: 0, stderr: '' });
-  server = startHub(['serve', '--offline', '--port', '0', '--json'], temp);
-  url = (await server.waitFor(/^\{"url":"(.*)"\}$/))[1] ?? '';
+  ({ url } = await session.serve(['--offline']));
 });
 
-afterAll(async () => {
-  server.kill();
-  expect((await server.ended).code).toBe(0);
-  temp.remove();
-});
+afterAll(() => session.close());
 
 describe('`template-hub serve --offline` with imported data', () => {
   it.each(cases)('returns the expected response for $path', async ({ path, status, body }) => {
@@ -47,15 +38,15 @@ describe('`template-hub serve --offline` with imported data', () => {
   });
 
   it('responds to requests from CLI commands that are run with --server', async () => {
-    const { code, stdout } = await runHub(['stats', '--server', url, '--json'], temp);
+    const { code, stdout } = await runHubInProcess(['stats', '--server', url, '--json'], session);
     expect(code).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject({ totalTemplates: 36, originalTemplates: 25 });
-    const shown = await runHub(['template', 'nodes', '112', '--server', url], temp);
+    const shown = await runHubInProcess(['template', 'nodes', '112', '--server', url], session);
     expect(shown.stdout).toMatch(/^Windows 11 Pro \(112\) in cluster1\n/);
   });
 
   it('returns the error code OFFLINE for operations that require a Proxmox connection', async () => {
-    const { code, stderr } = await runHub(['replicate', 'run', '--server', url, '--json'], temp);
+    const { code, stderr } = await runHubInProcess(['replicate', 'run', '--server', url, '--json'], session);
     expect(code).toBe(1);
     expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'OFFLINE' } });
   });
@@ -63,7 +54,10 @@ describe('`template-hub serve --offline` with imported data', () => {
 
 describe('a command with --server', () => {
   it('fails with SERVER_UNREACHABLE if the port is closed', async () => {
-    const { code, stderr } = await runHub(['stats', '--server', 'http://127.0.0.1:1', '--json'], temp);
+    const { code, stderr } = await runHubInProcess(
+      ['stats', '--server', 'http://127.0.0.1:1', '--json'],
+      session,
+    );
     expect(code).toBe(1);
     expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'SERVER_UNREACHABLE' } });
   });

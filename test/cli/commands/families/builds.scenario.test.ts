@@ -156,7 +156,7 @@ test('`template-hub doctor` checks a source in the clusters file without creatin
   writeClusters(fresh.folder, [
     { name: 'rocky', source: { image: 'rocky-9', cluster: 'lab', node: 'pve2' } },
   ]);
-  expect(await runHubInProcess(['doctor'], fresh)).toMatchObject({
+  expect(await runHubInProcess(['doctor'], { ...fresh, clock })).toMatchObject({
     code: 1,
     stdout: expect.stringMatching(fix),
   });

@@ -1,41 +1,17 @@
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { S_STEP_ACTIVE } from '@clack/prompts';
 import { Ajv } from 'ajv';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { poolSchema } from '../../../src/simulator/world/schema.ts';
-import { openCliEnvironment } from '../../field/support/cli-environment.ts';
 import { logIn, pasteCommands, runShell } from '../../support/pveum.ts';
-import { createTempFolder, runHubInProcess, startHub } from '../support.ts';
-import { startOnTerminal } from '../terminal.ts';
+import { runHubInProcess, serveInProcess } from '../support.ts';
+import { startDialogInProcess } from '../terminal.ts';
+import { openCluster, token } from './init/open-cluster.ts';
 
-const [enter, down, ctrlC, ctrlD] = ['\r', '\u001B[B', '\u0003', '\u0004'];
-const token = 'hub@pve!hub=00000000-0000-4000-8000-000000000001';
+const [enter, down] = ['\r', '\u001B[B'];
 const wrongSecret = '11111111-1111-4111-8111-111111111111';
-
-/** Starts a two-node cluster with two 8 GiB templates, one of them in a pool, and creates an empty folder. */
-async function openCluster(version = '8.4.21') {
-  const scenario = await openCliEnvironment('n', {
-    tls: true,
-    simulatorSpeed: 50,
-    change: (cluster) => ({
-      ...cluster,
-      version,
-      tokens: cluster.tokens.map((entry) => ({ ...entry, privsep: false })),
-      guests: cluster.guests.flatMap((guest) => [guest, { ...guest, vmid: 9001, name: 'scratch' }]),
-      pools: [poolSchema.parse({ id: 'templates', guests: [9000] })],
-    }),
-  });
-  const { folder, remove } = createTempFolder();
-  onTestFinished(() => scenario.close().finally(remove));
-  const [server] = scenario.addresses;
-  if (!server) throw new Error('the simulator has no address');
-  const flags = ['init', '--id=lab', `--address=${server.url}`, `--fingerprint=${server.fingerprint}`];
-  const init = (args: string[], environment: Record<string, string> = {}) =>
-    runHubInProcess([...flags, ...args], { folder, environment: { PVE_TOKEN: token, ...environment } });
-  return { scenario, folder, server, flags, init, file: join(folder, 'clusters.yaml') };
-}
 
 describe('if a template is named like a replica', () => {
   async function openWithClaim() {
@@ -63,11 +39,12 @@ describe('if a template is named like a replica', () => {
   );
 
   test('`template-hub init` trusts it outside the trusted pool if the user agrees', async () => {
-    const { folder, flags, scan } = await openWithClaim();
-    const terminal = startOnTerminal(
+    const { folder, clock, flags, scan } = await openWithClaim();
+    const terminal = startDialogInProcess(
       [...flags, '--use=templates', '--template=debian-12', '--trusted-pool=templates'],
       {
         folder,
+        clock,
         environment: { PVE_TOKEN: token },
       },
     );
@@ -80,17 +57,17 @@ describe('if a template is named like a replica', () => {
 
 describe('in a terminal', () => {
   test('`template-hub init` lets the user correct mistakes during the first-time setup', async () => {
-    const { scenario, folder, file, server } = await openCluster();
+    const { scenario, folder, clock, file, server } = await openCluster();
     const send = await logIn(scenario);
     const runPrintedCommands = async (screen: string) => {
       const outcomes = await pasteCommands(screen, send);
       expect(outcomes.filter(({ code }) => code !== 0)).toEqual([]);
       return outcomes.at(-1)?.output ?? '';
     };
-    const terminal = startOnTerminal(['init'], { folder });
+    const terminal = startDialogInProcess(['init'], { folder, clock });
     await terminal.respond('Address of', `127.0.0.1:1${enter}`);
     await terminal.waitFor('Cannot connect');
-    await terminal.respond('◆  Address of', `${server.host}:${server.port}${enter}`);
+    await terminal.respond(`${S_STEP_ACTIVE}  Address of`, `${server.host}:${server.port}${enter}`);
     await terminal.waitFor(server.fingerprint);
     await terminal.respond('list this fingerprint?', down + enter);
     await terminal.respond('Cluster ID', `lab${enter}`);
@@ -125,11 +102,8 @@ describe('in a terminal', () => {
     ]);
     expect(scenario.state().counts.clones).toBe(0);
 
-    const hub = startHub(['serve', '--port=0', '--json'], { folder, environment: { DASHBOARD: 'false' } });
-    onTestFinished(async () => {
-      hub.kill();
-      await hub.ended;
-    });
+    const hub = await serveInProcess([], { folder, clock, environment: { DASHBOARD: 'false' } });
+    onTestFinished(async () => void (await hub.stop()));
     await hub.waitFor(/replication planned: 1 copy, 8 GiB/);
     await expect
       .poll(() => scenario.state().guests.find(({ vmid }) => vmid === 5000))
@@ -137,21 +111,11 @@ describe('in a terminal', () => {
     expect(scenario.state().counts.clones).toBe(1);
   });
 
-  test.each([
-    ['Ctrl-C', ctrlC],
-    ['Ctrl-D', ctrlD],
-  ])('`template-hub init` exits without saving on %s', async (_name, key) => {
-    const { folder, flags } = await openCluster();
-    const terminal = startOnTerminal(flags, { folder, environment: { PVE_TOKEN: token } });
-    await terminal.respond('What do you want', key);
-    expect(await terminal.exitCode).toBe(130);
-    expect(readdirSync(folder)).toEqual([]);
-  });
-
   test('`template-hub init` pauses replication if the user declines a revised plan', async () => {
-    const { folder, file, flags } = await openCluster();
-    const terminal = startOnTerminal([...flags, '--use=templates', '--select-by=vmid'], {
+    const { folder, clock, file, flags } = await openCluster();
+    const terminal = startDialogInProcess([...flags, '--use=templates', '--select-by=vmid'], {
       folder,
+      clock,
       environment: { PVE_TOKEN: token },
     });
     for (const decision of [down + down + enter, down + enter]) {

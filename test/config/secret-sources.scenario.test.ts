@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { loadConfig, loadStoreConfig } from '../../src/config/loader.ts';
 import { requireSecrets } from '../../src/config/secret-sources.ts';
-import { runHub } from '../cli/support.ts';
+import { runHubInProcess } from '../cli/support.ts';
 
 const token = 'a-token-of-0123456789-abcdefghijkl';
 let folder: string;
@@ -52,7 +52,7 @@ describe('the secret loader', () => {
 it('database-only commands read the database URL from DATABASE_URL_FILE', async () => {
   const environment = { DATABASE_URL_FILE: write('url', 'file:./from-file.db\n') };
   expect(loadStoreConfig({ environment, folder }).databaseUrl).toBe('file:./from-file.db');
-  const { stdout } = await runHub(['config', 'print', '--database', 'file:./given.db'], {
+  const { stdout } = await runHubInProcess(['config', 'print', '--database', 'file:./given.db'], {
     folder,
     environment,
   });

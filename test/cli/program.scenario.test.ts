@@ -1,10 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import manifest from '../../package.json' with { type: 'json' };
 import { readBundledMigrations } from '../../src/store/migrations.ts';
 import { migrateSqlite } from '../../src/store/sqlite/migrations.ts';
-import { legacyClusters, createTempFolder, runHub, runHubInProcess, startHub } from './support.ts';
+import { legacyClusters, createTempFolder, runHubInProcess, startHubInProcess } from './support.ts';
 
 let temp: ReturnType<typeof createTempFolder>;
 
@@ -25,10 +24,6 @@ describe('help', () => {
       code: 0,
       stdout: expect.stringMatching(/^Usage: template-hub/),
     });
-  });
-
-  it('`template-hub --version` prints the package version', async () => {
-    expect(await runHub(['--version'], temp)).toMatchObject({ code: 0, stdout: `${manifest.version}\n` });
   });
 
   it('`template-hub --help` lists the top-level commands', async () => {
@@ -60,16 +55,12 @@ describe('the argument parser', () => {
     expect(stdout).toBe('');
     expect(stderr).toMatch(message);
   });
-
-  it('sets the exit code of the process', async () => {
-    expect(await runHub(['frob'], temp)).toMatchObject({ code: 2, stdout: '' });
-  });
 });
 
 describe('config', () => {
   it('`template-hub config check` reports all validation issues and exits with code 1', async () => {
     const environment = { HOST: '0.0.0.0', PORT: 'http', PVE_HOST: '10.0.0.1' };
-    const { code, stderr } = await runHub(['config', 'check'], { folder: temp.folder, environment });
+    const { code, stderr } = await runHubInProcess(['config', 'check'], { folder: temp.folder, environment });
     expect(code).toBe(1);
     expect(stderr).toBe(
       'The configuration has 2 errors:\n' +
@@ -87,21 +78,20 @@ describe('config', () => {
 
   it('`template-hub serve` listens on a non-loopback address only if a token is configured', async () => {
     const args = ['serve', '--offline', '--host', '0.0.0.0', '--port', '0', '--json'];
-    const { code, stderr } = await runHub(args, { folder: temp.folder });
+    const { code, stderr } = await runHubInProcess(args, { folder: temp.folder });
     expect(code).toBe(1);
     expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'AUTH_NOT_CONFIGURED' } });
     expect(stderr).toMatch(/HOST=0\.0\.0\.0 is reachable .*"template-hub token create <name> --role admin/);
     await runHubInProcess(['token', 'create', 'me', '--role', 'admin'], { folder: temp.folder });
-    const server = startHub(args, { folder: temp.folder });
+    const server = startHubInProcess(args, { folder: temp.folder });
     const [, port] = await server.waitFor(/"url":"http:.*:(\d+)"/);
     expect((await fetch(`http://127.0.0.1:${port}/health`)).status).toBe(401);
-    server.kill();
-    expect((await server.ended).code).toBe(0);
+    expect((await server.stop()).code).toBe(0);
   });
 
   it('`template-hub config check --json` prints errors as JSON', async () => {
     const environment = { PORT: 'x' };
-    const { stdout, stderr } = await runHub(['config', 'check', '--json'], {
+    const { stdout, stderr } = await runHubInProcess(['config', 'check', '--json'], {
       folder: temp.folder,
       environment,
     });
@@ -126,7 +116,7 @@ describe('config', () => {
     };
     for (const more of [[], ['--json']]) {
       const args = ['config', 'print', '--clusters', 'lab.json', ...more];
-      const { code, stdout } = await runHub(args, { folder: temp.folder, environment });
+      const { code, stdout } = await runHubInProcess(args, { folder: temp.folder, environment });
       expect(code).toBe(0);
       expect(stdout).not.toContain('hunter2');
       expect(stdout).toContain('postgresql://hub:***@db/hub');

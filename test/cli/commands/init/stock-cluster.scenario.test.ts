@@ -7,10 +7,10 @@ import { createSimulatedImage } from '../../../../src/simulator/images.ts';
 import { createSimulator } from '../../../../src/simulator/simulator.ts';
 import { worldSchema } from '../../../../src/simulator/world/schema.ts';
 import { startMirror } from '../../../features/builds/support/mirror.ts';
-import { startFastClock } from '../../../support/idle-clock.ts';
+import { startIdleClock } from '../../../support/idle-clock.ts';
 import { logIn, pasteCommands } from '../../../support/pveum.ts';
-import { createTempFolder, runHubInProcess, startHub } from '../../support.ts';
-import { startOnTerminal } from '../../terminal.ts';
+import { createTempFolder, runHubInProcess, serveInProcess } from '../../support.ts';
+import { startDialogInProcess } from '../../terminal.ts';
 
 const [enter, down] = ['\r', '\u001B[B'];
 const nodes = ['pve1', 'pve2', 'pve3'];
@@ -30,7 +30,7 @@ async function openStockCluster(version: string) {
     ],
     users: [{ id: 'root@pam', password: 'secret' }],
   };
-  const { clock, stop } = startFastClock(50);
+  const { clock, stop } = startIdleClock();
   const world = worldSchema.parse({ clusters: [cluster] });
   const simulator = createSimulator({ world, clock, random: Math.random });
   const mirror = await startMirror();
@@ -54,25 +54,21 @@ async function openStockCluster(version: string) {
 
   /** Starts the server and waits until each node has its template. Returns a CLI for that server. */
   async function serve(nameOn: (node: string) => string) {
-    const hub = startHub(['serve', '--port=0', '--json'], { folder, environment: { DASHBOARD: 'false' } });
-    onTestFinished(async () => {
-      hub.kill();
-      await hub.ended;
-    });
-    const [, url = ''] = await hub.waitFor(/^\{"url":"(.*)"\}$/);
+    const hub = await serveInProcess([], { folder, clock, environment: { DASHBOARD: 'false' } });
+    onTestFinished(async () => void (await hub.stop()));
     const listNodes = () =>
       listGuests().flatMap(({ name, node, template }) => (template && name === nameOn(node) ? node : []));
     await expect.poll(() => listNodes().sort()).toEqual(nodes);
-    return (...args: string[]) => runHubInProcess([...args, '--server', url], { folder });
+    return (...args: string[]) => runHubInProcess([...args, '--server', hub.url], { folder, clock });
   }
 
   const flags = ['init', `--address=${server.url}`, `--fingerprint=${server.fingerprint}`];
-  return { simulator, folder, server, mirror, flags, listGuests, paste, serve };
+  return { simulator, folder, clock, server, mirror, flags, listGuests, paste, serve };
 }
 
 test('the dialog leads to Debian 13 on every node with one paste', async () => {
-  const { folder, server, mirror, listGuests, paste, serve } = await openStockCluster('8.4.21');
-  const terminal = startOnTerminal(['init', `--mirror=${mirror.url}`], { folder });
+  const { folder, clock, server, mirror, listGuests, paste, serve } = await openStockCluster('8.4.21');
+  const terminal = startDialogInProcess(['init', `--mirror=${mirror.url}`], { folder, clock });
   await terminal.respond('Address of', `${server.host}:${server.port}${enter}`);
   await terminal.respond('list this fingerprint?', down + enter);
   for (const prompt of ['Cluster ID', 'What do you want']) await terminal.respond(prompt, enter);
@@ -101,13 +97,14 @@ test('the dialog leads to Debian 13 on every node with one paste', async () => {
 });
 
 test('an unattended setup for classes deploys and starts a class', async () => {
-  const { folder, mirror, flags, listGuests, paste, serve } = await openStockCluster('9.2.11');
+  const { folder, clock, mirror, flags, listGuests, paste, serve } = await openStockCluster('9.2.11');
   const args = [...flags, '--use=classes', '--image=debian-13', `--mirror=${mirror.url}`];
-  const { stdout } = await runHubInProcess([...args, '--print-commands'], { folder });
+  const { stdout } = await runHubInProcess([...args, '--print-commands'], { folder, clock });
   expect(stdout).toMatch(/^((pve| {2}).*\n)+$/);
   const environment = { PVE_TOKEN: withValue.parse(JSON.parse(await paste(stdout))).value };
   const outcome = await runHubInProcess([...args, '--select-by=unique-name', '--yes'], {
     folder,
+    clock,
     environment,
   });
   expect(outcome).toMatchObject({ code: 0, stderr: '' });
@@ -127,9 +124,9 @@ test('an unattended setup for classes deploys and starts a class', async () => {
 });
 
 test('a second paste keeps the token and applies the rest of the block', async () => {
-  const { folder, mirror, flags, paste, simulator } = await openStockCluster('9.2.11');
+  const { folder, clock, mirror, flags, paste, simulator } = await openStockCluster('9.2.11');
   const print = async (args: string[]) =>
-    (await runHubInProcess([...args, '--print-commands'], { folder })).stdout;
+    (await runHubInProcess([...args, '--print-commands'], { folder, clock })).stdout;
   const environment = { PVE_TOKEN: withValue.parse(JSON.parse(await paste(await print(flags)))).value };
 
   const args = [...flags, '--use=classes', '--image=debian-13', `--mirror=${mirror.url}`];
@@ -138,18 +135,22 @@ test('a second paste keeps the token and applies the rest of the block', async (
     (await pasteCommands(await print(args), send)).filter(({ code }) => code !== 0).length;
   // The user and the token exist, and then also the storage.
   expect([await countErrors(), await countErrors()]).toEqual([2, 3]);
-  expect(await runHubInProcess([...args, '--yes'], { folder, environment })).toMatchObject({ code: 0 });
+  expect(await runHubInProcess([...args, '--yes'], { folder, clock, environment })).toMatchObject({
+    code: 0,
+  });
 });
 
 test('a second run adds cloud images and classes to an existing token with one paste', async () => {
-  const { folder, mirror, flags, paste } = await openStockCluster('9.2.11');
-  const { stdout } = await runHubInProcess([...flags, '--print-commands'], { folder });
+  const { folder, clock, mirror, flags, paste } = await openStockCluster('9.2.11');
+  const { stdout } = await runHubInProcess([...flags, '--print-commands'], { folder, clock });
   expect(stdout).not.toMatch(/pvesm|TemplateHubBuilds/);
   const environment = { PVE_TOKEN: withValue.parse(JSON.parse(await paste(stdout))).value };
-  expect(await runHubInProcess([...flags, '--yes'], { folder, environment })).toMatchObject({ code: 0 });
+  expect(await runHubInProcess([...flags, '--yes'], { folder, clock, environment })).toMatchObject({
+    code: 0,
+  });
 
   const more = ['--use=classes', '--image=debian-13', `--mirror=${mirror.url}`, '--select-by=tag', '--yes'];
-  const init = () => runHubInProcess([...flags, ...more], { folder, environment: { COLUMNS: '80' } });
+  const init = () => runHubInProcess([...flags, ...more], { folder, clock, environment: { COLUMNS: '80' } });
   const refused = await init();
   expect(refused.code).toBe(1);
   await paste(refused.stdout);

@@ -2,9 +2,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
-import { createTempFolder, runHubInProcess, startHub, type RunningHub } from '../../support.ts';
+import { openCliSession } from '../../session.ts';
+import { runHubInProcess } from '../../support.ts';
 
-const temp = createTempFolder();
+const session = openCliSession();
 const user = 'hub@pve';
 const secret = '00000000-0000-4000-8000-000000000001';
 const world = {
@@ -25,11 +26,10 @@ const world = {
     },
   ],
 };
-let simulator: RunningHub;
 
 beforeAll(async () => {
-  writeFileSync(join(temp.folder, 'world.json'), JSON.stringify(world));
-  simulator = startHub(['simulator', '--world', 'world.json', '--json'], temp);
+  writeFileSync(join(session.folder, 'world.json'), JSON.stringify(world));
+  const simulator = session.start(['simulator', '--world', 'world.json', '--json']);
   const [line] = await simulator.waitFor(/^\{"addresses":.*$/);
   const schema = z.object({ addresses: z.array(z.object({ url: z.string(), fingerprint: z.string() })) });
   const [address] = schema.parse(JSON.parse(line)).addresses;
@@ -40,15 +40,11 @@ beforeAll(async () => {
   const clusters = [
     { ...cluster, trust: { vmidRanges: [{ first: 9000, last: 9999 }] }, fingerprint: address?.fingerprint },
   ];
-  writeFileSync(join(temp.folder, 'clusters.json'), JSON.stringify({ clusters, families }));
+  writeFileSync(join(session.folder, 'clusters.json'), JSON.stringify({ clusters, families }));
 });
-afterAll(async () => {
-  simulator.kill();
-  await simulator.ended;
-  temp.remove();
-});
+afterAll(() => session.close());
 
-const hub = (...args: string[]) => runHubInProcess(args, temp);
+const hub = (...args: string[]) => runHubInProcess(args, session);
 
 test('`template-hub template resolve` returns the version that the requested channel points to', async () => {
   expect((await hub('scan')).code).toBe(0);
@@ -66,7 +62,7 @@ test('`template-hub template resolve` returns the version that the requested cha
 test('`template-hub family` previews, saves and removes a template family', async () => {
   const originals = { names: ['alpine-*'] };
   const family = { name: 'alpine', originals, version: { from: 'CREATED' }, removeOriginals: true };
-  writeFileSync(join(temp.folder, 'alpine.json'), JSON.stringify(family));
+  writeFileSync(join(session.folder, 'alpine.json'), JSON.stringify(family));
   expect((await hub('family', 'save', 'alpine.json', '--dry-run')).stdout).toMatch(
     /9003[^]*Originals [^]* will be removed[^]*Nothing was saved/,
   );
@@ -79,14 +75,8 @@ test('`template-hub family` previews, saves and removes a template family', asyn
 test('`template-hub family list` shows a teacher the channels', async () => {
   const created = await hub('token', 'create', 'ada', '--role', 'teacher', '--json');
   const { token } = z.object({ token: z.string() }).parse(JSON.parse(created.stdout));
-  const server = startHub(['serve', '--port', '0', '--json'], temp);
-  try {
-    const [, url = ''] = await server.waitFor(/^\{"url":"(.*)"\}$/);
-    const options = { folder: temp.folder, environment: { API_TOKEN: token } };
-    const { stdout } = await runHubInProcess(['family', 'list', '--server', url], options);
-    expect(stdout).toMatch(/debian +latest 12\.10, stable 12\.1/);
-  } finally {
-    server.kill();
-    await server.ended;
-  }
+  const { url } = await session.serve();
+  const options = { ...session, environment: { API_TOKEN: token } };
+  const { stdout } = await runHubInProcess(['family', 'list', '--server', url], options);
+  expect(stdout).toMatch(/debian +latest 12\.10, stable 12\.1/);
 });

@@ -3,8 +3,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
+import { createScaledClock } from '../../src/cli/commands/demo/scaled-clock.ts';
 import { roles } from '../../src/proxmox/privileges.ts';
 import type { WorldCluster } from '../../src/simulator/world/schema.ts';
+import { runHubInProcess } from '../cli/support.ts';
 import { logIn, runShell } from '../support/pveum.ts';
 import { openCliEnvironment, type CliEnvironment } from './support/cli-environment.ts';
 
@@ -69,10 +71,10 @@ describe('the commands that "doctor" suggests', () => {
 
 describe('the clock check of the "doctor" command', () => {
   it('does not report clock skew for a simulated cluster whose clock runs faster than real time', async () => {
-    const lab = await open('n2', { simulatorSpeed: 50 });
-    await new Promise((resolve) => setTimeout(resolve, 500));
-    const { stdout } = await lab.hub('doctor');
-    // Network latency can distort the measured speed in both directions.
-    expect(stdout).toMatch(/✓ +time +the clock of pve1 runs at [3-6]\d times normal speed/);
+    const lab = await open('n2');
+    const clock = createScaledClock(lab.clock, 1 / 50);
+    await lab.advance(25_000);
+    const { stdout } = await lab.drive(runHubInProcess(['doctor'], { ...lab, clock }));
+    expect(stdout).toMatch(/✓ +time +the clock of pve1 runs at 50 times normal speed/);
   });
 });

@@ -3,10 +3,10 @@ import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { createTempFolder, runHubInProcess, startHub, type RunningHub } from '../support.ts';
+import { openCliSession } from '../session.ts';
+import { runHubInProcess } from '../support.ts';
 
-const temp = createTempFolder();
-let simulator: RunningHub;
+const session = openCliSession();
 
 /** A single node whose only image storage is thick LVM. The account is not allowed to use bridges. */
 const world = {
@@ -31,29 +31,31 @@ const entriesSchema = z.array(
 );
 
 function readEntries() {
-  return entriesSchema.parse(JSON.parse(readFileSync(join(temp.folder, 'clusters.json'), 'utf8')));
+  return entriesSchema.parse(JSON.parse(readFileSync(join(session.folder, 'clusters.json'), 'utf8')));
 }
 
 function writeEntries(change: Record<string, unknown>): void {
   const entries = readEntries().map((entry) => ({ ...entry, ...change }));
-  writeFileSync(join(temp.folder, 'clusters.json'), JSON.stringify(entries));
+  writeFileSync(join(session.folder, 'clusters.json'), JSON.stringify(entries));
 }
 
 function hub(...args: string[]) {
-  return runHubInProcess(args, temp);
+  return runHubInProcess(args, session);
 }
 
 beforeAll(async () => {
-  writeFileSync(join(temp.folder, 'world.json'), JSON.stringify(world));
-  simulator = startHub(['simulator', '--world', 'world.json', '--write-clusters', 'clusters.json'], temp);
+  writeFileSync(join(session.folder, 'world.json'), JSON.stringify(world));
+  const simulator = session.start([
+    'simulator',
+    '--world',
+    'world.json',
+    '--write-clusters',
+    'clusters.json',
+  ]);
   await simulator.waitFor(/^lab {2}https:/);
 });
 
-afterAll(async () => {
-  simulator.kill();
-  await simulator.ended;
-  temp.remove();
-});
+afterAll(() => session.close());
 
 describe('template-hub doctor', () => {
   it('explains how to grant a missing privilege', async () => {
@@ -97,7 +99,7 @@ describe('template-hub doctor', () => {
 
 describe('template-hub doctor with a stored policy', () => {
   it('checks the policy saved in the database instead of the policy in the clusters file', async () => {
-    const run = async (...args: string[]) => runHubInProcess(args, temp);
+    const run = async (...args: string[]) => runHubInProcess(args, session);
     await run('scan');
     expect((await run('replicate', 'policy', 'set', 'lab', 'vmidRange={first: 100, last: 103}')).code).toBe(
       0,
@@ -110,8 +112,8 @@ describe('template-hub doctor with a stored policy', () => {
 
 describe('template-hub doctor', () => {
   it('warns about a world-readable clusters file and suggests chmod', async () => {
-    const file = join(temp.folder, 'clusters.json');
-    chmodSync(temp.folder, 0o755);
+    const file = join(session.folder, 'clusters.json');
+    chmodSync(session.folder, 0o755);
     chmodSync(file, 0o644);
     const { stdout } = await hub('doctor');
     chmodSync(file, 0o600);
@@ -132,7 +134,7 @@ describe('template-hub cluster pin', () => {
     expect(JSON.parse(stdout)).toEqual({
       clusterId: 'lab',
       fingerprint: pinned,
-      file: join(temp.folder, 'clusters.json'),
+      file: join(session.folder, 'clusters.json'),
     });
     expect(readEntries()).toEqual([{ ...before[0], verify_ssl: false, comment: 'ours' }]);
   });

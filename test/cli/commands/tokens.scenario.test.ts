@@ -1,31 +1,22 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { z } from 'zod';
 import { openStore } from '../../../src/store/store.ts';
-import { runHubInProcess, startHub, type RunningHub } from '../support.ts';
+import { openCliSession } from '../session.ts';
+import { runHubInProcess } from '../support.ts';
 
-let folder: string;
-let server: RunningHub;
-let url = '';
+const session = openCliSession();
+let server: Awaited<ReturnType<typeof session.serve>>;
 beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'hub-tokens-'));
-  const store = await openStore({ url: 'file:./data/template-hub.db', folder });
+  const store = await openStore({ url: 'file:./data/template-hub.db', folder: session.folder });
   await store.prisma.cluster.create({ data: { id: 'lab', name: 'Lab', host: '10.0.0.1' } });
   await store.close();
-  server = startHub(['serve', '--offline', '--port', '0', '--json'], { folder });
-  url = (await server.waitFor(/^\{"url":"(.*)"\}$/))[1] ?? '';
+  server = await session.serve(['--offline']);
 });
-afterAll(async () => {
-  server.kill();
-  expect((await server.ended).code).toBe(0);
-  rmSync(folder, { recursive: true });
-});
+afterAll(() => session.close());
 
-const hub = (...args: string[]) => runHubInProcess(args, { folder });
+const hub = (...args: string[]) => runHubInProcess(args, session);
 const withToken = (token: string, ...args: string[]) =>
-  runHubInProcess([...args, '--server', url], { folder, environment: { API_TOKEN: token } });
+  runHubInProcess([...args, '--server', server.url], { ...session, environment: { API_TOKEN: token } });
 
 const tokenSchema = z.object({ databaseId: z.int(), token: z.string().regex(/^thub_\d+_[\da-f]{64}$/) });
 
@@ -37,10 +28,10 @@ it('a running server picks up tokens that the CLI creates, rotates or revokes', 
   expect((await hub('token', 'list')).stdout).toMatch(
     /^No tokens found\. Create one with: template-hub token create/,
   );
-  expect((await hub('stats', '--server', url)).code).toBe(0);
+  expect((await hub('stats', '--server', server.url)).code).toBe(0);
   const created = await hub('token', 'create', 'me', '--role', 'admin', '--expires', '30d', '--json');
   const { token } = tokenSchema.parse(JSON.parse(created.stdout));
-  const closed = await hub('stats', '--server', url, '--json');
+  const closed = await hub('stats', '--server', server.url, '--json');
   expect(JSON.parse(closed.stderr)).toMatchObject({ error: { code: 'UNAUTHENTICATED' } });
   expect(closed.stderr).toContain('Authentication required');
   expect((await withToken(`${token}0`, 'stats')).stderr).toContain('Invalid token');

@@ -1,18 +1,19 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { createTempFolder, runHub, runHubInProcess, startHub } from '../../support.ts';
+import { openCliSession, type CliSession } from '../../session.ts';
+import { runHubInProcess } from '../../support.ts';
 
-let temp: ReturnType<typeof createTempFolder>;
+let session: CliSession;
 
 beforeEach(() => {
-  temp = createTempFolder();
+  session = openCliSession();
 });
 
-afterEach(() => temp.remove());
+afterEach(() => session.close());
 
 function demo(...args: string[]) {
-  return runHub(['demo', '--port', '0', ...args], { folder: temp.folder });
+  return runHubInProcess(['demo', '--port', '0', ...args], session);
 }
 
 describe('template-hub demo --exit-when-settled', () => {
@@ -32,7 +33,7 @@ describe('template-hub demo --exit-when-settled', () => {
     expect(Object.keys(summary ?? {})).toEqual(
       'clusters nodes originals replicas missing clones restarted'.split(' '),
     );
-    expect(existsSync(join(temp.folder, 'data'))).toBe(false);
+    expect(existsSync(join(session.folder, 'data'))).toBe(false);
   });
 
   it('creates no replica twice, and prints plain lines if the output is not a terminal', async () => {
@@ -44,42 +45,39 @@ describe('template-hub demo --exit-when-settled', () => {
       /^All possible copies are complete \(19 clones created\):\n {2}10 originals and 16 replicas on 6 nodes in 2 clusters\n {2}cloud-debian \d{8}\.1 built .*\n {2}alpine-3\.20 transferred from alpha to beta\n {2}cloud-debian-\S+ transferred from alpha to beta\n {2}4 placements blocked: .*beta3.*offline$/m,
     );
     expect(stdout).toMatch(/Clones created after the restart: 0\.\n$/);
-    expect(existsSync(join(temp.folder, 'data'))).toBe(false);
+    expect(existsSync(join(session.folder, 'data'))).toBe(false);
   });
 });
 
 describe('template-hub demo', () => {
   it('reuses its state after a restart', async () => {
-    const first = startHub(['demo', '--port', '0'], { folder: temp.folder });
+    const first = session.start(['demo', '--port', '0']);
     const [, url] = await first.waitFor(/GraphiQL +(http:\S+)\/graphql/);
     expect(await first.waitFor(/All .* \((\d+) clones created\)/)).toMatchObject({ 1: '19' });
     await first.waitFor(/Ctrl-C/);
     const query = async (...args: string[]) =>
-      (await runHubInProcess([...args, '--server', url ?? ''], temp)).stdout;
+      (await runHubInProcess([...args, '--server', url ?? ''], session)).stdout;
     expect(await query('family', 'show', 'debian')).toMatch(/^13 .*latest.*\n12 .*stable.*\n11 /m);
     expect(await query('family', 'show', 'cloud-debian')).toMatch(/^\d{8}\.1 +ready .*latest/m);
     expect(await query('class', 'show', '1')).toMatch(/ready[^]*Amara Okafor/);
     const stats: unknown = await (await fetch(`${url}/api/templates/stats`)).json();
     expect(stats).toMatchObject({ total_templates: 28, original_templates: 10, replica_templates: 16 });
-    first.kill('SIGINT');
-    expect((await first.ended).code).toBe(0);
-    const second = startHub(['demo', '--port', '0'], { folder: temp.folder });
+    expect((await first.stop()).code).toBe(0);
+    const second = session.start(['demo', '--port', '0']);
     expect(await second.waitFor(/All .* \((\d+) clones created\)/)).toMatchObject({ 1: '0' });
     await second.waitFor(/Ctrl-C/);
-    second.kill('SIGTERM');
-    expect(await second.ended).toMatchObject({
+    expect(await second.stop()).toMatchObject({
       code: 0,
       stderr: '',
       stdout: expect.not.stringContaining('example class'),
     });
-    expect(existsSync(join(temp.folder, 'data', 'demo', 'template-hub.db'))).toBe(true);
+    expect(existsSync(join(session.folder, 'data', 'demo', 'template-hub.db'))).toBe(true);
   });
 
   it('finishes interrupted replication on the next start', async () => {
-    const first = startHub(['demo', '--port', '0'], { folder: temp.folder });
+    const first = session.start(['demo', '--port', '0']);
     await first.waitFor(/^migrating /);
-    first.kill('SIGINT');
-    expect((await first.ended).code).toBe(0);
+    expect((await first.stop()).code).toBe(0);
     const { stdout } = await demo('--data-dir', join('data', 'demo'), '--exit-when-settled', '--json');
     expect(JSON.parse(stdout)).toMatchObject({ replicas: 16, missing: 0, restarted: { clones: 0 } });
   });

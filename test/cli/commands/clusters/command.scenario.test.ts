@@ -3,25 +3,21 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { createTempFolder, runHubInProcess, startHub, type RunningHub } from '../../support.ts';
+import { openCliSession } from '../../session.ts';
+import { runHubInProcess, type InProcessHub } from '../../support.ts';
 
-const temp = createTempFolder();
-let simulator: RunningHub;
+const session = openCliSession();
 
 beforeAll(async () => {
-  const args = '--world demo --speed 50 --write-clusters clusters.json --json'.split(' ');
-  simulator = startHub(['simulator', ...args], temp);
+  const args = '--world demo --write-clusters clusters.json --json'.split(' ');
+  const simulator = session.start(['simulator', ...args]);
   await simulator.waitFor(/^\{"addresses":\[\{"cluster":"alpha"/);
 });
 
-afterAll(async () => {
-  simulator.kill();
-  expect((await simulator.ended).code).toBe(0);
-  temp.remove();
-});
+afterAll(() => session.close());
 
 async function hub(...args: string[]) {
-  return runHubInProcess(args, temp);
+  return runHubInProcess(args, session);
 }
 
 async function runJson(...args: string[]): Promise<unknown> {
@@ -76,9 +72,9 @@ describe('a cluster whose replication is paused', () => {
   it('is reported as paused by `template-hub replicate plan`', async () => {
     const configured = z
       .array(z.looseObject({ id: z.string() }))
-      .parse(JSON.parse(readFileSync(join(temp.folder, 'clusters.json'), 'utf8')));
+      .parse(JSON.parse(readFileSync(join(session.folder, 'clusters.json'), 'utf8')));
     const paused = configured.map((entry) => ({ ...entry, replication: { paused: entry.id === 'alpha' } }));
-    writeFileSync(join(temp.folder, 'paused.json'), JSON.stringify(paused));
+    writeFileSync(join(session.folder, 'paused.json'), JSON.stringify(paused));
     const args = ['replicate', 'plan', '--clusters', 'paused.json', '--database', 'file:./paused.db'];
     const result = await hub(...args);
     expect(result).toMatchObject({ code: 1, stdout: expect.stringMatching(/^beta: 2 to copy/m) });
@@ -134,19 +130,20 @@ describe('template-hub replicate run', () => {
 });
 
 describe('while a server is running', () => {
-  let server: RunningHub;
+  let server: InProcessHub;
   let url = '';
 
   beforeAll(async () => {
-    const environment = { API_TOKEN: 'a-long-random-token-of-32-characters', REPLICATE_AT_START: 'false' };
-    server = startHub(['serve', '--port', '0', '--json'], { ...temp, environment });
-    url = (await server.waitFor(/^\{"url":"(.*)"\}$/))[1] ?? '';
+    const environment = {
+      API_TOKEN: 'a-long-random-token-of-32-characters',
+      REPLICATE_AT_START: 'false',
+      REPLICATION_INTERVAL: '0',
+    };
+    const started = await session.serve([], environment);
+    [server, url] = [started, started.url];
   });
 
-  afterAll(async () => {
-    server.kill();
-    expect((await server.ended).code).toBe(0);
-  });
+  afterAll(() => server.stop());
 
   it('a command that sends no API token is rejected', async () => {
     const { code, stderr } = await hub('stats', '--server', url, '--json');
@@ -157,7 +154,7 @@ describe('while a server is running', () => {
   it('`template-hub replicate run` streams progress from the server', async () => {
     const environment = { API_TOKEN: 'a-long-random-token-of-32-characters' };
     const args = ['replicate', 'run', '--vmid', '9002', '--server', url];
-    const { code, stdout, stderr } = await runHubInProcess(args, { folder: temp.folder, environment });
+    const { code, stdout, stderr } = await runHubInProcess(args, { ...session, environment });
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     expect(stdout).toMatch(/^(cloning|migrating) +\d+% {2}alpine-3\.20-replica → alpha\d/m);
     expect(stdout.match(/^done +100% {2}alpine-3\.20-replica/gm)).toHaveLength(2);
@@ -205,7 +202,7 @@ describe('an unreachable cluster', () => {
   it('is reported without preventing scans of other clusters', async () => {
     const configured = z
       .array(z.unknown())
-      .parse(JSON.parse(readFileSync(join(temp.folder, 'clusters.json'), 'utf8')));
+      .parse(JSON.parse(readFileSync(join(session.folder, 'clusters.json'), 'utf8')));
     const dead = {
       id: 'dead',
       host: '127.0.0.9',
@@ -213,7 +210,7 @@ describe('an unreachable cluster', () => {
       token: 'hub@pve!demo=x',
       fingerprint: 'ab'.repeat(32),
     };
-    writeFileSync(join(temp.folder, 'three.json'), JSON.stringify([...configured, dead]));
+    writeFileSync(join(session.folder, 'three.json'), JSON.stringify([...configured, dead]));
     const args = ['scan', '--clusters', 'three.json', '--database', 'file:./three.db'];
     const { code, stdout, stderr } = await hub(...args);
     expect(code).toBe(1);
