@@ -3,20 +3,20 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeEach, expect, it } from 'vitest';
 import { z } from 'zod';
 import { createTemplateHub, type TemplateHub } from '../../src/app/main.ts';
 import type { ClusterConfig, Config } from '../../src/config/config.ts';
 import { Secret } from '../../src/config/secret.ts';
+import type { Clock } from '../../src/lib/clock.ts';
 import { startSimulator, type StartedSimulator } from '../../src/simulator/simulator.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
 import { buildWorld, password, user } from '../features/replication/support/small-world.ts';
-import { createScaledClock } from '../support/scaled-clock.ts';
+import { startIdleClock } from '../support/idle-clock.ts';
 import { startReceiver, type Receiver } from '../webhooks/support/receiver.ts';
 
 const world = buildWorld({ nodes: 2, local: 1, shared: 0 });
-/** Shortens the server's polling interval of several seconds. */
-const fastClock = createScaledClock(10);
+const { clock: idleClock, stop: stopClock } = startIdleClock();
 const secret = 'a webhook secret that is used only in tests';
 
 let folder: string;
@@ -28,7 +28,7 @@ let log: string;
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'hub-troubles-'));
   receiver = await startReceiver();
-  simulator = await startSimulator({ world });
+  simulator = await startSimulator({ world, clock: idleClock });
   log = '';
 });
 
@@ -39,13 +39,15 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
+afterAll(stopClock);
+
 function address() {
   const [first] = simulator.addresses;
   if (!first) throw new Error('the simulator serves no cluster');
   return first;
 }
 
-async function boot(overrides: Partial<ClusterConfig> = {}, clock = fastClock): Promise<void> {
+async function boot(overrides: Partial<ClusterConfig> = {}, clock: Clock = idleClock): Promise<void> {
   const { host, port } = address();
   const cluster: ClusterConfig = {
     id: 'lab',
@@ -66,7 +68,7 @@ async function boot(overrides: Partial<ClusterConfig> = {}, clock = fastClock): 
     replicateAtStart: false,
     auditRetention: 0,
     historyRetention: 0,
-    scanInterval: 200,
+    scanInterval: 5000,
     replicationInterval: 0,
     log: { level: 'debug', format: 'json' },
     dashboard: false,
@@ -132,7 +134,7 @@ it('the server reports a cluster outage once and the recovery once', async () =>
   });
   expect(nodes.map(({ state }) => state)).toEqual(['UNKNOWN', 'UNKNOWN']);
   await scanMore();
-  simulator = await startSimulator({ world, host, port });
+  simulator = await startSimulator({ world, host, port, clock: idleClock });
   await expect.poll(events).toEqual(['CLUSTER_UNREACHABLE', 'CLUSTER_RECOVERED']);
   await scanMore();
   expect(events()).toHaveLength(2);
@@ -165,12 +167,12 @@ it('the server reports an authentication failure once without leaking the passwo
 
 it('the server keeps scanning without warnings after the clock is set back by a day', async () => {
   let behind = 0;
-  await boot({}, { ...fastClock, now: () => fastClock.now() - behind });
+  await boot({}, { sleep: idleClock.sleep.bind(idleClock), now: () => idleClock.now() - behind });
   await expect.poll(status).toBe('ONLINE');
   behind = 86_400_000;
   await scanMore();
   const { lastScanAt } = await hub.store.prisma.cluster.findUniqueOrThrow({ where: { id: 'lab' } });
-  expect(lastScanAt?.getTime()).toBeLessThan(fastClock.now() - behind / 2);
+  expect(lastScanAt?.getTime()).toBeLessThan(idleClock.now() - behind / 2);
   expect(await status()).toBe('ONLINE');
   expect(readHealthLog()).toEqual([]);
 });

@@ -140,7 +140,7 @@ test("the README's demo replicates a simulated cluster", async () => {
 
 test('the manual setup connects a new cluster and replicates its templates', async () => {
   const terminal = openTerminal();
-  await terminal.run('template-hub simulator --world demo --write-clusters simulated.json');
+  await terminal.run('template-hub simulator --world demo --speed 50 --write-clusters simulated.json');
   const [{ host, port, token }] = z
     .tuple([z.object({ host: z.string(), port: z.number(), token: z.string() })], z.unknown())
     .parse(JSON.parse(readFileSync(join(terminal.folder, 'simulated.json'), 'utf8')));

@@ -11,7 +11,7 @@ const session = openCliSession();
 let url = '';
 
 beforeAll(async () => {
-  const args = '--world classroom --write-clusters clusters.json --json'.split(' ');
+  const args = '--world classroom --speed 50 --write-clusters clusters.json --json'.split(' ');
   await session.start(['simulator', ...args]).waitFor(/^\{"addresses"/);
   ({ url } = await session.serve([], { REPLICATE_AT_START: 'false', REPLICATION_INTERVAL: '0' }));
   await runHubInProcess(['scan', '--server', url], session);

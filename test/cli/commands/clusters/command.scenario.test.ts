@@ -9,7 +9,7 @@ import { runHubInProcess, type InProcessHub } from '../../support.ts';
 const session = openCliSession();
 
 beforeAll(async () => {
-  const args = '--world demo --write-clusters clusters.json --json'.split(' ');
+  const args = '--world demo --speed 50 --write-clusters clusters.json --json'.split(' ');
   const simulator = session.start(['simulator', ...args]);
   await simulator.waitFor(/^\{"addresses":\[\{"cluster":"alpha"/);
 });

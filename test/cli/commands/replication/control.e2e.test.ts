@@ -7,9 +7,10 @@ import { print } from '@0no-co/graphql.web';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { policyFields } from '../../../../src/cli/commands/replication/policy-view.ts';
 import { replicationPolicySchema } from '../../../../src/features/replication/policy/policy.ts';
-import { createTempFolder, runHubInProcess } from '../../support.ts';
+import { openCliSession } from '../../session.ts';
+import { runHubInProcess } from '../../support.ts';
 
-const temp = createTempFolder();
+const session = openCliSession();
 
 beforeAll(() => {
   const cluster = { port: 9, token: 'hub@pve!demo=x', fingerprint: 'ab'.repeat(32) };
@@ -17,13 +18,13 @@ beforeAll(() => {
     { id: 'lab', host: '127.0.0.9', ...cluster },
     { id: 'west', host: '127.0.0.8', ...cluster, replication: { mode: 'ON_DEMAND' } },
   ];
-  writeFileSync(join(temp.folder, 'clusters.json'), JSON.stringify(clusters));
+  writeFileSync(join(session.folder, 'clusters.json'), JSON.stringify(clusters));
 });
 
-afterAll(() => temp.remove());
+afterAll(() => session.close());
 
 function hub(...args: string[]) {
-  return runHubInProcess(args, temp);
+  return runHubInProcess(args, session);
 }
 
 describe('template-hub replicate', () => {
@@ -50,7 +51,8 @@ describe('template-hub replicate', () => {
 
 describe('template-hub cluster probe', () => {
   it('lists the configured clusters and suggests a match for a mistyped ID', async () => {
-    const { code, stderr } = await hub('cluster', 'probe', 'labb');
+    // The resolver is outside this process, so the lookup needs real time.
+    const { code, stderr } = await runHubInProcess(['cluster', 'probe', 'labb'], { folder: session.folder });
     expect(code).toBe(1);
     expect(stderr).toMatch(
       /^labb is neither a configured cluster \(lab, west\) nor a resolvable host name; did you mean "lab"\?$/m,
@@ -99,7 +101,7 @@ describe('template-hub replicate policy', () => {
 
   it('replaces the whole policy with --file', async () => {
     writeFileSync(
-      join(temp.folder, 'policy.yaml'),
+      join(session.folder, 'policy.yaml'),
       'mode: SELECTED\nquietHours:\n  - from: "08:00"\n    to: "18:00"\n',
     );
     const { stdout } = await hub('replicate', 'policy', 'set', 'west', '--file', 'policy.yaml');
@@ -149,7 +151,7 @@ describe('template-hub webhook', () => {
         /Test delivery failed: 127\.0\.0\.1 is a private.*add it to WEBHOOK_ALLOWED_HOSTS\.$/m,
       );
       expect(events).toEqual([]);
-      const tested = await runHubInProcess(['webhook', 'test', '1'], { ...temp, environment: allow });
+      const tested = await runHubInProcess(['webhook', 'test', '1'], { ...session, environment: allow });
       expect(tested.stdout).toBe('Test message delivered (204).\n');
       expect(events).toEqual(['TEST']);
       const updated = await hub(
