@@ -40,7 +40,7 @@ describe('the argument parser', () => {
     [
       'a subcommand without its parent',
       ['pause'],
-      /unknown command 'pause'[^]*Try: template-hub replicate pause\n$/,
+      /unknown command 'pause'[^]*Try: template-hub replicate pause, template-hub link pause\n$/,
     ],
     ['an invalid duration', ['replicate', 'run', '--timeout', 'soon'], /Expected a duration such as 90s/],
     ['an unknown option', ['stats', '--frob'], /unknown option '--frob'/],
