@@ -20,6 +20,7 @@ const benchmarks = new Map<string, Benchmark>([
   ['federation', { file: './scale.ts', builds: server, args: federation }],
   ['servers', { file: './servers.ts', builds: server }],
   ['soak', { file: './soak.ts', builds: server }],
+  ['startup', { file: './startup.ts', builds: ['setup.ts'] }],
   ['replication', { file: './replication.ts', builds: sources }],
   ['fanout', { file: './fanout.ts', builds: sources }],
   ['classes', { file: './classes.ts', builds: sources }],

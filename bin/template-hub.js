@@ -6,10 +6,17 @@ await import('./check-node.js').catch((error) => {
   process.exit(1);
 });
 
-if (process.argv.includes('serve') || process.argv.includes('demo')) applyHeapDefaults();
+const isServer = process.argv.includes('serve') || process.argv.includes('demo');
+if (isServer) applyHeapDefaults();
 
 const source = new URL('../src/cli/main.ts', import.meta.url);
-await import(existsSync(source) ? source.href : '../dist/src/cli/main.js');
+const isCheckout = existsSync(source);
+// A server starts rarely, and would hold the cache in memory.
+if (!isCheckout && !isServer) {
+  const { useCompileCache } = await import('./compile-cache.js');
+  useCompileCache(`${import.meta.dirname}/../cache`);
+}
+await import(isCheckout ? source.href : '../dist/bundle/main.cjs');
 
 /**
  * Restarts Node in place, with the same PID, adding the heap options that the user has not set. They halve the memory

@@ -1,6 +1,6 @@
 /**
- * Compiles `src/` and the Prisma clients into `dist/` and copies the data files. Skips a build that is up to
- * date, unless `--force` is given.
+ * Compiles `src/` and the Prisma clients into `dist/`, for the library and the benchmarks. Skips a build that is up
+ * to date, unless `--force` is given.
  */
 import { spawnSync } from 'node:child_process';
 import { cpSync, rmSync } from 'node:fs';
@@ -10,14 +10,8 @@ import { isStale } from './is-stale.ts';
 const root = join(import.meta.dirname, '..');
 /** Build inputs. The dashboard is built separately. */
 const sources = ['bin', 'src', 'prisma', 'package.json'];
-const assets = [
-  'bin/check-node.js',
-  'prisma/sqlite/migrations',
-  'prisma/postgresql/migrations',
-  'src/simulator/data',
-  'src/simulator/worlds',
-  'package.json',
-];
+/** Imported files that the compiler does not copy. */
+const assets = ['bin/check-node.js', 'package.json'];
 
 const isForced = process.argv.includes('--force');
 if (

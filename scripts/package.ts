@@ -7,10 +7,11 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import manifest from '../package.json' with { type: 'json' };
+import { checkout } from './package/application.ts';
 import { buildDebianPackage } from './package/debian.ts';
 import { buildImage, completeImageRoot } from './package/image.ts';
 import { requirePrograms, run } from './package/programs.ts';
-import { checkout, writeTree } from './package/tree.ts';
+import { writeTree } from './package/tree.ts';
 
 process.umask(0o022);
 const scratch = mkdtempSync(join(tmpdir(), 'template-hub-package-'));
@@ -33,7 +34,7 @@ async function writePackages(folder: string, isRootOnly: boolean): Promise<void>
       'The packages can be built only on Debian or Ubuntu for x86-64. Run from the checkout instead.',
     );
   requirePrograms({ 'dpkg-deb': 'dpkg', ...(!isRootOnly && { umoci: 'umoci' }) });
-  run('npm', ['run', '-s', 'build'], { cwd: checkout });
+  run(process.execPath, ['scripts/setup.ts', '--force'], { cwd: checkout });
 
   const debianRoot = join(scratch, 'debian');
   const imageRoot = isRootOnly ? folder : join(scratch, 'image');

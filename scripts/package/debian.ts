@@ -3,8 +3,8 @@ import { chmodSync, cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import manifest from '../../package.json' with { type: 'json' };
+import { checkout } from './application.ts';
 import { run } from './programs.ts';
-import { checkout } from './tree.ts';
 
 const docs = 'usr/share/doc/template-hub';
 /** Listed by name, because users keep secrets next to the Compose example. */

@@ -1,6 +1,5 @@
 /** Edits a JSON or YAML clusters file, preserving its other content, comments, owner and symbolic links. */
 import { chmodSync, existsSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import {
   Document,
   isAlias,
@@ -15,15 +14,13 @@ import {
 } from 'yaml';
 import { withAccessTo } from '../lib/data-owner.ts';
 import { copyOwnership, privateFileMode } from '../lib/file-permissions.ts';
+import { locatePackageFile } from '../lib/package-files.ts';
 import { isYamlFile } from './clusters-file.ts';
 import { ConfigError } from './errors.ts';
 import { readTextFile } from './text-file.ts';
 
-/** The package's root directory. In an installed package, this module is in `dist/src/config`. */
-const packageRoot = import.meta.dirname.replace(/([\\/]dist)?[\\/]src[\\/]config$/, '');
-
 const header = [
-  `yaml-language-server: $schema=${join(packageRoot, 'clusters.schema.json')}`,
+  `yaml-language-server: $schema=${locatePackageFile('clusters.schema.json')}`,
   'Template Hub configuration. Keep this file private: it contains API tokens.',
   'After a change, run "template-hub config check", then restart the server or send SIGHUP.',
 ];

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
 import { HubError } from '../lib/hub-error.ts';
+import { locatePackageFile } from '../lib/package-files.ts';
 import type { DatabaseLocation } from './database-url.ts';
 import { DatabaseError } from './errors.ts';
 
@@ -45,7 +46,7 @@ export const createMigrationsTableSql = `CREATE TABLE IF NOT EXISTS "_prisma_mig
 
 /** Reads the migrations shipped with this version. */
 export function readBundledMigrations(provider: 'sqlite' | 'postgresql'): Migration[] {
-  return readMigrations(join(import.meta.dirname, '..', '..', 'prisma', provider, 'migrations'));
+  return readMigrations(locatePackageFile('prisma', provider, 'migrations'));
 }
 
 /** Reads the migrations in a directory, sorted by name. */

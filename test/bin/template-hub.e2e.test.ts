@@ -14,7 +14,7 @@ beforeEach(() => {
   for (const path of ['bin', 'package.json'])
     cpSync(join(root, path), join(folder, path), { recursive: true });
   symlinkSync(join(folder, 'bin/template-hub.js'), join(folder, 'hub'));
-  writeCli('dist/src/cli/main.js');
+  writeCli('dist/bundle/main.cjs');
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 

@@ -1,7 +1,7 @@
 import { revealConnection, type ClusterConfig } from '../../config/config.ts';
 import { createMemoryIdentityStore, DuplicateClusterGuard } from '../../inventory/duplicate-clusters.ts';
 import type { Clock, Random } from '../../lib/clock.ts';
-import { createProxmoxClient, type ProxmoxClient } from '../../proxmox/client.ts';
+import type { createProxmoxClient, ProxmoxClient } from '../../proxmox/client.ts';
 import { isProxmoxError, type ProxmoxError } from '../../proxmox/errors.ts';
 
 export interface DiagnosticClientOptions {
@@ -13,11 +13,11 @@ export interface DiagnosticClientOptions {
   readonly guard?: DuplicateClusterGuard['guard'];
 }
 
-function createDiagnosticClient(
-  cluster: ClusterConfig,
-  { clock, random, createClient = createProxmoxClient }: DiagnosticClientOptions,
-): ProxmoxClient {
-  return createClient({ connection: revealConnection(cluster), clock, random, attempts: 1 });
+async function loadClientFactory({ clock, random, createClient }: DiagnosticClientOptions) {
+  // Commands that only read the database import this module too, and need no HTTP client.
+  const create = createClient ?? (await import('../../proxmox/client.ts')).createProxmoxClient;
+  return (cluster: ClusterConfig) =>
+    create({ connection: revealConnection(cluster), clock, random, attempts: 1 });
 }
 
 /** Runs `work` with a temporary client that does not retry requests. */
@@ -26,7 +26,8 @@ export async function withDiagnosticClient<T>(
   { guard = (client) => client, ...options }: DiagnosticClientOptions,
   work: (client: ProxmoxClient) => Promise<T>,
 ): Promise<T> {
-  const client = createDiagnosticClient(cluster, options);
+  const createClient = await loadClientFactory(options);
+  const client = createClient(cluster);
   try {
     return await work(guard(client));
   } finally {
@@ -40,7 +41,8 @@ export async function withDuplicateClusterGuard<T>(
   options: Omit<DiagnosticClientOptions, 'guard'>,
   work: (guard: DuplicateClusterGuard['guard']) => Promise<T>,
 ): Promise<T> {
-  const clients = new Map(clusters.map((cluster) => [cluster.id, createDiagnosticClient(cluster, options)]));
+  const createClient = await loadClientFactory(options);
+  const clients = new Map(clusters.map((cluster) => [cluster.id, createClient(cluster)]));
   const identityStore = createMemoryIdentityStore([...clients.keys()]);
   const detector = new DuplicateClusterGuard({
     entries: clusters,

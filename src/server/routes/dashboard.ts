@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import helmet from '@fastify/helmet';
 import serveFiles from '@fastify/static';
 import type { FastifyInstance } from 'fastify';
+import { locatePackageFile } from '../../lib/package-files.ts';
 import { assetsPath, dashboardPages } from '../paths.ts';
 import { toPublicPath } from '../public-url.ts';
 import type { Reply } from '../response/reply.ts';
@@ -24,15 +25,10 @@ const contentSecurityPolicy = {
   trustedTypes: ['default'],
 };
 
-/** Possible dashboard directories: one for a built server and one for a source checkout. */
-const buildFolders = ['dashboard', join('dist', 'dashboard')];
-
 /** Returns the dashboard's build directory, or undefined if it has not been built. */
 export function findDashboard(): string | undefined {
-  const root = join(import.meta.dirname, '..', '..', '..');
-  return buildFolders
-    .map((name) => join(root, name))
-    .find((folder) => existsSync(join(folder, 'index.html')));
+  const folder = locatePackageFile('dist', 'dashboard');
+  return existsSync(join(folder, 'index.html')) ? folder : undefined;
 }
 
 /** Serves the dashboard. Browsers revalidate `index.html` on every load and cache assets as immutable. */

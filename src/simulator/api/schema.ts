@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
+import { locatePackageFile } from '../../lib/package-files.ts';
 import type { SchemaVersion } from '../behaviour.ts';
 import { supplement } from './supplement.ts';
 
@@ -50,7 +51,7 @@ export type Parameter = z.output<typeof parameterSchema>;
 /** The schema of an API endpoint in a specific Proxmox version. */
 export type Endpoint = z.output<typeof endpointSchema>;
 
-const file = new URL('../data/api-subset.json', import.meta.url);
+const file = locatePackageFile('src/simulator/data/api-subset.json');
 const fileSchema = z.object({ endpoints: z.array(endpointSchema) });
 const schemaEndpoints = fileSchema.parse(JSON.parse(readFileSync(file, 'utf8'))).endpoints;
 const allEndpoints: readonly Endpoint[] = [

@@ -7,6 +7,7 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { isProxmoxUser } from '../../lib/account.ts';
 import { describeError } from '../../lib/hub-error.ts';
+import { locatePackageFile } from '../../lib/package-files.ts';
 import { ControlError } from '../errors.ts';
 
 const factors = { '': 1, K: 1024, M: 1024 ** 2, G: 1024 ** 3, T: 1024 ** 4 } as const;
@@ -337,7 +338,7 @@ export function parseWorld(text: string, name: string): World {
   throw new ControlError(`${name} is not a valid simulator world:\n${z.prettifyError(world.error)}`);
 }
 
-/** Returns the URL of a bundled simulator setup: `demo`, `small`, `classroom`, `two-sites` or `32-nodes`. */
-export function findWorld(name: string): URL {
-  return new URL(`../worlds/${name}.yaml`, import.meta.url);
+/** Returns the path of a bundled simulator setup: `demo`, `small`, `classroom`, `two-sites` or `32-nodes`. */
+export function findWorld(name: string): string {
+  return locatePackageFile(`src/simulator/worlds/${name}.yaml`);
 }

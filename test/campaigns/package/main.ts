@@ -21,9 +21,10 @@ import { join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { z } from 'zod';
 import manifest from '../../../package.json' with { type: 'json' };
+import { checkout } from '../../../scripts/package/application.ts';
 import { requirePrograms, run } from '../../../scripts/package/programs.ts';
 import { runtimePath } from '../../../scripts/package/runtime.ts';
-import { applicationPath, checkout } from '../../../scripts/package/tree.ts';
+import { applicationPath } from '../../../scripts/package/tree.ts';
 import { type Command, findFreePort, runInRoot, withServer } from './root.ts';
 
 const maxPackageBytes = 60e6;
@@ -69,6 +70,7 @@ try {
     () => assert.match(read(clustersFile), /token/),
     async () => {
       await step('service', checkService);
+      await step('compile cache', checkCompileCache);
       await step('upgrade', checkUpgrade);
       await step('image', checkImage);
     },
@@ -94,6 +96,7 @@ function checkArtifacts(): void {
 function checkLibrary(): void {
   const cwd = join(scratch, 'project');
   mkdirSync(cwd);
+  run('npm', ['run', '-s', 'build'], { cwd: checkout });
   run('npm', ['install', '--prefix', cwd, '--offline', '--no-audit', checkout], { cwd });
   const program =
     "const { openStore } = await import('template-hub'); await (await openStore({ url: 'file:hub.db' })).close();";
@@ -132,18 +135,27 @@ function checkInstallation(): void {
   );
   for (const path of ['clusters.schema.json', 'node/licenses/nodejs/LICENSE', 'dist/dashboard/licenses.md'])
     assert.notEqual(read(join(applicationPath, path)), '');
-  for (const name of ['prisma', 'typescript', 'vitest', '@prisma/adapter-better-sqlite3/node_modules'])
-    assert.ok(!existsSync(join(root, applicationPath, 'node_modules', name)), `The package contains ${name}`);
-  // Some dependencies are loaded on demand, so running the server does not prove that they survived the pruning.
-  const imports = Object.keys(manifest.dependencies).map((name) =>
-    name === '@prisma/client' ? `${name}/runtime/client` : name,
-  );
-  const program = `for (const name of ${JSON.stringify(imports)}) await import(name);`;
-  runInRoot({
-    root,
-    cwd: applicationPath,
-    args: [`${runtimePath}/bin/node`, '--input-type=module', '--eval', program],
-  });
+  const notices = read(join(applicationPath, 'dist/bundle/licenses.md'));
+  for (const name of Object.keys(manifest.dependencies))
+    assert.ok(
+      notices.includes(`\n## ${name} `) ||
+        existsSync(join(root, applicationPath, 'node_modules', name, 'LICENSE')),
+      `The package has no license of ${name}`,
+    );
+  // Most code is loaded on demand, so running the server does not prove that all of it can be loaded.
+  const program = `process.argv = ['node', 'template-hub', '--version'];
+    for (const file of fs.globSync('dist/bundle/*.cjs')) require('./' + file);
+    import('openpgp');`;
+  runInRoot({ root, cwd: applicationPath, args: [`${runtimePath}/bin/node`, '--eval', program] });
+}
+
+/** Root loads the cache, so the service must not be able to change it. Root reads it as the service's user. */
+function checkCompileCache(): void {
+  const find = (...tests: string[]) =>
+    runInRoot({ ...readUnit(), args: ['find', `${applicationPath}/cache`, ...tests] });
+  asRoot('sh', '-c', `rm -r ${applicationPath}/cache && umask 0 && template-hub template list`);
+  assert.notEqual(find('-type', 'f', '-size', '+100k'), '');
+  assert.equal(find('-writable', '-o', '!', '-readable', '-o', '!', '-user', 'root'), '');
 }
 
 /** The command of the installed unit, with its user and working directory. */

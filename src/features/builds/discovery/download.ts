@@ -2,7 +2,6 @@
 import { once } from 'node:events';
 import { Agent } from 'node:https';
 import { isIP } from 'node:net';
-import got from 'got';
 import { z } from 'zod';
 import { createAddressRule, createCheckedLookup, type AddressRule } from '../../../lib/address-rule.ts';
 import { describeError } from '../../../lib/hub-error.ts';
@@ -108,6 +107,8 @@ interface Reply {
 
 /** Sends one GET request. Reads the body only if the status is 200. */
 async function request(url: URL, mustBePublic: boolean, limits: Limits): Promise<Reply> {
+  // Loaded on demand, because every command that uses the API imports this module.
+  const { got } = await import('got');
   limits.signal.throwIfAborted();
   const target = { host: url.hostname.replaceAll(/[[\]]/g, ''), port: Number(url.port || 443) };
   const check = (address: string) => {

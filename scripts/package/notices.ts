@@ -1,0 +1,29 @@
+/** Collects the license notices of the packages in a bundle. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { z } from 'zod';
+
+const manifestSchema = z.object({ name: z.string(), version: z.string(), license: z.string() });
+const noticeName = /licen[cs]e|copying|notice/i;
+
+/** Returns a Markdown document with the notices of each package that contains one of the `modules` (absolute paths). */
+export function renderNotices(modules: readonly string[]): string {
+  const folders = new Set(
+    modules.flatMap((path) => /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []),
+  );
+  const sections = new Set([...folders].map(renderPackage));
+  return ['# Licenses of the bundled packages', ...[...sections].toSorted()].join('\n\n');
+}
+
+function renderPackage(folder: string): string {
+  const read = (file: string) => readFileSync(join(folder, file), 'utf8').trim();
+  const { name, version, license } = manifestSchema.parse(JSON.parse(read('package.json')));
+  const files = readdirSync(folder, { withFileTypes: true }).flatMap((file) =>
+    file.isFile() ? file.name : [],
+  );
+  const notices = files.filter((file) => noticeName.test(file));
+  // Without a license file, the author and any terms are in these.
+  const sources =
+    notices.length > 0 ? notices : files.filter((file) => /^(readme|package\.json$)/i.test(file));
+  return [`## ${name} ${version} (${license})`, ...sources.map(read)].join('\n\n');
+}
