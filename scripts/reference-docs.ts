@@ -82,8 +82,12 @@ const clusterKeys: Record<keyof ClusterEntry, string> = {
 };
 
 /** Returns the path and the up-to-date, formatted text of each page and of the JSON Schema. Text above the marker is preserved. */
-export function renderReferencePages(): Promise<{ file: string; text: string }[]> {
-  const pages = { configuration: renderConfiguration(), cli: renderCli(), 'error-codes': renderUserErrors() };
+export async function renderReferencePages(): Promise<{ file: string; text: string }[]> {
+  const pages = {
+    configuration: renderConfiguration(),
+    cli: await renderCli(),
+    'error-codes': renderUserErrors(),
+  };
   return Promise.all([
     renderClustersSchema(),
     ...Object.entries(pages).map(async ([name, blocks]) => {
@@ -120,8 +124,8 @@ function renderConfiguration(): string[] {
   ];
 }
 
-function renderCli(): string[] {
-  const program = createProgram({
+async function renderCli(): Promise<string[]> {
+  const program = await createProgram({
     environment: {},
     folder,
     stdout: new PassThrough(),

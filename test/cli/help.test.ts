@@ -12,7 +12,7 @@ function listCommandPaths(command: Command, before: readonly string[] = []): str
   ];
 }
 
-const all = listCommandPaths(createProgram(createProcessContext()));
+const all = listCommandPaths(await createProgram(createProcessContext()));
 
 describe('the CLI', () => {
   it('has more than 40 commands', () => {

@@ -23,7 +23,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const clustersFile = join(folder, 'clusters.json');
 writeFileSync(clustersFile, '[]', { mode: 0o600 });
 const strong = '0123456789abcdef0123456789abcdef';
-const commands = createProgram(createProcessContext()).commands.map((command) => command.name());
+const commands = (await createProgram(createProcessContext())).commands.map((command) => command.name());
 
 /** Asserts that the settings load without warnings, using an empty clusters file. */
 function expectSettings(environment: Record<string, string>): void {

@@ -3,7 +3,7 @@ import type { TemplateHub } from '../../app/main.ts';
 import { loadStoreConfig } from '../../config/loader.ts';
 import { requireSecrets } from '../../config/secret-sources.ts';
 import { Secret } from '../../config/secret.ts';
-import { createLogger } from '../../telemetry/logger.ts';
+import type { WebhookTransport } from '../../webhooks/transport.ts';
 import type { CliContext } from '../context.ts';
 import { addStoreOptions, loadSettings, overrideEnvironment, type SettingOptions } from '../settings.ts';
 import type { ApiClient } from './client.ts';
@@ -80,8 +80,6 @@ async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promi
   const { createLocalApi } = await import('./local.ts');
   const { createProblemService } = await import('../../features/status/index.ts');
   const { createTokenService } = await import('../../access/token-service.ts');
-  const { createAddressRule } = await import('../../lib/address-rule.ts');
-  const { createWebhookTransport } = await import('../../webhooks/transport.ts');
   const { createWebhookService } = await import('../../webhooks/service.ts');
   const store = await openStore({
     url: databaseUrl,
@@ -91,7 +89,11 @@ async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promi
     secretKeys: secretKeys.map((key) => key.reveal()),
   });
   const { clock } = context;
-  const send = createWebhookTransport(createAddressRule(webhookAllowedHosts));
+  const send: WebhookTransport = async (request) => {
+    const { createAddressRule } = await import('../../lib/address-rule.ts');
+    const { createWebhookTransport } = await import('../../webhooks/transport.ts');
+    return createWebhookTransport(createAddressRule(webhookAllowedHosts))(request);
+  };
   const services = {
     webhooks: createWebhookService({ store, clock, send, getDashboardUrl: () => publicUrl }),
     problems: createProblemService({ store, clock }),
@@ -115,6 +117,7 @@ export async function openApplication(
     scanInterval: 0,
     replicationInterval: 0,
   };
+  const { createLogger } = await import('../../telemetry/logger.ts');
   const logger = createLogger({ level: 'warn', format: settings.log.format, output: context.stderr });
   const { createTemplateHub } = await import('../../app/main.ts');
   const { clock, random, folder, createClient, createPrisma, upgrade = false } = context;

@@ -21,10 +21,8 @@ interface AuditOptions extends ApiOptions {
 
 const parseOutcome = createEnumParser(Object.values(AuditOutcome));
 
-export function registerAudit(program: Command, context: CliContext): void {
-  const command = program
-    .command('audit')
-    .description('show the audit log, newest first')
+export function registerAudit(command: Command, context: CliContext): void {
+  command
     .option('--limit <number>', 'number of events to show, up to 100', parsePositiveInt, 20)
     .option(
       '--since <duration>',

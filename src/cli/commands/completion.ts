@@ -2,14 +2,12 @@ import { Argument, type Command } from 'commander';
 import type { CliContext } from '../context.ts';
 import { writeText } from '../output/writer.ts';
 
-export function registerCompletion(program: Command, { stdout }: CliContext): void {
-  program
-    .command('completion')
-    .description('print a shell completion script')
+export function registerCompletion(command: Command, { stdout }: CliContext): void {
+  command
     .addArgument(new Argument('<shell>', 'shell name').choices(['bash', 'zsh']))
     .addHelpText('after', '\nExample, in ~/.bashrc:\n  eval "$(template-hub completion bash)"\n')
     .action((shell: string) => {
-      const words = listCompletions(program);
+      const words = listCompletions(command.parent ?? command);
       writeText(
         stdout,
         shell === 'zsh'

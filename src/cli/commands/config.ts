@@ -17,8 +17,7 @@ import { writeJson, writeLine } from '../output/writer.ts';
 import { addStoreOptions, loadSettings, type SettingOptions } from '../settings.ts';
 import { createStoreReader, readStoredPolicies } from './doctor.ts';
 
-export function registerConfig(program: Command, context: CliContext): void {
-  const group = program.command('config').description('validate or print the configuration');
+export function registerConfig(group: Command, context: CliContext): void {
   const check = group.command('check').description('validate the environment and the clusters file');
   addStoreOptions(check)
     .option('--json', 'print JSON')

@@ -47,12 +47,8 @@ interface Diagnosis {
 const levels = { OK: 'ok', INFO: 'ok', WARNING: 'warn', ERROR: 'fail' } as const;
 const marks = { ok: styled('green', '✓'), warn: styled('yellow', '!'), fail: styled('red', '✗') } as const;
 
-export function registerDoctor(program: Command, context: CliContext): void {
-  const command = program
-    .command('doctor')
-    .description('diagnose problems and suggest fixes')
-    .option('--cluster <id>', 'check only the cluster with this ID')
-    .option('--json', 'print JSON');
+export function registerDoctor(command: Command, context: CliContext): void {
+  command.option('--cluster <id>', 'check only the cluster with this ID').option('--json', 'print JSON');
   addStoreOptions(command).action((options: DoctorOptions) => runDoctor(options, context));
 }
 

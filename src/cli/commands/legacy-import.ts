@@ -19,10 +19,8 @@ interface ImportCommandOptions extends SettingOptions {
   readonly dryRun?: boolean;
 }
 
-export function registerImport(program: Command, context: CliContext): void {
-  const command = program
-    .command('import')
-    .description('import a legacy database (lab_portal.db)')
+export function registerImport(command: Command, context: CliContext): void {
+  command
     .argument('<file>', 'legacy database file (opened read-only)')
     .option('--dry-run', 'show what would be imported')
     .option('--json', 'print the report as JSON');

@@ -30,8 +30,7 @@ const pauseCommands = [
   },
 ];
 
-export function registerLink(program: Command, context: CliContext): void {
-  const group = program.command('link').description('manage cross-cluster replication links');
+export function registerLink(group: Command, context: CliContext): void {
   addApiOptions(
     group
       .command('list')

@@ -18,10 +18,8 @@ interface MigrateOptions extends ApiOptions {
 }
 
 /** Registers `template-hub migrate`, which replaces the legacy application's migration script. */
-export function registerMigrate(program: Command, context: CliContext): void {
-  const command = program
-    .command('migrate')
-    .description('migrate the database, then scan and replicate')
+export function registerMigrate(command: Command, context: CliContext): void {
+  command
     .option('--scan-only', 'skip replication')
     .addHelpText('after', '\nThis command is safe to repeat. Synced replicas are left unchanged.\n');
   addApiOptions(addWatchOptions(command)).action((options: MigrateOptions) => migrate(options, context));

@@ -14,10 +14,7 @@ const acknowledgeDocument = graphql(
 
 const unacknowledgeDocument = graphql(mutation('unacknowledgeProblem', 'problem { key acknowledged }'));
 
-export function registerProblem(program: Command, context: CliContext): void {
-  const group = program
-    .command('problem')
-    .description('acknowledge the problems that "template-hub status" lists');
+export function registerProblem(group: Command, context: CliContext): void {
   const define = (name: string, description: string) =>
     group
       .command(name)

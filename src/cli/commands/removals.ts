@@ -15,8 +15,7 @@ interface RemovalOptions extends ClusterOptions {
   readonly yes?: boolean;
 }
 
-export function registerRemoval(program: Command, context: CliContext): void {
-  const group = program.command('removal').description('review and approve automatic removals');
+export function registerRemoval(group: Command, context: CliContext): void {
   const list = group
     .command('list')
     .description('list pending removals as of the last plan or run')

@@ -13,10 +13,8 @@ import { noClustersError } from '../errors.ts';
 import { writeJson } from '../output/writer.ts';
 import { addStoreOptions, loadSettings, type SettingOptions } from '../settings.ts';
 
-export function registerServe(program: Command, context: CliContext): void {
-  const command = program
-    .command('serve')
-    .description('start the API server and background replication')
+export function registerServe(command: Command, context: CliContext): void {
+  command
     .option('--offline', 'serve stored data without contacting Proxmox')
     .option('--host <address>', 'listen address (default: HOST or 127.0.0.1)')
     .option('--port <number>', 'port to listen on, or 0 for any free port (default: PORT or 8080)')

@@ -7,10 +7,7 @@ import { pluralize } from '../output/format.ts';
 import { createTable, toDateCell } from '../output/table.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 
-export function registerServers(program: Command, context: CliContext): void {
-  const command = program
-    .command('servers')
-    .description('list running Template Hub servers and their configured clusters');
+export function registerServers(command: Command, context: CliContext): void {
   addApiOptions(command).action(async (options: ApiOptions) => {
     const servers = await withApi(options, context, listServers);
     if (options.json) return writeJson(context.stdout, servers);

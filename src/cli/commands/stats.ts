@@ -39,11 +39,8 @@ export interface StatsView extends Readonly<StatsResult['stats']> {
   readonly clusters: StatsResult['clusters'];
 }
 
-export function registerStats(program: Command, context: CliContext): void {
-  const command = program
-    .command('stats')
-    .description('show template counts by type and node')
-    .option('--cluster <id>', 'filter by cluster');
+export function registerStats(command: Command, context: CliContext): void {
+  command.option('--cluster <id>', 'filter by cluster');
   addApiOptions(command).action(async (options: ClusterOptions) => {
     const stats = await withApi(options, context, (api) => readStats(api, options.cluster));
     if (options.json) writeJson(context.stdout, stats);

@@ -8,11 +8,8 @@ import { formatEnum, pluralize } from '../output/format.ts';
 import { commandLine, createNote, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 
-export function registerStatus(program: Command, context: CliContext): void {
-  const command = program
-    .command('status')
-    .description('list what is blocked, drifted, unverified or pending')
-    .option('--cluster <id>', 'filter by cluster');
+export function registerStatus(command: Command, context: CliContext): void {
+  command.option('--cluster <id>', 'filter by cluster');
   addApiOptions(command).action(async (options: ClusterOptions) => {
     const problems = await fetchProblems(options, context);
     if (options.json) writeJson(context.stdout, problems);

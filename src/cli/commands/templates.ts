@@ -20,10 +20,7 @@ interface ListOptions extends ClusterOptions {
   readonly role?: 'original' | 'replica' | 'class';
 }
 
-export function registerTemplate(program: Command, context: CliContext): void {
-  const group = program
-    .command('template')
-    .description('list and inspect templates, or look up the VMID to clone from');
+export function registerTemplate(group: Command, context: CliContext): void {
   const list = group
     .command('list')
     .description('list templates')

@@ -93,8 +93,7 @@ Examples:
   template-hub token create me --role admin --expires 30d
 `;
 
-export function registerToken(program: Command, context: CliContext): void {
-  const group = program.command('token').description('manage API tokens');
+export function registerToken(group: Command, context: CliContext): void {
   const create = group
     .command('create')
     .description('create a token and print its secret')

@@ -26,8 +26,7 @@ Examples:
   template-hub webhook create https://ntfy.sh/my-topic --format ntfy
 `;
 
-export function registerWebhook(program: Command, context: CliContext): void {
-  const group = program.command('webhook').description('manage webhooks');
+export function registerWebhook(group: Command, context: CliContext): void {
   addApiOptions(group.command('list').description('list webhooks')).action((options: ApiOptions) =>
     printWebhooks(options, context),
   );

@@ -114,3 +114,23 @@ export function formatTransfer(transfer: TransferProgress): string {
 export function joinParts(parts: readonly string[]): string {
   return parts.filter((part) => part !== '').join(', ');
 }
+
+/** Formats a step's target node, including the cluster for cross-cluster transfers. */
+export function formatStepTarget(step: {
+  readonly targetNode: string;
+  readonly remoteClusterId: string | null;
+  readonly remoteNode: string | null;
+}): string {
+  const { targetNode, remoteClusterId, remoteNode } = step;
+  if (remoteClusterId === null) return targetNode;
+  return remoteNode === null ? remoteClusterId : `${remoteNode} (${remoteClusterId})`;
+}
+
+/** Formats a template's name with the node that it is copied to or built on. */
+export function formatStepRoute({
+  kind,
+  name,
+  targetNode,
+}: Readonly<Record<'kind' | 'name' | 'targetNode', string>>): string {
+  return `${name} ${kind === 'BUILD' ? 'on' : '→'} ${targetNode}`;
+}

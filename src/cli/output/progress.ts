@@ -8,6 +8,7 @@ import {
   formatBytesDone,
   formatEnum,
   formatRate,
+  formatStepRoute,
   formatTimeRemaining,
   formatTransfer,
   joinParts,
@@ -40,26 +41,6 @@ export interface StepView {
   /** The transfer rate, or null while no data is being copied. */
   readonly bytesPerSecond: number | null;
   readonly errorMessage?: string | null;
-}
-
-/** Formats a step's target node, including the cluster for cross-cluster transfers. */
-export function formatStepTarget(step: {
-  readonly targetNode: string;
-  readonly remoteClusterId: string | null;
-  readonly remoteNode: string | null;
-}): string {
-  const { targetNode, remoteClusterId, remoteNode } = step;
-  if (remoteClusterId === null) return targetNode;
-  return remoteNode === null ? remoteClusterId : `${remoteNode} (${remoteClusterId})`;
-}
-
-/** Formats a template's name with the node that it is copied to or built on. */
-export function formatStepRoute({
-  kind,
-  name,
-  targetNode,
-}: Pick<StepView, 'kind' | 'name' | 'targetNode'>): string {
-  return `${name} ${kind === 'BUILD' ? 'on' : '→'} ${targetNode}`;
 }
 
 /** Displays live step progress. */

@@ -1,4 +1,3 @@
-import { describeError } from '../../lib/hub-error.ts';
 import type { CliContext, TextOutput } from '../context.ts';
 import { renderTable, type RenderOptions, type Table } from './table.ts';
 import { renderLine, renderNote, type Line, type Note } from './text.ts';
@@ -54,35 +53,4 @@ export function writeJson(output: TextOutput, value: unknown): void {
 
 function escapeCharacter(character: string): string {
   return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
-}
-
-/** Waits until all buffered output has been written. */
-export function flush(output: TextOutput): Promise<void> {
-  return new Promise((resolve) => output.write('', () => resolve()));
-}
-
-export interface OutputGuard {
-  /** Returns whether a write error caused output to be lost. A broken pipe does not count. */
-  isLost(): boolean;
-}
-
-/**
- * Prevents write errors from crashing the process. A broken pipe (`template-hub doctor | head`) is ignored. Other
- * errors, such as a full disk, are reported once on stderr.
- */
-export function guardOutputs({ stdout, stderr }: { stdout: TextOutput; stderr: TextOutput }): OutputGuard {
-  let lost = false;
-  stdout.on('error', (error) => {
-    if (isBrokenPipe(error) || lost) return;
-    lost = true;
-    stderr.write(`Cannot write output: ${describeError(error)}. Continuing without it.\n`);
-  });
-  stderr.on('error', () => {
-    // A stderr failure cannot be reported anywhere.
-  });
-  return { isLost: () => lost };
-}
-
-function isBrokenPipe(error: Error): boolean {
-  return 'code' in error && error.code === 'EPIPE';
 }

@@ -42,8 +42,7 @@ Example:
   template-hub class publish "Rust 101"
 `;
 
-export function registerClass(program: Command, context: CliContext): void {
-  const group = program.command('class').description('manage classes of teacher and student VMs');
+export function registerClass(group: Command, context: CliContext): void {
   addApiOptions(group.command('list').description('list classes')).action((options: ApiOptions) =>
     printClasses(options, context),
   );

@@ -6,10 +6,7 @@ import { registerPin } from './pin.ts';
 import { registerProbe } from './probe.ts';
 import { describeClusterNotes, describeClusters, listClusters } from './view.ts';
 
-export function registerCluster(program: Command, context: CliContext): void {
-  const group = program
-    .command('cluster')
-    .description('list clusters, test connections and pin TLS certificates');
+export function registerCluster(group: Command, context: CliContext): void {
   const list = group.command('list').description('list clusters as of their last scan');
   addApiOptions(list).action(async (options: ApiOptions) => {
     const clusters = await withApi(options, context, listClusters);

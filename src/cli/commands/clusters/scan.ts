@@ -19,11 +19,8 @@ export interface ScanOutcome {
   readonly error?: string;
 }
 
-export function registerScan(program: Command, context: CliContext): void {
-  const command = program
-    .command('scan')
-    .description('scan clusters and update the inventory')
-    .option('--cluster <id>', 'scan only the cluster with this ID');
+export function registerScan(command: Command, context: CliContext): void {
+  command.option('--cluster <id>', 'scan only the cluster with this ID');
   addApiOptions(command).action(async (options: ClusterOptions) => {
     const outcomes = await withApi(options, { ...context, needsClusters: true }, (api) =>
       scanClusters(api, options.cluster),

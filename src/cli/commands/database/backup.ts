@@ -12,10 +12,8 @@ interface BackupCommandOptions extends SettingOptions {
   readonly force?: boolean;
 }
 
-export function registerBackup(program: Command, context: CliContext): void {
-  const command = program
-    .command('backup')
-    .description('back up the database, even while a server is running')
+export function registerBackup(command: Command, context: CliContext): void {
+  command
     .argument('<file>', 'backup file to write')
     .option('--force', 'overwrite an existing file')
     .option('--json', 'print JSON');
@@ -38,12 +36,8 @@ async function backUp(file: string, options: BackupCommandOptions, context: CliC
   writeLine(context.stdout, `Restore with: template-hub restore ${file}`);
 }
 
-export function registerRestore(program: Command, context: CliContext): void {
-  const command = program
-    .command('restore')
-    .description('restore a backup, keeping the old database file')
-    .argument('<file>', 'backup file to read')
-    .option('--json', 'print JSON');
+export function registerRestore(command: Command, context: CliContext): void {
+  command.argument('<file>', 'backup file to read').option('--json', 'print JSON');
   addDatabaseOption(command).action((file: string, options: SettingOptions) =>
     restore(resolve(context.folder, file), options, context),
   );

@@ -18,10 +18,8 @@ interface DbCopyOptions {
   readonly json?: boolean;
 }
 
-export function registerDb(program: Command, context: CliContext): void {
-  program
-    .command('db')
-    .description('copy data between SQLite and PostgreSQL')
+export function registerDb(group: Command, context: CliContext): void {
+  group
     .command('copy')
     .description('copy all data to another database and verify every row')
     .option('--from <url>', 'source, file:… or postgresql://… (default: DATABASE_URL)')

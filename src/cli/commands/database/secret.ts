@@ -12,8 +12,7 @@ SECRET_KEY, set it to the new key and SECRET_KEY_PREVIOUS to the old key, run
 this command, and restart the servers with both. Then remove the old key.
 `;
 
-export function registerSecret(program: Command, context: CliContext): void {
-  const group = program.command('secret').description('manage the encryption key for stored secrets');
+export function registerSecret(group: Command, context: CliContext): void {
   const rotate = group
     .command('rotate')
     .description('re-encrypt stored secrets with a new key')

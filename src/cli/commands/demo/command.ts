@@ -4,10 +4,8 @@ import type { CliContext } from '../../context.ts';
 import { UsageError } from '../../errors.ts';
 import type { DemoOptions } from './runner.ts';
 
-export function registerDemo(program: Command, context: CliContext): void {
-  program
-    .command('demo')
-    .description('run a demo with two simulated clusters')
+export function registerDemo(command: Command, context: CliContext): void {
+  command
     .option('--port <number>', 'server port, or 0 for any free port', parsePortArgument, 8080)
     .option('--data-dir <path>', 'directory for demo state (default: data/demo)')
     .option('--exit-when-settled', 'replicate, restart the server, verify the replicas and exit')

@@ -7,8 +7,8 @@ import { startSimulator, type StartedSimulator } from '../../../simulator/simula
 import type { Store } from '../../../store/store.ts';
 import { waitForAbort, type CliContext } from '../../context.ts';
 import { CommandFailed } from '../../errors.ts';
-import { pluralize } from '../../output/format.ts';
-import { createProgressView, formatStepTarget, type ProgressView } from '../../output/progress.ts';
+import { formatStepTarget, pluralize } from '../../output/format.ts';
+import { createProgressView, type ProgressView } from '../../output/progress.ts';
 import { writeBlocks, writeJson, writeLine } from '../../output/writer.ts';
 import { createExamples } from './examples.ts';
 import { startDemoMirror } from './mirror.ts';

@@ -24,10 +24,8 @@ Example: run the simulator in one terminal and the server in another
   template-hub serve
 `;
 
-export function registerSimulator(program: Command, context: CliContext): void {
-  program
-    .command('simulator')
-    .description('run a local Proxmox VE API simulator and a Debian 13 image mirror')
+export function registerSimulator(command: Command, context: CliContext): void {
+  command
     .requiredOption(
       '--world <world>',
       'clusters to simulate: a YAML or JSON file, or one of the presets demo, small, classroom, two-sites, 32-nodes',

@@ -29,8 +29,7 @@ interface SaveOptions extends ApiOptions {
   readonly dryRun?: boolean;
 }
 
-export function registerFamily(program: Command, context: CliContext): void {
-  const group = program.command('family').description('manage template families, versions and channels');
+export function registerFamily(group: Command, context: CliContext): void {
   addApiOptions(group.command('list').description('list families')).action((options: ApiOptions) =>
     printFamilies(options, context),
   );

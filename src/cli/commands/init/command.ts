@@ -17,10 +17,8 @@ Examples:
     --fingerprint AB:CD:... --image debian-13 --ssh-key admin.pub --yes
 `;
 
-export function registerInit(program: Command, context: CliContext): void {
-  program
-    .command('init')
-    .description('connect a Proxmox VE cluster with a guided setup')
+export function registerInit(command: Command, context: CliContext): void {
+  command
     .option('--address <host>', 'host[:port] or URL of a node; separate nodes of one cluster with commas')
     .option('--fingerprint <sha256>', 'expected certificate fingerprint of each node, unless it verifies')
     .option('--id <id>', 'ID for the cluster (default: cluster1, cluster2, ...)')

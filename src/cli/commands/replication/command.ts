@@ -34,8 +34,7 @@ Examples:
   template-hub replicate run --vmid 9000 --server http://127.0.0.1:8080
 `;
 
-export function registerReplicate(program: Command, context: CliContext): void {
-  const group = program.command('replicate').description('plan, run and manage replication');
+export function registerReplicate(group: Command, context: CliContext): void {
   registerPlan(group, context);
   const run = addRequestOptions(group.command('run').description('create missing replicas and show progress'))
     .option('--retry', 'retry copy operations that Proxmox previously rejected')

@@ -1,8 +1,14 @@
 import type { ApiClient } from '../../api/client.ts';
 import { graphql, type ResultOf } from '../../api/graphql.ts';
 import { CommandFailed } from '../../errors.ts';
-import { formatBytes, formatEnum, formatState, pluralize } from '../../output/format.ts';
-import { formatStepRoute, formatStepTarget } from '../../output/progress.ts';
+import {
+  formatBytes,
+  formatEnum,
+  formatState,
+  formatStepRoute,
+  formatStepTarget,
+  pluralize,
+} from '../../output/format.ts';
 import { createTable, toDateCell, type Cell } from '../../output/table.ts';
 import { createNote, styled } from '../../output/text.ts';
 import type { Block } from '../../output/writer.ts';

@@ -7,7 +7,7 @@ import { parseDurationArgument } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, noClustersError } from '../../errors.ts';
 import { formatEnum, formatSeconds, pluralize } from '../../output/format.ts';
-import { createProgressView, type ProgressView } from '../../output/progress.ts';
+import type { ProgressView } from '../../output/progress.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
 import { describeRuns, fetchRun, listRuns, runFields, type RunDetails, type RunView } from './run-view.ts';
 
@@ -170,6 +170,7 @@ async function watchRuns(
   if (runs.length === 0) return [];
   const { options, context } = watch;
   const { stdout, stderr, clock } = context;
+  const { createProgressView } = await import('../../output/progress.ts');
   const view = createProgressView(options.json ? stderr : stdout, clock);
   const runIds = runs.map((run) => run.databaseId);
   return pollRuns(api, runIds, { ...watch, view }).finally(() => view.end());

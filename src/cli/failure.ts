@@ -1,0 +1,74 @@
+import { describeDataOwner } from '../lib/data-owner.ts';
+import { describeError, HubError } from '../lib/hub-error.ts';
+import { toSingleLine } from '../telemetry/printable.ts';
+import type { CliContext } from './context.ts';
+import { CommandFailed, signalExitCode, exitCodes, InterruptedError, UsageError } from './errors.ts';
+import { commandLine } from './output/text.ts';
+import { writeJson, writeLine, writeText } from './output/writer.ts';
+
+/** Prints the error that ended a command to stderr, and returns the exit code. */
+export function reportFailure(error: unknown, asJson: boolean, context: CliContext): number {
+  const hubError = toHubError(error, context);
+  printError(hubError, asJson, context);
+  // Ctrl-C in a prompt throws without aborting the signal.
+  const reason: unknown = context.signal.reason ?? hubError;
+  if (hubError.code === 'INTERRUPTED' && reason instanceof InterruptedError) return signalExitCode(reason);
+  return hubError instanceof UsageError ? exitCodes.usage : exitCodes.failed;
+}
+
+/** Converts a thrown value to an actionable error. Unexpected errors are reported as bugs. */
+function toHubError(error: unknown, { environment, signal }: CliContext): HubError {
+  if (error instanceof HubError) return error;
+  const { reason }: { reason: unknown } = signal;
+  if (reason instanceof InterruptedError) return reason;
+  const systemError = explainSystemError(error);
+  if (systemError) return systemError;
+  const stack = environment['LOG_LEVEL'] === 'debug' && error instanceof Error ? error.stack : undefined;
+  const advice = stack ?? 'Please report this bug. Set LOG_LEVEL=debug to include a stack trace.';
+  const message = `Internal error: ${toSingleLine(describeError(error))}\n${advice}`;
+  return new CommandFailed('UNEXPECTED', message, { cause: error });
+}
+
+/** Adds advice to operating system errors that the user can fix. */
+function explainSystemError(error: unknown): CommandFailed | undefined {
+  if (!(error instanceof Error) || !('code' in error) || typeof error.code !== 'string') return undefined;
+  const { code, message } = error;
+  const isPort = 'syscall' in error && error.syscall === 'listen';
+  const advice = (isPort ? listenErrorHints : fileErrorHints).get(code);
+  if (advice === undefined) return undefined;
+  return new CommandFailed(code, `${message}\n${advice}`, { cause: error });
+}
+
+const listenErrorHints = new Map([
+  ['EADDRINUSE', 'The port is in use. Stop the other process or choose another port with --port.'],
+  ['EACCES', 'Permission denied for this port. Choose 1024 or higher with --port.'],
+  ['EADDRNOTAVAIL', 'The address is not available on this host. Choose another with --host.'],
+]);
+
+const fileErrorHints = new Map([
+  ['ENOENT', 'File not found. Check the path.'],
+  ['EACCES', 'Permission denied. Check the file permissions or choose another path.'],
+  ['EPERM', 'Permission denied. Check the file permissions or choose another path.'],
+  ['EROFS', 'The file system is read-only. Choose another path.'],
+  ['EISDIR', 'Expected a file but found a directory. Check the path.'],
+  ['ENOTDIR', 'Part of the path is not a directory. Check the path.'],
+  ['EEXIST', 'Expected a directory but found a file. Check the path.'],
+  ['ENOSPC', 'The disk is full. Free some space or choose another path.'],
+]);
+
+function printError(
+  { code, message: reason, command, commands: fix = [] }: HubError,
+  asJson: boolean,
+  { stderr, environment }: CliContext,
+): void {
+  const cause = command ? `${reason.replace(/\.$/, '')}. See: ${command}` : reason;
+  const isDenied = environment['SERVICE_ENVIRONMENT_FILE'] && reason.includes('permission denied');
+  const advice = isDenied && process.getuid?.() ? ['Run the command as root or with sudo.'] : [];
+  const owner = /permission denied/i.test(reason) ? describeDataOwner() : undefined;
+  if (owner) advice.push(owner);
+  const message = [cause, ...advice].join('\n');
+  const remedy = fix.length > 0 ? { commands: fix } : undefined;
+  if (asJson) return writeJson(stderr, { error: { code, message, ...remedy } });
+  writeText(stderr, remedy ? `${cause}\nRun on a Proxmox node:` : message);
+  for (const line of fix) writeLine(stderr, commandLine(line));
+}
