@@ -23,7 +23,7 @@ function writeCli(file: string): void {
   mkdirSync(dirname(join(folder, file)), { recursive: true });
   writeFileSync(
     join(folder, file),
-    `import { getHeapStatistics } from 'node:v8';
+    `const { getHeapStatistics } = process.getBuiltinModule('node:v8');
      const heapGiB = Math.floor(getHeapStatistics().heap_size_limit / 2 ** 30);
      const { pid, argv, execArgv } = process;
      console.log(JSON.stringify({ file: '${file}', pid, argv: argv.slice(1), execArgv, heapGiB }));

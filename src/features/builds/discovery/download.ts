@@ -108,7 +108,7 @@ interface Reply {
 /** Sends one GET request. Reads the body only if the status is 200. */
 async function request(url: URL, mustBePublic: boolean, limits: Limits): Promise<Reply> {
   // Loaded on demand, because every command that uses the API imports this module.
-  const { got } = await import('got');
+  const { default: got } = await import('got');
   limits.signal.throwIfAborted();
   const target = { host: url.hostname.replaceAll(/[[\]]/g, ''), port: Number(url.port || 443) };
   const check = (address: string) => {
