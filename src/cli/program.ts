@@ -70,5 +70,6 @@ export async function createProgram(context: CliContext, args?: readonly string[
     const register = await entry.load();
     register(command, context);
   }
-  return program;
+  // The list of commands must not depend on which are loaded.
+  return program.configureHelp({ ...program.configureHelp(), subcommandTerm: (command) => command.name() });
 }

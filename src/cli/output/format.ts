@@ -127,10 +127,6 @@ export function formatStepTarget(step: {
 }
 
 /** Formats a template's name with the node that it is copied to or built on. */
-export function formatStepRoute({
-  kind,
-  name,
-  targetNode,
-}: Readonly<Record<'kind' | 'name' | 'targetNode', string>>): string {
-  return `${name} ${kind === 'BUILD' ? 'on' : '→'} ${targetNode}`;
+export function formatStepRoute(step: { kind?: string; name: string; targetNode: string }): string {
+  return `${step.name} ${step.kind === 'BUILD' ? 'on' : '→'} ${step.targetNode}`;
 }
