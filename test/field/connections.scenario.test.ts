@@ -19,7 +19,10 @@ const newToken = `hub@pve!next=${newSecret}`;
 async function openHost(target: SimulatorAddress | undefined) {
   const host = { target, address: '' };
   const server = createServer((socket) => {
-    if (!host.target) return void socket.destroy();
+    if (!host.target) {
+      socket.destroy();
+      return;
+    }
     const upstream = connect(host.target.port, host.target.host);
     socket.on('error', () => upstream.destroy()).pipe(upstream);
     upstream.on('error', () => socket.destroy()).pipe(socket);
