@@ -1,4 +1,4 @@
-/** Follows a teacher with a TEACHER token from a Moodle export to the deletion of the class. */
+/** Follows a teacher with a TEACHER token from a Moodle export to the deletion of the class. Each test continues the last. */
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { worldSchema } from '../../src/simulator/world/schema.ts';
@@ -17,6 +17,7 @@ const moodleExport = [
 
 let dashboard: Dashboard;
 let page: Page;
+let before: ReturnType<typeof readCluster>;
 
 beforeAll(async () => {
   const logins = ['ada@pve', ...students.map(({ email }) => `${email}@pve`)].map((id) => ({ id }));
@@ -29,6 +30,7 @@ beforeAll(async () => {
     speed: 500,
     config: { replicateAtStart: false },
   });
+  before = readCluster();
   const adminToken = await createToken(dashboard, { name: 'admin', role: 'ADMIN' });
   page = await signIn(
     dashboard,
@@ -46,9 +48,9 @@ const rows = (hasText: string) =>
 /** Confirms the open dialog and waits until the run that it starts has succeeded. */
 async function confirm(name: string): Promise<void> {
   const succeeded = page.getByRole('row', { name: /Succeeded/ });
-  const before = await succeeded.count();
+  const count = await succeeded.count();
   await sheet().getByRole('button', { name, exact: true }).click();
-  await expect.poll(() => succeeded.count()).toBe(before + 1);
+  await expect.poll(() => succeeded.count()).toBe(count + 1);
 }
 
 function readCluster() {
@@ -73,8 +75,7 @@ async function editAndPublish(vmid: number, image: string): Promise<void> {
   await confirm('Shut down and publish');
 }
 
-test('publishes two revisions, resets five students and leaves nothing behind', async () => {
-  const before = readCluster();
+test('creates a class from the export and starts the teacher VM', async () => {
   await press('New class');
   await page.getByLabel('Name', { exact: true }).fill('Linux');
   await page.getByLabel('Teacher’s Proxmox user or group').fill('ada@pve');
@@ -91,10 +92,12 @@ test('publishes two revisions, resets five students and leaves nothing behind', 
   await confirm('Deploy');
   await page.getByText('Waiting to be published').waitFor();
   expect(readCluster().guests).toHaveLength(before.guests.length + 1);
-  const teacherVmid = (await readMachines('TEACHER'))[0]?.vmid ?? 0;
   await press('Start all');
   await rows('Teacher VM').getByText('Running').waitFor();
+});
 
+test('publishes two revisions without changing existing student VMs', async () => {
+  const teacherVmid = (await readMachines('TEACHER'))[0]?.vmid ?? 0;
   await editAndPublish(teacherVmid, 'first');
   await editAndPublish(teacherVmid, 'second');
   expect(await readStudentDisks()).toEqual(students.map(() => 'first'));
@@ -102,7 +105,9 @@ test('publishes two revisions, resets five students and leaves nothing behind', 
     running: true,
     template: false,
   });
+});
 
+test('resets five students to the second revision', async () => {
   const selected = students.filter((_, index) => index % 5 === 0);
   for (const { name } of selected) await page.getByLabel(`Select ${name}`).check();
   await press('Reset 5 VMs');
@@ -117,7 +122,9 @@ test('publishes two revisions, resets five students and leaves nothing behind', 
   expect(await rows('Revision 1, behind').count()).toBe(20);
   // The teacher has access to 26 VMs, and each student to one.
   expect(readCluster().acl).toHaveLength(before.acl.length + 26 + 25);
+});
 
+test('deletes the class and leaves nothing behind', async () => {
   await press('More actions');
   await press('Delete class');
   await sheet().getByLabel('Type “Linux”').fill('Linux');
