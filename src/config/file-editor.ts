@@ -100,6 +100,8 @@ export function writeToken(file: string, clusterId: string, token: string): bool
   return editEntry(file, clusterId, (entry) => {
     if (!entry.has('token') && !entry.has('password')) return false;
     entry.set('token', token);
+    // Other entries may refer to a password that has an anchor.
+    if (!entry.get('password', true)?.anchor) entry.delete('password');
     return true;
   });
 }

@@ -2,7 +2,7 @@ import { chownSync, lstatSync, readFileSync, statSync, symlinkSync, writeFileSyn
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { appendEntries, writeFingerprint } from '../../src/config/file-editor.ts';
+import { appendEntries, writeFingerprint, writeToken } from '../../src/config/file-editor.ts';
 import { createTempFolder } from '../cli/support.ts';
 
 const temp = createTempFolder();
@@ -100,4 +100,17 @@ it.each([
     clusters: [{ id: 'a' }],
     families: [...before, { name: 'new' }],
   });
+});
+
+it.each([
+  ['removes the password', 'old', { id: 'lab', token: 'new' }],
+  [
+    'keeps a password that other entries may refer to',
+    '&shared old',
+    { id: 'lab', password: 'old', token: 'new' },
+  ],
+])('writeToken %s', (_name, password, expected) => {
+  writeFileSync(file, `clusters:\n  - id: lab\n    password: ${password}\n`);
+  expect(writeToken(file, 'lab', 'new')).toBe(true);
+  expect(parse(readFileSync(file, 'utf8'))).toEqual({ clusters: [expected] });
 });
