@@ -106,9 +106,13 @@ export function createHostGuard(
         if (!isReference) checkedAt = -Infinity;
         throw error;
       });
+      if (!isReference || request.path !== statusPath || ![200, 403].includes(response.status))
+        return response;
+      // Every scan reads the status, which shows whether the host has created, joined or left a cluster.
+      const status = statusResponse.safeParse(parseEnvelope(response.body)?.data).data;
+      if (reference && areDifferentClusters(reference, { endpoint, status })) checkedAt = -Infinity;
       // If the refresh fails, the next status request repeats it.
-      if (isReference && request.path === statusPath && [200, 403].includes(response.status))
-        await check(request).catch(() => undefined);
+      await check(request).catch(() => undefined);
       return response;
     };
   };

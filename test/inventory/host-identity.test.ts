@@ -1,5 +1,14 @@
-import { expect, it } from 'vitest';
-import { areDifferentClusters, type HostIdentity } from '../../src/inventory/host-identity.ts';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import {
+  areDifferentClusters,
+  createHostGuard,
+  readReferenceHost,
+  type HostIdentity,
+} from '../../src/inventory/host-identity.ts';
+import { statusPath } from '../../src/proxmox/http/failover.ts';
+import { createTempFolder } from '../cli/support.ts';
+import { createTestDatabase, openTestStore } from '../support/database.ts';
 
 /** Each member is `name` or `name@ip`. */
 function host(authority: string | undefined, name: string | undefined, ...nodes: string[]): HostIdentity {
@@ -24,4 +33,20 @@ it.each([
   ['stand-alone hosts from one disk image', alone, host('X', undefined, 'pve@2'), true],
 ])('areDifferentClusters compares %s', (_name, a, b, expected) => {
   expect([areDifferentClusters(a, b), areDifferentClusters(b, a)]).toEqual([expected, expected]);
+});
+
+it('the stored identity follows a host that becomes a cluster, at the next status request', async () => {
+  const temp = createTempFolder();
+  const store = await openTestStore({ url: await createTestDatabase(join(temp.folder, 'hub.db')) });
+  onTestFinished(() => store.close().finally(() => temp.remove()));
+  const entry = { id: 'lab', host: 'pve', port: 8006 };
+  await store.prisma.cluster.create({ data: { id: 'lab', name: 'lab', host: 'pve' } });
+  const data: object[] = [{ type: 'node', name: 'pve', online: 1, local: 1 }];
+  const send = createHostGuard(entry, { store, clock: { now: () => 0 } })('pve:8006', () =>
+    Promise.resolve({ status: 200, reason: 'OK', body: JSON.stringify({ data }) }),
+  );
+  await send({ method: 'GET', path: statusPath, headers: {} });
+  data.push({ type: 'cluster', name: 'lab', quorate: 1 });
+  await send({ method: 'GET', path: statusPath, headers: {} });
+  expect((await readReferenceHost(store, entry))?.status?.name).toBe('lab');
 });
