@@ -2,7 +2,6 @@ import { X509Certificate } from 'node:crypto';
 import { resolve } from 'node:path';
 import { z } from 'zod';
 import { formatEndpoint, type TlsTrust } from '../lib/endpoint.ts';
-import { describeError, HubError } from '../lib/hub-error.ts';
 import { findSimilar, didYouMean } from '../lib/suggestions.ts';
 import { includesTrustedLocation } from '../lib/trust.ts';
 import {
@@ -16,7 +15,7 @@ import type { ClusterConfig } from './config.ts';
 import type { Environment } from './environment.ts';
 import { toConfigIssues, type ConfigIssue } from './errors.ts';
 import { Secret } from './secret.ts';
-import { readTextFile } from './text-file.ts';
+import { describeFileError, readTextFile } from './text-file.ts';
 
 const maxCertificateBytes = 1_000_000;
 
@@ -168,15 +167,6 @@ function readCaFile(file: string, context: ClusterEntryContext): string {
     context.issues.push({ where: context.where('ca_file'), message: describeFileError(error) });
   }
   return '';
-}
-
-/** Describes a file system error without the path, which could be a misplaced password. */
-function describeFileError(error: unknown): string {
-  if (error instanceof HubError || !(error instanceof Error && 'code' in error)) return describeError(error);
-  const code = String(error.code);
-  if (code === 'ENOENT')
-    return `${code}: no such file (relative paths are resolved from the clusters file's directory)`;
-  return `${code}: the file cannot be read`;
 }
 
 /** Returns whether PEM data contains at least one certificate and no malformed certificates. */

@@ -1,12 +1,11 @@
 import { basename, dirname, resolve } from 'node:path';
 import { z } from 'zod';
-import { describeError } from '../lib/hub-error.ts';
 import { didYouMean } from '../lib/suggestions.ts';
 import { findMissingTrust } from '../lib/trust.ts';
 import { readSection } from './clusters-file.ts';
 import type { ClusterConfig } from './config.ts';
 import { toConfigIssues, type ConfigIssue } from './errors.ts';
-import { readTextFile } from './text-file.ts';
+import { describeFileError, readTextFile } from './text-file.ts';
 
 const withName = z.object({ name: z.string() });
 const withAliases = z.object({ aliases: z.record(z.string(), z.string()) });
@@ -54,7 +53,7 @@ export function readFamilies({ file, schema, clusters, issues }: FamiliesContext
       return inlineCloudConfig(family, dirname(file));
     } catch (error) {
       const where = `${basename(file)}: families[${index}].source.cloudConfig.file`;
-      issues.push({ where, message: describeError(error) });
+      issues.push({ where, message: describeFileError(error) });
       return undefined;
     }
   });

@@ -1,6 +1,6 @@
 import { closeSync, constants, fstatSync, openSync, readSync, type Stats } from 'node:fs';
 import { withAccessTo } from '../lib/data-owner.ts';
-import { HubError } from '../lib/hub-error.ts';
+import { describeError, HubError } from '../lib/hub-error.ts';
 
 const defaultMaxBytes = 10_000_000;
 
@@ -36,6 +36,15 @@ export function checkFile(stats: Stats, { file, limit }: { file: string; limit: 
     'FILE_TOO_LARGE',
     `${file} is ${megabytes} MB, which exceeds the ${limit / 1_000_000} MB limit. Check the path.`,
   );
+}
+
+/** Describes a file system error without the path, which could be a misplaced password. */
+export function describeFileError(error: unknown): string {
+  if (error instanceof HubError || !(error instanceof Error && 'code' in error)) return describeError(error);
+  const code = String(error.code);
+  if (code === 'ENOENT')
+    return `${code}: no such file (relative paths are resolved from the clusters file's directory)`;
+  return `${code}: the file cannot be read; give the user that runs the server access to it`;
 }
 
 /** Reads at most `limit` bytes, even if the file grows during the read. */

@@ -34,7 +34,8 @@ export async function loadKey({ url = '', file, fingerprint }: PinnedKey, downlo
   try {
     keys = await parseKeyRing(file === undefined ? await download(url) : await readKeyFile(file));
   } catch (error) {
-    const advice = 'Set source.key.url or source.key.file to a copy of the OpenPGP public key.';
+    const advice =
+      "Set source.key.url or source.key.file to a copy of the OpenPGP public key that the server's user can read.";
     const message =
       error instanceof DiscoveryError
         ? `The signing key is unavailable. ${error.message}`
