@@ -74,7 +74,7 @@ describe('class request validation', () => {
     const cases = [
       [{ pool: 'no-pool' }, 'POOL_NOT_FOUND'],
       [{ storage: 'no-storage' }, 'NO_NODE'],
-      [{ vmids: { first: 500, last: 502 } }, 'VMID_RANGE_TOO_SMALL'],
+      [{ vmids: { first: 20_500, last: 20_502 } }, 'VMID_RANGE_TOO_SMALL'],
     ] as const;
     for (const [change, code] of cases) {
       const { id } = await create(change);
@@ -89,8 +89,10 @@ describe('class request validation', () => {
 
   it('rejects a VMID range that overlaps the range of another class', async () => {
     environment = await openClassEnvironment({ nodes: 1 });
-    const { id } = await create({ vmids: { first: 500, last: 520 } });
-    expect(await captureRejection(create({ vmids: { first: 510, last: 530 } }))).toBe('VMID_RANGE_TAKEN');
+    const { id } = await create({ vmids: { first: 20_500, last: 20_520 } });
+    expect(await captureRejection(create({ vmids: { first: 20_510, last: 20_530 } }))).toBe(
+      'VMID_RANGE_TAKEN',
+    );
     await environment.finish(deploy(id));
     const base = await environment.store.prisma.template.findFirstOrThrow({ where: { classId: id } });
     expect(await captureRejection(create({ sourceVmid: base.vmid }))).toBe('CLASS_TEMPLATE_AS_SOURCE');

@@ -88,3 +88,9 @@ test("a class's VMIDs avoid the replica range", async () => {
   const explicit = room.classes.createClass({ ...draft, vmids: { first: 9990, last: 10_050 } });
   await expect(room.drive(explicit)).rejects.toMatchObject({ code: 'VMID_RANGE_TAKEN' });
 });
+
+test("a class's VMIDs avoid the datacenter's range if the replicas use it", async () => {
+  const { room, create } = await openAsTeacher();
+  await room.simulator.control({ do: 'set-options', options: { 'next-id': 'lower=100,upper=20000' } });
+  expect(await create({})).toMatchObject({ vmidFirst: 20_000 });
+});
