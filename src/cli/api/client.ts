@@ -32,6 +32,8 @@ const resultSchema = z.object({
     .optional(),
 });
 
+const limitAdvice = '\nTo avoid this limit, run the command on the server itself, without --server.';
+
 /**
  * Returns the data of a GraphQL response.
  *
@@ -42,7 +44,11 @@ export function readResult<Data, Input>(result: unknown, document: TadaDocumentN
   const { data, errors = [] } = parsed.data ?? {};
   const [first] = errors;
   if (first) {
-    throw new CommandFailed(first.extensions?.code ?? 'GRAPHQL', joinMessages(errors));
+    const code = first.extensions?.code ?? 'GRAPHQL';
+    throw new CommandFailed(
+      code,
+      joinMessages(errors) + (code === 'OPERATION_TOO_COMPLEX' ? limitAdvice : ''),
+    );
   }
   const missing = new Set(findMissingFields(document, data ?? {}));
   if (missing.size > 0) {
