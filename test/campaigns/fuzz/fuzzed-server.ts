@@ -21,10 +21,14 @@ const memory = z.object({ rss: z.number(), heapUsed: z.number() });
 /** Memory use in bytes. */
 export type Memory = z.output<typeof memory>;
 
+/** The admin token of the large server, which would otherwise refuse requests once one of them has created a token. */
+export const apiToken = 'the-admin-token-of-the-fuzzed-server';
+
 /** Starts the server in a child process. */
 export async function startFuzzedServer(data: 'sample' | 'large' = 'sample'): Promise<FuzzedServer> {
   const child = fork(join(import.meta.dirname, 'server.ts'), [data], {
     execArgv: [...manifest.config.nodeFlags.split(' '), '--expose-gc'],
+    env: { ...process.env, API_TOKEN: apiToken },
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
   });
   const targets = z.object({ classId: z.int(), runId: z.int() }).optional();

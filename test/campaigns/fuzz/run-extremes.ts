@@ -1,5 +1,5 @@
 import { timeLimits } from '../../../src/graphql/execution/time-limits.ts';
-import { startFuzzedServer } from './fuzzed-server.ts';
+import { apiToken, startFuzzedServer } from './fuzzed-server.ts';
 import { listDeepestQueries, listLongestTexts } from './generate/extreme-requests.ts';
 import { readSchema } from './run-fuzz.ts';
 
@@ -16,7 +16,7 @@ const rejection = /"code":"(OPERATION_TOO_COMPLEX|INVALID_INPUT|BAD_USER_INPUT|B
  * Sends the deepest queries and the longest texts to a server that has a large class and the default heap limit. Requests
  * are sent one at a time, and shrink until the server accepts them.
  *
- * @throws {Error} If the server crashes or does not respond.
+ * @throws {Error} If the server crashes or does not respond, or lacks a service.
  */
 export async function runExtremes(log: (line: string) => void): Promise<ExtremesReport> {
   const server = await startFuzzedServer('large');
@@ -27,13 +27,15 @@ export async function runExtremes(log: (line: string) => void): Promise<Extremes
     const before = await server.readCpuTime();
     const response = await fetch(`${server.url}/graphql`, {
       method: 'POST',
-      headers: { 'content-type': 'application/json' },
+      headers: { 'content-type': 'application/json', authorization: `Bearer ${apiToken}` },
       body: JSON.stringify(operation),
       signal: AbortSignal.timeout(timeLimits.mutation),
     }).catch((cause: unknown) => {
       throw new Error(`No response to the ${kind}`, { cause });
     });
     const body = await response.text();
+    if (response.status === 401 || body.includes('"OFFLINE"'))
+      throw new Error(`No service received the ${kind}: ${body.slice(0, 300)}`);
     times.push({ kind, seconds: (await server.readCpuTime()) - before });
     if (response.status >= 500 || body.includes('INTERNAL_SERVER_ERROR')) {
       errors5xx += 1;
@@ -46,7 +48,10 @@ export async function runExtremes(log: (line: string) => void): Promise<Extremes
     if (!server.targets) throw new Error('The server has no large class');
     const schema = readSchema();
     const cycles = listDeepestQueries(schema, server.targets);
-    const texts = listLongestTexts(schema, server.targets);
+    // The other mutations need the large class.
+    const texts = listLongestTexts(schema, server.targets).toSorted(
+      (a, b) => Number(a.kind.includes('deleteClass')) - Number(b.kind.includes('deleteClass')),
+    );
     for (const { kind, variants } of [...cycles, ...texts])
       for (const operation of variants()) if (await isAccepted(kind, operation)) break;
     log(`extremes: ${times.length} requests for ${cycles.length} cycles and ${texts.length} texts`);

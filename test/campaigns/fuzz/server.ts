@@ -4,17 +4,15 @@ import { join } from 'node:path';
 /**
  * Server process for fuzzing. It uses the sample database, no Proxmox, and a cache small enough to fill
  * during warm-up. It sends its URL to the parent once it listens, and reports its memory use or CPU time on request.
- * With the argument `large`, it adds a large class and the family and webhook services.
+ * With the argument `large`, it adds a large class and all services, and requires the token in `API_TOKEN`.
  */
 import { setImmediate } from 'node:timers/promises';
 import { createClassService } from '../../../src/features/classes/service.ts';
-import { createFamilyService } from '../../../src/features/families/service.ts';
 import { importLegacy } from '../../../src/features/legacy-import/service.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
 import { createHubServer } from '../../../src/server/server.ts';
 import { openStore } from '../../../src/store/store.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
-import { createWebhookService } from '../../../src/webhooks/service.ts';
 import { addLargeClass } from '../../graphql/large-class.ts';
 import { createTestDatabase, secretKeys } from '../../support/database.ts';
 
@@ -36,14 +34,12 @@ const logger = createLogger({ level: 'error', format: 'json' });
 const classes = createClassService({ store, clients: new Map(), clock, random: Math.random, logger });
 const isLarge = process.argv.includes('large');
 const targets = isLarge ? await addLargeClass(store) : undefined;
-const more = isLarge && {
-  families: createFamilyService({ store, clock }),
-  webhooks: createWebhookService({ store, clock, send: () => Promise.reject(new Error('Nothing is sent')) }),
-};
+const more = isLarge && (await import('./all-services.ts')).createAllServices({ store, logger, folder });
 const server = createHubServer({
   settings: {
     host: '127.0.0.1',
     port: 0,
+    apiToken: isLarge ? process.env['API_TOKEN'] : undefined,
     cacheBytes: 4_000_000,
     perMinute: { requests: 0, mutations: 0 },
   },

@@ -14,6 +14,8 @@ import {
   type GraphQLNamedType,
   type GraphQLSchema,
 } from 'graphql';
+import { z } from 'zod';
+import { familySchema } from '../../../../src/features/families/index.ts';
 import { limits } from '../../../../src/graphql/execution/limits.ts';
 import type { InputValue } from './input-value.ts';
 
@@ -83,8 +85,8 @@ export function listDeepestQueries(schema: GraphQLSchema, { classId, runId }: Ta
     );
 }
 
-/** The first length almost fills a request body. The others are the limits that inputs have. */
-const lengths = [96_000, 10_000, 2000, 200, 63];
+/** The first length almost fills a request body, and the second does so in nested JSON. The others are limits of inputs. */
+const lengths = [96_000, 64_000, 10_000, 2000, 500, 200, 100, 63];
 
 /** Texts on which careless patterns and parsers take quadratic time. Each has at most `length` bytes as JSON. */
 const fillers: Record<string, (length: number) => string> = {
@@ -124,12 +126,62 @@ function fill(
       return fill(Object.values(type.getFields()), isOnPath ? path.slice(1) : [], text, id);
     if (isOnPath) return text;
     if (isEnumType(type)) return type.getValues()[0]?.name ?? null;
+    if (input.name === 'toClusterId') return 'cluster2';
+    if (type.name === 'DateTime') return new Date(Date.now() + 86_400_000).toISOString();
     return { String: 'cluster1', Boolean: false }[type.name] ?? id;
   };
   const used = inputs.filter(
     (input) => input === path[0] || isNonNullType(input.type) || input.name === 'id',
   );
   return Object.fromEntries(used.map((input) => [input.name, valueOf(input, input.type)]));
+}
+
+/** A place for a text, and a function that builds the value around it. */
+type Slot = readonly [path: string, wrap: (text: string) => unknown];
+
+const families = {
+  built: { name: 'cluster1', source: { cluster: 'cluster1', image: 'debian-13' } },
+  selected: { name: 'cluster1', originals: { names: ['*'] }, version: { pattern: '(?<version>.+)' } },
+};
+
+/** Lists the texts and free keys in a JSON schema. The rest of each value comes from `base`. */
+function findSlots(schema: unknown, base: unknown, path: string): Slot[] {
+  if (typeof schema !== 'object' || schema === null) return [];
+  const {
+    type,
+    anyOf = [],
+    items,
+    properties = {},
+    additionalProperties,
+  }: z.core.JSONSchema.JSONSchema = Object(schema);
+  const nest = (key: string, inner: unknown) =>
+    findSlots(inner, Object(base)[key], `${path}.${key}`).map(([name, wrap]): Slot => [
+      name,
+      (text) => ({ ...Object(base), [key]: wrap(text) }),
+    ]);
+  const own: Slot[] = type === 'string' ? [[path, (text) => text]] : [];
+  if (additionalProperties) own.push([`${path} key`, (text) => ({ [text]: 'a' })]);
+  return [
+    ...own,
+    ...anyOf.flatMap((option) => findSlots(option, base, path)),
+    ...findSlots(items, undefined, path).map(([name, wrap]): Slot => [`${name}[]`, (text) => [wrap(text)]]),
+    ...Object.entries(properties).flatMap(([key, inner]) => nest(key, inner)),
+    ...nest('latest', additionalProperties),
+  ];
+}
+
+/** Lists the places for a text in an input: the input itself and, for a family definition, every text in its JSON. */
+function listSlots(path: readonly Input[]): Slot[] {
+  const name = path.map((input) => input.name).join('.');
+  const whole: Slot = [name, (text) => text];
+  if (path.at(-1)?.name !== 'rules') return [whole];
+  const schema = z.toJSONSchema(familySchema, { io: 'input', unrepresentable: 'any' });
+  const isSource = ([slot]: Slot) => slot.startsWith(`${name}.source`);
+  return [
+    whole,
+    ...findSlots(schema, families.built, name).filter(isSource),
+    ...findSlots(schema, families.selected, name).filter((slot) => !isSource(slot)),
+  ];
 }
 
 /** Sends each filler to every text input of the queries and mutations. */
@@ -142,11 +194,17 @@ export function listLongestTexts(schema: GraphQLSchema, { classId }: Targets): E
       const selection = operation === 'mutation' ? 'userErrors { code }' : '__typename';
       const query = `${operation} (${declared}) { ${name}(${passed}) { ${selection} } }`;
       return findTexts(args).flatMap((path) =>
-        Object.entries(fillers).map(([filler, repeat]) => ({
-          kind: `${filler} in ${name}.${path.map((input) => input.name).join('.')}`,
-          variants: () =>
-            lengths.map((length) => ({ query, variables: fill(args, path, repeat(length), classId) })),
-        })),
+        listSlots(path).flatMap(([slot, wrap]) =>
+          Object.entries(fillers).map(([filler, repeat]) => ({
+            kind: `${filler} in ${name}.${slot}`,
+            variants: () =>
+              lengths.map((length) => {
+                const value = wrap(repeat(length));
+                const text = typeof value === 'string' ? value : JSON.stringify(value);
+                return { query, variables: fill(args, path, text, classId) };
+              }),
+          })),
+        ),
       );
     }),
   );
