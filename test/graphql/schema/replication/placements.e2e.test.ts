@@ -133,8 +133,8 @@ describe.each(['sqlite', 'postgresql'] as const)('the GraphQL API on %s', (provi
 
   test('rejects deeply nested placement queries as too complex', async () => {
     const cells = (below: string) => `placements { template { source { ${below} } } }`;
-    const nested = `{ ${cells(cells('placements { node status }'))} }`;
-    const { errors } = await hub.query(`{ templates(first: 100) { nodes ${nested} } }`);
+    const nested = `{ ${cells(cells('placements { node status original cloneable required vmid reasonCode reason }'))} }`;
+    const { errors } = await hub.query(`{ templates(first: 100, where: ${originals}) { nodes ${nested} } }`);
     expect(errors?.[0]?.extensions['code']).toBe('OPERATION_TOO_COMPLEX');
   });
 });
