@@ -160,7 +160,9 @@ describe.each([localAdmin, restricted])('for the caller $name', (caller) => {
     '{ templatesByName(name: "debian") { cluster { name } class { name } } }',
     '{ nodeDistribution(vmid: 100) { nodes { node template { tags cluster { name } } } } }',
     '{ templateChanges { nodes { template { source { name } } } } }',
-    '{ clusters { templateCount nodes { memoryUsed } storages { availableBytes } } }',
+    // These lists share a loader. In one query, they would need one batch or two, depending on when their rows arrive.
+    '{ clusters { templateCount nodes { memoryUsed } } }',
+    '{ clusters { storages { availableBytes } } }',
     '{ classes { nodes { machines { role } students { number } teacherMachine { vmid } runs { percent } } } }',
     '{ classes { nodes { failures { code } incompleteGuests { vmid } } } }',
     '{ families { versions { originals { cluster { name } } } } }',
