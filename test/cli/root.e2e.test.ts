@@ -35,13 +35,16 @@ async function install() {
   return { data, home, database, hub };
 }
 
-// Only root can change its user.
+// Only root can change its user. That user must be able to read this checkout.
 describe.runIf(process.getuid?.() === 0)('a command that is started as root', () => {
   test('does not follow links in the data directory to the files of root', async () => {
     const { data, home, database, hub } = await install();
     writeFileSync(join(home, 'shadow'), 'hash', { mode: 0o600 });
     symlinkSync(join(home, 'shadow'), `${database}.key`);
-    expect(hub('secret', 'rotate')).toMatchObject({ status: 1, stderr: expect.stringContaining('EACCES') });
+    expect(hub('secret', 'rotate')).toMatchObject({
+      status: 1,
+      stderr: expect.stringMatching(/EACCES.*hub\.db\.key/s),
+    });
 
     await (await openStore({ url: `file:${join(home, 'private.db')}` })).close();
     symlinkSync(join(home, 'private.db'), join(data, 'backup.db'));
