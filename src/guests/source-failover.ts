@@ -34,7 +34,7 @@ export function withSourceFailover(phase: PhaseHandler): PhaseHandler {
       const state = readCloneState(latest);
       const failedSources = [...(state.failedSources ?? []), step.cloneSourceVmid ?? step.sourceVmid];
       await context.journal.writeStep(step, { parameters: formatCloneState({ ...state, failedSources }) });
-      throw isFinal ? new StepFailure('roll-back', failure, failure.cause) : failure;
+      throw isFinal ? new StepFailure('roll-back', failure.reason, failure.cause) : failure;
     }
   };
 }

@@ -27,11 +27,14 @@ export class StepFailure extends HubError {
   declare readonly code: StepFailureCode;
   readonly action: FailureAction;
   readonly detail: string | undefined;
+  /** `reason.cause` is a fact about the cluster, whereas `cause` is the underlying error. */
+  readonly reason: FailureReason;
 
   constructor(action: FailureAction, reason: FailureReason, cause?: unknown) {
     super(reason.code, reason.message, { cause });
     this.action = action;
     this.detail = reason.detail;
+    this.reason = reason;
   }
 }
 

@@ -61,17 +61,17 @@ export interface Problem extends Reason {
 export function createProblem(
   location: Partial<Pick<Problem, 'clusterId' | 'nodes' | 'vmid'>> & { readonly node?: string | null },
   details: Pick<Problem, 'kind' | 'code' | 'subject' | 'message'> &
-    Partial<Pick<Problem, 'severity' | 'title' | 'remedy'>> & {
+    Partial<Pick<Problem, 'severity' | 'title' | 'remedy' | 'cause'>> & {
       readonly discriminator?: string | number | null;
     },
 ): Problem {
   const { clusterId = null, node, nodes = node ? [node] : [], vmid = null } = location;
-  const { kind, code, subject, message, remedy = null, discriminator = vmid } = details;
+  const { kind, code, subject, message, cause, remedy = null, discriminator = vmid } = details;
   const { severity = kinds[kind][0], title = kinds[kind][1] } = details;
   const parts = [clusterId, subject, code, discriminator].filter((part) => part !== null);
   // A key is typed as a command argument.
   const key = parts.join('/').replaceAll(/\s+/g, '-');
-  const state = { since: null, acknowledged: false };
+  const state = { since: null, acknowledged: false, ...(cause && { cause }) };
   return { key, kind, code, severity, subject, title, message, clusterId, nodes, vmid, remedy, ...state };
 }
 

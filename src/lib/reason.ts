@@ -1,5 +1,38 @@
+import { z } from 'zod';
+import { parseJson } from './json.ts';
+
+/** Omitted for the cluster in which the reason arose. For a link, that is the source. */
+const clusterId = z.string().optional();
+
+export const causeSchema = z.discriminatedUnion('type', [
+  /** A storage without enough space. A shared storage has no node. */
+  z.object({ type: z.literal('storage'), clusterId, storage: z.string(), node: z.string().optional() }),
+  /** Privileges that the cluster's account lacks. */
+  z.object({
+    type: z.literal('privileges'),
+    clusterId,
+    missing: z.array(z.object({ privilege: z.string(), path: z.string() })),
+  }),
+  /** A guest with a lock that no task holds. */
+  z.object({ type: z.literal('lock'), clusterId, vmid: z.number() }),
+]);
+
+/** The thing in Proxmox that a reason is about. Code compares causes, never messages. */
+export type Cause = z.output<typeof causeSchema>;
+
 /** Why something failed, is blocked or needs attention: a stable code for programs and a sentence for people. */
 export interface Reason<Code = string> {
   readonly code: Code;
   readonly message: string;
+  readonly cause?: Cause;
+}
+
+/** Returns the value of a JSON column that stores a cause. */
+export function formatCause(cause: Cause | undefined): string | null {
+  return cause ? JSON.stringify(cause) : null;
+}
+
+/** Reads a column that `formatCause` wrote. Returns undefined if it is empty or has an unknown format. */
+export function parseCause(json: string | null | undefined): Cause | undefined {
+  return json ? causeSchema.safeParse(parseJson(json)).data : undefined;
 }

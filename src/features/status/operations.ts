@@ -46,7 +46,7 @@ export const readClusterProblems: ProblemSource = async ({ prisma, scope }, clus
 
 /** Omits the records of the last plan whose template or its namesake is gone, or whose version is back in use. */
 async function omitObsolete<
-  Item extends Pick<Problem, 'clusterId' | 'vmid'> & { cause?: string; code?: string },
+  Item extends Pick<Problem, 'clusterId' | 'vmid'> & { cause?: unknown; code?: string },
 >(prisma: Database, items: Item[]): Promise<Item[]> {
   if (items.every(({ vmid }) => vmid === null)) return items;
   const rows = await prisma.template.findMany({
@@ -67,7 +67,11 @@ async function omitObsolete<
     if (code === 'SAME_NAME')
       return rows.some((other) => other !== row && other.clusterId === clusterId && other.name === row.name);
     const { version } = (row.isReplica ? templates.get(`${clusterId} ${row.sourceVmid}`) : row) ?? {};
-    return !(cause?.startsWith('RETIRED') && version?.retiredAt === null && version.revokedFrom === null);
+    return !(
+      String(cause).startsWith('RETIRED') &&
+      version?.retiredAt === null &&
+      version.revokedFrom === null
+    );
   });
 }
 

@@ -132,8 +132,9 @@ async function planStepsForLink(
       { from, to, code: error.code },
       `Skipping transfers over this link in the current run: ${describeError(error)}`,
     );
-    const failure = isDue ? toLinkFailure(link, error) : undefined;
-    return { steps: [], findings: [toLinkFinding(to, error)], failure };
+    const reason = { code: error.code, message: error.message };
+    const failure = isDue ? toLinkFailure(link, reason) : undefined;
+    return { steps: [], findings: [toLinkFinding(to, reason)], failure };
   }
 }
 
