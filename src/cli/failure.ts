@@ -57,14 +57,17 @@ const fileErrorHints = new Map([
 ]);
 
 function printError(
-  { code, message: reason, command, commands: fix = [] }: HubError,
+  { code, message: reason, command, commands: fix = [], cause: error }: HubError,
   asJson: boolean,
   { stderr, environment }: CliContext,
 ): void {
   const cause = command ? `${reason.replace(/\.$/, '')}. See: ${command}` : reason;
-  const isDenied = environment['SERVICE_ENVIRONMENT_FILE'] && reason.includes('permission denied');
-  const advice = isDenied && process.getuid?.() ? ['Run the command as root or with sudo.'] : [];
-  const owner = /permission denied/i.test(reason) ? describeDataOwner() : undefined;
+  // Errors keep either the operating system's error or its text, which starts with the code.
+  const systemCode = error instanceof Error && 'code' in error ? String(error.code) : '';
+  const isDenied = /^(EACCES|EPERM|SQLITE_PERM)$/.test(systemCode) || reason.includes('EACCES');
+  const needsRoot = isDenied && environment['SERVICE_ENVIRONMENT_FILE'] && process.getuid?.();
+  const advice = needsRoot ? ['Run the command as root or with sudo.'] : [];
+  const owner = isDenied ? describeDataOwner() : undefined;
   if (owner) advice.push(owner);
   const message = [cause, ...advice].join('\n');
   const remedy = fix.length > 0 ? { commands: fix } : undefined;

@@ -48,7 +48,7 @@ export function applyAcknowledgements(
     const isKnown =
       check.nodes.length > 0
         ? check.nodes.every((node) => nodes.has(node))
-        : sameCause.some(({ message }) => message === check.message);
+        : sameCause.some(({ vmid }) => vmid === check.vmid);
     return isKnown ? { ...check, severity: 'INFO', message: `${check.message} (acknowledged)` } : check;
   });
 }

@@ -149,12 +149,23 @@ function omitCovered(problem: ProblemView, lines: readonly PlanLine[]): ProblemV
 /** Omits the problems that the plan's own output already explains. */
 function omitPlanned(problems: readonly ProblemView[], { lines, keep, warnings }: PlanView): ProblemView[] {
   const open = lines.filter((line) => !needsNoAction(line));
-  const reasons = [...new Set([...warnings, ...[...open, ...keep].flatMap(({ reason }) => reason ?? [])])];
-  // A problem's message lacks the commands that may follow a reason's first sentence.
-  const sentences = reasons.map((reason) => reason.replace(/\.( .*)?$/, ''));
+  const explained = [
+    ...open.map(({ reasonCode, sourceVmid, targetNode }) => ({
+      reasonCode,
+      vmid: sourceVmid,
+      node: targetNode,
+    })),
+    ...keep,
+  ];
   return problems.flatMap((problem) => {
-    if (problem.subject === 'replicas') return omitCovered(problem, open);
-    return sentences.some((sentence) => problem.message.includes(sentence)) ? [] : problem;
+    const { subject, code, vmid, nodes } = problem;
+    if (subject === 'replicas') return omitCovered(problem, open);
+    if (code === 'POLICY_WARNING') return warnings.length > 0 ? [] : problem;
+    const isExplained = explained.some(
+      (entry) =>
+        entry.reasonCode === code && (vmid === null ? nodes.includes(entry.node) : entry.vmid === vmid),
+    );
+    return isExplained && subject !== 'link' ? [] : problem;
   });
 }
 

@@ -160,6 +160,7 @@ export const checkSourceDocument = graphql(
         check {
           action
           version
+          reasonCode
           reason
           node
           storage
@@ -167,6 +168,7 @@ export const checkSourceDocument = graphql(
             ...ImageRow
           }
           preconditions {
+            code
             isBlocking
             message
             commands

@@ -118,8 +118,8 @@ export function SourcePreview({ definition, isSaved }: { definition: string | un
 }
 
 function CheckResult({ check }: { check: SourceCheck }) {
-  const { action, version, reason, node, storage, image } = check;
-  const isExplained = check.preconditions.some(({ message }) => reason?.includes(message));
+  const { action, version, reasonCode, reason, node, storage, image } = check;
+  const isExplained = check.preconditions.some(({ isBlocking, code }) => isBlocking && code === reasonCode);
   return (
     <>
       {reason === null ? (
