@@ -285,5 +285,5 @@ function staleLock(
   const message =
     `Guest ${vmid} on ${node} has a stale "${config.lock ?? ''}" lock from a task that is no longer running. ` +
     `Run "${command}" as root on ${node}; the next run will then continue automatically.`;
-  return new StepFailure('leave', { code: 'STALE_LOCK', message });
+  return new StepFailure('leave', { code: 'STALE_LOCK', message, cause: { type: 'lock', vmid } });
 }

@@ -216,6 +216,8 @@ const cloneStateSchema = z.object({
   avoid: z.array(z.int()).default([]),
   /** The reason why the finished guest could not be started. */
   startError: z.string().optional(),
+  /** The volumes without a guest that made this step skip a VMID. Only the first such step warns about them. */
+  skippedVolumes: leftVolumesSchema.optional(),
   leftVolumes: leftVolumesSchema.optional(),
 });
 
@@ -246,9 +248,12 @@ export function readRemoveState(step: Pick<StepRow, 'parameters'>): RemoveState 
   return removeStateSchema.parse(JSON.parse(step.parameters));
 }
 
-const volumeStateSchema = z.looseObject({ leftVolumes: leftVolumesSchema.optional() });
+const volumeStateSchema = z.looseObject({
+  leftVolumes: leftVolumesSchema.optional(),
+  skippedVolumes: leftVolumesSchema.optional(),
+});
 
-/** Parses the left volumes in the `parameters` of any step, and keeps the other keys. */
+/** Parses the recorded volumes in the `parameters` of any step, and keeps the other keys. */
 export function readVolumeState(parameters: string): z.output<typeof volumeStateSchema> {
   return volumeStateSchema.parse(JSON.parse(parameters));
 }

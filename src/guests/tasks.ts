@@ -8,7 +8,7 @@ import {
 } from '../jobs/index.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { listNodeTasks, stopTask, type TaskStatus } from '../proxmox/endpoints/tasks.ts';
-import { getTaskOutcome } from '../proxmox/error-classification.ts';
+import { findCause, getTaskOutcome } from '../proxmox/error-classification.ts';
 import { ignoreProxmoxError, type ProxmoxErrorCode } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { truncate } from '../proxmox/http/response.ts';
@@ -103,6 +103,7 @@ export function describeTaskFailure(result: TaskResult): FailureReason<ProxmoxEr
   return {
     code: failure?.code ?? 'TASK_UNEXPECTED',
     message: `The ${nameTask(upid)} ${how}: ${reason}`,
+    cause: findCause(failure?.code, reason),
     detail: describeEnd(result),
   };
 }

@@ -267,7 +267,9 @@ export class PoolWatch {
       const part = findPoolShortage(usage, { ...load, earlier });
       if (part !== undefined) {
         const message = `Cannot write to storage ${pool.storage} on ${node}: ${describePoolShortage(usage, part, load)}. Free some space or extend the pool.`;
-        throw new StepFailure('give-up', { code: 'STORAGE_FULL', message });
+        const { clusterId } = this.#client;
+        const cause = { type: 'storage', clusterId, storage: pool.storage, node } as const;
+        throw new StepFailure('give-up', { code: 'STORAGE_FULL', message, cause });
       }
       usages.push(usage);
     }

@@ -1,4 +1,3 @@
-import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
 import { finalPhases, isTransient, type StepContext, type StepRow } from '../jobs/index.ts';
 import { quoteShell } from '../lib/shell.ts';
 import { listStorageContent } from '../proxmox/endpoints/storages.ts';
@@ -6,7 +5,9 @@ import { getTaskLog } from '../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../proxmox/errors.ts';
 import { parseUpid } from '../proxmox/tasks/upid.ts';
 import type { Database } from '../store/database.ts';
+import { hasLeftVolumes } from '../store/history-pruner.ts';
 import { inspectVmid, type PresentGuest, type GuestInspection } from './inspection.ts';
+import { parseStorageKey } from './preconditions/storage.ts';
 import {
   leftVolumesSchema,
   readCloneState,
@@ -102,7 +103,7 @@ export async function findConflictingVolumes(
   context: StepContext,
   step: StepRow,
   vmid: number,
-): Promise<UnreferencedVolume[]> {
+): Promise<LeftVolume[]> {
   return (await ignoreProxmoxError(listVolumes(context, step, vmid))) ?? [];
 }
 
@@ -125,81 +126,88 @@ export async function findLeftoverVolumes(
   });
 }
 
-/** Returns a copy of the state whose `advice` also explains how to delete the volumes. */
-export function addVolumeAdvice<State extends { advice?: string }>(
-  state: State,
-  volumes: readonly UnreferencedVolume[],
-): State {
-  if (volumes.length === 0) return state;
-  const commands = volumes.map(({ node, volume }) => `run "pvesm free ${quoteShell(volume)}" on ${node}`);
-  const text = `Proxmox left behind volumes that no guest in this cluster uses. To delete them, ${commands.join(', ')}.`;
-  return { ...state, advice: addAdvice(state.advice, text) };
-}
-
-/** Like `addVolumeAdvice`, for volumes that Template Hub's own tasks left. They are also reported in the status. */
+/**
+ * Records volumes that Template Hub's own tasks left, and warns about them. Only the status has the command that
+ * deletes them: a step's message stays, and a later guest with the same VMID gets disks with the same names.
+ */
 export function addLeftVolumes<State extends { advice?: string; leftVolumes?: LeftVolume[] }>(
   state: State,
   volumes: readonly LeftVolume[],
 ): State {
   if (volumes.length === 0) return state;
-  const added = leftVolumesSchema.parse(volumes);
-  return { ...addVolumeAdvice(state, volumes), leftVolumes: [...(state.leftVolumes ?? []), ...added] };
+  const list = volumes.map(({ node, volume }) => `${volume} on ${node}`).join(', ');
+  const text = `Proxmox left behind volumes that no guest in this cluster uses: ${list}. To delete them, see: template-hub status.`;
+  const leftVolumes = [...(state.leftVolumes ?? []), ...leftVolumesSchema.parse(volumes)];
+  return { ...state, advice: addAdvice(state.advice, text), leftVolumes };
 }
 
-/** Removes the records and the `pvesm free` commands of a VMID's volumes from finished steps. */
+/**
+ * Records the volumes of unknown origin that made a step skip a free VMID, and warns about them. The command in
+ * the warning does nothing once a guest has the VMID.
+ */
+export function addSkippedVolumes<State extends { advice?: string; skippedVolumes?: LeftVolume[] }>(
+  state: State,
+  volumes: readonly LeftVolume[],
+): State {
+  if (volumes.length === 0) return state;
+  const commands = volumes.map(
+    ({ node, volume, vmid }) =>
+      `run "pvesh get /cluster/nextid --vmid ${vmid} && pvesm free ${quoteShell(volume)}" on ${node}`,
+  );
+  const text = `Proxmox left behind volumes that no guest in this cluster uses. To delete them, ${commands.join(', ')}.`;
+  const skippedVolumes = [...(state.skippedVolumes ?? []), ...leftVolumesSchema.parse(volumes)];
+  return { ...state, advice: addAdvice(state.advice, text), skippedVolumes };
+}
+
+/** Reads the steps that record left or skipped volumes, with both kinds in one list. */
+export async function readRecordedVolumes({ replicationStep }: Database) {
+  const where = { OR: [hasLeftVolumes, { parameters: { contains: '"skippedVolumes":[{' } }] };
+  const steps = await replicationStep.findMany({
+    where,
+    select: { id: true, phase: true, parameters: true },
+  });
+  return steps.map(({ id, phase, parameters }) => {
+    const state = readVolumeState(parameters);
+    return { id, phase, state, volumes: [...(state.leftVolumes ?? []), ...(state.skippedVolumes ?? [])] };
+  });
+}
+
+/** Removes the records of volumes that no longer exist from finished steps. */
 export async function withdrawVolumes(
-  { replicationStep }: Database,
-  where: Prisma.ReplicationStepWhereInput,
-  { vmid, isGone }: { vmid: number; isGone: (volume: UnreferencedVolume) => boolean },
+  database: Database,
+  isGone: (volume: LeftVolume) => boolean,
 ): Promise<void> {
-  const withdraw = (command: string, volume: string, node: string): string =>
-    isGone({ node, volume }) ? `skip the already deleted volume of VMID ${vmid} on ${node}` : command;
-  for (const { id, errorMessage, parameters } of await replicationStep.findMany({
-    where: { ...where, phase: { in: [...finalPhases] } },
-  })) {
-    const state = readVolumeState(parameters.replaceAll(volumeCommand, withdraw));
-    const data = {
-      errorMessage: errorMessage?.replaceAll(volumeCommand, withdraw),
-      parameters: JSON.stringify({
-        ...state,
-        leftVolumes: state.leftVolumes?.filter((left) => !isGone(left)),
-      }),
-    };
-    await replicationStep.update({ where: { id }, data });
+  const keep = (volumes?: LeftVolume[]) => volumes?.filter((volume) => !isGone(volume));
+  for (const { id, phase, state, volumes } of await readRecordedVolumes(database)) {
+    if (!finalPhases.includes(phase) || !volumes.some(isGone)) continue;
+    const kept = { leftVolumes: keep(state.leftVolumes), skippedVolumes: keep(state.skippedVolumes) };
+    const parameters = JSON.stringify({ ...state, ...kept });
+    await database.replicationStep.update({ where: { id }, data: { parameters } });
   }
 }
 
-/** Matches a command from `addVolumeAdvice`, in a message or in JSON. Captures the volume and the node. */
-const volumeCommand = /run \\?"pvesm free '?([^"'\\]+)'?\\?" on ([\w-]+)/g;
-
 /**
- * Removes obsolete `pvesm free` commands from finished steps before `step` reuses a VMID. The new guest's
- * volumes get the names of the deleted volumes, so the commands would destroy that guest's disks.
+ * Withdraws the records of deleted volumes before `step` reuses their VMID. The new guest's volumes get the same
+ * names, so until the next scan the status would recommend destroying that guest's disks.
  *
- * @throws {ProxmoxError} If such commands exist and the step's storages cannot be listed.
+ * @throws {ProxmoxError} If such records exist and the step's storages cannot be listed.
  */
-export async function withdrawVolumeAdvice(context: StepContext, step: StepRow): Promise<void> {
+export async function withdrawDeletedVolumes(context: StepContext, step: StepRow): Promise<void> {
   const vmid = requireVmid(step);
-  const infix = `-${vmid}-`;
-  const where = {
-    clusterId: step.clusterId,
-    // The commands of a transfer may refer to the other cluster.
-    remoteClusterId: null,
-    phase: { in: [...finalPhases] },
-    AND: ['pvesm free', infix].map((contains) => ({ errorMessage: { contains } })),
-  };
-  if ((await context.store.prisma.replicationStep.count({ where })) === 0) return;
+  const hasVmid = (volume: LeftVolume) => volume.clusterId === step.clusterId && volume.vmid === vmid;
+  const recorded = await readRecordedVolumes(context.store.prisma);
+  if (!recorded.some(({ volumes }) => volumes.some(hasVmid))) return;
   const existing = await listVolumes(context, step, vmid);
   const locations = listLocations(step);
-  const isGone = ({ node, volume }: UnreferencedVolume): boolean => {
-    const isOnNode = (other: StorageLocation) => other.shared || other.node === node;
+  const isGone = (left: LeftVolume): boolean => {
+    const isOnNode = (other: StorageLocation) => other.shared || other.node === left.node;
     return (
-      volume.includes(infix) &&
-      locations.some((location) => isOnNode(location) && volume.startsWith(`${location.storage}:`)) &&
-      !existing.some((other) => isOnNode(other) && other.volume === volume)
+      hasVmid(left) &&
+      locations.some((location) => isOnNode(location) && left.volume.startsWith(`${location.storage}:`)) &&
+      !existing.some((other) => isOnNode(other) && other.volume === left.volume)
     );
   };
-  await context.journal.transaction((database) => withdrawVolumes(database, where, { vmid, isGone }));
+  await context.journal.transaction((database) => withdrawVolumes(database, isGone));
 }
 
 /** Appends `text` to the warnings that a step reports to the user, unless the text is already included. */
@@ -234,14 +242,10 @@ async function listVolumes(
 }
 
 function listLocations(step: StepRow): StorageLocation[] {
-  return readCloneState(step).recipe.storages.map((key) => parseStorageKey(key, step));
-}
-
-/** Parses a key created by `getStorageKey`. */
-function parseStorageKey(key: string, { cloneSourceNode, sourceNode, targetNode }: StepRow): StorageLocation {
-  const [first = key, second] = key.split('/');
-  if (second !== undefined) return { node: first, storage: second, shared: false };
-  return { node: cloneSourceNode ?? sourceNode ?? targetNode, storage: first, shared: true };
+  const fallback = step.cloneSourceNode ?? step.sourceNode ?? step.targetNode;
+  return readCloneState(step)
+    .recipe.storages.map(parseStorageKey)
+    .map(({ storage, node }) => ({ storage, node: node ?? fallback, shared: node === undefined }));
 }
 
 /**

@@ -12,14 +12,22 @@ import { legacyToken } from './lineage/marker.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from './observation.ts';
 import { diffSettings, digestSettings, readBaselineNote, type Settings } from './settings.ts';
 
-export type DriftColumns = Pick<Template, 'settingsBaseline' | 'visibleDigest' | 'passwordChangedAt'>;
+type BaselineColumns = Pick<Template, 'settingsBaseline' | 'editDecision' | 'originalBaseline'>;
+
+export type DriftColumns = BaselineColumns & Pick<Template, 'visibleDigest' | 'passwordChangedAt'>;
 
 /** The columns of a `Template` row that drift detection reads. */
 export type DriftRow = Partial<
   DriftColumns &
     Pick<
       Template,
-      'integrity' | 'integrityDetail' | 'originSettings' | 'configDigest' | 'copiedAt' | 'createdAt'
+      | 'integrity'
+      | 'integrityCode'
+      | 'integrityDetail'
+      | 'originSettings'
+      | 'configDigest'
+      | 'copiedAt'
+      | 'createdAt'
     > &
     Pick<
       Template,
@@ -36,6 +44,7 @@ interface DriftContext {
 
 export interface Drift {
   integrity: 'DISK_MISSING' | 'MODIFIED' | 'DRIFTED';
+  integrityCode?: Template['integrityCode'];
   integrityDetail: string | null;
 }
 
@@ -47,29 +56,23 @@ const expectationSchema = z.object({
 /** The settings and the disk keys that a copy should have. */
 export type Expectation = z.output<typeof expectationSchema>;
 
-/**
- * The `settingsBaseline` value indicating that a copy's manual edits were accepted. The next scan records the
- * settings of the copy and its original, and the copy is reported again if either changes.
- */
-export const acceptedBaseline = 'accepted';
-
-const restorePrefix = 'restore:';
-const discardedBaseline = 'discarded';
+const noBaseline = { settingsBaseline: null, editDecision: null, originalBaseline: null } as const;
 
 /**
- * Returns the `settingsBaseline` that gives up the edits to a MODIFIED copy, so that a run repairs it. Edited settings
- * then count as DRIFTED until they change again. A copy with a replaced disk counts as DISK_MISSING.
+ * Returns the columns that give up the edits to a MODIFIED copy, so that a run repairs it. Edited settings then
+ * count as DRIFTED until they change again. A copy with a replaced disk counts as DISK_MISSING.
  */
-export function computeRestoreBaseline({ integrityDetail }: DriftRow, { settings }: TemplateDetails): string {
-  const isReplaced = integrityDetail === replacedDisk.integrityDetail;
-  return isReplaced ? discardedBaseline : `${restorePrefix}${digestSettings(settings)}`;
+export function giveUpEdits({ integrityCode }: DriftRow, { settings }: TemplateDetails): BaselineColumns {
+  const editDecision = integrityCode === 'DISK_REPLACED' ? 'DISCARDED' : 'RESTORING';
+  return { ...noBaseline, settingsBaseline: digestSettings(settings), editDecision };
 }
 
 /** The drift columns of a copy that a step has just created or updated. The next scan fills them in. */
 export const freshCopyColumns = {
   integrity: 'VERIFIED',
+  integrityCode: null,
   integrityDetail: null,
-  settingsBaseline: null,
+  ...noBaseline,
   originSettings: null,
   passwordChangedAt: null,
   configDigest: null,
@@ -102,7 +105,7 @@ function hasPlainDisk(
   { observation }: DriftContext,
 ): boolean {
   const isAccepted =
-    row?.settingsBaseline === acceptedBaseline ||
+    row?.editDecision === 'ACCEPTING' ||
     (isIntact(row) && row.generation === generation && !row.linkedClones);
   if (marker === undefined || marker.token === legacyToken || isAccepted) return false;
   return disks.some(
@@ -216,13 +219,13 @@ export function compareCopy(
   row: DriftRow | undefined,
   expected: Expectation | undefined,
 ): Drift | undefined {
-  if (row?.settingsBaseline === discardedBaseline)
+  if (row?.editDecision === 'DISCARDED')
     return { integrity: 'DISK_MISSING', integrityDetail: 'The copy no longer has the disks of its original' };
   const drift =
     checkVolumes(copy, row) ?? (expected ? compareSettings(copy, row, expected) : checkBaseline(copy, row));
-  if (drift?.integrity === 'DISK_MISSING' || row?.settingsBaseline === acceptedBaseline) return drift;
+  if (drift?.integrity === 'DISK_MISSING' || row?.editDecision === 'ACCEPTING') return drift;
   if (!isSameMachine(copy, row)) return drift;
-  if (row.integrityDetail === replacedDisk.integrityDetail) return replacedDisk;
+  if (row.integrityCode === 'DISK_REPLACED') return replacedDisk;
   // An added disk is reported as an edit, which can be undone.
   if (drift?.integrity === 'MODIFIED' && row.generation !== copy.generation) return drift;
   return hasReplacedDisk(copy, node, row) ? replacedDisk : drift;
@@ -234,6 +237,7 @@ export function compareCopy(
  */
 const replacedDisk: Drift = {
   integrity: 'MODIFIED',
+  integrityCode: 'DISK_REPLACED',
   integrityDetail: 'A disk of the copy was replaced or resized',
 };
 
@@ -265,7 +269,7 @@ function describeMissingDisks(drives: readonly string[]): Drift {
 
 function keepStored(row: DriftRow | undefined, integrity: Drift['integrity']): Drift | undefined {
   return row?.integrity === integrity
-    ? { integrity, integrityDetail: row.integrityDetail ?? null }
+    ? { integrity, integrityCode: row.integrityCode, integrityDetail: row.integrityDetail ?? null }
     : undefined;
 }
 
@@ -280,17 +284,22 @@ function compareSettings(
     (key) => !copy.disks.some((disk) => disk.drive === key && isCopiedDisk(disk)),
   );
   if (lost.length > 0) return describeMissingDisks(lost);
-  const stored = row?.settingsBaseline ?? undefined;
-  if (stored === acceptedBaseline || stored === formatAcceptance(copy, expected)) return undefined;
-  if (stored === `${restorePrefix}${digestSettings(copy.settings)}`)
+  const { settingsBaseline, editDecision, originalBaseline } = row ?? {};
+  const digest = digestSettings(copy.settings);
+  const isUnchanged = settingsBaseline === digest;
+  if (editDecision === 'ACCEPTING') return undefined;
+  if (editDecision === 'ACCEPTED' && isUnchanged && originalBaseline === digestSettings(expected.settings))
+    return undefined;
+  if (editDecision === 'RESTORING' && isUnchanged)
     return { integrity: 'DRIFTED', integrityDetail: `These settings are being restored: ${keys}` };
-  const baselines = [stored, readBaselineNote(copy.description)].filter((baseline) => baseline !== undefined);
-  if (baselines.includes(digestSettings(copy.settings)))
+  const noted = readBaselineNote(copy.description);
+  // Accepted edits are not overwritten when the original changes.
+  if ((isUnchanged && !editDecision) || noted === digest)
     return {
       integrity: 'DRIFTED',
       integrityDetail: `These settings were changed on the original template: ${keys}`,
     };
-  const cause = baselines.length > 0 ? 'was edited' : 'has no record of its earlier settings';
+  const cause = (settingsBaseline ?? noted) ? 'was edited' : 'has no record of its earlier settings';
   return {
     integrity: 'MODIFIED',
     integrityDetail: `The copy ${cause} and differs from its original in: ${keys}`,
@@ -299,8 +308,9 @@ function compareSettings(
 
 function checkBaseline(copy: TemplateDetails, row: DriftRow | undefined): Drift | undefined {
   const baseline = row?.settingsBaseline ?? readBaselineNote(copy.description);
-  if (baseline === acceptedBaseline) return undefined;
-  if (baseline?.startsWith(digestSettings(copy.settings))) return keepStored(row, 'DRIFTED');
+  if (row?.editDecision === 'ACCEPTING') return undefined;
+  if (baseline === digestSettings(copy.settings) && row?.editDecision !== 'RESTORING')
+    return keepStored(row, 'DRIFTED');
   const stored = keepStored(row, 'MODIFIED') ?? keepStored(row, 'DISK_MISSING');
   if (stored !== undefined || baseline === undefined) return stored;
   // A restored database has an older baseline than the notes. Notes can be edited, so they cannot verify the copy.
@@ -324,10 +334,6 @@ export function listDifferences(
 /** The line that a copy's notes contain if its hook script was removed on purpose. */
 export const omittedScriptNote = "Template Hub removed the original's hook script from this copy.";
 
-function formatAcceptance(copy: TemplateDetails, expected: Expectation | undefined): string {
-  return `${digestSettings(copy.settings)}:${digestSettings(expected?.settings ?? {})}`;
-}
-
 /** Computes the columns that later scans compare with. An undefined value keeps the stored value. */
 export function toDriftColumns(
   { vmid, details }: ObservedTemplate,
@@ -338,9 +344,9 @@ export function toDriftColumns(
   return {
     visibleDigest: details.visibleDigest ?? null,
     passwordChangedAt: findPasswordChange(details, row),
-    settingsBaseline: followsSource(vmid, context)
+    ...(followsSource(vmid, context)
       ? findNewBaseline(details, row, findExpectation(vmid, context))
-      : null,
+      : noBaseline),
   };
 }
 
@@ -348,9 +354,15 @@ function findNewBaseline(
   copy: TemplateDetails,
   row: DriftRow | undefined,
   expected: Expectation | undefined,
-): string | undefined {
-  if (row?.settingsBaseline === discardedBaseline) return discardedBaseline;
-  if (expected && listDifferences(copy, expected.settings).length === 0) return digestSettings(copy.settings);
-  if (row?.settingsBaseline === acceptedBaseline) return formatAcceptance(copy, expected);
-  return row?.settingsBaseline ?? readBaselineNote(copy.description);
+): Partial<BaselineColumns> {
+  if (row?.editDecision === 'DISCARDED') return {};
+  const current = { ...noBaseline, settingsBaseline: digestSettings(copy.settings) };
+  if (expected && listDifferences(copy, expected.settings).length === 0) return current;
+  if (row?.editDecision === 'ACCEPTING')
+    return {
+      ...current,
+      editDecision: 'ACCEPTED',
+      originalBaseline: digestSettings(expected?.settings ?? {}),
+    };
+  return { settingsBaseline: row?.settingsBaseline ?? readBaselineNote(copy.description) };
 }

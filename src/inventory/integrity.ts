@@ -1,4 +1,4 @@
-import type { Integrity } from '../../prisma/generated/sqlite/enums.ts';
+import type { Integrity, IntegrityCode } from '../../prisma/generated/sqlite/enums.ts';
 import { isTrusted } from '../lib/trust.ts';
 import { checkDrift, type DriftRow } from './drift.ts';
 import type { Lineage } from './lineage/lineage.ts';
@@ -7,6 +7,7 @@ import type { ClusterObservation, ObservedTemplate } from './observation.ts';
 /** The result of a template's integrity checks. Only VERIFIED templates are served and copied. */
 export interface IntegrityResult {
   integrity: Integrity;
+  integrityCode?: IntegrityCode | null;
   /** The reason why the template is not VERIFIED. May include configuration keys, but never their values. */
   integrityDetail: string | null;
 }
@@ -37,18 +38,24 @@ const rules: readonly IntegrityRule[] = [checkProof, checkTrust, checkRemoteTrus
 export function assessIntegrity(vmid: number, context: IntegrityContext): IntegrityResult {
   const template = context.templatesByVmid.get(vmid);
   if (!template?.isRead) {
-    const { integrity = 'VERIFIED', integrityDetail = null } = context.rows.get(vmid) ?? {};
-    return { integrity, integrityDetail };
+    const {
+      integrity = 'VERIFIED',
+      integrityCode = null,
+      integrityDetail = null,
+    } = context.rows.get(vmid) ?? {};
+    return { integrity, integrityCode, integrityDetail };
   }
   for (const rule of rules) {
     const problem = rule(template, context);
-    if (problem) return problem;
+    if (problem) return { ...problem, integrityCode: problem.integrityCode ?? null };
   }
-  return { integrity: 'VERIFIED', integrityDetail: null };
+  return { integrity: 'VERIFIED', integrityCode: null, integrityDetail: null };
 }
 
 function checkProof({ proof }: ObservedTemplate): IntegrityResult | undefined {
-  return proof?.problem ? { integrity: 'UNVERIFIED', integrityDetail: proof.problem } : undefined;
+  return proof?.problem
+    ? { integrity: 'UNVERIFIED', integrityCode: proof.problemCode, integrityDetail: proof.problem }
+    : undefined;
 }
 
 /** Marks a link copy and its replicas as untrusted if link planning found the original to be untrusted. */

@@ -1,4 +1,5 @@
 import { computeBackoff } from '../lib/backoff.ts';
+import { formatCause } from '../lib/reason.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { getRetryAfterMs, isProxmoxError, ProxmoxError } from '../proxmox/errors.ts';
 import type { RejectionRecord, StepContext, StepHandler } from './handlers.ts';
@@ -130,7 +131,8 @@ async function recover(
     ? ((await handler.describeRejection?.(context, step)) ?? { rejectedAt: new Date(clock.now()) })
     : {};
   const { code: errorCode, message: errorMessage, detail: errorDetail = null } = failure;
-  const reason = { errorCode, errorMessage, errorDetail, ...rejection };
+  const errorCause = formatCause(failure.reason.cause);
+  const reason = { errorCode, errorMessage, errorDetail, errorCause, ...rejection };
   logger.warn({ stepId: step.id, phase: step.phase, attempts, code: failure.code }, failure.message);
   const delayMs = Math.max(
     computeBackoff(attempts, settings.backOff, random),
@@ -178,6 +180,7 @@ interface ErrorColumns extends RejectionRecord {
   errorCode: string;
   errorMessage: string;
   errorDetail?: string | null;
+  errorCause?: string | null;
 }
 
 /** Moves the step to ROLLING_BACK and records whether to retry, fail or cancel the step afterwards. */

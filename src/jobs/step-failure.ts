@@ -1,5 +1,6 @@
 import { HubError } from '../lib/hub-error.ts';
 import type { Reason } from '../lib/reason.ts';
+import { findCause } from '../proxmox/error-classification.ts';
 import { ProxmoxError, type FailureClass, type ProxmoxErrorCode } from '../proxmox/errors.ts';
 import type { StepRow } from './rows.ts';
 
@@ -127,5 +128,7 @@ export function isRejection({ code }: Pick<StepFailure, 'code'>): boolean {
  */
 export function toFailure(error: ProxmoxError): StepFailure {
   const action = error.retryable !== 'never' || isTransient(error) ? 'retry' : 'give-up';
-  return new StepFailure(action, { code: error.code, message: error.message }, error);
+  const { code, message, clusterId, serverMessage } = error;
+  const cause = findCause(code, serverMessage);
+  return new StepFailure(action, { code, message, cause: cause && { ...cause, clusterId } }, error);
 }

@@ -16,7 +16,12 @@ export const rollbackStateSchema = z.looseObject({
   verdict: rollbackOutcomeSchema.optional(),
   /** The original failure that triggered the rollback. */
   because: z
-    .object({ errorCode: z.string(), errorMessage: z.string(), errorDetail: z.string().nullish() })
+    .object({
+      errorCode: z.string(),
+      errorMessage: z.string(),
+      errorDetail: z.string().nullish(),
+      errorCause: z.string().nullish(),
+    })
     .optional(),
   /** Number of times the step was rolled back and restarted. */
   rounds: z.int().default(0),

@@ -1,3 +1,4 @@
+import type { Cause } from '../lib/reason.ts';
 import type { FailureClass, ProxmoxErrorCode, Retryable } from './errors.ts';
 import type { HttpMethod, TransportPhase } from './http/transport.ts';
 import { findFailureReason, isSpecificReason } from './tasks/failure-reason.ts';
@@ -255,4 +256,17 @@ function classifyMessage(text: string): FailureClass | undefined {
 
 function rule(code: ProxmoxErrorCode, retryable: Retryable, pattern: RegExp): Rule {
   return { pattern, failure: { code, retryable } };
+}
+
+/** Returns the privileges or the full storage that an error message of Proxmox names, if any. */
+export function findCause(code: ProxmoxErrorCode | undefined, message: string): Cause | undefined {
+  const storage = /to storage '([^']+)'/.exec(message)?.[1];
+  if (code === 'STORAGE_FULL' && storage) return { type: 'storage', storage };
+  // Any one of several privileges may be enough: "(/vms/100, VM.Audit|VM.Allocate)".
+  const [, path, privileges] = /permission check failed \((\/[^,]*), ([^)]+)\)/i.exec(message) ?? [];
+  if (code !== 'FORBIDDEN' || !path || !privileges) return undefined;
+  return {
+    type: 'privileges',
+    missing: privileges.split(/[|,] ?/).map((privilege) => ({ privilege, path })),
+  };
 }

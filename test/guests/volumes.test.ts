@@ -1,17 +1,30 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { addAdvice, addVolumeAdvice, toUnusedDisks, wasCreatedBy } from '../../src/guests/volumes.ts';
+import {
+  addAdvice,
+  addLeftVolumes,
+  addSkippedVolumes,
+  toUnusedDisks,
+  wasCreatedBy,
+} from '../../src/guests/volumes.ts';
 
-const volume = { node: 'pve1', volume: 'data:100/vm-100-disk-0.qcow2' };
+const volume = { clusterId: 'lab', vmid: 100, node: 'pve1', volume: 'data:100/vm-100-disk-0.qcow2' };
 
-test("cleanup instructions are appended to a step's existing advice without creating duplicates", () => {
-  const noted = addVolumeAdvice({ advice: undefined }, [volume]);
-  expect(noted.advice).toContain('run "pvesm free data:100/vm-100-disk-0.qcow2" on pve1');
-  const later = addAdvice(noted.advice, 'The clone failed: disk image already exists.');
-  expect(later).toBe(`${noted.advice} The clone failed: disk image already exists.`);
-  expect(addVolumeAdvice({ advice: later }, [volume]).advice).toBe(later);
-  expect(addVolumeAdvice({ advice: later }, [])).toEqual({ advice: later });
+test('a warning is added to the advice only once', () => {
+  const { advice = '' } = addLeftVolumes({ advice: 'Earlier.' }, [volume]);
+  expect(addAdvice(advice, 'Later.')).toBe(`${advice} Later.`);
+  expect(addLeftVolumes({ advice }, [volume]).advice).toBe(advice);
+  expect(addLeftVolumes({ advice }, [])).toEqual({ advice });
+});
+
+test("no warning has a command that could delete a later guest's disk", () => {
+  const left = addLeftVolumes({ advice: '' }, [volume]);
+  expect(left).toEqual({ advice: expect.stringContaining(volume.volume), leftVolumes: [volume] });
+  expect(left.advice).not.toContain('pvesm free');
+  expect(addSkippedVolumes({ advice: '' }, [volume]).advice).toContain(
+    `"pvesh get /cluster/nextid --vmid 100 && pvesm free ${volume.volume}"`,
+  );
 });
 
 test.each([

@@ -1,5 +1,5 @@
 import { assert, expect, test } from 'vitest';
-import { checkDrift, compareCopy, computeRestoreBaseline, type DriftRow } from '../../src/inventory/drift.ts';
+import { checkDrift, compareCopy, giveUpEdits, type DriftRow } from '../../src/inventory/drift.ts';
 import { digestSettings, writeBaselineNote } from '../../src/inventory/settings.ts';
 import { template } from '../features/replication/plan/support/observed.ts';
 
@@ -58,14 +58,15 @@ test.each<[string, DriftRow | undefined, Scan, string | undefined]>([
   ['a plain file and no row', undefined, { volume: 'files:201/vm-201-disk-0.qcow2' }, 'MODIFIED'],
   [
     'a discarded disk',
-    record(base, {
-      settingsBaseline: computeRestoreBaseline(
-        { integrityDetail: 'A disk of the copy was replaced or resized' },
-        observe({ volume: base }).details,
-      ),
-    }),
+    record(base, giveUpEdits({ integrityCode: 'DISK_REPLACED' }, observe({ volume: base }).details)),
     { volume: base },
     'DISK_MISSING',
+  ],
+  [
+    'a disk that an earlier scan found replaced, however that was worded',
+    record(base, { integrity: 'MODIFIED', integrityCode: 'DISK_REPLACED', integrityDetail: 'Other words' }),
+    { volume: base },
+    'MODIFIED',
   ],
   ['a plain volume on thick LVM', undefined, { volume: 'thick:vm-201-disk-0' }, undefined],
   ['a plain volume after a migration', record(base), { volume: plain, node: 'pve3' }, 'MODIFIED'],

@@ -1,5 +1,5 @@
 import { assert, expect, test } from 'vitest';
-import { acceptedBaseline, toDriftColumns } from '../../src/inventory/drift.ts';
+import { toDriftColumns } from '../../src/inventory/drift.ts';
 import { assessIntegrity, type IntegrityRow } from '../../src/inventory/integrity.ts';
 import type { Lineage } from '../../src/inventory/lineage/lineage.ts';
 import type { ObservedTemplate } from '../../src/inventory/observation.ts';
@@ -50,7 +50,7 @@ function assess({ source = config, copy = config, copyDetails, pool, row, lineag
       [100, { role: 'replica', marked: true, sourceVmid: 9000, ...lineage }],
     ]),
   };
-  const { settingsBaseline: recorded } = toDriftColumns(observed, context);
+  const recorded = toDriftColumns(observed, context);
   return { original: assessIntegrity(9000, context), replica: assessIntegrity(100, context), recorded };
 }
 
@@ -76,7 +76,7 @@ test.each<[string, string, Situation]>([
   ],
   ['MODIFIED', 'they differ and no baseline is known', { source: edited, row: null }],
   ['MODIFIED', 'the replica was edited and the original deleted', { copy: edited, source: null }],
-  ['VERIFIED', 'the edit was accepted', { copy: edited, row: { settingsBaseline: acceptedBaseline } }],
+  ['VERIFIED', 'the edit was accepted', { copy: edited, row: { editDecision: 'ACCEPTING' } }],
   ['VERIFIED', 'it belongs to a class', { source: edited, lineage: { classId: 1 } }],
   ['DISK_MISSING', 'its disk was detached', { copy: { memory: '1024' } }],
   ['DISK_MISSING', 'its volume was deleted', { copyDetails: { missingDisks: ['scsi0'] } }],
@@ -89,10 +89,8 @@ test.each<[string, string, Situation]>([
   ['MODIFIED', 'it is edited again', { copy: { ...config, memory: '256' } }],
   ['MODIFIED', 'the original is edited', { source: { ...config, memory: '256' } }],
 ])('a replica with accepted edits is %s if %s', (integrity, _change, later) => {
-  const { recorded } = assess({ copy: edited, row: { settingsBaseline: acceptedBaseline } });
-  expect(assess({ copy: edited, row: { settingsBaseline: recorded }, ...later }).replica.integrity).toBe(
-    integrity,
-  );
+  const { recorded } = assess({ copy: edited, row: { editDecision: 'ACCEPTING' } });
+  expect(assess({ copy: edited, row: recorded, ...later }).replica.integrity).toBe(integrity);
 });
 
 test('an original whose disks were detached is not a new build', () => {

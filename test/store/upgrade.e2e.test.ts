@@ -160,6 +160,33 @@ describe.each(['sqlite', 'postgresql'] as const)('a 0.3.0 database on %s', (prov
     expect(await readSchema(provider, url)).toEqual(await readSchema(provider, fresh));
   });
 
+  test.each([
+    ['a1', null, 'a1', null],
+    ['accepted', 'ACCEPTING', null, null],
+    ['a1:b2', 'ACCEPTED', 'a1', 'b2'],
+    ['restore:a1', 'RESTORING', 'a1', null],
+    ['discarded', 'DISCARDED', null, null],
+  ])(
+    'keeps a replaced disk and the meaning of the baseline %s',
+    async (stored, editDecision, ...baselines) => {
+      const url = await createDatabase(provider, `baseline_${editDecision?.toLowerCase()}`);
+      await executeSql(
+        url,
+        `UPDATE templates SET settings_baseline = '${stored}', integrity_detail = 'A disk of the copy was replaced or resized'`,
+      );
+      const store = await openStore({ url, upgrade: true });
+      const row = await store.prisma.template.findFirst();
+      await store.close();
+      const [settingsBaseline, originalBaseline] = baselines;
+      expect(row).toMatchObject({
+        integrityCode: 'DISK_REPLACED',
+        editDecision,
+        settingsBaseline,
+        originalBaseline,
+      });
+    },
+  );
+
   test('is unchanged if the upgrade fails', async () => {
     const url = await createDatabase(provider, 'failed');
     const before = [await readSchema(provider, url), await readRows(provider, url)];

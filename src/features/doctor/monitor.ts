@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { Cause } from '../../lib/reason.ts';
 import { getPermissions } from '../../proxmox/endpoints/access.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import {
@@ -58,15 +59,22 @@ async function checkPrivileges(
 ): Promise<PlanFinding[]> {
   const missing = findMissingFeaturePrivileges(use, await getPermissions(client, { signal }), pool);
   const findings = [...Map.groupBy(missing, ({ purpose }) => purpose)].map(async ([feature, needs]) => {
-    const list = needs.map(({ privileges, path }) => `${privileges.join(', ')} on ${path}`).join(' and ');
-    const message = `For ${feature}, the Proxmox account needs ${list}`;
-    const earlier = known.find((finding) => `${finding.message}. `.startsWith(`${message}. `));
+    const cause: Cause = {
+      type: 'privileges',
+      missing: needs.flatMap(({ privileges, path }) => privileges.map((privilege) => ({ privilege, path }))),
+    };
+    const subject = `privileges for ${feature}`;
+    const earlier = known.find(
+      (finding) => finding.subject === subject && isDeepStrictEqual(finding.cause, cause),
+    );
     if (earlier) return earlier;
-    const { commands, paths, cause } = await readGrant(client, needs);
+    const list = needs.map(({ privileges, path }) => `${privileges.join(', ')} on ${path}`).join(' and ');
+    const { commands, paths, cause: explanation } = await readGrant(client, needs);
     const details = {
-      subject: `privileges for ${feature}`,
+      subject,
+      cause,
       title: 'Privilege missing',
-      message: message + cause,
+      message: `For ${feature}, the Proxmox account needs ${list}${explanation}`,
       // Only the doctor knows which storages, nodes and guests a restricted account needs.
       commands: paths.every((path) => path === '/')
         ? commands

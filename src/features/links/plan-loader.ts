@@ -15,6 +15,7 @@ import { assumeSmallestSizes, readSizes } from '../../inventory/storage-sizes.ts
 import { finalPhases } from '../../jobs/index.ts';
 import type { NodeEndpoint } from '../../lib/endpoint.ts';
 import { describeError } from '../../lib/hub-error.ts';
+import { parseCause } from '../../lib/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getPermissions, readAccountAccess, type Permissions } from '../../proxmox/endpoints/access.ts';
 import { getClusterStatus } from '../../proxmox/endpoints/cluster.ts';
@@ -184,7 +185,8 @@ async function readRejectedTransfers(
     // STORAGE_FULL is not remembered, because the planner checks free space itself.
     const isResolved = phase !== 'FAILED' || readFailureCode(step) === 'STORAGE_FULL';
     if (isResolved || rejectedAt === null || basis === undefined) return [];
-    return [{ sourceVmid, runId, message: errorMessage ?? 'Proxmox rejected the transfer', basis }];
+    const message = errorMessage ?? 'Proxmox rejected the transfer';
+    return [{ sourceVmid, runId, message, cause: parseCause(step.errorCause), basis }];
   });
 }
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert';
-import { computeRestoreBaseline } from '../../inventory/drift.ts';
+import { giveUpEdits } from '../../inventory/drift.ts';
 import { markDescription, stripMarkers } from '../../inventory/lineage/marker.ts';
 import type { ClusterObservation, ObservedTemplate } from '../../inventory/observation.ts';
 import { listClaims } from '../../inventory/proof/claims.ts';
@@ -77,8 +77,7 @@ export async function restoreTemplate(
   authorize?.(source);
   // A replaced disk shows only once edited settings no longer hide it.
   for (let edited: TemplateRow | undefined = row, pass = 0; edited && pass < 2; pass++) {
-    const settingsBaseline = computeRestoreBaseline(edited, template.details);
-    const data = { settingsBaseline, lastVerifiedAt: new Date(engine.clock.now()) };
+    const data = { ...giveUpEdits(edited, template.details), lastVerifiedAt: new Date(engine.clock.now()) };
     await engine.store.prisma.template.update({ where: { id: row.id }, data });
     const { row: after } = await scanTemplate(options, vmid);
     edited = after.integrity === 'MODIFIED' ? after : undefined;
@@ -89,10 +88,14 @@ export async function restoreTemplate(
     return run;
   } catch (error) {
     // Otherwise a later run would discard the edits, although the request was rejected.
-    const { settingsBaseline, integrity, integrityDetail } = row;
+    const { settingsBaseline, editDecision, originalBaseline, integrity, integrityCode, integrityDetail } =
+      row;
     const data = {
       settingsBaseline,
+      editDecision,
+      originalBaseline,
       integrity,
+      integrityCode,
       integrityDetail,
       lastVerifiedAt: new Date(engine.clock.now()),
     };

@@ -1,6 +1,6 @@
 /** Stores the problems that only a plan or scan can detect, so that the status summary does not have to call Proxmox. */
 import { z } from 'zod';
-import type { Reason } from '../../lib/reason.ts';
+import { causeSchema, type Reason } from '../../lib/reason.ts';
 import type { Database } from '../../store/database.ts';
 import type { Plan, PlannedRemoval, PlanRequest } from './plan/types.ts';
 
@@ -8,6 +8,7 @@ const findingSchema = z.object({
   kind: z.enum(['BLOCKED', 'FAILED', 'DEGRADED', 'PENDING']),
   code: z.string(),
   message: z.string(),
+  cause: causeSchema.optional(),
   vmid: z.int().optional(),
   node: z.string().optional(),
   /** The ID of the target cluster, if the finding concerns a link. */

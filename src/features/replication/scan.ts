@@ -15,6 +15,7 @@ import { assumeSmallestSizes, readSizes } from '../../inventory/storage-sizes.ts
 import { readTemplateRows, readTrackedTemplates } from '../../inventory/template-rows.ts';
 import { finalPhases, guardStore, type EngineCluster, type Lease } from '../../jobs/index.ts';
 import type { Limiter } from '../../lib/concurrency.ts';
+import { parseCause } from '../../lib/reason.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import { chunk } from '../../store/chunk.ts';
 import { readTrustRule } from '../../store/clusters.ts';
@@ -257,7 +258,7 @@ async function readRejections(
     if (basis === null || id < (lastCompleted.get(pair) ?? 0)) return [];
     const message = errorMessage ?? 'Proxmox rejected the copy';
     const code = readFailureCode(row) ?? 'TASK_FAILED';
-    return [{ sourceVmid, targetNode, runId, code, message, basis }];
+    return [{ sourceVmid, targetNode, runId, code, message, cause: parseCause(row.errorCause), basis }];
   });
 }
 

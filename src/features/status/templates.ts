@@ -1,6 +1,5 @@
 /** Detects problems with existing templates. */
 import { stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
-import { unverifiedPublication } from '../../inventory/proof/rules.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { createProblem, type Remedy } from '../../lib/problem.ts';
 import { readAliasDemands } from '../families/index.ts';
@@ -24,7 +23,13 @@ const integrityProblems = {
 export const readIntegrityProblems: ProblemSource = async ({ prisma, scope }, clusterIds) => {
   const rows = await prisma.template.findMany({
     where: { clusterId: { in: clusterIds }, state: { not: 'MISSING' }, integrity: { not: 'VERIFIED' } },
-    select: { ...guestColumns, ...lineageColumns, integrity: true, integrityDetail: true },
+    select: {
+      ...guestColumns,
+      ...lineageColumns,
+      integrity: true,
+      integrityCode: true,
+      integrityDetail: true,
+    },
   });
   const known = rows.some(({ integrity }) => integrity === 'UNVERIFIED')
     ? await prisma.template.findMany({
@@ -33,10 +38,10 @@ export const readIntegrityProblems: ProblemSource = async ({ prisma, scope }, cl
       })
     : [];
   const takenNames = new Set(known.map(({ name }) => stripReplicaSuffix(name)));
-  return rows.flatMap(({ integrity: code, integrityDetail, ...guest }) => {
+  return rows.flatMap(({ integrity: code, integrityCode, integrityDetail, ...guest }) => {
     if (code === 'VERIFIED') return [];
     const { advice = '', remedy = null } =
-      integrityDetail === unverifiedPublication
+      integrityCode === 'PUBLICATION_UNVERIFIED'
         ? { advice: 'If a class still uses it, adopt it as a copy; otherwise delete it' }
         : suggestRemedy(code, guest, takenNames, scope?.clusters);
     return createProblem(guest, {

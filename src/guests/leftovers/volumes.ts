@@ -7,23 +7,18 @@ import type { Database } from '../../store/database.ts';
 import { hasLeftVolumes } from '../../store/history-pruner.ts';
 import { inspectVmid } from '../inspection.ts';
 import { readVolumeState, type LeftVolume } from '../step-state.ts';
-import { isUsed, withdrawVolumes, type UnreferencedVolume } from '../volumes.ts';
+import { isUsed, withdrawVolumes } from '../volumes.ts';
 import type { LeftoverScan } from './clones.ts';
 
 /** Lists the volumes that finished steps left in the given clusters. A volume may be listed more than once. */
 export async function readLeftVolumes(
   { replicationStep }: Database,
   clusterIds: string[],
-): Promise<(LeftVolume & { stepId: number })[]> {
+): Promise<LeftVolume[]> {
   const where = { phase: { in: [...finalPhases] }, errorMessage: { not: null }, ...hasLeftVolumes };
-  const steps = await replicationStep.findMany({ where, select: { id: true, parameters: true } });
+  const steps = await replicationStep.findMany({ where, select: { parameters: true } });
   return steps
-    .flatMap(({ id: stepId, parameters }) =>
-      (readVolumeState(parameters).leftVolumes ?? []).map((left) => ({
-        ...left,
-        stepId,
-      })),
-    )
+    .flatMap(({ parameters }) => readVolumeState(parameters).leftVolumes ?? [])
     .filter(({ clusterId }) => clusterIds.includes(clusterId));
 }
 
@@ -32,10 +27,9 @@ export async function updateLeftVolumes(scan: LeftoverScan): Promise<void> {
   const { store, observation } = scan;
   for (const left of await readLeftVolumes(store.prisma, [observation.clusterId])) {
     if (!(await ignoreProxmoxError(isResolved(scan, left)))) continue;
-    const isGone = ({ node, volume }: UnreferencedVolume) => node === left.node && volume === left.volume;
-    await store.transaction((database) =>
-      withdrawVolumes(database, { id: left.stepId }, { ...left, isGone }),
-    );
+    const isGone = ({ clusterId, node, volume }: LeftVolume) =>
+      clusterId === left.clusterId && node === left.node && volume === left.volume;
+    await store.transaction((database) => withdrawVolumes(database, isGone));
   }
 }
 

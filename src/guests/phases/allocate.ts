@@ -12,13 +12,13 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';
 import type { Database } from '../../store/database.ts';
 import { isVmidFree } from '../inspection.ts';
-import { formatCloneState, readCloneState, type CloneState } from '../step-state.ts';
+import { formatCloneState, readCloneState, type CloneState, type LeftVolume } from '../step-state.ts';
 import { listVmidsAfter, readDefaultRange, readLastVmid, recordVmid } from '../vmids.ts';
 import {
   findConflictingVolumes,
-  addVolumeAdvice,
-  withdrawVolumeAdvice,
-  type UnreferencedVolume,
+  addSkippedVolumes,
+  readRecordedVolumes,
+  withdrawDeletedVolumes,
 } from '../volumes.ts';
 
 /**
@@ -35,7 +35,7 @@ export async function allocatePhase(
   await assertPredecessorsDone(context, step);
   const source = await resolveSource(context, step);
   const claimed = step.vmid === null ? await claimVmid(context, { ...step, ...source }) : {};
-  await withdrawVolumeAdvice(context, { ...step, ...source, ...claimed });
+  await withdrawDeletedVolumes(context, { ...step, ...source, ...claimed });
   return context.journal.writeStep(step, {
     ...source,
     ...claimed,
@@ -71,7 +71,7 @@ async function claimVmid(context: StepContext, step: StepRow): Promise<{ vmid: n
       own ?? (await pickVmid(store.prisma, client, { range, avoid: state.avoid, isMachine, signal }));
     const conflicts = await findConflictingVolumes(context, step, vmid);
     if (conflicts.length > 0) {
-      state = addVolumeAdvice(
+      state = addSkippedVolumes(
         { ...state, avoid: [...state.avoid, vmid] },
         await filterUnreported(context, conflicts),
       );
@@ -112,21 +112,14 @@ async function findOwnVmid(
 
 /** Removes from the list any leftover volumes that another step has already warned about. */
 async function filterUnreported(
-  { store, client }: StepContext,
-  volumes: readonly UnreferencedVolume[],
-): Promise<UnreferencedVolume[]> {
-  const { clusterId } = client;
-  const reportCounts = await Promise.all(
-    volumes.map(({ volume }) =>
-      store.prisma.replicationStep.count({
-        where: {
-          clusterId,
-          OR: [{ errorMessage: { contains: volume } }, { parameters: { contains: volume } }],
-        },
-      }),
-    ),
+  { store }: StepContext,
+  volumes: readonly LeftVolume[],
+): Promise<LeftVolume[]> {
+  const reported = (await readRecordedVolumes(store.prisma)).flatMap((step) => step.volumes);
+  return volumes.filter(
+    ({ clusterId, volume }) =>
+      !reported.some((other) => other.clusterId === clusterId && other.volume === volume),
   );
-  return volumes.filter((_volume, index) => reportCounts[index] === 0);
 }
 
 async function resolveSource(context: StepContext, step: StepRow): Promise<Partial<StepRow>> {

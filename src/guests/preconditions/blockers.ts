@@ -99,6 +99,7 @@ export const findMissingPrivileges: Rule = ({ guest, source, facts: targetFacts 
     .filter(({ path, privilege }) => facts.privileges.get(path)?.has(privilege) === false)
     .map(({ key, description, path, privilege }) => ({
       code: 'PRIVILEGE_MISSING',
+      cause: { type: 'privileges', missing: [{ privilege, path }] },
       message: `Cannot clone template ${vmid}: ${key} is ${description}, and the Proxmox account does not have ${privilege} on ${path}. Grant the privilege (template-hub doctor shows the command) or remove ${key} from the template`,
     }));
 };
@@ -137,7 +138,10 @@ export function findPrivilegeBlocker(
   const otherwise =
     pool === undefined ? ', or change the policy to use a pool on which the account has this privilege' : '';
   const message = `The Proxmox account cannot create guests: ${requiredTo.createGuests} is missing on ${where}. Grant the privilege (template-hub doctor shows the command)${otherwise}`;
-  return { code: 'PRIVILEGE_MISSING', message };
+  const missing = [
+    { privilege: requiredTo.createGuests, path: pool === undefined ? '/vms' : `/pool/${pool}` },
+  ];
+  return { code: 'PRIVILEGE_MISSING', message, cause: { type: 'privileges', missing } };
 }
 
 interface NewGuestLocation {

@@ -1,8 +1,8 @@
 import { filesize } from 'filesize';
 import type { ObservedStorage } from '../../inventory/observation.ts';
 import type { Reason } from '../../lib/reason.ts';
-import { blockedBy, type ReasonCode, type WarningCode } from './reasons.ts';
-import { getStorageKey, isThinStorage } from './storage.ts';
+import type { ReasonCode, WarningCode } from './reasons.ts';
+import { getStorageKey, isThinStorage, parseStorageKey } from './storage.ts';
 
 /** The space that a step needs on one storage. Storages are identified by `getStorageKey`. */
 export interface SpaceUse {
@@ -119,7 +119,10 @@ function checkSpace({ key, uses, code, balance, used, policy }: SpaceCheckInput)
   const reserve = reservePercent > 0 ? ` above the policy's ${reservePercent}% reserve (reservePercent)` : '';
   const isTooFull = thin && total('data') > free;
   const needs = `The copies planned for storage ${key} need ${formatBytes(isTooFull ? total('data') : bytes)}, but only ${formatBytes(free)} is free${reserve}`;
-  if (!thin || isTooFull) return blockedBy(code, `${needs}. Free some space or choose another storage`);
+  const block = (advice: string): SpaceCheckResult => ({
+    reason: { code, message: `${needs}. ${advice}`, cause: { type: 'storage', ...parseStorageKey(key) } },
+  });
+  if (!thin || isTooFull) return block('Free some space or choose another storage');
   // Data that fits twice leaves room for the error of an estimate, and needs no warning.
   const accept = (message: string): SpaceCheckResult => ({
     warnings: 2 * (total('data') + total('unknown')) <= free ? [] : [{ code: 'OVERCOMMITTED', message }],
@@ -128,13 +131,11 @@ function checkSpace({ key, uses, code, balance, used, policy }: SpaceCheckInput)
   const limit = `increase the policy's overcommit factor`;
   if (overcommit === undefined) {
     const written = estimateWrittenBytes(next, used);
-    if (written > free)
-      return blockedBy(code, `${needs}. Free some space or, if the disks are sparse, ${limit}`);
+    if (written > free) return block(`Free some space or, if the disks are sparse, ${limit}`);
     const message = `${needs}. The copies fit as long as they stay thin-provisioned (their data is estimated at up to ${formatBytes(written)})`;
     return accept(message);
   }
-  if (bytes > overcommit * free)
-    return blockedBy(code, `${needs}. Free some space or ${limit} (currently ${overcommit})`);
+  if (bytes > overcommit * free) return block(`Free some space or ${limit} (currently ${overcommit})`);
   const message = `${needs}. The policy's overcommit factor of ${overcommit} allows this, but the disks must stay thin-provisioned`;
   return accept(message);
 }

@@ -69,6 +69,12 @@ export function getStorageKey({
   return shared ? name : `${node}/${name}`;
 }
 
+/** Parses a key of `getStorageKey`. Shared storage has no node. */
+export function parseStorageKey(key: string): { storage: string; node?: string } {
+  const [first = key, second] = key.split('/');
+  return second === undefined ? { storage: first } : { storage: second, node: first };
+}
+
 function byFreeSpace(a: ObservedStorage, b: ObservedStorage): number {
   return (b.available ?? 0) - (a.available ?? 0) || compareStrings(a.name, b.name);
 }

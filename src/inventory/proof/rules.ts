@@ -134,10 +134,11 @@ export function proveTemplate(claim: Claim, evidence: Evidence): LineageProof & 
   const isClassContent = isPublished({ sourceGeneration: claim.inherited?.generation });
   if (!marker && !isClassContent && legacySource !== undefined && evidence.pin === hashClaim(claim))
     return { basis: 'name', unsigned: toLegacyMarker(claim, legacySource) };
-  return {
-    basis: 'none',
-    problem: isEstablishedOriginal(claim, evidence) ? undefined : describeClaim(claim),
-  };
+  if (isEstablishedOriginal(claim, evidence)) return { basis: 'none' };
+  if (!isPublished({ sourceGeneration: claim.marker?.generation }))
+    return { basis: 'none', problem: describeClaim(claim) };
+  const problem = 'It claims to be published from a teacher VM, which Template Hub cannot verify';
+  return { basis: 'none', problem, problemCode: 'PUBLICATION_UNVERIFIED' };
 }
 
 /**
@@ -150,12 +151,7 @@ function isEstablishedOriginal(claim: Claim, { row, hasCopies }: Evidence): bool
   return row.name === claim.name || (row.generation === claim.generation && claim.legacySource === undefined);
 }
 
-/** The `integrityDetail` of a published class base whose marker cannot be verified. */
-export const unverifiedPublication =
-  'It claims to be published from a teacher VM, which Template Hub cannot verify';
-
 function describeClaim({ marker, inherited, legacySource }: Claim): string | undefined {
-  if (isPublished({ sourceGeneration: marker?.generation })) return unverifiedPublication;
   if (marker) return 'The notes contain a lineage marker that Template Hub cannot verify for this guest';
   if (inherited)
     return `The notes contain the lineage marker of guest ${inherited.vmid}, so this is a restored backup or a clone of that guest`;

@@ -76,10 +76,14 @@ test('a build that is cancelled before its next attempt reports the volume of th
 
   expect(await store.prisma.replicationStep.findFirst({ where: { kind: 'BUILD' } })).toMatchObject({
     phase: 'CANCELLED',
-    errorMessage: expect.stringMatching(/pvesm free \S+vm-100-disk-0/),
+    errorMessage: expect.stringMatching(/\S+vm-100-disk-0/),
   });
   expect(await listProblems(store, clock)).toContainEqual(
-    expect.objectContaining({ code: 'UNREFERENCED_VOLUMES', severity: 'ERROR' }),
+    expect.objectContaining({
+      code: 'UNREFERENCED_VOLUMES',
+      severity: 'ERROR',
+      remedy: { commands: [expect.stringMatching(/^pvesm free \S+vm-100-disk-0/)] },
+    }),
   );
 });
 

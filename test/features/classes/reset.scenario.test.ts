@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { formatCloneState, readCloneState } from '../../../src/guests/step-state.ts';
-import { addVolumeAdvice } from '../../../src/guests/volumes.ts';
+import { addLeftVolumes } from '../../../src/guests/volumes.ts';
 import { listClusterResources } from '../../../src/proxmox/endpoints/cluster-resources.ts';
 import { roles } from '../../../src/proxmox/privileges.ts';
 import { logIn, runShell } from '../../support/pveum.ts';
@@ -120,22 +120,19 @@ describe('a reset', () => {
 
   it('withdraws the cleanup commands that would delete a disk of the new guest', async () => {
     const { store, vmid, find, reset } = await openClass();
-    const stale = { node: find(1)?.node ?? '', volume: `thin:vm-${vmid}-disk-0` };
+    const stale = { clusterId, vmid, node: find(1)?.node ?? '', volume: `thin:vm-${vmid}-disk-0` };
     const others = [
       { ...stale, node: `${stale.node}0` },
-      { ...stale, volume: `thin:vm-${vmid}0-disk-0` },
+      { ...stale, vmid: vmid * 10, node: 'elsewhere', volume: `thin:vm-${vmid}0-disk-0` },
     ];
     const step = await store.prisma.replicationStep.findFirstOrThrow();
     const where = { id: step.id };
-    const state = addVolumeAdvice(readCloneState(step), [stale, ...others]);
+    const state = addLeftVolumes(readCloneState(step), [stale, ...others]);
     const data = { errorMessage: state.advice, parameters: formatCloneState(state) };
     await store.prisma.replicationStep.update({ where, data });
     await reset(1);
     const updated = await store.prisma.replicationStep.findUniqueOrThrow({ where });
-    expect(updated.errorMessage?.match(/pvesm free \S+ on \w+/g)).toEqual(
-      others.map(({ node, volume }) => `pvesm free ${volume}" on ${node}`),
-    );
-    expect(readCloneState(updated).advice).toBe(updated.errorMessage);
+    expect(readCloneState(updated).leftVolumes).toEqual(others);
   });
 
   it('is completed by the next deployment if the VMID was taken before the deletion was recorded', async () => {

@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { readLeftVolumes } from '../../../src/guests/index.ts';
 import { isIncompleteName } from '../../../src/inventory/lineage/incomplete-name.ts';
 import { listGuests, northToSouth, openSites, pick } from './support/two-sites.ts';
 
@@ -53,8 +54,11 @@ test('a transfer reports a leftover volume on the target cluster', async () => {
     const step = await open.store.prisma.replicationStep.findFirstOrThrow();
     expect(step).toMatchObject({
       phase: 'DONE',
-      errorMessage: expect.stringContaining('run "pvesm free vault:100/vm-100-disk-0.raw" on south1'),
+      errorMessage: expect.stringContaining('vault:100/vm-100-disk-0.raw'),
     });
+    expect(await readLeftVolumes(open.store.prisma, ['south'])).toMatchObject([
+      { node: 'south1', volume: 'vault:100/vm-100-disk-0.raw' },
+    ]);
   } finally {
     await open.close();
   }

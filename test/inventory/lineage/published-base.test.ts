@@ -3,12 +3,7 @@ import { planAdoption } from '../../../src/features/replication/plan/adoption.ts
 import type { Marker } from '../../../src/inventory/lineage/marker.ts';
 import { formatPublishedGeneration } from '../../../src/inventory/lineage/publication.ts';
 import type { ObservedTemplate } from '../../../src/inventory/observation.ts';
-import {
-  hashClaim,
-  proveTemplate,
-  unverifiedPublication,
-  type Claim,
-} from '../../../src/inventory/proof/rules.ts';
+import { hashClaim, proveTemplate, type Claim } from '../../../src/inventory/proof/rules.ts';
 import { reconcileTemplates } from '../../../src/inventory/record/template-changes.ts';
 import type { TemplateRow } from '../../../src/inventory/template-rows.ts';
 import { observe, template } from '../../features/replication/plan/support/observed.ts';
@@ -86,7 +81,10 @@ it("a clone of a published base is unverified, even if it has a legacy replica's
 });
 
 it('an unverified published base has its own reason, so that no remedy adopts it as an original', () => {
-  expect(proveTemplate(claim, { steps: [] })).toEqual({ basis: 'none', problem: unverifiedPublication });
+  expect(proveTemplate(claim, { steps: [] })).toMatchObject({
+    basis: 'none',
+    problemCode: 'PUBLICATION_UNVERIFIED',
+  });
 });
 
 describe('adoption', () => {

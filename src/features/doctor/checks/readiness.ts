@@ -47,6 +47,7 @@ export function findLowStorages(
     return {
       kind: 'DEGRADED',
       code: 'STORAGE_LOW',
+      cause: { type: 'storage', storage: name },
       severity: isFull ? 'ERROR' : 'WARNING',
       subject,
       title: isFull ? 'Storage full' : 'Storage almost full',

@@ -92,7 +92,8 @@ function failMigration(result: TaskResult, vmid: number, { to }: Link): never {
     failWithoutEffect(result, { missing: `guest ${vmid} was not found in target cluster ${to}` });
   const failure = describeTaskFailure(result);
   const message = `Cluster ${to} denied a request made with the link's token. ${failure.message}`;
-  throw new StepFailure('give-up', { ...failure, message });
+  // The link's token is not the account of either cluster.
+  throw new StepFailure('give-up', { ...failure, message, cause: undefined });
 }
 
 /** Resumes tracking a migration that an earlier process started without saving the task ID (UPID). */

@@ -28,6 +28,7 @@ import {
   type StepRow,
 } from '../../../jobs/index.ts';
 import type { NodeEndpoint } from '../../../lib/endpoint.ts';
+import { formatCause } from '../../../lib/reason.ts';
 import { getVersion } from '../../../proxmox/endpoints/nodes.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
@@ -228,7 +229,11 @@ async function rollBackTransfer(
       : salvageTransfer(context, step, target));
   } catch (error) {
     if (isDamaged || !(error instanceof StepFailure) || !damageCodes.includes(error.code)) throw error;
-    const because = { errorCode: error.code, errorMessage: error.message };
+    const because = {
+      errorCode: error.code,
+      errorMessage: error.message,
+      errorCause: formatCause(error.reason.cause),
+    };
     return context.journal.writeStep(step, { parameters: formatCloneState({ ...state, because }) });
   }
 }

@@ -22,7 +22,7 @@ export function compareWithOriginal(copy: PlanTemplate, original: PlanTemplate, 
   }
   if (original.integrity !== 'VERIFIED') return copy;
   const drift = compareCopy(copy.observed, copy.row, expected);
-  return { ...copy, expected, integrity: 'VERIFIED', integrityDetail: null, ...drift };
+  return { ...copy, expected, integrity: 'VERIFIED', integrityCode: null, integrityDetail: null, ...drift };
 }
 
 /**

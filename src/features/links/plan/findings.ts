@@ -23,9 +23,10 @@ export function listLinkFindings(
 ): PlanFinding[] {
   if (blocker) return [toLinkFinding(linkTo, blocker)];
   return lines.flatMap(({ sourceVmid: vmid, sourceName, status, reason, warnings, bytes }) => {
-    const report = (kind: PlanFinding['kind'], { code, message }: Reason) => ({
+    const report = (kind: PlanFinding['kind'], { code, message, cause }: Reason) => ({
       kind,
       code,
+      cause,
       message: `${sourceName} (${vmid}) to ${linkTo}: ${message}`,
       vmid,
       linkTo,
@@ -46,6 +47,6 @@ export function listLinkFindings(
 }
 
 /** Reports an error that blocks a whole link. */
-export function toLinkFinding(linkTo: string, { code, message }: Reason): PlanFinding {
-  return { kind: 'BLOCKED', code, message: `Link to ${linkTo}: ${message}`, linkTo };
+export function toLinkFinding(linkTo: string, { code, message, cause }: Reason): PlanFinding {
+  return { kind: 'BLOCKED', code, cause, message: `Link to ${linkTo}: ${message}`, linkTo };
 }

@@ -50,8 +50,15 @@ export function planLink(input: LinkPlanInput): LinkPlan {
     updates: results.flatMap(({ update }) => update ?? []),
     comparisons: results.flatMap(({ compared }) => {
       if (!compared?.expected) return [];
-      const { vmid, integrity, integrityDetail, expected, buildId } = compared;
-      return { vmid, integrity, integrityDetail, buildId, originSettings: JSON.stringify(expected) };
+      const { vmid, integrity, integrityCode, integrityDetail, expected, buildId } = compared;
+      return {
+        vmid,
+        integrity,
+        integrityCode,
+        integrityDetail,
+        buildId,
+        originSettings: JSON.stringify(expected),
+      };
     }),
   };
 }

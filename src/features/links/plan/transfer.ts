@@ -74,7 +74,8 @@ function findAccountBlocker({ link, source, target }: LinkPlanInput): Reason<Lin
   if (!lacksGuestPrivilege(target.facts, requiredTo.createGuests, { vmidRange: target.policy.vmidRange }))
     return findPrivilegeBlocker(source.facts, source.policy);
   const message = `The Proxmox account of cluster ${link.to} cannot convert the copy to a template. Grant the account its role, including ${requiredTo.createGuests}, on /vms, because a newly transferred guest does not belong to any pool`;
-  return { code: 'PRIVILEGE_MISSING', message };
+  const missing = [{ privilege: requiredTo.createGuests, path: '/vms' }];
+  return { code: 'PRIVILEGE_MISSING', message, cause: { type: 'privileges', clusterId: link.to, missing } };
 }
 
 /** Warns if an existing copy is in no pool despite the target's policy, or if a new copy cannot join the pool. */
@@ -192,7 +193,7 @@ function findPreviousRejection(step: PlannedTransfer, { rejections = [], request
   const previous = rejections.find(({ sourceVmid }) => sourceVmid === step.sourceVmid);
   if (previous === undefined || previous.basis !== step.basis || request?.retry) return undefined;
   const message = `${previous.message.replace(/\.$/, '')} (run ${previous.runId}). The transfer is not retried until the template, the link or the token's privileges change. To retry now, run: template-hub replicate run --retry --cluster ${link.from} --vmid ${step.sourceVmid}`;
-  return { code: 'PREVIOUSLY_REJECTED', message } as const;
+  return { code: 'PREVIOUSLY_REJECTED', message, cause: previous.cause } as const;
 }
 
 /** Reserves temporary space in the source cluster and permanent space in the target cluster. */
@@ -211,7 +212,10 @@ function reserveSpace(
     // The target cluster may have a storage with the same key as the source.
     .map((use) => ({ ...use, from: `${input.link.from}: ${use.from}` }));
   const targetSpace = ledgers.target.reserve({ permanent, temporary: [] });
-  if ('reason' in targetSpace)
-    return { reason: { ...targetSpace.reason, message: `${input.link.to}: ${targetSpace.reason.message}` } };
+  if ('reason' in targetSpace) {
+    const { code, message, cause } = targetSpace.reason;
+    const clusterId = input.link.to;
+    return { reason: { code, message: `${clusterId}: ${message}`, cause: cause && { ...cause, clusterId } } };
+  }
   return { warnings: [...sourceSpace.warnings, ...targetSpace.warnings] };
 }

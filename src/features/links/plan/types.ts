@@ -40,6 +40,7 @@ export interface RejectedTransfer {
   sourceVmid: number;
   runId: number;
   message: string;
+  cause?: Reason['cause'];
   /** A digest of the planning inputs. The transfer is retried if the digest changes. */
   basis: string;
 }

@@ -1,4 +1,3 @@
-import { acceptedBaseline } from '../../../inventory/drift.ts';
 import { formatOriginalToken, stripReplicaSuffix } from '../../../inventory/lineage/adoption.ts';
 import { registeredToken, unknownGeneration, type Marker } from '../../../inventory/lineage/marker.ts';
 import { isPublished } from '../../../inventory/lineage/publication.ts';
@@ -24,7 +23,7 @@ export interface Adoption {
   marker?: Marker | null;
 }
 
-const verified = { integrity: 'VERIFIED', integrityDetail: null } as const;
+const verified = { integrity: 'VERIFIED', integrityCode: null, integrityDetail: null } as const;
 
 /** Decides how to adopt a template. @throws {JobError} `ADOPTION_NOT_POSSIBLE` or `CONFIRMATION_NEEDED` */
 export function planAdoption(input: AdoptionInput): Adoption {
@@ -58,7 +57,7 @@ export function planAdoption(input: AdoptionInput): Adoption {
   if (integrity === 'UNVERIFIED')
     return asOriginal ? { columns: verified, marker: null } : acceptClaim(input);
   if (asOriginal) return replaceOriginal(input);
-  if (integrity === 'MODIFIED') return { columns: { settingsBaseline: acceptedBaseline } };
+  if (integrity === 'MODIFIED') return { columns: { editDecision: 'ACCEPTING' } };
   return rejectAdoption(
     row,
     'The template is neither unverified nor modified, so there is nothing to accept. To replace a lost original, adopt the template as an original.',

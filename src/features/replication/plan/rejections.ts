@@ -32,6 +32,7 @@ export function findRejectionBlocker(
   const { runId, message, sourceVmid, targetNode } = rejection;
   return {
     code: 'PREVIOUSLY_REJECTED',
+    cause: rejection.cause,
     message: `${message.replace(/\.$/, '')} (run ${runId}). The copy will be retried when the template, policy, privileges or storages change. To retry now, run: template-hub replicate run --retry --vmid ${sourceVmid} --node ${targetNode}`,
   };
 }

@@ -237,6 +237,7 @@ export interface PastRejection {
   runId: number;
   code: string;
   message: string;
+  cause?: Reason['cause'];
   /** The planning inputs, serialized by `formatBasis`. */
   basis: string;
 }

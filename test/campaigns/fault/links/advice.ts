@@ -1,3 +1,4 @@
+import { readLeftVolumes } from '../../../../src/guests/index.ts';
 import type { SimulatorState } from '../../../../src/simulator/state.ts';
 import type { Store } from '../../../../src/store/store.ts';
 import { cleanupCommandPattern, runCommand, type Administration } from '../support/administrator.ts';
@@ -16,7 +17,19 @@ export async function readAdvice({ prisma }: Store, { clusters }: SimulatorState
   const steps = await prisma.replicationStep.findMany({
     where: { phase: { in: ['DONE', 'FAILED', 'CANCELLED'] } },
   });
-  const fresh = steps.flatMap(({ errorMessage }) => parse(errorMessage)).filter(stillApplies);
+  const left = await readLeftVolumes(
+    prisma,
+    clusters.map(({ id }) => id),
+  );
+  const fresh = [
+    ...steps.flatMap(({ errorMessage }) => parse(errorMessage)),
+    ...left.map(({ clusterId, node, volume, vmid }) => ({
+      cluster: clusterId,
+      node,
+      command: `pvesm free ${volume}`,
+      vmid,
+    })),
+  ].filter(stillApplies);
   return [...leftovers.flatMap(({ reason }) => parse(reason)), ...fresh];
 
   function parse(text: string | null): Advice[] {
@@ -32,7 +45,7 @@ export async function readAdvice({ prisma }: Store, { clusters }: SimulatorState
   /** Checks whether a command still applies, because the messages of finished steps are never updated. */
   function stillApplies({ cluster, vmid, command }: Advice): boolean {
     const { guests = [], volumes = [] } = clusters.find(({ id }) => id === cluster) ?? {};
-    if (command.startsWith('pvesm')) return volumes.some(({ volid }) => command.endsWith(` ${volid}`));
+    if (/^pves[hm] /.test(command)) return volumes.some(({ volid }) => command.endsWith(` ${volid}`));
     return guests.some((guest) => guest.vmid === vmid && guest.lock !== undefined);
   }
 }

@@ -1,3 +1,4 @@
+import { readLeftVolumes } from '../../../../src/guests/index.ts';
 import type { ControlStepInput } from '../../../../src/simulator/control/schema.ts';
 import type { SimulatorState } from '../../../../src/simulator/state.ts';
 import type { Store } from '../../../../src/store/store.ts';
@@ -16,11 +17,13 @@ export interface Administration extends ClusterAccess {
 }
 
 /**
- * Runs the cleanup commands that finished steps recommend: `qm unlock`, `qm destroy` and `pvesm free`. A
+ * Runs the cleanup commands that the status and finished steps recommend: `qm unlock`, `qm destroy` and `pvesm free`. A
  * command has no effect if its guest or volume no longer exists.
  */
 export async function followAdvice(administration: Administration): Promise<void> {
   const { store } = administration;
+  for (const { volume, node } of await readLeftVolumes(store.prisma, [administration.cluster]))
+    await freeVolume(administration, volume, node);
   const steps = await store.prisma.replicationStep.findMany();
   for (const { kind, vmid, phase, errorMessage } of steps) {
     if (phase !== 'DONE' && phase !== 'FAILED' && phase !== 'CANCELLED') continue;
@@ -28,7 +31,7 @@ export async function followAdvice(administration: Administration): Promise<void
     const mayHaveClone = kind === 'BUILD' && phase === 'FAILED' && vmid !== null;
     for (const [, command = '', node = ''] of (errorMessage ?? '').matchAll(cleanupCommandPattern)) {
       // A command for another VMID comes from an earlier step, and that VMID may have been reused since.
-      if (command.startsWith('pvesm') || isAbout(command, vmid) || mayHaveClone)
+      if (command.startsWith('pvesh') || isAbout(command, vmid) || mayHaveClone)
         await runCommand(administration, command, node);
     }
   }
@@ -39,7 +42,7 @@ function isAbout(command: string, vmid: number | null): boolean {
 }
 
 /**
- * Simulates the check for a lock, `qm unlock`, `qm destroy`, their `pct` equivalents and `pvesm free`. Commands may be joined by
+ * Simulates the checks for a lock and a free VMID, `qm unlock`, `qm destroy`, their `pct` equivalents and `pvesm free`. Commands may be joined by
  * `&&`.
  */
 export async function runCommand(
@@ -50,7 +53,9 @@ export async function runCommand(
   for (const part of command.split(' && ')) {
     const [tool, verb, target = ''] = part.split(' ');
     if (tool === 'pvesm' && verb === 'free') await freeVolume(administration, target, node);
-    else if (verb === 'config') {
+    else if (part.startsWith('pvesh get /cluster/nextid --vmid ')) {
+      if (findGuest(administration, Number(part.split(' ').at(-1)))) return;
+    } else if (verb === 'config') {
       const lock = findGuest(administration, Number(target))?.lock;
       if (!part.endsWith(` | grep -qx 'lock: ${lock}'`)) return;
     } else if (verb === 'unlock') await changeGuest(administration, Number(target), { unlock: true });

@@ -93,7 +93,7 @@ test('a replica that replaces its original keeps the build, and thus its promoti
 
 test('an unverified template that is adopted as an original loses the markers of its build', () => {
   expect(adopt({ asOriginal: true }, gone)).toEqual({
-    columns: { integrity: 'VERIFIED', integrityDetail: null },
+    columns: { integrity: 'VERIFIED', integrityCode: null, integrityDetail: null },
     marker: null,
   });
 });
