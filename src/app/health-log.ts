@@ -69,7 +69,7 @@ export class HealthLog {
   #onRun({ id, kind, clusterId, family, status, outcome, errorCode }: RunRow): void {
     if (status !== 'FINISHED' || outcome === 'CANCELLED') return;
     if (outcome === 'FAILED' && clusterErrorCodes.has(errorCode ?? '')) return;
-    const code = outcome === 'SUCCEEDED' ? undefined : (errorCode ?? outcome ?? 'FAILED');
+    const code = outcome === 'FAILED' || outcome === 'PARTIAL' ? (errorCode ?? outcome) : undefined;
     if (kind === 'BUILD') {
       // A successful check proves nothing about replication or other families, so each family is tracked separately.
       const subject =

@@ -86,7 +86,7 @@ export interface RunHandler {
   retry?(run: RunRow, trigger: ManualTrigger): Promise<RunRow>;
   /** Throws if the run's steps must not move to a new run. Returns the new run's idempotency key, if any. */
   checkRetry?(database: Database, run: RunRow): Promise<string | undefined>;
-  /** Describes the required work that a successful run could not plan. It becomes the run's error. */
+  /** Describes the required work that a run without failures could not plan. The run is then BLOCKED, with this error. */
   findBlocked?(database: Database, run: RunRow): Promise<PlanFailure | undefined>;
   /** Called inside the transaction that marks the run as finished. Must be idempotent. */
   onFinished?(database: Database, run: RunRow): Promise<void>;

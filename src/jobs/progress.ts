@@ -33,7 +33,7 @@ export type CountedRun = Pick<
  * finished. The result is capped at 99 until the run finishes.
  */
 export function measureRun(run: CountedRun): number {
-  if (run.outcome === 'SUCCEEDED') return 100;
+  if (run.outcome === 'SUCCEEDED' || run.outcome === 'BLOCKED') return 100;
   const { stepsTotal, stepsDone } = run;
   const bySteps = stepsTotal > 0 ? Math.floor((stepsDone * 1000) / stepsTotal) / 10 : undefined;
   const percent = measureShare(run) ?? bySteps ?? (run.status === 'FINISHED' ? 100 : 0);

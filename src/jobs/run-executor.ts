@@ -113,6 +113,7 @@ async function finish(context: RunContext, run: RunRow): Promise<RunRow> {
   const failed = steps.find(({ phase }) => phase === 'FAILED');
   const handler = engine.handlers.runs[run.kind];
   const blocked = outcome === 'SUCCEEDED' ? await handler.findBlocked?.(engine.store.prisma, run) : undefined;
+  if (blocked) outcome = 'BLOCKED';
   const reason = {
     errorCode: failed?.errorCode ?? blocked?.code ?? errorCode,
     errorMessage: failed?.errorMessage ?? blocked?.message ?? errorMessage,

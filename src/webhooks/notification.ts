@@ -52,7 +52,7 @@ const eventDescriptions: Readonly<Record<HubEventKind, (event: HubEvent) => Noti
   CLUSTER_AUTH_FAILED: (event) => describeCluster(event, 'rejected the credentials'),
   CLUSTER_RECOVERED: (event) => describeCluster(event, 'is reachable again'),
   RUN_FINISHED: (event) => {
-    const phrase = event.code === 'COPIES_BLOCKED' ? 'could not make all required copies' : 'succeeded';
+    const phrase = event.outcome === 'BLOCKED' ? 'could not make all required copies' : 'succeeded';
     return describeRun(event, event.outcome === 'CANCELLED' ? 'was cancelled' : phrase);
   },
   RUN_FAILED: (event) => describeRun(event, event.outcome === 'PARTIAL' ? 'partially failed' : 'failed'),

@@ -27,7 +27,8 @@ interface Failure {
   readonly state: 'WARNING' | 'ERROR';
   readonly problem: object;
   /** Whether the first run afterwards is announced with blocked copies. */
-  readonly blocksCopies?: boolean;
+  /** The error code of the run, if its outcome is BLOCKED. */
+  readonly blockedBy?: 'COPIES_BLOCKED' | 'NODE_OFFLINE';
   /** The fix outside Template Hub, if no remedy can apply it. */
   repair?(lab: Lab): Promise<unknown>;
 }
@@ -55,7 +56,7 @@ const failures: Failure[] = [
     lookup: ['debian@stable', false],
     state: 'ERROR',
     problem: { code: 'MODIFIED', nodes: ['pve2'], remedy: { action: expect.anything() } },
-    blocksCopies: true,
+    blockedBy: 'COPIES_BLOCKED',
   },
   {
     name: 'a full storage',
@@ -67,7 +68,7 @@ const failures: Failure[] = [
     lookup: ['web', false],
     state: 'ERROR',
     problem: { code: 'STORAGE_LOW', nodes: ['pve2'], remedy: { commands: ['pvesm list local-lvm'] } },
-    blocksCopies: true,
+    blockedBy: 'COPIES_BLOCKED',
     repair: endFaults,
   },
   {
@@ -79,7 +80,7 @@ const failures: Failure[] = [
     lookup: ['debian@stable', true],
     state: 'WARNING',
     problem: { code: 'NODE_OFFLINE', nodes: ['pve2'] },
-    blocksCopies: true,
+    blockedBy: 'NODE_OFFLINE',
     repair: endFaults,
   },
   {
@@ -148,7 +149,11 @@ test.each(failures)('$name: announced once, resolved by its remedy', async (fail
   );
 
   await failure.cause(lab);
-  await lab.run();
+  const run = await lab.run();
+  if (failure.blockedBy) {
+    expect(run.code).toBe(failure.blockedBy === 'NODE_OFFLINE' ? 0 : 1);
+    expect(run.stdout).not.toContain('nothing to do');
+  }
   const problems = await observe();
   const [name, succeeds] = failure.lookup;
   expect((await lab.resolve(name, 'pve2')) !== null).toBe(succeeds);
@@ -156,10 +161,10 @@ test.each(failures)('$name: announced once, resolved by its remedy', async (fail
   expect(problems, JSON.stringify(problems, null, 1)).toMatchObject([failure.problem]);
   const [problem] = problems;
   expect(problems.flatMap(({ remedy }) => remedy?.commands ?? []).join()).not.toContain('--retry');
-  const blocked = received('RUN_FINISHED').filter(({ code }) => code === 'COPIES_BLOCKED');
-  expect(blocked).toHaveLength(failure.blocksCopies ? 1 : 0);
+  const blocked = received('RUN_FINISHED').filter(({ outcome }) => outcome === 'BLOCKED');
+  expect(blocked.map(({ code }) => code)).toEqual(failure.blockedBy ? [failure.blockedBy] : []);
   const { stdout: lastRun } = await lab.hub('replicate', 'status', '--limit', '1');
-  expect(lastRun.includes('copies blocked')).toBe(failure.blocksCopies ?? false);
+  expect(lastRun.includes('blocked')).toBe(failure.blockedBy !== undefined);
   await observe();
   const keys = problems.map(({ key }) => key).sort();
   expect(listKeys('PROBLEM_OPENED')).toEqual(keys);
@@ -181,14 +186,18 @@ test('a transfer into a full storage is no problem of its own', async () => {
   await lab.add(9001, 'web');
   await lab.hub('scan');
   const run = await lab.run('--cluster', 'lab');
-  expect(run).toMatchObject({ code: 0, stdout: expect.stringContaining('pvesm list local-lvm') });
+  expect(run).toMatchObject({ code: 1, stdout: expect.stringContaining('pvesm list local-lvm') });
   expect((await lab.hub('link', 'plan', '--json')).stdout).toContain('NO_SPACE');
   const { stdout } = await lab.hub('status');
   expect(stdout.match(/(?<=Key: )\S+/g)).toEqual(['edge/storage-local-lvm/STORAGE_LOW']);
 });
 
 const deliverySchema = z.object({
-  data: z.object({ code: z.string().nullable(), problem: z.object({ key: z.string() }).optional() }),
+  data: z.object({
+    code: z.string().nullable(),
+    outcome: z.string().nullish(),
+    problem: z.object({ key: z.string() }).optional(),
+  }),
 });
 
 /** Executes the problem's mutation or, if it has none, its commands. */

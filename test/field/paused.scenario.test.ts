@@ -50,11 +50,11 @@ describe('on a paused cluster', () => {
 });
 
 describe('a run without steps', () => {
-  it('reports that there was nothing to do', async () => {
+  it('exits with 0 if its copies only wait for an offline node', async () => {
     const { code, stdout } = await scenario.hub('replicate', 'run');
     expect(code).toBe(0);
     expect(stdout).toMatch(
-      /^Run \d on lab had nothing to do\.\nlab: 1 blocked\n! blocked: debian-12 \(9000\) on pve3: .*offline$/m,
+      /^Run \d on lab could not make the required copies\.\nlab: 1 blocked\n! blocked: debian-12 \(9000\) on pve3: .*offline$/m,
     );
   });
 });

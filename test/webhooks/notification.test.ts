@@ -137,11 +137,11 @@ test.each([
 );
 
 test.each([
-  [null, true],
-  ['COPIES_BLOCKED', false],
-])('a finished run with the code %s is announced as a success: %s', async (code, isSuccess) => {
+  ['SUCCEEDED', true],
+  ['BLOCKED', false],
+] as const)('a run with the outcome %s is announced as a success: %s', async (outcome, isSuccess) => {
   await outbox.service.create({ url: receiver.url, secret, format: 'NTFY', events: ['RUN_FINISHED'] });
-  const run = { clusterId: 'lab', runId: 16, outcome: 'SUCCEEDED', code } as const;
+  const run = { clusterId: 'lab', runId: 16, outcome };
   await outbox.store.prisma.hubEvent.create({
     data: { at: new Date(outbox.clock.now()), kind: 'RUN_FINISHED', ...run },
   });

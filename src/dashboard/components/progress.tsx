@@ -156,6 +156,5 @@ export function foundNoNewImage(run: Pick<RunRow, 'family' | 'outcome' | 'stepsT
 /** Renders a badge with the outcome of a finished run or the status of an active run. */
 export function RunState({ run }: { run: RunRow }) {
   if (foundNoNewImage(run)) return <span class="tag good">No new image</span>;
-  if (run.errorCode === 'COPIES_BLOCKED') return <StateTag state={run.errorCode} color="warn" />;
   return <StateTag state={run.outcome ?? run.status} />;
 }

@@ -4,7 +4,7 @@ import { formatEnum } from '../texts/format.ts';
 const colors: Readonly<Record<string, readonly string[]>> = {
   good: ['DELIVERED', 'DONE', 'ONLINE', 'PRESENT', 'READY', 'SUCCEEDED'],
   busy: ['BUILDING', 'REPLICATING', 'RUNNING', 'STARTED'],
-  warn: ['DEGRADED', 'GONE', 'MISSING', 'ORPHANED', 'OUTDATED', 'PARTIAL'],
+  warn: ['BLOCKED', 'DEGRADED', 'GONE', 'MISSING', 'ORPHANED', 'OUTDATED', 'PARTIAL'],
   bad: ['DENIED', 'FAILED', 'OFFLINE', 'REVOKED', 'UNREACHABLE'],
 };
 

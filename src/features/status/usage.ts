@@ -41,6 +41,7 @@ export interface RunTotals {
   readonly hour: Date;
   bytesCopied: bigint;
   succeeded: number;
+  blocked: number;
   /** The number of failed runs, including runs in which only some steps failed. */
   failed: number;
   cancelled: number;
@@ -50,6 +51,7 @@ const hourMs = 3_600_000;
 const maxHours = 31 * 24;
 const counters = {
   SUCCEEDED: 'succeeded',
+  BLOCKED: 'blocked',
   PARTIAL: 'failed',
   FAILED: 'failed',
   CANCELLED: 'cancelled',
@@ -79,6 +81,7 @@ export async function readRunHistory({ prisma }: Store, since: Date): Promise<Ru
       hour: new Date(hour),
       bytesCopied: 0n,
       succeeded: 0,
+      blocked: 0,
       failed: 0,
       cancelled: 0,
     };

@@ -87,8 +87,9 @@ export const RunStatus = defineEnum<stored.RunStatus>('RunStatus', {
 export const RunOutcome = defineEnum<stored.RunOutcome>('RunOutcome', {
   description: 'How a finished run ended.',
   values: {
-    SUCCEEDED:
-      'All steps succeeded. If required copies could not be planned, `errorCode` is `COPIES_BLOCKED`.',
+    SUCCEEDED: 'All steps succeeded, and no required copy is blocked.',
+    BLOCKED:
+      'No step failed, but required copies could not be made. `errorCode` is `NODE_OFFLINE` if they only wait for offline nodes, and otherwise `COPIES_BLOCKED`.',
     PARTIAL: 'Some steps succeeded, but others failed or could not be planned because a read failed.',
     FAILED: 'No step succeeded.',
     CANCELLED: 'The run was cancelled.',

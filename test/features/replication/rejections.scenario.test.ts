@@ -59,8 +59,8 @@ describe('a migration that fails with an unrecognized error', () => {
     const { lab, server } = await open();
     await breakMigrations(lab, unknownError);
     expect(await startupRun(lab, server)).toMatchObject({ outcome: 'FAILED' });
-    expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 0 });
-    expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 0 });
+    expect(await runOnce(lab, server)).toMatchObject({ outcome: 'BLOCKED', stepsTotal: 0 });
+    expect(await runOnce(lab, server)).toMatchObject({ outcome: 'BLOCKED', stepsTotal: 0 });
     expect(counts(lab)).toEqual({ clones: 1, migrations: 1 });
     const line = await planLine(lab, server);
     expect(line).toMatchObject({ state: 'FAILED', reasonCode: 'PREVIOUSLY_REJECTED' });
@@ -187,7 +187,7 @@ test('a node in maintenance mode receives replicas only after the maintenance en
   environment = await createTestEnvironment({ world });
   const server = environment.boot();
   expect(await planLine(environment, server)).toMatchObject({ reasonCode: 'NODE_IN_MAINTENANCE' });
-  expect(await startupRun(environment, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 0 });
+  expect(await startupRun(environment, server)).toMatchObject({ outcome: 'BLOCKED', stepsTotal: 0 });
   await environment.simulator.control({
     do: 'set-node',
     cluster: clusterId,

@@ -39,10 +39,11 @@ test('the run history counts partially successful runs as failed', async () => {
       { ...run, finishedAt: at(40), outcome: 'SUCCEEDED' },
       { ...run, finishedAt: at(89), outcome: 'PARTIAL', stepsTotal: 2, bytesDone: 2 },
       { ...run, finishedAt: at(90), outcome: 'FAILED' },
+      { ...run, finishedAt: at(91), outcome: 'BLOCKED' },
     ],
   });
   expect(await readRunHistory(store, at(30))).toEqual([
-    { clusterId, hour: at(30), bytesCopied: 7n, succeeded: 1, failed: 1, cancelled: 0 },
-    { clusterId, hour: at(90), bytesCopied: 0n, succeeded: 0, failed: 1, cancelled: 0 },
+    { clusterId, hour: at(30), bytesCopied: 7n, succeeded: 1, blocked: 0, failed: 1, cancelled: 0 },
+    { clusterId, hour: at(90), bytesCopied: 0n, succeeded: 0, blocked: 1, failed: 1, cancelled: 0 },
   ]);
 });

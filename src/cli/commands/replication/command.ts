@@ -12,7 +12,6 @@ import { fetchRun, listRuns, describeRunDetails, describeRuns, type RunView } fr
 import {
   addWatchOptions,
   followReplication,
-  isIdle,
   assertRunsSucceeded,
   printRuns,
   requestRuns,
@@ -68,7 +67,7 @@ async function startRun(options: RunOptions, context: CliContext): Promise<void>
       const finished = await followReplication(api, queued, { options, context });
       // A plan explains why a run copied nothing. A requested VMID or node may exist in only one cluster, so all
       // clusters are planned together.
-      const needsPlans = !options.json && finished.some(isIdle);
+      const needsPlans = !options.json && finished.some(copiedNothing);
       return { runs: finished, plans: needsPlans ? await fetchPlans(api, request) : [] };
     },
   );
@@ -83,22 +82,27 @@ async function startRun(options: RunOptions, context: CliContext): Promise<void>
   assertRunsSucceeded(runs);
 }
 
+/** Returns whether a run ended without steps and without a failure. */
+function copiedNothing({ outcome, stepsTotal }: RunView): boolean {
+  return stepsTotal === 0 && (outcome === 'SUCCEEDED' || outcome === 'BLOCKED');
+}
+
 /** Formats finished runs and the problems that remain. */
 function describeResults(
   runs: readonly RunView[],
   plans: readonly PlanView[],
   problems: readonly ProblemView[],
 ): Block[] {
-  const busy = runs.filter((run) => !isIdle(run));
+  const busy = runs.filter((run) => !copiedNothing(run));
   const idle = runs
     .filter(({ clusterId }) => !busy.some((run) => run.clusterId === clusterId))
-    .flatMap(({ databaseId, clusterId }) => [
-      `Run ${databaseId} on ${clusterId} had nothing to do.`,
+    .flatMap(({ databaseId, clusterId, outcome }) => [
+      `Run ${databaseId} on ${clusterId} ${outcome === 'BLOCKED' ? 'could not make the required copies' : 'had nothing to do'}.`,
       ...plans.filter((plan) => plan.clusterId === clusterId).flatMap((plan) => describePlan(plan, problems)),
     ]);
   const remaining = new Set(busy.flatMap(({ clusterId }) => selectProblems(problems, clusterId)));
   // The cause of a blocked transfer may be in the target cluster.
-  if (runs.some(({ errorCode }) => errorCode === 'COPIES_BLOCKED'))
+  if (runs.some(({ outcome }) => outcome === 'BLOCKED'))
     for (const problem of problems)
       if (problem.clusterId && runs.every((run) => run.clusterId !== problem.clusterId))
         remaining.add(problem);

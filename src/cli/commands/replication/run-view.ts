@@ -140,7 +140,7 @@ function runRow(run: RunView): Cell[] {
     run.clusterId,
     run.family === null ? formatEnum(run.kind) : `${formatEnum(run.kind)} ${run.family}`,
     formatEnum(run.trigger),
-    run.errorCode === 'COPIES_BLOCKED' ? styled('yellow', 'copies blocked') : state,
+    state,
     `${run.stepsDone}/${run.stepsTotal}`,
     run.stepsFailed || null,
     run.bytesDone > 0n ? formatBytes(run.bytesDone) : null,
@@ -161,7 +161,7 @@ export function describeRunDetails(run: RunDetails): Block[] {
     ]),
     ...(run.kind === 'BUILD' ? [] : [`${pluralize(run.steps.length, 'step')}, ${formatBytes(bytes)} copied`]),
     ...describeFailures(run.steps),
-    ...(run.outcome === 'SUCCEEDED' ? describeRunError(run) : []),
+    ...(run.outcome === 'BLOCKED' ? describeRunError(run) : []),
   ];
 }
 

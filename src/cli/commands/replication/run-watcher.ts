@@ -201,9 +201,11 @@ export function printRuns(runs: readonly RunView[], { options, context }: WatchI
   else writeBlocks(context, describeRuns(runs));
 }
 
-/** Throws `RUN_NOT_SUCCEEDED` unless every run succeeded. */
+/** Throws `RUN_NOT_SUCCEEDED` unless every run succeeded or left only copies that wait for offline nodes. */
 export function assertRunsSucceeded(runs: readonly RunView[]): void {
-  const unsuccessful = runs.filter((run) => run.outcome !== 'SUCCEEDED');
+  const unsuccessful = runs.filter(({ outcome, errorCode }) =>
+    outcome === 'BLOCKED' ? errorCode !== 'NODE_OFFLINE' : outcome !== 'SUCCEEDED',
+  );
   if (unsuccessful.length === 0) return;
   throw new CommandFailed('RUN_NOT_SUCCEEDED', unsuccessful.map(describeUnsuccessfulRun).join('\n'));
 }

@@ -72,6 +72,7 @@ const periodLabels = { day: '24 h', week: '7 d', month: '30 d' };
 const figureLabels = {
   bytesCopied: 'Finished',
   succeeded: 'Completed',
+  blocked: 'Blocked',
   failed: 'Failed',
   cancelled: 'Cancelled',
 };
@@ -117,6 +118,7 @@ export function ThroughputCard() {
                 labels={labels}
                 series={[
                   toSeries('succeeded', 'good'),
+                  toSeries('blocked', 'warn'),
                   toSeries('failed', 'bad'),
                   toSeries('cancelled', 'cancelled'),
                 ]}

@@ -7,6 +7,7 @@ export const historyDocument = graphql(`
       hour
       bytesCopied
       succeeded
+      blocked
       failed
       cancelled
     }

@@ -121,7 +121,10 @@ function findFailedRead(
   ].find(({ failure }) => failure)?.failure;
 }
 
-/** Summarizes the requested copies and transfers that are blocked, so that the run is not shown as a success. */
+/**
+ * Summarizes the requested copies and transfers that are blocked. The code is `NODE_OFFLINE` if all of them only
+ * wait for a node, and otherwise `COPIES_BLOCKED`.
+ */
 async function findBlockedCopies(database: Database, run: RunRow): Promise<PlanFailure | undefined> {
   const { clusterId } = run;
   const request = readManualRequest(run);
@@ -132,10 +135,13 @@ async function findBlockedCopies(database: Database, run: RunRow): Promise<PlanF
   );
   const reasons = originals.flatMap(({ original, nodes }) =>
     nodes.flatMap((records) => {
-      const { node, status, reason } = computePlacement(records.node, records);
+      const { node, status, reason, reasonCode } = computePlacement(records.node, records);
       const isBlocked = status === 'BLOCKED' || status === 'FAILED' || records.decision?.status === 'BLOCKED';
       return isBlocked && isRequested(request, { source: original, node })
-        ? `${original.name} on ${node}: ${reason ?? status}`
+        ? {
+            isWaiting: reasonCode === 'NODE_OFFLINE',
+            text: `${original.name} on ${node}: ${reason ?? status}`,
+          }
         : [];
     }),
   );
@@ -144,13 +150,14 @@ async function findBlockedCopies(database: Database, run: RunRow): Promise<PlanF
     select: { planFindings: true },
   });
   // The run's readers may have no access to the target cluster, so it is not named.
-  for (const { kind, linkTo } of coversCluster(request) ? parsePlanFindings(planFindings) : [])
+  for (const { kind, linkTo, code } of coversCluster(request) ? parsePlanFindings(planFindings) : [])
     if (linkTo !== undefined && (kind === 'BLOCKED' || kind === 'FAILED'))
-      reasons.push('A transfer to another cluster is blocked');
-  if (reasons.length === 0) return undefined;
+      reasons.push({ isWaiting: code === 'NODE_OFFLINE', text: 'A transfer to another cluster is blocked' });
+  const first = reasons.find(({ isWaiting }) => !isWaiting) ?? reasons[0];
+  if (first === undefined) return undefined;
   return {
-    code: 'COPIES_BLOCKED',
-    message: `${reasons[0]}${reasons.length > 1 ? ` (and ${reasons.length - 1} more)` : ''}`,
+    code: first.isWaiting ? 'NODE_OFFLINE' : 'COPIES_BLOCKED',
+    message: `${first.text}${reasons.length > 1 ? ` (and ${reasons.length - 1} more)` : ''}`,
   };
 }
 

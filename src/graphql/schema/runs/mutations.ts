@@ -25,7 +25,8 @@ defineMutation('cancelReplicationRun', {
 defineMutation('retryReplicationRun', {
   type: RetryPayload,
   args: inputArgument(RetryReplicationRunInput, 'The run to retry.'),
-  description: 'Starts a new run that retries the failed and cancelled steps of a finished run.',
+  description:
+    'Starts a new run that retries the failed and cancelled steps and the blocked copies of a finished run.',
   run: ({ input }, context) =>
     requireService(context, 'replicator').retry(parseId('ReplicationRun', input.id), context.trigger),
 });

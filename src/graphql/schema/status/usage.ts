@@ -39,6 +39,7 @@ const RunTotalsRef = builder.objectRef<RunTotals>('RunTotals').implement({
       description: 'Number of bytes copied by the runs that finished in this interval.',
     }),
     succeeded: t.exposeInt('succeeded', { description: 'Number of successful runs with at least one step.' }),
+    blocked: t.exposeInt('blocked', { description: 'Number of runs that left required copies blocked.' }),
     failed: t.exposeInt('failed', { description: 'Number of runs that failed completely or partially.' }),
     cancelled: t.exposeInt('cancelled', { description: 'Number of cancelled runs.' }),
   }),
