@@ -12,7 +12,7 @@ export function createRecord(problem: Problem, since: Date): ProblemRecord {
   const { key, clusterId, severity, nodes, code, subject, title, message, remedy } = problem;
   const details = JSON.stringify({ code, subject, title, message, commands: remedy?.commands ?? [] });
   const state = { announced: false, announceAt: null, acknowledged: false, acknowledgedUntil: null };
-  return { key, clusterId, since, severity, nodes: nodes.join(','), details, ...state };
+  return { key, clusterId, since, severity, nodes: nodes.join(','), details, cleared: false, ...state };
 }
 
 export function listNodes({ nodes }: ProblemRecord): string[] {
@@ -41,7 +41,7 @@ export interface Uncertainty {
 }
 
 export interface Transition {
-  /** The next state. Undefined if the problem is over. */
+  /** The next state. Undefined if there is nothing left to remember. */
   readonly record: ProblemRecord | undefined;
   readonly event?: 'PROBLEM_OPENED' | 'PROBLEM_RESOLVED';
 }
@@ -49,28 +49,34 @@ export interface Transition {
 /**
  * Decides the next state of one problem. It is announced after `announceDelayMs`, and again only if it gets worse
  * or its acknowledgement ends. An announced problem is reported as resolved even if it was acknowledged since.
+ * An acknowledgement with a date covers the acknowledged severity and nodes until then, even after the problem has
+ * improved or cleared.
  *
  * @param problem - Undefined if the problem is no longer listed.
  */
 export function decideTransition(
-  record: ProblemRecord,
+  previous: ProblemRecord,
   problem: Problem | undefined,
   { now, isUnreachable, isBusy, offlineNodes }: Uncertainty & { readonly now: number },
 ): Transition {
+  const record =
+    problem && previous.cleared ? { ...previous, cleared: false, since: new Date(now) } : previous;
+  const isDated = record.acknowledged && now < (record.acknowledgedUntil?.getTime() ?? now);
   const known = listNodes(record);
   const isHidden = (node: string) => isUnreachable || isBusy || offlineNodes.includes(node);
   const isUncertain = isUnreachable || isBusy || (known.length > 0 && known.every(isHidden));
   if (problem === undefined || problem.severity === 'INFO') {
     if (isUncertain && (record.announced || record.acknowledged || record.announceAt)) return { record };
-    const isDemoted = problem && record.severity !== 'INFO';
-    const next = isDemoted
-      ? createRecord(problem, record.since)
-      : problem && { ...record, announced: false, announceAt: null };
+    const isKept = isDated || (problem !== undefined && record.severity === 'INFO');
+    const next = isKept
+      ? { ...record, announced: false, announceAt: null, cleared: problem === undefined }
+      : problem && createRecord(problem, record.since);
     return record.announced ? { record: next, event: 'PROBLEM_RESOLVED' } : { record: next };
   }
   const isKnown = record.acknowledged
     ? isAcknowledged(problem, record, now)
     : record.announced && !isWorse(problem, record);
+  if (isKnown && isDated) return { record: { ...record, announceAt: null } };
   if (isKnown) {
     // Forget what has improved, so that a relapse counts as worse.
     const nodes = known.filter((node) => problem.nodes.includes(node) || isHidden(node)).join(',');

@@ -3,6 +3,7 @@ import {
   createRecord,
   decideTransition,
   isAcknowledged,
+  type Transition,
   type Uncertainty,
 } from '../../../src/features/status/transitions.ts';
 import { createProblem, type Problem } from '../../../src/lib/problem.ts';
@@ -70,9 +71,34 @@ test.each<[string, Observation[], string[]]>([
   ['becomes more severe', [[1, error], [6, error], [20, error]], ['6 OPENED']],
   ['spreads', [[1, ab], [6, ab], [20, ab]], ['6 OPENED']],
   ['outlasts the date', [[60, a], [65, a], [90, a]], ['65 OPENED']],
-  ['recurs', [[1, gone], [2, a], [7, a]], ['7 OPENED']],
+  ['recurs', [[1, gone], [2, a], [7, a], [8, info], [9, a], [20, a]], []],
+  ['recurs more severely', [[1, gone], [2, error], [7, error]], ['7 OPENED']],
+  ['recurs after the date', [[1, gone], [60, gone], [61, a], [66, a]], ['66 OPENED']],
+  ['recurs and outlasts the date', [[1, gone], [2, a], [60, a], [65, a]], ['65 OPENED']],
 ])('an acknowledged problem that %s', (_, observations, events) => {
   expect(listEvents(observations, acknowledged)).toEqual(events);
+});
+
+test.each([
+  [null, ['7 OPENED']],
+  [acknowledged.acknowledgedUntil, []],
+])('only an acknowledgement with a date covers a relapse (%s)', (acknowledgedUntil, events) => {
+  const record = { ...acknowledged, nodes: 'a,b', acknowledgedUntil };
+  for (const improved of [a, gone])
+    // prettier-ignore
+    expect(listEvents([[1, improved], [2, ab], [7, ab]], record)).toEqual(events);
+});
+
+test('the record of a cleared problem is kept until the date, and a return counts as a new start', () => {
+  const decide = (record: Transition['record'], time: number, problem?: Problem): Transition => {
+    const context = { now: time * minute, isUnreachable: false, isBusy: false, offlineNodes: [] };
+    return record ? decideTransition(record, problem, context) : { record };
+  };
+  const { record, event } = decide({ ...acknowledged, announced: true }, 1);
+  expect(event).toBe('PROBLEM_RESOLVED');
+  expect(decide(record, 59)).toEqual({ record });
+  expect(decide(record, 30, a).record).toMatchObject({ acknowledged: true, since: new Date(30 * minute) });
+  expect(decide(record, 60)).toEqual({ record: undefined });
 });
 
 test.each([

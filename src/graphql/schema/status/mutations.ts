@@ -10,7 +10,7 @@ const AcknowledgeInput = defineInput('acknowledgeProblem', (t) => ({
   key: t.string(key),
   until: t.field({
     type: 'DateTime',
-    description: 'When the acknowledgement expires. By default, it does not.',
+    description: 'When the acknowledgement expires, even if the problem clears and returns before then.',
   }),
 }));
 const UnacknowledgeInput = defineInput('unacknowledgeProblem', (t) => ({ key: t.string(key) }));
@@ -19,7 +19,7 @@ defineMutation('acknowledgeProblem', {
   type: definePayload<Problem>('AcknowledgeProblemPayload', { fields }),
   args: inputArgument(AcknowledgeInput, 'The problem to acknowledge.'),
   description:
-    'Acknowledges a problem. It stays listed, but does not affect the overall state and is not announced until it becomes more severe, affects another node, or clears and recurs.',
+    'Acknowledges a problem. It stays listed, but does not affect the overall state and is not announced until it becomes more severe or affects another node. Without `until`, the acknowledgement also ends when the problem clears.',
   run: async ({ input }, context) => {
     if (input.until && input.until.getTime() <= context.clock.now())
       throw new MutationError('INVALID_INPUT', 'The expiry time must be in the future.', ['input', 'until']);
