@@ -169,7 +169,7 @@ const storeGauges: readonly StoreGauge[] = [
   },
   {
     name: 'uncloneable_placements',
-    help: 'Number of required placements that cannot be cloned.',
+    help: 'Number of required placements that are known not to be cloneable.',
     labels: ['cluster', 'state'],
     read: ({ uncloneable }) => uncloneable,
   },

@@ -106,10 +106,12 @@ async function countStatus(store: Store, clock: Pick<Clock, 'now'>): Promise<Sta
       labels: { cluster: clusterId, state: status },
       value: count,
     })),
-    uncloneable: placements.map(({ clusterId, status, required, cloneable }) => ({
-      labels: { cluster: clusterId, state: status },
-      value: required - cloneable,
-    })),
+    uncloneable: placements
+      .filter(({ status }) => status !== 'UNKNOWN')
+      .map(({ clusterId, status, required, cloneable }) => ({
+        labels: { cluster: clusterId, state: status },
+        value: required - cloneable,
+      })),
     problems: [...groups.values()].map((group) => ({ labels: group[0] ?? {}, value: group.length })),
   };
 }

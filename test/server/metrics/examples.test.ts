@@ -162,6 +162,11 @@ it.each([
   expect(exported.split('\n')).toContain(`${series} ${value}`);
 });
 
+it('the placements of an unreachable cluster are unknown, not uncloneable', () => {
+  expect(exported).toMatch(/^template_hub_placements\{.*state="UNKNOWN"\} [1-9]/m);
+  expect(exported).not.toMatch(/^template_hub_uncloneable_placements\{.*state="UNKNOWN"/m);
+});
+
 it('the replica lag metric reports how long a replica has been outdated', () => {
   expect(exported).toMatch(/^template_hub_replica_lag_seconds\{cluster="cluster3"\} 36\d\d(\.\d+)?$/m);
 });

@@ -4,7 +4,7 @@ import { usePageTitle } from '../../components/hooks.ts';
 import { PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { createAgeColumn } from '../../components/time.tsx';
-import { sumCoverage } from '../../live/coverage.ts';
+import { formatCoverage, sumCoverage } from '../../live/coverage.ts';
 import { clusterFields } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
@@ -19,6 +19,7 @@ const clustersDocument = graphql(
       }
       placementCounts {
         clusterId
+        status
         cloneable
         required
       }
@@ -71,16 +72,15 @@ export function ClustersPage() {
                 },
                 {
                   name: 'Nodes online',
-                  value: ({ nodes }) =>
-                    `${formatNumber(nodes.filter(({ state }) => state === 'ONLINE').length)} of ${formatNumber(nodes.length)}`,
+                  value: ({ status, nodes }) =>
+                    status === 'UNREACHABLE'
+                      ? 'Unknown'
+                      : `${formatNumber(nodes.filter(({ state }) => state === 'ONLINE').length)} of ${formatNumber(nodes.length)}`,
                   isNumeric: true,
                 },
                 {
                   name: 'Coverage',
-                  value: ({ clusterId }) => {
-                    const { cloneable, required } = getCoverage(clusterId);
-                    return `${formatNumber(cloneable)} of ${formatNumber(required)}`;
-                  },
+                  value: ({ clusterId }) => formatCoverage(getCoverage(clusterId)),
                   isNumeric: true,
                 },
                 {

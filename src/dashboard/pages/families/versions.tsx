@@ -3,7 +3,7 @@ import { DataTable, type Column } from '../../components/data-table.tsx';
 import { EmptyState } from '../../components/page.tsx';
 import { StateTag } from '../../components/state-tag.tsx';
 import { createAgeColumn } from '../../components/time.tsx';
-import { sumCoverage } from '../../live/coverage.ts';
+import { formatCoverage, sumCoverage } from '../../live/coverage.ts';
 import type { Placement } from '../../live/fragments.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
@@ -141,8 +141,9 @@ function Channels({ channels }: Pick<Family, 'channels'>) {
 
 /** Formats how many of a version's required copies can be cloned. Returns null if no copies are required. */
 export function describeCoverage({ originals }: Version): string | null {
-  const { cloneable, required } = sumCoverage(originals.flatMap(({ placements }) => placements));
-  return required === 0 ? null : `${cloneable} of ${required} required copies`;
+  const coverage = sumCoverage(originals.flatMap(({ placements }) => placements));
+  if (coverage.unknown > 0) return formatCoverage(coverage);
+  return coverage.required === 0 ? null : `${formatCoverage(coverage)} required copies`;
 }
 
 interface VersionButtonsProps {

@@ -1,13 +1,13 @@
 import { ClusterTags } from '../../components/cluster-tags.tsx';
 import { ProgressBar } from '../../components/progress.tsx';
 import { Age } from '../../components/time.tsx';
-import { sumCoverage, type Coverage } from '../../live/coverage.ts';
+import { sumCoverage, type PlacementCount } from '../../live/coverage.ts';
 import type { ClusterRow } from '../../live/fragments.ts';
 import { formatNumber, pluralize } from '../../texts/format.ts';
 
 interface ClusterCardProps {
   readonly cluster: ClusterRow;
-  readonly counts: readonly Coverage[];
+  readonly counts: readonly PlacementCount[];
   /** Seconds between scans, or null if periodic scans are disabled. */
   readonly scanInterval: number | null;
 }
@@ -41,14 +41,16 @@ export function ClusterCard({ cluster, counts, scanInterval }: ClusterCardProps)
   );
 }
 
-function CoverageBar({ name, counts }: { name: string; counts: readonly Coverage[] }) {
-  const { cloneable, required } = sumCoverage(counts);
-  if (required === 0) return <p class="figures">No templates found yet.</p>;
+function CoverageBar({ name, counts }: { name: string; counts: readonly PlacementCount[] }) {
+  const { cloneable, required, unknown } = sumCoverage(counts);
+  if (required === 0)
+    return <p class="figures">{unknown > 0 ? 'Coverage is unknown.' : 'No templates found yet.'}</p>;
   return (
     <>
       <ProgressBar percent={(cloneable / required) * 100} label={`Coverage of ${name}`} />
       <p class="figures">
         {formatNumber(cloneable)} of {pluralize(required, 'placement')} can be cloned
+        {unknown > 0 && `, ${formatNumber(unknown)} unknown`}
       </p>
     </>
   );

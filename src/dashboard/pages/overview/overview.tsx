@@ -26,6 +26,7 @@ const overviewDocument = graphql(
       }
       placementCounts {
         clusterId
+        status
         cloneable
         required
       }

@@ -1,14 +1,14 @@
 import { CircleAlert, CircleCheck } from 'lucide-preact';
 import { PageHeader } from '../../components/page.tsx';
 import { activeRuns } from '../../live/active-runs.ts';
-import { sumCoverage, type Coverage } from '../../live/coverage.ts';
+import { sumCoverage, type PlacementCount } from '../../live/coverage.ts';
 import type { ClusterRow } from '../../live/fragments.ts';
 import { formatBytes, formatNumber, pluralize } from '../../texts/format.ts';
 import type { Problem } from './problems.tsx';
 import { type History, sum, type StorageData } from './usage.ts';
 
 interface SummaryProps {
-  readonly counts: readonly Coverage[];
+  readonly counts: readonly PlacementCount[];
   readonly problems: readonly Problem[];
 }
 
@@ -20,18 +20,20 @@ const stateLabels = { OK: 'Healthy', INFO: 'Pending', WARNING: 'Warnings', ERROR
 const verdicts = {
   yes: 'Every node can clone its templates',
   no: 'Not every node can clone its templates',
+  unknown: 'It is unknown whether every node can clone its templates',
   empty: 'No templates found yet',
 };
 
 /** Renders the page header with the overall state, and says whether every node can clone. */
 export function Summary({ counts, problems }: SummaryProps) {
-  const { cloneable, required } = sumCoverage(counts);
+  const { cloneable, required, unknown } = sumCoverage(counts);
   const channels = problems.filter(({ code }) => code.startsWith('CHANNEL_')).length;
-  const canClone = required > 0 && cloneable === required && channels === 0;
   const open = problems.filter(({ acknowledged }) => !acknowledged);
   const state = severities.find((level) => open.some(({ severity }) => severity === level)) ?? 'OK';
   const color = stateClasses[state];
-  const answer = canClone ? 'yes' : required + channels === 0 ? 'empty' : 'no';
+  const answer =
+    cloneable < required || channels > 0 ? 'no' : unknown > 0 ? 'unknown' : required > 0 ? 'yes' : 'empty';
+  const canClone = answer === 'yes';
   return (
     <>
       <PageHeader title="Overview" badges={<span class={`tag ${color}`}>{stateLabels[state]}</span>} />
@@ -44,6 +46,7 @@ export function Summary({ counts, problems }: SummaryProps) {
               {formatNumber(cloneable)} of {pluralize(required, 'placement')} can be cloned.
             </a>
           )}{' '}
+          {unknown > 0 && `The state of ${pluralize(unknown, 'placement')} is unknown. `}
           {channels > 0 && `${pluralize(channels, 'channel')} cannot be resolved.`}
         </div>
       </section>
@@ -60,21 +63,26 @@ interface TilesProps extends Omit<SummaryProps, 'problems'> {
 
 /** Shows the key figures. A figure that has not loaded is shown as a dash. */
 export function Tiles({ clusters, counts, storage, history }: TilesProps) {
-  const { cloneable, required } = sumCoverage(counts);
-  const nodes = clusters.flatMap((cluster) =>
-    cluster.nodes.map(({ state }) => cluster.status !== 'UNREACHABLE' && state === 'ONLINE'),
-  );
-  const online = nodes.filter(Boolean).length;
+  const { cloneable, required, unknown } = sumCoverage(counts);
+  const nodes = clusters.flatMap((cluster) => (cluster.status === 'UNREACHABLE' ? [] : cluster.nodes));
+  const unreached = sum(clusters.map((cluster) => cluster.nodes.length)) - nodes.length;
+  const online = nodes.filter(({ state }) => state === 'ONLINE').length;
   const failures = history && sum(history.map(({ failed }) => failed));
   const replicaSize = storage && formatBytes(sum(storage.storageUsage.map((usage) => usage.replicaBytes)));
-  const coverage = required > 0 ? `${Math.floor((cloneable * 100) / required)} %` : undefined;
+  const coverage =
+    required > 0 ? `${Math.floor((cloneable * 100) / required)} %` : unknown > 0 ? 'Unknown' : undefined;
   const tiles = [
-    { name: 'Coverage', href: '/templates', value: coverage, color: cloneable < required ? 'warn' : '' },
     {
-      name: 'Nodes online',
+      name: 'Coverage',
+      href: '/templates',
+      value: coverage,
+      color: cloneable < required + unknown ? 'warn' : '',
+    },
+    {
+      name: nodes.length > 0 && unreached > 0 ? `Nodes online (${unreached} unknown)` : 'Nodes online',
       href: '/clusters',
-      value: `${online} / ${nodes.length}`,
-      color: online < nodes.length ? 'warn' : '',
+      value: nodes.length === 0 && unreached > 0 ? 'Unknown' : `${online} / ${nodes.length}`,
+      color: online < nodes.length + unreached ? 'warn' : '',
     },
     { name: 'Active runs', href: '/runs', value: activeRuns.state.value.data?.length },
     {

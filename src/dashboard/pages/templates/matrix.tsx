@@ -7,7 +7,7 @@ import { Menu } from '../../components/menu.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { StateIcon } from '../../components/state-icon.tsx';
 import { StateTag } from '../../components/state-tag.tsx';
-import { sumCoverage } from '../../live/coverage.ts';
+import { formatCoverage, sumCoverage } from '../../live/coverage.ts';
 import type { Placement, TemplateRow } from '../../live/fragments.ts';
 import { canActAs } from '../../live/session.ts';
 import { useClusters } from '../../live/use-clusters.ts';
@@ -252,7 +252,7 @@ const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
   const renderCached = useRenderCache();
   const rowRef = useRef<HTMLTableRowElement>(null);
   const hasCells = useHasBeenVisible(rowRef, isFirst) || activeColumn !== undefined;
-  const { cloneable, required } = sumCoverage(placements);
+  const coverage = sumCoverage(placements);
   return (
     <tr ref={rowRef} aria-selected={select && isSelected}>
       <th scope="row">
@@ -302,8 +302,8 @@ const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
           ));
         })
       )}
-      <td class={cloneable < required ? 'number short' : 'number'}>
-        {required > 0 ? `${cloneable} of ${required}` : '–'}
+      <td class={coverage.cloneable < coverage.required ? 'number short' : 'number'}>
+        {formatCoverage(coverage)}
       </td>
     </tr>
   );

@@ -5,7 +5,7 @@ import { Card, EmptyState, PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { FilterSelect } from '../../components/selectors.tsx';
 import { StateIcon, type DisplayState } from '../../components/state-icon.tsx';
-import { sumCoverage } from '../../live/coverage.ts';
+import { formatCoverage, sumCoverage } from '../../live/coverage.ts';
 import type { TemplateRow } from '../../live/fragments.ts';
 import { useLiveQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
@@ -190,10 +190,8 @@ function ByNode({ rows }: { rows: readonly TemplateRow[] }) {
   const placements = rows.flatMap((row) => row.placements.map((placement) => ({ row, placement })));
   const clusterNames = useClusterNames();
   const renderCached = useRenderCache();
-  const formatCoverage = (group: typeof placements) => {
-    const { cloneable, required } = sumCoverage(group.map(({ placement }) => placement));
-    return required > 0 ? `${cloneable} of ${required}` : '–';
-  };
+  const describeCoverage = (group: typeof placements) =>
+    formatCoverage(sumCoverage(group.map(({ placement }) => placement)));
   const nodes = Map.groupBy(
     placements,
     ({ row, placement }) => `${clusterNames[row.clusterId ?? ''] ?? row.clusterId} / ${placement.node}`,
@@ -201,7 +199,7 @@ function ByNode({ rows }: { rows: readonly TemplateRow[] }) {
   return (
     <div class="cards">
       {[...nodes].map(([name, group]) => (
-        <Card key={name} title={name} actions={<small>{formatCoverage(group)}</small>}>
+        <Card key={name} title={name} actions={<small>{describeCoverage(group)}</small>}>
           <ul class="lines node-templates">
             {group.map(({ row, placement }) =>
               renderCached(placement, row.name, () => (

@@ -100,7 +100,8 @@ const PlacementCountRef = builder.objectRef<PlacementCount>('PlacementCount').im
     }),
     required: t.exposeInt('required', { description: 'How many of these placements are required.' }),
     cloneable: t.exposeInt('cloneable', {
-      description: 'How many of the required placements can be cloned. Coverage is this share.',
+      description:
+        'How many of the required placements are known to be cloneable. Coverage is this share, leaving out the status UNKNOWN, such as that of an unreachable cluster.',
     }),
   }),
 });
