@@ -1,5 +1,6 @@
 import DataLoader from 'dataloader';
 import type {
+  ChannelMove,
   ClassMachine,
   HubEvent,
   LeftoverGuest,
@@ -17,6 +18,16 @@ import {
   type ClassStatus,
   type IncompleteGuest,
 } from '../features/classes/index.ts';
+import {
+  listBuilds,
+  listVisibleChannelMoves,
+  listVisibleVersions,
+  readSourceStatuses,
+  type BuildView,
+  type FamilyView,
+  type SourceStatus,
+  type VersionView,
+} from '../features/families/index.ts';
 import {
   readPlacements,
   readRunWaits,
@@ -105,6 +116,12 @@ export interface Loaders {
   readonly machineRevision: DataLoader<number, number | null>;
   readonly classFailures: DataLoader<number, ClassFailure[]>;
   readonly incompleteGuests: DataLoader<number, IncompleteGuest[]>;
+  readonly familyVersions: DataLoader<FamilyView, VersionView[]>;
+  readonly familySource: DataLoader<FamilyView, SourceStatus | null>;
+  /** Loads the recent channel moves of a family, by family ID. */
+  readonly familyMoves: DataLoader<number, ChannelMove[]>;
+  /** Loads the builds of a family, newest first, by family name. */
+  readonly familyBuilds: DataLoader<string, BuildView[]>;
 }
 
 interface LoaderOptions {
@@ -165,6 +182,20 @@ export function createLoaders(options: LoaderOptions): Loaders {
     classFailures: createLoader<number, ClassFailure[]>((ids) => readClassFailures(store.prisma, ids), []),
     incompleteGuests: createLoader<number, IncompleteGuest[]>(
       async (ids) => Map.groupBy(await findIncompleteGuests(store.prisma, ...ids), ({ classId }) => classId),
+      [],
+    ),
+    familyVersions: createLoader<FamilyView, VersionView[]>(async (families) => {
+      const byId = Map.groupBy(await listVisibleVersions(store, ...families), ({ familyId }) => familyId);
+      return new Map(families.map((family) => [family, byId.get(family.id) ?? []]));
+    }, []),
+    familySource: createLoader<FamilyView, SourceStatus | null>(async (families) => {
+      const specs = families.map(({ spec }) => spec);
+      const byName = Map.groupBy(await readSourceStatuses(store, specs), ({ family }) => family);
+      return new Map(families.map((family) => [family, byName.get(family.spec.name)?.[0] ?? null]));
+    }, null),
+    familyMoves: createLoader<number, ChannelMove[]>((ids) => listVisibleChannelMoves(store, ids), []),
+    familyBuilds: createLoader<string, BuildView[]>(
+      async (names) => Map.groupBy(await listBuilds(store, ...new Set(names)), ({ family }) => family),
       [],
     ),
     runWait: createLoader<number, RunWait | null>(

@@ -51,7 +51,7 @@ export {
 } from './source.ts';
 export {
   listBuilds,
-  readSourceStatus,
+  readSourceStatuses,
   sortBuilds,
   type BuildView,
   type SourceStatus,

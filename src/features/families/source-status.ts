@@ -1,6 +1,5 @@
 /** Reads builds and the state of a family's source, within the store's access scope. */
 import type { ImageBuild } from '../../../prisma/generated/sqlite/client.ts';
-import type { RunRow } from '../../jobs/index.ts';
 import type { Store } from '../../store/store.ts';
 import { latestChannel } from './plan/channels.ts';
 import { compareVersions } from './plan/versions.ts';
@@ -16,10 +15,13 @@ export function sortBuilds<Build extends Pick<ImageBuild, 'version'>>(builds: re
   return builds.toSorted((a, b) => compareVersions('DATE', a.version, b.version));
 }
 
-/** Lists a family's builds, newest first. */
-export async function listBuilds({ prisma }: Pick<Store, 'prisma'>, family: string): Promise<BuildView[]> {
+/** Lists the builds of the named families, newest first. */
+export async function listBuilds(
+  { prisma }: Pick<Store, 'prisma'>,
+  ...families: readonly string[]
+): Promise<BuildView[]> {
   const builds = await prisma.imageBuild.findMany({
-    where: { family },
+    where: { family: { in: [...families] } },
     omit: { plan: true, progress: true },
   });
   return sortBuilds(builds).toReversed();
@@ -31,39 +33,47 @@ export interface SourceStatus {
   /** The preset's name, or the URL of the image or of the checksum file. */
   readonly image: string;
   /** The most recent run that checked the source. It may be unfinished. */
-  readonly lastRun: RunRow | null;
+  readonly lastRunId: number | null;
   /** When the image of the version that `latest` points to was published. Null if there is no such version. */
   readonly publishedAt: Date | null;
   /** When that image becomes, or became, stale. */
   readonly staleAt: Date | null;
 }
 
-/** Returns the state of a family's source, or undefined if it has none or the caller cannot access its cluster. */
-export async function readSourceStatus(
+/** Returns the state of each family's source. Omits families without a source in a cluster that the caller can access. */
+export async function readSourceStatuses(
   store: Pick<Store, 'prisma' | 'scope'>,
-  { name: family, source }: FamilySpec,
-): Promise<SourceStatus | undefined> {
+  specs: readonly FamilySpec[],
+): Promise<SourceStatus[]> {
   const { prisma, scope } = store;
-  if (source === undefined || scope?.clusters?.includes(source.cluster) === false) return undefined;
-  const clusterId = source.cluster;
-  const lastRun = await prisma.replicationRun.findFirst({
-    where: { family, clusterId },
-    orderBy: { id: 'desc' },
+  const sources = specs.flatMap(({ name: family, source }) =>
+    source === undefined || scope?.clusters?.includes(source.cluster) === false ? [] : { family, source },
+  );
+  if (sources.length === 0) return [];
+  const names = sources.map(({ family }) => family);
+  const runs = await prisma.replicationRun.groupBy({
+    by: ['family', 'clusterId'],
+    where: { family: { in: names } },
+    _max: { id: true },
   });
-  const latest = await prisma.familyVersion.findFirst({
-    where: { family: { name: family }, channels: { some: { name: latestChannel } } },
-    select: { name: true },
+  const versions = await prisma.familyVersion.findMany({
+    where: { family: { name: { in: names } }, channels: { some: { name: latestChannel } } },
+    select: { name: true, family: { select: { name: true } } },
   });
-  const builds = (await listBuilds(store, family)).filter(({ state }) => state === 'SUCCEEDED');
-  const current = builds.find(({ version }) => version === latest?.name);
-  const dates = current ? dateImage(source, current, builds) : { publishedAt: null, staleAt: null };
-  return {
-    family,
-    clusterId,
-    image: source.image ?? source.url ?? source.checksums ?? '',
-    lastRun,
-    ...dates,
-  };
+  const latest = new Map(versions.map(({ name, family }) => [family.name, name]));
+  const buildsOf = Map.groupBy(await listBuilds(store, ...names), ({ family }) => family);
+  return sources.map(({ family, source }) => {
+    const builds = buildsOf.get(family)?.filter(({ state }) => state === 'SUCCEEDED') ?? [];
+    const current = builds.find(({ version }) => version === latest.get(family));
+    return {
+      family,
+      clusterId: source.cluster,
+      image: source.image ?? source.url ?? source.checksums ?? '',
+      lastRunId:
+        runs.find((run) => run.family === family && run.clusterId === source.cluster)?._max.id ?? null,
+      ...(current ? dateImage(source, current, builds) : { publishedAt: null, staleAt: null }),
+    };
+  });
 }
 
 const dayMs = 86_400_000;

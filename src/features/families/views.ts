@@ -113,38 +113,44 @@ export function parseFamilyWarnings(json: string): FamilyWarning[] {
   return z.array(warningSchema).parse(JSON.parse(json));
 }
 
-/** Lists the versions of a family that are visible to the caller, newest first. */
+/** Lists the versions that are visible to the caller, family by family, newest first. */
 export async function listVisibleVersions(
   store: ScopedStore,
-  { id: familyId, spec }: Pick<FamilyView, 'id' | 'spec'>,
+  ...families: readonly Pick<FamilyView, 'id' | 'spec'>[]
 ): Promise<VersionView[]> {
   const rows = await store.prisma.familyVersion.findMany({
-    where: { familyId, ...visibleVersionFilter(store) },
+    where: { familyId: { in: families.map(({ id }) => id) }, ...visibleVersionFilter(store) },
     include: {
       templates: { where: { isReplica: false, state: { not: 'MISSING' } }, select: { id: true }, take: 1 },
       clones: { orderBy: [{ clusterId: 'asc' }, { vmid: 'asc' }] },
     },
   });
-  return rows
-    .map(({ templates, ...version }) => ({
-      ...version,
-      family: spec.name,
-      hasOriginal: templates.length > 0,
-    }))
-    .sort((a, b) => compareVersions(spec.version.order, b.name, a.name));
+  const byFamily = Map.groupBy(rows, ({ familyId }) => familyId);
+  return [...new Map(families.map(({ id, spec }) => [id, spec]))].flatMap(([id, spec]) =>
+    (byFamily.get(id) ?? [])
+      .map(({ templates, ...version }) => ({
+        ...version,
+        family: spec.name,
+        hasOriginal: templates.length > 0,
+      }))
+      .sort((a, b) => compareVersions(spec.version.order, b.name, a.name)),
+  );
 }
 
 const maxMoves = 100;
 
 /**
- * Lists the recent channel moves of a family, newest first. The list is empty unless the caller can access
- * all clusters.
+ * Reads the recent channel moves of each family, newest first, by family ID. The result is empty unless the caller
+ * can access all clusters.
  */
-export async function listVisibleChannelMoves(store: ScopedStore, familyId: number): Promise<ChannelMove[]> {
-  if ((store.scope?.clusters ?? null) !== null) return [];
-  return store.prisma.channelMove.findMany({
-    where: { familyId },
-    orderBy: { id: 'desc' },
-    take: maxMoves,
+export async function listVisibleChannelMoves(
+  store: ScopedStore,
+  familyIds: readonly number[],
+): Promise<Map<number, ChannelMove[]>> {
+  if ((store.scope?.clusters ?? null) !== null) return new Map();
+  const families = await store.prisma.family.findMany({
+    where: { id: { in: [...familyIds] } },
+    select: { id: true, moves: { orderBy: { id: 'desc' }, take: maxMoves } },
   });
+  return new Map(families.map(({ id, moves }) => [id, moves]));
 }

@@ -3,7 +3,7 @@ import type { RunRow } from '../../jobs/index.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
-import { parseStoredFamily, readSourceStatus } from '../families/index.ts';
+import { parseStoredFamily, readSourceStatuses } from '../families/index.ts';
 import { createRemedy } from './causes.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
 
@@ -28,10 +28,9 @@ export async function readSourceHealth(
     select: { spec: true },
   });
   const results: SourceHealth[] = [];
-  for (const { spec } of rows) {
-    const status = await readSourceStatus(store, parseStoredFamily(spec));
-    if (status === undefined || !clusterIds.includes(status.clusterId)) continue;
-    const { family, clusterId, publishedAt, staleAt } = status;
+  const specs = rows.map(({ spec }) => parseStoredFamily(spec));
+  for (const { family, clusterId, publishedAt, staleAt } of await readSourceStatuses(store, specs)) {
+    if (!clusterIds.includes(clusterId)) continue;
     const run = await prisma.replicationRun.findFirst({
       where: { family, clusterId, status: 'FINISHED', outcome: { not: 'CANCELLED' } },
       orderBy: { id: 'desc' },

@@ -21,6 +21,8 @@ beforeAll(async () => {
   [small, large] = [await openTemporaryStore(), await openTemporaryStore()];
   for (const clusterId of clusterIds.slice(0, 2)) await addCluster(small.store, clusterId, 2);
   for (const clusterId of clusterIds) await addCluster(large.store, clusterId, 5);
+  await addBuiltFamily(small.store, 'image-a', 'a');
+  for (const clusterId of clusterIds) await addBuiltFamily(large.store, `image-${clusterId}`, clusterId);
 });
 afterAll(async () => {
   await small.remove();
@@ -82,6 +84,36 @@ async function addCluster({ prisma }: Store, clusterId: string, size: number): P
   }
 }
 
+/** Adds a family with a source, a run, a channel move, a built version and a build in progress. */
+async function addBuiltFamily({ prisma }: Store, name: string, clusterId: string): Promise<void> {
+  const at = new Date(0);
+  const spec = JSON.stringify({ name, source: { image: 'debian-13', cluster: clusterId } });
+  const moves = { create: { channel: 'latest', at, actor: name } };
+  const { id: familyId } = await prisma.family.create({ data: { name, spec, moves } });
+  const { id: versionId } = await prisma.familyVersion.create({
+    data: { familyId, name: '20270101.1', firstSeenAt: at },
+  });
+  await prisma.familyChannel.create({ data: { familyId, name: 'latest', versionId, movedAt: at } });
+  await prisma.template.create({ data: { clusterId, name, vmid: 900, node: 'pve1', versionId } });
+  const step = { clusterId, sourceVmid: 0, targetNode: 'pve1', method: 'LOCAL_MIGRATE', name, token: name };
+  await prisma.replicationRun.create({
+    data: { clusterId, family: name, kind: 'BUILD', trigger: 'TIMER', steps: { create: step } },
+  });
+  const image = { origin: 'debian-13', url: name, digest: name, verification: 'CHECKSUM' } as const;
+  const build = { ...image, family: name, clusterId, recipeHash: '', startedAt: at };
+  await prisma.imageBuild.createMany({
+    data: [
+      { ...build, token: `first-${name}`, version: '20270101.1', state: 'SUCCEEDED' },
+      { ...build, token: name, version: '20270102.1' },
+    ],
+  });
+}
+
+const familyFields = `
+  name rules warnings channels { version } moves { actor } builds { version phase }
+  source { publishedAt lastRun { family cluster { name } } }
+  versions { state clones { vmid } provenance { clusterId } }`;
+
 /** Executes a query and counts its SELECT statements. Cluster `a` has a link to each other cluster. */
 async function run(document: string, store: Store, caller: Caller) {
   const targets = await store.prisma.cluster.findMany({
@@ -139,7 +171,27 @@ describe.each([localAdmin, restricted])('for the caller $name', (caller) => {
         copies: [{ clusterId }],
         leftovers: [{ name: clusterId }],
       })),
-      families: [{ versions: clusterIds.toReversed().map((clusterId) => ({ originals: [{ clusterId }] })) }],
+      families: [
+        { versions: clusterIds.toReversed().map((clusterId) => ({ originals: [{ clusterId }] })) },
+        ...clusterIds.map((clusterId) => ({ versions: [{ originals: [{ clusterId }] }] })),
+      ],
+    });
+  });
+
+  test('batched fields give each family its own rows', async () => {
+    expect((await run(`{ families { ${familyFields} } }`, large.store, caller)).data).toMatchObject({
+      families: [
+        { name: 'debian', moves: [], builds: [], source: null },
+        ...clusterIds.map((clusterId) => ({
+          moves: caller === restricted ? [] : [{ actor: `image-${clusterId}` }],
+          builds: [
+            { version: '20270102.1', phase: 'PLANNED' },
+            { version: '20270101.1', phase: null },
+          ],
+          source: { publishedAt: new Date(0), lastRun: { family: `image-${clusterId}` } },
+          versions: [{ provenance: { clusterId } }],
+        })),
+      ],
     });
   });
 
@@ -166,6 +218,9 @@ describe.each([localAdmin, restricted])('for the caller $name', (caller) => {
     '{ classes { nodes { machines { role } students { number } teacherMachine { vmid } runs { percent } } } }',
     '{ classes { nodes { failures { code } incompleteGuests { vmid } } } }',
     '{ families { versions { originals { cluster { name } } } } }',
+    '{ families { channels { version } moves { actor } versions { state clones { vmid } } } }',
+    '{ families { versions { provenance { clusterId } } } }',
+    '{ families { builds { phase } source { publishedAt lastRun { cluster { name } } } } }',
     '{ links { copies { cluster { name } } transfers { phase } leftovers { vmid } } }',
     '{ replicationRuns { nodes { cluster { name } class { name } steps { percent remoteNode } } } }',
   ])('the number of statements for %s does not grow with the rows', async (document) => {

@@ -4,8 +4,6 @@ import { publishRecipeHash, type ImageRelease, type SourceCheck } from '../../..
 import {
   imagePresetNames,
   imagePresets,
-  listBuilds,
-  readSourceStatus,
   type BuildView,
   type SourceStatus,
 } from '../../../features/families/index.ts';
@@ -83,8 +81,10 @@ const ImageBuildRef = builder.objectRef<BuildView>('ImageBuild').implement({
       type: StepPhase,
       nullable: true,
       description: 'The current phase of the build. Null unless the state is BUILDING.',
-      resolve: async ({ state, token }, _args, { prisma }) =>
-        state === 'BUILDING' ? (await prisma.replicationStep.findFirst({ where: { token } }))?.phase : null,
+      resolve: async ({ state, token }, _args, { loaders }) =>
+        state === 'BUILDING'
+          ? (await loaders.stepList.load({ parent: { token }, query: {} }))[0]?.phase
+          : null,
     }),
     clusterId: t.exposeString('clusterId', { description: 'ID of the cluster that executes the build.' }),
     runId: t.exposeInt('runId', {
@@ -135,8 +135,8 @@ const FamilySourceRef = builder.objectRef<SourceStatus>('FamilySource').implemen
       nullable: true,
       description:
         'The most recent run that checked for a new image. A run that finds no new image succeeds without steps.',
-      resolve: (query, { lastRun }, _args, { prisma }) =>
-        lastRun && prisma.replicationRun.findFirst({ ...query, where: { id: lastRun.id } }),
+      resolve: async (query, { lastRunId: id }, _args, { loaders }) =>
+        id === null ? null : (await loaders.runList.load({ parent: { id }, query }))[0],
     }),
     publishedAt: t.expose('publishedAt', {
       type: 'DateTime',
@@ -160,13 +160,14 @@ builder.objectFields(FamilyRef, (t) => ({
     complexity: 4,
     description:
       "The family's cloud image. Null if the family has no source, or if the caller cannot access the cluster that builds it.",
-    resolve: ({ spec }, _args, { store }) => readSourceStatus(store, spec),
+    resolve: (family, _args, { loaders }) => loaders.familySource.load(family),
   }),
   builds: t.field({
     type: [ImageBuildRef],
     complexity: { field: 2, multiplier: maxListedBuilds },
     description: `The last ${maxListedBuilds} builds of the family, newest first.`,
-    resolve: async ({ name }, _args, { store }) => (await listBuilds(store, name)).slice(0, maxListedBuilds),
+    resolve: async ({ name }, _args, { loaders }) =>
+      (await loaders.familyBuilds.load(name)).slice(0, maxListedBuilds),
   }),
 }));
 
@@ -176,8 +177,10 @@ builder.objectField(FamilyVersionRef, 'provenance', (t) =>
     nullable: true,
     description:
       'The build that created the version. Null if Template Hub did not build the version, or if the caller cannot access the cluster that built it.',
-    resolve: ({ family, name: version }, _args, { prisma }) =>
-      prisma.imageBuild.findFirst({ where: { family, version, state: 'SUCCEEDED' } }),
+    resolve: async ({ family, name }, _args, { loaders }) =>
+      (await loaders.familyBuilds.load(family)).find(
+        ({ version, state }) => version === name && state === 'SUCCEEDED',
+      ),
   }),
 );
 

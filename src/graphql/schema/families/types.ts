@@ -3,9 +3,7 @@ import {
   computeVersionState,
   formatFamily,
   hideCloudConfig,
-  listVisibleChannelMoves,
   listVisibleFamilies,
-  listVisibleVersions,
   readVersionBlockers,
   type ChannelView,
   type FamilyView,
@@ -199,14 +197,14 @@ export const FamilyRef = builder.objectRef<FamilyView>('Family').implement({
       type: [FamilyVersionRef],
       complexity: { field: 2, multiplier: 20 },
       description: "The family's versions, newest first.",
-      resolve: (family, _args, { store }) => listVisibleVersions(store, family),
+      resolve: (family, _args, { loaders }) => loaders.familyVersions.load(family),
     }),
     moves: t.field({
       type: [ChannelMoveRef],
       complexity: { field: 2, multiplier: 20 },
       description:
         "The last 100 changes to the versions that the family's channels point to, newest first. Reading this field requires access to all clusters.",
-      resolve: ({ id }, _args, { store }) => listVisibleChannelMoves(store, id),
+      resolve: ({ id }, _args, { loaders }) => loaders.familyMoves.load(id),
     }),
   }),
 });
