@@ -41,6 +41,7 @@ beforeAll(async () => {
   const scanned = { lastScanStartedAt: new Date(now - 5000), lastScanAt: new Date(now - 2000) };
   await prisma.cluster.updateMany({ data: { ...scanned, status: 'ONLINE' } });
   await prisma.cluster.update({ where: { id: 'cluster2' }, data: { status: 'UNREACHABLE' } });
+  await prisma.node.create({ data: { clusterId: 'cluster2', name: 'unreached', state: 'UNKNOWN' } });
   await prisma.cluster.create({
     data: { id: 'cluster3', name: 'Third', host: '10.0.0.3', status: 'DEGRADED' },
   });

@@ -25,7 +25,7 @@ test('there is one bar per node and disk storage, and one per shared storage', (
 });
 
 test('the weekly chart sums hourly values for each day in the local time zone', () => {
-  const totals = { bytesCopied: 0, succeeded: 0, failed: 1, cancelled: 0 };
+  const totals = { bytesCopied: 0, succeeded: 0, blocked: 0, failed: 1, cancelled: 0 };
   const history = [-1, 0, 9].map((hour) => ({ ...totals, hour: new Date(2026, 2, 3, hour).toISOString() }));
   const starts = listIntervals('week', new Date(2026, 2, 3, 12).getTime());
   expect(sumIntervals(history, starts, 'failed')).toEqual([0, 0, 0, 0, 0, 1, 2]);
