@@ -3,14 +3,20 @@
  * matched its original. If a differing copy still matches its baseline, the original has changed (DRIFTED).
  * Otherwise the copy was edited (MODIFIED). The copy's notes repeat the baseline in case the database is lost.
  */
-import { z } from 'zod';
 import type { Template } from '../../prisma/generated/sqlite/client.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
 import { isCopiedDisk, listStorageNames } from './lineage/generation.ts';
 import type { Lineage } from './lineage/lineage.ts';
 import { legacyToken } from './lineage/marker.ts';
+import { findLinkedOriginal, toLinkCopy } from './link-originals.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from './observation.ts';
-import { diffSettings, digestSettings, readBaselineNote, type Settings } from './settings.ts';
+import {
+  diffSettings,
+  digestSettings,
+  findBaselineLine,
+  readBaselineNote,
+  type Settings,
+} from './settings.ts';
 
 type BaselineColumns = Pick<Template, 'settingsBaseline' | 'editDecision' | 'originalBaseline'>;
 
@@ -24,7 +30,7 @@ export type DriftRow = Partial<
       | 'integrity'
       | 'integrityCode'
       | 'integrityDetail'
-      | 'originSettings'
+      | 'buildId'
       | 'configDigest'
       | 'copiedAt'
       | 'createdAt'
@@ -35,8 +41,8 @@ export type DriftRow = Partial<
     >
 >;
 
-interface DriftContext {
-  observation?: Pick<ClusterObservation, 'storages'>;
+export interface DriftContext {
+  observation?: Pick<ClusterObservation, 'storages' | 'originals'>;
   templatesByVmid: ReadonlyMap<number, ObservedTemplate>;
   rows: ReadonlyMap<number, DriftRow>;
   lineages: ReadonlyMap<number, Lineage>;
@@ -48,13 +54,20 @@ export interface Drift {
   integrityDetail: string | null;
 }
 
-const expectationSchema = z.object({
-  settings: z.record(z.string(), z.string()),
-  disks: z.array(z.string()),
-});
-
 /** The settings and the disk keys that a copy should have. */
-export type Expectation = z.output<typeof expectationSchema>;
+export interface Expectation {
+  settings: Settings;
+  disks: string[];
+}
+
+/** What a comparison needs to know about a copy. Its notes are reduced to the lines about its settings. */
+type ComparedCopy = Expectation & { description: string };
+
+export function toComparedCopy({ settings, disks, description }: TemplateDetails): ComparedCopy {
+  const notes = [description.includes(omittedScriptNote) && omittedScriptNote, findBaselineLine(description)];
+  const drives = disks.filter(isCopiedDisk).map(({ drive }) => drive);
+  return { settings, disks: drives.sort(), description: notes.filter(Boolean).join('\n') };
+}
 
 const noBaseline = { settingsBaseline: null, editDecision: null, originalBaseline: null } as const;
 
@@ -73,7 +86,7 @@ export const freshCopyColumns = {
   integrityCode: null,
   integrityDetail: null,
   ...noBaseline,
-  originSettings: null,
+  comparedSettings: null,
   passwordChangedAt: null,
   configDigest: null,
   diskCreatedAt: null,
@@ -91,6 +104,16 @@ export function checkDrift(
   const drift = compareCopy({ node, details }, row, findExpectation(vmid, context));
   if (drift && drift.integrity !== 'DRIFTED') return drift;
   return hasPlainDisk({ node, details }, row, context) ? replacedDisk : drift;
+}
+
+/** Returns whether a copy has a missing or replaced disk, whatever its settings are. */
+export function hasDamagedDisk(
+  copy: { vmid: number; node: string; details: TemplateDetails },
+  context: DriftContext,
+): boolean {
+  const row = context.rows.get(copy.vmid);
+  const drift = compareCopy(copy, row, findExpectation(copy.vmid, context));
+  return drift === replacedDisk || drift?.integrity === 'DISK_MISSING' || hasPlainDisk(copy, row, context);
 }
 
 const baseVolumeTypes = new Set(['dir', 'nfs', 'cifs', 'lvmthin', 'zfspool', 'rbd']);
@@ -175,8 +198,12 @@ function findExpectation(vmid: number, context: DriftContext): Expectation | und
   const { lineages, rows, templatesByVmid } = context;
   const { origin, sourceVmid = 0, sourceGeneration, sourceReused } = lineages.get(vmid) ?? {};
   const row = rows.get(vmid);
-  if (origin)
-    return row?.originSettings ? expectationSchema.parse(JSON.parse(row.originSettings)) : undefined;
+  if (origin) {
+    const copy = toLinkCopy(origin, templatesByVmid.get(vmid), row);
+    const original = findLinkedOriginal(copy, context.observation?.originals);
+    if (original?.integrity !== 'VERIFIED') return undefined;
+    return expectPassword(original.expected, original.passwordChangedAt, row);
+  }
   const source = templatesByVmid.get(sourceVmid);
   if (sourceReused || !source?.isRead || !source.details) return undefined;
   if (sourceGeneration !== undefined && sourceGeneration !== source.details.generation) return undefined;
@@ -191,13 +218,14 @@ export function describeExpectation(
   source: TemplateDetails,
   rows: { source: DriftRow | undefined; copy: DriftRow | undefined },
 ): Expectation {
-  const changedAt = findPasswordChange(source, rows.source);
-  const copiedAt = rows.copy?.copiedAt ?? rows.copy?.createdAt;
+  return expectPassword(toComparedCopy(source), findPasswordChange(source, rows.source), rows.copy);
+}
+
+/** Makes a copy differ if it was created before its source's password was last changed. */
+export function expectPassword({ settings, disks }: Expectation, changedAt: Date | null, copy?: DriftRow) {
+  const copiedAt = copy?.copiedAt ?? copy?.createdAt;
   const hasOldPassword = changedAt !== null && copiedAt !== undefined && copiedAt < changedAt;
-  return {
-    settings: hasOldPassword ? { ...source.settings, cipassword: 'changed' } : source.settings,
-    disks: source.disks.filter(isCopiedDisk).map(({ drive }) => drive),
-  };
+  return { settings: hasOldPassword ? { ...settings, cipassword: 'changed' } : settings, disks };
 }
 
 /**
@@ -222,7 +250,7 @@ export function compareCopy(
   if (row?.editDecision === 'DISCARDED')
     return { integrity: 'DISK_MISSING', integrityDetail: 'The copy no longer has the disks of its original' };
   const drift =
-    checkVolumes(copy, row) ?? (expected ? compareSettings(copy, row, expected) : checkBaseline(copy, row));
+    checkVolumes(copy, row) ?? (expected ? compareSettings(toComparedCopy(copy), row, expected) : checkBaseline(copy, row));
   if (drift?.integrity === 'DISK_MISSING' || row?.editDecision === 'ACCEPTING') return drift;
   if (!isSameMachine(copy, row)) return drift;
   if (row.integrityCode === 'DISK_REPLACED') return replacedDisk;
@@ -273,16 +301,15 @@ function keepStored(row: DriftRow | undefined, integrity: Drift['integrity']): D
     : undefined;
 }
 
-function compareSettings(
-  copy: TemplateDetails,
+/** Returns how a copy's settings and disk keys differ from the expected ones, and who changed them. */
+export function compareSettings(
+  copy: ComparedCopy,
   row: DriftRow | undefined,
   expected: Expectation,
 ): Drift | undefined {
   const keys = listDifferences(copy, expected.settings).join(', ');
   if (keys === '') return undefined;
-  const lost = expected.disks.filter(
-    (key) => !copy.disks.some((disk) => disk.drive === key && isCopiedDisk(disk)),
-  );
+  const lost = expected.disks.filter((key) => !copy.disks.includes(key));
   if (lost.length > 0) return describeMissingDisks(lost);
   const { settingsBaseline, editDecision, originalBaseline } = row ?? {};
   const digest = digestSettings(copy.settings);
@@ -350,8 +377,9 @@ export function toDriftColumns(
   };
 }
 
-function findNewBaseline(
-  copy: TemplateDetails,
+/** Returns the baseline to store after a comparison. */
+export function findNewBaseline(
+  copy: Pick<TemplateDetails, 'settings' | 'description'>,
   row: DriftRow | undefined,
   expected: Expectation | undefined,
 ): Partial<BaselineColumns> {

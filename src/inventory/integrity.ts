@@ -2,6 +2,7 @@ import type { Integrity, IntegrityCode } from '../../prisma/generated/sqlite/enu
 import { isTrusted } from '../lib/trust.ts';
 import { checkDrift, type DriftRow } from './drift.ts';
 import type { Lineage } from './lineage/lineage.ts';
+import { findLinkedOriginal, toLinkCopy } from './link-originals.ts';
 import type { ClusterObservation, ObservedTemplate } from './observation.ts';
 
 /** The result of a template's integrity checks. Only VERIFIED templates are served and copied. */
@@ -58,17 +59,29 @@ function checkProof({ proof }: ObservedTemplate): IntegrityResult | undefined {
     : undefined;
 }
 
-/** Marks a link copy and its replicas as untrusted if link planning found the original to be untrusted. */
+/** Marks a link copy and its replicas as untrusted if the original is, or was when it was last seen. */
 function checkRemoteTrust(
   { vmid }: ObservedTemplate,
-  { lineages, rows }: IntegrityContext,
+  { observation, templatesByVmid, lineages, rows }: IntegrityContext,
 ): IntegrityResult | undefined {
   const { role, sourceVmid = vmid, sourceReused } = lineages.get(vmid) ?? {};
   const copy = role === 'replica' && !sourceReused ? sourceVmid : vmid;
   const row = rows.get(copy);
-  return lineages.get(copy)?.origin && row?.integrity === 'UNTRUSTED'
+  const origin = lineages.get(copy)?.origin;
+  if (!origin) return undefined;
+  const original = findLinkedOriginal(
+    toLinkCopy(origin, templatesByVmid.get(copy), row),
+    observation.originals,
+  );
+  if (original?.integrity === 'UNTRUSTED') return describeUntrustedOriginal(original);
+  return original?.integrity !== 'VERIFIED' && row?.integrity === 'UNTRUSTED'
     ? { integrity: 'UNTRUSTED', integrityDetail: row.integrityDetail ?? null }
     : undefined;
+}
+
+export function describeUntrustedOriginal({ vmid }: { vmid: number }): IntegrityResult {
+  const integrityDetail = `Original template ${vmid} is not trusted in the source cluster`;
+  return { integrity: 'UNTRUSTED', integrityDetail };
 }
 
 /**

@@ -1,3 +1,4 @@
+import type { Template } from '../../prisma/generated/sqlite/client.ts';
 import { HubError, describeError } from '../lib/hub-error.ts';
 import type { Reason } from '../lib/reason.ts';
 import type { TrustRule } from '../lib/trust.ts';
@@ -145,6 +146,17 @@ export interface ObservedTemplate {
   failure?: Reason;
 }
 
+/** The row of an original in the source cluster of a link. */
+export interface LinkedOriginal extends Template {
+  /** Its generation and the equivalent ones. */
+  generations: string[];
+  /** The settings and disk keys that its copies have after the link's bridge mapping. */
+  expected: { settings: Settings; disks: string[] };
+}
+
+/** An index for `findLinkedOriginal`. */
+export type LinkedOriginals = ReadonlyMap<string, LinkedOriginal>;
+
 /** The result of one cluster scan, including its failures. Lists are sorted by name or VMID. */
 export interface ClusterObservation {
   clusterId: string;
@@ -168,6 +180,8 @@ export interface ClusterObservation {
   pveName?: string;
   /** The cluster's trust rule at the time of the scan; undefined if every original is trusted. */
   trust?: TrustRule;
+  /** The originals that links may have copied to this cluster. Set by `proveObservation`. */
+  originals?: LinkedOriginals;
   nodes: ObservedNode[];
   storages: ObservedStorage[];
   guests: ObservedGuest[];

@@ -129,6 +129,11 @@ export function readBaselineNote(description: string): string | undefined {
   return baselineLine.exec(description)?.[1];
 }
 
+/** Returns the line of a copy's notes that `readBaselineNote` reads. */
+export function findBaselineLine(description: string): string | undefined {
+  return baselineLine.exec(description)?.[0].trim();
+}
+
 /** Records a digest of the settings in a guest's notes, or removes the digest if `settings` is undefined. */
 export function writeBaselineNote(description: string, settings: Settings | undefined): string {
   const line = settings ? `template-hub-settings: ${digestSettings(settings)}\n\n` : '';

@@ -10,7 +10,7 @@ export { createLinkContext, type LinkContext, type LinksOptions } from './contex
 export { replicateAfterTransfers } from './handlers/follow-up.ts';
 export { planTransferSteps } from './handlers/run-steps.ts';
 export { createRemoteCopyAccess, createTransferStepHandler } from './handlers/transfer.ts';
-export { linkRulesSchema, mapName, type Link } from './link.ts';
+export { linkRulesSchema, type Link } from './link.ts';
 export type { LinkPlanResult } from './plan-loader.ts';
 export { checkLinkEndpoints, type LinkEndpointStatus } from './plan/privileges.ts';
 export type { LinkPlacement } from './plan/types.ts';

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { NodeEndpoint } from '../../lib/endpoint.ts';
+import { mapName } from '../../lib/name-map.ts';
 import { maxLength } from '../../lib/validation.ts';
 import type { NetworkDevice } from '../../proxmox/guests/host-requirements.ts';
 import { replicationPolicySchema } from '../replication/index.ts';
@@ -22,11 +23,6 @@ export type Link = LinkAccess &
     /** See `LinkState.editedRules`. */
     readonly editedRules?: string | null;
   };
-
-/** Maps a storage or bridge name in the source cluster to its name in the target cluster. */
-export function mapName(map: Readonly<Record<string, string>>, name: string): string {
-  return map[name] ?? map['*'] ?? name;
-}
 
 const name = z.string().trim().min(1, 'must not be empty').check(maxLength(200));
 

@@ -15,6 +15,7 @@ import { assumeSmallestSizes, readSizes } from '../../inventory/storage-sizes.ts
 import { finalPhases } from '../../jobs/index.ts';
 import type { NodeEndpoint } from '../../lib/endpoint.ts';
 import { describeError } from '../../lib/hub-error.ts';
+import { mapName } from '../../lib/name-map.ts';
 import { parseCause } from '../../lib/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getPermissions, readAccountAccess, type Permissions } from '../../proxmox/endpoints/access.ts';
@@ -29,7 +30,7 @@ import {
   observeLinkedCluster,
   type LinkContext,
 } from './context.ts';
-import { mapName, type Link } from './link.ts';
+import { type Link } from './link.ts';
 import { planLink } from './plan/planner.ts';
 import { toNetworkPath } from './plan/privileges.ts';
 import type { EndpointFacts, LinkPlan, LinkPlanInput, RejectedTransfer } from './plan/types.ts';

@@ -11,6 +11,7 @@ import { followAdoptedOriginals } from '../lineage/adoption.ts';
 import { fingerprintGeneration } from '../lineage/generation.ts';
 import { markDescription } from '../lineage/marker.ts';
 import { keepRecordedGenerations } from '../lineage/recorded-generations.ts';
+import { readLinkedOriginals } from '../link-originals.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateCache } from '../scan/cache.ts';
 import { readClusterAddress, whereInCluster } from '../template-rows.ts';
@@ -44,7 +45,9 @@ export async function proveObservation(
   const loaded = await loadEvidence(context.store, observation.clusterId, claims);
   const hasSignatures = loaded.some(({ claim, key }) => key && claim.marker?.guest !== undefined);
   const pins = await updatePins(context, { observation, claims, hasSignatures });
-  return applyEvidence(observation, { loaded, pins, built: await readBuiltIds(context.store, observation) });
+  const built = await readBuiltIds(context.store, observation);
+  const originals = await readLinkedOriginals(context.store.prisma, observation.clusterId);
+  return applyEvidence({ ...observation, originals }, { loaded, pins, built });
 }
 
 async function keepGenerations(

@@ -5,6 +5,7 @@ import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { readLinkedBuildIds } from '../lineage/builds.ts';
 import type { FamilyLookup } from '../lineage/lineage.ts';
+import { readLinkedOriginals } from '../link-originals.ts';
 import { mergeMeasurements } from '../measurements.ts';
 import type { ClusterObservation } from '../observation.ts';
 import { readTemplateRows } from '../template-rows.ts';
@@ -15,6 +16,7 @@ import {
   recordStorages,
   type RecordedCluster,
 } from './cluster-state.ts';
+import { recordLinkCopies } from './link-copies.ts';
 import { reconcileTemplates, type TemplateChanges } from './template-changes.ts';
 
 interface RecordOptions extends RecordedCluster {
@@ -56,7 +58,7 @@ export async function recordObservation(
   });
   const measures = mergeMeasurements(before?.measures ?? {}, observation);
   const recording = { ...cluster, measures, lastScan: before?.lastScanStartedAt };
-  const recorded = await store.transaction(async (database) => {
+  const { linkTargets, ...recorded } = await store.transaction(async (database) => {
     const clusterResult = await recordCluster(database, observation, recording);
     if (!clusterResult) return { ...emptyResult, isRecorded: false };
     const parts = reachable ? await recordResources(database, observation, cluster) : emptyResult;
@@ -64,12 +66,17 @@ export async function recordObservation(
     if (clusterResult.event) await database.hubEvent.create({ data: clusterResult.event });
     return { ...parts, isRecorded: true };
   });
+  const at = new Date(observation.at);
+  for (const id of linkTargets) await recordLinkCopies(store, id, { at, findFamily: cluster.findFamily });
   return { clusterId, reachable, complete, ...recorded };
 }
 
-type RecordResult = Pick<RecordSummary, 'verified' | 'changes'>;
+interface RecordResult extends Pick<RecordSummary, 'verified' | 'changes'> {
+  /** The clusters that may have link copies of templates that the scan changed. */
+  linkTargets: string[];
+}
 
-const emptyResult: RecordResult = { verified: 0, changes: [] };
+const emptyResult: RecordResult = { verified: 0, changes: [], linkTargets: [] };
 
 async function recordResources(
   database: Database,
@@ -82,8 +89,14 @@ async function recordResources(
   const classes = await database.class.findMany({ select: { id: true, state: true, sourceVmid: true } });
   const clusters = await database.cluster.findMany({ select: { id: true, host: true } });
   const listIds = (batch: typeof classes) => new Set(batch.map(({ id }) => id));
+  const links = await database.linkState.findMany({
+    where: { fromId: observation.clusterId, fileRules: { not: null } },
+  });
+  // A scan of a link's source cluster may have been recorded since this cluster was read.
+  const originals = observation.originals && (await readLinkedOriginals(database, observation.clusterId));
   const diff = reconcileTemplates({
-    observation,
+    observation: { ...observation, originals },
+    hasLinks: links.length > 0,
     rows,
     findFamily,
     linkedBuildIds: await readLinkedBuildIds(database, observation),
@@ -110,7 +123,8 @@ async function recordResources(
     await database.templateChange.createMany({
       data: batch.map((change) => ({ ...change, clusterId, at: new Date(at) })),
     });
-  return { verified: diff.verified.length + created.size, changes };
+  const linkTargets = diff.updates.length + created.size === 0 ? [] : links.map(({ toId }) => toId);
+  return { verified: diff.verified.length + created.size, changes, linkTargets };
 }
 
 /**

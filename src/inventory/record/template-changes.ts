@@ -6,9 +6,11 @@ import { isReopenedSince } from '../lineage/generation.ts';
 import { isImportedVmidReused } from '../lineage/legacy.ts';
 import { resolveLineage, type FamilyLookup, type Lineage } from '../lineage/lineage.ts';
 import { isPublished } from '../lineage/publication.ts';
+import { compareLinkedBuild, toLinkCopy } from '../link-originals.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import { findChangedColumns, toTemplateColumns, type RowContext, type ScannedColumns } from './columns.ts';
+import { toComparedSettings } from './link-copies.ts';
 
 /** A change history entry. `rowId` is undefined if the template's row does not exist yet. */
 export interface RowChange {
@@ -36,6 +38,8 @@ export interface ReconcileInput extends Omit<RowContext, 'templatesByVmid'> {
   findFamily?: FamilyLookup;
   /** See `readLinkedBuildIds`. */
   linkedBuildIds?: ReadonlySet<string | null>;
+  /** Whether a link starts in this cluster. */
+  hasLinks?: boolean;
 }
 
 /**
@@ -80,6 +84,8 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
     const row = primaryRows.get(template.vmid);
     const lineage = lineages.get(template.vmid) ?? { role: 'original', marked: false };
     const state = computeState({ lineage, row, templatesByVmid, gone, existingRows });
+    const scan = { observation, templatesByVmid, rows: existingRows, lineages };
+    const copy = lineage.origin && toLinkCopy(lineage.origin, template, row);
     const columns = {
       reopenedAt: existingRows.get(template.vmid)?.reopenedAt,
       buildId: resolveBuildId(template.vmid, {
@@ -89,8 +95,10 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
         linkedBuildIds,
       }),
       ...toTemplateColumns(template, { row, lineage, state }, context),
-      ...toDriftColumns(template, { templatesByVmid, rows: existingRows, lineages }),
-      ...assessIntegrity(template.vmid, { observation, templatesByVmid, rows: existingRows, lineages }),
+      ...(copy && compareLinkedBuild({ ...template, ...copy }, observation.originals, findFamily)),
+      ...toDriftColumns(template, scan),
+      ...assessIntegrity(template.vmid, scan),
+      comparedSettings: toComparedSettings(template, scan, input.hasLinks),
     };
     if (row) updateRow(row, columns, result);
     else createRow(template, columns, result);
@@ -181,7 +189,7 @@ function computeState({
   existingRows,
 }: StateInput): TemplateRow['state'] {
   const { role, sourceVmid, sourceGeneration, origin } = lineage;
-  // A scan of this cluster cannot determine whether a transferred copy is up to date.
+  // A link copy keeps its state unless `compareLinkedBuild` finds its original.
   if (origin !== undefined) return row?.state === 'OUTDATED' ? row.state : 'PRESENT';
   if (lineage.sourceReused) return role !== 'replica' && isPublished(lineage) ? 'PRESENT' : 'ORPHANED';
   // An orphaned class base stays orphaned while its source VMID is free.

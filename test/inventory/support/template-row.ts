@@ -34,7 +34,7 @@ export function templateRow(overrides: Partial<TemplateRow> = {}): TemplateRow {
     settingsBaseline: null,
     editDecision: null,
     originalBaseline: null,
-    originSettings: null,
+    comparedSettings: null,
     visibleDigest: null,
     passwordChangedAt: null,
     diskBytes: null,

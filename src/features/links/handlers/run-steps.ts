@@ -8,7 +8,6 @@ import {
 import { readRegularName } from '../../../inventory/assigned-name.ts';
 import { toRegularName } from '../../../inventory/lineage/incomplete-name.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
-import { findChangedColumns } from '../../../inventory/record/columns.ts';
 import { toRowKind } from '../../../inventory/template-rows.ts';
 import { createToken, type PlanFailure } from '../../../jobs/index.ts';
 import type { Random } from '../../../lib/clock.ts';
@@ -102,8 +101,6 @@ async function planStepsForLink(
   try {
     const { plan, target } = await loadLinkPlan(context, link, { observation, request, signal });
     logPlan(context, plan);
-    await updateCopyStates(store, plan);
-    await recordComparisons(store, plan);
     const client = getClient(context, link.to);
     const targetScan = { client, store, observation: target, signal };
     await publishLeftoverNames(targetScan);
@@ -269,62 +266,4 @@ function toConversionSpec(
     recipe: {},
     adoptedIn: 'CONVERTING',
   };
-}
-
-/** Marks transferred copies as outdated or current. A scan cannot, because it reads only one cluster. */
-async function updateCopyStates(
-  store: Pick<Store, 'transaction'>,
-  { from, to, lines, comparisons }: LinkPlan,
-): Promise<void> {
-  const copies = { clusterId: to, sourceClusterId: from, isReplica: false } as const;
-  // A copy of the current build is not outdated, even if it needs a repair.
-  const sameBuild = comparisons.map(({ vmid }) => vmid);
-  const outdated = lines
-    .flatMap(({ status, vmid, replacesVmid }) => (status === 'OUTDATED' ? (replacesVmid ?? vmid ?? []) : []))
-    .filter((vmid) => !sameBuild.includes(vmid));
-  // An original can return to an earlier generation, for example when restored from a backup.
-  const current = lines.flatMap(({ status, vmid }) => (status === 'PRESENT' && vmid ? vmid : []));
-  if (outdated.length + current.length === 0) return;
-  await store.transaction(async ({ template }) => {
-    await template.updateMany({
-      where: { ...copies, vmid: { in: outdated }, state: 'PRESENT' },
-      data: { state: 'OUTDATED' },
-    });
-    await template.updateMany({
-      where: { ...copies, vmid: { in: current }, state: 'OUTDATED' },
-      data: { state: 'PRESENT' },
-    });
-  });
-}
-
-/**
- * Saves the results of comparing link copies with their originals. A scan of the target cluster cannot make
- * this comparison, because the originals are in another cluster.
- */
-export async function recordComparisons(
-  store: Store,
-  { from, to: clusterId, comparisons }: Pick<LinkPlan, 'from' | 'to' | 'comparisons'>,
-): Promise<void> {
-  const rows = await store.prisma.template.findMany({ where: { clusterId, sourceClusterId: from } });
-  for (const { vmid, ...columns } of comparisons) {
-    const row = rows.find((candidate) => candidate.vmid === vmid);
-    const data = row && findChangedColumns(row, columns);
-    if (!data) continue;
-    await store.transaction(async ({ template }) => {
-      await template.update({ where: { id: row.id }, data });
-      if (columns.integrity !== 'DRIFTED' && columns.integrity !== 'UNTRUSTED') return;
-      await template.updateMany({
-        where: {
-          clusterId,
-          sourceVmid: vmid,
-          isReplica: true,
-          isClassTemplate: false,
-          integrity: 'VERIFIED',
-          // A replica of an earlier build does not follow these settings, so no update would ever clear the mark.
-          state: columns.integrity === 'DRIFTED' ? 'PRESENT' : undefined,
-        },
-        data: { integrity: columns.integrity, integrityDetail: columns.integrityDetail },
-      });
-    });
-  }
 }

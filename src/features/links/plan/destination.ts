@@ -15,9 +15,10 @@ import {
   type WarningCode,
 } from '../../../guests/index.ts';
 import type { ObservedNode, ObservedStorage } from '../../../inventory/observation.ts';
+import { mapName } from '../../../lib/name-map.ts';
 import type { Reason } from '../../../lib/reason.ts';
 import type { ClusterModel, ObservedPlanTemplate } from '../../replication/index.ts';
-import { mapName, mapNetworkDevices } from '../link.ts';
+import { mapNetworkDevices } from '../link.ts';
 import { findOptionBlocker } from './options.ts';
 import { describeMissingPrivileges, findMissingPrivileges, listRequiredPrivileges } from './privileges.ts';
 import type { EndpointFacts, LinkPlanInput, LinkCode } from './types.ts';

@@ -1,25 +1,25 @@
 import { planUpdate, type PlannedUpdate } from '../../../guests/index.ts';
 import { compareCopy, describeExpectation, type Expectation } from '../../../inventory/drift.ts';
 import { withBridges } from '../../../inventory/settings.ts';
+import { mapName } from '../../../lib/name-map.ts';
 import type { PlanTemplate } from '../../replication/index.ts';
-import { mapName, mapNetworkDevices, type Link } from '../link.ts';
+import { mapNetworkDevices, type Link } from '../link.ts';
 import { formatMapping } from './transfer.ts';
 import type { LinkPlanInput } from './types.ts';
 
 /** A link copy whose integrity reflects the current settings of its original, if both could be read. */
-export type ComparedCopy = PlanTemplate & { expected?: Expectation };
+type ComparedCopy = PlanTemplate & { expected?: Expectation };
 
-/** Compares a link copy with its original, after applying the link's bridge mapping to the original. */
+/**
+ * Compares a link copy with its original, after applying the link's bridge mapping to the original. The inventory's
+ * comparison is not enough, because a preview does not record its scan of the source cluster.
+ */
 export function compareWithOriginal(copy: PlanTemplate, original: PlanTemplate, link: Link): ComparedCopy {
   if (!copy.observed || !original.observed || copy.integrity === 'UNVERIFIED') return copy;
   const { details } = original.observed;
   const { settings, disks } = describeExpectation(details, { source: original.row, copy: copy.row });
   const networkDevices = mapNetworkDevices(link, details.needs.networkDevices);
   const expected = { settings: withBridges(settings, networkDevices), disks };
-  if (original.integrity === 'UNTRUSTED') {
-    const integrityDetail = `Original template ${original.vmid} is not trusted in the source cluster`;
-    return { ...copy, expected, integrity: 'UNTRUSTED', integrityDetail };
-  }
   if (original.integrity !== 'VERIFIED') return copy;
   const drift = compareCopy(copy.observed, copy.row, expected);
   return { ...copy, expected, integrity: 'VERIFIED', integrityCode: null, integrityDetail: null, ...drift };

@@ -16,7 +16,7 @@ import {
   type ClusterModel,
   type PlanTemplate,
 } from '../../replication/index.ts';
-import { compareWithOriginal, planCopyUpdate, type ComparedCopy } from './drift.ts';
+import { compareWithOriginal, planCopyUpdate } from './drift.ts';
 import { listPoolWarnings, planTransfer, type TransferContext } from './transfer.ts';
 import type { LinkPlacement, LinkPlan, LinkPlanInput, LinkCode, PlannedTransfer } from './types.ts';
 
@@ -48,18 +48,6 @@ export function planLink(input: LinkPlanInput): LinkPlan {
     lines: results.map(({ line }) => line),
     steps: results.flatMap(({ step }) => step ?? []),
     updates: results.flatMap(({ update }) => update ?? []),
-    comparisons: results.flatMap(({ compared }) => {
-      if (!compared?.expected) return [];
-      const { vmid, integrity, integrityCode, integrityDetail, expected, buildId } = compared;
-      return {
-        vmid,
-        integrity,
-        integrityCode,
-        integrityDetail,
-        buildId,
-        originSettings: JSON.stringify(expected),
-      };
-    }),
   };
 }
 
@@ -67,7 +55,6 @@ interface OriginalPlan {
   line: LinkPlacement;
   step?: PlannedTransfer;
   update?: PlannedUpdate;
-  compared?: ComparedCopy & { buildId?: string | null };
 }
 
 function planOriginal(
@@ -78,13 +65,7 @@ function planOriginal(
   const { input } = context;
   const copy = findCopy(original, context);
   if (!copy || !isCurrent(copy, original)) return planNewCopy({ original, copy }, context, blocker);
-  // After the database was lost, the original may be recorded under another of its equivalent generations.
-  const isSameBuild = original.observed?.details.equivalentGenerations?.includes(copy.row?.buildId ?? '');
-  const buildId =
-    isSameBuild && original.row?.generation === original.observed?.details.generation
-      ? original.row?.buildId
-      : undefined;
-  const compared = { ...compareWithOriginal(copy, original, input.link), buildId };
+  const compared = compareWithOriginal(copy, original, input.link);
   const warnings = [...listRepairWarnings(compared), ...listPoolWarnings(input, copy)];
   const line = {
     sourceVmid: original.vmid,
@@ -94,18 +75,17 @@ function planOriginal(
     warnings,
   };
   if (original.integrity === 'UNTRUSTED')
-    return { compared, line: { ...line, status: 'EXCLUDED', reason: findIntegrityExclusion(original) } };
+    return { line: { ...line, status: 'EXCLUDED', reason: findIntegrityExclusion(original) } };
   if (compared.integrity === 'MODIFIED')
-    return { compared, line: { ...line, status: 'BLOCKED', reason: describeModifiedCopy(compared) } };
-  if (!needsRepair(compared)) return { compared, line: { ...line, status: 'PRESENT' } };
+    return { line: { ...line, status: 'BLOCKED', reason: describeModifiedCopy(compared) } };
+  if (!needsRepair(compared)) return { line: { ...line, status: 'PRESENT' } };
   const reason = blocker ?? findExclusion(original, { input, hasCopy: false });
   const update =
     reason || input.running.has(original.vmid) ? undefined : planCopyUpdate(compared, original, input);
-  if (update) return { compared, update, line: { ...line, status: 'OUTDATED' } };
+  if (update) return { update, line: { ...line, status: 'OUTDATED' } };
   const planned = planNewCopy({ original, copy }, context, blocker);
   return {
     ...planned,
-    compared,
     line: { ...planned.line, warnings: [...warnings, ...planned.line.warnings] },
   };
 }

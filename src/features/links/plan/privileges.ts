@@ -1,7 +1,7 @@
+import { mapName } from '../../../lib/name-map.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import { buildGrant } from '../../doctor/index.ts';
-import { mapName } from '../link.ts';
 import type { LinkPlanInput } from './types.ts';
 
 /** The resources that a transferred guest uses and on which the link's token needs privileges. */

@@ -11,6 +11,7 @@ import {
   type WarningCode,
 } from '../../../guests/index.ts';
 import { matchesAnyGlob } from '../../../lib/glob.ts';
+import { mapName } from '../../../lib/name-map.ts';
 import type { Reason } from '../../../lib/reason.ts';
 import { quoteShell } from '../../../lib/shell.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
@@ -22,7 +23,6 @@ import {
   type ObservedPlanTemplate,
   type PlanTemplate,
 } from '../../replication/index.ts';
-import { mapName } from '../link.ts';
 import { chooseDestination, type TransferDestination } from './destination.ts';
 import type { LinkPlanInput, LinkCode, PlannedTransfer } from './types.ts';
 

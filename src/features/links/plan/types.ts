@@ -1,6 +1,5 @@
 import type { CloneOptionsInput, PlannedUpdate, ReasonCode, WarningCode } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
-import type { IntegrityResult } from '../../../inventory/integrity.ts';
 import type { NodeEndpoint } from '../../../lib/endpoint.ts';
 import type { Reason } from '../../../lib/reason.ts';
 import type { VmidRange } from '../../../lib/vmid.ts';
@@ -113,6 +112,4 @@ export interface LinkPlan {
   steps: PlannedTransfer[];
   /** The drifted copies to update in place. */
   updates: PlannedUpdate[];
-  /** The columns to record for each copy that was compared with its original. */
-  comparisons: (IntegrityResult & { vmid: number; buildId?: string | null; originSettings: string })[];
 }

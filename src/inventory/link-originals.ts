@@ -1,0 +1,133 @@
+/**
+ * Finds the original of a link copy. Both clusters are in one database, so a scan of either cluster compares what it
+ * has read with the other cluster's rows.
+ */
+import { z } from 'zod';
+import { mapName } from '../lib/name-map.ts';
+import type { Database } from '../store/database.ts';
+import { isReopenedSince, type CopyTimes } from './lineage/generation.ts';
+import { isSuccessor, type FamilyLookup, type RemoteOrigin } from './lineage/lineage.ts';
+import type { LinkedOriginal, LinkedOriginals, ObservedTemplate } from './observation.ts';
+import { withBridges } from './settings.ts';
+import type { TemplateRow } from './template-rows.ts';
+
+const comparedSchema = z.object({
+  settings: z.record(z.string(), z.string()),
+  disks: z.array(z.string()),
+  /** Of a copy: the lines that Template Hub wrote in its notes about its settings. */
+  description: z.string().default(''),
+  /** Of an original: its network cards, and see `listEquivalentGenerations`. */
+  cards: z.array(z.object({ key: z.string(), bridge: z.string() })).default([]),
+  generations: z.array(z.string()).default([]),
+});
+
+export type ComparedSettings = z.input<typeof comparedSchema>;
+
+/** Parses `Template.comparedSettings`. */
+export function parseComparedSettings(json: string) {
+  return comparedSchema.parse(JSON.parse(json));
+}
+
+const rulesSchema = z.object({ bridge: z.record(z.string(), z.string()).default({}) });
+
+/** Reads the recorded originals of the clusters that have a configured link to a cluster. */
+export async function readLinkedOriginals(
+  { linkState, template }: Pick<Database, 'linkState' | 'template'>,
+  toId: string,
+): Promise<LinkedOriginals | undefined> {
+  const links = await linkState.findMany({ where: { toId, fileRules: { not: null } } });
+  if (links.length === 0) return undefined;
+  const bridges = new Map(
+    links.map(({ fromId, fileRules }) => [fromId, rulesSchema.parse(JSON.parse(fileRules ?? '{}')).bridge]),
+  );
+  const rows = await template.findMany({
+    where: { clusterId: { in: [...bridges.keys()] }, isReplica: false, comparedSettings: { not: null } },
+    orderBy: { id: 'asc' },
+  });
+  return indexOriginals(rows, bridges);
+}
+
+/** Indexes the originals among `rows`. `bridges` has the link's bridge mapping for each source cluster. */
+export function indexOriginals(
+  rows: readonly TemplateRow[],
+  bridges: ReadonlyMap<string, Readonly<Record<string, string>>>,
+): LinkedOriginals {
+  const index = new Map<string, LinkedOriginal>();
+  for (const row of rows) {
+    const { clusterId, vmid, buildId, generation, comparedSettings } = row;
+    const isOriginal = !row.isReplica && !row.isClassTemplate && row.sourceClusterId === null;
+    if (!isOriginal || row.state === 'MISSING' || clusterId === null || comparedSettings === null) continue;
+    const { settings, disks, cards, generations } = parseComparedSettings(comparedSettings);
+    const map = bridges.get(clusterId) ?? {};
+    const mapped = cards.map(({ key, bridge }) => ({ key, bridge: mapName(map, bridge) }));
+    const original: LinkedOriginal = {
+      ...row,
+      generations: generation === null ? generations : [generation, ...generations],
+      expected: { settings: withBridges(settings, mapped), disks },
+    };
+    index.set(`${clusterId} guest ${vmid}`, original);
+    if (buildId !== null) index.set(`${clusterId} build ${buildId}`, original);
+  }
+  return index;
+}
+
+export interface LinkCopy {
+  origin: Omit<RemoteOrigin, 'at'>;
+  buildId: string | null | undefined;
+  /** Undefined until the copy is recorded. */
+  times: CopyTimes | undefined;
+}
+
+/** Describes a scanned template as a link copy. Its row may still belong to an earlier guest with the same VMID. */
+export function toLinkCopy(
+  origin: LinkCopy['origin'],
+  { details }: Partial<Pick<ObservedTemplate, 'details'>> = {},
+  { generation, buildId, copiedAt = null, createdAt }: Partial<TemplateRow> = {},
+): LinkCopy {
+  const isOwnRow = !generation || !details || generation === details.generation;
+  return {
+    origin,
+    buildId: (isOwnRow ? buildId : undefined) ?? details?.marker?.build,
+    times: createdAt && { copiedAt, createdAt },
+  };
+}
+
+/** Returns the original that has a copy's disk content: the one that was copied, or a replica adopted in its place. */
+export function findLinkedOriginal(
+  { origin: { clusterId, vmid, generation }, buildId, times }: LinkCopy,
+  originals: LinkedOriginals | undefined,
+): LinkedOriginal | undefined {
+  const copied = originals?.get(`${clusterId} guest ${vmid}`);
+  const isSame = generation === undefined || copied?.generations.includes(generation);
+  const original = (isSame ? copied : undefined) ?? originals?.get(`${clusterId} build ${buildId}`);
+  return isReopenedSince(original, times) ? undefined : original;
+}
+
+/**
+ * Returns a link copy's state, and its build ID if that must follow the original's. Returns neither if the original is
+ * gone, or if an unrelated template has taken its VMID.
+ */
+export function compareLinkedBuild(
+  copy: LinkCopy & Pick<ObservedTemplate, 'name' | 'tags' | 'pool'>,
+  originals: LinkedOriginals | undefined,
+  findFamily?: FamilyLookup,
+): { state?: 'PRESENT' | 'OUTDATED'; buildId?: string } {
+  const current = findLinkedOriginal(copy, originals);
+  // After a database loss, the two may be recorded under different ones of the original's equivalent generations.
+  if (current?.buildId && current.generations.includes(copy.buildId ?? ''))
+    return { state: 'PRESENT', buildId: current.buildId };
+  if (current) return { state: 'PRESENT' };
+  const { clusterId, vmid, generation = '' } = copy.origin;
+  const next = originals?.get(`${clusterId} guest ${vmid}`);
+  if (!next) return {};
+  const identity = { clusterId, vmid, name: next.name, tags: splitTags(next), pool: next.pool ?? undefined };
+  const { name, tags, pool } = copy;
+  const isRebuilt =
+    next.generations.includes(generation) ||
+    isSuccessor({ clusterId, vmid, name, tags, pool }, identity, findFamily);
+  return isRebuilt ? { state: 'OUTDATED' } : {};
+}
+
+export function splitTags({ tags }: Pick<TemplateRow, 'tags'>): string[] {
+  return tags === '' ? [] : tags.split(';');
+}

@@ -1,0 +1,146 @@
+/**
+ * Carries a change of an original over to its link copies and their replicas, without reading their cluster. A scan
+ * of that cluster applies the same rules to what it reads, so the order of the scans does not matter.
+ */
+import { compareStrings } from '../../lib/compare.ts';
+import type { Store } from '../../store/store.ts';
+import {
+  compareSettings,
+  expectPassword,
+  findNewBaseline,
+  hasDamagedDisk,
+  toComparedCopy,
+  type DriftContext,
+  type Expectation,
+} from '../drift.ts';
+import { describeUntrustedOriginal } from '../integrity.ts';
+import type { FamilyLookup } from '../lineage/lineage.ts';
+import {
+  compareLinkedBuild,
+  findLinkedOriginal,
+  parseComparedSettings,
+  readLinkedOriginals,
+  splitTags,
+  toLinkCopy,
+  type ComparedSettings,
+} from '../link-originals.ts';
+import type { LinkedOriginals, ObservedTemplate } from '../observation.ts';
+import type { TemplateRow } from '../template-rows.ts';
+import { findChangedColumns, type ScannedColumns } from './columns.ts';
+
+/**
+ * Returns `Template.comparedSettings` for a scanned template.
+ *
+ * @param hasLinks - Whether a link starts in the template's cluster.
+ */
+export function toComparedSettings(
+  template: ObservedTemplate,
+  context: DriftContext,
+  hasLinks = false,
+): string | null {
+  const { vmid, details, proof } = template;
+  const { role, origin, sourceVmid = 0 } = context.lineages.get(vmid) ?? {};
+  if (!details) return null;
+  if (origin ?? (role === 'replica' && context.lineages.get(sourceVmid)?.origin)) {
+    // No change of the original repairs such a copy.
+    const isBroken = Boolean(proof?.problem) || hasDamagedDisk({ ...template, details }, context);
+    return isBroken ? null : JSON.stringify(toComparedCopy(details));
+  }
+  if (role !== 'original' || !hasLinks) return null;
+  const { settings, disks } = toComparedCopy(details);
+  const cards = details.needs.networkDevices
+    .map(({ key, bridge }) => ({ key, bridge }))
+    .sort((a, b) => compareStrings(a.key, b.key));
+  const generations = details.equivalentGenerations;
+  return JSON.stringify({ settings, disks, cards, generations } satisfies ComparedSettings);
+}
+
+type Columns = Partial<ScannedColumns>;
+
+/** Returns the columns that change among the rows of a link's target cluster. */
+export function compareLinkCopies(
+  rows: readonly TemplateRow[],
+  originals: LinkedOriginals | undefined,
+  findFamily?: FamilyLookup,
+): { row: TemplateRow; columns: Columns }[] {
+  const replicas = Map.groupBy(
+    rows.filter(
+      ({ isReplica, isClassTemplate, state }) => isReplica && !isClassTemplate && state !== 'ORPHANED',
+    ),
+    ({ sourceVmid }) => sourceVmid,
+  );
+  const results = rows.flatMap((row): [TemplateRow, Columns][] => {
+    const { sourceClusterId: clusterId, sourceVmid: vmid, sourceGeneration, name, pool } = row;
+    if (clusterId === null || vmid === null) return [];
+    const copy = toLinkCopy({ clusterId, vmid, generation: sourceGeneration ?? undefined }, {}, row);
+    const identity = { name, tags: splitTags(row), pool: pool ?? undefined };
+    const build = compareLinkedBuild({ ...copy, ...identity }, originals, findFamily);
+    const original = findLinkedOriginal(copy, originals);
+    const followers = replicas.get(row.vmid) ?? [];
+    if (original?.integrity === 'UNTRUSTED') {
+      const distrust = ({ integrity }: TemplateRow) =>
+        integrity === 'UNVERIFIED' ? {} : describeUntrustedOriginal(original);
+      return [
+        [row, { ...build, ...distrust(row) }],
+        ...followers.map((replica): [TemplateRow, Columns] => [replica, distrust(replica)]),
+      ];
+    }
+    if (original?.integrity !== 'VERIFIED') return [[row, build]];
+    const expected = expectPassword(original.expected, original.passwordChangedAt, row);
+    const compared = compareRow(row, expected);
+    // Replicas follow their link copy while it is served, which includes its accepted edits.
+    const served = compared.integrity === 'VERIFIED' ? row.comparedSettings : null;
+    const expectReplica = (replica: TemplateRow) =>
+      served === null
+        ? expected
+        : expectPassword(parseComparedSettings(served), row.passwordChangedAt, replica);
+    return [
+      [row, { ...build, ...compared }],
+      ...followers
+        // A replica of an earlier build does not follow these settings, so no update would ever clear a mark.
+        .filter(({ state }) => state === 'PRESENT')
+        .map((replica): [TemplateRow, Columns] => [replica, compareRow(replica, expectReplica(replica))]),
+    ];
+  });
+  return results.flatMap(([row, wanted]) => {
+    const columns = findChangedColumns(row, wanted);
+    return columns ? [{ row, columns }] : [];
+  });
+}
+
+function compareRow(row: TemplateRow, expected: Expectation): Columns {
+  if (row.comparedSettings === null) return {};
+  const copy = parseComparedSettings(row.comparedSettings);
+  return {
+    integrity: 'VERIFIED',
+    integrityDetail: null,
+    ...compareSettings(copy, row, expected),
+    settingsBaseline: findNewBaseline(copy, row, expected),
+  };
+}
+
+/**
+ * Compares the link copies in a cluster with their recorded originals. This is not part of the scan's transaction,
+ * because the scans of two clusters with links in both directions would lock each other's rows.
+ */
+export async function recordLinkCopies(
+  store: Store,
+  clusterId: string,
+  { at, findFamily }: { at: Date; findFamily?: FamilyLookup },
+): Promise<void> {
+  const rows = await store.prisma.template.findMany({ where: { clusterId, state: { not: 'MISSING' } } });
+  const changes = compareLinkCopies(rows, await readLinkedOriginals(store.prisma, clusterId), findFamily);
+  if (changes.length === 0) return;
+  await store.transaction(async ({ template, templateChange }) => {
+    for (const { row, columns: data } of changes) {
+      const { id, vmid, name, node, state, integrity, comparedSettings, settingsBaseline } = row;
+      // A scan or step that has changed the row since it was read knows better.
+      const where = { id, state, integrity, comparedSettings, settingsBaseline };
+      const { count } = await template.updateMany({ where, data });
+      if (count > 0 && data.state === 'OUTDATED')
+        await templateChange.create({
+          data: { kind: 'OUTDATED', at, templateId: id, clusterId, vmid, name, node },
+        });
+    }
+  });
+}
