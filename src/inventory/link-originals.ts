@@ -75,7 +75,7 @@ export interface LinkCopy {
   origin: Omit<RemoteOrigin, 'at'>;
   buildId: string | null | undefined;
   /** Undefined until the copy is recorded. */
-  times: CopyTimes | undefined;
+  times?: CopyTimes;
 }
 
 /** Describes a scanned template as a link copy. Its row may still belong to an earlier guest with the same VMID. */
@@ -104,28 +104,33 @@ export function findLinkedOriginal(
 }
 
 /**
- * Returns a link copy's state, and its build ID if that must follow the original's. Returns neither if the original is
- * gone, or if an unrelated template has taken its VMID.
+ * Returns the build ID of a link copy's original if the copy must take it. After a database loss, the two may be
+ * recorded under different ones of the original's equivalent generations.
  */
-export function compareLinkedBuild(
+export function findLinkedBuildId(
+  copy: LinkCopy,
+  originals: LinkedOriginals | undefined,
+): string | undefined {
+  const original = findLinkedOriginal(copy, originals);
+  return original?.generations.includes(copy.buildId ?? '') ? (original.buildId ?? undefined) : undefined;
+}
+
+/** Returns a link copy's state, or undefined if its original is gone or an unrelated template has taken the VMID. */
+export function findLinkedState(
   copy: LinkCopy & Pick<ObservedTemplate, 'name' | 'tags' | 'pool'>,
   originals: LinkedOriginals | undefined,
   findFamily?: FamilyLookup,
-): { state?: 'PRESENT' | 'OUTDATED'; buildId?: string } {
-  const current = findLinkedOriginal(copy, originals);
-  // After a database loss, the two may be recorded under different ones of the original's equivalent generations.
-  if (current?.buildId && current.generations.includes(copy.buildId ?? ''))
-    return { state: 'PRESENT', buildId: current.buildId };
-  if (current) return { state: 'PRESENT' };
+): 'PRESENT' | 'OUTDATED' | undefined {
+  if (findLinkedOriginal(copy, originals)) return 'PRESENT';
   const { clusterId, vmid, generation = '' } = copy.origin;
   const next = originals?.get(`${clusterId} guest ${vmid}`);
-  if (!next) return {};
+  if (!next) return undefined;
   const identity = { clusterId, vmid, name: next.name, tags: splitTags(next), pool: next.pool ?? undefined };
   const { name, tags, pool } = copy;
   const isRebuilt =
     next.generations.includes(generation) ||
     isSuccessor({ clusterId, vmid, name, tags, pool }, identity, findFamily);
-  return isRebuilt ? { state: 'OUTDATED' } : {};
+  return isRebuilt ? 'OUTDATED' : undefined;
 }
 
 export function splitTags({ tags }: Pick<TemplateRow, 'tags'>): string[] {

@@ -1,5 +1,6 @@
 import type { Database } from '../../store/database.ts';
-import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
+import { findLinkedBuildId } from '../link-originals.ts';
+import type { ClusterObservation, LinkedOriginals, ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import type { Lineage } from './lineage.ts';
 import { unknownGeneration } from './marker.ts';
@@ -11,6 +12,7 @@ interface BuildContext {
   lineages: ReadonlyMap<number, Lineage>;
   /** See `readLinkedBuildIds`. */
   linkedBuildIds?: ReadonlySet<string | null>;
+  originals?: LinkedOriginals;
 }
 
 /** The longest chain of copies in a cluster: a link copy, a replica, a class base and a replica of that base. */
@@ -43,7 +45,8 @@ export function resolveBuildId(vmid: number, context: BuildContext, depth = 0): 
   const inherited = hasSource ? resolveBuildId(sourceVmid, context, depth + 1) : undefined;
   // A guest that was recorded as an original before it was adopted has its own generation as its build ID.
   const kept = stored === generation ? undefined : stored;
-  return inherited ?? kept ?? marked ?? sourceGeneration ?? generation;
+  const buildId = inherited ?? kept ?? marked ?? sourceGeneration ?? generation;
+  return (origin && findLinkedBuildId({ origin, buildId }, context.originals)) ?? buildId;
 }
 
 function readGeneration(vmid: number, { templatesByVmid, rows }: BuildContext): string | undefined {

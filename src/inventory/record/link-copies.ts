@@ -16,7 +16,8 @@ import {
 import { describeUntrustedOriginal } from '../integrity.ts';
 import type { FamilyLookup } from '../lineage/lineage.ts';
 import {
-  compareLinkedBuild,
+  findLinkedBuildId,
+  findLinkedState,
   findLinkedOriginal,
   parseComparedSettings,
   readLinkedOriginals,
@@ -24,7 +25,7 @@ import {
   toLinkCopy,
   type ComparedSettings,
 } from '../link-originals.ts';
-import type { LinkedOriginals, ObservedTemplate } from '../observation.ts';
+import type { LinkedOriginal, LinkedOriginals, ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import { findChangedColumns, type ScannedColumns } from './columns.ts';
 
@@ -69,43 +70,44 @@ export function compareLinkCopies(
     ),
     ({ sourceVmid }) => sourceVmid,
   );
-  const results = rows.flatMap((row): [TemplateRow, Columns][] => {
+  const results = rows.flatMap((row) => {
     const { sourceClusterId: clusterId, sourceVmid: vmid, sourceGeneration, name, pool } = row;
     if (clusterId === null || vmid === null) return [];
     const copy = toLinkCopy({ clusterId, vmid, generation: sourceGeneration ?? undefined }, {}, row);
     const identity = { name, tags: splitTags(row), pool: pool ?? undefined };
-    const build = compareLinkedBuild({ ...copy, ...identity }, originals, findFamily);
+    const state = findLinkedState({ ...copy, ...identity }, originals, findFamily);
+    const buildId = findLinkedBuildId(copy, originals);
     const original = findLinkedOriginal(copy, originals);
-    const followers = replicas.get(row.vmid) ?? [];
-    if (original?.integrity === 'UNTRUSTED') {
-      const distrust = ({ integrity }: TemplateRow) =>
-        integrity === 'UNVERIFIED' ? {} : describeUntrustedOriginal(original);
-      return [
-        [row, { ...build, ...distrust(row) }],
-        ...followers.map((replica): [TemplateRow, Columns] => [replica, distrust(replica)]),
-      ];
-    }
-    if (original?.integrity !== 'VERIFIED') return [[row, build]];
-    const expected = expectPassword(original.expected, original.passwordChangedAt, row);
-    const compared = compareRow(row, expected);
-    // Replicas follow their link copy while it is served, which includes its accepted edits.
-    const served = compared.integrity === 'VERIFIED' ? row.comparedSettings : null;
-    const expectReplica = (replica: TemplateRow) =>
-      served === null
-        ? expected
-        : expectPassword(parseComparedSettings(served), row.passwordChangedAt, replica);
-    return [
-      [row, { ...build, ...compared }],
-      ...followers
-        // A replica of an earlier build does not follow these settings, so no update would ever clear a mark.
-        .filter(({ state }) => state === 'PRESENT')
-        .map((replica): [TemplateRow, Columns] => [replica, compareRow(replica, expectReplica(replica))]),
-    ];
+    return [row, ...(replicas.get(row.vmid) ?? [])].map((item) => ({
+      row: item,
+      wanted: {
+        ...(item === row && { state }),
+        ...(item.buildId === row.buildId && { buildId }),
+        ...(original && compareWithOriginal(item, row, original)),
+      },
+    }));
   });
-  return results.flatMap(([row, wanted]) => {
+  return results.flatMap(({ row, wanted }) => {
     const columns = findChangedColumns(row, wanted);
     return columns ? [{ row, columns }] : [];
   });
+}
+
+/** Returns the integrity columns of `row`, which is `linkCopy` or one of its replicas. */
+function compareWithOriginal(row: TemplateRow, linkCopy: TemplateRow, original: LinkedOriginal): Columns {
+  if (row.integrity === 'UNVERIFIED') return {};
+  if (original.integrity === 'UNTRUSTED') return describeUntrustedOriginal(original);
+  if (original.integrity !== 'VERIFIED') return {};
+  const expected = expectPassword(original.expected, original.passwordChangedAt, linkCopy);
+  const compared = compareRow(linkCopy, expected);
+  if (row === linkCopy) return compared;
+  // A replica of an earlier build does not follow these settings, so no update would ever clear a mark.
+  if (row.state !== 'PRESENT') return {};
+  // Replicas follow their link copy while it is served, which includes its accepted edits.
+  if (compared.integrity !== 'VERIFIED' || linkCopy.comparedSettings === null)
+    return compareRow(row, expected);
+  const served = parseComparedSettings(linkCopy.comparedSettings);
+  return compareRow(row, expectPassword(served, linkCopy.passwordChangedAt, row));
 }
 
 function compareRow(row: TemplateRow, expected: Expectation): Columns {

@@ -6,7 +6,7 @@ import { isReopenedSince } from '../lineage/generation.ts';
 import { isImportedVmidReused } from '../lineage/legacy.ts';
 import { resolveLineage, type FamilyLookup, type Lineage } from '../lineage/lineage.ts';
 import { isPublished } from '../lineage/publication.ts';
-import { compareLinkedBuild, toLinkCopy } from '../link-originals.ts';
+import { findLinkedState, toLinkCopy } from '../link-originals.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import { findChangedColumns, toTemplateColumns, type RowContext, type ScannedColumns } from './columns.ts';
@@ -83,9 +83,11 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
   for (const template of templates) {
     const row = primaryRows.get(template.vmid);
     const lineage = lineages.get(template.vmid) ?? { role: 'original', marked: false };
-    const state = computeState({ lineage, row, templatesByVmid, gone, existingRows });
+    const copy = lineage.origin && { ...template, ...toLinkCopy(lineage.origin, template, row) };
+    const state =
+      (copy && findLinkedState(copy, observation.originals, findFamily)) ??
+      computeState({ lineage, row, templatesByVmid, gone, existingRows });
     const scan = { observation, templatesByVmid, rows: existingRows, lineages };
-    const copy = lineage.origin && toLinkCopy(lineage.origin, template, row);
     const columns = {
       reopenedAt: existingRows.get(template.vmid)?.reopenedAt,
       buildId: resolveBuildId(template.vmid, {
@@ -93,9 +95,9 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
         rows: existingRows,
         lineages,
         linkedBuildIds,
+        originals: observation.originals,
       }),
       ...toTemplateColumns(template, { row, lineage, state }, context),
-      ...(copy && compareLinkedBuild({ ...template, ...copy }, observation.originals, findFamily)),
       ...toDriftColumns(template, scan),
       ...assessIntegrity(template.vmid, scan),
       comparedSettings: toComparedSettings(template, scan, input.hasLinks),
@@ -189,7 +191,7 @@ function computeState({
   existingRows,
 }: StateInput): TemplateRow['state'] {
   const { role, sourceVmid, sourceGeneration, origin } = lineage;
-  // A link copy keeps its state unless `compareLinkedBuild` finds its original.
+  // A link copy keeps its state unless `findLinkedState` finds its original.
   if (origin !== undefined) return row?.state === 'OUTDATED' ? row.state : 'PRESENT';
   if (lineage.sourceReused) return role !== 'replica' && isPublished(lineage) ? 'PRESENT' : 'ORPHANED';
   // An orphaned class base stays orphaned while its source VMID is free.

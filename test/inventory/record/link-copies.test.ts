@@ -111,7 +111,7 @@ test.each<[string, Row, Row, string]>([
   expect([rows[0].state, ...rows.map(({ integrity }) => integrity)].join(' ')).toBe(expected);
 });
 
-test('a link copy of an equivalent generation takes the build ID of its original', () => {
-  const [copy] = compare({}, { sourceGeneration: 'efi', buildId: 'efi' });
-  expect(copy).toMatchObject({ state: 'PRESENT', buildId: 'one' });
+test('a link copy and its replica take the equivalent build ID of the original', () => {
+  const rows = compare({ buildId: 'efi' }, {});
+  expect(rows.slice(0, 2).map(({ buildId }) => buildId)).toEqual(['efi', 'efi']);
 });

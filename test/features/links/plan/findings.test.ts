@@ -24,7 +24,6 @@ test.each([
     lines: [line],
     steps: [],
     updates: [],
-    comparisons: [],
   };
   expect(listLinkFindings(plan, true).map(({ kind }) => kind)).toEqual(kinds);
 });
