@@ -1,10 +1,15 @@
-import { omittedScriptNote } from '../inventory/drift.ts';
 import { fingerprintGeneration, isReopenedSince } from '../inventory/lineage/generation.ts';
 import { markDescription, parseMarker, type Marker, type MarkerKind } from '../inventory/lineage/marker.ts';
 import { signMarker } from '../inventory/proof/signature.ts';
 import { hasProvenMarker } from '../inventory/proof/verification.ts';
 import { toTemplateDetails } from '../inventory/scan/guests.ts';
-import { mapBridges, readSettings, withoutAppendedDrives, writeBaselineNote } from '../inventory/settings.ts';
+import {
+  omittedScriptNote,
+  mapBridges,
+  readSettings,
+  withoutAppendedDrives,
+  writeBaselineNote,
+} from '../inventory/settings.ts';
 import { fromRowKind } from '../inventory/template-rows.ts';
 import { StepFailure, type StepContext, type StepKind, type StepRow } from '../jobs/index.ts';
 import { getAccountUser } from '../lib/account.ts';

@@ -11,9 +11,9 @@ import { legacyToken } from './lineage/marker.ts';
 import { findLinkedOriginal, toLinkCopy } from './link-originals.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from './observation.ts';
 import {
-  diffSettings,
   digestSettings,
-  findBaselineLine,
+  keepSettingsNotes,
+  listDifferences,
   readBaselineNote,
   type Settings,
 } from './settings.ts';
@@ -64,9 +64,8 @@ export interface Expectation {
 type ComparedCopy = Expectation & { description: string };
 
 export function toComparedCopy({ settings, disks, description }: TemplateDetails): ComparedCopy {
-  const notes = [description.includes(omittedScriptNote) && omittedScriptNote, findBaselineLine(description)];
   const drives = disks.filter(isCopiedDisk).map(({ drive }) => drive);
-  return { settings, disks: drives.sort(), description: notes.filter(Boolean).join('\n') };
+  return { settings, disks: drives.sort(), description: keepSettingsNotes(description) };
 }
 
 const noBaseline = { settingsBaseline: null, editDecision: null, originalBaseline: null } as const;
@@ -250,7 +249,8 @@ export function compareCopy(
   if (row?.editDecision === 'DISCARDED')
     return { integrity: 'DISK_MISSING', integrityDetail: 'The copy no longer has the disks of its original' };
   const drift =
-    checkVolumes(copy, row) ?? (expected ? compareSettings(toComparedCopy(copy), row, expected) : checkBaseline(copy, row));
+    checkVolumes(copy, row) ??
+    (expected ? compareSettings(toComparedCopy(copy), row, expected) : checkBaseline(copy, row));
   if (drift?.integrity === 'DISK_MISSING' || row?.editDecision === 'ACCEPTING') return drift;
   if (!isSameMachine(copy, row)) return drift;
   if (row.integrityCode === 'DISK_REPLACED') return replacedDisk;
@@ -345,21 +345,6 @@ function checkBaseline(copy: TemplateDetails, row: DriftRow | undefined): Drift 
     return { integrity: 'DRIFTED', integrityDetail: 'The copy has not been compared since its last update' };
   return { integrity: 'MODIFIED', integrityDetail: 'The copy was edited after it was created' };
 }
-
-/**
- * Lists the keys in which a copy differs. Ignores a hook script that was removed during copying because the
- * target node does not have the file.
- */
-export function listDifferences(
-  copy: Pick<TemplateDetails, 'settings' | 'description'>,
-  expected: Settings,
-): string[] {
-  const isScriptOmitted = !('hookscript' in copy.settings) && copy.description.includes(omittedScriptNote);
-  return diffSettings(copy.settings, expected).filter((key) => key !== 'hookscript' || !isScriptOmitted);
-}
-
-/** The line that a copy's notes contain if its hook script was removed on purpose. */
-export const omittedScriptNote = "Template Hub removed the original's hook script from this copy.";
 
 /** Computes the columns that later scans compare with. An undefined value keeps the stored value. */
 export function toDriftColumns(

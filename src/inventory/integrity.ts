@@ -81,7 +81,7 @@ function checkRemoteTrust(
 
 export function describeUntrustedOriginal({ vmid }: { vmid: number }): IntegrityResult {
   const integrityDetail = `Original template ${vmid} is not trusted in the source cluster`;
-  return { integrity: 'UNTRUSTED', integrityDetail };
+  return { integrity: 'UNTRUSTED', integrityCode: null, integrityDetail };
 }
 
 /**

@@ -129,9 +129,25 @@ export function readBaselineNote(description: string): string | undefined {
   return baselineLine.exec(description)?.[1];
 }
 
-/** Returns the line of a copy's notes that `readBaselineNote` reads. */
-export function findBaselineLine(description: string): string | undefined {
-  return baselineLine.exec(description)?.[0].trim();
+/**
+ * Lists the keys in which a copy differs. Ignores a hook script that was removed during copying because the
+ * target node does not have the file.
+ */
+export function listDifferences(
+  copy: { settings: Settings; description: string },
+  expected: Settings,
+): string[] {
+  const isScriptOmitted = !('hookscript' in copy.settings) && copy.description.includes(omittedScriptNote);
+  return diffSettings(copy.settings, expected).filter((key) => key !== 'hookscript' || !isScriptOmitted);
+}
+
+/** The line that a copy's notes contain if its hook script was removed on purpose. */
+export const omittedScriptNote = "Template Hub removed the original's hook script from this copy.";
+
+/** Reduces a copy's notes to the lines that Template Hub wrote about its settings. */
+export function keepSettingsNotes(description: string): string {
+  const omitted = description.includes(omittedScriptNote) ? omittedScriptNote : '';
+  return `${baselineLine.exec(description)?.[0].trim() ?? ''}\n${omitted}`.trim();
 }
 
 /** Records a digest of the settings in a guest's notes, or removes the digest if `settings` is undefined. */

@@ -1,6 +1,5 @@
-import { omittedScriptNote } from '../../inventory/drift.ts';
 import type { TemplateDetails } from '../../inventory/observation.ts';
-import { digestSettings, readBaselineNote } from '../../inventory/settings.ts';
+import { omittedScriptNote, digestSettings, readBaselineNote } from '../../inventory/settings.ts';
 
 /** The parts of a template's configuration that its clones inherit. */
 export type InheritedContent = Pick<TemplateDetails, 'settings' | 'disks' | 'onboot'>;

@@ -1,6 +1,5 @@
-import { listDifferences } from '../../inventory/drift.ts';
 import type { ObservedTemplate, TemplateDetails } from '../../inventory/observation.ts';
-import { digestSettings, type Settings } from '../../inventory/settings.ts';
+import { listDifferences, digestSettings, type Settings } from '../../inventory/settings.ts';
 import { toRowKind } from '../../inventory/template-rows.ts';
 import type { Permissions } from '../../proxmox/endpoints/access.ts';
 import { listUpdatePrivileges } from '../../proxmox/privileges.ts';

@@ -115,9 +115,10 @@ function compareRow(row: TemplateRow, expected: Expectation): Columns {
   const copy = parseComparedSettings(row.comparedSettings);
   return {
     integrity: 'VERIFIED',
+    integrityCode: null,
     integrityDetail: null,
     ...compareSettings(copy, row, expected),
-    settingsBaseline: findNewBaseline(copy, row, expected),
+    ...findNewBaseline(copy, row, expected),
   };
 }
 
@@ -135,9 +136,9 @@ export async function recordLinkCopies(
   if (changes.length === 0) return;
   await store.transaction(async ({ template, templateChange }) => {
     for (const { row, columns: data } of changes) {
-      const { id, vmid, name, node, state, integrity, comparedSettings, settingsBaseline } = row;
+      const { id, vmid, name, node, state, integrity, comparedSettings, editDecision } = row;
       // A scan or step that has changed the row since it was read knows better.
-      const where = { id, state, integrity, comparedSettings, settingsBaseline };
+      const where = { id, state, integrity, comparedSettings, editDecision };
       const { count } = await template.updateMany({ where, data });
       if (count > 0 && data.state === 'OUTDATED')
         await templateChange.create({

@@ -10,8 +10,8 @@ import {
   type SourceRoute,
   type SpaceLedger,
 } from '../../../guests/index.ts';
-import { listDifferences } from '../../../inventory/drift.ts';
 import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
+import { listDifferences } from '../../../inventory/settings.ts';
 import { isFileStorage } from '../../../proxmox/storage-types.ts';
 import { findNodeExclusion } from '../policy/selection.ts';
 import {

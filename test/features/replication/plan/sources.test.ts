@@ -1,7 +1,7 @@
 import { assert, expect, test } from 'vitest';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
-import { omittedScriptNote } from '../../../../src/inventory/drift.ts';
 import type { ClusterObservation } from '../../../../src/inventory/observation.ts';
+import { omittedScriptNote } from '../../../../src/inventory/settings.ts';
 import { cluster, gibibyte, input, template } from './support/observed.ts';
 
 /** Lists the nodes from which pve3 can get its replica. */
