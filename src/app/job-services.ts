@@ -28,7 +28,6 @@ import {
   listOriginalRemovals,
   loadFamilyLookup,
   readAliasDemands,
-  recoverRevocations,
 } from '../features/families/index.ts';
 import {
   createLinkContext,
@@ -141,7 +140,6 @@ function createPlanningHooks(options: JobServicesOptions, links: LinkContext): R
       ...scanListeners,
     ],
     // 3. Copies, updates and removals are planned.
-    recoverRevocations: (clusterId) => recoverRevocations(options, clusterId),
     readAliasDemands: (clusterId) => readAliasDemands(store.prisma, clusterId),
     listOriginalRemovals: (clusterId) => listOriginalRemovals(options, clusterId),
     // 4. The removal gate defers some of the planned removals.

@@ -1,6 +1,7 @@
 /** The one rule that decides whether a template may be cloned. Lookups, names, placements and status use it. */
 import type { Template } from '../../prisma/generated/sqlite/client.ts';
 import type { Database } from '../store/database.ts';
+import { getBuildKey, type Build } from './revocations.ts';
 
 interface CloneFacts extends Pick<Template, 'state' | 'integrity' | 'isReplica'> {
   readonly isRevoked?: boolean;
@@ -16,25 +17,20 @@ export function findCloneRefusal({ state, integrity, isReplica, isRevoked, isCar
   return state === 'OUTDATED' && isReplica && !isCarrier ? state : undefined;
 }
 
-type Build = Pick<Template, 'id' | 'buildId'>;
-
 /**
- * Returns a function that tells whether a template's build is revoked. A replica shares only its build ID with the
- * member of a version, so no relation leads to the revocation.
+ * Returns a function that tells whether a template's build is revoked.
  *
  * @param only - Limits the query to these templates.
  */
-export async function readRevocations(prisma: Pick<Database, 'template'>, only?: readonly Build[]) {
-  const revoked = await prisma.template.findMany({
+export async function readRevocations(prisma: Pick<Database, 'revokedBuild'>, only?: readonly Build[]) {
+  const revoked = await prisma.revokedBuild.findMany({
     where: {
-      version: { revokedFrom: { not: null }, revokesLater: false },
-      OR: only && [
-        { buildId: { in: [...new Set(only.flatMap(({ buildId }) => buildId ?? []))] } },
-        { id: { in: only.flatMap(({ id, buildId }) => (buildId === null ? id : [])) } },
-      ],
+      revokedFrom: { not: null },
+      revokesLater: false,
+      buildId: only && { in: [...new Set(only.map(getBuildKey))] },
     },
-    select: { id: true, buildId: true },
+    select: { buildId: true },
   });
-  const keys = new Set(revoked.map(({ id, buildId }) => buildId ?? id));
-  return ({ id, buildId }: Build) => keys.has(buildId ?? id);
+  const keys = new Set(revoked.map(({ buildId }) => buildId));
+  return (template: Build) => keys.has(getBuildKey(template));
 }

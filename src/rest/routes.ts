@@ -57,8 +57,7 @@ export interface RestRoute {
 }
 
 const templateTables = ['templates', 'clusters', 'classes', 'nodes'];
-/** Lookups omit revoked builds, and a revocation writes only to its version. */
-const lookupTables = [...templateTables, 'family_versions'];
+const lookupTables = [...templateTables, 'revoked_builds'];
 
 /** The REST routes by URL: four from the legacy API and one that looks up the template of a release channel. */
 export const restRoutes: Readonly<Record<string, RestRoute>> = {

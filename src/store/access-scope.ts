@@ -26,6 +26,7 @@ const crossClusterModels: ReadonlySet<string> = new Set([
   'FamilyVersion',
   'FamilyChannel',
   'ChannelMove',
+  'RevokedBuild',
 ]);
 
 /** Determines the accessible rows of a table. Tables without a cluster column are global resources. */
@@ -71,6 +72,7 @@ export function getTeacherCondition(model: string, { ownerId, clusters }: Access
     Family: { versions: { some: version } },
     FamilyVersion: version,
     FamilyChannel: { version },
+    RevokedBuild: {},
   };
   return conditions[model];
 }

@@ -39,6 +39,19 @@ test('a revoked build is not replicated again after the database is lost', async
   expect(scenario.guests()).toHaveLength(before);
 });
 
+test('a namesake does not undo a revocation after the database is lost', async () => {
+  const scenario = await openTwoVersions();
+  await scenario.revoke();
+  await scenario.add(9002, 'debian-1.1.0', { config: { meta: 'ctime=1900000000' } });
+  scenario.loseDatabase();
+  await scenario.run();
+  expect(await scenario.resolve('debian@1.1.0', 'pve1')).toBe(9002);
+  await scenario.set(9001, { name: 'spare', tags: '' });
+  await scenario.run();
+  expect(await scenario.resolve('spare', 'pve1')).toBeNull();
+  expect(scenario.tagsOf(9001)).toContain('revoked-');
+});
+
 test('a reinstated version is not revoked again if its old revocation tag reappears', async () => {
   const scenario = await openTwoVersions();
   await scenario.revoke();

@@ -1,8 +1,10 @@
 import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
+import { readRevocations } from '../../src/inventory/cloneable.ts';
+import { readRevokedBuilds } from '../../src/inventory/revocations.ts';
 import { createMigrationCheck, readBundledMigrations } from '../../src/store/migrations.ts';
 import { migratePostgresql } from '../../src/store/postgresql/migrations.ts';
 import { restoreSqlite } from '../../src/store/sqlite/backup.ts';
@@ -112,7 +114,9 @@ async function readSchema(provider: Provider, url: string): Promise<string[]> {
 function applyRenames([table, rows]: [string, Row[]]): [string, Row[]] {
   const rename = (row: Row) =>
     Object.fromEntries(
-      Object.entries(row).map(([name, value]) => [renamed[`${table}.${name}`] ?? name, value]),
+      Object.entries(row)
+        .filter(([name]) => `${table}.${name}` !== 'family_versions.unrevoked_at')
+        .map(([name, value]) => [renamed[`${table}.${name}`] ?? name, value]),
     );
   return [renamed[table] ?? table, rows.map(rename)];
 }
@@ -186,6 +190,41 @@ describe.each(['sqlite', 'postgresql'] as const)('a 0.3.0 database on %s', (prov
       });
     },
   );
+
+  test('keeps acknowledgements, promotions and revocations', async () => {
+    const url = await createDatabase(provider, 'decisions');
+    const at = new Date('2026-01-01T00:00:00Z');
+    const time = `'${at.toISOString().replace('Z', provider === 'sqlite' ? '+00:00' : '')}'`;
+    await executeSql(
+      url,
+      `INSERT INTO family_versions (id, family_id, name, builds, appeared_at, revoked_from, revokes_later, unrevoked_at)
+       VALUES (11, 1, 'promoted', '{"accepted":["good"]}', ${time}, NULL, false, NULL),
+         (12, 1, 'revoked', '{"accepted":["bad","gone"],"machines":["m"]}', ${time}, ${time}, false, NULL),
+         (13, 1, 'scheduled', '{"accepted":["later"]}', ${time}, ${time}, true, NULL),
+         (14, 1, 'reinstated', '{"accepted":["undone"]}', ${time}, NULL, false, ${time}),
+         (15, 1, 'without builds', '{}', ${time}, ${time}, false, NULL);
+       UPDATE family_channels SET name = 'stable', version_id = 11;
+       UPDATE templates SET version_id = 15, build_id = 'member';`,
+    );
+    const store = await openStore({ url, upgrade: true });
+    onTestFinished(() => store.close());
+    const { prisma } = store;
+
+    const isRevoked = await readRevocations(prisma);
+    const builds = ['good', 'bad', 'gone', 'later', 'undone', 'member'];
+    expect(builds.filter((buildId) => isRevoked({ id: 0, buildId }))).toEqual(['bad', 'gone', 'member']);
+    expect(Object.fromEntries(await readRevokedBuilds(prisma))).toMatchObject({
+      gone: { machineId: 'm', revokedFrom: at },
+      later: { revokedFrom: at, revokesLater: true },
+      undone: { revokedFrom: null, unrevokedAt: at },
+    });
+    expect(await prisma.familyChannel.findMany({ include: { version: true } })).toMatchObject([
+      { name: 'stable', version: { name: 'promoted' } },
+    ]);
+    expect(await prisma.problemRecord.findMany()).toMatchObject([
+      { key: 'key', acknowledged: true, acknowledgedUntil: expect.any(Date) },
+    ]);
+  });
 
   test('is unchanged if the upgrade fails', async () => {
     const url = await createDatabase(provider, 'failed');

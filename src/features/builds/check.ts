@@ -1,16 +1,11 @@
 /** Determines what a build of a family would do now. Both BUILD runs and `checkFamilySource` use this. */
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { isKeyedRecipeHash } from '../../inventory/proof/provenance.ts';
+import { isRevoked, readRevokedBuilds } from '../../inventory/revocations.ts';
 import { getCluster, type Lease } from '../../jobs/index.ts';
 import type { Problem } from '../../lib/problem.ts';
 import { reportOn } from '../doctor/index.ts';
-import {
-  findFatalSettings,
-  listSourceWarnings,
-  isRevoked,
-  recoverRevocations,
-  type ImageSource,
-} from '../families/index.ts';
+import { findFatalSettings, listSourceWarnings, type ImageSource } from '../families/index.ts';
 import { readPolicy, scanOnce, type ReplicationRuntime } from '../replication/index.ts';
 import { discoverRelease } from './discovery/discover.ts';
 import type { Downloader } from './discovery/download.ts';
@@ -71,7 +66,6 @@ export async function checkSource(context: BuildContext, request: CheckRequest):
   if (found instanceof DiscoveryError)
     return { ...result, decision: { action: 'BLOCKED', code: found.code, message: found.message } };
 
-  await recoverRevocations(engine, cluster.id);
   const recipeHash = hashSettings(createRecipe(source));
   const builds = (await readPastBuilds(engine, family, observation)).map((build) =>
     isKeyedRecipeHash(engine.store.vault, build.recipeHash, recipeHash) ? { ...build, recipeHash } : build,
@@ -126,16 +120,17 @@ async function readPastBuilds(
     },
     select: { buildId: true },
   });
-  const revoked = await database.familyVersion.findMany({
-    where: { family: { name: family }, revokedFrom: { not: null } },
-    select: { name: true, revokedFrom: true },
-  });
+  const revoked = await readRevokedBuilds(database);
   return builds.map((build) => {
-    const version = revoked.find(({ name }) => name === build.version);
+    const { revokedFrom = null } = revoked.get(build.buildId ?? '') ?? {};
     return {
       ...build,
-      isLost: complete && !version && !originals.some(({ buildId }) => buildId === build.buildId),
-      revocation: version && (isRevoked(version, clock.now()) ? 'IN_EFFECT' : 'SCHEDULED'),
+      isLost: complete && !revokedFrom && !originals.some(({ buildId }) => buildId === build.buildId),
+      revocation: revokedFrom
+        ? isRevoked({ revokedFrom }, clock.now())
+          ? 'IN_EFFECT'
+          : 'SCHEDULED'
+        : undefined,
     };
   });
 }

@@ -49,7 +49,7 @@ export async function findOriginal(
  * errors of `findOriginal`.
  */
 export async function findUsableOriginal(
-  database: Pick<Database, 'template'>,
+  database: Pick<Database, 'template' | 'revokedBuild'>,
   address: OriginalAddress,
 ): Promise<PlacedRow> {
   const row = await findOriginal(database, address);
@@ -65,7 +65,7 @@ export async function findUsableOriginal(
  * @throws {ClassError} `SOURCE_NOT_FOUND` or `CLASS_TEMPLATE_AS_SOURCE`
  */
 export async function assertSameSource(
-  database: Pick<Database, 'template'>,
+  database: Pick<Database, 'template' | 'revokedBuild'>,
   { clusterId, sourceVmid: vmid, sourceName, sourceBuildId }: DeployableClass,
 ): Promise<void> {
   if (sourceBuildId === null) return;
@@ -76,7 +76,7 @@ export async function assertSameSource(
 }
 
 async function findSourceProblem(
-  database: Pick<Database, 'template'>,
+  database: Pick<Database, 'template' | 'revokedBuild'>,
   row: TemplateRow,
 ): Promise<string | undefined> {
   const isRevoked = await readRevocations(database, [row]);
@@ -90,7 +90,7 @@ async function findSourceProblem(
  * the same errors as `findUsableOriginal`.
  */
 export async function readSource(
-  database: Pick<Database, 'template' | 'node'>,
+  database: Pick<Database, 'template' | 'node' | 'revokedBuild'>,
   client: ProxmoxClient,
   { copyFrom, ...address }: OriginalAddress & { copyFrom?: 'any' | 'originals' },
 ): Promise<SourceFacts> {
@@ -105,7 +105,7 @@ export async function readSource(
 
 /** Describes the last scanned build of an original on an offline node, if an intact replica of it is online. */
 async function readSubstitute(
-  database: Pick<Database, 'template' | 'node'>,
+  database: Pick<Database, 'template' | 'node' | 'revokedBuild'>,
   client: ProxmoxClient,
   original: PlacedRow & OriginalAddress,
 ): Promise<SourceFacts | undefined> {

@@ -27,16 +27,11 @@ export { defaultKeptVersions, defineImageFamily } from './image-family.ts';
 export { lookUpTemplate } from './lookup.ts';
 export type { Resolution } from './plan/resolution.ts';
 export { findPreviousVersion, latestChannel } from './plan/channels.ts';
-export { getBuildKey, parseVersionBuilds } from './plan/claims.ts';
+export { parseVersionBuilds } from './plan/claims.ts';
 export { computeRemovalDate, fingerprintRules, formatUnpinnedMark } from './plan/retention.ts';
-export { compareVersions, computeVersionState, isRevoked } from './plan/versions.ts';
+export { compareVersions, computeVersionState } from './plan/versions.ts';
 export { imagePresetNames, imagePresets, type ImagePreset, type ImagePresetName } from './presets.ts';
-export {
-  createChangeDetector,
-  createFamilyReconciler,
-  reconcileFamilies,
-  recoverRevocations,
-} from './reconciler.ts';
+export { createChangeDetector, createFamilyReconciler, reconcileFamilies } from './reconciler.ts';
 export type { ChannelMoveResult, RevocationResult } from './releases.ts';
 export { findFamily, loadFamilyLookup, readFamilies } from './repository.ts';
 export { createFamilyService, type FamilyService } from './service.ts';

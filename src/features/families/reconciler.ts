@@ -1,10 +1,10 @@
+import { readRevokedBuilds } from '../../inventory/revocations.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { readCoverage, type Coverage } from './coverage.ts';
 import { assignBuilds, assignDetachedReplicas } from './plan/builds.ts';
 import { computeDesiredFamily, type DesiredFamily } from './plan/desired-state.ts';
-import { findRecoveries, type Recovery } from './plan/recovery.ts';
 import { findNewlyKept, findOriginalsToRemove, fingerprintRules } from './plan/retention.ts';
 import {
   canJoinFamily,
@@ -15,6 +15,7 @@ import {
   readOriginals,
   type StoredOriginal,
 } from './repository.ts';
+import { updateScheduledRevocations, writePendingRevocations } from './revocation-writer.ts';
 import {
   diffRemovalNotices,
   isChanged,
@@ -25,7 +26,6 @@ import {
   type Membership,
   type RemovalNoticeChanges,
 } from './state-writer.ts';
-import { hasLostRevocation, readTaggedTemplates, writeRecoveries } from './tags/recovery.ts';
 
 /** Keeps the versions and channels of each family in sync with the scanned templates. */
 export interface FamilyReconciler {
@@ -104,8 +104,6 @@ export function createChangeDetector({ store, clock }: { store: Store; clock: Cl
 
 /** The difference between the stored and the desired state of all families. */
 interface FamilyDiff {
-  /** The revocations and channels to restore first. The diff must be recomputed after they are restored. */
-  readonly recoveries: readonly Recovery[];
   readonly changed: readonly DesiredFamily[];
   /** Originals whose version changed. `version` is undefined if the original no longer has a version. */
   readonly moved: readonly { original: StoredOriginal; family?: string; version?: string }[];
@@ -134,11 +132,9 @@ export async function reconcileFamilies(
   if (isEmptyDiff(diff)) return;
   await store.transaction(async (database) => {
     const isDiffCurrent = (await lockFamilies(database)) === locks + 1;
-    const recompute = () => computeDiff(database, coverage, { now, replacing });
-    const current = isDiffCurrent ? diff : await recompute();
-    await writeRecoveries(database, current.recoveries, new Date(now));
-    const { changed, moved, replicas, kept, removals } =
-      current.recoveries.length > 0 ? await recompute() : current;
+    const { changed, moved, replicas, kept, removals } = isDiffCurrent
+      ? diff
+      : await computeDiff(database, coverage, { now, replacing });
     const changedByName = new Map(changed.map(({ family }) => [family.name, family]));
     const findVersion = await writeFamilies(database, changed, new Date(now));
     const others = await readFamilies(
@@ -156,6 +152,7 @@ export async function reconcileFamilies(
       }),
     );
     await writeMembers(database, replicas);
+    await writePendingRevocations(database, changed, now);
     await writeRemovalNotices(database, removals);
     for (const { familyId, keptByRules, names } of kept)
       await database.familyVersion.updateMany({
@@ -165,41 +162,20 @@ export async function reconcileFamilies(
   });
 }
 
-/** Keeps `revokesLater` in sync with the clock. Writes nothing if every value is current. */
-async function updateScheduledRevocations(
-  { familyVersion }: Pick<Database, 'familyVersion'>,
-  now: Date,
-): Promise<void> {
-  const scheduled = { revokesLater: false, revokedFrom: { gt: now } };
-  const due = { revokesLater: true, OR: [{ revokedFrom: null }, { revokedFrom: { lte: now } }] };
-  if ((await familyVersion.count({ where: { OR: [scheduled, due] } })) === 0) return;
-  await familyVersion.updateMany({ where: scheduled, data: { revokesLater: true } });
-  await familyVersion.updateMany({ where: due, data: { revokesLater: false } });
-}
-
-/** Recovers lost revocations before a cluster's replication is planned, so that no revoked build is copied. */
-export async function recoverRevocations(
-  context: { store: Store; clock: Clock },
-  clusterId: string,
-): Promise<void> {
-  if (await hasLostRevocation(context.store.prisma, clusterId)) await reconcileFamilies(context);
-}
-
-function isEmptyDiff({
-  recoveries,
-  changed,
-  moved,
-  replicas,
-  kept,
-  removals: { added, removed },
-}: FamilyDiff): boolean {
-  return [recoveries, changed, moved, replicas, kept, added, removed].every(({ length }) => length === 0);
+function isEmptyDiff({ changed, moved, replicas, kept, removals: { added, removed } }: FamilyDiff): boolean {
+  return [changed, moved, replicas, kept, added, removed].every(({ length }) => length === 0);
 }
 
 async function computeDiff(
   database: Pick<
     Database,
-    'cluster' | 'family' | 'imageBuild' | 'template' | 'placementDecision' | 'pendingOriginalRemoval'
+    | 'cluster'
+    | 'family'
+    | 'imageBuild'
+    | 'template'
+    | 'placementDecision'
+    | 'pendingOriginalRemoval'
+    | 'revokedBuild'
   >,
   coverage: Coverage,
   { now, replacing }: { now: number; replacing: number | undefined },
@@ -223,8 +199,9 @@ async function computeDiff(
     ),
     ({ family }) => family,
   );
+  const revocations = await readRevokedBuilds(database);
   const desired = families.map((family) =>
-    computeDesiredFamily(family, { decisions: byFamily.get(family.name) ?? [], coverage, now }),
+    computeDesiredFamily(family, { decisions: byFamily.get(family.name) ?? [], coverage, revocations, now }),
   );
   const idOf = new Map(
     families.flatMap(({ name, versions }) => versions.map((item) => [`${name} ${item.name}`, item.id])),
@@ -236,7 +213,6 @@ async function computeDiff(
     return [...findOriginalsToRemove({ family, members: members.get(name) ?? [], retired, notices, now })];
   });
   return {
-    recoveries: findRecoveries(families, decisions, await readTaggedTemplates(database)),
     changed: desired.filter(isChanged),
     moved: originals.flatMap((original) => {
       const { family, version } = assignments.get(original.id) ?? {};

@@ -11,10 +11,11 @@ import {
   validateChannelMove,
 } from './plan/channels.ts';
 import { fingerprintRules, formatUnpinnedMark } from './plan/retention.ts';
-import { applyRevocation, computeUndoTime, type Revocation } from './plan/revocation.ts';
+import { applyRevocation, type Revocation } from './plan/revocation.ts';
 import { computeVersionState, type VersionFacts } from './plan/versions.ts';
 import { reconcileFamilies } from './reconciler.ts';
 import { findFamily, findVersion, lockFamilies, type StoredFamily } from './repository.ts';
+import { writeRevocation } from './revocation-writer.ts';
 import { familyName } from './spec.ts';
 
 export interface FamilyContext {
@@ -293,7 +294,7 @@ export async function revokeVersion(
     const data = applyRevocation(version, revocation, at);
     const from = data?.revokedFrom ?? version.revokedFrom ?? at;
     if (data && !dryRun) {
-      await database.familyVersion.update({ where: { id: version.id }, data });
+      await writeRevocation(database, version, { ...data, now: at.getTime() });
       const when = from > at ? ` with effect from ${from.toISOString()}` : '';
       const message = `Version ${version.name} of ${family.name} was revoked by ${actor}${when}: ${reason}`;
       const subject = { family: family.name, version: version.name };
@@ -324,22 +325,17 @@ export async function unrevokeVersion(
 ): Promise<{ readonly name: string }> {
   await context.store.transaction(async (database) => {
     await lockFamilies(database);
-    const { id, ...stored } = findVersion(await findFamily(database, family), version);
+    const stored = findVersion(await findFamily(database, family), version);
     if (dryRun || stored.revokedFrom === null) return;
-    const unrevokedAt = computeUndoTime(stored, new Date(context.clock.now()));
-    await database.familyVersion.update({
-      where: { id },
-      data: {
-        revokedFrom: null,
-        revokedReason: null,
-        revokedBy: null,
-        revokedByAdmin: false,
-        revokesLater: false,
-        unrevokedAt,
-        retiredAt: null,
-      },
+    await writeRevocation(database, stored, {
+      revokedFrom: null,
+      revokedReason: null,
+      revokedBy: null,
+      revokedByAdmin: false,
+      retiredAt: null,
+      now: context.clock.now(),
     });
-    await database.versionClone.deleteMany({ where: { versionId: id } });
+    await database.versionClone.deleteMany({ where: { versionId: stored.id } });
   });
   if (!dryRun) await reconcileFamilies(context);
   return { name: version };

@@ -1,5 +1,6 @@
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
-import { findCloneRefusal } from '../../inventory/cloneable.ts';
+import { findCloneRefusal, readRevocations } from '../../inventory/cloneable.ts';
+import { getBuildKey } from '../../inventory/revocations.ts';
 import { findTemplatesByName } from '../../inventory/template-lookup.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
@@ -49,11 +50,14 @@ async function readTemplateFacts(
   if (named.length === 0) return { pointer: undefined, clusterIds, instances: [] };
   const usable = await findTemplatesByName(prisma, { name, clusterId: clusterIds[0] });
   // A revoked build does not hide a usable build of the same name.
-  const builds = (usable.length > 0 ? usable : named).flatMap(({ buildId }) => buildId ?? []);
-  const { revokedFrom = null, revokedReason = null } =
-    (await prisma.familyVersion.findFirst({
-      where: { revokedFrom: { not: null }, templates: { some: { buildId: { in: builds } } } },
-    })) ?? {};
+  const buildId = { in: (usable.length > 0 ? usable : named).map(getBuildKey) };
+  const isSet = { revokedFrom: { not: null } };
+  const { revokedFrom = null } =
+    (await prisma.revokedBuild.findFirst({ where: { ...isSet, buildId } })) ?? {};
+  const version =
+    revokedFrom &&
+    (await prisma.familyVersion.findFirst({ where: { ...isSet, templates: { some: { buildId } } } }));
+  const revokedReason = version?.revokedReason ?? 'no reason is recorded';
   const local = usable.filter((template) => template.node === (node ?? template.node));
   const originals = [...new Set(local.map((item) => (item.isReplica && item.sourceVmid) || item.vmid))];
   return {
@@ -109,15 +113,17 @@ async function findInstances(prisma: Database, where: Prisma.TemplateWhereInput)
       isReplica: true,
       state: true,
       integrity: true,
+      buildId: true,
     },
     orderBy: [{ vmid: 'asc' }, { id: 'asc' }],
   });
-  return templates.flatMap(({ clusterId, node, state, integrity, ...template }) => {
-    // `resolveTemplate` checks the revocation, to the millisecond.
-    if (findCloneRefusal({ ...template, state, integrity, isCarrier: true })) return [];
-    const isBeingRemoved = removals.some(
-      (step) => step.clusterId === clusterId && step.vmid === template.vmid,
-    );
-    return clusterId === null || node === null || isBeingRemoved ? [] : { ...template, clusterId, node };
+  const isRevoked = await readRevocations(prisma, templates);
+  return templates.flatMap((row) => {
+    const { clusterId, node, id, vmid, name, isReplica } = row;
+    if (findCloneRefusal({ ...row, isRevoked: isRevoked(row), isCarrier: true })) return [];
+    const isBeingRemoved = removals.some((step) => step.clusterId === clusterId && step.vmid === vmid);
+    return clusterId === null || node === null || isBeingRemoved
+      ? []
+      : { id, vmid, name, isReplica, clusterId, node };
   });
 }

@@ -18,6 +18,7 @@ export function isChanged({ family, versions, latest, warnings }: DesiredFamily)
   return (
     versions.length !== family.versions.length ||
     versions.some((version) => version.id === undefined || isVersionChanged(family, version)) ||
+    versions.some(({ isRevocationPending }) => isRevocationPending) ||
     listChangedBuilds({ family, versions }).length > 0 ||
     JSON.stringify(warnings) !== family.warnings ||
     isLatestMoved({ family, latest })

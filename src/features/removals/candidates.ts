@@ -1,4 +1,5 @@
 import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
+import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
@@ -9,8 +10,6 @@ import {
   computeRemovalDate,
   fingerprintRules,
   formatUnpinnedMark,
-  getBuildKey,
-  isRevoked,
   latestChannel,
   loadFamilyLookup,
   parseStoredFamily,

@@ -1,6 +1,6 @@
 import { z } from 'zod';
+import { getBuildKey } from '../../inventory/revocations.ts';
 import type { Store } from '../../store/store.ts';
-import { getBuildKey } from '../families/index.ts';
 import type { RecordedScan } from '../replication/index.ts';
 
 /** The ID of a SQLite database that is not a copy of another one. */

@@ -50,7 +50,6 @@ export {
   computeInitialTags,
   computeReplicaTags,
   normalizeTag,
-  revocationTagPrefix,
   type ReplicaTags,
 } from './policy/replica-tags.ts';
 export { findNodeExclusion, matchesSelector, type SelectableTemplate } from './policy/selection.ts';

@@ -49,8 +49,6 @@ export interface ReplicationHooks {
   loadFamilyLookup(clusterId: string): Promise<FamilyLookup>;
   /** Listeners that are called in order after a scan of a reachable cluster has been recorded. */
   readonly scanListeners: readonly ((scan: RecordedScan) => Promise<void>)[];
-  /** Restores revocations that are recorded in template tags but missing from the database. */
-  recoverRevocations(clusterId: string): Promise<void>;
   /** Returns the replicas that the aliases of families need. */
   readAliasDemands(clusterId: string): Promise<PlanInput['aliases']>;
   /** Lists the original templates scheduled for removal, with any reasons why they must be kept for now. */

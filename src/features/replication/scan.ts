@@ -1,5 +1,6 @@
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { readRejectedUpdates, readFailureCode } from '../../guests/index.ts';
+import { readRevocations } from '../../inventory/cloneable.ts';
 import { readClusterFacts, type ClusterFacts } from '../../inventory/cluster-facts.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import type { ProofContext } from '../../inventory/proof/first-use.ts';
@@ -200,7 +201,6 @@ export async function readPlanInput(
   { ignoreRejections = false, ...basis }: PlanSources,
 ): Promise<PlanInput> {
   const { prisma } = engine.store;
-  await engine.hooks.recoverRevocations(cluster.id);
   const unfinished = { clusterId: cluster.id, phase: { notIn: [...finalPhases] } };
   const [rows, running, rejections, unwanted, pendingRemovals, findFamily] = await Promise.all([
     readTemplateRows(prisma, await readClusterKey(engine, cluster.id)),
@@ -262,15 +262,21 @@ async function readRejections(
   });
 }
 
-/** Returns the VMIDs of originals whose version is revoked, or is retired and not referenced by any channel. */
-export async function readUnwantedVersions({ template }: Pick<Database, 'template'>, clusterId: string) {
-  const read = async (version: Prisma.FamilyVersionWhereInput) => {
-    const where = { clusterId, isReplica: false, version };
-    return new Set((await template.findMany({ where, select: { vmid: true } })).map(({ vmid }) => vmid));
-  };
+/** Returns the VMIDs of originals that are revoked, or whose version is retired and not referenced by any channel. */
+export async function readUnwantedVersions(
+  database: Pick<Database, 'template' | 'revokedBuild'>,
+  clusterId: string,
+) {
+  const read = (version?: Prisma.FamilyVersionWhereInput) =>
+    database.template.findMany({
+      where: { clusterId, isReplica: false, version },
+      select: { id: true, buildId: true, vmid: true },
+    });
+  const retired = await read({ retiredAt: { not: null }, channels: { none: {} } });
+  const revoked = (await read()).filter(await readRevocations(database));
   return {
-    retired: await read({ retiredAt: { not: null }, channels: { none: {} } }),
-    revoked: await read({ revokedFrom: { not: null }, revokesLater: false }),
+    retired: new Set(retired.map(({ vmid }) => vmid)),
+    revoked: new Set(revoked.map(({ vmid }) => vmid)),
   };
 }
 

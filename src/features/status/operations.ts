@@ -1,10 +1,11 @@
 /** Problems that scans, runs and reconcilers have recorded. */
 import type { Cluster, Node, PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
 import { findConfirmationError, formatLockRemedy, type LeftoverGuestRow } from '../../guests/index.ts';
+import { getBuildKey } from '../../inventory/revocations.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import { quoteShell } from '../../lib/shell.ts';
 import type { Database } from '../../store/database.ts';
-import { getBuildKey, parseFamilyWarnings, parseVersionBuilds } from '../families/index.ts';
+import { parseFamilyWarnings, parseVersionBuilds } from '../families/index.ts';
 import { parsePlanFindings, type PlanFinding } from '../replication/index.ts';
 import { blocksTransfer, createRemedy, createRunRemedy, identifyCause, listGrantCommands } from './causes.ts';
 import { readClassFailures } from './class-failures.ts';

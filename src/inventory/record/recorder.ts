@@ -8,6 +8,7 @@ import type { FamilyLookup } from '../lineage/lineage.ts';
 import { readLinkedOriginals } from '../link-originals.ts';
 import { mergeMeasurements } from '../measurements.ts';
 import type { ClusterObservation } from '../observation.ts';
+import { recordRevocations } from '../revocations.ts';
 import { readTemplateRows } from '../template-rows.ts';
 import {
   resetNodeStates,
@@ -81,7 +82,7 @@ const emptyResult: RecordResult = { verified: 0, changes: [], linkTargets: [] };
 async function recordResources(
   database: Database,
   observation: ClusterObservation,
-  { host, findFamily }: RecordOptions,
+  { host, findFamily, now }: RecordOptions,
 ): Promise<RecordResult> {
   await recordNodes(database, observation);
   await recordStorages(database, observation);
@@ -108,6 +109,7 @@ async function recordResources(
   });
   const created = await writeRows(database, diff, new Date(observation.at));
   await unassignVersions(database, diff);
+  if (created.size + diff.updates.length > 0) await recordRevocations(database, observation.clusterId, now);
   // A planned removal concerns one guest, not the next one that gets its VMID.
   const replaced = diff.changes.flatMap(({ kind, vmid }) => (kind === 'REBUILT' ? vmid : []));
   for (const vmids of chunk(replaced))

@@ -43,16 +43,13 @@ test('the server returns 304 for a matching ETag until the data changes', async 
 test.each([
   ['/api/templates/nodes?vmid=4100', 4100],
   ['/api/templates/by-name/build-4101', 4101],
-])('%s stops returning a build as soon as its version is revoked', async (path, vmid) => {
+])('%s stops returning a build as soon as it is revoked', async (path, vmid) => {
   const { prisma } = hub.store;
   const name = `build-${vmid}`;
-  const { id: versionId } = await prisma.familyVersion.create({
-    data: { name: '1', firstSeenAt: new Date(0), family: { create: { name, spec: '{}' } } },
-  });
-  await prisma.template.create({ data: { name, vmid, buildId: name, versionId } });
+  await prisma.template.create({ data: { name, vmid, buildId: name } });
   const read = async () => (await fetch(hub.url + path)).text();
   expect(await read()).toContain(name);
-  await prisma.familyVersion.update({ where: { id: versionId }, data: { revokedFrom: new Date(0) } });
+  await prisma.revokedBuild.create({ data: { buildId: name, revokedFrom: new Date(0) } });
   expect(await read()).not.toContain(name);
 });
 

@@ -3,8 +3,8 @@
  * inherit tags and creation times. These rules decide which claims are accepted.
  */
 
+import { getBuildKey } from '../../../inventory/revocations.ts';
 import {
-  getBuildKey,
   indexVersions,
   isSource,
   listClaims,
@@ -26,8 +26,6 @@ export interface VersionDecision<T extends BuildOriginal> {
   readonly version: string | undefined;
   readonly members: readonly BuildClaim<T>[];
   readonly builds: VersionBuilds;
-  /** The IDs of the builds that claim the version but do not get it. */
-  readonly rejected?: readonly string[];
   /** Messages describing conflicts between builds that match the same version. */
   readonly conflicts: readonly string[];
 }
@@ -46,7 +44,7 @@ export function assignBuilds<T extends BuildOriginal>(input: BuildInput<T>): Ver
   });
 }
 
-const noBuilds: VersionBuilds = { accepted: [], machines: [], excluded: [] };
+const noBuilds: VersionBuilds = { accepted: [], excluded: [] };
 
 /** A build that is a candidate for a version. */
 interface Candidate<T extends BuildOriginal> {
@@ -76,11 +74,10 @@ function listCandidates<T extends BuildOriginal>(
   });
 }
 
-function belongsTo({ buildId, machineId, versionId }: BuildOriginal, known: KnownVersion): boolean {
+function belongsTo({ buildId, versionId }: BuildOriginal, known: KnownVersion): boolean {
   // Earlier releases recorded only the templates of a version.
   if (buildId === null || known.accepted.length === 0) return versionId === known.id;
-  if (known.accepted.includes(buildId)) return true;
-  return known.pin === 'revoked' && machineId !== null && known.machines.includes(machineId);
+  return known.accepted.includes(buildId);
 }
 
 function decideVersion<T extends BuildOriginal>(
@@ -106,11 +103,9 @@ function decideVersion<T extends BuildOriginal>(
     members,
     builds: {
       accepted: toIdList([...kept.accepted, ...winners.map(({ template }) => template.buildId)]),
-      machines: toIdList([...kept.machines, ...members.map(({ original }) => original.machineId)]),
       excluded: toIdList(candidates.filter(isExcluded).map(({ template }) => template.buildId)),
       ...(displaced.length > 0 && { displaced }),
     },
-    rejected: toIdList(losers.map(({ buildId }) => buildId)),
     conflicts: describeConflicts(candidates, winners, pin),
   };
 }
@@ -230,7 +225,7 @@ export function assignDetachedReplicas(
   const pinned = listKnownVersions(families)
     .filter(({ pin }) => pin !== undefined)
     .map((version) => ({ ...version, ...decided.get(`${version.family} ${version.name}`) }));
-  const byBuild = indexVersions(pinned, 'accepted');
+  const byBuild = indexVersions(pinned);
   const present = new Set(
     decisions.flatMap(({ members }) =>
       members.map(({ original }) => `${original.clusterId} ${original.buildId}`),

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { FamilyVersion } from '../../../../prisma/generated/sqlite/client.ts';
+import { getBuildKey } from '../../../inventory/revocations.ts';
 import type { FamilySpec } from '../spec.ts';
 import { latestChannel } from './channels.ts';
 import { createAssigner, formatTimestamp, type Assignment, type Original } from './membership.ts';
@@ -8,8 +9,6 @@ const idList = z.array(z.string()).default([]);
 const versionBuilds = z.object({
   /** The build IDs that belong to the version. */
   accepted: idList,
-  /** The machine IDs of the accepted builds, which identify their restored backups. */
-  machines: idList,
   /** The build IDs of clones that merely inherited the version. They stay excluded after their source is gone. */
   excluded: idList,
   /** The build IDs of link copies that have no original and lost the version to another build. */
@@ -94,9 +93,9 @@ export function listKnownVersions(families: readonly BuildFamily[]): KnownVersio
 
 type VersionIndex = ReadonlyMap<string | null, KnownVersion>;
 
-/** Indexes versions by build ID or machine ID. */
-export function indexVersions(known: readonly KnownVersion[], list: 'accepted' | 'machines'): VersionIndex {
-  return new Map(known.flatMap((version) => version[list].map((id) => [id, version] as const)));
+/** Indexes versions by the IDs of their builds. */
+export function indexVersions(known: readonly KnownVersion[]): VersionIndex {
+  return new Map(known.flatMap((version) => version.accepted.map((id) => [id, version] as const)));
 }
 
 /** Determines the candidate version of each original. A link copy uses the version of its original. */
@@ -106,12 +105,8 @@ export function listClaims<T extends BuildOriginal>(
 ): BuildClaim<T>[] {
   const specs = new Map(families.map(({ spec }) => [spec.name, spec]));
   const assign = createAssigner([...specs.values()]);
-  const byBuild = indexVersions(known, 'accepted');
+  const byBuild = indexVersions(known);
   const displaced = new Map(known.flatMap((item) => item.displaced?.map((id) => [id, item] as const) ?? []));
-  const revoked = indexVersions(
-    known.filter(({ pin }) => pin === 'revoked'),
-    'machines',
-  );
   const covers = (family: string, { clusterId }: T) =>
     specs.get(family)?.originals.clusters?.includes(clusterId) ?? true;
   const selectsByTag = (family: string, original: T) => {
@@ -147,8 +142,10 @@ export function listClaims<T extends BuildOriginal>(
 
   return originals.flatMap((original): BuildClaim<T> | [] => {
     const claim = readClaim(original);
-    const held = findPinnedVersion(original, byBuild, revoked);
     const stored = byBuild.get(original.buildId);
+    // Without a machine ID, a renamed template cannot be distinguished from another template at the same VMID.
+    const held =
+      stored?.pin === 'revoked' || (stored?.pin && original.machineId !== null) ? stored : undefined;
     // Without its earlier versions, a family that gains a source would serve nothing until a build succeeds.
     if (!claim && !held && stored && specs.get(stored.family)?.source)
       return { original, family: stored.family, version: stored.name, others: [], heldAs: 'predecessor' };
@@ -158,26 +155,9 @@ export function listClaims<T extends BuildOriginal>(
   });
 }
 
-function findPinnedVersion(
-  { buildId, machineId }: BuildOriginal,
-  byBuild: VersionIndex,
-  revokedByMachine: VersionIndex,
-): KnownVersion | undefined {
-  const stored = byBuild.get(buildId);
-  // A guest owner who copies the UUID of another version's build must not cause that build to be revoked.
-  if (stored === undefined) return revokedByMachine.get(machineId);
-  // Without a machine ID, a renamed template cannot be distinguished from another template at the same VMID.
-  return stored.pin === 'revoked' || (stored.pin === 'promoted' && machineId !== null) ? stored : undefined;
-}
-
 /** Returns whether a template is an original rather than a link copy. */
 export function isSource({ sourceClusterId }: BuildOriginal): boolean {
   return sourceClusterId === null;
-}
-
-/** Returns the build ID, or a unique placeholder if the template has never been read. */
-export function getBuildKey({ buildId, id }: Pick<BuildOriginal, 'id' | 'buildId'>): string {
-  return buildId ?? `template ${id}`;
 }
 
 /**
@@ -194,7 +174,7 @@ function createTimestampReader({
     dated.flatMap(({ family, name, accepted }) => accepted.map((id) => [`${family} ${id}`, name])),
   );
   const taken = new Set(dated.map(({ family, name }) => `${family} ${name}`));
-  const byBuild = indexVersions(dated, 'accepted');
+  const byBuild = indexVersions(dated);
   for (const { buildId, builtAt } of originals) {
     const version = byBuild.get(buildId);
     if (version) taken.add(`${version.family} ${formatTimestamp(builtAt)}`);

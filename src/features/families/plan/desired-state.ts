@@ -1,10 +1,11 @@
+import { findEarliest, getBuildKey, type RevocationTimes } from '../../../inventory/revocations.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import type { Coverage } from '../coverage.ts';
 import type { StoredFamily, StoredOriginal } from '../repository.ts';
 import { validateVersionPattern, type FamilySpec } from '../spec.ts';
 import { describeOriginal, type VersionDecision } from './builds.ts';
 import { findChannelVersion, findLatest, latestChannel } from './channels.ts';
-import type { BuildClaim } from './claims.ts';
+import { parseVersionBuilds, type BuildClaim } from './claims.ts';
 import { findRetired, listRetirementWarnings } from './retention.ts';
 import { isValidVersion, type VersionFacts } from './versions.ts';
 
@@ -13,6 +14,8 @@ export interface DesiredVersion extends VersionFacts {
   readonly id: number | undefined;
   /** The version's `VersionBuilds` as JSON. */
   readonly builds: string;
+  /** Whether the stored version or one of its builds does not have `revokedFrom` yet. */
+  readonly isRevocationPending: boolean;
 }
 
 /** The state that a family should have after a scan. */
@@ -27,6 +30,8 @@ export interface DesiredFamily {
 interface DesiredFamilyInput {
   readonly decisions: readonly VersionDecision<StoredOriginal>[];
   readonly coverage: Coverage;
+  /** The stored revocations by build key. */
+  readonly revocations: ReadonlyMap<string, RevocationTimes>;
   /** The current time, in epoch milliseconds. */
   readonly now: number;
 }
@@ -43,10 +48,10 @@ const maxWarnings = 20;
 /** Computes a family's versions, `latest` channel and warnings from the templates in the family. */
 export function computeDesiredFamily(
   family: StoredFamily,
-  { decisions, coverage, now }: DesiredFamilyInput,
+  { decisions, coverage, revocations, now }: DesiredFamilyInput,
 ): DesiredFamily {
   const { spec, channels } = family;
-  const versions = listVersions(family, { decisions, coverage, now });
+  const versions = listVersions(family, { decisions, coverage, revocations, now });
   const current = findChannelVersion(family, latestChannel)?.name;
   // Link copies alone must not keep `latest` on a version that the source cluster has lost.
   const isOrphaned = decisions.some(
@@ -94,7 +99,7 @@ function warn(about: string, messages: readonly string[]): FamilyWarning[] {
 
 function listVersions(
   family: StoredFamily,
-  { decisions, coverage, now }: DesiredFamilyInput,
+  { decisions, coverage, revocations, now }: DesiredFamilyInput,
 ): DesiredVersion[] {
   const decided = new Map(
     decisions.flatMap((item) => (item.version === undefined ? [] : [[item.version, item]])),
@@ -106,14 +111,23 @@ function listVersions(
     const ids = decision?.members.map(({ original }) => original.id) ?? [];
     const before = stored.get(name);
     const readySince = computeReadySince(ids, coverage, before?.readySince ?? null);
+    const builds = decision ? JSON.stringify(decision.builds) : (before?.builds ?? '{}');
+    const keys = [
+      ...(decision?.builds ?? parseVersionBuilds({ builds })).accepted,
+      ...(decision?.members.map(({ original }) => getBuildKey(original)) ?? []),
+    ];
+    // A version and its builds share one revocation: the earliest that any of them has.
+    const times = [before?.revokedFrom, ...keys.map((key) => revocations.get(key)?.revokedFrom)];
+    const revokedFrom = findEarliest(times);
     return {
       id: before?.id,
-      builds: decision ? JSON.stringify(decision.builds) : (before?.builds ?? '{}'),
+      builds,
       name,
       firstSeenAt: before?.firstSeenAt ?? new Date(now),
       readySince: readySince === 'NOW' ? new Date(now) : readySince,
       retiredAt: before?.retiredAt ?? null,
-      revokedFrom: before?.revokedFrom ?? null,
+      revokedFrom,
+      isRevocationPending: times.some((time) => time?.getTime() !== revokedFrom?.getTime()),
       hasOriginal: ids.length > 0,
     };
   });

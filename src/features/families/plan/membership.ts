@@ -1,7 +1,7 @@
+import { isRevocationTag } from '../../../inventory/revocations.ts';
 import { matchesGlob } from '../../../lib/glob.ts';
 import { channelTagPrefix, type SelectableTemplate } from '../../replication/index.ts';
 import { createVersionReader, type FamilySpec } from '../spec.ts';
-import { isRevocationTag } from './tags.ts';
 
 /** The properties of an original that determine its family and version. */
 export interface Original extends SelectableTemplate {

@@ -1,9 +1,10 @@
 import type { PendingOriginalRemoval } from '../../../../prisma/generated/sqlite/client.ts';
+import { isRevoked } from '../../../inventory/revocations.ts';
 import { digest } from '../../replication/index.ts';
 import type { StoredFamily } from '../repository.ts';
 import type { FamilySpec } from '../spec.ts';
 import { latestChannel } from './channels.ts';
-import { compareVersions, isRevoked, isValidVersion, type VersionFacts } from './versions.ts';
+import { compareVersions, isValidVersion, type VersionFacts } from './versions.ts';
 
 const dayMs = 24 * 60 * 60 * 1000;
 

@@ -1,7 +1,5 @@
 import type { FamilyVersion } from '../../../../prisma/generated/sqlite/client.ts';
-import { isRevoked } from './versions.ts';
-
-type StoredRevocation = Pick<FamilyVersion, 'revokedFrom' | 'unrevokedAt'>;
+import { isRevoked } from '../../../inventory/revocations.ts';
 
 export interface Revocation {
   /** The explanation shown to clients that request the revoked version. */
@@ -19,22 +17,15 @@ export interface Revocation {
  * postpone an existing revocation, by giving a date, or replace its author and reason.
  */
 export function applyRevocation(
-  stored: StoredRevocation,
+  stored: Pick<FamilyVersion, 'revokedFrom'>,
   { reason, from, actor, isAdmin = false }: Revocation,
   now: Date,
 ): (Partial<FamilyVersion> & { revokedFrom: Date }) | undefined {
   const { revokedFrom: before } = stored;
   const revokedFrom = from ?? (before !== null && before < now ? before : now);
   const columns = { revokedFrom, revokedReason: reason, revokedBy: actor, revokedByAdmin: isAdmin };
-  if (before === null) return columns;
-  if (isAdmin)
-    return revokedFrom > before ? { ...columns, unrevokedAt: computeUndoTime(stored, now) } : columns;
+  if (before === null || isAdmin) return columns;
   if (isRevoked(stored, now.getTime()) || revokedFrom >= before) return undefined;
   // An administrator has not approved removals before the scheduled date.
   return { revokedFrom, revokedByAdmin: false };
-}
-
-/** Returns the `unrevokedAt` that invalidates a version's revocation tags, whose dates may be in the future. */
-export function computeUndoTime({ revokedFrom, unrevokedAt }: StoredRevocation, now: Date): Date {
-  return new Date(Math.max(now.getTime(), revokedFrom?.getTime() ?? 0, unrevokedAt?.getTime() ?? 0));
 }

@@ -1,12 +1,11 @@
-import type { FamilyVersion } from '../../../../prisma/generated/sqlite/client.ts';
+import { isRevoked } from '../../../inventory/revocations.ts';
 import {
-  revocationTagPrefix,
   channelTagPrefix,
   normalizeTag,
   computeReplicaTags,
   type ReplicaTags,
 } from '../../replication/index.ts';
-import { isRevoked, type VersionFacts } from './versions.ts';
+import type { VersionFacts } from './versions.ts';
 
 /** The Proxmox tags that Template Hub should set on a guest. */
 export interface DesiredTags {
@@ -138,68 +137,4 @@ export function computeChannelTags({ channels, versions }: TaggedFamily, now: nu
     own: [...new Set(channels.map(({ name }) => toChannelTag(name)))],
     byVersion: new Map(usable.map(({ id }) => [id, [...new Set(tagsOf(id))]])),
   };
-}
-
-/**
- * Matches `revoked-<guest>-<time>`. The guest's fingerprint keeps the tag from applying to the clones that inherit
- * it. The time is the start of the revocation, in epoch milliseconds in base 36. The tag is not signed, so that it
- * also survives the loss of the secret key.
- */
-const revocationTag = /^revoked-([0-9a-f]{8})-([0-9a-z]{1,10})$/;
-
-export function isRevocationTag(tag: string): boolean {
-  return revocationTag.test(tag);
-}
-
-export interface RevocableGuest {
-  readonly tags: readonly string[];
-  readonly machineId: string | null;
-  readonly generation: string | null;
-}
-
-export type RevocationTimes = Pick<FamilyVersion, 'revokedFrom' | 'revokesLater' | 'unrevokedAt'>;
-
-function fingerprintGuest({ machineId, generation }: RevocableGuest): string {
-  return (machineId ?? generation ?? '').slice(0, 8);
-}
-
-/** Reads the revocation start time from a guest's tags. Ignores a revocation that was undone. */
-function readRevocationTag(guest: RevocableGuest, unrevokedAt?: Date | null): Date | undefined {
-  return (
-    guest.tags
-      .flatMap((tag) => {
-        const [, fingerprint, time = ''] = revocationTag.exec(tag) ?? [];
-        return fingerprint === fingerprintGuest(guest) ? new Date(Number.parseInt(time, 36)) : [];
-      })
-      // Tags are untrusted input, and the database cannot store years with more than four digits.
-      .find((from) => from.getUTCFullYear() <= 9999 && (!unrevokedAt || from > unrevokedAt))
-  );
-}
-
-/**
- * Reads a revocation that the database has lost. A scheduled revocation does not hide an earlier one, because
- * an operator could otherwise postpone a revocation before it is recovered.
- */
-export function readLostRevocation(
-  guest: RevocableGuest,
-  version: RevocationTimes | null | undefined,
-): Date | undefined {
-  const from = readRevocationTag(guest, version?.unrevokedAt);
-  if (!version?.revokedFrom) return from;
-  return from && version.revokesLater && from < version.revokedFrom ? from : undefined;
-}
-
-/**
- * Computes a guest's revocation tag. An existing tag stays until the revocation is undone, even if the database
- * has lost the revocation or the guest has left its family.
- */
-export function computeRevocationTags(
-  guest: RevocableGuest,
-  version: RevocationTimes | undefined,
-): TaggedGuest['channels'] {
-  const from = readLostRevocation(guest, version) ?? version?.revokedFrom;
-  const wanted = from
-    ? [`${revocationTagPrefix}${fingerprintGuest(guest)}-${Math.max(0, from.getTime()).toString(36)}`]
-    : [];
-  return { wanted, own: version ? [...wanted, ...guest.tags.filter(isRevocationTag)] : wanted };
 }

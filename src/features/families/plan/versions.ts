@@ -1,3 +1,4 @@
+import { isRevoked } from '../../../inventory/revocations.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 
 /** The data from which the lifecycle state of a template version is computed. */
@@ -24,11 +25,6 @@ export function computeVersionState(version: VersionFacts, now: number): Version
   if (!version.hasOriginal) return 'GONE';
   if (version.retiredAt !== null) return 'RETIRED';
   return version.readySince === null ? 'REPLICATING' : 'READY';
-}
-
-/** Returns whether a revocation is in effect at `now` (epoch milliseconds). */
-export function isRevoked({ revokedFrom }: Pick<VersionFacts, 'revokedFrom'>, now: number): boolean {
-  return revokedFrom !== null && revokedFrom.getTime() <= now;
 }
 
 /** The components of a version, which are compared in order when versions are sorted. */

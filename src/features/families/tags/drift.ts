@@ -1,4 +1,11 @@
 import type { AppliedTags, Template } from '../../../../prisma/generated/sqlite/client.ts';
+import {
+  computeRevocationTags,
+  getBuildKey,
+  isRevocationTag,
+  readRevokedBuilds,
+  type RevocationTimes,
+} from '../../../inventory/revocations.ts';
 import { finalPhases } from '../../../jobs/index.ts';
 import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../../store/database.ts';
@@ -6,14 +13,11 @@ import { formatReplicaName, normalizeTag, type ReplicaTags } from '../../replica
 import { computeNames, toShown, type DesiredName, type NamedGuest } from '../plan/names.ts';
 import {
   computeDesiredTags,
-  computeRevocationTags,
   withdrawTags,
-  isRevocationTag,
   isSameTags,
   mergeTags,
   type ChannelTags,
   type DesiredTags,
-  type RevocationTimes,
   type TagFacts,
   type TaggedGuest,
 } from '../plan/tags.ts';
@@ -56,7 +60,7 @@ export interface TagDrift {
 
 type TagTables = Pick<
   Database,
-  'template' | 'appliedTags' | 'replicationStep' | 'replicationRun' | 'imageBuild' | 'node'
+  'template' | 'appliedTags' | 'replicationStep' | 'replicationRun' | 'imageBuild' | 'node' | 'revokedBuild'
 >;
 
 /**
@@ -189,10 +193,8 @@ async function findBusyVmids(
 
 export interface FamilyTags extends ChannelTags {
   readonly family: string;
-  /** The revocation state of the version that was looked up. */
-  readonly version?: RevocationTimes;
   readonly isRevoked?: boolean;
-  /** The aliases of the channels that point to that version. */
+  /** The aliases of the channels that point to the version that was looked up. */
   readonly aliases?: readonly string[];
 }
 
@@ -234,13 +236,14 @@ export interface GuestTagState extends TaggedGuest {
  * original's family, because Proxmox copies tags when cloning.
  */
 export async function readTagState(
-  database: Pick<Database, 'template' | 'appliedTags'>,
+  database: Pick<Database, 'template' | 'appliedTags' | 'revokedBuild'>,
   clusterId: string,
   findFamily: (versionId: number) => FamilyTags | undefined,
 ): Promise<{ guests: GuestTagState[]; gone: TagDrift['gone'] }> {
   const where = { clusterId };
   const rows = await database.template.findMany({ where, select: columns, orderBy: { id: 'asc' } });
   const records = await database.appliedTags.findMany({ where });
+  const revocations = await readRevokedBuilds(database);
   const recordsByKey = new Map(records.map((note) => [`${note.vmid} ${note.generation}`, note]));
   const findRecord = ({ vmid, generation }: Row) => recordsByKey.get(`${vmid} ${generation}`);
   // If two rows share a VMID, prefer the template that still exists.
@@ -280,7 +283,7 @@ export async function readTagState(
                 [...(family?.own ?? []), ...splitNames(findRecord(original)?.channels ?? '')],
               )
             : undefined,
-        channels: computeReleaseTags(row, original, family, listInherited),
+        channels: computeReleaseTags(row, original, family, { listInherited, revocations }),
       },
     ];
   });
@@ -293,18 +296,23 @@ function computeReleaseTags(
   row: Row,
   original: Row | undefined,
   family: FamilyTags | undefined,
-  listInherited: (row: Row) => string[],
+  {
+    listInherited,
+    revocations,
+  }: { listInherited: (row: Row) => string[]; revocations: ReadonlyMap<string, RevocationTimes> },
 ): TaggedGuest['channels'] {
   const guest = { ...row, tags: splitNames(row.tags) };
+  const revocation = computeRevocationTags(
+    guest,
+    row.isClassTemplate ? undefined : revocations.get(getBuildKey(row)),
+  );
   if (!original?.versionId || !family) {
-    const { wanted, own } = computeRevocationTags(guest, undefined);
+    const { wanted, own } = revocation;
     return {
       wanted,
       own: original?.versionId === null ? [...new Set([...own, ...listInherited(row)])] : own,
     };
   }
-  const isSameBuild = !row.isClassTemplate && row.buildId === original.buildId;
-  const revocation = computeRevocationTags(guest, isSameBuild ? family.version : undefined);
   const isCurrent = row === original || (isCopyOf(row, original) && row.state === 'PRESENT');
   const channels = isCurrent && row.integrity === 'VERIFIED' ? family.byVersion.get(original.versionId) : [];
   return { own: [...family.own, ...revocation.own], wanted: [...(channels ?? []), ...revocation.wanted] };

@@ -1,9 +1,9 @@
+import { isRevoked } from '../../../inventory/revocations.ts';
 import { createWakeSignal } from '../../../lib/concurrency.ts';
 import type { Store } from '../../../store/store.ts';
 import type { Replicator } from '../../replication/index.ts';
 import { findChannelVersion } from '../plan/channels.ts';
 import { computeChannelTags } from '../plan/tags.ts';
-import { isRevoked } from '../plan/versions.ts';
 import type { FamilyReconciler } from '../reconciler.ts';
 import { readFamilies } from '../repository.ts';
 import { findTagDrift, type FamilyTags, type TaggedCluster } from './drift.ts';
@@ -146,7 +146,7 @@ async function readChannelTags({
         { spec: { contains: '"channels":"tags"' } },
         { spec: { contains: '"aliases":{"' } },
         { spec: { contains: '"source":{' } },
-        { versions: { some: { OR: [{ revokedFrom: { not: null } }, { unrevokedAt: { not: null } }] } } },
+        { versions: { some: { revokedFrom: { not: null } } } },
       ],
     },
     select: { name: true },
@@ -164,10 +164,7 @@ async function readChannelTags({
         const aliases = Object.entries(family.spec.aliases).flatMap(([channel, alias]) =>
           findChannelVersion(family, channel) === version ? alias : [],
         );
-        return [
-          version.id,
-          { ...tags, version, aliases, isRevoked: isRevoked(version, clock.now()) },
-        ] as const;
+        return [version.id, { ...tags, aliases, isRevoked: isRevoked(version, clock.now()) }] as const;
       });
     }),
   );

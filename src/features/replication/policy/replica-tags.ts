@@ -1,10 +1,8 @@
 import { z } from 'zod';
+import { revocationTagPrefix } from '../../../inventory/revocations.ts';
 
 /** Prefix of the Proxmox tags that mark the templates that a channel points to. */
 export const channelTagPrefix = 'channel-';
-
-/** Prefix of the Proxmox tags that record a revocation. */
-export const revocationTagPrefix = 'revoked-';
 
 /** The tag format that Proxmox accepts. */
 const tag = z

@@ -76,7 +76,7 @@ function family(pin: Pin, builds: object = {}, name = '1'): BuildFamily {
   const version = {
     id: 1,
     name,
-    builds: JSON.stringify({ accepted: ['build-1'], machines: ['machine-1'], ...builds }),
+    builds: JSON.stringify({ accepted: ['build-1'], ...builds }),
     revokedFrom: pin === 'revoked' ? new Date(0) : null,
     retiredAt: null,
   };
@@ -118,7 +118,7 @@ test.each<[Pin, string, BuildOriginal[], string[], number]>([
   ['promoted', 'the original is rebuilt', [second], [], 1],
   ['promoted', 'another template has its machine ID', [restored], ['3:2'], 0],
   ['revoked', 'the original is renamed', [renamed], ['1:1'], 0],
-  ['revoked', 'the original is restored under another name and VMID', [restored], ['1:2'], 0],
+  ['revoked', 'another template has its machine ID', [restored], ['3:2'], 0],
   ['revoked', 'only a link copy with an earlier name remains', [linkCopy], ['1:3'], 0],
   ['revoked', 'the original is rebuilt', [second], [], 1],
 ])('the members of a version that is %s if %s', (pin, _change, originals, ...expected) => {

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { applyRevocation } from '../../../../src/features/families/plan/revocation.ts';
-import { computeRevocationTags, readLostRevocation } from '../../../../src/features/families/plan/tags.ts';
 
 const at = (time: number) => new Date(time);
 const now = at(50);
@@ -14,7 +13,7 @@ test.each([
   ['cannot withdraw the approval of removals by backdating', 10, 5, undefined],
   ['brings one forward without approval', 70, undefined, { revokedFrom: now, revokedByAdmin: false }],
 ])('an operator %s', (_name, stored, from, expected) => {
-  const version = { revokedFrom: stored === null ? null : at(stored), unrevokedAt: null };
+  const version = { revokedFrom: stored === null ? null : at(stored) };
   const request = { reason: 'again', actor: 'ben', from: from === undefined ? undefined : at(from) };
   expect(applyRevocation(version, request, now)).toEqual(expected);
 });
@@ -22,28 +21,12 @@ test.each([
 test.each([
   ['confirms a revocation without moving it', 10, undefined, { revokedFrom: at(10) }],
   ['brings one forward', 70, undefined, { revokedFrom: now }],
-  ['postpones one, which invalidates its tags', 70, at(90), { revokedFrom: at(90), unrevokedAt: at(70) }],
+  ['postpones one', 70, at(90), { revokedFrom: at(90) }],
 ])('an administrator %s', (_name, stored, from, expected) => {
   const request = { reason: 'again', actor: 'ben', from, isAdmin: true };
-  expect(applyRevocation({ revokedFrom: at(stored), unrevokedAt: null }, request, now)).toEqual({
+  expect(applyRevocation({ revokedFrom: at(stored) }, request, now)).toEqual({
     ...author,
     revokedByAdmin: true,
     ...expected,
   });
-});
-
-test.each([
-  ['no revocation', null, null, at(10)],
-  ['a revocation in effect', at(30), null, undefined],
-  ['a scheduled revocation', at(90), null, at(10)],
-  ['a revocation that an administrator postponed', at(90), now, undefined],
-])('an earlier tag and %s in the database', (_name, revokedFrom, unrevokedAt, lost) => {
-  const guest = { machineId: '0123abcd', generation: null, tags: [] };
-  const { wanted } = computeRevocationTags(guest, {
-    revokedFrom: at(10),
-    revokesLater: false,
-    unrevokedAt: null,
-  });
-  const version = { revokedFrom, unrevokedAt, revokesLater: revokedFrom !== null && revokedFrom > now };
-  expect(readLostRevocation({ ...guest, tags: [...wanted] }, version)).toEqual(lost);
 });

@@ -1,9 +1,9 @@
 import { assert, describe, expect, onTestFinished, test } from 'vitest';
-import { computeRevocationTags } from '../../../../src/features/families/plan/tags.ts';
 import { reconcileFamilies } from '../../../../src/features/families/reconciler.ts';
 import { familySchema } from '../../../../src/features/families/spec.ts';
 import type { ObservedTemplate } from '../../../../src/inventory/observation.ts';
 import { recordObservation } from '../../../../src/inventory/record/recorder.ts';
+import { computeRevocationTags } from '../../../../src/inventory/revocations.ts';
 import { FakeCluster } from '../../../inventory/support/fake-cluster.ts';
 import { openTemporaryStore } from '../../../inventory/support/temporary-store.ts';
 import { cluster, template } from '../../replication/plan/support/observed.ts';
@@ -31,7 +31,7 @@ const copy = template({
     transfer: { from: 'lab', to: 'edge', via: 101, at: 1 },
   },
 });
-const revocation = { revokedFrom: new Date(5000), revokesLater: false, unrevokedAt: null };
+const revocation = { revokedFrom: new Date(5000), unrevokedAt: null };
 
 /** Records scans that were all proven against the empty database, as concurrent scans are. */
 async function recover(order: string, listTags: (guest: ObservedTemplate) => readonly string[]) {
@@ -55,19 +55,12 @@ async function recover(order: string, listTags: (guest: ObservedTemplate) => rea
   const version = await store.prisma.familyVersion.findFirst({
     where: { templates: { some: { vmid: 9000 } } },
   });
-  const stable = await store.prisma.familyChannel.findFirst({ where: { name: 'stable' } });
-  return { version, stable };
+  return { version };
 }
 
 describe.each(['lab edge', 'lab reconcile edge', 'edge lab', 'edge reconcile lab'])(
   'a UEFI original with a link copy from an earlier release, in the order %s',
   (order) => {
-    test('recovers its channel', async () => {
-      const { version, stable } = await recover(order, () => ['channel-stable']);
-      assert(version);
-      expect(stable?.versionId).toBe(version.id);
-    });
-
     test('recovers its revocation', async () => {
       const { version } = await recover(order, ({ details }) => {
         const guest = { tags: [], machineId: details?.machineId ?? null, generation: null };

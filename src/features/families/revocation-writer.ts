@@ -1,0 +1,74 @@
+import type { FamilyVersion } from '../../../prisma/generated/sqlite/client.ts';
+import { changeRevocation, getBuildKey, readRevokedBuilds } from '../../inventory/revocations.ts';
+import type { Database } from '../../store/database.ts';
+import { parseVersionBuilds } from './plan/claims.ts';
+import type { DesiredFamily } from './plan/desired-state.ts';
+
+type RevocationColumns = Pick<FamilyVersion, 'revokedFrom'> &
+  Partial<Pick<FamilyVersion, 'revokedReason' | 'revokedBy' | 'revokedByAdmin' | 'retiredAt'>>;
+
+/** Sets or clears the revocation of a version, of its builds, and of their restored backups that have no version. */
+export async function writeRevocation(
+  database: Database,
+  version: Pick<FamilyVersion, 'id' | 'builds'>,
+  { now, ...columns }: RevocationColumns & { now: number },
+): Promise<void> {
+  const { revokesLater } = changeRevocation(undefined, columns.revokedFrom, now);
+  await database.familyVersion.update({ where: { id: version.id }, data: { ...columns, revokesLater } });
+  const { accepted } = parseVersionBuilds(version);
+  const isOriginal = { isReplica: false, isClassTemplate: false };
+  const originals = await database.template.findMany({
+    where: { ...isOriginal, OR: [{ versionId: version.id }, { buildId: { in: accepted } }] },
+  });
+  const machines = new Map(
+    originals.flatMap((row) =>
+      row.sourceClusterId === null && row.machineId ? [[row.buildId, row.machineId]] : [],
+    ),
+  );
+  const stored = await readRevokedBuilds(database);
+  const machineIds = accepted.flatMap((id) => machines.get(id) ?? stored.get(id)?.machineId ?? []);
+  const backups = await database.template.findMany({
+    where: { ...isOriginal, versionId: null, state: { not: 'MISSING' }, machineId: { in: machineIds } },
+  });
+  for (const buildId of new Set([...accepted, ...[...originals, ...backups].map(getBuildKey)])) {
+    const times = changeRevocation(stored.get(buildId), columns.revokedFrom, now);
+    const update = { ...times, machineId: machines.get(buildId) };
+    await database.revokedBuild.upsert({ where: { buildId }, create: { buildId, ...update }, update });
+  }
+}
+
+/** Saves the revocations that versions got from their builds, or builds from their versions. */
+export async function writePendingRevocations(
+  database: Database,
+  desired: readonly DesiredFamily[],
+  now: number,
+): Promise<void> {
+  for (const { family, versions } of desired)
+    for (const { name, revokedFrom } of versions.filter((item) => item.isRevocationPending)) {
+      const where = { familyId_name: { familyId: family.id, name } };
+      const version = await database.familyVersion.findUniqueOrThrow({ where });
+      const isKnown = version.revokedFrom?.getTime() === revokedFrom?.getTime();
+      const revokedReason = version.revokedReason ?? 'Its build was revoked earlier';
+      const revokedByAdmin = isKnown && version.revokedByAdmin;
+      await writeRevocation(database, version, { revokedFrom, revokedReason, revokedByAdmin, now });
+      if (isKnown) continue;
+      const message = `Version ${name} of ${family.name} is revoked because its build was revoked earlier`;
+      await database.hubEvent.create({
+        data: { at: new Date(now), kind: 'VERSION_REVOKED', family: family.name, version: name, message },
+      });
+    }
+}
+
+/** Keeps `revokesLater` in sync with the clock. Writes nothing if every value is current. */
+export async function updateScheduledRevocations(database: Database, now: Date): Promise<void> {
+  const changes = [
+    { where: { revokesLater: false, revokedFrom: { gt: now } }, data: { revokesLater: true } },
+    { where: { revokesLater: true, revokedFrom: { lte: now } }, data: { revokesLater: false } },
+  ];
+  const stale = { where: { OR: changes.map(({ where }) => where) } };
+  if ((await database.revokedBuild.count(stale)) + (await database.familyVersion.count(stale)) === 0) return;
+  for (const { where, data } of changes) {
+    await database.revokedBuild.updateMany({ where, data });
+    await database.familyVersion.updateMany({ where, data });
+  }
+}
