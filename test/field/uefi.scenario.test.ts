@@ -44,6 +44,8 @@ test.each(['neither', 'lab', 'edge'])(
 
     lab.loseDatabase();
     if (first !== 'neither') expect(await lab.hub('scan', '--cluster', first)).toMatchObject({ code: 0 });
+    await lab.run();
+    expect(await lab.hub('family', 'promote', 'debian', '1.0.0', 'stable')).toMatchObject({ code: 0 });
     expect(await observe()).toEqual(before);
   },
 );

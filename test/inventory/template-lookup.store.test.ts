@@ -22,6 +22,7 @@ afterAll(() => hub.close());
 beforeEach(async () => {
   const shared = { clusterId, name: 'debian-1.0.0', buildId: 'a'.repeat(16) };
   await hub.store.prisma.template.deleteMany();
+  await hub.store.prisma.revokedBuild.deleteMany();
   await hub.store.prisma.template.createMany({
     data: [
       { ...shared, vmid: 9000, node: 'pve1' },
