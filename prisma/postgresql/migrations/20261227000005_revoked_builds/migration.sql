@@ -30,3 +30,6 @@ WHERE v."revoked_from" IS NOT NULL OR v."unrevoked_at" IS NOT NULL
 GROUP BY b."build_id";
 
 ALTER TABLE "family_versions" DROP COLUMN "unrevoked_at";
+
+ALTER TABLE "channel_moves" ADD COLUMN "database_id" TEXT COLLATE "C";
+UPDATE "channel_moves" SET "database_id" = (SELECT max("database_id") FROM "recovery_states");
