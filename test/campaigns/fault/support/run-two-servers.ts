@@ -2,6 +2,7 @@ import type { SimulatorState } from '../../../../src/simulator/state.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
 import { createTestEnvironment } from '../../../support/environment/environment.ts';
 import { isClean } from './audit.ts';
+import { CopyTracker } from './copy-tracker.ts';
 import type { FaultRunResult } from './run-in-process.ts';
 import type { Scenario } from './scenario.ts';
 
@@ -20,11 +21,13 @@ export async function runTwoServers({ scenario, seed }: TwoServersRun): Promise<
   const random = createRandom(seed);
   const leaseMs = 6 * second;
   const { world, policy } = scenario;
+  const tracker = new CopyTracker(() => environment.simulator.state());
   const environment = await createTestEnvironment({
     world,
     policy,
     seed,
     intervals: { leaseMs, pollMs: 2 * second },
+    onRequest: (request, response) => tracker.note(request, response),
   });
   const before = environment.simulator.state();
   const drawStall = () => ({ from: 1 + Math.floor(random() * 700), ms: leaseMs + random() * 20 * second });
@@ -46,10 +49,11 @@ export async function runTwoServers({ scenario, seed }: TwoServersRun): Promise<
     const created = after.clusters[0]?.counts.clones ?? 0;
     const wanted = countReplicas(after) - countReplicas(before);
     if (created !== wanted) violations.duplicates.push(`${created} clones were made for ${wanted} replicas`);
+    const repeated = await tracker.countRepeated(environment.store);
     const result = {
       violations,
-      clean: isClean(violations),
-      repeated: 0,
+      clean: isClean(violations) && repeated === 0,
+      repeated,
       notes: [],
       passes: 1,
       killedAt: [],
