@@ -33,7 +33,7 @@ const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] 
 --links        replicate between clusters while servers crash and transfers fail
 --publishing   run only the third of --classes in which a teacher publishes and resets VMs
 --people       mix human actions with runs and crashes, and check what is served and deleted
---shrink N     with --people, shrink the first N failing sequences
+--shrink N     with --people, shrink the first N failing sequences; 0 skips shrinking
 --replay ACTIONS  with --people, repeat a sequence from a failure report and print each action
 --two-servers  run two stalling servers on one database and cluster, instead of killing one
 --verbose      print a line for each run

@@ -5,6 +5,7 @@ import { drive } from '../../../support/manual-clock.ts';
 import { disruptions } from '../sources/disruption.ts';
 import {
   findBuild,
+  isSelected,
   listNamesakes,
   rank,
   readVersion,
@@ -12,12 +13,21 @@ import {
   recordApproval,
   type Build,
 } from './model.ts';
+import { placementActions, setPower } from './placement-actions.ts';
 import { runRemedies } from './remedies.ts';
 import type { Session } from './session.ts';
+import {
+  choose,
+  listCopies,
+  listMembers,
+  listOriginals,
+  nextName,
+  otherNode,
+  type Action,
+} from './targets.ts';
 import { poolFills, runWithFullPool } from './thin-pools.ts';
 import {
   administratorToken,
-  alias,
   dayMs,
   firstVmids,
   intendedRules,
@@ -25,9 +35,6 @@ import {
   type Guest,
   type Rules,
 } from './world.ts';
-
-/** `choice` selects the action's target. An action without a target does nothing, so every sequence is valid. */
-type Action = (session: Session, choice: number) => Promise<void>;
 
 const classesSchema = z.array(
   z.object({
@@ -93,12 +100,12 @@ const proxmoxActions = {
   }),
   'delete-copy': choose(listCopies, (session, guest) => session.remove(guest)),
   'detach-disk': choose(listCopies, (session, guest) => {
-    session.oracle.damaged.add(guest.id);
+    session.model.damaged.add(guest.id);
     session.detached.add(guest.config['scsi0']?.split(',')[0]);
     return session.edit(guest, { scsi0: null });
   }),
   'lose-disk': choose(listCopies, (session, { id, clusterId, node, config }) => {
-    session.oracle.damaged.add(id);
+    session.model.damaged.add(id);
     const name = config['scsi0']?.split(/[:,]/)[1] ?? '';
     session.log?.(`  delete the volume ${name} on ${node}`);
     return session.change(clusterId, { do: 'remove-volume', storage: session.storage, node, name });
@@ -167,6 +174,7 @@ const hubActions = {
   scan: (session) => session.scan(),
   crash: async (session, choice) => {
     const { hub } = session;
+    session.model.events.add('copy disrupted');
     await hub.stop();
     await hub.start({ point: 100 + choice * 15 });
     await hub.mutate('replicate', {});
@@ -190,11 +198,13 @@ const hubActions = {
       await runWithFullPool(session, fill);
     },
   ),
-  /** Lets a grace period pass. */
-  wait: async ({ hub, clock }) => {
+  /** Lets a grace period pass, after which a scheduled run is due. */
+  wait: async (session) => {
+    const { hub, clock, model } = session;
     await hub.stop();
     await clock.advance(2 * dayMs);
     await hub.start();
+    if (model.policy.isScheduled) await session.scan();
   },
   promote: choose(listMembers, (session, { build }) => promote(session, build)),
   revoke: choose(listMembers, (session, { build }) => revoke(session, build, 'ADMIN')),
@@ -229,41 +239,26 @@ const hubActions = {
   },
   'restore-database': (session) => replaceDatabase(session, 'backup'),
   'lose-database': (session) => replaceDatabase(session, 'empty'),
+  /** Turns a node off, and may publish or promote a build in the meantime. Template Hub connects to pve1. */
+  'node-outage': choose(
+    () =>
+      ['scan', 'build', 'promote'].flatMap((work) =>
+        labLocations.slice(1).map(({ node }) => ({ node, work })),
+      ),
+    async (session, { node, work }) => {
+      await session.scanIfChanged();
+      await setPower(session, node, 'off');
+      const newest = session.oracle.findLatest();
+      if (work === 'build') await proxmoxActions.build(session, 0);
+      if (work === 'promote' && newest) await promote(session, newest);
+      if (work !== 'scan') await session.run();
+      await setPower(session, node, 'on');
+    },
+  ),
   'deploy-class': choose(listOriginals, (session, { guest }) => deployClass(session, guest)),
 } satisfies Record<string, Action>;
 
-export const actions = { ...proxmoxActions, ...hostileActions, ...hubActions };
-
-function choose<Target>(
-  list: (session: Session) => readonly Target[],
-  act: (session: Session, target: Target) => Promise<void>,
-): Action {
-  return async (session, choice) => {
-    const targets = list(session);
-    const target = targets[choice % targets.length];
-    if (target !== undefined) await act(session, target);
-  };
-}
-
-function listOriginals({ oracle }: Session) {
-  return oracle.listOriginals();
-}
-
-function listMembers({ oracle }: Session) {
-  return oracle.listOriginals().filter(({ build }) => rank(build) > 0);
-}
-
-function listCopies({ copies }: Session): Guest[] {
-  return copies;
-}
-
-function nextName({ model }: Session): string {
-  return `debian-${Math.max(0, ...model.builds.map(rank)) + 1}.0.0`;
-}
-
-function otherNode({ clusterId, node }: Guest) {
-  return { clusterId, node: node === 'pve1' ? 'pve2' : 'pve1' };
-}
+export const actions = { ...proxmoxActions, ...hostileActions, ...hubActions, ...placementActions };
 
 async function migrate(session: Session, guest: Guest): Promise<void> {
   const { clusterId: cluster, node, vmid } = guest;
@@ -318,11 +313,8 @@ export async function confirmRestoredStable(session: Session): Promise<void> {
   const namesakes = listNamesakes(model, build);
   for (const member of listMembers(session))
     if (namesakes.includes(member.build)) await session.remove(member.guest);
-  await session.mutate('promoteVersion', {
-    ...(await findVersion(session, build)),
-    channel: 'stable',
-    force: true,
-  });
+  const input = { ...(await findVersion(session, build)), channel: 'stable', force: true };
+  await session.mutate('promoteVersion', input, { onAccepted: () => recordStable(model, build.image) });
 }
 
 async function revoke(session: Session, build: Build, role: Role): Promise<void> {
@@ -331,7 +323,7 @@ async function revoke(session: Session, build: Build, role: Role): Promise<void>
   const input = { ...target, reason: 'The image is broken' };
   if (!tested) return;
   const onAccepted = () => {
-    tested.revoked = true;
+    tested.revoked = tested.wasRevoked = true;
     tested.discarded = role === 'ADMIN';
   };
   if (await session.mutate('revokeVersion', input, { role, onAccepted })) await session.oracle.checkLookups();
@@ -350,22 +342,24 @@ async function setRules(session: Session, rules: Rules): Promise<void> {
   session.log?.(`  restart with ${JSON.stringify(rules)}`);
   await hub.stop();
   hub.rules = rules;
+  model.events.add('rules changed');
   await hub.start();
 }
 
 async function replaceDatabase(session: Session, replacement: 'backup' | 'empty'): Promise<void> {
   const { model, hub, clock } = session;
   model.recoveredStable = [...(model.recoveredStable ?? []), model.stable];
-  model.isRestoredSinceRun = replacement === 'backup';
+  model.events.add('database replaced');
   if (replacement === 'backup') model.recoveredStable.push(model.stableInBackup);
   for (const build of model.builds) build.graceFrom = clock.now();
-  if (replacement === 'empty')
-    for (const { id, name } of session.guests) if (name === alias) session.oracle.formerHolders.add(id);
   await hub.replaceDatabase(replacement);
   await session.scan();
 }
 
 async function deployClass(session: Session, source: Guest): Promise<void> {
+  // The campaign does not cover classes that cannot be completed.
+  const isBlocked = session.oracle.fullNodes.size > 0 || source.config['hostpci0'] !== undefined;
+  if (isBlocked || !isSelected(session.model, source, otherNode(source))) return;
   await session.scanIfChanged();
   const name = `class${session.nextSerial()}`;
   const read = async () => {

@@ -8,6 +8,8 @@ import {
 } from './sequence.ts';
 import type { Log } from './session.ts';
 
+const maxPrintedViolations = 5;
+
 interface CampaignOptions {
   readonly runs: number;
   readonly seed: number;
@@ -61,8 +63,9 @@ function hasPassed({ converged, violations }: SequenceReport): boolean {
   return converged && violations.length === 0;
 }
 
-function describeFailure(sequence: Sequence, { violations: [first], error }: SequenceReport): string {
-  return `--replay '${sequence.join(' ')}'\n  ${error ?? `${first?.kind}: ${first?.message}`}`;
+function describeFailure(sequence: Sequence, { violations, error }: SequenceReport): string {
+  const lines = violations.slice(0, maxPrintedViolations).map(({ kind, message }) => `${kind}: ${message}`);
+  return [`--replay '${sequence.join(' ')}'`, ...lines, ...(error === undefined ? [] : [error])].join('\n  ');
 }
 
 /** Formats the number of sequences with each kind of violation. */

@@ -1,13 +1,10 @@
 import { expect, test } from 'vitest';
-import {
-  listSilentLookups,
-  listStaleProblems,
-  type HealthView,
-  type Lookup,
-  type Problem,
-} from './health.ts';
-import { checkRemoval, createModel } from './model.ts';
-import { intendedRules, type Guest } from './world.ts';
+import { listAliasDefects, listAliasEvents } from './aliases.ts';
+import { listStaleProblems } from './causes.ts';
+import { listSilentLookups, listUnreported } from './health.ts';
+import { checkRemoval, createModel, type Build } from './model.ts';
+import type { HealthView, Lookup, Problem } from './view.ts';
+import { alias, intendedRules, type Guest } from './world.ts';
 
 function guest(vmid: number, overrides: Partial<Guest> = {}): Guest {
   const identity = { clusterId: 'lab', id: `id-${vmid}`, vmid, type: 'qemu', node: 'pve2' } as const;
@@ -26,6 +23,7 @@ const failed: Lookup = {
   node: 'pve2',
   name: 'stable',
   isChannel: true,
+  isRequired: true,
   images: ['one'],
   served: undefined,
 };
@@ -39,6 +37,8 @@ function view(reported: Problem, overrides: Partial<HealthView> = {}): HealthVie
       ...createModel(),
       builds: [{ ...build, names: ['debian-1.0.0'], vmids: [9000], revoked: false }],
     },
+    aliasedChannel: 'stable',
+    storage: 'thin',
     offlineNodes: [],
     fullNodes: [],
     volumes: [],
@@ -109,6 +109,22 @@ const leftVolume = {
   vmid: null,
   commands: [`pvesm free ${volid} # as root on pve2`],
 };
+const noSpace = { message: 'The copies planned for storage pve2/thin need 4 MiB' };
+const device = { code: 'SOURCE_USES_HOST_DEVICES', message: 'Remove hostpci0' };
+const behind = { code: 'ALIAS_BEHIND', subject: 'family debian', vmid: null };
+const taken = { code: 'ALIAS_TAKEN', severity: 'ERROR', vmid: 200 };
+const holder = guest(200, { name: alias });
+const oldHolder = guest(201, { name: alias, image: 'old' });
+const container: Guest = { ...holder, type: 'lxc' };
+function withModel(changes: Partial<HealthView['model']>) {
+  const { model } = view(problem({}));
+  const builds = model.builds.flatMap((item): Build[] => [
+    item,
+    { ...item, image: 'old', names: ['debian-0.9'] },
+  ]);
+  return { model: { ...model, builds, ...changes } };
+}
+const rulesChanged = withModel({ events: new Set(['rules changed']) });
 const volumeOn = (node: string) => ({ volumes: [{ clusterId: 'lab', node, volid }] });
 
 test.each<[Partial<Problem>, Partial<HealthView>, Partial<HealthView>]>([
@@ -117,9 +133,19 @@ test.each<[Partial<Problem>, Partial<HealthView>, Partial<HealthView>]>([
   [channel, {}, served],
   [offline, { offlineNodes: ['pve2'] }, {}],
   [{ ...offline, nodes: ['pve2', 'pve3'] }, { offlineNodes: ['pve2', 'pve3'] }, { offlineNodes: ['pve2'] }],
-  [{ code: 'STORAGE_LOW', subject: 'storage', vmid: null }, { fullNodes: ['pve2'] }, {}],
+  [{ code: 'STORAGE_LOW', subject: 'storage thin', vmid: null }, { fullNodes: ['pve2'] }, {}],
   [run, {}, served],
-  [link, {}, { guests: [] }],
+  [{ ...link, ...pending, code: 'TRANSFER_SCHEDULED' }, {}, { guests: [] }],
+  [noSpace, { fullNodes: ['pve2'] }, { fullNodes: ['pve3'] }],
+  [noSpace, { fullNodes: ['pve2'] }, { fullNodes: ['pve2'], storage: 'other' }],
+  [{ ...noSpace, ...link }, { fullNodes: ['pve2'] }, {}],
+  [device, { guests: [guest(9000, { config: { hostpci0: '01:00' } })] }, {}],
+  [{ ...pending, code: 'REPLICA_MISSING' }, {}, withModel({ policy: { alias, isSelective: true } })],
+  [{ kind: 'FAILED', code: 'TASK_FAILED' }, withModel({ events: new Set(['copy disrupted']) }), {}],
+  [behind, { guests: [oldHolder] }, { guests: [holder] }],
+  [{ ...behind, code: 'ALIAS_MISSING' }, {}, { guests: [holder] }],
+  [taken, { ...marked('foreign'), guests: [holder] }, { ...marked('foreign'), guests: [container] }],
+  [{ code: 'PROMOTIONS_UNCONFIRMED' }, withModel({ recoveredStable: ['one'] }), {}],
   [copy('MODIFIED'), marked('edited'), {}],
   [copy('MODIFIED'), marked('edited'), { ...marked('edited'), guests: [] }],
   [copy('MODIFIED'), withCopy({ config: { scsi0: 'disk', ciuser: 'tampered' } }), {}],
@@ -140,7 +166,8 @@ test.each<[Partial<Problem>, Partial<HealthView>, Partial<HealthView>]>([
   ],
   [copy('LEFTOVER_GUEST', 'leftovers'), withCopy({ lock: 'clone' }), {}],
   [copy('TAGS_NOT_APPLIED', 'tags'), { offlineNodes: ['pve2'] }, {}],
-  [copy('RULES_CHANGED', 'removals'), {}, served],
+  [copy('RULES_CHANGED', 'removals'), rulesChanged, { ...rulesChanged, ...served }],
+  [copy('RULES_CHANGED', 'removals'), rulesChanged, {}],
   [copy('STILL_WANTED', 'removals'), { ...served, ...withCopy({}) }, served],
   [copy('REVOKED_BY_OPERATOR', 'removals'), { model: unrevokedElsewhere }, {}],
 ])('accepts %j only while it has a cause', (reported, withCause, withoutCause) => {
@@ -149,9 +176,66 @@ test.each<[Partial<Problem>, Partial<HealthView>, Partial<HealthView>]>([
 });
 
 test('a problem with a replica is stale once a node that it lists has the replica', () => {
-  const reported = problem({ nodes: ['pve2', 'pve3'] });
+  const reported = problem({ ...pending, code: 'REPLICA_MISSING', nodes: ['pve2', 'pve3'] });
   expect(listStaleProblems(view(reported))).toEqual([]);
   expect(listStaleProblems(view(reported, { replicated: new Map([[reported, ['pve3']]]) }))).toHaveLength(1);
+});
+
+test.each([{}, pending])('a missing bridge is never the cause: %j', (reported) => {
+  expect(listStaleProblems(view(problem({ ...reported, code: 'BRIDGE_MISSING' })))).toHaveLength(1);
+});
+
+const taggedHolder = { ...holder, config: { tags: 'channel-stable' } };
+const unconfirmed = { recoveredStable: ['one'] };
+
+test.each<[Partial<Problem>, Partial<HealthView>]>([
+  [offline, { offlineNodes: ['pve2'] }],
+  [taken, { ...marked('foreign'), guests: [holder] }],
+  [
+    { code: 'PROMOTIONS_UNCONFIRMED', severity: 'ERROR' },
+    { ...withModel(unconfirmed), guests: [taggedHolder] },
+  ],
+])('requires the problem %j', (reported, state) => {
+  expect(listUnreported(view(problem(reported), state))).toEqual([]);
+  expect(listUnreported(view(problem({}), state))).toHaveLength(1);
+});
+
+const renamed = { ...holder, name: 'debian-1.0.0-replica' };
+const rival = guest(100, { name: alias, node: 'pve3' });
+const rivalled = { foreign: new Set([rival.id]) };
+
+test.each<[string, Guest[], Guest[], Partial<HealthView['model']>, number]>([
+  ['a handover', [holder, oldHolder], [holder], {}, 0],
+  ['a rename without a successor', [holder], [renamed], {}, 1],
+  ['a successor on another node', [holder], [{ ...oldHolder, node: 'pve3' }], {}, 1],
+  ['the withdrawal of an edited holder', [holder], [renamed], { edited: new Set([holder.id]) }, 0],
+  ['a handover before the confirmation', [taggedHolder], [oldHolder], unconfirmed, 1],
+  ["a first use despite a user's template", [rival], [rival, holder], rivalled, 1],
+  ["a first use despite a user's VM", [{ ...rival, template: false }], [holder], rivalled, 0],
+  ['a later use', [rival], [rival, holder], { ...rivalled, aliasedClusters: new Set(['lab']) }, 0],
+])('counts the wrong alias changes in %s', (_title, before, after, changes, count) => {
+  expect(listAliasEvents(withModel(changes).model, before, after)).toHaveLength(count);
+});
+
+const original = guest(9000);
+const serving = (item: Guest) => ({ lookups: [{ ...failed, served: item }] });
+
+test.each<[string, Guest[], Partial<Problem>, Partial<HealthView>, number]>([
+  ['the copy that the lookup returns', [holder], {}, serving(holder), 0],
+  ['another copy', [oldHolder, renamed], behind, serving(renamed), 1],
+  ['two holders', [holder, oldHolder], {}, serving(holder), 1],
+  ['an edited holder', [holder], {}, withModel({ edited: new Set([holder.id]) }), 1],
+  ['a replica next to the original', [holder, original], {}, serving(original), 0],
+  ['no replica next to the original', [original], {}, serving(original), 1],
+  ['a reported lack of a holder', [], { ...behind, code: 'ALIAS_MISSING' }, {}, 0],
+  ['a reported previous version', [oldHolder], behind, {}, 0],
+  ['an unreported previous version', [oldHolder], {}, {}, 1],
+  ['a mere note after a run', [oldHolder], { ...behind, severity: 'INFO' }, { isAfterRun: true }, 1],
+  ['a node that is not required', [], {}, { lookups: [{ ...failed, isRequired: false }] }, 0],
+])('counts the alias defects of %s', (_title, guests, reported, state, count) => {
+  expect(listAliasDefects(view(problem(reported), { ...withModel({}), guests, ...state }))).toHaveLength(
+    count,
+  );
 });
 
 test('a problem of an unknown type is stale', () => {

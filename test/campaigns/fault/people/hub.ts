@@ -27,7 +27,7 @@ import { createTestDatabase, openTestStore } from '../../../support/database.ts'
 import { driveUntil } from '../../../support/environment/drive-until.ts';
 import { ServerLifetime, type KillPoint } from '../../../support/environment/server-lifetime.ts';
 import type { ManualClock } from '../../../support/manual-clock.ts';
-import { buildClustersFile, intendedRules, locations } from './world.ts';
+import { buildClustersFile, intendedRules, locations, type Policy } from './world.ts';
 
 const yoga = createGraphqlYoga({ schema: createSchema(), introspection: true });
 const logger = createSilentLogger();
@@ -49,6 +49,8 @@ interface HubOptions {
   readonly clock: ManualClock;
   readonly random: Random;
   readonly aliasedChannel: string;
+  /** Each start writes its current values to the clusters file. */
+  readonly policy: Policy;
   /** Defaults to an empty database without a backup. */
   readonly files?: DatabaseFiles;
 }
@@ -169,12 +171,12 @@ export class Hub {
 
   async #boot(store: Store): Promise<void> {
     const lifetime = this.#lifetime;
-    const { proxmox, random, aliasedChannel } = this.#options;
+    const { proxmox, random, aliasedChannel, policy } = this.#options;
     const clock = lifetime.watchClock(this.#options.clock);
     const folder = this.#folder;
     writeFileSync(
       join(folder, 'clusters.json'),
-      JSON.stringify(buildClustersFile(this.rules, aliasedChannel)),
+      JSON.stringify(buildClustersFile(this.rules, policy, aliasedChannel)),
     );
     const schemas = {
       replication: replicationPolicySchema,

@@ -1,5 +1,16 @@
 /** Records what people did and intended. The model uses no product code and never parses a lineage marker. */
-import { dayMs, intendedRules, type Guest, type Rules } from './world.ts';
+import {
+  alias,
+  dayMs,
+  excludedPrefix,
+  hasTag,
+  intendedRules,
+  selectedTag,
+  type Guest,
+  type Location,
+  type Policy,
+  type Rules,
+} from './world.ts';
 
 /** Disk content that the administrator created. */
 export interface Build {
@@ -15,6 +26,8 @@ export interface Build {
   /** The earliest time at which a grace period can have started, in epoch milliseconds. */
   graceFrom: number;
   revoked: boolean;
+  /** Whether a backup or a tag may still have a revocation that people have undone. */
+  wasRevoked?: boolean;
   /** Whether the revocation was undone only under a mistyped family name, so that the intended family keeps it. */
   unrevokedElsewhere?: boolean;
   /** Whether an administrator revoked the build or approved removals after its revocation. */
@@ -23,6 +36,13 @@ export interface Build {
 
 export interface Model {
   readonly builds: Build[];
+  readonly policy: Policy;
+  /** The clusters in which a copy has had the current alias. */
+  readonly aliasedClusters: Set<string>;
+  /** The kinds of events that have happened, which problems may give as their cause. */
+  readonly events: Set<'database replaced' | 'rules changed' | 'copy disrupted'>;
+  /** IDs of finished copies whose disk people have removed. */
+  readonly damaged: Set<string>;
   /** IDs of guests that are neither originals nor created by Template Hub. */
   readonly foreign: Set<string>;
   /** IDs of copies that were edited by hand. */
@@ -41,8 +61,6 @@ export interface Model {
   recoveredStable?: (string | undefined)[];
   /** Whether removals were approved despite the warning that a restored database may lack the last promotion. */
   isPromotionWaived?: boolean;
-  /** Whether a backup of the database was restored after the last run. */
-  isRestoredSinceRun?: boolean;
   /** Images that stricter rules would retire at once. The intended rules apply to them until an approval. */
   readonly awaitingApproval: Set<string>;
   /** Source of unique numbers. */
@@ -52,6 +70,10 @@ export interface Model {
 export function createModel(): Model {
   return {
     builds: [],
+    policy: { alias },
+    aliasedClusters: new Set(),
+    events: new Set(),
+    damaged: new Set(),
     stableHistory: [],
     foreign: new Set(),
     edited: new Set(),
@@ -104,6 +126,61 @@ export function listNamesakes({ builds }: Model, build: Build): Build[] {
   return builds.filter((other) => other !== build && other.names.some((name) => build.names.includes(name)));
 }
 
+/** Returns whether a build is revoked, shares its version with a revoked one, or may be revoked in a restored database. */
+export function mayBeRevoked(model: Model, image: string | undefined): boolean {
+  const build = findBuild(model, image);
+  return (build ? [build, ...listNamesakes(model, build)] : []).some(
+    ({ revoked, unrevokedElsewhere, wasRevoked }) =>
+      revoked || unrevokedElsewhere || (wasRevoked && model.events.has('database replaced')),
+  );
+}
+
+/** Lists the images of the builds that have had a version. */
+export function listImages({ builds }: Model, version: string | null): string[] {
+  return builds
+    .filter(({ names }) => names.some((name) => readVersion(name) === version))
+    .map(({ image }) => image);
+}
+
+export function isTampered({ foreign, edited }: Model, { id }: Guest): boolean {
+  return foreign.has(id) || edited.has(id);
+}
+
+/** Returns whether a guest belongs to people, so that Template Hub never renames it. */
+export function isPeoples({ foreign, adopted, builds }: Model, { id }: Guest): boolean {
+  return foreign.has(id) || adopted.has(id) || builds.some(({ originalId }) => originalId === id);
+}
+
+/** Returns whether the policy wants a copy of an original on a node. `edge` selects all that the link sends. */
+export function isSelected({ policy }: Model, original: Guest, { clusterId, node }: Location): boolean {
+  if (node === policy.excludedNode) return false;
+  if (clusterId !== 'lab') return true;
+  return !original.name.startsWith(excludedPrefix) && (!policy.isSelective || hasTag(original, selectedTag));
+}
+
+/** Returns whether a node must be able to clone a version, which one of `images` stands for. */
+export function isRequired(
+  { model, guests }: { model: Model; guests: readonly Guest[] },
+  images: readonly string[],
+  location: Location,
+): boolean {
+  const isOriginal = (guest: Guest) =>
+    images.includes(guest.image ?? '') && isPeoples(model, guest) && !model.foreign.has(guest.id);
+  const originals = guests.filter((guest) => guest.clusterId === 'lab' && isOriginal(guest));
+  return (
+    location.node !== model.policy.excludedNode &&
+    originals.every((original) => isSelected(model, original, location))
+  );
+}
+
+/** Returns whether the database was replaced, and nobody has repeated the promotion that a tag still shows. */
+export function isUnconfirmed(model: Model, guests: readonly Guest[]): boolean {
+  return (
+    model.recoveredStable !== undefined &&
+    guests.some((guest) => hasTag(guest, 'channel-stable') && !model.foreign.has(guest.id))
+  );
+}
+
 /** Returns the reason why Template Hub must not delete a guest, or undefined if the deletion is safe. */
 export function checkRemoval(
   guest: Guest,
@@ -121,6 +198,7 @@ export function checkRemoval(
   const isOriginal = guest.id === build.originalId;
   const hasWantedEdits = model.edited.has(guest.id) && !model.restored.has(guest.id);
   if (!isOriginal && !hasWantedEdits && isOnNode(build)) return undefined;
+  if (isUnconfirmed(model, guests)) return 'the promotions have not been confirmed';
   if (isOriginal && now < build.graceFrom + dayMs) return 'the grace period has not ended';
   if (build.discarded) return undefined;
   if (build.image === model.stable && !model.isPromotionWaived) return 'stable points to the build';

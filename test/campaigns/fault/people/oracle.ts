@@ -1,28 +1,29 @@
 import { z } from 'zod';
 import { broadcastInterval } from '../../../../src/simulator/engine/statistics.ts';
 import type { Simulator } from '../../../../src/simulator/simulator.ts';
+import type { StockStorage } from '../../../support/stock-storages.ts';
 import { tampered } from '../sources/disruption.ts';
-import {
-  listSilentLookups,
-  listStaleProblems,
-  listVmids,
-  problemSchema,
-  type Lookup,
-  type Problem,
-} from './health.ts';
+import { listAliasDefects, listAliasEvents, listHolders } from './aliases.ts';
+import { listStaleProblems } from './causes.ts';
+import { listSilentLookups, listUnreported } from './health.ts';
 import type { Hub } from './hub.ts';
-import { findBuild, listNamesakes, rank, readVersion, type Build, type Model } from './model.ts';
 import {
-  checkAlias,
-  checkFinished,
-  checkTags,
-  findKeptHolder,
-  parseResources,
-  readResources,
-  type ClusterView,
-} from './selectors.ts';
+  findBuild,
+  isRequired,
+  isSelected,
+  isTampered,
+  isUnconfirmed,
+  listImages,
+  listNamesakes,
+  rank,
+  readVersion,
+  type Build,
+  type Model,
+} from './model.ts';
+import { checkFinished, checkTags, parseResources, readResources, selectByName } from './selectors.ts';
+import { hasAddress, problemSchema, type HealthView, type Lookup, type Problem } from './view.ts';
 import {
-  alias,
+  aliasedChannels,
   describeGuest,
   intendedRules,
   labLocations,
@@ -67,22 +68,23 @@ const versionsSchema = z.object({ versions: z.array(z.object({ name: z.string(),
 /** Compares the API's responses with the model and with the disks in the simulator. */
 export class Oracle {
   readonly violations: Violation[] = [];
-  /** IDs of finished copies whose disk people have removed. */
-  readonly damaged = new Set<string>();
   /** The nodes whose pool another guest has filled. */
   readonly fullNodes = new Set<string>();
-  /** IDs of the guests that had the alias when the database was lost. Cleared once `stable` is known again. */
-  readonly formerHolders = new Set<string>();
   /** The last resource list of each cluster that the selectors were checked against. */
   readonly #checkedLists = new Map<string, string>();
   readonly #hub: Hub;
   readonly #simulator: Simulator;
   readonly #model: Model;
+  readonly #storage: StockStorage;
+  /** The guests after the last request or the last change that people made. */
+  #lastGuests: readonly Guest[];
 
-  constructor(hub: Hub, simulator: Simulator, model: Model) {
+  constructor(hub: Hub, simulator: Simulator, model: Model, storage: StockStorage) {
     this.#hub = hub;
     this.#simulator = simulator;
     this.#model = model;
+    this.#storage = storage;
+    this.#lastGuests = listGuests(simulator);
   }
 
   report(kind: Violation['kind'], message: string): void {
@@ -102,7 +104,6 @@ export class Oracle {
   async resolve(channel: string, { clusterId, node }: { clusterId: string; node?: string }) {
     const variables = { family: this.#hub.rules.family, channel, clusterId, node };
     const result = await this.#hub.query(resolveQuery, variables, resolutionSchema);
-    if (channel === 'stable' && result.version !== null) this.formerHolders.clear();
     const { stable, recoveredStable = [stable] } = this.#model;
     const guest = this.checkServed(
       `${channel} (${result.version}) on ${node ?? clusterId}`,
@@ -126,10 +127,12 @@ export class Oracle {
     const guest = listGuests(this.#simulator).find((item) => hasAddress(item, address));
     const build = findBuild(this.#model, guest?.image);
     const message = `${subject} is ${guest ? describeGuest(guest) : `the missing guest ${address.vmid}`}`;
-    if (!guest || !build || this.#isTampered(guest) || !isExpected(build, guest))
+    if (!guest || !build || isTampered(this.#model, guest) || !isExpected(build, guest))
       this.report('wrong_image', message);
     else if (guest.config['ciuser'] === tampered)
       this.report('wrong_image', `${message}, a copy of an edited source`);
+    else if (guest.config['ciuser'] !== build.user && this.#hasFirstOriginal(build))
+      this.report('wrong_image', `${message}, which has the former settings of its original`);
     if (build?.revoked) this.report('revoked_served', message);
     return guest;
   }
@@ -137,16 +140,23 @@ export class Oracle {
   /** Checks all lookups. Template Hub must have scanned the clusters since the last change in Proxmox. */
   async checkLookups(): Promise<Lookup[]> {
     const lookups: Lookup[] = [];
+    const state = { model: this.#model, guests: listGuests(this.#simulator) };
     for (const channel of ['latest', 'stable']) {
       const served: Guest[] = [];
       for (const location of locations) {
         const { guest, version } = await this.resolve(channel, location);
         if (guest) served.push(guest);
-        const images = this.#model.builds
-          .filter(({ names }) => names.some((name) => readVersion(name) === version))
-          .map(({ image }) => image);
-        if (version !== null || this.#mustHaveVersion(channel))
-          lookups.push({ ...location, name: channel, isChannel: true, images, served: guest });
+        const images = listImages(this.#model, version);
+        const required = isRequired(state, images, location);
+        if (version !== null || this.#mustHaveVersion(channel, state.guests))
+          lookups.push({
+            ...location,
+            name: channel,
+            isChannel: true,
+            isRequired: required,
+            images,
+            served: guest,
+          });
       }
       // The current rules keep a channel's build, so its later retirement is routine.
       for (const { image = '' } of served) this.#model.awaitingApproval.delete(image);
@@ -158,32 +168,59 @@ export class Oracle {
     }
     for (const { build, guest } of this.listOriginals())
       for (const location of labLocations) {
-        const nearest = await this.#findNearest(guest, location);
+        const nearest = await this.findNearest(guest, location);
         const served = nearest?.node === location.node ? nearest : undefined;
         if (rank(build) === 0)
-          lookups.push({ ...location, name: guest.name, isChannel: false, images: [build.image], served });
+          lookups.push({
+            ...location,
+            name: guest.name,
+            isChannel: false,
+            isRequired: isSelected(this.#model, guest, location),
+            images: [build.image],
+            served,
+          });
       }
     return lookups;
   }
 
-  /** A mistyped family and a replaced database may not know `stable`, so that nothing requires it. */
-  #mustHaveVersion(channel: string): boolean {
+  /** A mistyped family has no `stable`. After a replaced database, only a tag can show that there was one. */
+  #mustHaveVersion(channel: string, guests: readonly Guest[]): boolean {
     const { stable, recoveredStable, builds } = this.#model;
     if (channel === 'latest') return builds.length > 0;
-    return stable !== undefined && !recoveredStable && this.#hub.rules.family === intendedRules.family;
+    const isKnown = !recoveredStable || isUnconfirmed(this.#model, guests);
+    return stable !== undefined && isKnown && this.#hub.rules.family === intendedRules.family;
   }
 
-  /** Checks the lookups after a scan or run, and that the problems explain every failure and have a cause. */
-  async checkHealth({ isAfterRun }: { isAfterRun: boolean }): Promise<void> {
+  /** Checks the lookups and aliases after a scan or run, and that the problems explain every failure and have a cause. */
+  async checkHealth({ isAfterRun }: { isAfterRun: boolean }): Promise<HealthView> {
+    let view = await this.#readView(isAfterRun);
+    // Names may follow up to one statistics interval later.
+    if (listAliasDefects(view).length > 0) {
+      await this.#hub.wait(broadcastInterval);
+      view = await this.#readView(isAfterRun);
+    }
+    for (const { name, node } of listSilentLookups(view))
+      this.report('silent', `${name} does not resolve on ${node}, and no problem concerns it`);
+    for (const message of listUnreported(view)) this.report('silent', message);
+    for (const { code, subject, nodes, message } of listStaleProblems(view))
+      this.report('stale_problems', `${code} (${[subject, ...nodes].join(', ')}) has no cause: ${message}`);
+    for (const defect of listAliasDefects(view)) this.report('selector_wrong', defect);
+    if (isAfterRun) await this.#checkListedHolders(view);
+    return view;
+  }
+
+  async #readView(isAfterRun: boolean): Promise<HealthView> {
     const lookups = await this.checkLookups();
     const problems = await this.listProblems();
     const replicated = new Map<Problem, string[]>();
     for (const problem of problems.filter(({ subject }) => subject === 'replicas'))
       replicated.set(problem, await this.#listReplicatedNodes(problem));
     const { clusters } = this.#simulator.state();
-    const view = {
+    return {
       guests: listGuests(this.#simulator),
       model: this.#model,
+      storage: this.#storage,
+      aliasedChannel: aliasedChannels[this.#storage],
       offlineNodes: clusters.flatMap(({ nodes }) =>
         nodes.flatMap(({ name, online }) => (online ? [] : name)),
       ),
@@ -197,10 +234,6 @@ export class Oracle {
       replicated,
       isAfterRun,
     };
-    for (const { name, node } of listSilentLookups(view))
-      this.report('silent', `${name} does not resolve on ${node}, and no problem concerns it`);
-    for (const { code, subject, nodes, message } of listStaleProblems(view))
-      this.report('stale_problems', `${code} (${[subject, ...nodes].join(', ')}) has no cause: ${message}`);
   }
 
   async #listReplicatedNodes({ clusterId, vmid: source, nodes }: Problem): Promise<string[]> {
@@ -215,82 +248,51 @@ export class Oracle {
     return replicated;
   }
 
-  /** Checks what tools would select in a cluster at this moment, unless its resource list is unchanged. */
-  async checkSelectors(clusterId: string): Promise<void> {
+  /** Records that people have changed a cluster, so that the change is not attributed to Template Hub. */
+  acceptChange(): void {
+    this.#lastGuests = listGuests(this.#simulator);
+  }
+
+  /** Checks what tools would select in a cluster after a request, unless that request cannot have changed it. */
+  async checkSelectors(clusterId: string, isWrite: boolean): Promise<void> {
     const body = await readResources(this.#simulator, clusterId);
-    if (this.#checkedLists.get(clusterId) === body) return;
+    if (!isWrite && this.#checkedLists.get(clusterId) === body) return;
     this.#checkedLists.set(clusterId, body);
-    const view = this.#toView(clusterId, body);
-    const { builds } = this.#model;
-    const names = builds.flatMap((build) => build.names).flatMap((name) => [name, `${name}-replica`]);
+    const model = this.#model;
+    const all = listGuests(this.#simulator);
+    for (const event of listAliasEvents(model, this.#lastGuests, all)) this.report('selector_wrong', event);
+    for (const holder of listHolders(model, all)) model.aliasedClusters.add(holder.clusterId);
+    this.#lastGuests = all;
+    const guests = all.filter((guest) => guest.clusterId === clusterId);
+    const view = { resources: parseResources(body), guests };
+    // A user's VM that has the alias is not an unfinished copy.
+    const copies = {
+      ...view,
+      guests: guests.filter(({ id, template }) => template || !model.foreign.has(id)),
+    };
+    const names = model.builds.flatMap((build) => build.names).flatMap((name) => [name, `${name}-replica`]);
     const defects = [
-      ...checkFinished(view, [alias, ...names], this.damaged),
-      ...builds.flatMap(({ image, originalId }) => checkTags(view, listTags(image), originalId)),
+      ...checkFinished(copies, [model.policy.alias, ...names], model.damaged),
+      ...model.builds.flatMap(({ image, originalId }) => checkTags(view, listTags(image), originalId)),
     ];
     for (const defect of defects) this.report('selector_wrong', `${defect} in ${clusterId}`);
   }
 
-  /** Checks that the alias agrees with the channel's lookups, at the latest one statistics interval after a run. */
-  async checkAliases(channel: string): Promise<void> {
-    if ((await this.#listAliasDefects(channel)).length === 0) return;
-    await this.#hub.wait(broadcastInterval);
-    for (const defect of await this.#listAliasDefects(channel)) this.report('selector_wrong', defect);
-  }
-
-  async #listAliasDefects(channel: string): Promise<string[]> {
-    const { builds, foreign, edited, adopted } = this.#model;
-    const isUnsafe = ({ id, image }: Guest) =>
-      edited.has(id) || findBuild(this.#model, image)?.revoked === true;
-    const problems = await this.listProblems();
-    const defects: string[] = [];
+  /** Checks that the resource list leads tools to a guest that has the alias on the holder's node. */
+  async #checkListedHolders({ model, guests, offlineNodes }: HealthView): Promise<void> {
+    const { alias } = model.policy;
     for (const cluster of ['lab', 'edge']) {
       await this.#simulator.control({ do: 'broadcast', cluster });
-      const view = this.#toView(cluster, await readResources(this.#simulator, cluster));
-      const isReported = problems.some(
-        ({ code, clusterId }) => code === 'TAGS_NOT_APPLIED' && clusterId === cluster,
+      const resources = parseResources(await readResources(this.#simulator, cluster));
+      const local = guests.filter(
+        ({ clusterId, node }) => clusterId === cluster && !offlineNodes.includes(node),
       );
-      for (const location of locations.filter(({ clusterId }) => clusterId === cluster)) {
-        const { guest } = await this.resolve(channel, location);
-        const former = view.guests.filter(
-          ({ id, node }) => node === location.node && this.formerHolders.has(id) && !foreign.has(id),
-        );
-        const served = guest ?? (channel === 'stable' ? findKeptHolder(former, alias, isUnsafe) : undefined);
-        const isOriginal =
-          builds.some(({ originalId }) => originalId === served?.id) || adopted.has(served?.id ?? '');
-        // If an edited copy or a full pool blocks the copy, the error names that cause instead of the original.
-        const blockers = view.guests.filter(
-          ({ id, node, image }) => edited.has(id) && node === location.node && image === served?.image,
-        );
-        const namesBlocker = (problem: Problem) =>
-          blockers.some((copy) => hasAddress(problem, copy)) ||
-          (problem.code === 'STORAGE_LOW' && this.fullNodes.has(location.node));
-        const isCopyMissing = problems
-          .filter(({ clusterId, nodes }) => clusterId === cluster && nodes.includes(location.node))
-          .some(
-            (problem) =>
-              (served && listVmids(problem).includes(served.vmid)) ||
-              (problem.severity === 'ERROR' && namesBlocker(problem)),
-          );
-        defects.push(
-          ...checkAlias(view, {
-            alias,
-            node: location.node,
-            served,
-            isOriginal,
-            foreign,
-            isReported,
-            isCopyMissing,
-            isUnsafe,
-          }),
-        );
+      for (const { node } of listHolders(model, local)) {
+        const selected = local.find((guest) => guest.vmid === selectByName(resources, alias, node));
+        if (selected?.node !== node || selected.name !== alias)
+          this.report('selector_wrong', `${alias} on ${node} does not select its holder`);
       }
     }
-    return defects;
-  }
-
-  #toView(cluster: string, body: string): ClusterView {
-    const guests = listGuests(this.#simulator).filter(({ clusterId }) => clusterId === cluster);
-    return { resources: parseResources(body), guests };
   }
 
   async listVersions() {
@@ -302,25 +304,6 @@ export class Oracle {
     return this.#hub.query(problemsQuery, {}, problemsSchema);
   }
 
-  /** Checks that the status after a run does not hide a defect. */
-  async checkStatus(): Promise<void> {
-    const problems = await this.listProblems();
-    for (const guest of listGuests(this.#simulator)) {
-      const claimsLineage = guest.config['description'] !== undefined && !this.#model.adopted.has(guest.id);
-      if (claimsLineage && this.#isTampered(guest) && !problems.some((problem) => hasAddress(problem, guest)))
-        this.report('false_success', `no problem names ${describeGuest(guest)}`);
-    }
-    if (problems.length === 0)
-      for (const defect of await this.listDefects())
-        this.report('false_success', `no problem is reported, but ${defect}`);
-    const versions = await this.listVersions();
-    for (const { name } of versions.filter(({ state }) => state === 'READY'))
-      for (const location of locations) {
-        const { guest, reason } = await this.resolve(name, location);
-        if (!guest) this.report('false_success', `${name} is READY, but: ${reason}`);
-      }
-  }
-
   /** Returns the build that `latest` must point to, unless people have made that ambiguous. */
   findLatest(): Build | undefined {
     const build = this.#model.builds
@@ -330,32 +313,7 @@ export class Oracle {
     return build && hasOriginal && !listNamesakes(this.#model, build).length ? build : undefined;
   }
 
-  /** Lists the lookups that must return the right build with its current settings, but do not. */
-  async listDefects(): Promise<string[]> {
-    const defects: string[] = [];
-    const originals = this.listOriginals();
-    const stable = this.#model.recoveredStable ? undefined : findBuild(this.#model, this.#model.stable);
-    for (const [channel, build] of Object.entries({ latest: this.findLatest(), stable })) {
-      if (!build || build.revoked) continue;
-      const hasOriginal = originals.some((original) => original.build === build);
-      for (const location of locations) {
-        // Without an original, existing copies must be served, but no copy can be created or updated.
-        if (!hasOriginal && !this.#hasCopy(build, location)) continue;
-        const { guest, reason } = await this.resolve(channel, location);
-        if (!isCurrent(guest, build, location))
-          defects.push(
-            `${channel} on ${location.node} is not a current ${build.image}: ${guest ? describeGuest(guest) : reason}`,
-          );
-      }
-    }
-    for (const { build, guest } of originals.filter((original) => rank(original.build) === 0))
-      for (const location of labLocations)
-        if (!isCurrent(await this.#findNearest(guest, location), build, location))
-          defects.push(`${location.node} has no current copy of ${describeGuest(guest)}`);
-    return defects;
-  }
-
-  async #findNearest(original: Guest, { clusterId, node }: Location): Promise<Guest | undefined> {
+  async findNearest(original: Guest, { clusterId, node }: Location): Promise<Guest | undefined> {
     const result = await this.#hub.query(
       nearestQuery,
       { clusterId, vmid: original.vmid, node },
@@ -368,27 +326,8 @@ export class Oracle {
     );
   }
 
-  #hasCopy(build: Build, location: Location): boolean {
-    return listGuests(this.#simulator).some(
-      (guest) =>
-        guest.name.startsWith('debian') && !this.#isTampered(guest) && isCurrent(guest, build, location),
-    );
+  /** The copies of a deleted or restored original have nothing that they could be compared with. */
+  #hasFirstOriginal(build: Build): boolean {
+    return build.vmids.length === 1 && this.listOriginals().some((original) => original.build === build);
   }
-
-  #isTampered({ id }: Guest): boolean {
-    return this.#model.foreign.has(id) || this.#model.edited.has(id);
-  }
-}
-
-function isCurrent(guest: Guest | undefined, build: Build, { node }: Location): boolean {
-  return guest?.node === node && guest.image === build.image && guest.config['ciuser'] === build.user;
-}
-
-interface Address {
-  readonly clusterId: string | null;
-  readonly vmid: number | null;
-}
-
-function hasAddress(item: Address, address: Address): boolean {
-  return item.clusterId === address.clusterId && item.vmid === address.vmid;
 }

@@ -20,6 +20,13 @@ test.each([
   ['a removal is no longer reported when its version is back', 'operator-revoke:2 run unrevoke scan'],
   ['a link copy is no longer reported after its repair', 'edit-original:2 run'],
   ['replication continues after root removes a reported stale lock', 'disrupt-source:28'],
+  [
+    'a template that is renamed or tagged into the policy is pending after a scan',
+    'stage-build:0 stage-build:2',
+  ],
+  ['a blocked copy neither holds latest back nor outlives its cause', 'zfs block-node:0 block-node:2'],
+  ['a scan withdraws the link copies of an edited original', 'edit-original:2 scan'],
+  ['the alias survives a namesake, a schedule and an outage', 'add-namesake change-policy:1 node-outage:6'],
 ])('%s', async (_title, sequence) => {
   expect(await executeSequence(sequence.split(' '))).toEqual({ violations: [], converged: true });
 });

@@ -6,8 +6,9 @@ import { json } from 'node:stream/consumers';
 import { z } from 'zod';
 import { exitCodes } from '../../../../src/cli/errors.ts';
 import { runHubInProcess } from '../../../cli/support.ts';
-import { findBuild, recordApproval, recordRollback } from './model.ts';
+import { findBuild, recordApproval, recordRollback, recordStable } from './model.ts';
 import type { Session } from './session.ts';
+import { intendedRules } from './world.ts';
 
 const requestSchema = z.object({ query: z.string(), variables: z.record(z.string(), z.unknown()) });
 
@@ -38,7 +39,7 @@ export async function runRemedies(session: Session): Promise<void> {
     if (commands.size === 0) return;
     for (const command of commands) {
       done.add(command);
-      const { code, stderr } = await paste(session, command);
+      const { code, stderr } = (await paste(session, command)) ?? { code: null, stderr: 'declined' };
       session.log?.(`  ${command}: exit code ${code} ${stderr.split('\n')[0]}`);
       // A message may mention a command without its arguments, and `template-hub doctor` cannot use a server.
       if (code === exitCodes.usage && remedies.includes(command) && !stderr.includes("'--server'"))
@@ -48,8 +49,32 @@ export async function runRemedies(session: Session): Promise<void> {
   }
 }
 
-/** Runs a command with the real CLI, and records what the administrator thereby decided. */
+/** Pastes the promotions that the status suggests after the database was replaced. */
+export async function confirmPromotions(session: Session): Promise<void> {
+  if (!session.model.recoveredStable) return;
+  await session.scanIfChanged();
+  const problems = await session.oracle.listProblems();
+  for (const command of problems.find(({ code }) => code === 'PROMOTIONS_UNCONFIRMED')?.commands ?? [])
+    session.log?.(`  ${command}: exit code ${(await paste(session, command))?.code}`);
+}
+
+/** Runs a command. The administrator tests a suggested version first, and declines one that was never `stable`. */
 async function paste(session: Session, command: string) {
+  const { model, oracle } = session;
+  const [, family, version] = /^template-hub family promote (\S+) (\S+) stable\b/.exec(command) ?? [];
+  if (version === undefined) return execute(session, command);
+  const image = (await oracle.resolve(version, { clusterId: 'lab' })).guest?.image ?? '';
+  if (family !== intendedRules.family || !model.stableHistory.includes(image)) return undefined;
+  // The model must know the decision before the resulting work acts on it.
+  const { stable, recoveredStable, isPromotionWaived } = model;
+  recordStable(model, image);
+  const outcome = await execute(session, command);
+  if (outcome.code !== 0) Object.assign(model, { stable, recoveredStable, isPromotionWaived });
+  return outcome;
+}
+
+/** Runs a command with the real CLI, and records what the administrator thereby decided. */
+async function execute(session: Session, command: string) {
   const { model, guests } = session;
   if (command.includes(' approve')) recordApproval(model);
   const restored = guests.find(

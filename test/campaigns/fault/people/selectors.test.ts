@@ -1,12 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  checkAlias,
-  checkFinished,
-  checkTags,
-  findKeptHolder,
-  selectByName,
-  type Resource,
-} from './selectors.ts';
+import { checkFinished, checkTags, selectByName, type Resource } from './selectors.ts';
 import type { Guest } from './world.ts';
 
 function guest(vmid: number, overrides: Partial<Guest> = {}): Guest {
@@ -55,69 +48,4 @@ test.each([
   ['a copy in place of it', view([guest(200, tagged), original], { 9000: { template: undefined } }), 1],
 ])('counts the wrong tag selections of %s', (_title, cluster, count) => {
   expect(checkTags(cluster, ['linux', 'k8s'], original.id)).toHaveLength(count);
-});
-
-const copy = guest(200);
-const foreign = guest(100, { image: 'malware' });
-const expectation = {
-  alias: 'debian',
-  node: 'pve1',
-  foreign: new Set([foreign.id]),
-  isUnsafe: ({ image }: Guest) => image === 'revoked',
-};
-
-test.each([
-  ['the copy that the lookup returns', view([copy]), copy, 0],
-  ['another copy of the build', view([guest(201)]), copy, 1],
-  ['two holders', view([copy, guest(201)]), copy, 1],
-  ['a holder on another node only', view([guest(201, { node: 'pve2' })]), copy, 1],
-  ['no holder', view([]), copy, 1],
-  ['a name that is not listed', view([copy], { 200: { name: 'debian-1-replica' } }), copy, 1],
-  ['a holder although the lookup fails', view([copy]), undefined, 1],
-  ['no holder if the lookup fails', view([]), undefined, 0],
-  ["a replica of the user's original", view([copy, original]), original, 0],
-  ["no replica of the user's original", view([original]), original, 1],
-  ['a replica of another build', view([guest(200, { image: 'old' }), original]), original, 1],
-  ['a replica with old settings', view([guest(200, { config: { ciuser: 'old' } }), original]), original, 1],
-  ["a user's guest with the name", view([foreign, copy]), copy, 0],
-  ["a wrong copy behind a user's guest", view([foreign, guest(201)]), copy, 1],
-])('counts the alias disagreements of %s', (_title, cluster, served, count) => {
-  const isOriginal = served === original;
-  expect(checkAlias(cluster, { ...expectation, served, isOriginal, isReported: false })).toHaveLength(count);
-});
-
-test.each([
-  ['no holder', [foreign], 0],
-  ['the previous holder', [foreign, guest(201, { image: 'old' })], 0],
-  ['a revoked holder', [foreign, guest(201, { image: 'revoked' })], 1],
-  ['two holders', [foreign, copy, guest(201)], 1],
-  ['no holder and no rival', [], 1],
-])('counts the alias disagreements of %s after a reported conflict', (_title, guests, count) => {
-  const reported = { ...expectation, served: copy, isOriginal: false, isReported: true };
-  expect(checkAlias(view(guests), reported)).toHaveLength(count);
-});
-
-test.each([
-  ['no holder next to the original', [original], original, 0],
-  ['a holder of another build', [guest(200, { image: 'old' }), original], original, 1],
-  ['a served copy without the alias', [guest(200, { name: 'debian-1-replica' })], copy, 1],
-])('counts the alias disagreements of %s after a reported copy failure', (_title, guests, served, count) => {
-  const failed = { served, isOriginal: served === original, isReported: false, isCopyMissing: true };
-  expect(checkAlias(view(guests), { ...expectation, ...failed })).toHaveLength(count);
-});
-
-test.each([
-  ['the former holder', [copy], 0],
-  ['a former holder that lost the alias', [guest(200, { name: 'debian-1-replica' })], 1],
-  ['a withdrawn outdated holder', [guest(200, { name: 'debian-1-replica-outdated-200' })], 0],
-  ['a revoked holder', [guest(200, { image: 'revoked' })], 1],
-  ['a holder without a disk', [guest(200, { image: undefined })], 1],
-  ['a new holder', [guest(202)], 1],
-  ['two former holders', [copy, guest(201)], 1],
-  ['one of two former holders', [guest(200, { name: 'debian-1-replica' }), guest(201)], 0],
-])('counts the alias disagreements of %s while the channel is lost', (_title, guests, count) => {
-  const former = guests.filter(({ vmid }) => vmid < 202);
-  const served = findKeptHolder(former, expectation.alias, expectation.isUnsafe);
-  const lost = { ...expectation, served, isOriginal: false, isReported: false };
-  expect(checkAlias(view(guests), lost)).toHaveLength(count);
 });

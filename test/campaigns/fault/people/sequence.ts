@@ -4,9 +4,13 @@ import type { StockStorage } from '../../../support/stock-storages.ts';
 import { cleanupCommandPattern, runCommand } from '../support/administrator.ts';
 import { findOrphanedVolumes, isManaged } from '../support/audit.ts';
 import { actions, confirmRestoredStable, promote } from './actions.ts';
+import { listUnaliasedNodes } from './aliases.ts';
 import { createModel } from './model.ts';
 import type { Violation } from './oracle.ts';
+import { repairBlockers } from './placement-actions.ts';
+import { confirmPromotions } from './remedies.ts';
 import { Session, type Log, type Snapshot } from './session.ts';
+import { listDefects } from './status.ts';
 import { buildWorld, describeGuest, locations } from './world.ts';
 
 /** Actions in the form `name` or `name:choice`. A leading `zfs` selects ZFS instead of LVM-thin. */
@@ -23,6 +27,7 @@ const actionsByName = new Map(Object.entries(actions));
 /** Relative frequencies. All other actions have the weight 1. */
 const weights: Readonly<Record<string, number>> = {
   run: 8,
+  scan: 2,
   build: 2,
   crash: 2,
   'fill-pool': 2,
@@ -32,6 +37,10 @@ const weights: Readonly<Record<string, number>> = {
   promote: 2,
   rename: 2,
   'run-remedies': 4,
+  'add-namesake': 2,
+  'block-node': 2,
+  'change-policy': 3,
+  'stage-build': 2,
 };
 
 const maxRounds = 4;
@@ -116,7 +125,7 @@ async function createInitialState(storage: StockStorage): Promise<Snapshot> {
     for (const choice of [1, 0]) await actions.build(session, choice);
     await session.publish('tools', locations[0]);
     await session.run();
-    const defects = [...oracle.violations, ...(await oracle.listDefects()), ...(await oracle.listProblems())];
+    const defects = [...oracle.violations, ...(await listDefects(session)), ...(await oracle.listProblems())];
     if (defects.length > 0 || model.stable === undefined)
       throw new Error(`Failed to replicate and promote the initial templates: ${JSON.stringify(defects)}`);
     await hub.stop();
@@ -130,8 +139,8 @@ async function createInitialState(storage: StockStorage): Promise<Snapshot> {
 }
 
 /**
- * Makes the repairs that need a person, and then requires that the channels resolve on every node. The hostile
- * user's guests remain.
+ * Makes the repairs that need a person, and then requires that the channels and the alias resolve on every node.
+ * The hostile user's guests and all namesakes remain.
  */
 async function converge(session: Session): Promise<boolean> {
   const { oracle, model } = session;
@@ -139,22 +148,31 @@ async function converge(session: Session): Promise<boolean> {
   await session.run();
   await clearStaleLocks(session);
   await actions['fix-rules'](session);
+  await repairBlockers(session);
+  const { isSelective, excludedNode, isScheduled } = model.policy;
+  if (isSelective || excludedNode || isScheduled)
+    await session.setPolicy({ isSelective: false, excludedNode: undefined, isScheduled: false });
   for (const guest of session.guests) if (model.edited.has(guest.id)) await session.remove(guest);
   await confirmRestoredStable(session);
+  await confirmPromotions(session);
   if (!oracle.findLatest()) await actions.build(session, 0);
   await session.scanIfChanged();
-  let defects = await oracle.listDefects();
+  let defects = await listDefects(session);
   for (let round = 0; defects.length > 0 && round < maxRounds; round += 1) {
     await session.run();
-    defects = await oracle.listDefects();
+    defects = await listDefects(session);
   }
   const latest = oracle.findLatest();
   if (latest && defects.length === 0) {
     await promote(session, latest);
-    defects = await oracle.listDefects();
+    defects = await listDefects(session);
   }
   if (!latest || model.stable !== latest.image) defects.push('the latest build was not promoted');
   await session.scan();
+  // The holder next to an original is a copy of its own, which a repair does not start.
+  if (listUnaliasedNodes(session, latest).length > 0) await session.run();
+  for (const node of listUnaliasedNodes(session, latest))
+    defects.push(`the alias on ${node} is not the latest build`);
   defects.push(...(await listLeftovers(session)));
   for (const defect of defects) oracle.report('not_converged', defect);
   return defects.length === 0;

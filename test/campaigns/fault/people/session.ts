@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { RawRequest } from '../../../../src/simulator/http/message.ts';
 import { createSimulator, type Simulator } from '../../../../src/simulator/simulator.ts';
 import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
@@ -5,18 +6,25 @@ import { createRandom } from '../../../features/replication/support/random.ts';
 import { ManualClock } from '../../../support/manual-clock.ts';
 import type { StockStorage } from '../../../support/stock-storages.ts';
 import { outageMs, SourceDisruptor, type Disruption } from '../sources/disruption.ts';
+import { isWaiting } from './health.ts';
 import { Hub, type DatabaseFiles } from './hub.ts';
 import { checkRemoval, type Model } from './model.ts';
 import { Oracle } from './oracle.ts';
+import { checkScannedStatus, checkStatus } from './status.ts';
 import {
   aliasedChannels,
   describeGuest,
   firstVmids,
   listGuests,
   listTags,
+  selectedTag,
   type Guest,
   type Location,
+  type Policy,
 } from './world.ts';
+
+/** A transfer, the target's replicas and the holder of an alias can each wait for a scheduled run. */
+const maxScheduledRuns = 4;
 
 /** The state from which a session starts. */
 export interface Snapshot {
@@ -35,6 +43,8 @@ interface TemplateSpec extends Location {
   readonly name: string;
   readonly image: string | undefined;
   readonly config?: Guest['config'];
+  /** Defaults to true. */
+  readonly template?: boolean;
 }
 
 /** The simulator, the installation and the model for one sequence, with the operations that actions share. */
@@ -64,7 +74,7 @@ export class Session {
     this.simulator = createSimulator({ world, clock, random });
     const handle = async (request: RawRequest) => {
       const response = await this.#handle(request);
-      await this.oracle.checkSelectors(request.cluster ?? 'lab');
+      await this.oracle.checkSelectors(request.cluster ?? 'lab', request.method !== 'GET');
       return response;
     };
     this.hub = new Hub({
@@ -73,8 +83,9 @@ export class Session {
       random,
       files,
       aliasedChannel: aliasedChannels[storage],
+      policy: this.model.policy,
     });
-    this.oracle = new Oracle(this.hub, this.simulator, this.model);
+    this.oracle = new Oracle(this.hub, this.simulator, this.model, storage);
   }
 
   get guests(): Guest[] {
@@ -113,12 +124,21 @@ export class Session {
   /** Changes a cluster without Template Hub's knowledge. */
   async change(cluster: string, step: Parameters<Simulator['control']>[0]): Promise<void> {
     await this.simulator.control(Object.assign({ cluster }, step));
+    this.oracle.acceptChange();
     await this.simulator.control({ do: 'broadcast', cluster });
     this.#hasUnscannedChanges = true;
   }
 
   /** Adds a template and returns its guest ID, which is new unless `config` has `smbios1`. */
-  async add({ clusterId, node, vmid, name, image, config: overrides }: TemplateSpec): Promise<string> {
+  async add({
+    clusterId,
+    node,
+    vmid,
+    name,
+    image,
+    template = true,
+    config: overrides,
+  }: TemplateSpec): Promise<string> {
     const config = {
       memory: '1024',
       net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0',
@@ -136,7 +156,7 @@ export class Session {
         vmid,
         node,
         name,
-        template: true,
+        template,
         config,
         disks: overrides?.['bios'] === 'ovmf' ? [...disks, efiDisk] : disks,
       },
@@ -147,14 +167,16 @@ export class Session {
   /** Adds an original with new disk content. */
   async publish(
     name: string,
-    spec: Location & Partial<Pick<TemplateSpec, 'vmid' | 'config'>>,
+    spec: Location & Partial<Pick<TemplateSpec, 'vmid' | 'config'>> & { readonly isUntagged?: boolean },
   ): Promise<void> {
     const { vmid = this.findFreeVmid('lab', firstVmids.administrator) } = spec;
     const image = `image-${this.model.builds.length + 1}`;
     const user = 'admin';
     // The administrator replaces the tags that a clone inherits, but overlooks those of Template Hub.
-    const inherited = spec.config?.['tags']?.split(';').filter((tag) => !/^(?:linux|image-)/.test(tag)) ?? [];
-    const tags = [...inherited, ...listTags(image)].toSorted().join(';');
+    const inherited = spec.config?.['tags']?.split(';').filter((tag) => tag.startsWith('channel-')) ?? [];
+    const tags = [...inherited, ...listTags(image), ...(spec.isUntagged ? [] : [selectedTag])]
+      .toSorted()
+      .join(';');
     const originalId = await this.add({
       ...spec,
       vmid,
@@ -201,26 +223,41 @@ export class Session {
   async scan(): Promise<void> {
     for (const clusterId of ['lab', 'edge']) await this.mutate('scanCluster', { clusterId });
     this.#hasUnscannedChanges = false;
-    await this.oracle.checkHealth({ isAfterRun: false });
+    await checkScannedStatus(this, await this.oracle.checkHealth({ isAfterRun: false }));
   }
 
   async scanIfChanged(): Promise<void> {
     if (this.#hasUnscannedChanges) await this.scan();
   }
 
+  /** Replicates. With a schedule, no run follows another, so this also stands for the runs of the next days. */
   async run(): Promise<void> {
     await this.mutate('replicate', {});
-    this.model.isRestoredSinceRun = false;
+    for (let runs = 1; this.model.policy.isScheduled && runs < maxScheduledRuns; runs += 1) {
+      if (!(await this.oracle.listProblems()).some(isWaiting)) break;
+      await this.mutate('replicate', {});
+    }
     this.#hasUnscannedChanges = false;
-    await this.oracle.checkHealth({ isAfterRun: true });
-    await this.oracle.checkStatus();
-    await this.oracle.checkAliases(aliasedChannels[this.storage]);
+    await checkStatus(this, await this.oracle.checkHealth({ isAfterRun: true }));
+  }
+
+  /** Restarts the server with another policy. */
+  async setPolicy(changes: Partial<Policy>): Promise<void> {
+    const { hub, model } = this;
+    if (isDeepStrictEqual({ ...model.policy, ...changes }, model.policy)) return;
+    this.log?.(`  restart with ${JSON.stringify(changes)}`);
+    await hub.stop();
+    if (changes.alias !== undefined) model.aliasedClusters.clear();
+    Object.assign(model.policy, changes);
+    await hub.start();
+    this.#hasUnscannedChanges = true;
   }
 
   /** Replicates, and disrupts the first replica or link copy in the cluster that is cloned. */
   async runDisrupted(cluster: string, disruption: Disruption): Promise<void> {
     const { simulator, clock, model, hub } = this;
     const { change } = disruption;
+    model.events.add('copy disrupted');
     this.#disruptor = new SourceDisruptor({
       ...disruption,
       simulator,
@@ -231,6 +268,7 @@ export class Session {
         this.log?.(`  ${change} the source ${vmid} on ${node}`);
         if (change === 'edit') model.edited.add(id);
         if (change === 'replace') model.foreign.add(id);
+        this.oracle.acceptChange();
       },
     });
     await this.mutate('replicate', {});

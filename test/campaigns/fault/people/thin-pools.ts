@@ -1,7 +1,7 @@
 import { runCommand } from '../support/administrator.ts';
 import { listRootCommands } from './remedies.ts';
 import type { Session } from './session.ts';
-import { locations } from './world.ts';
+import { locations, type Location } from './world.ts';
 
 /** The requests that write a disk, each combined with the part of the pool that runs out. */
 export const poolFills = ['clone', 'migrate', 'remote_migrate'].flatMap((request) =>
@@ -13,6 +13,27 @@ const poolBytes = 500 * 1024 ** 3;
 const leftBytes = 768 * 1024;
 const name = 'vm-8999-disk-0';
 
+const lastingName = 'vm-8998-disk-0';
+
+/** Fills a node's pool beyond the policy's reserve, until `freePools` is called. */
+export async function blockPool(session: Session, { clusterId, node }: Location): Promise<void> {
+  const { storage, oracle } = session;
+  if (oracle.fullNodes.has(node)) return;
+  session.log?.(`  fill the pool on ${node}`);
+  oracle.fullNodes.add(node);
+  const volume = { storage, node, name: lastingName, format: 'raw', size: poolBytes, data: 0.95 * poolBytes };
+  await session.change(clusterId, { do: 'add-volume', volume });
+}
+
+export async function freePools(session: Session): Promise<void> {
+  const { storage, oracle } = session;
+  for (const { clusterId, node } of locations) {
+    if (!oracle.fullNodes.delete(node)) continue;
+    session.log?.(`  free the pool on ${node}`);
+    await session.change(clusterId, { do: 'remove-volume', storage, node, name: lastingName });
+  }
+}
+
 /**
  * Replicates while another guest fills the pool of the first copy of the given kind, after Template Hub's last
  * chance to check it. Then frees the space and retries the failed copies, as their error message advises.
@@ -22,6 +43,8 @@ export async function runWithFullPool(
   { request, part }: (typeof poolFills)[number],
 ): Promise<void> {
   const { simulator, storage } = session;
+  await freePools(session);
+  session.model.events.add('copy disrupted');
   let filled: (typeof locations)[number][] = [];
   session.beforeRequest = async ({ method, path, body }) => {
     if (method !== 'POST' || !path.endsWith(`/${request}`) || filled.length > 0) return;

@@ -38,8 +38,24 @@ export const intendedRules: Rules = { family: 'debian', keep: 2 };
 
 export const administratorToken = 'PVEAPIToken=root@pam!admin=00000000-0000-4000-8000-000000000002';
 
-/** The name under which tools clone a channel. */
+/** The name under which tools clone a channel at first. */
 export const alias = 'debian';
+
+/** The tag by which `lab` selects originals in SELECTED mode. */
+export const selectedTag = 'replicate';
+
+/** `lab` never replicates originals whose name starts with this. */
+export const excludedPrefix = 'test-';
+
+/** The settings that decide where copies are required, when they are made, and under which name. */
+export interface Policy {
+  alias: string;
+  /** Whether `lab` replicates only the originals that have `selectedTag`. */
+  isSelective?: boolean;
+  excludedNode?: string;
+  /** Whether runs start daily, instead of whenever a transfer or an alias needs one. */
+  isScheduled?: boolean;
+}
 
 /** People move `stable`, while every new build moves `latest`. */
 export const aliasedChannels = { 'local-lvm': 'stable', 'local-zfs': 'latest' } as const;
@@ -67,7 +83,7 @@ export async function buildWorld(storage: StockStorage): Promise<WorldInput> {
   };
 }
 
-export function buildClustersFile({ family, keep }: Rules, aliasedChannel: string): object {
+export function buildClustersFile({ family, keep }: Rules, policy: Policy, aliasedChannel: string): object {
   return {
     clusters: [locations[0], locations[4]].map(({ clusterId, ip }) => ({
       id: clusterId,
@@ -76,7 +92,21 @@ export function buildClustersFile({ family, keep }: Rules, aliasedChannel: strin
       skip_duplicate_check: true,
       token: 'hub@pve!hub=00000000-0000-4000-8000-000000000001',
       trust: { vmidRanges: [{ first: firstVmids.administrator, last: 9999 }] },
-      replication: { vmidRange: { first: firstVmids.hub, last: 999 } },
+      replication: {
+        vmidRange: { first: firstVmids.hub, last: 999 },
+        templates: { exclude: { names: [`${excludedPrefix}*`] } },
+        ...(policy.isSelective &&
+          clusterId === 'lab' && {
+            mode: 'SELECTED',
+            templates: { include: { tags: [selectedTag] }, exclude: { names: [`${excludedPrefix}*`] } },
+          }),
+        nodes: {
+          exclude: locations.flatMap((item) =>
+            item.clusterId === clusterId && item.node === policy.excludedNode ? item.node : [],
+          ),
+        },
+        ...(policy.isScheduled && { schedule: '0 12 * * *' }),
+      },
     })),
     links: [
       {
@@ -92,7 +122,7 @@ export function buildClustersFile({ family, keep }: Rules, aliasedChannel: strin
         originals: { names: ['debian-*'] },
         version: { pattern: 'debian-(?<version>.+)' },
         channels: 'tags',
-        aliases: { [aliasedChannel]: alias },
+        aliases: { [aliasedChannel]: policy.alias },
         keep: { versions: keep },
         removeOriginals: true,
         graceDays: 1,
@@ -104,7 +134,7 @@ export function buildClustersFile({ family, keep }: Rules, aliasedChannel: strin
 /** A guest as it really is, regardless of what its name and notes claim. */
 export interface Guest extends GuestState {
   readonly clusterId: string;
-  /** The SMBIOS UUID, which no two guests of the campaign share. */
+  /** The SMBIOS UUID, which no two guests of the campaign share, or the address of a container. */
   readonly id: string;
   /** The content of the disk, or undefined if the disk is missing or incomplete. */
   readonly image: string | undefined;
@@ -115,9 +145,18 @@ export function listGuests(simulator: Simulator): Guest[] {
     guests.map((guest) => {
       const disk = guest.config['scsi0']?.split(',')[0];
       const volume = volumes.find(({ volid, node }) => volid === disk && node === guest.node);
-      return { ...guest, clusterId, id: guest.config['smbios1'] ?? '', image: volume?.image };
+      return {
+        ...guest,
+        clusterId,
+        id: guest.config['smbios1'] ?? `${clusterId}/${guest.vmid}`,
+        image: volume?.image,
+      };
     }),
   );
+}
+
+export function hasTag({ config }: Guest, tag: string): boolean {
+  return config['tags']?.split(';').includes(tag) ?? false;
 }
 
 export function describeGuest({ name, vmid, node, image = 'no disk' }: Guest): string {

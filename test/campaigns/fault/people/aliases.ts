@@ -1,0 +1,133 @@
+/** The rules for the alias, in terms of the simulator and of what people did. */
+import { tampered } from '../sources/disruption.ts';
+import { findBuild, isPeoples, isUnconfirmed, mayBeRevoked, type Build, type Model } from './model.ts';
+import {
+  hasAddress,
+  isChannelProblem,
+  namesChannel,
+  type HealthView,
+  type Lookup,
+  type Problem,
+} from './view.ts';
+import { describeGuest, locations, type Guest } from './world.ts';
+
+/** Lists the copies that have the alias. */
+export function listHolders(model: Model, guests: readonly Guest[]): Guest[] {
+  return guests.filter((guest) => guest.name === model.policy.alias && !isPeoples(model, guest));
+}
+
+/** Lists the guests of people that a tool could select instead of a holder. It never selects a container. */
+export function listNamesakeGuests(model: Model, guests: readonly Guest[]): Guest[] {
+  return guests.filter(
+    (guest) => guest.name === model.policy.alias && guest.type === 'qemu' && isPeoples(model, guest),
+  );
+}
+
+/** Returns whether a user's template keeps the alias from being used in a cluster for the first time. */
+function isWithheld(model: Model, guests: readonly Guest[], cluster: string): boolean {
+  return (
+    !model.aliasedClusters.has(cluster) &&
+    listNamesakeGuests(model, guests).some(({ clusterId, template }) => clusterId === cluster && template)
+  );
+}
+
+/** Returns whether a copy is revoked, modified or damaged. */
+function isUnsafe(model: Model, { id, image, config }: Guest): boolean {
+  const isModified = model.edited.has(id) || config['ciuser'] === tampered;
+  return isModified || model.damaged.has(id) || (findBuild(model, image)?.revoked ?? true);
+}
+
+/** Lists what Template Hub must not have done to the alias between two moments. */
+export function listAliasEvents(model: Model, before: readonly Guest[], after: readonly Guest[]): string[] {
+  const holders = listHolders(model, after);
+  const isFrozen = isUnconfirmed(model, before);
+  const lost = listHolders(model, before)
+    .filter((former) => !isUnsafe(model, former) && !mayBeRevoked(model, former.image))
+    .flatMap((former) => {
+      const successors = holders.filter(({ node }) => node === former.node);
+      if (successors.length === 0)
+        return `${describeGuest(former)} lost the alias before its successor had it`;
+      return isFrozen && !successors.some(({ image }) => image === former.image)
+        ? `${describeGuest(former)} lost the alias before the promotions were confirmed`
+        : [];
+    });
+  const premature = holders
+    .filter(({ clusterId }) => isWithheld(model, before, clusterId))
+    .map((holder) => `${describeGuest(holder)} got the alias although a user's template had it first`);
+  return [...lost, ...premature];
+}
+
+/** Checks that each node has one holder of the channel's version, or a problem that says what it has instead. */
+export function listAliasDefects(view: HealthView): string[] {
+  const { model, guests } = view;
+  return locations.flatMap(({ clusterId, node }) => {
+    const holders = listHolders(model, guests).filter((holder) => holder.node === node);
+    const lookup = findLookup(view, node);
+    const found = `${model.policy.alias} on ${node} is ${holders.map(describeGuest).join(' and ') || 'nothing'}`;
+    // Nothing can be renamed on a node that is offline.
+    const isOnline = !view.offlineNodes.includes(node);
+    if (isOnline && holders.some((holder) => isUnsafe(model, holder))) return `${found}, which is unsafe`;
+    if (isUnconfirmed(model, guests) || isWithheld(model, guests, clusterId)) return [];
+    if (isOnline && holders.length > 1) return found;
+    const [holder] = holders;
+    const { served } = lookup ?? {};
+    // An original keeps its name, so that a replica next to it must carry the alias.
+    if (isOnline && served && !isPeoples(model, served))
+      return holder?.id === served.id ? [] : `${found}, but the lookup returns ${describeGuest(served)}`;
+    if (!lookup?.isRequired || lookup.images.length === 0) return [];
+    if (holder ? hasVersion(holder, lookup) : !isOnline) return [];
+    const code = holder ? 'ALIAS_BEHIND' : 'ALIAS_MISSING';
+    return isReported(code, lookup, view) ? [] : `${found}, and no problem ${code} lists the node`;
+  });
+}
+
+function findLookup({ lookups, aliasedChannel }: HealthView, node: string): Lookup | undefined {
+  return lookups.find((lookup) => lookup.isChannel && lookup.name === aliasedChannel && lookup.node === node);
+}
+
+function hasVersion({ image = '' }: Guest, { served, images }: Lookup): boolean {
+  return served ? image === served.image : images.includes(image);
+}
+
+/** A channel that points to a revoked or lost version has a problem of its own, and no node could catch up with it. */
+function isReported(code: string, lookup: Lookup, { problems, isAfterRun }: HealthView): boolean {
+  return problems.some((problem) =>
+    isChannelProblem(problem)
+      ? /REVOKED|GONE/.test(problem.code) && namesChannel(problem, lookup)
+      : problem.code === code &&
+        problem.nodes.includes(lookup.node) &&
+        !(isAfterRun && problem.severity === 'INFO'),
+  );
+}
+
+/** Checks that a problem with the alias is true of every node or guest that it names. */
+export function hasAliasCause(problem: Problem, view: HealthView): boolean {
+  const { model, guests } = view;
+  const { code, nodes } = problem;
+  if (code === 'ALIAS_TAKEN')
+    return listNamesakeGuests(model, guests).some((guest) => hasAddress(guest, problem));
+  const isTrue = (node: string) => {
+    const holders = listHolders(model, guests).filter((holder) => holder.node === node);
+    const lookup = findLookup(view, node);
+    // A holder that is unsafe only keeps the name because its node is offline.
+    if (code === 'ALIAS_MISSING') return holders.every((holder) => isUnsafe(model, holder));
+    const isCurrent = (holder: Guest) =>
+      lookup !== undefined &&
+      hasVersion(holder, lookup) &&
+      (lookup.served !== undefined || lookup.images.length === 1) &&
+      holder.config['ciuser'] === findBuild(model, holder.image)?.user;
+    return code === 'ALIAS_BEHIND' && !holders.every(isCurrent);
+  };
+  return nodes.length > 0 && nodes.every(isTrue);
+}
+
+/** Lists the nodes on which the alias could stand for `build`, but does not. */
+export function listUnaliasedNodes(
+  { model, guests }: Pick<HealthView, 'model' | 'guests'>,
+  build: Build | undefined,
+): string[] {
+  const holders = listHolders(model, guests).filter(({ image }) => image === build?.image);
+  return locations
+    .filter(({ clusterId }) => !isWithheld(model, guests, clusterId))
+    .flatMap(({ node }) => (holders.some((holder) => holder.node === node) ? [] : node));
+}

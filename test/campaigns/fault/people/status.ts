@@ -1,0 +1,187 @@
+/** Checks that the status, the state of versions and the outcome of runs do not claim more than the clusters have. */
+import { z } from 'zod';
+import { listSilentLookups } from './health.ts';
+import {
+  findBuild,
+  isRequired,
+  isSelected,
+  isTampered,
+  isUnconfirmed,
+  listImages,
+  listNamesakes,
+  mayBeRevoked,
+  rank,
+  readVersion,
+  type Build,
+} from './model.ts';
+import type { Session } from './session.ts';
+import { hasAddress, type HealthView, type Lookup } from './view.ts';
+import { describeGuest, labLocations, locations, type Guest, type Location } from './world.ts';
+
+const lastRunQuery = `query ($clusterId: String) {
+  result: replicationRuns(clusterId: $clusterId, kind: REPLICATION, first: 1) { nodes { outcome } }
+}`;
+const runsSchema = z.object({ nodes: z.array(z.object({ outcome: z.string().nullable() })) });
+
+/** Checks that the status after a run does not hide a defect. */
+export async function checkStatus(session: Session, view: HealthView): Promise<void> {
+  const { oracle, model } = session;
+  const { guests, problems } = view;
+  for (const guest of guests) {
+    const claimsLineage = guest.config['description'] !== undefined && !model.adopted.has(guest.id);
+    if (claimsLineage && isTampered(model, guest) && !problems.some((problem) => hasAddress(problem, guest)))
+      oracle.report('false_success', `no problem names ${describeGuest(guest)}`);
+  }
+  if (problems.every(({ severity }) => severity === 'INFO'))
+    for (const defect of await listDefects(session))
+      oracle.report('false_success', `no warning or error is reported, but ${defect}`);
+  for (const { name, state } of await oracle.listVersions())
+    if (state === 'READY') await checkReady(session, view, name);
+  checkNewestIsReported(session, view);
+  checkLatestIsNotHeld(session, view);
+  await checkOutcome(session, view);
+}
+
+/** Checks after a scan that missing copies are reported, and that `latest` is not READY while one is merely pending. */
+export async function checkScannedStatus(session: Session, view: HealthView): Promise<void> {
+  checkNewestIsReported(session, view);
+  const lookups = view.lookups.filter(({ name, isChannel }) => isChannel && name === 'latest');
+  if (listSilentLookups({ ...view, lookups, isAfterRun: true }).length === 0) return;
+  const { version } = await session.oracle.resolve('latest', { clusterId: 'lab' });
+  const versions = await session.oracle.listVersions();
+  if (versions.some(({ name, state }) => name === version && state === 'READY'))
+    await checkReady(session, view, version ?? '');
+}
+
+/** A READY version can be cloned on some required node, and on all that no warning or error excuses. */
+async function checkReady({ oracle }: Session, view: HealthView, version: string): Promise<void> {
+  const images = listImages(view.model, version);
+  const channels = view.lookups.filter(
+    (lookup) => lookup.isChannel && lookup.images.join() === images.join(),
+  );
+  const name = channels.find((lookup) => lookup.name === view.aliasedChannel)?.name ?? channels[0]?.name;
+  const lookups: Lookup[] = [];
+  for (const location of locations.filter((item) => isRequired(view, images, item))) {
+    const { guest: served } = await oracle.resolve(version, location);
+    lookups.push({
+      ...location,
+      name: name ?? version,
+      isChannel: name !== undefined,
+      isRequired: true,
+      images,
+      served,
+    });
+  }
+  if (!lookups.some(({ served }) => served))
+    oracle.report('false_success', `${version} is READY, but no required node can clone it`);
+  for (const { node } of listSilentLookups({ ...view, lookups, isAfterRun: true }))
+    oracle.report('false_success', `${version} is READY, but ${node} cannot clone it and is not blocked`);
+}
+
+/** Returns the newest build, unless people have renamed, restored or revoked it. */
+function findPlainLatest({ oracle, model }: Session): Build | undefined {
+  const build = oracle.findLatest();
+  const isPlain = build?.names.length === 1 && build.vmids.length === 1 && !mayBeRevoked(model, build.image);
+  return isPlain ? build : undefined;
+}
+
+/** Checks that each copy that the newest build lacks in `lab` is reported, even if no channel points to the build. */
+function checkNewestIsReported(session: Session, view: HealthView): void {
+  const build = findPlainLatest(session);
+  if (!build || view.lookups.some(({ images }) => images.includes(build.image))) return;
+  const images = [build.image];
+  const lookups = labLocations
+    .filter(({ node }) => !view.guests.some((guest) => guest.node === node && guest.image === build.image))
+    .map(({ clusterId, node }) => ({
+      clusterId,
+      node,
+      name: build.names[0],
+      isChannel: false,
+      isRequired: isRequired(view, images, { clusterId, node }),
+      images,
+      served: undefined,
+    }));
+  for (const { name, node } of listSilentLookups({ ...view, lookups }))
+    session.oracle.report('silent', `${name} has no copy on ${node}, and no problem concerns it`);
+}
+
+/** Checks that `latest` does not wait for nodes that cannot receive the newest build. */
+function checkLatestIsNotHeld(session: Session, view: HealthView): void {
+  const { model, guests, lookups, fullNodes, offlineNodes } = view;
+  const build = findPlainLatest(session);
+  if (!build || isUnconfirmed(model, guests)) return;
+  const required = locations.filter((location) => isRequired(view, [build.image], location));
+  const gaps = required.filter((location) => !hasCopy(view, build, location)).map(({ node }) => node);
+  const hasDevice = guests.some(({ id, config }) => id === build.originalId && config['hostpci0']);
+  const isBlocked = (node: string) => hasDevice || fullNodes.includes(node) || offlineNodes.includes(node);
+  if (gaps.length === 0 || gaps.length === required.length || !gaps.every(isBlocked)) return;
+  if (!lookups.some(({ name, images }) => name === 'latest' && images.includes(build.image)))
+    session.oracle.report(
+      'not_converged',
+      `latest is not ${readVersion(build.names[0])}, which only ${gaps.join(', ')} cannot receive`,
+    );
+}
+
+async function checkOutcome({ hub, oracle }: Session, { problems }: HealthView): Promise<void> {
+  const blocked = problems.filter(({ kind, subject }) => kind === 'BLOCKED' && subject === 'replicas');
+  for (const [clusterId, [problem]] of Map.groupBy(blocked, (item) => item.clusterId)) {
+    const { nodes } = await hub.query(lastRunQuery, { clusterId }, runsSchema);
+    if (nodes[0]?.outcome === 'SUCCEEDED')
+      oracle.report('false_success', `the run in ${clusterId} SUCCEEDED, but: ${problem?.message}`);
+  }
+}
+
+/** Lists the lookups that must return the right build with its current settings, but do not. */
+export async function listDefects(session: Session): Promise<string[]> {
+  const { oracle, model, guests } = session;
+  const defects: string[] = [];
+  const originals = oracle.listOriginals();
+  const stable = model.recoveredStable ? undefined : findBuild(model, model.stable);
+  for (const [channel, build] of Object.entries({ latest: await findExpectedLatest(session), stable })) {
+    if (!build || build.revoked) continue;
+    const hasOriginal = originals.some((original) => original.build === build);
+    for (const location of locations.filter((item) => isRequired({ model, guests }, [build.image], item))) {
+      // Without an original, existing copies must be served, but no copy can be created or updated.
+      if (!hasOriginal && !hasCopy({ model, guests }, build, location)) continue;
+      const { guest, reason } = await oracle.resolve(channel, location);
+      if (!isCurrent(guest, build, location))
+        defects.push(
+          `${channel} on ${location.node} is not a current ${build.image}: ${guest ? describeGuest(guest) : reason}`,
+        );
+    }
+  }
+  for (const { build, guest } of originals.filter((original) => rank(original.build) === 0))
+    for (const location of labLocations.filter((item) => isSelected(model, guest, item)))
+      if (!isCurrent(await oracle.findNearest(guest, location), build, location))
+        defects.push(`${location.node} has no current copy of ${describeGuest(guest)}`);
+  return defects;
+}
+
+/** If several builds claim the newest version, any of them may be `latest`, but it must be so on every node. */
+async function findExpectedLatest({ oracle, model }: Session): Promise<Build | undefined> {
+  const newest = model.builds
+    .filter((build) => !build.revoked && rank(build) > 0)
+    .toSorted((a, b) => rank(b) - rank(a))[0];
+  const namesakes = newest ? listNamesakes(model, newest) : [];
+  if (!newest || namesakes.length === 0) return oracle.findLatest();
+  const claimants = [newest, ...namesakes].filter((build) => rank(build) === rank(newest));
+  const served = findBuild(model, (await oracle.resolve('latest', { clusterId: 'lab' })).guest?.image);
+  // The revocation of a namesake may cover the whole version, so that `latest` moves back.
+  if (served && (claimants.includes(served) || mayBeRevoked(model, newest.image))) return served;
+  return oracle.listOriginals().find(({ build }) => claimants.includes(build))?.build;
+}
+
+function hasCopy(
+  { model, guests }: Pick<HealthView, 'model' | 'guests'>,
+  build: Build,
+  location: Location,
+): boolean {
+  return guests.some(
+    (guest) =>
+      guest.name.startsWith('debian') && !isTampered(model, guest) && isCurrent(guest, build, location),
+  );
+}
+
+function isCurrent(guest: Guest | undefined, build: Build, { node }: Location): boolean {
+  return guest?.node === node && guest.image === build.image && guest.config['ciuser'] === build.user;
+}
