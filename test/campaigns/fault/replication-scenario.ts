@@ -6,7 +6,7 @@ import {
   type LocalStorage,
 } from '../../features/replication/support/small-world.ts';
 import type { TestServer } from '../../support/environment/environment.ts';
-import { audit } from './support/audit.ts';
+import { audit, labelDisks } from './support/audit.ts';
 import { injectedErrors } from './support/injector.ts';
 import type { Scenario } from './support/scenario.ts';
 
@@ -21,15 +21,17 @@ export function replicationScenario(storage: LocalStorage): Scenario {
   const foreign = [machine(200, 'pve1'), impostor];
   return {
     name: 'replication',
-    world: buildWorld({
-      storage,
-      nodes: 2,
-      local: 1,
-      shared: 1,
-      bytes: 40 * mebibyte,
-      cloudinit: true,
-      foreign,
-    }),
+    world: labelDisks(
+      buildWorld({
+        storage,
+        nodes: 2,
+        local: 1,
+        shared: 1,
+        bytes: 40 * mebibyte,
+        cloudinit: true,
+        foreign,
+      }),
+    ),
     submit: async ({ replicator }) => {
       const requests = await findInjectedRejections(replicator);
       const runs = await replicator.request({ trigger: 'COMMAND' });

@@ -6,6 +6,7 @@ import {
   findLostOriginals,
   findOrphanedVolumes,
   findUntrackedGuests,
+  findWrongDisks,
   isManaged,
   type Violations,
 } from '../support/audit.ts';
@@ -40,6 +41,7 @@ export async function auditLinks({ before, after, store }: LinkAudit): Promise<V
       ...(sent > originals.length ? [`${sent} guests arrived for ${originals.length} originals`] : []),
     ],
     lost: await findUnregistered(copies, store),
+    wrongResolutions: findWrongDisks(copies, { source: north, target }),
   };
   for (const first of [north, south]) {
     const last = after.clusters.find(({ id }) => id === first.id);

@@ -1,6 +1,7 @@
 import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
 import { readSites } from '../../../features/links/support/two-sites.ts';
 import { machine } from '../../../features/replication/support/small-world.ts';
+import { labelDisks } from '../support/audit.ts';
 
 const mebibyte = 1024 ** 2;
 
@@ -10,7 +11,7 @@ const mebibyte = 1024 ** 2;
  */
 export async function buildSites(): Promise<WorldInput> {
   const { clusters } = await readSites();
-  return {
+  return labelDisks({
     clusters: clusters.map((cluster) => ({
       ...cluster,
       guests: [
@@ -18,7 +19,7 @@ export async function buildSites(): Promise<WorldInput> {
         ...impostors.filter(({ site }) => site === cluster.id).map(({ guest }) => guest),
       ],
     })),
-  };
+  });
 }
 
 type Disk = NonNullable<NonNullable<WorldInput['clusters'][number]['guests']>[number]['disks']>[number];

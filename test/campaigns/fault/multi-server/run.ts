@@ -9,6 +9,7 @@ import { createRandom } from '../../../features/replication/support/random.ts';
 import { buildWorld } from '../../../features/replication/support/small-world.ts';
 import { startPostgres } from '../../../support/postgres.ts';
 import { createScaledClock } from '../../../support/scaled-clock.ts';
+import { labelDisks } from '../support/audit.ts';
 import { countDuplicates, waitForConvergence } from './convergence.ts';
 import { disruptions, disrupt, type DisruptionContext, type Victim } from './disruptions.ts';
 import type { ServerOptions } from './server.ts';
@@ -154,7 +155,7 @@ async function runMultiServer(run: MultiServerRun): Promise<MultiServerReport> {
 }
 
 function buildClusters() {
-  const { clusters } = buildWorld({ nodes: 3, local: 1, shared: 0, bytes: diskBytes });
+  const { clusters } = labelDisks(buildWorld({ nodes: 3, local: 1, shared: 0, bytes: diskBytes }));
   return {
     clusters: Array.from({ length: clusterCount }, (_, index) => `lab${index}`).flatMap((id) =>
       clusters.map((cluster) => ({ ...cluster, id, name: id })),

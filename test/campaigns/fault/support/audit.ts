@@ -1,5 +1,6 @@
 import { findMarkers, parseMarker } from '../../../../src/inventory/lineage/marker.ts';
 import type { ClusterState, GuestState, SimulatorState } from '../../../../src/simulator/state.ts';
+import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
 import type { Store } from '../../../../src/store/store.ts';
 
 /** Invariant violations found in the simulator's state. All lists are empty after a correct run. */
@@ -51,10 +52,40 @@ export async function audit({ before, after, store }: Omit<Audit, 'wasConfined'>
     orphans: [...findUnfinished(last, first), ...findOrphanedVolumes(last, first)],
     lost: [...findLostOriginals(first, last), ...(await findUnregistered(replicas, store))],
     foreignDeleted: first.guests.filter(({ vmid }) => !has(last, vmid)).map(({ vmid }) => String(vmid)),
-    wrongResolutions: [],
+    wrongResolutions: findWrongDisks(replicas, { source: first, target: last }),
     forgotten: await findUntrackedGuests(last, store),
     unreported: [],
   };
+}
+
+/** Gives each disk of each template its own content, so that a copy of another disk is noticed. */
+export function labelDisks(world: WorldInput): WorldInput {
+  const labelled = structuredClone(world);
+  for (const { id, guests = [] } of labelled.clusters)
+    for (const { vmid, disks = [] } of guests.filter(({ template }) => template))
+      for (const disk of disks) if (!disk.cloudinit) disk.image ??= `${id}/${vmid}/${disk.key}`;
+  return labelled;
+}
+
+/** Lists the disks of `copies` in `target` whose content differs from that of the original in `source`. */
+export function findWrongDisks(
+  copies: readonly GuestState[],
+  { source, target }: { source: ClusterState; target: ClusterState },
+): string[] {
+  return copies.flatMap((copy) => {
+    const vmid = parseMarker(copy.config['description'], copy.vmid)?.source;
+    const original = source.guests.find((guest) => guest.vmid === vmid);
+    if (!original) return `guest ${copy.vmid} on ${copy.node} is a copy of the unknown guest ${vmid}`;
+    return Object.keys(original.config).flatMap((key) => {
+      const [expected, found] = [readContent(source, original, key), readContent(target, copy, key)];
+      return found === expected ? [] : `${key} of ${copy.vmid} on ${copy.node} has ${found}, not ${expected}`;
+    });
+  });
+}
+
+function readContent({ volumes }: ClusterState, guest: GuestState, key: string): string | undefined {
+  const disk = guest.config[key]?.split(',')[0];
+  return volumes.find(({ volid, node = guest.node }) => volid === disk && node === guest.node)?.image;
 }
 
 export function emptyViolations(): Violations {
