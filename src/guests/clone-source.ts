@@ -55,12 +55,12 @@ export async function readSourceIfSame(context: StepContext, step: StepRow): Pro
 export function describeCopy(
   step: StepRow,
   { config, generation }: CopySource,
-  { note, vault }: { note?: string; vault: Vault },
+  { note, vault, classKey }: { note?: string; vault: Vault; classKey?: string },
 ): string {
   const text = note === undefined ? config.description : `${note}\n\n${config.description ?? ''}`;
   return markDescription(
     noteBaseline(step, config, text),
-    signMarker(vault, step.clusterId, describeLineage(step, generation)),
+    signMarker(vault, step.clusterId, describeLineage(step, generation, classKey)),
   );
 }
 
@@ -80,13 +80,13 @@ function noteBaseline(step: StepRow, { options }: GuestConfig, description = '')
  * Builds the new guest's lineage marker. For a transfer, the marker describes the guest in the target
  * cluster.
  */
-export function describeLineage(step: StepRow, generation: string): Marker {
+export function describeLineage(step: StepRow, generation: string, classKey?: string): Marker {
   const { remoteVmid, remoteClusterId: to, clusterId: from, sourceVmid: source, token, startedAt } = step;
   if (remoteVmid !== null && to !== null) {
     const transfer = { from, to, via: requireVmid(step), at: Math.floor((startedAt?.getTime() ?? 0) / 1000) };
     return { kind: 'link-copy', vmid: remoteVmid, source, generation, transfer, token };
   }
-  const classPart = step.classId === null ? {} : { classId: step.classId };
+  const classPart = step.classId === null ? {} : { classId: step.classId, classKey };
   const lineage = { vmid: requireVmid(step), source: step.sourceVmid, generation, token: step.token };
   return { kind: toMarkerKind(step.kind), ...lineage, ...classPart };
 }

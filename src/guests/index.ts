@@ -50,6 +50,7 @@ export {
   hasFingerprint,
   type Ownership,
 } from './ownership.ts';
+export { readMarkedClass } from './marked-class.ts';
 export {
   allocatePhase,
   assertPredecessorsDone,

@@ -12,6 +12,7 @@ import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { hasOwnBase } from '../proxmox/guests/disks.ts';
 import { describeLineage } from './clone-source.ts';
 import { describeHidden, inspectVmid, type GuestInspection, type PresentGuest } from './inspection.ts';
+import { readClassKey } from './marked-class.ts';
 import { readCloneState, requireVmid } from './step-state.ts';
 import { earliestTask, hasRunningTask, readTaskHistory, type TaskFilter, type TaskHistory } from './tasks.ts';
 import { findUnreferencedVolumes, type UnreferencedVolume } from './volumes.ts';
@@ -219,7 +220,8 @@ export async function ensureMarked(
   if (guest.marker !== undefined) return guest;
   const { client, logger, signal } = context;
   const { address, config } = guest;
-  const marker = describeLineage(step, step.sourceGeneration ?? unknownGeneration);
+  const classKey = await readClassKey(context.store.prisma, step);
+  const marker = describeLineage(step, step.sourceGeneration ?? unknownGeneration, classKey);
   const description = markDescription(
     config.description,
     signMarker(context.store.vault, step.clusterId, marker),

@@ -39,7 +39,14 @@ async function importFile(file: string, options: ImportCommandOptions, context: 
     const store = await openStore({ url: target.url, folder: context.folder });
     try {
       const { clock } = context;
-      const report = await importLegacy({ file, store, clusters, dryRun: options.dryRun ?? false, clock });
+      const report = await importLegacy({
+        file,
+        store,
+        clusters,
+        dryRun: options.dryRun ?? false,
+        clock,
+        random: context.random,
+      });
       if (options.json) writeJson(context.stdout, report);
       else for (const line of describeImport(report)) writeLine(context.stdout, line);
     } finally {

@@ -7,6 +7,7 @@ import {
   type DeletionBlockerCode,
   type PresentGuest,
 } from '../../guests/index.ts';
+import { isMarkedFor, type MarkedClass } from '../../inventory/lineage/marker.ts';
 import type { Reason } from '../../lib/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
@@ -37,8 +38,8 @@ export interface ClassGuestInspection {
 
 export interface InspectionTarget {
   vmid: number;
-  /** The class ID expected in the guest's lineage marker. */
-  classId: number;
+  /** The class expected in the guest's lineage marker. */
+  owner: MarkedClass;
   /** Whether the guest was only partially created. */
   halfMade?: boolean;
 }
@@ -64,11 +65,11 @@ export async function inspectClassGuest(
 async function inspectPresentGuest(
   client: ProxmoxClient,
   guest: PresentGuest,
-  { classId, halfMade }: InspectionTarget,
+  { owner, halfMade }: InspectionTarget,
 ): Promise<ClassGuestInspection> {
   const { address, config, marker } = guest;
   const { node } = address;
-  if (marker?.classId !== classId || (await checkRepurposed({ client, halfMade }, guest)))
+  if (!isMarkedFor(marker, owner) || (await checkRepurposed({ client, halfMade }, guest)))
     return { status: 'OTHER', node };
   const blocker = await checkRemoval({ client, guest, stop: true, halfMade, ignoreClones: true });
   const children = config.template ? await findLinkedClones({ client }, guest) : [];

@@ -1,4 +1,5 @@
-import { isVmidFree, inspectProvenVmid, inspectVmid } from '../../guests/index.ts';
+import { readMarkedClass, isVmidFree, inspectProvenVmid, inspectVmid } from '../../guests/index.ts';
+import { isMarkedFor } from '../../inventory/lineage/marker.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listClusterResources, type GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
@@ -71,7 +72,7 @@ async function isVmidReused({
 
 /** Returns whether a readable, unlocked guest that the class did not create has the row's VMID. */
 async function isReplaced(
-  database: Pick<Database, 'replicationStep'>,
+  database: Pick<Database, 'class' | 'replicationStep'>,
   client: ProxmoxClient,
   { classId, vmid }: Machine,
 ): Promise<boolean> {
@@ -79,7 +80,8 @@ async function isReplaced(
     const guest = await inspectVmid(client, vmid);
     // While Proxmox deletes a guest, the configuration contains only a lock.
     if (guest.state !== 'present' || guest.config.lock !== undefined) return false;
-    return guest.marker?.classId !== classId && !(await matchesCreatedGuest(database, classId, guest));
+    const owner = await readMarkedClass(database, classId);
+    return !isMarkedFor(guest.marker, owner) && !(await matchesCreatedGuest(database, classId, guest));
   } catch (error) {
     if (isProxmoxError(error)) return false;
     throw error;
@@ -109,7 +111,7 @@ type Machine = Pick<MachineRow, 'classId' | 'name' | 'managed'> & { vmid: number
  * it is not created twice.
  */
 export async function isSameGuest(
-  database: Pick<Database, 'replicationStep'>,
+  database: Pick<Database, 'class' | 'replicationStep'>,
   client: ProxmoxClient,
   { classId, vmid, name, managed }: Machine,
 ): Promise<boolean> {
@@ -118,7 +120,7 @@ export async function isSameGuest(
     if (inspection.state !== 'present') return true;
     const { marker, config } = inspection;
     if (!managed) return config.name === name;
-    if (marker?.classId !== classId) return false;
+    if (!marker || !isMarkedFor(marker, await readMarkedClass(database, classId))) return false;
     const step = await database.replicationStep.findUnique({ where: { token: marker.token } });
     return (step?.name ?? config.name) === name;
   } catch (error) {
@@ -138,7 +140,8 @@ export async function isCreatedGuest(
   const guest = await inspectProvenVmid({ store, client, signal }, vmid);
   // Registering a template also writes the class's marker.
   if (guest.state !== 'present' || guest.marker?.kind === 'class-base') return false;
-  return guest.marker?.classId === classId || matchesCreatedGuest(store.prisma, classId, guest);
+  const owner = await readMarkedClass(store.prisma, classId);
+  return isMarkedFor(guest.marker, owner) || matchesCreatedGuest(store.prisma, classId, guest);
 }
 
 /** Returns the student guests that the database records as existing. */

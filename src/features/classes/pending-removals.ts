@@ -1,4 +1,5 @@
 import {
+  readMarkedClass,
   deleteLeftoverRecord,
   readPendingRemovals,
   readTaskHistory,
@@ -35,8 +36,9 @@ export async function inspectPendingRemovals(
   classId: number,
 ): Promise<ClassGuest[]> {
   const rows = await readPendingRemovals(store.prisma, classId);
+  const owner = await readMarkedClass(store.prisma, classId);
   const inspections = await Promise.all(
-    rows.map(async (row) => ({ row, inspection: await inspectClassGuest(client, { ...row, classId }) })),
+    rows.map(async (row) => ({ row, inspection: await inspectClassGuest(client, { ...row, owner }) })),
   );
   const guests: ClassGuest[] = [];
   for (const { row, inspection } of inspections) {

@@ -5,6 +5,7 @@ import {
   inspectProvenVmid,
   type PresentGuest,
 } from '../../guests/index.ts';
+import { isMarkedFor } from '../../inventory/lineage/marker.ts';
 import { getRetryingClient, type ClassContext, type DeployableClass } from './context.ts';
 import { ClassError } from './errors.ts';
 import { loadClassFacts } from './fact-loader.ts';
@@ -39,7 +40,7 @@ export async function loadResetPlan(
   const guests = await Promise.all(students.map((student) => readStudentGuest(context, classRow, student)));
   const bases = await Promise.all(
     findOlderBases(facts).map(
-      async ({ vmid }) => [vmid, await inspectClassGuest(client, { vmid, classId: classRow.id })] as const,
+      async ({ vmid }) => [vmid, await inspectClassGuest(client, { vmid, owner: classRow })] as const,
     ),
   );
   const inspections = new Map(bases);
@@ -59,9 +60,10 @@ export async function loadResetPlan(
 
 async function readStudentGuest(
   context: ClassContext,
-  { id: classId, clusterId }: DeployableClass,
+  classRow: DeployableClass,
   student: MachineFacts,
 ): Promise<PresentGuest> {
+  const { id: classId, clusterId } = classRow;
   const { store } = context;
   const { vmid, number } = student;
   const guest = await inspectProvenVmid({ store, client: getRetryingClient(context, clusterId) }, vmid);
@@ -69,7 +71,7 @@ async function readStudentGuest(
   if (guest.state === 'absent')
     throw createResetError(student, `Guest ${vmid} no longer exists. Deploy the class to create it again.`);
   const isOwn =
-    guest.marker?.classId === classId || (await matchesCreatedGuest(store.prisma, classId, guest));
+    isMarkedFor(guest.marker, classRow) || (await matchesCreatedGuest(store.prisma, classId, guest));
   if (isOwn && !guest.config.template) return guest;
   const message = `Cannot reset guest ${vmid} of ${nameUser(number)} because it was replaced or converted to a template. If it is not needed, delete it in Proxmox and deploy the class.`;
   throw new ClassError('NOT_MANAGED', message, { field: ['numbers'] });

@@ -1,4 +1,5 @@
-import type { Clock } from '../../lib/clock.ts';
+import { createToken } from '../../jobs/index.ts';
+import type { Clock, Random } from '../../lib/clock.ts';
 import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
@@ -18,6 +19,8 @@ export interface ImportOptions {
   /** Whether to produce the report without writing to the database. */
   readonly dryRun?: boolean;
   readonly clock: Clock;
+  /** The source of the imported classes' keys. Default: `Math.random`. */
+  readonly random?: Random;
 }
 
 /**
@@ -41,7 +44,7 @@ async function importTables(
   const now = new Date(options.clock.now());
   const content = convertLegacy(tables, { stored: stored.clusters, named: options.clusters, now, notes });
   const plan = mergeLegacy(content, stored, notes);
-  if (!options.dryRun) await writeImport(database, plan, options.store.provider);
+  if (!options.dryRun) await writeImport(database, plan, options);
   return {
     file: options.file,
     dryRun: options.dryRun ?? false,
@@ -54,11 +57,17 @@ async function importTables(
 }
 
 /** Applies a plan within the caller's transaction. */
-async function writeImport(database: Database, plan: ImportPlan, provider: Store['provider']): Promise<void> {
+async function writeImport(
+  database: Database,
+  plan: ImportPlan,
+  { store: { provider }, random = Math.random }: ImportOptions,
+): Promise<void> {
   await database.cluster.createMany({
     data: plan.clusters.map(({ id, name, host, port }) => ({ id, name, host, port })),
   });
-  await database.class.createMany({ data: plan.classes });
+  await database.class.createMany({
+    data: plan.classes.map((row) => ({ ...row, markerKey: createToken(random) })),
+  });
   for (const data of chunk(plan.templates)) await database.template.createMany({ data });
   for (const { id, data } of plan.updates) await database.template.update({ where: { id }, data });
   for (const data of chunk(plan.machines)) await database.classMachine.createMany({ data });

@@ -17,6 +17,7 @@ import type { TaskResult } from '../../proxmox/tasks/polling.ts';
 import { describeCopy, readSource, readSourceIfSame, type CopySource } from '../clone-source.ts';
 import { countCloned } from '../copy-progress.ts';
 import { describeHidden, inspectVmid, type PresentGuest, type GuestInspection } from '../inspection.ts';
+import { readClassKey } from '../marked-class.ts';
 import { awaitUnlock, classifyOwnership, ensureMarked, fingerprintGuest, isComplete } from '../ownership.ts';
 import { referencesBase } from '../removal/linked-clones.ts';
 import { canReplaceSource } from '../source-selection.ts';
@@ -94,7 +95,8 @@ async function startClone(
     throw new StepFailure('restart', { code: error.code, message: error.message }, error);
   });
   const name = await chooseName({ client: finisher, signal }, step);
-  const request = { ...describeClone(step, source, context.store.vault), name, signal };
+  const classKey = await readClassKey(context.store.prisma, step);
+  const request = { ...describeClone(step, source, context.store.vault, classKey), name, signal };
   const storages = listTargetStorages(source.config, request.storage);
   // A linked clone needs no space, but Proxmox copies its TPM state, which a full pool would damage.
   const bytes = request.full ? undefined : 0;
@@ -123,13 +125,18 @@ async function chooseName(
     : step.name;
 }
 
-export function describeClone(step: StepRow, source: CopySource, vault: Vault): CloneParameters {
+export function describeClone(
+  step: StepRow,
+  source: CopySource,
+  vault: Vault,
+  classKey?: string,
+): CloneParameters {
   const { recipe } = readCloneState(step);
   const full = recipe.full && !copiesViaLink(step);
   return {
     newid: requireVmid(step),
     name: step.name,
-    description: describeCopy(step, source, { note: recipe.note, vault }),
+    description: describeCopy(step, source, { note: recipe.note, vault, classKey }),
     full,
     target: recipe.cloneTarget && step.targetNode !== source.address.node ? step.targetNode : undefined,
     storage: recipe.cloneStorage,

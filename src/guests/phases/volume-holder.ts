@@ -14,6 +14,7 @@ import { createVm } from '../../proxmox/endpoints/guest-tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { describeLineage } from '../clone-source.ts';
 import type { GuestInspection } from '../inspection.ts';
+import { readClassKey } from '../marked-class.ts';
 import { formatCloneState, readCloneState, requireVmid } from '../step-state.ts';
 import { findPartialVolumes, findUnreferencedVolumes, toUnusedDisks } from '../volumes.ts';
 
@@ -45,7 +46,8 @@ export async function requestHolder(context: StepContext, step: StepRow): Promis
   const [place] = volumes;
   if (place === undefined) return undefined;
   // With an unknown generation, the holder cannot pass for a copy even if the database is lost.
-  const marker = signMarker(store.vault, step.clusterId, describeLineage(step, unknownGeneration));
+  const lineage = describeLineage(step, unknownGeneration, await readClassKey(store.prisma, step));
+  const marker = signMarker(store.vault, step.clusterId, lineage);
   const set = {
     name: toIncompleteName(step.name, requireVmid(step)),
     description: markDescription('Template Hub is deleting the volumes of an interrupted copy.', marker),

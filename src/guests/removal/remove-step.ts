@@ -1,3 +1,4 @@
+import { isMarkedFor } from '../../inventory/lineage/marker.ts';
 import {
   findPredecessorError,
   startedColumns,
@@ -12,6 +13,7 @@ import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { parseUpid } from '../../proxmox/tasks/upid.ts';
 import type { Database } from '../../store/database.ts';
 import { describeHidden, inspectProvenVmid, inspectVmid, type PresentGuest } from '../inspection.ts';
+import { readMarkedClass } from '../marked-class.ts';
 import { checkRepurposed, hasFingerprint } from '../ownership.ts';
 import { type ResultWriter, completeStep } from '../phases/register.ts';
 import { readRemoveOptions, readRemoveState, requireVmid, type RetiredOriginal } from '../step-state.ts';
@@ -200,7 +202,7 @@ async function checkMarker(context: StepContext, step: StepRow, guest: PresentGu
     throw notManaged(step, 'its VMID now belongs to a different copy');
   if (markerToken === undefined && (await isNewerCopy(context.store.prisma, step, marker.token)))
     throw notManaged(step, 'its VMID now belongs to a copy that was created after the removal was requested');
-  if (classId !== undefined && marker.classId !== classId)
+  if (classId !== undefined && !isMarkedFor(marker, await readMarkedClass(context.store.prisma, classId)))
     throw notManaged(step, 'its lineage marker refers to a different class');
   const { client, signal } = context;
   const repurposed = await checkRepurposed({ client, signal, halfMade }, guest);

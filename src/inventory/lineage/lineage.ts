@@ -27,7 +27,9 @@ export interface Lineage {
   sourceVmid?: number;
   /** The generation hash that the source template had when it was copied, if known. */
   sourceGeneration?: string;
+  /** Set for a class's templates, even if the class is lost. Only `classKey` or a row identifies the class. */
   classId?: number;
+  classKey?: string;
   /** Whether the guest has a lineage marker that was written for it rather than inherited by cloning. */
   marked: boolean;
   /** Whether the marker was added to an existing guest that Template Hub did not create. */
@@ -192,6 +194,7 @@ function lineageFromMarker({ details }: LineageTemplate): Lineage | undefined {
     sourceVmid: marker.source,
     sourceGeneration: marker.generation === unknownGeneration ? undefined : marker.generation,
     classId: marker.classId,
+    classKey: marker.classKey,
     marked: marker.token !== legacyToken,
     ...(marker.token === registeredToken && { registered: true }),
   };

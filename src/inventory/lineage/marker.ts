@@ -34,7 +34,10 @@ export interface Marker {
   generation: string;
   /** The build ID, in the format of a generation. Undefined in markers written by earlier releases. */
   build?: string;
+  /** The class's ID in the database that wrote the marker. Another database can give it to another class. */
   classId?: number;
+  /** The class's `markerKey`. Undefined in markers written by earlier releases. */
+  classKey?: string;
   /** The transfer that brought the guest from another cluster; undefined for local copies. */
   transfer?: MarkerTransfer;
   /** Token of the step that created the guest: up to 64 letters, digits, `-` and `_`. */
@@ -61,15 +64,33 @@ export const legacyToken = 'legacy';
 export const maxDescriptionLength = 8192;
 
 const markerLine =
-  /^(template-hub: v1 kind=([a-z-]+) vmid=([1-9]\d{2,8}) source=([1-9]\d{2,8}) generation=([0-9a-f]{16}|published-[\w-]{1,24})(?: build=([0-9a-f]{16}|published-[\w-]{1,24}))?(?: class=([1-9]\d{0,8}))?(?: from=([A-Za-z0-9][\w.-]{0,49}) to=([A-Za-z0-9][\w.-]{0,49}) via=([1-9]\d{2,8}) at=(\d{1,11}))? token=([A-Za-z0-9_-]{1,64})(?: guest=([0-9a-f]{16}))?(?: sig=([0-9a-f]{32}))?) check=([0-9a-f]{8})$/;
+  /^(template-hub: v1 kind=([a-z-]+) vmid=([1-9]\d{2,8}) source=([1-9]\d{2,8}) generation=([0-9a-f]{16}|published-[\w-]{1,24})(?: build=([0-9a-f]{16}|published-[\w-]{1,24}))?(?: class=([1-9]\d{0,8})(?: key=([a-z0-9]{1,32}))?)?(?: from=([A-Za-z0-9][\w.-]{0,49}) to=([A-Za-z0-9][\w.-]{0,49}) via=([1-9]\d{2,8}) at=(\d{1,11}))? token=([A-Za-z0-9_-]{1,64})(?: guest=([0-9a-f]{16}))?(?: sig=([0-9a-f]{32}))?) check=([0-9a-f]{8})$/;
 
 const anyMarkerLine = /^\s*template-hub: v\d/;
 
+/** The columns that identify a class in lineage markers. */
+export interface MarkedClass {
+  readonly id: number;
+  readonly markerKey: string | null;
+}
+
+/**
+ * Returns whether a marker was written for the class. A marker without a key can only be compared by ID, so the
+ * caller must have found the guest through one of the class's rows.
+ */
+export function isMarkedFor(
+  marker: Pick<Marker, 'classId' | 'classKey'> | undefined,
+  owner: MarkedClass,
+): boolean {
+  return marker?.classKey === undefined ? marker?.classId === owner.id : marker.classKey === owner.markerKey;
+}
+
 /** Formats a marker as one line, with a checksum to detect corruption. */
 export function formatMarker(marker: Marker): string {
-  const { kind, vmid, source, generation, build, classId, transfer, token } = marker;
+  const { kind, vmid, source, generation, build, classId, classKey, transfer, token } = marker;
   const buildPart = build === undefined ? '' : ` build=${build}`;
-  const classPart = classId === undefined ? '' : ` class=${classId}`;
+  const keyPart = classKey === undefined ? '' : ` key=${classKey}`;
+  const classPart = classId === undefined ? '' : ` class=${classId}${keyPart}`;
   const transferPart = transfer === undefined ? '' : ` ${formatTransfer(transfer)}`;
   const text = `template-hub: v1 kind=${formatKind(kind)} vmid=${vmid} source=${source} generation=${generation}${buildPart}${classPart}${transferPart} token=${token}${formatProof(marker)}`;
   return `${text} check=${checksum(text)}`;
@@ -141,6 +162,7 @@ function parseLine(line: string): Marker[] {
     generation,
     build,
     classId,
+    classKey,
     from,
     to,
     via,
@@ -165,7 +187,9 @@ function parseLine(line: string): Marker[] {
     token: String(token),
     ...proof,
   };
-  return [classId === undefined ? lineage : { ...lineage, classId: Number(classId) }];
+  return [
+    classId === undefined ? lineage : { ...lineage, classId: Number(classId), ...(classKey && { classKey }) },
+  ];
 }
 
 /** Link copies are stored as `arrival`. Existing markers and their signatures depend on that text. */

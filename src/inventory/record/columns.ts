@@ -1,7 +1,6 @@
 import type { Class } from '../../../prisma/generated/sqlite/client.ts';
 import { listStorageNames } from '../lineage/generation.ts';
 import type { Lineage } from '../lineage/lineage.ts';
-import { isPublished } from '../lineage/publication.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
 import { toRowKind, type TemplateRow } from '../template-rows.ts';
 
@@ -12,12 +11,8 @@ export interface RowContext {
   observation: ClusterObservation;
   /** The cluster address, stored as `clusterIp`. */
   host: string;
-  /** IDs of all classes in the database, used to detect markers that refer to an unknown class. */
-  classIds: ReadonlySet<number>;
-  /** IDs of the classes that have not been deleted. Registered templates are detached from other classes. */
-  activeClassIds: ReadonlySet<number>;
-  /** The classes in the database, used to detect markers that refer to a lost class with the same ID. */
-  classes?: readonly Pick<Class, 'id' | 'state' | 'sourceVmid'>[];
+  /** All classes in the database. */
+  classes: readonly Pick<Class, 'id' | 'state' | 'markerKey'>[];
   /** IDs of all clusters in the database, used to detect markers that refer to an unknown cluster. */
   clusterIds: ReadonlySet<string>;
   templatesByVmid: ReadonlyMap<number, ObservedTemplate>;
@@ -58,9 +53,9 @@ const originalColumns = {
 function toLineageColumns(
   lineage: Lineage,
   row: TemplateRow | undefined,
-  { classIds, activeClassIds, classes, clusterIds, templatesByVmid }: RowContext,
+  { classes, clusterIds, templatesByVmid }: RowContext,
 ): Partial<ScannedColumns> {
-  const { role, sourceVmid, sourceGeneration, classId, marked, registered, origin } = lineage;
+  const { role, sourceVmid, sourceGeneration, classKey, marked, registered, origin } = lineage;
   if (origin !== undefined && clusterIds.has(origin.clusterId)) {
     const { clusterId: sourceClusterId, vmid, generation = null } = origin;
     return { ...originalColumns, sourceClusterId, sourceVmid: vmid, sourceGeneration: generation };
@@ -69,12 +64,11 @@ function toLineageColumns(
     const isPlain = !row || (!row.isReplica && !row.isClassTemplate && row.sourceClusterId === null);
     return isPlain ? {} : { ...originalColumns, sourceVmid: null, sourceNode: null, sourceGeneration: null };
   }
-  const owners = marked && registered !== true ? classIds : activeClassIds;
-  // After a lost database, another class can get the marker's class ID. It must get neither the teacher's files
-  // nor a base that was recorded before that class existed.
-  const isWithoutClass = row?.isClassTemplate === true && row.classId === null;
-  const isForeign = isWithoutClass || (isPublished(lineage) && classId !== row?.classId);
-  const claimed = isForeign ? [] : [isBaseOfLostClass(lineage, classes) ? null : classId, row?.classId];
+  // A deleted class keeps only the templates that were created for it.
+  const owners = classes.filter(({ state }) => state !== 'DELETED' || (marked && registered !== true));
+  // The marker's class ID is not used, because another class can get it after a lost database.
+  const owner =
+    owners.find(({ markerKey }) => markerKey === classKey) ?? owners.find(({ id }) => id === row?.classId);
   return {
     // The legacy contract also flags a class base as a replica, so marked class bases have both flags.
     isReplica: role === 'replica' || marked || row?.isReplica === true,
@@ -86,18 +80,8 @@ function toLineageColumns(
       row?.sourceNode ??
       null,
     sourceGeneration: sourceGeneration ?? null,
-    classId: claimed.find((id) => typeof id === 'number' && owners.has(id)) ?? null,
+    classId: owner?.id ?? null,
   };
-}
-
-/**
- * Returns whether the class named in a base's marker cannot have cloned that base, because it has another source
- * or was never deployed. A class's first deployment starts with a scan, which therefore finds it as a draft.
- */
-function isBaseOfLostClass(lineage: Lineage, classes: RowContext['classes']): boolean {
-  const owner = lineage.role === 'class-base' && classes?.find(({ id }) => id === lineage.classId);
-  if (!owner || owner.sourceVmid === null) return false;
-  return owner.sourceVmid !== lineage.sourceVmid || (owner.state === 'DRAFT' && lineage.registered !== true);
 }
 
 function toDetailColumns(

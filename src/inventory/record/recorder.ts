@@ -87,9 +87,8 @@ async function recordResources(
   await recordNodes(database, observation);
   await recordStorages(database, observation);
   const rows = await readTemplateRows(database, { id: observation.clusterId, host });
-  const classes = await database.class.findMany({ select: { id: true, state: true, sourceVmid: true } });
+  const classes = await database.class.findMany({ select: { id: true, state: true, markerKey: true } });
   const clusters = await database.cluster.findMany({ select: { id: true, host: true } });
-  const listIds = (batch: typeof classes) => new Set(batch.map(({ id }) => id));
   const links = await database.linkState.findMany({
     where: { fromId: observation.clusterId, fileRules: { not: null } },
   });
@@ -103,8 +102,6 @@ async function recordResources(
     linkedBuildIds: await readLinkedBuildIds(database, observation),
     host: clusters.find(({ id }) => id === observation.clusterId)?.host ?? host,
     classes,
-    classIds: listIds(classes),
-    activeClassIds: listIds(classes.filter(({ state }) => state !== 'DELETED')),
     clusterIds: new Set(clusters.map(({ id }) => id)),
   });
   const created = await writeRows(database, diff, new Date(observation.at));

@@ -87,7 +87,7 @@ describe('class deployment', () => {
     const found = await open('Linux', 3);
     const machines = environment
       .guests()
-      .filter(({ config }) => config['description']?.includes(`class=${found.id} `));
+      .filter(({ config }) => config['description']?.includes(`class=${found.id} key=${found.markerKey} `));
     expect(machines).toHaveLength(3 + 1 + 3);
     const students = machines.filter(({ config }) => config['description']?.includes('kind=student'));
     expect(students.map(({ name }) => name).toSorted()).toEqual(['Linux-1', 'Linux-2', 'Linux-3']);

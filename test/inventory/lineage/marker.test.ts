@@ -43,6 +43,8 @@ describe('the lineage marker', () => {
       /^template-hub: v1 kind=replica vmid=201 source=111 generation=ab12cd34ab12cd34 token=k3J_9-x check=[0-9a-f]{8}$/,
     );
     expect(formatMarker({ ...sample, classId: 5 })).toContain(' class=5 token=');
+    const keyed = { ...sample, classId: 5, classKey: 'k1' };
+    expect(findMarkers(formatMarker(keyed))).toEqual([keyed]);
   });
 
   it('can be written into any guest description and parsed back', () => {

@@ -23,8 +23,7 @@ const stored = [
 function scan(vmid: number, templates: ObservedTemplate[], rows: TemplateRow[]) {
   const gone = templates.some((item) => item.vmid === 100) ? [] : [100];
   const ids = {
-    classIds: new Set([5]),
-    activeClassIds: new Set([5]),
+    classes: [{ id: 5, state: 'READY', markerKey: 'k5' }] as const,
     clusterIds: new Set(['lab']),
   };
   const observation = observe({ at: 1000, templates, gone });

@@ -186,11 +186,11 @@ describe('recordObservation', () => {
   });
 
   it('restores lineage from markers if the database is empty', async () => {
-    await store.prisma.class.create({ data: { id: 5, name: 'course' } });
+    await store.prisma.class.create({ data: { id: 5, name: 'course', markerKey: 'k5' } });
     cluster.guests.push(
       replica(201, 'pve2'),
-      replica(202, 'pve1', { kind: 'class-base', classId: 5 }),
-      replica(203, 'pve3', { source: 202, classId: 5 }),
+      replica(202, 'pve1', { kind: 'class-base', classId: 5, classKey: 'k5' }),
+      replica(203, 'pve3', { source: 202, classId: 5, classKey: 'k5' }),
       replica(204, 'pve3', { kind: 'class-base', classId: 99 }),
     );
     await scan();
@@ -216,9 +216,20 @@ describe('recordObservation', () => {
     expect(await row(204)).toMatchObject({ isClassTemplate: true, classId: null });
   });
 
+  it('does not attach a template to a class by the ID in its marker, which a new database reuses', async () => {
+    await store.prisma.class.create({
+      data: { id: 5, name: 'course', state: 'READY', sourceVmid: 100, markerKey: 'k5' },
+    });
+    cluster.guests.push(replica(202, 'pve1', { kind: 'class-base', classId: 5 }));
+    await scan();
+    expect(await row(202)).toMatchObject({ isClassTemplate: true, classId: null });
+  });
+
   it('detaches a base template from a deleted class only if the template was registered manually', async () => {
-    await store.prisma.class.create({ data: { id: 6, name: 'last term', state: 'DELETED' } });
-    const base = { kind: 'class-base', classId: 6 } as const;
+    await store.prisma.class.create({
+      data: { id: 6, name: 'last term', state: 'DELETED', markerKey: 'k6' },
+    });
+    const base = { kind: 'class-base', classId: 6, classKey: 'k6' } as const;
     cluster.guests.push(replica(201, 'pve2', { ...base, token: 'registered' }), replica(202, 'pve2', base));
     await scan();
     expect(await row(201)).toMatchObject({ isClassTemplate: true, classId: null });

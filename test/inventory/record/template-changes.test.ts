@@ -14,8 +14,10 @@ function reconcile(
 ) {
   const observation = observe({ at: now, templates, ...more });
   const classes = {
-    classIds: new Set([5, 6]),
-    activeClassIds: new Set([6]),
+    classes: [
+      { id: 5, state: 'DELETED', markerKey: 'k5' },
+      { id: 6, state: 'READY', markerKey: 'k6' },
+    ] as const,
     clusterIds: new Set(['lab', 'north']),
   };
   return reconcileTemplates({ observation, rows, host: 'host', ...classes });
@@ -106,42 +108,21 @@ describe('a class base', () => {
     template({ vmid: 100, node: 'pve1', marker: { kind: 'class-base', ...marker } });
 
   it.each([
-    [{ classId: 5 }, undefined, 5],
-    [{ classId: 6 }, undefined, 6],
-    [{ classId: 7 }, undefined, null],
-    [{ classId: 7 }, { classId: 6 }, 6],
+    [{ classId: 5, classKey: 'k5' }, undefined, 5],
+    [{ classId: 6, classKey: 'k6' }, undefined, 6],
+    [{ classId: 6, classKey: 'k6' }, { isClassTemplate: true, classId: null }, 6],
+    [{ classId: 6, classKey: 'lost' }, undefined, null],
+    [{ classId: 7, classKey: 'lost' }, { classId: 6 }, 6],
+    [{ classId: 6 }, undefined, null],
+    [{ classId: 6 }, { isClassTemplate: true, classId: 6 }, 6],
     [{ classId: 6 }, { isClassTemplate: true, classId: null }, null],
-    [{ classId: 5, token: 'registered' }, undefined, null],
-    [{ classId: 6, token: 'registered' }, undefined, 6],
+    [{ classId: 5, classKey: 'k5', token: 'registered' }, undefined, null],
+    [{ classId: 6, classKey: 'k6', token: 'registered' }, undefined, 6],
     [{}, undefined, null],
   ])('with the marker %j and the database row %j gets the class ID %s', (marker, row, classId) => {
     const written = { ...row, ...write(base({ source: 900, ...marker }), row) };
     expect(written).toMatchObject({ classId, isClassTemplate: true, isReplica: true });
   });
-
-  it.each([
-    ['READY', {}, undefined, 6],
-    ['DEPLOYING', {}, undefined, 6],
-    ['DRAFT', {}, undefined, null],
-    ['DRAFT', { token: 'registered' }, undefined, 6],
-    ['READY', { source: 901 }, undefined, null],
-    ['DRAFT', { source: 901, token: 'registered' }, undefined, null],
-    ['DRAFT', { source: 901, token: 'registered' }, { isClassTemplate: true, classId: 6 }, 6],
-  ] as const)(
-    'that names a %s class of source 900, with the marker %j and the row %j, gets the class ID %s',
-    (state, marker, row, classId) => {
-      const { creates, updates } = reconcileTemplates({
-        observation: observe({ at: now, templates: [base({ source: 900, classId: 6, ...marker })] }),
-        rows: row ? [templateRow(row)] : [],
-        host: 'host',
-        classes: [{ id: 6, state, sourceVmid: 900 }],
-        classIds: new Set([6]),
-        activeClassIds: new Set([6]),
-        clusterIds: new Set(['lab']),
-      });
-      expect({ ...row, ...creates[0], ...updates[0]?.columns }).toMatchObject({ classId });
-    },
-  );
 
   it('keeps its stored isReplica value if it has no lineage marker', () => {
     const row = { isClassTemplate: true, sourceVmid: 900, classId: 5 };

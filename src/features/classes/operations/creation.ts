@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import { readDefaultRange } from '../../../guests/index.ts';
+import { createToken } from '../../../jobs/index.ts';
 import { didYouMean } from '../../../lib/suggestions.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
 import { readTrustRule } from '../../../store/clusters.ts';
@@ -26,7 +27,8 @@ export async function createClass(context: ClassContext, input: CreateClassInput
   const draft = await prepareClassRow(context, parsed);
   return context.store.transaction(async (database) => {
     if (parsed.limits) await lockLimits(database, parsed.clusterId);
-    const classRow = await database.class.create({ data: await draft(database) });
+    const data = { ...(await draft(database)), markerKey: createToken(context.random) };
+    const classRow = await database.class.create({ data });
     await saveRoster(database, classRow, parsed.roster);
     return classRow;
   });
@@ -183,6 +185,7 @@ const previewDefaults = {
   state: 'DRAFT',
   generation: 0,
   imported: false,
+  markerKey: null,
   joinToken: null,
   joinExpiresAt: null,
   joinNeverExpires: false,

@@ -66,7 +66,9 @@ export async function removeStudents(
       await refreshInventory(context, classRow.clusterId);
       const { machines } = await syncMachines(context.store, client, classId);
       const students = numbers.map((number) => findStudent(machines, number));
-      const inspected = await Promise.all(students.map((student) => inspectMachine(client, student)));
+      const inspected = await Promise.all(
+        students.map((student) => inspectMachine(client, classRow, student)),
+      );
       const guestKind = (await isContainer(context, classRow)) ? 'lxc' : 'qemu';
       const { publication } = parseClassSettings(classRow);
       const remaining = machines.filter((machine) => !students.includes(machine));
@@ -109,7 +111,7 @@ async function loadDeletionPlan(context: ClassContext, classRow: ClassRow): Prom
   const client = getRetryingClient(context, classRow.clusterId);
   await refreshInventory(context, classRow.clusterId);
   const { machines } = await syncMachines(context.store, client, classRow.id);
-  const inspected = await Promise.all(machines.map((machine) => inspectMachine(client, machine)));
+  const inspected = await Promise.all(machines.map((machine) => inspectMachine(client, classRow, machine)));
   const bases = await inspectBases(context, client, classRow);
   const members = [...inspected.flat(), ...bases];
   const pendingRemovals = await inspectPendingRemovals(context.store, client, classRow.id);
@@ -118,11 +120,15 @@ async function loadDeletionPlan(context: ClassContext, classRow: ClassRow): Prom
   return planDeletion({ guestKind, guests: [...members, ...others] });
 }
 
-async function inspectMachine(client: ProxmoxClient, machine: MachineRow): Promise<ClassGuest[]> {
-  const { classId, role, number, vmid, node, name, managed, baseVmid, state } = machine;
+async function inspectMachine(
+  client: ProxmoxClient,
+  owner: ClassRow,
+  machine: MachineRow,
+): Promise<ClassGuest[]> {
+  const { role, number, vmid, node, name, managed, baseVmid, state } = machine;
   if (vmid === null) return [];
   const inspection: ClassGuestInspection =
-    state === 'MISSING' ? { status: 'GONE' } : await inspectClassGuest(client, { vmid, classId });
+    state === 'MISSING' ? { status: 'GONE' } : await inspectClassGuest(client, { vmid, owner });
   return [
     {
       role,
@@ -148,7 +154,7 @@ async function inspectBases(
   const rows = await readBases(prisma, classRow);
   return Promise.all(
     rows.filter(isSelected).map(async ({ vmid, node, name }): Promise<ClassGuest> => {
-      const inspection = await inspectClassGuest(client, { vmid, classId: classRow.id });
+      const inspection = await inspectClassGuest(client, { vmid, owner: classRow });
       return {
         role: 'BASE',
         vmid,

@@ -193,7 +193,7 @@ async function inspectOldBases(context: ClassContext, classRow: DeployableClass,
   return Promise.all(
     listUnusedBases({ ...facts, bases }, { old: [], students: [] }).map(async (base) => ({
       ...base,
-      ...(await inspectClassGuest(client, { vmid: base.vmid, classId: classRow.id })),
+      ...(await inspectClassGuest(client, { vmid: base.vmid, owner: classRow })),
       node: base.node,
     })),
   );

@@ -49,7 +49,7 @@ async function loadPublicationPlan(context: ClassContext, classRow: DeployableCl
   const client = getRetryingClient(context, classRow.clusterId);
   const facts = await loadClassFacts(context, classRow, () => readTeacherSource(context, classRow));
   const inspect = async ({ vmid }: { vmid: number }) =>
-    [vmid, await inspectClassGuest(client, { vmid, classId: classRow.id })] as const;
+    [vmid, await inspectClassGuest(client, { vmid, owner: classRow })] as const;
   const inspections = new Map(await Promise.all(facts.bases.map(inspect)));
   const { students, removedStudents: removed } = parseClassSettings(classRow);
   const plan = planPublication(facts, { students, removed, inspections });

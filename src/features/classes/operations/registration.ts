@@ -51,6 +51,7 @@ export async function registerClassTemplate(
     const client = getRetryingClient(context, registration.clusterId);
     await markTemplate({ client, vault: context.store.vault }, confirmed, {
       ...registration,
+      classKey: facts.owner.markerKey ?? undefined,
       generation: original.generation,
     });
   }
@@ -101,8 +102,9 @@ async function validateRegistration(
   }
   const storedClassId = existingRow?.isClassTemplate === true ? existingRow.classId : null;
   // The marker of a registration stays in the notes when its class is deleted.
-  const markedClassId = confirmed?.marker?.token === registeredToken ? undefined : confirmed?.marker?.classId;
-  const currentClassId = markedClassId ?? storedClassId ?? classId;
+  const markerKey = confirmed?.marker?.token === registeredToken ? undefined : confirmed?.marker?.classKey;
+  const markedClass = markerKey === undefined ? null : await prisma.class.findFirst({ where: { markerKey } });
+  const currentClassId = markedClass?.id ?? storedClassId ?? classId;
   if (currentClassId !== classId) {
     const message = `Template ${vmid} is already a base template of class ${currentClassId}.`;
     throw new ClassError('BELONGS_TO_ANOTHER_CLASS', message, { field: ['vmid'] });
@@ -265,16 +267,18 @@ async function confirmTemplate(
 async function markTemplate(
   { client, vault }: { client: ProxmoxClient; vault: Vault },
   { guest, config, marker }: ConfirmedTemplate,
-  lineage: { classId: number; sourceVmid: number; generation: string | null },
+  lineage: { classId: number; classKey?: string; sourceVmid: number; generation: string | null },
 ): Promise<void> {
-  const { classId, sourceVmid: source, generation } = lineage;
-  if (marker?.classId === classId && marker.source === source) return;
+  const { classId, classKey, sourceVmid: source, generation } = lineage;
+  if (marker?.classId === classId && (marker.classKey ?? classKey) === classKey && marker.source === source)
+    return;
   const signed = signMarker(vault, client.clusterId, {
     kind: 'class-base',
     vmid: guest.vmid,
     source,
     generation: generation ?? unknownGeneration,
     classId,
+    classKey,
     token: registeredToken,
     guest: fingerprintIdentity(config.options),
   });

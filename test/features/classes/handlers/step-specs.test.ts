@@ -9,6 +9,7 @@ import { applyPlan, generation, createClassFacts, createNodeFacts, shareStorage 
 
 const row: ClassRow = {
   id: 7,
+  markerKey: null,
   name: 'Linux 101',
   teacher: 'ada',
   description: null,
