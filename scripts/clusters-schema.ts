@@ -3,7 +3,7 @@ import { clusterEntrySchema } from '../src/config/cluster-entry.ts';
 import { linkEntrySchema } from '../src/config/links.ts';
 import { familySchema } from '../src/features/families/index.ts';
 import { linkRulesSchema } from '../src/features/links/index.ts';
-import { replicationPolicySchema } from '../src/features/replication/index.ts';
+import { replicationPolicySchema } from '../src/features/placements/index.ts';
 
 /**
  * Builds the JSON Schema of the clusters file from the schemas that validate it. Credentials are optional,

@@ -5,6 +5,7 @@ import { parseSync } from 'vite';
 const base = ['telemetry', 'lib'];
 const core = ['inventory', 'store', 'proxmox', ...base];
 const engine = ['guests', 'jobs', ...core];
+const placed = ['features/placements', ...engine];
 const services = ['features', 'access', 'webhooks', ...engine];
 
 /** The modules that each module may import. The most specific entry applies. Anything else is forbidden. */
@@ -13,18 +14,19 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'cli/commands/demo': ['simulator', 'cli', 'app', 'server', 'graphql', 'config', ...services],
   cli: ['app', 'server', 'graphql', 'config', ...services],
   app: ['server', 'graphql', 'config', ...services],
-  server: ['rest', 'graphql', 'features/status', 'access', 'config', 'store', ...base],
+  server: ['rest', 'graphql', 'features/status', 'features/placements', 'access', 'config', 'store', ...base],
   rest: ['graphql', ...base],
   graphql: services,
-  'features/builds': ['features/doctor', 'features/families', 'features/replication', ...engine],
-  'features/classes': ['features/doctor', 'features/families', 'features/replication', ...engine],
-  'features/families': ['features/replication', ...engine],
-  'features/removals': ['features/builds', 'features/families', 'features/replication', ...engine],
-  'features/links': ['features/doctor', 'features/replication', ...engine],
-  'features/status': ['features/families', 'features/replication', ...engine],
-  'features/doctor': ['features/status', 'features/replication', 'config', ...engine],
+  'features/builds': ['features/doctor', 'features/families', 'features/replication', ...placed],
+  'features/classes': ['features/doctor', 'features/families', 'features/replication', ...placed],
+  'features/families': ['features/replication', ...placed],
+  'features/removals': ['features/builds', 'features/families', 'features/replication', ...placed],
+  'features/links': ['features/doctor', 'features/replication', ...placed],
+  'features/status': ['features/families', 'features/replication', ...placed],
+  'features/doctor': ['features/status', 'features/replication', 'config', ...placed],
   'features/legacy-import': ['inventory', 'config', 'store', 'lib'],
-  'features/replication': engine,
+  'features/replication': placed,
+  'features/placements': engine,
   guests: ['jobs', ...core],
   jobs: core,
   inventory: ['store', 'proxmox', ...base],

@@ -14,11 +14,8 @@ import {
   type Link,
   type LinkService,
 } from '../features/links/index.ts';
-import {
-  listOverrideWarnings,
-  replicationPolicySchema,
-  type Replicator,
-} from '../features/replication/index.ts';
+import { replicationPolicySchema } from '../features/placements/index.ts';
+import { listOverrideWarnings, type Replicator } from '../features/replication/index.ts';
 import { createProblemTracker } from '../features/status/index.ts';
 import { createDatabaseIdentityStore, DuplicateClusterGuard } from '../inventory/duplicate-clusters.ts';
 import { createHostGuard } from '../inventory/host-identity.ts';
@@ -28,7 +25,7 @@ import { createProxmoxClient, type ProxmoxClient } from '../proxmox/client.ts';
 import type { ObservedCall } from '../proxmox/http/requester.ts';
 import type { Store } from '../store/store.ts';
 import type { Logger } from '../telemetry/logger.ts';
-import { runConfigSync, listFamilyNames } from './config-sync.ts';
+import { listFamilyNames, runConfigSync } from './config-sync.ts';
 import type { HealthLog } from './health-log.ts';
 import { createJobServices } from './job-services.ts';
 
@@ -79,20 +76,25 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
   const { config, store, logger, clock, random, healthLog, onTemplate } = options;
   const { clients, duplicates } = connectClusters(options);
   const dependencies = { store, clients, clock, random, logger };
-  const jobs = config.offline
+  const families = createFamilyReconciler(dependencies);
+  const jobs: ReturnType<typeof createJobServices> | undefined = config.offline
     ? undefined
     : createJobServices({
         ...dependencies,
         ...toJobSettings(options),
         createClient: options.createClient,
         download: options.download,
+        reconcileFamilies: async (mayRename) => {
+          families.trigger();
+          await families.settled();
+          if (mayRename) await tags?.flush();
+        },
         scanListeners: [createExpiryMonitor(config.clusters)],
       });
   const replicator = jobs?.replicator;
   replicator?.events.on('template', onTemplate);
   if (replicator) healthLog.listen(replicator.events);
   if (replicator) replicateAfterTransfers(replicator, logger);
-  const families = createFamilyReconciler(dependencies);
   const tags = replicator && createTagReconciler({ ...dependencies, replicator });
   const problems = createProblemTracker({ ...dependencies, settled: () => families.settled() });
   let tracking = Promise.resolve();

@@ -27,7 +27,6 @@ import {
   createRevokedCloneTracker,
   listOriginalRemovals,
   loadFamilyLookup,
-  readAliasDemands,
 } from '../features/families/index.ts';
 import {
   createLinkContext,
@@ -40,6 +39,7 @@ import {
   type LinkService,
   type LinksOptions,
 } from '../features/links/index.ts';
+import { recordNamesakes } from '../features/placements/index.ts';
 import {
   approveRemovals,
   authorizeRemoval,
@@ -51,8 +51,8 @@ import {
   createReplicationRunHandler,
   createReplicationRuntime,
   createReplicator,
-  removalRunHandler,
   readPolicy,
+  removalRunHandler,
   replicaStepHandler,
   type ReplicationHooks,
   type ReplicationRuntime,
@@ -67,7 +67,7 @@ import {
 } from '../guests/index.ts';
 import type { JobHandlers, RunHandler } from '../jobs/index.ts';
 import type { NodeEndpoint } from '../lib/endpoint.ts';
-import { type ProxmoxClient, createProxmoxClient } from '../proxmox/client.ts';
+import { createProxmoxClient, type ProxmoxClient } from '../proxmox/client.ts';
 
 export interface JobServicesOptions
   extends ReplicatorOptions, Partial<Pick<LinksOptions, 'links' | 'connect'>> {
@@ -75,6 +75,8 @@ export interface JobServicesOptions
   readonly createClient?: typeof createProxmoxClient;
   /** Fetches checksum files and keys from the publishers of cloud images. Defaults to HTTP requests. */
   readonly download?: Downloader;
+  /** Without it, versions and channels do not change during a scan or run. */
+  readonly reconcileFamilies?: ReplicationHooks['reconcileFamilies'];
   /** Additional scan listeners, which are called after the built-in listeners. */
   readonly scanListeners?: ReplicationHooks['scanListeners'];
 }
@@ -125,6 +127,7 @@ function createPlanningHooks(options: JobServicesOptions, links: LinkContext): R
       (scan) => recordRecovery(scan, now()),
       (scan) => updateLeftoverReports(scan, now()),
       (scan) => reconcileUntrackedGuests(scan, now(), random),
+      recordNamesakes,
       createRevokedCloneTracker({ clock }),
       createReadinessMonitor({
         readPolicy: (clusterId) => readPolicy(options, clusterId),
@@ -140,7 +143,7 @@ function createPlanningHooks(options: JobServicesOptions, links: LinkContext): R
       ...scanListeners,
     ],
     // 3. Copies, updates and removals are planned.
-    readAliasDemands: (clusterId) => readAliasDemands(store.prisma, clusterId),
+    reconcileFamilies: options.reconcileFamilies ?? (async () => undefined),
     listOriginalRemovals: (clusterId) => listOriginalRemovals(options, clusterId),
     // 4. The removal gate defers some of the planned removals.
     gateRemovals: (clusterId, removals) => gateRemovals(options, clusterId, removals),

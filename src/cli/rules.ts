@@ -4,7 +4,7 @@ import { text } from 'node:stream/consumers';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { readTextFile } from '../config/text-file.ts';
-import { replicationPolicySchema, type ReplicationPolicy } from '../features/replication/index.ts';
+import { replicationPolicySchema, type ReplicationPolicy } from '../features/placements/index.ts';
 import { rereadCloudConfigs } from '../lib/cloud-config.ts';
 import { describeError } from '../lib/hub-error.ts';
 import type { CliContext } from './context.ts';

@@ -5,7 +5,7 @@ import { ConfigError } from '../config/errors.ts';
 import { loadConfig, loadDatabaseUrl } from '../config/loader.ts';
 import { familySchema } from '../features/families/index.ts';
 import { linkRulesSchema } from '../features/links/index.ts';
-import { replicationPolicySchema } from '../features/replication/index.ts';
+import { replicationPolicySchema } from '../features/placements/index.ts';
 import { describeUnknownCluster } from '../lib/suggestions.ts';
 import { urlContainsSecret } from '../lib/url-redaction.ts';
 import { DatabaseUrlError, parseDatabaseUrl, type DatabaseLocation } from '../store/database-url.ts';

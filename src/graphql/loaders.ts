@@ -29,12 +29,14 @@ import {
   type VersionView,
 } from '../features/families/index.ts';
 import {
-  readPlacements,
-  readRunWaits,
+  listPlacements,
+  listVersionBlockers,
+  readEvaluation,
   type EffectivePolicy,
+  type Gap,
   type Placement,
-  type RunWait,
-} from '../features/replication/index.ts';
+} from '../features/placements/index.ts';
+import { readRunWaits, type RunWait } from '../features/replication/index.ts';
 import { listProblems, readClassFailures, type ClassFailure } from '../features/status/index.ts';
 import {
   formatAddress,
@@ -100,7 +102,9 @@ export interface Loaders {
   /** Loads the `measures` column of a cluster, which would otherwise be parsed once per node and storage. */
   readonly measures: DataLoader<string, unknown>;
   /** Loads the replication status of an original template on each node, by template ID. */
-  readonly placements: DataLoader<number, Placement[]>;
+  readonly placements: DataLoader<number, readonly Placement[]>;
+  /** Loads what keeps a version from being ready, by version ID. */
+  readonly versionBlockers: DataLoader<number, Gap[]>;
   readonly change: DataLoader<number, TemplateChange | null>;
   readonly event: DataLoader<number, HubEvent | null>;
   /**
@@ -160,12 +164,14 @@ export function createLoaders(options: LoaderOptions): Loaders {
       const clusters = await store.prisma.cluster.findMany({ where, select: { id: true, measures: true } });
       return new Map(clusters.map(({ id, measures }) => [id, measures]));
     }, {}),
-    placements: createLoader<number, Placement[]>(
-      // Placements are read with raw SQL, which would show teachers the steps and decisions of replication.
-      async (ids) =>
-        store.scope?.ownerId ? new Map() : readPlacements(store.prisma, { id: { in: [...new Set(ids)] } }),
-      [],
-    ),
+    versionBlockers: createLoader<number, Gap[]>(async (ids) => {
+      const evaluation = await readEvaluation({ store, clock });
+      return new Map(ids.map((id) => [id, listVersionBlockers(evaluation, id)]));
+    }, []),
+    placements: createLoader<number, readonly Placement[]>(async () => {
+      const { clusters } = await readEvaluation({ store, clock });
+      return new Map(clusters.flatMap((cluster) => [...listPlacements(cluster)]));
+    }, []),
     change: createIdLoader((rows) => store.prisma.templateChange.findMany(rows)),
     event: createIdLoader((rows) => store.prisma.hubEvent.findMany(rows)),
     // Look up the replicator on each call: a configuration reload can replace it during a subscription.

@@ -10,15 +10,22 @@ const nameLine = /\n*^template-hub-name: vmid=(\d+) regular=(\S+) assigned=(\S+)
 
 const hostNameLabel = /^[a-z\d](?:[a-z\d-]*[a-z\d])?$/i;
 
-/** Returns the name that a guest has when Template Hub assigns it no other. */
-export function readRegularName(
-  vmid: number,
-  { name, description = '' }: { name?: string; description?: string },
-): string | undefined {
+interface NamedConfig {
+  readonly name?: string;
+  readonly description?: string;
+}
+
+/** Returns the regular name in a guest's notes, if Template Hub has assigned the guest's current name. */
+export function readNameNote(vmid: number, { name, description = '' }: NamedConfig): string | undefined {
   const [, owner, regular = '', assigned] = nameLine.exec(description) ?? [];
   // Proxmox allows only host names, so scripts do not expect to have to quote a guest's name.
   const isValid = regular.split('.').every((label) => hostNameLabel.test(label));
-  return isValid && Number(owner) === vmid && assigned === name ? regular : name;
+  return isValid && Number(owner) === vmid && assigned === name ? regular : undefined;
+}
+
+/** Returns the name that a guest has when Template Hub assigns it no other. */
+export function readRegularName(vmid: number, config: NamedConfig): string | undefined {
+  return readNameNote(vmid, config) ?? config.name;
 }
 
 /** Returns a template under the name that Proxmox shows. */

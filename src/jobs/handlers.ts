@@ -5,7 +5,7 @@ import type { Database } from '../store/database.ts';
 import type { Store } from '../store/store.ts';
 import type { Journal, ProgressTracker, StepChange } from './journal.ts';
 import type { Lease } from './lease.ts';
-import type { StepKind, RunKind, StepRow, StepPhase, RunRow, ManualTrigger } from './rows.ts';
+import type { ManualTrigger, RunKind, RunRow, StepKind, StepPhase, StepRow } from './rows.ts';
 import type { EngineCluster, JobLogger, JobRuntime, StepSettings } from './runtime.ts';
 import type { StepFailure } from './step-failure.ts';
 
@@ -87,7 +87,7 @@ export interface RunHandler {
   /** Throws if the run's steps must not move to a new run. Returns the new run's idempotency key, if any. */
   checkRetry?(database: Database, run: RunRow): Promise<string | undefined>;
   /** Describes the required work that a run without failures could not plan. The run is then BLOCKED, with this error. */
-  findBlocked?(database: Database, run: RunRow): Promise<PlanFailure | undefined>;
+  findBlocked?(run: RunRow): Promise<PlanFailure | undefined>;
   /** Called inside the transaction that marks the run as finished. Must be idempotent. */
   onFinished?(database: Database, run: RunRow): Promise<void>;
 }

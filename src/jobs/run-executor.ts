@@ -112,7 +112,7 @@ async function finish(context: RunContext, run: RunRow): Promise<RunRow> {
   if (outcome === 'SUCCEEDED' && errorCode !== null) outcome = steps.length > 0 ? 'PARTIAL' : 'FAILED';
   const failed = steps.find(({ phase }) => phase === 'FAILED');
   const handler = engine.handlers.runs[run.kind];
-  const blocked = outcome === 'SUCCEEDED' ? await handler.findBlocked?.(engine.store.prisma, run) : undefined;
+  const blocked = outcome === 'SUCCEEDED' ? await handler.findBlocked?.(run) : undefined;
   if (blocked) outcome = 'BLOCKED';
   const reason = {
     errorCode: failed?.errorCode ?? blocked?.code ?? errorCode,

@@ -10,6 +10,7 @@ const feedEntryKinds = [
   'Placements',
   'ReplicationRun',
   'ReplicationStep',
+  'RevokedBuild',
   'Template',
   'TemplateChange',
 ] as const;
@@ -85,8 +86,13 @@ export const feedTriggers: readonly FeedTrigger[] = [
   { kind: 'Family', table: 'families', key: 'id', columns: exceptTimestamps },
   { kind: 'Family', table: 'family_versions', key: 'family_id', columns: exceptTimestamps },
   { kind: 'Family', table: 'family_channels', key: 'family_id', columns: exceptTimestamps },
-  { kind: 'Placements', ...clustersTable, columns: { only: ['status'] } },
-  { kind: 'Placements', table: 'nodes', ...keyedByCluster, columns: { only: ['state'] } },
+  { kind: 'RevokedBuild', table: 'revoked_builds', key: 'build_id', columns: { allBut: [] } },
+  {
+    kind: 'Placements',
+    ...clustersTable,
+    columns: { only: ['status', 'file_policy', 'namesakes', 'used_aliases'] },
+  },
+  { kind: 'Placements', table: 'nodes', ...keyedByCluster, columns: { only: ['state', 'last_error_code'] } },
   {
     kind: 'Placements',
     table: 'storages',
@@ -94,7 +100,16 @@ export const feedTriggers: readonly FeedTrigger[] = [
     columns: { only: ['active', 'enabled', 'shared', 'content'] },
   },
   { kind: 'Placements', table: 'replication_policies', ...keyedByCluster, columns: exceptTimestamps },
-  { kind: 'Placements', table: 'placement_decisions', ...keyedByCluster, columns: { allBut: [] } },
+  { kind: 'Placements', table: 'plan_blockers', ...keyedByCluster, columns: { allBut: [] } },
+  { kind: 'Placements', table: 'applied_tags', ...keyedByCluster, columns: { allBut: [] } },
+  { kind: 'Placements', table: 'image_builds', ...keyedByCluster, columns: { only: ['build_id'] } },
+  {
+    kind: 'Placements',
+    table: 'link_states',
+    key: 'from_id',
+    cluster: 'from_id',
+    columns: { only: ['file_rules', 'paused_at'] },
+  },
 ];
 
 /** Returns the name prefix of the SQL triggers and functions that implement a `FeedTrigger`. */

@@ -11,6 +11,8 @@ export interface ConfiguredCluster extends ClusterEndpoints {
   readonly id: string;
   readonly name: string;
   readonly trust?: TrustRule;
+  /** The replication policy in the clusters file, which has not been validated. */
+  readonly replication?: unknown;
   /** The initial value of the `firstUse` column. */
   readonly trustedCopies?: Readonly<Record<string, string>>;
 }
@@ -52,6 +54,7 @@ export async function recordConfiguredClusters(
       data: { configured: false },
     });
     await updateChangedClusters(database, clusters);
+    await recordFilePolicies(database, clusters);
     for (const { id, trustedCopies } of clusters) {
       const where = { id, firstUse: null };
       if (trustedCopies)
@@ -59,6 +62,19 @@ export async function recordConfiguredClusters(
     }
     await adoptTemplates(database, clusters);
   });
+}
+
+/** Stores the policies of the clusters file, so that every reader can apply them. Writes only those that changed. */
+export async function recordFilePolicies(
+  { cluster }: Pick<Database, 'cluster'>,
+  clusters: readonly Pick<ConfiguredCluster, 'id' | 'replication'>[],
+): Promise<void> {
+  const rows = await cluster.findMany({ select: { id: true, filePolicy: true } });
+  const stored = new Map(rows.map(({ id, filePolicy }) => [id, filePolicy]));
+  for (const { id, replication } of clusters) {
+    const filePolicy = replication === undefined ? null : JSON.stringify(replication);
+    if (filePolicy !== stored.get(id)) await cluster.updateMany({ where: { id }, data: { filePolicy } });
+  }
 }
 
 /** Inserts new clusters in one statement, so that servers starting together do not block each other. */

@@ -22,6 +22,7 @@ export function createScopedStore(store: Store, scope: AccessScope): Store {
   return {
     ...store,
     scope,
+    unscoped: store.unscoped ?? store,
     prisma: createScopedClient(prisma, context),
   };
 }

@@ -20,6 +20,8 @@ export interface Store {
   readonly tables: Tables;
   /** The caller's access scope. Without a scope, all rows are accessible. */
   readonly scope?: AccessScope;
+  /** The store that this one restricts to `scope`. What is derived from it must be filtered by that scope. */
+  readonly unscoped?: Store;
   /** Names of the migrations applied when the database was opened. */
   readonly appliedMigrations: readonly string[];
   /** Per-table write counters, used to invalidate cached responses. */

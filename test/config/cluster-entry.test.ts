@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { revealConnection } from '../../src/config/config.ts';
 import { ConfigError } from '../../src/config/errors.ts';
 import { loadConfig, loadStoreConfig } from '../../src/config/loader.ts';
-import { replicationPolicySchema } from '../../src/features/replication/policy/policy.ts';
+import { replicationPolicySchema } from '../../src/features/placements/policy/policy.ts';
 
 const token = 'hub@pve!hub=1';
 let folder: string;

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ConfigError } from '../../src/config/errors.ts';
 import { loadConfig, loadStoreConfig } from '../../src/config/loader.ts';
-import { replicationPolicySchema } from '../../src/features/replication/policy/policy.ts';
+import { replicationPolicySchema } from '../../src/features/placements/policy/policy.ts';
 import { propertyRuns } from '../support/property-runs.ts';
 
 let folder: string;

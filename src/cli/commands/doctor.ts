@@ -15,7 +15,7 @@ import {
   type CheckResult,
 } from '../../features/doctor/index.ts';
 import { familySchema } from '../../features/families/index.ts';
-import { replicationPolicySchema, type ReplicationPolicy } from '../../features/replication/index.ts';
+import { replicationPolicySchema, type ReplicationPolicy } from '../../features/placements/index.ts';
 import type { StoreReader } from '../../inventory/proof/verification.ts';
 import { describeWorldReadable } from '../../lib/file-permissions.ts';
 import type { Problem } from '../../lib/problem.ts';

@@ -13,7 +13,7 @@ import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { newGuestPath, requiredTo } from '../../proxmox/privileges.ts';
 import { readGrant, reportOn, type PrivilegeRequirement } from '../doctor/index.ts';
 import type { ImageSource } from '../families/index.ts';
-import type { ReplicationPolicy } from '../replication/index.ts';
+import type { ReplicationPolicy } from '../placements/index.ts';
 import { listStagingFiles } from './handlers/staging.ts';
 import { isNamedLikeBuild } from './plan/decision.ts';
 import {

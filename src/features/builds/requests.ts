@@ -3,7 +3,8 @@ import { z } from 'zod';
 import { announceRuns, getCluster, type RunRow, type RunTrigger } from '../../jobs/index.ts';
 import type { Database } from '../../store/database.ts';
 import { readFamilies, type ImageSource } from '../families/index.ts';
-import { findNextRunTime, readPolicy, type ReplicationRuntime } from '../replication/index.ts';
+import { findNextRunTime } from '../placements/index.ts';
+import { readPolicy, type ReplicationRuntime } from '../replication/index.ts';
 import { hashSettings } from './plan/recipe.ts';
 
 const requestSchema = z.object({

@@ -5,7 +5,7 @@ import { readSizes } from '../../inventory/storage-sizes.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
 import { readTemplateNames } from '../families/index.ts';
-import { defaultPolicy } from '../replication/index.ts';
+import { defaultPolicy } from '../placements/index.ts';
 import { findManagedBaseVmids, readBases } from './bases.ts';
 import { getRetryingClient, refreshInventory, type ClassContext, type DeployableClass } from './context.ts';
 import { ClassError } from './errors.ts';
@@ -14,7 +14,7 @@ import { parseClassSettings, splitList } from './model.ts';
 import { inspectPendingRemovals } from './pending-removals.ts';
 import type { BaseFacts, ClassFacts, ClassSpec, NodeFacts, SourceFacts } from './plan/facts.ts';
 import { listNodeStorages } from './plan/storage.ts';
-import { assertSameSource, readSource, readFallbackSource, readPublishedSource } from './source.ts';
+import { assertSameSource, readFallbackSource, readPublishedSource, readSource } from './source.ts';
 
 /**
  * Scans the cluster and loads the input for planning a class.

@@ -11,11 +11,8 @@ import { getVersion } from '../../proxmox/endpoints/nodes.ts';
 import { listStorageDefinitions, type StorageDefinition } from '../../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import { requiredTo, studentRole } from '../../proxmox/privileges.ts';
-import {
-  listOverrideWarnings,
-  replicationPolicySchema,
-  type ReplicationPolicy,
-} from '../replication/index.ts';
+import { replicationPolicySchema, type ReplicationPolicy } from '../placements/index.ts';
+import { listOverrideWarnings } from '../replication/index.ts';
 import { checkClocks, readNodeTimes } from './checks/clocks.ts';
 import { listRequirements, listTemplateRequirements } from './checks/privilege-requirements.ts';
 import { checkPrivileges } from './checks/privileges.ts';
@@ -23,8 +20,8 @@ import { checkReplicaNames, checkVmids, diagnosePlan, scanForDoctor } from './ch
 import {
   checkStorages,
   checkThinPools,
-  listNodesWithoutStorage,
   listImageStorages,
+  listNodesWithoutStorage,
 } from './checks/storages.ts';
 import { checkStudentRole } from './checks/student-role.ts';
 import { tryRequest, type RequestResult } from './client.ts';

@@ -2,14 +2,9 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Cause } from '../../lib/reason.ts';
 import { getPermissions } from '../../proxmox/endpoints/access.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
-import {
-  findNodeExclusion,
-  parsePlanFindings,
-  savePlanFindings,
-  type PlanFinding,
-  type RecordedScan,
-  type ReplicationPolicy,
-} from '../replication/index.ts';
+import { findNodeExclusion, type ReplicationPolicy } from '../placements/index.ts';
+import type { RecordedScan } from '../replication/index.ts';
+import { parseScanFindings, type ScanFinding } from '../status/index.ts';
 import { readGrant } from './checks/privileges.ts';
 import { findLowStorages, findMissingFeaturePrivileges, type FeatureUse } from './checks/readiness.ts';
 
@@ -30,9 +25,9 @@ export function createReadinessMonitor(sources: {
     const policy = await sources.readPolicy(id);
     const row = await store.prisma.cluster.findUniqueOrThrow({
       where: { id },
-      select: { planFindings: true },
+      select: { scanFindings: true },
     });
-    const earlier = parsePlanFindings(row.planFindings).filter(({ subject }) => subject !== undefined);
+    const earlier = parseScanFindings(row.scanFindings);
     let missing = earlier.filter(({ code }) => code === 'PRIVILEGE_MISSING');
     const isDue = at >= (checkedAt.get(id) ?? -Infinity) + privilegeIntervalMs;
     if (client.isRoot) missing = [];
@@ -47,7 +42,9 @@ export function createReadinessMonitor(sources: {
     }
     const findings = [...findLowStorages(observation, policy, earlier), ...missing];
     if (!isDeepStrictEqual(findings, earlier))
-      await store.transaction((database) => savePlanFindings(database, id, { findings, isScan: true }));
+      await store.transaction(({ cluster }) =>
+        cluster.update({ where: { id }, data: { scanFindings: JSON.stringify(findings) } }),
+      );
   };
 }
 
@@ -55,8 +52,8 @@ export function createReadinessMonitor(sources: {
 async function checkPrivileges(
   { client, signal }: RecordedScan,
   { use, pool }: { use: FeatureUse; pool?: string },
-  known: readonly PlanFinding[],
-): Promise<PlanFinding[]> {
+  known: readonly ScanFinding[],
+): Promise<ScanFinding[]> {
   const missing = findMissingFeaturePrivileges(use, await getPermissions(client, { signal }), pool);
   const findings = [...Map.groupBy(missing, ({ purpose }) => purpose)].map(async ([feature, needs]) => {
     const cause: Cause = {

@@ -3,7 +3,7 @@ import type { DuplicateClusterGuard } from '../../inventory/duplicate-clusters.t
 import { JobError } from '../../jobs/index.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import type { Store } from '../../store/store.ts';
-import type { ReplicationPolicy } from '../replication/index.ts';
+import type { ReplicationPolicy } from '../placements/index.ts';
 import { listProblems } from '../status/index.ts';
 import { checkHosts } from './checks/hosts.ts';
 import { checkLinks, type LinkDiagnosis } from './checks/links.ts';

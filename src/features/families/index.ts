@@ -6,8 +6,7 @@
  * with channels and policies, and `handlers/` connects retention and revocation to replication runs.
  */
 
-export { createAliasFollower, readAliasDemands, readTemplateNames } from './alias-demands.ts';
-export { readLinkGaps, readVersionBlockers, type VersionBlocker } from './coverage.ts';
+export { createAliasFollower, readTemplateNames } from './alias-demands.ts';
 export {
   findFatalSettings,
   listSourceWarnings,

@@ -1,5 +1,11 @@
 import type { Store } from '../../store/store.ts';
-import { describeBlockers, readGaps, readVersionBlockers } from './coverage.ts';
+import {
+  describeGaps,
+  listGaps,
+  listVersionBlockers,
+  readEvaluation,
+  type Evaluation,
+} from '../placements/index.ts';
 import {
   resolveTemplate,
   type Resolution,
@@ -27,42 +33,32 @@ export async function lookUpTemplate(
   const { reasonCode, reason } = resolution;
   if (reasonCode !== 'CHANNEL_EMPTY' && reasonCode !== 'NOT_ON_NODE' && reasonCode !== 'NOT_IN_CLUSTER')
     return resolution;
-  const shared = await findSharedInstance(store, request, facts);
+  const evaluation = await readEvaluation({ store, clock: { now: () => now } });
+  const shared = findSharedInstance(evaluation, request, facts);
   if (shared) return { ...resolution, instance: shared, reasonCode: null, reason: null };
-  const details = await explainUnavailable(store, request, facts, now);
+  const details = await explainUnavailable({ store, evaluation, now }, request, facts);
   return { ...resolution, reason: [reason, ...details].join(' ') };
 }
 
 /** Finds a template on another online node whose disks the requested node can use (`sharedStorage: skip`). */
-async function findSharedInstance(
-  { prisma }: Store,
+function findSharedInstance(
+  { clusters }: Evaluation,
   { node }: ResolutionRequest,
   { instances, clusterIds: [clusterId] }: ResolutionFacts,
-): Promise<VersionInstance | undefined> {
-  if (typeof node !== 'string') return undefined;
-  for (const instance of instances.filter((item) => item.clusterId === clusterId && !item.isReplica)) {
-    const { id, vmid: sourceVmid, node: name } = instance;
-    const matches = await prisma.template.count({
-      where: {
-        id,
-        onSharedStorage: true,
-        cluster: {
-          nodes: { some: { name, state: 'ONLINE' } },
-          placementDecisions: { some: { sourceVmid, node, status: 'SHARED' } },
-        },
-      },
-    });
-    if (matches > 0) return instance;
-  }
-  return undefined;
+): VersionInstance | undefined {
+  const shared = (clusters.find(({ id }) => id === clusterId)?.originals ?? []).filter(({ placements }) =>
+    placements.some(
+      (item) => item.node === node && item.exclusion?.code === 'SHARED_STORAGE' && item.isUsable,
+    ),
+  );
+  return instances.find((instance) => shared.some(({ id }) => id === instance.id));
 }
 
 /** Describes the blockers of the requested version or, if the channel is empty, of the newest pending version. */
 async function explainUnavailable(
-  store: Store,
+  { store, evaluation, now }: { store: Store; evaluation: Evaluation; now: number },
   request: ResolutionRequest,
   { pointer, clusterIds }: ResolutionFacts,
-  now: number,
 ): Promise<string[]> {
   const [family] = await listVisibleFamilies(store, { name: request.family });
   const versions = family ? await listVisibleVersions(store, family) : [];
@@ -72,10 +68,10 @@ async function explainUnavailable(
   if (!requested)
     return [
       `Version ${version.name} is not ready.`,
-      ...describeBlockers(await readVersionBlockers(store, version.id)),
+      ...describeGaps(listVersionBlockers(evaluation, version.id)),
     ];
-  const gaps = await readGaps(store, version.id);
-  return describeBlockers(
+  const gaps = listGaps(evaluation, ({ versionId }) => versionId === version.id);
+  return describeGaps(
     gaps.filter(
       ({ clusterId, node }) => clusterIds.includes(clusterId) && (node === null || node === request.node),
     ),

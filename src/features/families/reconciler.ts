@@ -2,9 +2,14 @@ import { readRevokedBuilds } from '../../inventory/revocations.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
-import { readCoverage, type Coverage } from './coverage.ts';
+import { readEvaluation, type Evaluation } from '../placements/index.ts';
 import { assignBuilds, assignDetachedReplicas } from './plan/builds.ts';
-import { computeDesiredFamily, type DesiredFamily } from './plan/desired-state.ts';
+import {
+  computeCoverage,
+  computeDesiredFamily,
+  type Coverage,
+  type DesiredFamily,
+} from './plan/desired-state.ts';
 import { findNewlyKept, findOriginalsToRemove, fingerprintRules } from './plan/retention.ts';
 import {
   canJoinFamily,
@@ -70,34 +75,20 @@ export function createFamilyReconciler({ store, clock, logger }: FamilyReconcile
   };
 }
 
-/** Maximum number of database changes to inspect. Above this limit, families are always reconciled. */
-const maxChanges = 1000;
-
 /** The maximum time between reconciliations, so that time-based rules such as retention take effect. */
 const maxIdleMs = 10 * 60_000;
 
 /** Returns whether any data that families depend on may have changed since the previous call. */
 export type ChangeDetector = () => Promise<boolean>;
 
-/**
- * Creates a change detector whose first call always returns true. Changes to Cluster rows are ignored because
- * every scan causes them. Changes to Family rows are ignored because they are reconciled when they are saved.
- */
+/** Creates a change detector whose first call always returns true. */
 export function createChangeDetector({ store, clock }: { store: Store; clock: Clock }): ChangeDetector {
-  let cursor: string | undefined;
+  let seen: WeakRef<Evaluation> | undefined;
   let lastChangeAt = 0;
   return async () => {
-    const after = cursor;
-    const until = await store.changes.findEnd(after);
-    const now = clock.now();
-    const isOverdue = now - lastChangeAt >= maxIdleMs;
-    cursor = until;
-    if (after !== undefined && !isOverdue) {
-      if (after === until) return false;
-      const changed = await store.changes.read({ after, until, limit: maxChanges });
-      if (changed?.every(({ kind }) => kind === 'Cluster' || kind === 'Family')) return false;
-    }
-    lastChangeAt = now;
+    const evaluation = await readEvaluation({ store, clock });
+    if (evaluation === seen?.deref() && clock.now() - lastChangeAt < maxIdleMs) return false;
+    [seen, lastChangeAt] = [new WeakRef(evaluation), clock.now()];
     return true;
   };
 }
@@ -121,15 +112,26 @@ interface FamilyDiff {
  * @param replacing - The ID of a promoted version that may accept a new build.
  */
 export async function reconcileFamilies(
-  { store, clock }: { store: Store; clock: Clock },
+  context: { store: Store; clock: Clock },
   replacing?: number,
 ): Promise<void> {
+  // The evaluation depends on what a pass writes: once `latest` has moved, its previous version may be retired.
+  for (let pass = 0; pass < maxPasses; pass += 1) if (!(await reconcileOnce(context, replacing))) return;
+}
+
+const maxPasses = 3;
+
+/** Returns whether anything changed. */
+async function reconcileOnce(
+  { store, clock }: { store: Store; clock: Clock },
+  replacing?: number,
+): Promise<boolean> {
   const now = clock.now();
   await updateScheduledRevocations(store.prisma, new Date(now));
-  const coverage = await readCoverage(store);
+  const coverage = computeCoverage(await readEvaluation({ store, clock }));
   const locks = await countLocks(store.prisma);
   const diff = await computeDiff(store.prisma, coverage, { now, replacing });
-  if (isEmptyDiff(diff)) return;
+  if (isEmptyDiff(diff)) return false;
   await store.transaction(async (database) => {
     const isDiffCurrent = (await lockFamilies(database)) === locks + 1;
     const { changed, moved, replicas, kept, removals } = isDiffCurrent
@@ -160,6 +162,7 @@ export async function reconcileFamilies(
         data: { keptByRules },
       });
   });
+  return true;
 }
 
 function isEmptyDiff({ changed, moved, replicas, kept, removals: { added, removed } }: FamilyDiff): boolean {
@@ -169,19 +172,13 @@ function isEmptyDiff({ changed, moved, replicas, kept, removals: { added, remove
 async function computeDiff(
   database: Pick<
     Database,
-    | 'cluster'
-    | 'family'
-    | 'imageBuild'
-    | 'template'
-    | 'placementDecision'
-    | 'pendingOriginalRemoval'
-    | 'revokedBuild'
+    'cluster' | 'family' | 'imageBuild' | 'template' | 'pendingOriginalRemoval' | 'revokedBuild'
   >,
   coverage: Coverage,
   { now, replacing }: { now: number; replacing: number | undefined },
 ): Promise<FamilyDiff> {
   const families = await readFamilies(database);
-  const originals = await readOriginals(database);
+  const originals = await readOriginals(database, coverage.merged);
   const decisions = assignBuilds({ families, originals: originals.filter(canJoinFamily), now, replacing });
   const byFamily = Map.groupBy(decisions, ({ family }) => family);
   const assigned = decisions.flatMap((decision) => decision.members);

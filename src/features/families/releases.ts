@@ -1,7 +1,7 @@
 import type { Clock } from '../../lib/clock.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
-import { describeBlockers, readVersionBlockers } from './coverage.ts';
+import { describeGaps, listVersionBlockers, readEvaluation } from '../placements/index.ts';
 import { FamilyError } from './errors.ts';
 import { hasUnpromotedBuild } from './plan/builds.ts';
 import {
@@ -61,6 +61,7 @@ export async function promoteVersion(
   promotion: PromotionRequest,
 ): Promise<ChannelMoveResult> {
   await acceptRebuild({ store, clock }, promotion);
+  const evaluation = await readEvaluation({ store, clock });
   const now = clock.now();
   return store.transaction(async (database) => {
     await lockFamilies(database);
@@ -72,12 +73,9 @@ export async function promoteVersion(
     const rejection = validateChannelMove({ channel, version, force, now });
     if (rejection) {
       const { code, message } = rejection;
-      const blockers =
-        code === 'VERSION_NOT_READY'
-          ? await readVersionBlockers({ ...store, prisma: database }, version.id)
-          : [];
+      const blockers = code === 'VERSION_NOT_READY' ? listVersionBlockers(evaluation, version.id) : [];
       const field = code === 'CHANNEL_READ_ONLY' ? 'channel' : 'version';
-      throw new FamilyError(code, [message, ...describeBlockers(blockers)].join(' '), [field]);
+      throw new FamilyError(code, [message, ...describeGaps(blockers)].join(' '), [field]);
     }
     return moveChannel(database, family, promotion, { to: version, now });
   });

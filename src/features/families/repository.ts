@@ -88,9 +88,10 @@ export const originalColumns = {
   sourceClusterId: true,
 } as const;
 
-/** Reads the originals that still exist in any configured cluster. */
+/** Reads the originals that still exist in any configured cluster. `merged` holds the IDs of those under `sameName: merge`. */
 export async function readOriginals(
-  database: Pick<Database, 'template' | 'placementDecision' | 'imageBuild'>,
+  database: Pick<Database, 'template' | 'imageBuild'>,
+  merged: ReadonlySet<number> = new Set(),
 ): Promise<StoredOriginal[]> {
   const rows = await database.template.findMany({
     where: {
@@ -102,11 +103,6 @@ export async function readOriginals(
     select: { ...originalColumns, versionId: true, integrity: true },
     orderBy: { id: 'asc' },
   });
-  const decisions = await database.placementDecision.findMany({
-    where: { reasonCode: 'SAME_NAME' },
-    select: { clusterId: true, sourceVmid: true },
-  });
-  const merged = new Set(decisions.map(({ clusterId, sourceVmid }) => `${clusterId} ${sourceVmid}`));
   const builds = await database.imageBuild.findMany({
     where: { buildId: { not: null } },
     select: { buildId: true, family: true, version: true },
@@ -124,7 +120,7 @@ export async function readOriginals(
             builtAt: builtAt ?? createdAt,
             ctime: builtAt?.getTime() ?? null,
             builtAs: built.get(row.buildId),
-            isMerged: merged.has(`${clusterId} ${row.vmid}`),
+            isMerged: merged.has(row.id),
           },
         ],
   );

@@ -2,7 +2,7 @@ import { RE2JS, RE2JSSyntaxException } from 're2js';
 import { z } from 'zod';
 import { maxLength } from '../../lib/validation.ts';
 import { vmidSchema } from '../../lib/vmid.ts';
-import { sanitizeGuestName } from '../replication/index.ts';
+import { expandAlias, listAliases, sanitizeGuestName } from '../placements/index.ts';
 import { findFatalSettings } from './customization.ts';
 import { isVersionOrder } from './plan/versions.ts';
 import { imageSourceSchema } from './source.ts';
@@ -49,11 +49,6 @@ const glob = nonEmpty.describe(
 export const familyName = z
   .string()
   .regex(/^[A-Za-z0-9][\w.-]{0,62}$/, 'must be 1–63 letters, digits, ".", "_" or "-"');
-
-/** Returns the name that the holder of an alias has on a node. */
-export function expandAlias(alias: string, node: string): string {
-  return alias.replaceAll('<node>', node);
-}
 
 const aliasesSchema = z
   .record(
@@ -176,7 +171,7 @@ function applyDefaults({
     originals: originals ?? { names: [], tags: [], pools: [], vmids: [] },
     version: version ?? { from: 'NAME' as const, pattern: '(?<version>.+)', order: 'DATE' },
     ...rest,
-    aliases: aliases ?? (source ? { latest: sanitizeGuestName(name) } : {}),
+    aliases: listAliases({ name, aliases, source }),
     removeOriginals: removeOriginals ?? source !== undefined,
     graceDays,
   };

@@ -10,7 +10,8 @@ import type { NodeEndpoint } from '../../lib/endpoint.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Store } from '../../store/store.ts';
-import { observeAndProve, readClusterKey, type ReplicationPolicy } from '../replication/index.ts';
+import type { ReplicationPolicy } from '../placements/index.ts';
+import { observeAndProve, readClusterKey } from '../replication/index.ts';
 import type { Link } from './link.ts';
 import type { LinkSide } from './plan/types.ts';
 

@@ -3,7 +3,7 @@ import type { NodeEndpoint } from '../../lib/endpoint.ts';
 import { mapName } from '../../lib/name-map.ts';
 import { maxLength } from '../../lib/validation.ts';
 import type { NetworkDevice } from '../../proxmox/guests/host-requirements.ts';
-import { replicationPolicySchema } from '../replication/index.ts';
+import { replicationPolicySchema } from '../placements/index.ts';
 
 /** Connection settings for a link's target. */
 export interface LinkAccess {

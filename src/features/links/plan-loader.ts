@@ -2,8 +2,8 @@ import {
   chooseDefaultRange,
   readCloneState,
   readDefaultRange,
-  readLastVmid,
   readFailureCode,
+  readLastVmid,
   readRejectedUpdates,
   readReservedVmids,
   updateLeftoverReports,
@@ -22,7 +22,7 @@ import { getPermissions, readAccountAccess, type Permissions } from '../../proxm
 import { getClusterStatus } from '../../proxmox/endpoints/cluster.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import { roles } from '../../proxmox/privileges.ts';
-import { readUnwantedVersions, type PlanRequest } from '../replication/index.ts';
+import { readVersionFacts, type PlanRequest } from '../replication/index.ts';
 import {
   confirmLinkedCluster,
   getClient,
@@ -110,7 +110,7 @@ async function loadPlanInput(
     readReservedVmids(prisma, link.to),
     readRunning(context, link),
     readRejectedTransfers(context, link),
-    readUnwantedVersions(prisma, link.from),
+    readVersionFacts(context, link.from),
   ]);
   // The transfer checks its VMID again when it starts.
   const range =
@@ -126,7 +126,8 @@ async function loadPlanInput(
     running,
     rejections,
     rejectedUpdates: await readRejectedUpdates(prisma, link.from),
-    ...unwanted,
+    retired: unwanted.retired,
+    revoked: unwanted.revoked,
     request,
   };
 }

@@ -1,8 +1,8 @@
 import type { Database } from '../../store/database.ts';
-import { findNextRunTime } from '../replication/index.ts';
+import { findNextRunTime } from '../placements/index.ts';
 import type { LinksOptions } from './context.ts';
 import type { Link } from './link.ts';
-import type { LinkPlan, LinkCode } from './plan/types.ts';
+import type { LinkCode, LinkPlan } from './plan/types.ts';
 import { toLinkStateKey } from './repository.ts';
 
 /** A period during which a link may start transfers. */

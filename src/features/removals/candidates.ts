@@ -15,7 +15,8 @@ import {
   parseStoredFamily,
   parseVersionBuilds,
 } from '../families/index.ts';
-import { channelTagPrefix, normalizeTag, type PlannedRemoval } from '../replication/index.ts';
+import { channelTagPrefix, normalizeTag, readClusterEvaluation } from '../placements/index.ts';
+import type { PlannedRemoval } from '../replication/index.ts';
 import type { Candidate, CandidateVersion } from './plan/gate.ts';
 import { readRecovery } from './recovery.ts';
 
@@ -50,16 +51,14 @@ export async function readCandidates<Selected extends SelectedTemplate>(
 async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
   const { prisma } = store;
   const exists = { state: { not: 'MISSING' }, isClassTemplate: false } as const;
-  const [rows, originals, families, exclusions, pending, recovery, findFamily] = await Promise.all([
+  const [rows, originals, families, evaluation, pending, recovery, findFamily] = await Promise.all([
     prisma.template.findMany({ where: { clusterId, state: exists.state } }),
     prisma.template.findMany({
       where: { ...exists, isReplica: false, sourceClusterId: null, cluster: { configured: true } },
       select: { id: true, buildId: true },
     }),
     prisma.family.findMany({ include: { versions: true, channels: true } }),
-    prisma.placementDecision.findMany({
-      where: { clusterId, status: { in: ['EXCLUDED', 'SHARED'] }, reasonCode: { not: 'VERSION_RETIRED' } },
-    }),
+    readClusterEvaluation({ store, clock }, clusterId),
     prisma.pendingRemoval.findMany({ where: { clusterId } }),
     readRecovery(store, clusterId),
     loadFamilyLookup(prisma, clusterId),
@@ -84,7 +83,14 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
     byBuild: Map.groupBy(members, getBuildKey),
     byVersion: Map.groupBy(members, ({ versionId }) => versionId),
     originalBuilds: new Set(originals.map(getBuildKey)),
-    exclusions: new Set(exclusions.map(({ sourceVmid, node }) => `${sourceVmid}/${node}`)),
+    exclusions: new Set(
+      evaluation?.originals.flatMap(({ vmid, placements }) =>
+        placements.flatMap(({ node, exclusion }) =>
+          exclusion && exclusion.code !== 'VERSION_RETIRED' ? `${vmid}/${node}` : [],
+        ),
+      ),
+    ),
+    aliases: new Map(evaluation?.aliasPlacements.map(({ holder, name }) => [holder?.vmid, name])),
     pending: new Map(pending.map((removal) => [removal.vmid, removal])),
   };
 }
@@ -113,6 +119,7 @@ function describeCandidate(
     basis,
     version: version && describeVersion(version, node, facts),
     isVerified: !['UNVERIFIED', 'UNTRUSTED', 'MODIFIED'].includes(row.integrity),
+    alias: facts.aliases.get(vmid),
     isReplacedBySameBuild: replacement?.buildId === build,
     isLastCopy: !facts.originalBuilds.has(build) && source?.buildId !== build,
     ...listChannels(build, version, facts),

@@ -1,7 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ReplicationPolicy as StoredPolicy } from '../../../prisma/generated/sqlite/client.ts';
-import { replicationPolicySchema, type EffectivePolicy, type ReplicationPolicy } from './policy/policy.ts';
-import { inQuietHours } from './policy/timing.ts';
+import {
+  inQuietHours,
+  replicationPolicySchema,
+  type EffectivePolicy,
+  type ReplicationPolicy,
+} from '../placements/index.ts';
 import type { ReplicationRuntime, ReplicatorOptions } from './runtime.ts';
 
 /** The stored policies, and those from the clusters file. */

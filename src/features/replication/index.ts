@@ -5,16 +5,9 @@
  */
 
 export { listOverrideWarnings, readPolicy } from './effective-policy.ts';
-export { listLastingWarnings, parsePlanFindings, savePlanFindings, type PlanFinding } from './findings.ts';
+export { listLastingWarnings } from './findings.ts';
 export { replicaStepHandler } from './handlers/replica-step.ts';
 export { createReplicationRunHandler } from './handlers/replication-run.ts';
-export {
-  computePlacement,
-  computePlacementStatus,
-  type Placement,
-  type PlacementStatus,
-} from './placement-status.ts';
-export { readPlacementRecords, readPlacements, type OriginalPlacements } from './placements.ts';
 export {
   buildClusterModel,
   isObserved,
@@ -22,11 +15,10 @@ export {
   type ObservedPlanTemplate,
   type PlanTemplate,
 } from './plan/cluster-model.ts';
-export { findIntegrityExclusion, findSourceBlocker, isRequested } from './plan/placement-rules.ts';
-export { digest, digestPrivileges } from './plan/rejections.ts';
+export { findSourceBlocker, isRequested } from './plan/placement-rules.ts';
+export { digestPrivileges } from './plan/rejections.ts';
 export { planReplication } from './plan/planner.ts';
 export type {
-  AliasDemand,
   DeferralCode,
   PendingOriginalRemoval,
   Plan,
@@ -37,24 +29,6 @@ export type {
   PlannedRemoval,
   SelectedRemoval,
 } from './plan/types.ts';
-export {
-  defaultPolicy,
-  getDefaultClusterLimit,
-  replicationPolicySchema,
-  type EffectivePolicy,
-  type ReplicationPolicy,
-} from './policy/policy.ts';
-export { formatReplicaName, sanitizeGuestName } from './policy/replica-name.ts';
-export {
-  channelTagPrefix,
-  computeInitialTags,
-  computeReplicaTags,
-  normalizeTag,
-  type ReplicaTags,
-} from './policy/replica-tags.ts';
-export { findNodeExclusion, matchesSelector, type SelectableTemplate } from './policy/selection.ts';
-export { findNextRunTime, findQuietEnd } from './policy/timing.ts';
-export { InvalidPolicyError, validatePolicy } from './policy/validation.ts';
 export { readRunWaits, type RunWait } from './run-waits.ts';
 export {
   createReplicationRuntime,
@@ -68,7 +42,7 @@ export {
   type ReplicatorOptions,
 } from './runtime.ts';
 export { queueReplication, requestUnlessScheduled } from './requests.ts';
-export { observeAndProve, readClusterKey, readUnwantedVersions, scanOnce } from './scan.ts';
+export { observeAndProve, readClusterKey, readVersionFacts, scanOnce } from './scan.ts';
 export { createReplicator } from './service.ts';
 export type {
   ApprovalRequest,
@@ -81,5 +55,5 @@ export type {
   Replicator,
   Schedule,
 } from './types.ts';
-export { describeModifiedCopy, listRepairWarnings, needsRepair } from './plan/drift.ts';
+export { listRepairWarnings, needsRepair } from './plan/drift.ts';
 export { removalRunHandler } from './removal-requests.ts';

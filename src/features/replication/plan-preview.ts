@@ -1,13 +1,13 @@
 import { toRowKind } from '../../inventory/template-rows.ts';
 import { getCluster, type EngineCluster } from '../../jobs/index.ts';
+import type { ReplicationPolicy } from '../placements/index.ts';
 import { isRequested } from './plan/placement-rules.ts';
 import type { PlannedPlacement, PlanRequest } from './plan/types.ts';
-import type { ReplicationPolicy } from './policy/policy.ts';
 import { describeRemovals, partitionPlannedRemovals } from './removals.ts';
 import { validateRequest } from './requests.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import { scanAndPlan, type ClusterPlan } from './scan.ts';
-import type { PlanPreview, PlanLine, ReplicationRequest } from './types.ts';
+import type { PlanLine, PlanPreview, ReplicationRequest } from './types.ts';
 
 /**
  * Scans the clusters and returns the plans for a request. Records the scans but queues no work.

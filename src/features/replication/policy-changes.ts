@@ -5,10 +5,14 @@ import {
   type EngineCluster,
   type JobRuntime,
 } from '../../jobs/index.ts';
+import {
+  findUnknownPolicyNames,
+  validatePolicy,
+  type EffectivePolicy,
+  type ReplicationPolicy,
+} from '../placements/index.ts';
 import { applyFilePause, applyPause, readPolicies } from './effective-policy.ts';
 import { previewPlan } from './plan-preview.ts';
-import type { EffectivePolicy, ReplicationPolicy } from './policy/policy.ts';
-import { findUnknownPolicyNames, validatePolicy } from './policy/validation.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import type { PolicyChange, PolicyChangeResult } from './types.ts';
 

@@ -9,8 +9,13 @@ import {
 } from '../../jobs/index.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { Store } from '../../store/store.ts';
-import type { EffectivePolicy, ReplicationPolicy } from './policy/policy.ts';
-import { findQuietEnd, findQuietStart, inQuietHours } from './policy/timing.ts';
+import {
+  findQuietEnd,
+  findQuietStart,
+  inQuietHours,
+  type EffectivePolicy,
+  type ReplicationPolicy,
+} from '../placements/index.ts';
 
 export interface RunWaitSources {
   store: Pick<Store, 'prisma'>;

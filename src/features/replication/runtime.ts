@@ -6,24 +6,18 @@ import {
   type JobIntervals,
   type JobRuntime,
   type JobRuntimeOptions,
+  type PlanFailure,
   type RunContext,
   type StepPhase,
-  type PlanFailure,
 } from '../../jobs/index.ts';
 import type { Random } from '../../lib/clock.ts';
-import { type Limiter, createLimiter } from '../../lib/concurrency.ts';
+import { createLimiter, type Limiter } from '../../lib/concurrency.ts';
 import type { Reason } from '../../lib/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
-import type { PlanFinding } from './findings.ts';
-import type {
-  PendingOriginalRemoval,
-  DeferralCode,
-  PlanInput,
-  PlanRequest,
-  SelectedRemoval,
-} from './plan/types.ts';
+import type { FoundBlocker } from '../placements/index.ts';
+import type { DeferralCode, PendingOriginalRemoval, PlanRequest, SelectedRemoval } from './plan/types.ts';
 
 export interface ReplicationIntervals extends JobIntervals {
   /** Interval between automatic runs if the policy has no schedule; 0 disables them. Default 15 minutes. */
@@ -49,8 +43,12 @@ export interface ReplicationHooks {
   loadFamilyLookup(clusterId: string): Promise<FamilyLookup>;
   /** Listeners that are called in order after a scan of a reachable cluster has been recorded. */
   readonly scanListeners: readonly ((scan: RecordedScan) => Promise<void>)[];
-  /** Returns the replicas that the aliases of families need. */
-  readAliasDemands(clusterId: string): Promise<PlanInput['aliases']>;
+  /**
+   * Brings versions and channels up to date with a recorded scan, before it is planned.
+   *
+   * @param mayRename - Whether to update names in Proxmox too, so that replaced holders of aliases can be removed.
+   */
+  reconcileFamilies(mayRename: boolean): Promise<void>;
   /** Lists the original templates scheduled for removal, with any reasons why they must be kept for now. */
   listOriginalRemovals(
     clusterId: string,
@@ -123,7 +121,7 @@ export type PlannedStepSpec = StepSpec & { readonly adoptedIn?: StepPhase };
 export interface PlannerResult {
   readonly steps: readonly PlannedStepSpec[];
   /** Problems to include in the status summary. */
-  readonly findings?: readonly PlanFinding[];
+  readonly findings?: readonly FoundBlocker[];
   /** Set if steps may be missing because a read failed. The run then does not succeed. */
   readonly failure?: PlanFailure;
   /** Callback that writes additional database rows in the same transaction that creates the steps. */

@@ -1,6 +1,4 @@
-import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
-import { readRejectedUpdates, readFailureCode } from '../../guests/index.ts';
-import { readRevocations } from '../../inventory/cloneable.ts';
+import { readFailureCode, readRejectedUpdates } from '../../guests/index.ts';
 import { readClusterFacts, type ClusterFacts } from '../../inventory/cluster-facts.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import type { ProofContext } from '../../inventory/proof/first-use.ts';
@@ -18,19 +16,24 @@ import { finalPhases, guardStore, type EngineCluster, type Lease } from '../../j
 import type { Limiter } from '../../lib/concurrency.ts';
 import { parseCause } from '../../lib/reason.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
-import { chunk } from '../../store/chunk.ts';
-import { readTrustRule } from '../../store/clusters.ts';
+import { readTrustRule, recordFilePolicies } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
 import { withSpan } from '../../telemetry/tracing.ts';
+import {
+  readClusterEvaluation,
+  savePlanBlockers,
+  type ClusterEvaluation,
+  type NodePlacement,
+  type ReplicationPolicy,
+} from '../placements/index.ts';
 import { readPolicy } from './effective-policy.ts';
-import { coversCluster } from './findings.ts';
+import { coversCluster, listPlanBlockers, toRemovalBlocker } from './findings.ts';
 import { formatPlacementKey } from './plan/cluster-model.ts';
-import { diffPlacementDecisions } from './plan/decisions.ts';
 import { planReplication } from './plan/planner.ts';
 import { deferRemovals, listSelectedRemovals } from './plan/removals.ts';
 import type { PastRejection, Plan, PlanInput, PlanRequest } from './plan/types.ts';
-import type { ReplicationPolicy } from './policy/policy.ts';
-import type { ReplicationRunContext, ReplicationRuntime } from './runtime.ts';
+import { partitionPlannedRemovals } from './removals.ts';
+import type { ReplicationRuntime } from './runtime.ts';
 
 export interface ScanOptions {
   engine: ReplicationRuntime;
@@ -40,6 +43,8 @@ export interface ScanOptions {
   policy?: ReplicationPolicy;
   /** The lease that guards database writes. Writes fail once the lease is lost. */
   lease?: Pick<Lease, 'guard'>;
+  /** Whether a run will execute the plan. Other plans must not change anything in Proxmox. */
+  isRun?: boolean;
   /** Limits concurrent scans. Defaults to the engine's limiter. */
   limiter?: Pick<Limiter, 'run'>;
   signal?: AbortSignal;
@@ -57,10 +62,21 @@ export interface ClusterPlan {
  * also checked against privileges and host resources.
  */
 export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
-  const { engine, cluster, request, signal } = options;
-  const policy = options.policy ?? (await readPolicy(engine, cluster.id));
-  if (request !== undefined) cluster.cache.guests.expire();
+  if (options.request !== undefined) options.cluster.cache.guests.expire();
   const first = await observe(options);
+  return planScan(options, first, async (observation) => {
+    announce(options, observation, await record(options, observation));
+  });
+}
+
+/** @param save - Records a scan. It is called for `first`, for a confirmed version of it, or for both. */
+async function planScan(
+  options: ScanOptions,
+  first: ClusterObservation,
+  save: (observation: ClusterObservation) => Promise<void>,
+): Promise<ClusterPlan> {
+  const { engine, cluster, request, signal, isRun = false } = options;
+  const policy = options.policy ?? (await readPolicy(engine, cluster.id));
   // Include rejected and large copies: only the facts read below show whether they are possible now.
   const draft = await computePlan(options, {
     observation: assumeSmallestSizes(first),
@@ -68,7 +84,8 @@ export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
     ignoreRejections: true,
   });
   if (isIdle(draft) && (request === undefined || draft.blocker !== undefined)) {
-    await record(options, first);
+    await save(first);
+    await engine.hooks.reconcileFamilies(isRun);
     const plan = await computePlan(options, { observation: first, policy, isRecorded: true });
     // Recording the scan may reveal new work, for example if a template has been a regular guest in the
     // meantime.
@@ -82,7 +99,8 @@ export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
   );
   const confirmed = await confirmObservation({ client, observation: first, cache, nodes, sources, signal });
   const observation = await proveObservation({ ...engine, client, signal }, confirmed);
-  await record(options, observation);
+  await save(observation);
+  await engine.hooks.reconcileFamilies(isRun);
   const checked = await readFacts(options, { observation, policy });
   return { observation, policy, plan: await computePlan(options, { ...checked, isRecorded: true }) };
 }
@@ -115,14 +133,76 @@ async function readFacts(options: ScanOptions, { observation, policy }: PlanSour
 }
 
 /** Scans a cluster and records the result, without planning. */
-export function scanOnce(
-  options: ScanOptions,
-): Promise<{ observation: ClusterObservation; summary: RecordSummary }> {
-  const { cluster } = options;
-  return withSpan({ name: 'scan', about: { cluster: cluster.id } }, async () => {
+export function scanOnce(options: ScanOptions): Promise<ScanResult> {
+  return scan(options, async () => undefined);
+}
+
+/** Scans a cluster, records the result and brings its stored blockers up to date, without starting any work. */
+export function scanAndRefresh(options: ScanOptions): Promise<ScanResult> {
+  return scan(options, (observation) => refreshBlockers(options, observation));
+}
+
+interface ScanResult {
+  observation: ClusterObservation;
+  summary: RecordSummary;
+}
+
+/** Listeners hear of the scan only after `refresh`, so that they never see new facts with old blockers. */
+function scan(options: ScanOptions, refresh: (observation: ClusterObservation) => Promise<void>) {
+  return withSpan({ name: 'scan', about: { cluster: options.cluster.id } }, async () => {
     const observation = await observe(options);
-    return { observation, summary: await record(options, observation) };
+    const summary = await record(options, observation);
+    if (summary.isRecorded && isReached(observation)) await refresh(observation);
+    announce(options, observation, summary);
+    return { observation, summary };
   });
+}
+
+/** The evaluations that a scan has found nothing to plan for, or has planned. */
+const planned = new WeakSet<ClusterEvaluation>();
+
+/**
+ * Plans a recorded scan if the cluster has a blocker, because only Proxmox shows whether that still applies, or if its
+ * state has changed and a copy or removal is outstanding. If a Proxmox request fails, the blockers stay as they are.
+ */
+async function refreshBlockers(options: ScanOptions, first: ClusterObservation): Promise<void> {
+  const { engine, cluster, lease, signal } = options;
+  const { id: clusterId, client } = cluster;
+  await engine.hooks.reconcileFamilies(false);
+  const evaluation = await readClusterEvaluation(engine, clusterId);
+  if (!evaluation || (planned.has(evaluation) && !evaluation.hasStoredBlockers)) return;
+  const isOutstanding =
+    evaluation.hasStoredBlockers ||
+    evaluation.originals.some(({ placements }) => placements.some(isAwaitingPlan)) ||
+    (await engine.store.prisma.pendingRemoval.count({ where: { clusterId } })) > 0;
+  try {
+    if (isOutstanding) {
+      const { plan, observation } = await planScan(options, first, async (confirmed) => {
+        if (confirmed !== first) await record(options, confirmed);
+      });
+      if (plan.blocker !== undefined && plan.blocker.code !== 'PAUSED') return;
+      const { keep } = await partitionPlannedRemovals({ client, signal }, plan.removals);
+      const copies = listPlanBlockers(plan).filter(({ kind }) => kind !== 'DEGRADED');
+      const found = [...copies, ...keep.map(toRemovalBlocker)];
+      await unlessScanSuperseded(
+        lease ? guardStore(engine.store, lease) : engine.store,
+        observation,
+        (store) =>
+          store.transaction((database) =>
+            savePlanBlockers(database, clusterId, found, ({ subject }) => subject !== 'link'),
+          ),
+      );
+    }
+    planned.add(evaluation);
+  } catch (error) {
+    if (!isProxmoxError(error)) throw error;
+    engine.logger.warn({ clusterId, code: error.code }, `Failed to plan after a scan: ${error.message}`);
+  }
+}
+
+function isAwaitingPlan({ lack, exclusion, nodeState }: NodePlacement): boolean {
+  const isOpen = lack?.status === 'MISSING' || lack?.status === 'OUTDATED' || lack?.status === 'FAILED';
+  return isOpen && !exclusion && nodeState === 'ONLINE';
 }
 
 function observe({ engine, cluster, limiter = engine.scanLimiter, signal }: ScanOptions) {
@@ -143,29 +223,45 @@ export async function observeAndProve(
   return proveObservation({ ...context, client, signal }, observation);
 }
 
-/** Records a scan and notifies listeners, unless a newer scan has already been recorded. */
+/** Records a scan and lets other features record theirs, unless a newer scan has already been recorded. */
 async function record(
   { engine, cluster, lease, signal }: ScanOptions,
   observation: ClusterObservation,
 ): Promise<RecordSummary> {
-  const { clock, events } = engine;
   const store = lease ? guardStore(engine.store, lease) : engine.store;
   const { host, name } = await readClusterKey(engine, cluster.id);
   const findFamily = await engine.hooks.loadFamilyLookup(cluster.id);
-  const summary = await recordObservation(store, observation, { host, name, now: clock.now(), findFamily });
-  if (!summary.isRecorded) return summary;
-  const { reachable, guestsHidden, failure, templates } = observation;
-  const clusterId = cluster.id;
-  const reached = reachable && !guestsHidden;
+  const summary = await recordObservation(store, observation, {
+    host,
+    name,
+    now: engine.clock.now(),
+    findFamily,
+  });
+  if (!summary.isRecorded || !isReached(observation)) return summary;
+  // With several servers, the policy that counts is that of the server which scans and plans the cluster.
+  await recordFilePolicies(store.prisma, [{ id: cluster.id, replication: engine.policies.get(cluster.id) }]);
+  await unlessScanSuperseded(store, observation, async (guardedStore) => {
+    for (const listener of engine.hooks.scanListeners)
+      await listener({ store: guardedStore, client: cluster.client, observation, signal });
+  });
+  return summary;
+}
+
+function announce(
+  { engine: { events } }: ScanOptions,
+  observation: ClusterObservation,
+  summary: RecordSummary,
+): void {
+  if (!summary.isRecorded) return;
+  const { clusterId, failure, templates } = observation;
   const { code: errorCode, message: errorMessage } = failure ?? {};
+  const reached = isReached(observation);
   events.emit('scan', { clusterId, reached, templates: templates.length, errorCode, errorMessage });
   if (summary.changes.length > 0) events.emit('template');
-  if (reached)
-    await unlessScanSuperseded(store, observation, async (guardedStore) => {
-      for (const listener of engine.hooks.scanListeners)
-        await listener({ store: guardedStore, client: cluster.client, observation, signal });
-    });
-  return summary;
+}
+
+function isReached({ reachable, guestsHidden }: ClusterObservation): boolean {
+  return reachable && !guestsHidden;
 }
 
 /** The planning inputs that do not come from the database. */
@@ -202,11 +298,11 @@ export async function readPlanInput(
 ): Promise<PlanInput> {
   const { prisma } = engine.store;
   const unfinished = { clusterId: cluster.id, phase: { notIn: [...finalPhases] } };
-  const [rows, running, rejections, unwanted, pendingRemovals, findFamily] = await Promise.all([
+  const [rows, running, rejections, versions, pendingRemovals, findFamily] = await Promise.all([
     readTemplateRows(prisma, await readClusterKey(engine, cluster.id)),
     prisma.replicationStep.findMany({ where: unfinished }),
     ignoreRejections ? [] : readRejections(prisma, cluster.id),
-    readUnwantedVersions(prisma, cluster.id),
+    readVersionFacts(engine, cluster.id),
     engine.hooks.listOriginalRemovals(cluster.id),
     engine.hooks.loadFamilyLookup(cluster.id),
   ]);
@@ -216,8 +312,7 @@ export async function readPlanInput(
     running,
     rejections,
     rejectedUpdates: await readRejectedUpdates(prisma, cluster.id),
-    ...unwanted,
-    aliases: await engine.hooks.readAliasDemands(cluster.id),
+    ...versions,
     pendingRemovals,
     findFamily,
     request,
@@ -262,62 +357,16 @@ async function readRejections(
   });
 }
 
-/** Returns the VMIDs of originals that are revoked, or whose version is retired and not referenced by any channel. */
-export async function readUnwantedVersions(
-  database: Pick<Database, 'template' | 'revokedBuild'>,
+/** Returns the planning inputs that depend on the versions and aliases of families. */
+export async function readVersionFacts(
+  context: Pick<ReplicationRuntime, 'store' | 'clock'>,
   clusterId: string,
 ) {
-  const read = (version?: Prisma.FamilyVersionWhereInput) =>
-    database.template.findMany({
-      where: { clusterId, isReplica: false, version },
-      select: { id: true, buildId: true, vmid: true },
-    });
-  const retired = await read({ retiredAt: { not: null }, channels: { none: {} } });
-  const revoked = (await read()).filter(await readRevocations(database));
+  const { originals = [], reservedNames } = (await readClusterEvaluation(context, clusterId)) ?? {};
   return {
-    retired: new Set(retired.map(({ vmid }) => vmid)),
-    revoked: new Set(revoked.map(({ vmid }) => vmid)),
+    retired: new Set(originals.flatMap(({ vmid, withdrawal }) => (withdrawal === 'RETIRED' ? vmid : []))),
+    revoked: new Set(originals.flatMap(({ vmid, isRevoked }) => (isRevoked ? vmid : []))),
+    aliases: new Map(originals.flatMap(({ vmid, demand }) => (demand ? [[vmid, demand] as const] : []))),
+    reservedNames,
   };
-}
-
-/**
- * Updates the placement decisions after a policy change, without starting any work. If a Proxmox request
- * fails, the next run updates the decisions instead.
- */
-export async function refreshPlan({
-  engine,
-  cluster,
-  lease,
-  journal,
-  signal,
-}: ReplicationRunContext): Promise<void> {
-  try {
-    const { plan } = await scanAndPlan({ engine, cluster, lease, signal });
-    await journal.transaction((database) => savePlanDecisions(database, plan));
-  } catch (error) {
-    if (!isProxmoxError(error)) throw error;
-    const { code, message } = error;
-    engine.logger.warn(
-      { clusterId: cluster.id, code },
-      `Failed to refresh the plan after a policy change: ${message}`,
-    );
-  }
-}
-
-/** Saves the reason why the plan does not create each missing replica. Writes only rows that changed. */
-export async function savePlanDecisions(
-  database: Pick<Database, 'placementDecision'>,
-  plan: Plan,
-): Promise<void> {
-  const { clusterId } = plan;
-  const stored = await database.placementDecision.findMany({ where: { clusterId } });
-  const { toInsert, toDelete } = diffPlacementDecisions(stored, plan);
-  for (const [sourceVmid, decisions] of Map.groupBy(toDelete, (decision) => decision.sourceVmid)) {
-    const nodes = decisions.map(({ node }) => node);
-    await database.placementDecision.deleteMany({ where: { clusterId, sourceVmid, node: { in: nodes } } });
-  }
-  for (const decisions of chunk(toInsert))
-    await database.placementDecision.createMany({
-      data: decisions.map((decision) => ({ ...decision, clusterId })),
-    });
 }

@@ -1,6 +1,5 @@
 import { toNewStep } from '../../guests/index.ts';
 import {
-  type ClusterScanned,
   cancelRun,
   getCluster,
   retryRun,
@@ -10,20 +9,21 @@ import {
   waitForRun,
   waitUntilSettled,
   withClusterLease,
+  type ClusterScanned,
   type ClusterScheduler,
   type Engine,
   type JobHandlers,
 } from '../../jobs/index.ts';
+import { getDefaultClusterLimit } from '../placements/index.ts';
 import { adoptTemplate, restoreTemplate } from './adoption.ts';
 import { isPausedOrQuiet, readPolicies, readPolicy } from './effective-policy.ts';
 import { previewPlan } from './plan-preview.ts';
 import { resetPolicy, setPaused, setPolicy } from './policy-changes.ts';
-import { getDefaultClusterLimit } from './policy/policy.ts';
 import { removeReplicas } from './removal-requests.ts';
 import { requestReplication } from './requests.ts';
 import { readRunWaits, type RunWait } from './run-waits.ts';
 import type { ReplicationRuntime } from './runtime.ts';
-import { refreshPlan, scanOnce } from './scan.ts';
+import { scanAndRefresh } from './scan.ts';
 import { readSchedule, runTimers } from './timers.ts';
 import type { Replicator } from './types.ts';
 
@@ -81,7 +81,8 @@ function createScheduler(engine: ReplicationRuntime, parts: ReplicatorParts): Cl
     },
     runTimers: async (cluster, signal) =>
       Math.min(await runTimers(engine, cluster, signal), await parts.runTimers(cluster.id)),
-    onPolicyChanged: (context) => refreshPlan({ ...context, engine }),
+    onPolicyChanged: async ({ cluster, lease, signal }) =>
+      void (await scanAndRefresh({ engine, cluster, lease, signal })),
   };
 }
 
@@ -130,7 +131,7 @@ function scanClusters(engine: ReplicationRuntime, clusterId?: string): Promise<C
   return Promise.all(
     clusters.map(async (cluster) => {
       cluster.cache.guests.expire();
-      const { observation } = await scanOnce({ engine, cluster });
+      const { observation } = await scanAndRefresh({ engine, cluster });
       return {
         clusterId: cluster.id,
         reached: observation.reachable && !observation.guestsHidden,

@@ -1,12 +1,17 @@
 import type { Cluster } from '../../../prisma/generated/sqlite/client.ts';
 import { clusterLeaseName, LeaseLostError, type EngineCluster } from '../../jobs/index.ts';
 import type { Limiter } from '../../lib/concurrency.ts';
+import {
+  findNextRunTime,
+  findNextScanTime,
+  findQuietEnd,
+  inQuietHours,
+  type ReplicationPolicy,
+} from '../placements/index.ts';
 import { readPolicies, readPolicy } from './effective-policy.ts';
-import type { ReplicationPolicy } from './policy/policy.ts';
-import { findNextRunTime, findNextScanTime, findQuietEnd, inQuietHours } from './policy/timing.ts';
 import { queueReplication } from './requests.ts';
 import type { ReplicationRuntime } from './runtime.ts';
-import { scanOnce } from './scan.ts';
+import { scanAndRefresh } from './scan.ts';
 import type { Schedule } from './types.ts';
 
 /**
@@ -58,7 +63,7 @@ async function scanIfAssigned(
     run: (read, aborted) => engine.scanLimiter.run(() => assertAssigned().then(read), aborted),
   };
   try {
-    await scanOnce({ engine, cluster, limiter, lease: { guard: assertAssigned }, signal });
+    await scanAndRefresh({ engine, cluster, limiter, lease: { guard: assertAssigned }, signal });
   } catch (error) {
     if (!(error instanceof LeaseLostError)) throw error;
   }

@@ -14,8 +14,8 @@ import type {
   StepRow,
 } from '../../jobs/index.ts';
 import type { Reason } from '../../lib/reason.ts';
+import type { EffectivePolicy } from '../placements/index.ts';
 import type { DeferralCode, PlannedPlacementStatus, PlannedRemoval, PlanRequest } from './plan/types.ts';
-import type { EffectivePolicy } from './policy/policy.ts';
 import type { RunWait } from './run-waits.ts';
 
 /** A replication request. Without filters, it covers all templates and nodes that the policies select. */

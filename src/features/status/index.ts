@@ -7,7 +7,7 @@ export { createProblemService, requireProblem, type ProblemService } from './ack
 export { readSourceHealth, type SourceHealth } from './builds.ts';
 export { readClassFailures, type ClassFailure } from './class-failures.ts';
 export { readEditedRuleProblems } from './edited-link-rules.ts';
-export { countPlacements, type PlacementCount } from './placements.ts';
+export { parseScanFindings, type ScanFinding } from './scan-findings.ts';
 export { listProblems } from './summary.ts';
 export { createProblemTracker } from './tracker.ts';
 export { readRunHistory, readStorageUsage, type RunTotals, type StorageUsage } from './usage.ts';

@@ -1,115 +1,23 @@
 /** Problems that scans, runs and reconcilers have recorded. */
-import type { Cluster, Node, PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
+import type { Cluster, Node } from '../../../prisma/generated/sqlite/client.ts';
 import { findConfirmationError, formatLockRemedy, type LeftoverGuestRow } from '../../guests/index.ts';
-import { getBuildKey } from '../../inventory/revocations.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import { quoteShell } from '../../lib/shell.ts';
-import type { Database } from '../../store/database.ts';
-import { parseFamilyWarnings, parseVersionBuilds } from '../families/index.ts';
-import { parsePlanFindings, type PlanFinding } from '../replication/index.ts';
-import { blocksTransfer, createRemedy, createRunRemedy, identifyCause, listGrantCommands } from './causes.ts';
+import { parseFamilyWarnings } from '../families/index.ts';
+import { readEvaluation } from '../placements/index.ts';
+import { createRemedy, createRunRemedy, identifyCause, listGrantCommands } from './causes.ts';
 import { readClassFailures } from './class-failures.ts';
-import { readPlacementProblems } from './placements.ts';
+import { listCopyProblems } from './placements.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
 
-/** The link blockers that a scan can disprove. `NO_ENDPOINT` is not one, because scans do not use the link's token. */
-const outageCodes = new Set(['CLUSTER_UNREACHABLE', 'NO_QUORUM', 'NO_GUESTS_VISIBLE', 'TARGET_NOT_LISTED']);
-
-/** Reports unavailable clusters and nodes, and the findings of each cluster's last run, including its links. */
-export const readClusterProblems: ProblemSource = async ({ prisma, scope }, clusterIds) => {
-  const clusters = await prisma.cluster.findMany({ where: { configured: true }, include: { nodes: true } });
-  const findings = clusters.flatMap(({ id, planFindings }) =>
-    parsePlanFindings(planFindings)
-      .filter(({ linkTo }) => linkTo === undefined || (scope?.clusters?.includes(linkTo) ?? true))
-      // The target cluster reports an edited link copy itself, for as long as it is edited.
-      .filter(({ code }) => code !== 'COPY_MODIFIED')
-      .map((finding) => ({ id, linkTo: finding.linkTo, problem: describeFinding(id, finding) })),
-  );
-  const over = new Set<Problem>();
-  // A later scan of a link's target can find that its outage is over before the next run does.
-  for (const { id, linkTo, problem } of findings) {
-    const { status, quorate, lastScanAt, nodes } = clusters.find((cluster) => cluster.id === linkTo) ?? {};
-    if (!outageCodes.has(problem.code) || status !== 'ONLINE' || quorate === false || !lastScanAt) continue;
-    // A cluster is online even if the guests of one of its nodes cannot be read.
-    if (problem.code === 'TARGET_NOT_LISTED' && nodes?.some((node) => node.lastErrorCode !== null)) continue;
-    const where = { clusterId: id, kind: 'REPLICATION', finishedAt: { gte: lastScanAt } } as const;
-    if ((await prisma.replicationRun.count({ where })) === 0) over.add(problem);
-  }
-  const problems = findings.flatMap(({ id, linkTo, problem }) => {
-    if (!clusterIds.includes(id) || over.has(problem)) return [];
-    const found = linkTo && findings.find((other) => blocksTransfer(other.problem, problem, linkTo));
-    if (!found) return problem;
-    return problem.severity === 'ERROR' ? { ...found.problem, severity: problem.severity } : found.problem;
+/** Reports unavailable clusters and nodes. */
+export const readClusterProblems: ProblemSource = async ({ prisma }, clusterIds) => {
+  const clusters = await prisma.cluster.findMany({
+    where: { id: { in: clusterIds } },
+    include: { nodes: true },
   });
-  const unavailable = clusters.filter(({ id }) => clusterIds.includes(id)).flatMap(describeAvailability);
-  return omitObsolete(prisma, [...unavailable, ...problems]);
+  return clusters.flatMap(describeAvailability);
 };
-
-/** Omits the records of the last plan whose template or its namesake is gone, or whose version is back in use. */
-async function omitObsolete<
-  Item extends Pick<Problem, 'clusterId' | 'vmid'> & { cause?: unknown; code?: string },
->(prisma: Database, items: Item[]): Promise<Item[]> {
-  if (items.every(({ vmid }) => vmid === null)) return items;
-  const rows = await prisma.template.findMany({
-    where: { state: { not: 'MISSING' } },
-    select: {
-      clusterId: true,
-      vmid: true,
-      name: true,
-      isReplica: true,
-      sourceVmid: true,
-      version: { select: { retiredAt: true, revokedFrom: true } },
-    },
-  });
-  const templates = new Map(rows.map((row) => [`${row.clusterId} ${row.vmid}`, row]));
-  return items.filter(({ clusterId, vmid, cause, code }) => {
-    const row = templates.get(`${clusterId} ${vmid}`);
-    if (!row) return vmid === null;
-    if (code === 'SAME_NAME')
-      return rows.some((other) => other !== row && other.clusterId === clusterId && other.name === row.name);
-    const { version } = (row.isReplica ? templates.get(`${clusterId} ${row.sourceVmid}`) : row) ?? {};
-    return !(
-      String(cause).startsWith('RETIRED') &&
-      version?.retiredAt === null &&
-      version.revokedFrom === null
-    );
-  });
-}
-
-const findingTitles = {
-  plan: { BLOCKED: 'Removal blocked', FAILED: 'Plan failed', DEGRADED: 'Plan warning', PENDING: 'Pending' },
-  link: {
-    BLOCKED: 'Transfer blocked',
-    FAILED: 'Transfer failed',
-    DEGRADED: 'Transfer warning',
-    PENDING: 'Transfer pending',
-  },
-};
-
-function describeFinding(clusterId: string, { linkTo, ...finding }: PlanFinding): Problem {
-  if (finding.subject !== undefined) {
-    const remedy = { commands: finding.commands ?? [] };
-    return createProblem({ ...finding, clusterId }, { ...finding, subject: finding.subject, remedy });
-  }
-  const subject = linkTo === undefined ? 'plan' : 'link';
-  const { title, discriminator } = identifyCause(finding.code, finding, findingTitles[subject][finding.kind]);
-  const command =
-    linkTo === undefined
-      ? `template-hub replicate plan --cluster ${clusterId}`
-      : `template-hub link plan --from ${clusterId} --to ${linkTo}`;
-  const needsCheck = linkTo !== undefined && ['PRIVILEGE_MISSING', 'NO_ENDPOINT'].includes(finding.code);
-  const check = needsCheck ? [`template-hub link check --from ${clusterId} --to ${linkTo}`] : [];
-  return createProblem(
-    { ...finding, clusterId },
-    {
-      ...finding,
-      subject,
-      title,
-      discriminator: [linkTo, discriminator].filter(Boolean).join('/') || null,
-      remedy: { commands: [...check, command] },
-    },
-  );
-}
 
 function describeAvailability(cluster: Cluster & { nodes: Node[] }): Problem[] {
   const { id: clusterId, status, lastErrorCode, lastErrorMessage } = cluster;
@@ -196,29 +104,11 @@ export const readFamilyProblems: ProblemSource = async ({ prisma, scope }) => {
 /** Reasons for deferring a removal that are part of routine retention. */
 const routineDeferrals: ReadonlySet<string> = new Set(['IN_GRACE_PERIOD', 'HAS_REPLICAS', 'BEING_COPIED']);
 
-/** Drops the channels that have moved since the plan from the reason, and the removal if no channel is left. */
-async function updateStillWanted(prisma: Database, removal: PendingRemoval): Promise<PendingRemoval[]> {
-  const { clusterId, vmid, reasonCode, reason } = removal;
-  if (reasonCode !== 'STILL_WANTED') return [removal];
-  const row = await prisma.template.findFirst({ where: { clusterId, vmid, state: { not: 'MISSING' } } });
-  const channels = await prisma.familyChannel.findMany({ include: { family: true, version: true } });
-  const left = channels
-    .filter(({ version }) => {
-      if (!row || !version) return false;
-      return version.id === row.versionId || parseVersionBuilds(version).accepted.includes(getBuildKey(row));
-    })
-    .map(({ family, name }) => `${family.name}@${name}`)
-    .filter((channel) => reason?.includes(channel));
-  return left.length === 0 ? [] : [{ ...removal, reason: `its build is in use by ${left.join(', ')}` }];
-}
-
 /** Reports the automatic removals that the last plan deferred. */
 export const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds) => {
   const removals = await prisma.pendingRemoval.findMany({ where: { clusterId: { in: clusterIds } } });
   const waiting = Map.groupBy(removals, ({ clusterId, needsApproval }) => needsApproval && clusterId);
-  const updated = await Promise.all(removals.map((removal) => updateStillWanted(prisma, removal)));
-  const current = await omitObsolete(prisma, updated.flat());
-  return current.flatMap(({ reasonCode: code, reason, needsApproval, ...guest }) => {
+  return removals.flatMap(({ reasonCode: code, reason, needsApproval, ...guest }) => {
     if (code === null) return [];
     const { clusterId, vmid } = guest;
     const message = `${formatGuest(guest)} has not been removed yet: ${reason ?? code}`;
@@ -342,12 +232,15 @@ export const readClassProblems: ProblemSource = async ({ prisma }, clusterIds) =
 export const readLeftoverGuests: ProblemSource = async (store, clusterIds, clock) => {
   const guests = await store.prisma.leftoverGuest.findMany({ where: { clusterId: { in: clusterIds } } });
   const hasLock = guests.some(({ reasonCode }) => reasonCode === 'STALE_LOCK');
-  const copies = hasLock ? await readPlacementProblems(store, clusterIds, clock) : [];
-  const locks = copies.filter(({ code }) => code === 'STALE_LOCK');
+  const copies = hasLock ? (await readEvaluation({ store, clock })).clusters.flatMap(listCopyProblems) : [];
   return guests.flatMap((guest) => {
     const { clusterId, vmid, name, node, state, reason, reasonCode } = guest;
     // The problem of a failed copy already has the advice for its lock.
-    if (locks.some((lock) => lock.clusterId === clusterId && lock.message.includes(`Guest ${vmid} on `)))
+    if (
+      copies.some(
+        (copy) => copy.clusterId === clusterId && copy.cause?.type === 'lock' && copy.cause.vmid === vmid,
+      )
+    )
       return [];
     const label = `${vmid} ${name} on ${node}${describeOwner(guest)}`;
     const common = {

@@ -3,6 +3,8 @@ import type { Clock } from '../../lib/clock.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import type { Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
+import { readEvaluation, type ClusterEvaluation } from '../placements/index.ts';
+import { listAliasProblems, listNamesakeProblems } from './aliases.ts';
 import { readBuildLeftovers, readSourceProblems } from './builds.ts';
 import { attributeToCauses, groupProblems } from './causes.ts';
 import { addChannelProblems } from './channels.ts';
@@ -17,24 +19,33 @@ import {
   readPendingRemovals,
   readTagFailures,
 } from './operations.ts';
-import { readPlacementProblems } from './placements.ts';
+import { listCopyProblems, listLinkProblems, listPlanProblems } from './placements.ts';
 import type { ProblemSource } from './problem.ts';
+import { readScanFindings } from './scan-findings.ts';
 import {
+  listDuplicates,
   readDivergedOriginals,
-  readDuplicates,
   readIntegrityProblems,
   readLostOriginals,
 } from './templates.ts';
 import { isAcknowledged, severityRanks } from './transitions.ts';
 import { readVolumeProblems } from './volumes.ts';
 
+/** Pure functions of one cluster's evaluation. */
+const rules: readonly ((cluster: ClusterEvaluation) => Problem[])[] = [
+  listCopyProblems,
+  listPlanProblems,
+  listDuplicates,
+  listAliasProblems,
+  listNamesakeProblems,
+];
+
+/** Problems that are read from other records. */
 const sources: readonly ProblemSource[] = [
   readClusterProblems,
   readExpiryProblems,
   readEditedRuleProblems,
-  readPlacementProblems,
   readIntegrityProblems,
-  readDuplicates,
   readLostOriginals,
   readDivergedOriginals,
   readFamilyProblems,
@@ -58,14 +69,31 @@ export async function listProblems(
   clock: Pick<Clock, 'now'>,
   clusterId?: string,
 ): Promise<Problem[]> {
-  const clusters = await store.prisma.cluster.findMany({
-    where: { id: clusterId, configured: true },
-    select: { id: true },
-  });
-  if (clusters.length === 0) return [];
-  const clusterIds = clusters.map(({ id }) => id);
-  const problems = await Promise.all(sources.map((read) => read(store, clusterIds, clock)));
-  const all = await addChannelProblems(store, { clusterIds, now: clock.now() }, problems.flat());
+  const { prisma, scope } = store;
+  const configured = (
+    await prisma.cluster.findMany({ where: { configured: true }, select: { id: true } })
+  ).map(({ id }) => id);
+  const clusterIds = configured.filter((id) => id === (clusterId ?? id));
+  if (clusterIds.length === 0) return [];
+  const [evaluation, findings, moves, ...recorded] = await Promise.all([
+    readEvaluation({ store, clock }),
+    readScanFindings(store, configured, clock),
+    prisma.channelMove.findMany({
+      select: { familyId: true, channel: true, toVersion: true },
+      orderBy: { id: 'asc' },
+    }),
+    ...sources.map((read) => read(store, clusterIds, clock)),
+  ]);
+  const all = addChannelProblems({ evaluation, clusterIds, moves, isRestricted: Boolean(scope?.clusters) }, [
+    ...findings.filter((finding) => clusterIds.includes(finding.clusterId ?? '')),
+    ...evaluation.clusters
+      .filter(({ id }) => clusterIds.includes(id))
+      .flatMap((cluster) => [
+        ...rules.flatMap((list) => list(cluster)),
+        ...listLinkProblems(cluster, evaluation, findings),
+      ]),
+    ...recorded.flat(),
+  ]);
   const records = new Map((await store.prisma.problemRecord.findMany()).map((row) => [row.key, row]));
   return groupProblems(attributeToCauses(all).sort(compareProblems)).map((problem) =>
     addState(problem, records.get(problem.key), clock.now()),

@@ -1,8 +1,8 @@
 /** Detects problems with existing templates. */
 import { stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
-import { createProblem, type Remedy } from '../../lib/problem.ts';
-import { readAliasDemands } from '../families/index.ts';
+import { createProblem, type Problem, type Remedy } from '../../lib/problem.ts';
+import { readEvaluation, type ClusterEvaluation } from '../placements/index.ts';
 import { createRemedy, createRunRemedy } from './causes.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
 
@@ -98,42 +98,26 @@ function adoptAsOriginal({ clusterId, vmid }: Pick<TemplateRow, 'clusterId' | 'v
 }
 
 /** Reports each node that has more current replicas of one original than its aliases need. */
-export const readDuplicates: ProblemSource = async ({ prisma }, clusterIds) => {
-  let groups = await prisma.template.groupBy({
-    by: ['clusterId', 'node', 'sourceVmid'],
-    where: {
-      clusterId: { in: clusterIds },
-      state: 'PRESENT',
-      integrity: 'VERIFIED',
-      isReplica: true,
-      isClassTemplate: false,
-    },
-    having: { sourceVmid: { _count: { gt: 1 } } },
-    _count: { vmid: true },
-    _max: { vmid: true },
-  });
-  for (const id of new Set(groups.flatMap(({ clusterId }) => clusterId ?? [])))
-    for (const [vmid, { count }] of await readAliasDemands(prisma, id))
-      groups = groups.filter(
-        (row) => row.clusterId !== id || row.sourceVmid !== vmid || row._count.vmid > count,
-      );
-  return groups.map(({ clusterId, node, sourceVmid, _count: { vmid: count }, _max: { vmid } }) =>
-    createProblem(
-      { clusterId, node, vmid },
-      {
-        kind: 'DUPLICATED',
-        code: 'DUPLICATE_REPLICA',
-        subject,
-        message: `Node ${node} has ${count} replicas of template ${sourceVmid}, so replica ${vmid} is not needed`,
-        remedy: createRemedy(`template-hub replicate remove ${vmid} --cluster ${clusterId}`, {
-          label: 'Remove replica',
-          mutation: 'removeReplicas',
-          input: { clusterId, vmids: [vmid] },
-        }),
-      },
+export function listDuplicates({ id: clusterId, duplicates }: ClusterEvaluation): Problem[] {
+  return duplicates.flatMap((replicas) =>
+    replicas.slice(-1).map(({ node, sourceVmid, vmid }) =>
+      createProblem(
+        { clusterId, node, vmid },
+        {
+          kind: 'DUPLICATED',
+          code: 'DUPLICATE_REPLICA',
+          subject,
+          message: `Node ${node} has ${replicas.length} replicas of template ${sourceVmid}, so replica ${vmid} is not needed`,
+          remedy: createRemedy(`template-hub replicate remove ${vmid} --cluster ${clusterId}`, {
+            label: 'Remove replica',
+            mutation: 'removeReplicas',
+            input: { clusterId, vmids: [vmid] },
+          }),
+        },
+      ),
     ),
   );
-};
+}
 
 /** Reports each build that has replicas but no original. This is an error if a channel points to the build. */
 export const readLostOriginals: ProblemSource = async ({ prisma }, clusterIds) => {
@@ -190,20 +174,20 @@ export const readLostOriginals: ProblemSource = async ({ prisma }, clusterIds) =
 };
 
 /** Reports originals that `sameName: merge` treats as one template although they differ. */
-export const readDivergedOriginals: ProblemSource = async ({ prisma }, clusterIds) => {
-  const decisions = await prisma.placementDecision.groupBy({
-    by: ['clusterId', 'sourceVmid'],
-    where: { clusterId: { in: clusterIds }, reasonCode: 'SAME_NAME' },
-  });
-  if (decisions.length === 0) return [];
-  const merged = new Set(decisions.map(({ clusterId, sourceVmid }) => `${clusterId} ${sourceVmid}`));
-  const originals = await prisma.template.findMany({
+export const readDivergedOriginals: ProblemSource = async (store, clusterIds, clock) => {
+  const { clusters } = await readEvaluation({ store, clock });
+  const ids = clusters.flatMap(({ originals }) =>
+    originals.flatMap(({ id, isMerged }) => (isMerged ? id : [])),
+  );
+  if (ids.length === 0) return [];
+  const originals = await store.prisma.template.findMany({
     where: { clusterId: { in: clusterIds }, isReplica: false, state: 'PRESENT' },
     include: { changes: { where: { kind: 'REBUILT' }, select: { id: true } } },
     orderBy: { vmid: 'asc' },
   });
+  const merged = new Set(ids);
   const groups = Map.groupBy(
-    originals.filter(({ clusterId, vmid }) => merged.has(`${clusterId} ${vmid}`)),
+    originals.filter(({ id }) => merged.has(id)),
     ({ clusterId, kind, name }) => `${clusterId} ${kind} ${name}`,
   );
   return [...groups.values()].flatMap((group) => {

@@ -9,7 +9,7 @@ import { z } from 'zod';
 import { AccessError } from '../../access/errors.ts';
 import { ClassError, RosterError } from '../../features/classes/index.ts';
 import { FamilyError } from '../../features/families/index.ts';
-import { InvalidPolicyError } from '../../features/replication/index.ts';
+import { InvalidPolicyError } from '../../features/placements/index.ts';
 import { JobError } from '../../jobs/index.ts';
 import { HubError } from '../../lib/hub-error.ts';
 import { IdempotencyKeyError } from '../../store/idempotency.ts';

@@ -7,7 +7,7 @@ import { getGuestConfig, type GuestConfig } from '../../proxmox/endpoints/guest-
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import { parseHostRequirements } from '../../proxmox/guests/host-requirements.ts';
-import { readRegularName } from '../assigned-name.ts';
+import { readNameNote, readRegularName } from '../assigned-name.ts';
 import {
   fingerprintGeneration,
   fingerprintIdentity,
@@ -117,7 +117,7 @@ export function toTemplateDetails(
     equivalentGenerations: listEquivalentGenerations(kind, config),
     identity: fingerprintIdentity(config.options),
     description: config.description ?? '',
-    assignedName: readRegularName(vmid, config) === config.name ? undefined : config.name,
+    assignedName: readNameNote(vmid, config) === undefined ? undefined : config.name,
     marker: parseMarker(config.description, vmid),
     disks: config.disks,
     settings: readSettings(config.options),

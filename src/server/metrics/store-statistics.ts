@@ -1,4 +1,5 @@
-import { countPlacements, listProblems } from '../../features/status/index.ts';
+import { countPlacements, readEvaluation } from '../../features/placements/index.ts';
+import { listProblems } from '../../features/status/index.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { Store } from '../../store/store.ts';
 
@@ -92,7 +93,7 @@ export function createStatusCounter({ store, clock }: { store: Store; clock: Pic
 }
 
 async function countStatus(store: Store, clock: Pick<Clock, 'now'>): Promise<StatusCounts> {
-  const placements = await countPlacements(store.prisma);
+  const placements = (await readEvaluation({ store, clock })).clusters.flatMap(countPlacements);
   const problems = (await listProblems(store, clock))
     .filter(({ acknowledged }) => !acknowledged)
     .map(({ clusterId, kind, severity }) => ({

@@ -1,10 +1,6 @@
 import { expect, it } from 'vitest';
-import {
-  expandAlias,
-  familySchema,
-  formatFamily,
-  parseStoredFamily,
-} from '../../../src/features/families/spec.ts';
+import { familySchema, formatFamily, parseStoredFamily } from '../../../src/features/families/spec.ts';
+import { expandAlias } from '../../../src/features/placements/index.ts';
 
 const version = { pattern: 'ubuntu-(?<version>.+)' };
 

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { replicationPolicySchema } from '../../../src/features/replication/policy/policy.ts';
+import { replicationPolicySchema } from '../../../src/features/placements/policy/policy.ts';
 import {
   findQuietEnd,
   findQuietStart,
   inQuietHours,
-} from '../../../src/features/replication/policy/timing.ts';
+} from '../../../src/features/placements/policy/timing.ts';
 import { findRunWait, type RunWaitFacts } from '../../../src/features/replication/run-waits.ts';
 import { buildRun, buildStep } from './support/rows.ts';
 

@@ -4,8 +4,9 @@ import { Integrity, TemplateState } from '../../../prisma/generated/sqlite/enums
 import { lookUpTemplate } from '../../../src/features/families/lookup.ts';
 import { reconcileFamilies } from '../../../src/features/families/reconciler.ts';
 import { createFamilyService, type FamilyService } from '../../../src/features/families/service.ts';
+import { countPlacements } from '../../../src/features/placements/index.ts';
 import { readPlacements } from '../../../src/features/replication/index.ts';
-import { countPlacements, listProblems } from '../../../src/features/status/index.ts';
+import { listProblems } from '../../../src/features/status/index.ts';
 import { findTemplatesByName } from '../../../src/inventory/template-lookup.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';

@@ -13,7 +13,7 @@ import {
   withDuplicateClusterGuard,
   type CheckResult,
 } from '../../../features/doctor/index.ts';
-import { replicationPolicySchema } from '../../../features/replication/index.ts';
+import { replicationPolicySchema } from '../../../features/placements/index.ts';
 import { formatToken, parseToken, type TokenId } from '../../../lib/account.ts';
 import { abortable } from '../../../lib/concurrency.ts';
 import { formatEndpoint, listEndpointAliases, type NodeEndpoint } from '../../../lib/endpoint.ts';

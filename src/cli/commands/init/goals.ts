@@ -7,7 +7,7 @@ import {
   reportOn,
   type CheckResult,
 } from '../../../features/doctor/index.ts';
-import { validatePolicy } from '../../../features/replication/index.ts';
+import { validatePolicy } from '../../../features/placements/index.ts';
 import { parseToken } from '../../../lib/account.ts';
 import { quoteShell, wrapShell } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';

@@ -11,7 +11,7 @@ import {
   type FamilySpec,
   type ImagePresetName,
 } from '../../../features/families/index.ts';
-import { sanitizeGuestName, type ReplicationPolicy } from '../../../features/replication/index.ts';
+import { sanitizeGuestName, type ReplicationPolicy } from '../../../features/placements/index.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../../inventory/observation.ts';
 import { abortable } from '../../../lib/concurrency.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';

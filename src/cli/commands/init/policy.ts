@@ -1,6 +1,7 @@
 /** The second part of the setup: what to replicate, and the resulting plan. */
 import { z } from 'zod';
-import { buildClusterModel, type Plan, type ReplicationPolicy } from '../../../features/replication/index.ts';
+import type { ReplicationPolicy } from '../../../features/placements/index.ts';
+import { buildClusterModel, type Plan } from '../../../features/replication/index.ts';
 import { getStorageKey } from '../../../guests/index.ts';
 import type { ClusterObservation, ObservedTemplate } from '../../../inventory/observation.ts';
 import { listClaims } from '../../../inventory/proof/claims.ts';

@@ -9,11 +9,8 @@ import { loadDatabaseUrl } from '../../../config/loader.ts';
 import { clusterSecretVariables } from '../../../config/secret-sources.ts';
 import { planInitialRun, scanForDoctor, withDiagnosticClient } from '../../../features/doctor/index.ts';
 import { familySchema, type FamilySpec } from '../../../features/families/index.ts';
-import {
-  listOverrideWarnings,
-  validatePolicy,
-  type ReplicationPolicy,
-} from '../../../features/replication/index.ts';
+import { validatePolicy, type ReplicationPolicy } from '../../../features/placements/index.ts';
+import { listOverrideWarnings } from '../../../features/replication/index.ts';
 import { readDefaultRange } from '../../../guests/index.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { previewProof, type StoreReader } from '../../../inventory/proof/verification.ts';

@@ -6,7 +6,7 @@ import {
   replicationPolicySchema,
   validatePolicy,
   type ReplicationPolicy,
-} from '../../../features/replication/index.ts';
+} from '../../../features/placements/index.ts';
 import { dropAllNulls } from '../../../lib/validation.ts';
 import type { ApiClient } from '../../api/client.ts';
 import { graphql, type ResultOf } from '../../api/graphql.ts';

@@ -1,7 +1,7 @@
 /** Decides whether a discovered image must be built, and what its version is called. */
 import type { ImageBuild } from '../../../../prisma/generated/sqlite/client.ts';
 import { compareVersions, sortBuilds } from '../../families/index.ts';
-import { sanitizeGuestName } from '../../replication/index.ts';
+import { sanitizeGuestName } from '../../placements/index.ts';
 import { findDowngrade, type ImageRelease } from '../discovery/release.ts';
 
 /** An earlier build of the family. */

@@ -19,7 +19,7 @@ import { parseHostRequirements } from '../../../proxmox/guests/host-requirements
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import { reportOn, type PrivilegeRequirement } from '../../doctor/index.ts';
 import { needsCustomization, type ImageSource } from '../../families/index.ts';
-import { findNodeExclusion, type ReplicationPolicy } from '../../replication/index.ts';
+import { findNodeExclusion, type ReplicationPolicy } from '../../placements/index.ts';
 import { createRecipe } from './recipe.ts';
 
 const report = reportOn('builds');

@@ -5,7 +5,8 @@ import { quoteShell } from '../../../lib/shell.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import { classPrivileges, requiredTo } from '../../../proxmox/privileges.ts';
 import { holdsDisks } from '../../../proxmox/storage-types.ts';
-import { findNodeExclusion, type PlanFinding, type ReplicationPolicy } from '../../replication/index.ts';
+import { findNodeExclusion, type ReplicationPolicy } from '../../placements/index.ts';
+import type { ScanFinding } from '../../status/index.ts';
 import type { PrivilegeRequirement } from './privilege-requirements.ts';
 
 /** Percentages of a storage's capacity: the warning zone, the least that a thin pool needs, and the hysteresis. */
@@ -20,8 +21,8 @@ const margins = { warning: 5, thinPool: 5, recovery: 2 };
 export function findLowStorages(
   { storages, templates }: Pick<ClusterObservation, 'storages' | 'templates'>,
   policy: ReplicationPolicy,
-  earlier: readonly PlanFinding[],
-): PlanFinding[] {
+  earlier: readonly ScanFinding[],
+): ScanFinding[] {
   const disks = templates.flatMap(({ details }) => details?.disks.filter(({ cdrom }) => !cdrom) ?? []);
   const used = new Set([...disks.map(({ storage }) => storage), ...Object.values(policy.storage)]);
   const relevant = storages.filter(

@@ -6,14 +6,8 @@ import { observeCluster } from '../../../inventory/scan/scanner.ts';
 import { readSizes } from '../../../inventory/storage-sizes.ts';
 import type { VmidRange } from '../../../lib/vmid.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
-import {
-  formatReplicaName,
-  planReplication,
-  sanitizeGuestName,
-  type Plan,
-  type PlannedPlacement,
-  type ReplicationPolicy,
-} from '../../replication/index.ts';
+import { formatReplicaName, sanitizeGuestName, type ReplicationPolicy } from '../../placements/index.ts';
+import { planReplication, type Plan, type PlannedPlacement } from '../../replication/index.ts';
 import { reportOn, type CheckResult } from '../results.ts';
 
 const separatelyCheckedCodes: ReadonlySet<ReasonCode> = new Set<ReasonCode>([

@@ -1,6 +1,6 @@
 import { findEarliest, getBuildKey, type RevocationTimes } from '../../../inventory/revocations.ts';
 import { compareStrings } from '../../../lib/compare.ts';
-import type { Coverage } from '../coverage.ts';
+import { computeReadiness, listGaps, type Evaluation, type Readiness } from '../../placements/index.ts';
 import type { StoredFamily, StoredOriginal } from '../repository.ts';
 import { validateVersionPattern, type FamilySpec } from '../spec.ts';
 import { describeOriginal, type VersionDecision } from './builds.ts';
@@ -25,6 +25,43 @@ export interface DesiredFamily {
   /** The version that `latest` points to. */
   readonly latest: string | undefined;
   readonly warnings: readonly FamilyWarning[];
+}
+
+/** What the evaluation says about the templates of families. */
+export interface Coverage {
+  /** Decides the readiness of the version that consists of the originals with these template IDs. */
+  readonly findReadiness: (templateIds: readonly number[]) => Readiness;
+  /** IDs of the link copies whose version no longer exists in the link's source cluster. */
+  readonly orphaned: ReadonlySet<number>;
+  /** IDs of the versions that a node serves under an alias, with no successor there. */
+  readonly served: ReadonlySet<number | null | undefined>;
+  /** IDs of the originals that `sameName: merge` treats as one template with others. */
+  readonly merged: ReadonlySet<number>;
+}
+
+export function computeCoverage(evaluation: Evaluation): Coverage {
+  const all = evaluation.clusters.flatMap(({ originals }) => originals);
+  const byId = new Map(all.map((original) => [original.id, original]));
+  const gaps = listGaps(evaluation, ({ isClassTemplate }) => !isClassTemplate);
+  const byTemplate = Map.groupBy(gaps, ({ templateId }) => templateId);
+  const aliases = evaluation.clusters.flatMap(({ aliasPlacements }) => aliasPlacements);
+  return {
+    findReadiness: (ids) =>
+      // An original that was recorded after the evaluation was made has not been checked yet.
+      ids.every((id) => byId.has(id))
+        ? computeReadiness(
+            ids.flatMap((id) => byId.get(id) ?? []),
+            ids.flatMap((id) => byTemplate.get(id) ?? []),
+          )
+        : 'UNKNOWN',
+    orphaned: new Set(gaps.flatMap(({ kind, templateId }) => (kind === 'ORPHANED' ? templateId : []))),
+    served: new Set(
+      aliases.flatMap(({ holder, isCurrent, hasSuccessor }) =>
+        holder && (isCurrent || !hasSuccessor) ? holder.versionId : [],
+      ),
+    ),
+    merged: new Set(all.flatMap(({ id, isMerged }) => (isMerged ? id : []))),
+  };
 }
 
 interface DesiredFamilyInput {
@@ -69,7 +106,10 @@ export function computeDesiredFamily(
     name === latestChannel ? [] : (findChannelVersion(family, name)?.name ?? []),
   );
   const pointedTo = new Set([...pinned, ...(latest === undefined ? [] : [latest])]);
-  const retired = findRetired({ family: spec, versions, pointedTo, now });
+  const served = versions.flatMap(({ id, name }) =>
+    id !== undefined && coverage.served.has(id) ? name : [],
+  );
+  const retired = findRetired({ family: spec, versions, pointedTo: new Set([...pointedTo, ...served]), now });
   const members = decisions.flatMap((decision) => decision.members);
   const claimed = new Set(decisions.map(({ version }) => version));
   return {
@@ -110,7 +150,8 @@ function listVersions(
     const decision = decided.get(name);
     const ids = decision?.members.map(({ original }) => original.id) ?? [];
     const before = stored.get(name);
-    const readySince = computeReadySince(ids, coverage, before?.readySince ?? null);
+    const readiness = coverage.findReadiness(ids);
+    const since = before?.readySince ?? (readiness === 'READY' ? new Date(now) : null);
     const builds = decision ? JSON.stringify(decision.builds) : (before?.builds ?? '{}');
     const keys = [
       ...(decision?.builds ?? parseVersionBuilds({ builds })).accepted,
@@ -124,23 +165,13 @@ function listVersions(
       builds,
       name,
       firstSeenAt: before?.firstSeenAt ?? new Date(now),
-      readySince: readySince === 'NOW' ? new Date(now) : readySince,
+      readySince: readiness === 'NOT_READY' ? null : since,
       retiredAt: before?.retiredAt ?? null,
       revokedFrom,
       isRevocationPending: times.some((time) => time?.getTime() !== revokedFrom?.getTime()),
       hasOriginal: ids.length > 0,
     };
   });
-}
-
-/** Returns when a version became fully replicated, or null if it is not fully replicated. */
-function computeReadySince(
-  ids: readonly number[],
-  { lacking, unknown }: Coverage,
-  before: Date | null,
-): Date | null | 'NOW' {
-  if (ids.length === 0 || ids.some((id) => lacking.has(id))) return null;
-  return before ?? (ids.some((id) => unknown.has(id)) ? null : 'NOW');
 }
 
 function describeInvalidPattern({ version: { from, pattern = '' } }: FamilySpec): string[] {

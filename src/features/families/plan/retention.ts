@@ -1,6 +1,6 @@
 import type { PendingOriginalRemoval } from '../../../../prisma/generated/sqlite/client.ts';
 import { isRevoked } from '../../../inventory/revocations.ts';
-import { digest } from '../../replication/index.ts';
+import { digest } from '../../../lib/digest.ts';
 import type { StoredFamily } from '../repository.ts';
 import type { FamilySpec } from '../spec.ts';
 import { latestChannel } from './channels.ts';
@@ -11,7 +11,7 @@ const dayMs = 24 * 60 * 60 * 1000;
 interface RetiredSearch {
   readonly family: Pick<FamilySpec, 'version' | 'keep'>;
   readonly versions: readonly VersionFacts[];
-  /** The versions that channels point to. */
+  /** The versions that channels point to, or that a node still serves under an alias. */
   readonly pointedTo: ReadonlySet<string>;
   /** The current time, in epoch milliseconds. */
   readonly now: number;

@@ -1,10 +1,10 @@
 import { isRevoked } from '../../../inventory/revocations.ts';
 import {
   channelTagPrefix,
-  normalizeTag,
   computeReplicaTags,
+  normalizeTag,
   type ReplicaTags,
-} from '../../replication/index.ts';
+} from '../../placements/index.ts';
 import type { VersionFacts } from './versions.ts';
 
 /** The Proxmox tags that Template Hub should set on a guest. */

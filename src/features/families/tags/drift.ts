@@ -9,13 +9,17 @@ import {
 import { finalPhases } from '../../../jobs/index.ts';
 import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../../store/database.ts';
-import { formatReplicaName, normalizeTag, type ReplicaTags } from '../../replication/index.ts';
-import { computeNames, toShown, type DesiredName, type NamedGuest } from '../plan/names.ts';
+import {
+  normalizeTag,
+  type ClusterEvaluation,
+  type DesiredName,
+  type ReplicaTags,
+} from '../../placements/index.ts';
 import {
   computeDesiredTags,
-  withdrawTags,
   isSameTags,
   mergeTags,
+  withdrawTags,
   type ChannelTags,
   type DesiredTags,
   type TagFacts,
@@ -24,10 +28,8 @@ import {
 
 /** A cluster whose template tags are managed. */
 export interface TaggedCluster {
-  readonly clusterId: string;
-  readonly policy: ReplicaTags | undefined;
-  readonly namePattern: string | undefined;
-  /** Returns the tags of a version's family, if the family has channel tags, aliases or revocations. */
+  readonly evaluation: ClusterEvaluation;
+  /** Returns the tags of a version's family, if the family has channel tags or revocations. */
   readonly findFamily: (versionId: number) => FamilyTags | undefined;
 }
 
@@ -54,82 +56,47 @@ export interface TagDrift {
   readonly unrecorded: readonly GuestTagPlan[];
   /** Templates whose name or tags must be updated. Revoked ones come first, then those that gain tags. */
   readonly drifted: readonly DriftedGuest[];
-  /** VMIDs of the templates that Template Hub may rename. */
-  readonly managed: ReadonlySet<number>;
+  readonly newUsedAliases: ClusterEvaluation['newUsedAliases'];
+  /** Whether a template is out of sync but must wait for a step, its node or a retry. */
+  readonly isWaiting: boolean;
 }
 
-type TagTables = Pick<
-  Database,
-  'template' | 'appliedTags' | 'replicationStep' | 'replicationRun' | 'imageBuild' | 'node' | 'revokedBuild'
->;
+type TagTables = Pick<Database, 'template' | 'appliedTags' | 'replicationStep' | 'node' | 'revokedBuild'>;
 
-/**
- * Returns the pending tag updates of a cluster, or undefined if there are none. `now` is in epoch
- * milliseconds.
- */
+/** Returns the pending tag updates of a cluster. `now` is in epoch milliseconds. */
 export async function findTagDrift(
   database: TagTables,
-  { clusterId, policy, namePattern, findFamily }: TaggedCluster,
+  { evaluation: { id: clusterId, policy, names, newUsedAliases }, findFamily }: TaggedCluster,
   now: number,
-): Promise<TagDrift | undefined> {
+): Promise<TagDrift> {
   const { gone, guests } = await readTagState(database, clusterId, findFamily);
-  const builds = await database.imageBuild.findMany({ where: { clusterId }, select: { buildId: true } });
-  const built = new Set(builds.flatMap(({ buildId }) => buildId ?? []));
-  const runs = await database.replicationRun.count({
-    where: { clusterId, kind: 'REPLICATION', status: 'RUNNING' },
-  });
-  const named = guests.map((guest) => toNamedGuest(guest, namePattern, built));
-  const names = computeNames(named, runs > 0);
-  const managed = new Set(named.filter(({ creator }) => creator !== 'other').map(({ vmid }) => vmid));
-  const foreign = new Set(named.filter(({ vmid }) => !managed.has(vmid)).map(({ name }) => name));
-  const desired = guests.flatMap((guest) => {
-    const name = names.get(guest.row.vmid);
-    return name ? planGuestTags(guest, policy, name, foreign) : [];
+  const desired = guests.map((guest) => {
+    const { id, name: regular, assignedName: assigned } = guest.row;
+    const name = names.get(id) ?? { regular, assigned, role: assigned === null ? 'regular' : 'kept' };
+    return planGuestTags(guest, policy.tags, name);
   });
   const unrecorded = desired.filter(
     (plan) => plan.tagCountChange === undefined && !isRecorded(plan) && !hasUnknownAlias(plan),
   );
   const others = desired.filter(({ tagCountChange }) => tagCountChange !== undefined);
   const drifted = others.length > 0 ? await selectActionable(database, clusterId, { others, now }) : [];
-  return gone.length + unrecorded.length + drifted.length > 0
-    ? { gone, unrecorded, drifted, managed }
-    : undefined;
+  return { gone, unrecorded, drifted, newUsedAliases, isWaiting: others.length > drifted.length };
 }
 
-/** @param built - The build IDs of the cloud images that Template Hub built in the cluster. */
-function toNamedGuest(
-  { row, original, note, release }: GuestTagState,
-  namePattern: string | undefined,
-  built: ReadonlySet<string>,
-): NamedGuest {
-  const isClass = row.isClassTemplate || row.classId !== null;
-  const isOwn = row.isReplica || row.sourceClusterId !== null || built.has(row.buildId ?? '');
-  const isLegacy = row.isReplica && row.sourceGeneration === null;
-  const source = original && isCopyOf(row, original) && row.state === 'PRESENT' ? original : undefined;
-  const isMember = source !== undefined || row.versionId !== null;
-  const ownCreator = isLegacy ? 'legacy' : 'hub';
-  return {
-    ...row,
-    creator: isOwn && !isClass ? ownCreator : 'other',
-    policyName: source && namePattern && formatReplicaName(namePattern, { ...source, node: row.node }),
-    isRevoked: release?.isRevoked === true && row.buildId === original?.buildId,
-    aliases: (isMember ? release?.aliases : undefined) ?? [],
-    isRecorded: note !== undefined,
-  };
+/** Returns whether anything can be updated now. */
+export function hasWork({ gone, unrecorded, drifted, newUsedAliases }: TagDrift): boolean {
+  return gone.length + unrecorded.length + drifted.length > 0 || newUsedAliases !== undefined;
 }
 
-/** @param foreign - The names of unmanaged templates. A clash with an alias counts as drift, so that it is reported. */
 function planGuestTags(
   guest: GuestTagState,
   policy: ReplicaTags | undefined,
   name: DesiredName,
-  foreign: ReadonlySet<string>,
 ): GuestTagPlan {
   const { tags, row } = guest;
   const desired = computeDesiredTags(guest, policy);
   const { facts, wanted } = name.role === 'withdrawn' ? withdrawTags(guest, desired) : desired;
-  const isContested = name.role === 'alias' && foreign.has(toShown(name));
-  const isNamed = name.regular === row.name && name.assigned === row.assignedName && !isContested;
+  const isNamed = name.regular === row.name && name.assigned === row.assignedName;
   const next = mergeTags({ ...facts, current: tags });
   const tagCountChange = isNamed && isSameTags(next, tags) ? undefined : next.length - tags.length;
   return { guest, facts, wanted, name, tagCountChange };
@@ -194,8 +161,6 @@ async function findBusyVmids(
 export interface FamilyTags extends ChannelTags {
   readonly family: string;
   readonly isRevoked?: boolean;
-  /** The aliases of the channels that point to the version that was looked up. */
-  readonly aliases?: readonly string[];
 }
 
 const columns = {

@@ -1,12 +1,12 @@
 import { isRevoked } from '../../../inventory/revocations.ts';
 import { createWakeSignal } from '../../../lib/concurrency.ts';
 import type { Store } from '../../../store/store.ts';
+import { readEvaluation, type ClusterEvaluation } from '../../placements/index.ts';
 import type { Replicator } from '../../replication/index.ts';
-import { findChannelVersion } from '../plan/channels.ts';
 import { computeChannelTags } from '../plan/tags.ts';
 import type { FamilyReconciler } from '../reconciler.ts';
 import { readFamilies } from '../repository.ts';
-import { findTagDrift, type FamilyTags, type TaggedCluster } from './drift.ts';
+import { findTagDrift, hasWork, type FamilyTags, type TaggedCluster } from './drift.ts';
 import { syncClusterTags, type TagSyncContext } from './sync.ts';
 
 /** Keeps the Proxmox names and tags of templates in sync with policies and family channels. */
@@ -44,6 +44,7 @@ export function createTagReconciler(options: TagReconcilerOptions): TagReconcile
   const stopping = new AbortController();
   const { signal } = stopping;
   const wakeSignal = createWakeSignal(options.clock);
+  const inSync = new WeakSet<ClusterEvaluation>();
   let isPending = false;
   let isStopping = false;
   let running: Promise<void> | undefined;
@@ -51,7 +52,7 @@ export function createTagReconciler(options: TagReconcilerOptions): TagReconcile
     while (isPending && !signal.aborted) {
       isPending = false;
       try {
-        if (await reconcileClusters({ ...options, signal })) continue;
+        if (await reconcileClusters({ ...options, signal, inSync })) continue;
         await wakeSignal.wait(leaseRetryMs, signal);
         isPending = !isStopping;
       } catch (error) {
@@ -90,6 +91,8 @@ export function createTagReconciler(options: TagReconcilerOptions): TagReconcile
 
 interface ReconcileContext extends TagReconcilerOptions {
   readonly signal: AbortSignal;
+  /** The evaluations whose names and tags Proxmox has. A cluster is skipped until its evaluation changes. */
+  readonly inSync: WeakSet<ClusterEvaluation>;
 }
 
 /** Reconciles the tags of all clusters. Returns false if another server holds any cluster's tag lease. */
@@ -97,7 +100,7 @@ async function reconcileClusters(options: ReconcileContext): Promise<boolean> {
   const { clients, logger, signal } = options;
   const reconcile = (cluster: TaggedCluster) =>
     reconcileCluster(options, cluster).catch((error: unknown) => {
-      if (!signal.aborted) logger.error({ err: error, clusterId: cluster.clusterId }, failureMessage);
+      if (!signal.aborted) logger.error({ err: error, clusterId: cluster.evaluation.id }, failureMessage);
       return true;
     });
   const done = await Promise.all((await readClusters(options, [...clients.keys()])).map(reconcile));
@@ -106,10 +109,14 @@ async function reconcileClusters(options: ReconcileContext): Promise<boolean> {
 
 /** Corrects the template tags of one cluster. Returns false if another server holds the lease. */
 async function reconcileCluster(options: ReconcileContext, cluster: TaggedCluster): Promise<boolean> {
-  const { store, clock, random, logger, replicator, signal } = options;
-  const { clusterId } = cluster;
+  const { store, clock, random, logger, replicator, signal, inSync } = options;
+  const clusterId = cluster.evaluation.id;
   const find = (candidate: TaggedCluster) => findTagDrift(store.prisma, candidate, clock.now());
-  if (!(await find(cluster))) return true;
+  const drift = await find(cluster);
+  if (!hasWork(drift)) {
+    if (!drift.isWaiting) inSync.add(cluster.evaluation);
+    return true;
+  }
   return replicator.withLease({ clusterId, purpose: 'tags', signal }, (leased) =>
     syncClusterTags({ ...leased, clock, random, logger }, async () => {
       const [reloaded] = await readClusters(options, [clusterId]);
@@ -118,23 +125,24 @@ async function reconcileCluster(options: ReconcileContext, cluster: TaggedCluste
   );
 }
 
-/** Returns the clusters to reconcile, which are those that are not paused. */
+/** Returns the clusters to reconcile, which are those that have changed and are not paused. */
 async function readClusters(
   options: ReconcileContext,
   clusterIds: readonly string[],
 ): Promise<TaggedCluster[]> {
-  const { store, replicator } = options;
+  const { store, replicator, inSync } = options;
+  const { clusters } = await readEvaluation(options);
+  const changed = clusters.filter((cluster) => clusterIds.includes(cluster.id) && !inSync.has(cluster));
+  if (changed.length === 0) return [];
   const findFamily = await readChannelTags(options);
-  const policies = await replicator.readPolicies(clusterIds);
+  const policies = await replicator.readPolicies(changed.map(({ id }) => id));
   const paused = await store.prisma.cluster.findMany({ where: { paused: true }, select: { id: true } });
-  return clusterIds.flatMap((clusterId): TaggedCluster[] => {
-    const { paused: isPaused = false, tags: policy, namePattern } = policies.get(clusterId)?.policy ?? {};
-    if (isPaused || paused.some(({ id }) => id === clusterId)) return [];
-    return [{ clusterId, policy, namePattern, findFamily }];
-  });
+  return changed
+    .filter(({ id }) => !policies.get(id)?.policy.paused && !paused.some((cluster) => cluster.id === id))
+    .map((evaluation) => ({ evaluation, findFamily }));
 }
 
-/** Returns a function that finds a version's tags and aliases. */
+/** Returns a function that finds a version's tags. */
 async function readChannelTags({
   store,
   clock,
@@ -160,12 +168,9 @@ async function readChannelTags({
     families.flatMap((family) => {
       const channels = family.spec.channels === 'tags' ? family.channels : [];
       const tags = { family: family.name, ...computeChannelTags({ ...family, channels }, clock.now()) };
-      return family.versions.map((version) => {
-        const aliases = Object.entries(family.spec.aliases).flatMap(([channel, alias]) =>
-          findChannelVersion(family, channel) === version ? alias : [],
-        );
-        return [version.id, { ...tags, aliases, isRevoked: isRevoked(version, clock.now()) }] as const;
-      });
+      return family.versions.map(
+        (version) => [version.id, { ...tags, isRevoked: isRevoked(version, clock.now()) }] as const,
+      );
     }),
   );
   return (versionId) => tagsByVersion.get(versionId);

@@ -1,6 +1,6 @@
 import type { AppliedTags } from '../../../../prisma/generated/sqlite/client.ts';
 import { findGuestConfig } from '../../../guests/index.ts';
-import { readRegularName, writeNameNote } from '../../../inventory/assigned-name.ts';
+import { readNameNote, writeNameNote } from '../../../inventory/assigned-name.ts';
 import { fingerprintGeneration } from '../../../inventory/lineage/generation.ts';
 import { fromRowKind } from '../../../inventory/template-rows.ts';
 import type { JobLogger } from '../../../jobs/index.ts';
@@ -9,13 +9,12 @@ import type { Clock, Random } from '../../../lib/clock.ts';
 import { describeError } from '../../../lib/hub-error.ts';
 import type { Reason } from '../../../lib/reason.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
-import { listClusterResources, type ClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
 import { updateGuestConfig, type GuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError, type ProxmoxErrorCode } from '../../../proxmox/errors.ts';
 import type { GuestAddress } from '../../../proxmox/guests/address.ts';
 import type { Database } from '../../../store/database.ts';
 import type { Store } from '../../../store/store.ts';
-import { toShown, type DesiredName } from '../plan/names.ts';
+import { recordUsedAliases, toShown, type DesiredName } from '../../placements/index.ts';
 import { isSameTags, mergeTags } from '../plan/tags.ts';
 import {
   hasUnknownAlias,
@@ -41,7 +40,8 @@ export async function syncClusterTags(
   const toKey = ({ guest, name }: GuestTagPlan) => `${guest.row.vmid} ${toShown(name)}`;
   // A template gives up its name only after its successor has it, which takes another pass.
   for (let work = await findWork(); work; work = await findWork()) {
-    const { gone, unrecorded, managed } = work;
+    const { gone, unrecorded, newUsedAliases } = work;
+    if (newUsedAliases) await recordUsedAliases(store, clusterId, newUsedAliases);
     if (gone.length > 0)
       await store.transaction(({ appliedTags }) =>
         appliedTags.deleteMany({ where: { clusterId, vmid: { in: [...gone] } } }),
@@ -50,40 +50,14 @@ export async function syncClusterTags(
       await store.transaction((database) => recordAppliedTags({ database, clusterId }, plan));
     const drifted = work.drifted.filter((plan) => !attempted.has(toKey(plan)));
     if (drifted.length === 0) return;
-    let listing: Promise<ClusterResources> | undefined;
-    const findRival = async (alias: string) => {
-      const { guests } = await (listing ??= listClusterResources(client, { type: 'vm', signal }));
-      const listed = guests.filter(({ vmid, name }) => name === alias && !managed.has(vmid));
-      for (const guest of listed) if (await hasName(context, guest, alias)) return guest.vmid;
-      return undefined;
-    };
     for (const plan of drifted) {
       signal.throwIfAborted();
       attempted.add(toKey(plan));
       const { vmid } = plan.guest.row;
       const replan = async () => (await findWork())?.drifted.find(({ guest }) => guest.row.vmid === vmid);
-      if (!(await syncGuestTags({ ...context, findRival }, plan, replan))) return;
+      if (!(await syncGuestTags(context, plan, replan))) return;
     }
   }
-}
-
-/** Confirms a name from the resource list, which lags behind a rename. An unreadable guest keeps its listed name. */
-async function hasName(
-  { client, signal }: TagSyncContext,
-  guest: GuestAddress,
-  name: string,
-): Promise<boolean> {
-  try {
-    return (await findGuestConfig(client, guest, signal))?.name === name;
-  } catch (error) {
-    if (!isProxmoxError(error)) throw error;
-    return true;
-  }
-}
-
-interface PassContext extends TagSyncContext {
-  /** Returns the VMID of a guest that has the alias and is not managed by Template Hub. */
-  readonly findRival: (alias: string) => Promise<number | undefined>;
 }
 
 /** Dependencies for updating tags. Valid only while this server holds the cluster's tag lease. */
@@ -115,7 +89,7 @@ const backOff = { firstMs: 60_000, maxMs: 3_600_000 };
  * @returns False after a cluster-wide error, which would make the remaining updates fail too.
  */
 async function syncGuestTags(
-  context: PassContext,
+  context: TagSyncContext,
   { isReachable, ...drifted }: DriftedGuest,
   replan: () => Promise<GuestTagPlan | undefined>,
 ): Promise<boolean> {
@@ -143,22 +117,15 @@ async function syncGuestTags(
 }
 
 /** Updates a template. If it cannot be renamed, its tags are still updated, because they record revocations. */
-async function applyTags(context: PassContext, plan: GuestTagPlan): Promise<void> {
+async function applyTags(context: TagSyncContext, plan: GuestTagPlan): Promise<void> {
   const { store, client, logger, signal } = context;
   const { clusterId } = client;
   const { guest, name } = plan;
   const { id, vmid, kind } = guest.row;
-  const rival = name.role === 'alias' ? await context.findRival(toShown(name)) : undefined;
-  let refusal =
-    rival === undefined
-      ? undefined
-      : {
-          code: 'ALIAS_TAKEN',
-          message: `guest ${rival}, which Template Hub does not manage, has the name ${toShown(name)}. Rename that guest or change the alias`,
-        };
+  let refusal: Reason | undefined;
   if (!hasUnknownAlias(plan))
     await store.transaction((database) => recordIntent({ database, clusterId }, guest));
-  const data = await writeTags(client, plan, !refusal, signal).catch((error: unknown) => {
+  const data = await writeTags(client, plan, true, signal).catch((error: unknown) => {
     if (kind !== 'LXC' || !isProxmoxError(error, 'FORBIDDEN')) throw error;
     refusal = {
       code: error.code,
@@ -234,7 +201,8 @@ function computeRename(
   config: GuestConfig,
   name: DesiredName,
 ): Record<string, string> {
-  if (config.name === toShown(name) && readRegularName(vmid, config) === name.regular) return {};
+  const note = name.assigned === null ? undefined : name.regular;
+  if (config.name === toShown(name) && readNameNote(vmid, config) === note) return {};
   const description = writeNameNote(config.description ?? '', { vmid, ...name });
   return { [kind === 'lxc' ? 'hostname' : 'name']: toShown(name), description };
 }

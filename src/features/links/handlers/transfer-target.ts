@@ -3,11 +3,11 @@ import {
   classifyOwnership,
   formatCloneState,
   inspectVmid,
-  readDefaultRange,
+  isVmidFree,
   readCloneState,
+  readDefaultRange,
   recordVmid,
   takeVmid,
-  isVmidFree,
   type GuestInspection,
   type Ownership,
 } from '../../../guests/index.ts';
@@ -16,7 +16,7 @@ import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { addPoolMember } from '../../../proxmox/endpoints/access.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
-import { findQuietEnd } from '../../replication/index.ts';
+import { findQuietEnd } from '../../placements/index.ts';
 import type { Link } from '../link.ts';
 
 /**

@@ -1,5 +1,6 @@
 import type { Reason } from '../../../lib/reason.ts';
-import { listLastingWarnings, type PlanFinding } from '../../replication/index.ts';
+import type { FoundBlocker } from '../../placements/index.ts';
+import { listLastingWarnings } from '../../replication/index.ts';
 import type { LinkCode, LinkPlan } from './types.ts';
 
 /**
@@ -20,10 +21,11 @@ const withheldCodes = new Set<LinkCode | undefined>([
 export function listLinkFindings(
   { to: linkTo, blocker, lines }: LinkPlan,
   isStarting: boolean,
-): PlanFinding[] {
+): FoundBlocker[] {
   if (blocker) return [toLinkFinding(linkTo, blocker)];
   return lines.flatMap(({ sourceVmid: vmid, sourceName, status, reason, warnings, bytes }) => {
-    const report = (kind: PlanFinding['kind'], { code, message, cause }: Reason) => ({
+    const report = (kind: FoundBlocker['kind'], { code, message, cause }: Reason) => ({
+      subject: 'link' as const,
       kind,
       code,
       cause,
@@ -47,6 +49,6 @@ export function listLinkFindings(
 }
 
 /** Reports an error that blocks a whole link. */
-export function toLinkFinding(linkTo: string, { code, message, cause }: Reason): PlanFinding {
-  return { kind: 'BLOCKED', code, cause, message: `Link to ${linkTo}: ${message}`, linkTo };
+export function toLinkFinding(linkTo: string, { code, message, cause }: Reason): FoundBlocker {
+  return { subject: 'link', kind: 'BLOCKED', code, cause, message: `Link to ${linkTo}: ${message}`, linkTo };
 }

@@ -3,22 +3,20 @@ import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
 import { isSuccessor } from '../../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { Reason } from '../../../lib/reason.ts';
+import { describeModifiedCopy, findIntegrityExclusion, matchesSelector } from '../../placements/index.ts';
 import {
   buildClusterModel,
-  describeModifiedCopy,
-  findIntegrityExclusion,
   findSourceBlocker,
   isObserved,
   isRequested,
   listRepairWarnings,
-  matchesSelector,
   needsRepair,
   type ClusterModel,
   type PlanTemplate,
 } from '../../replication/index.ts';
 import { compareWithOriginal, planCopyUpdate } from './drift.ts';
 import { listPoolWarnings, planTransfer, type TransferContext } from './transfer.ts';
-import type { LinkPlacement, LinkPlan, LinkPlanInput, LinkCode, PlannedTransfer } from './types.ts';
+import type { LinkCode, LinkPlacement, LinkPlan, LinkPlanInput, PlannedTransfer } from './types.ts';
 
 /**
  * Decides which originals to transfer over a link and gives a reason for each one skipped. Class bases and

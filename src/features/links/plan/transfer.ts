@@ -10,21 +10,21 @@ import {
   type SpaceLedger,
   type WarningCode,
 } from '../../../guests/index.ts';
+import { digest } from '../../../lib/digest.ts';
 import { matchesAnyGlob } from '../../../lib/glob.ts';
 import { mapName } from '../../../lib/name-map.ts';
 import type { Reason } from '../../../lib/reason.ts';
 import { quoteShell } from '../../../lib/shell.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
+import { computeInitialTags } from '../../placements/index.ts';
 import {
-  computeInitialTags,
-  digest,
   digestPrivileges,
   type ClusterModel,
   type ObservedPlanTemplate,
   type PlanTemplate,
 } from '../../replication/index.ts';
 import { chooseDestination, type TransferDestination } from './destination.ts';
-import type { LinkPlanInput, LinkCode, PlannedTransfer } from './types.ts';
+import type { LinkCode, LinkPlanInput, PlannedTransfer } from './types.ts';
 
 export interface TransferContext {
   input: LinkPlanInput;

@@ -5,7 +5,8 @@ import type { Reason } from '../../../lib/reason.ts';
 import type { VmidRange } from '../../../lib/vmid.ts';
 import type { AccountAccess, Permissions } from '../../../proxmox/endpoints/access.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
-import type { PlanInput, PlannedPlacementStatus, ReplicationPolicy } from '../../replication/index.ts';
+import type { ReplicationPolicy } from '../../placements/index.ts';
+import type { PlanInput, PlannedPlacementStatus } from '../../replication/index.ts';
 import type { Link } from '../link.ts';
 
 /** Machine-readable reasons why a template is not transferred. */

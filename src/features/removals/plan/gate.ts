@@ -31,6 +31,8 @@ export interface Candidate extends Pick<PlannedRemoval, 'vmid' | 'node' | 'cause
   readonly build: string;
   readonly version: CandidateVersion | undefined;
   readonly isVerified: boolean;
+  /** The alias that the template holds on its node, if no successor has taken it over. */
+  readonly alias?: string;
   /** Whether a new copy of the same build takes the template's place. */
   readonly isReplacedBySameBuild: boolean;
   /** Whether no original of the build would remain. */
@@ -75,6 +77,8 @@ function findProtection(candidate: Candidate): Reason<DeferralCode> | undefined 
     message: `Template ${vmid} is kept because ${reason}.`,
   });
   if (!candidate.isVerified) return keep('UNVERIFIED', 'it is unverified, untrusted or was edited manually');
+  if (candidate.alias)
+    return keep('STILL_WANTED', `it is the only template named ${candidate.alias} on ${node}`);
   if (candidate.isReplacedBySameBuild) return undefined;
   if (channels.length > 0) return keep('STILL_WANTED', `its build is in use by ${channels.join(', ')}`);
   if (unknownTags.length > 0)

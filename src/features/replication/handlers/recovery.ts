@@ -11,10 +11,9 @@ import { isPublished } from '../../../inventory/lineage/publication.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { StepChange, StepRow } from '../../../jobs/index.ts';
 import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
+import { formatReplicaName, type ReplicationPolicy } from '../../placements/index.ts';
 import { formatBasis, hasBasisChanged, parseBasis } from '../plan/rejections.ts';
 import type { Plan, PlannedStep, PlanRequest } from '../plan/types.ts';
-import type { ReplicationPolicy } from '../policy/policy.ts';
-import { formatReplicaName } from '../policy/replica-name.ts';
 import type { ReplicationRunContext } from '../runtime.ts';
 
 /** A failed or cancelled step that may have left a guest at its VMID. */

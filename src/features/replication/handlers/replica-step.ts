@@ -21,6 +21,7 @@ import { getPermissions } from '../../../proxmox/endpoints/access.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
 import { getGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
+import type { ReplicationPolicy } from '../../placements/index.ts';
 import {
   digestPrivileges,
   digestStorages,
@@ -30,7 +31,6 @@ import {
   parseBasis,
 } from '../plan/rejections.ts';
 import type { PlanBasis, PlannedStep } from '../plan/types.ts';
-import type { ReplicationPolicy } from '../policy/policy.ts';
 
 const maxReadAttempts = 5;
 

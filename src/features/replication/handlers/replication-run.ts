@@ -19,16 +19,8 @@ import {
   type StepData,
 } from '../../../jobs/index.ts';
 import { chunk } from '../../../store/chunk.ts';
-import type { Database } from '../../../store/database.ts';
-import {
-  coversCluster,
-  listPlanFindings,
-  parsePlanFindings,
-  savePlanFindings,
-  toRemovalFinding,
-} from '../findings.ts';
-import { computePlacement } from '../placement-status.ts';
-import { readPlacementRecords } from '../placements.ts';
+import { readClusterEvaluation, savePlanBlockers, type FoundBlocker } from '../../placements/index.ts';
+import { coversCluster, listPlanBlockers, toRemovalBlocker } from '../findings.ts';
 import { isRequested } from '../plan/placement-rules.ts';
 import type { Plan, PlannedRemoval, PlanRequest } from '../plan/types.ts';
 import { partitionPlannedRemovals } from '../removals.ts';
@@ -36,10 +28,10 @@ import { retryReplication, storedRequestSchema } from '../requests.ts';
 import type {
   PlannedStepSpec,
   PlannerResult,
-  ReplicationRuntime,
   ReplicationRunContext,
+  ReplicationRuntime,
 } from '../runtime.ts';
-import { savePlanDecisions, scanAndPlan, type ClusterPlan } from '../scan.ts';
+import { scanAndPlan, type ClusterPlan } from '../scan.ts';
 import {
   assignUntrackedClones,
   findInterruptedCopies,
@@ -57,7 +49,7 @@ export function createReplicationRunHandler(engine: ReplicationRuntime): RunHand
   return {
     plan: (context, run) => planRun({ ...context, engine }, run),
     followUp: (context, run) => planFollowUp({ ...context, engine }, run),
-    findBlocked: findBlockedCopies,
+    findBlocked: (run) => findBlockedCopies(engine, run),
     retry: (run, trigger) => retryReplication(engine, run, trigger),
   };
 }
@@ -79,7 +71,9 @@ async function planRun(context: ReplicationRunContext, run: RunRow): Promise<Pla
     };
   }
   if (blocker !== undefined) {
-    await context.journal.transaction((database) => savePlanDecisions(database, scan.plan));
+    await context.journal.transaction((database) =>
+      savePlanBlockers(database, run.clusterId, listPlanBlockers(scan.plan), isRequestedCopy(run)),
+    );
     return undefined;
   }
   const { engine, cluster, lease, signal } = context;
@@ -125,32 +119,24 @@ function findFailedRead(
  * Summarizes the requested copies and transfers that are blocked. The code is `NODE_OFFLINE` if all of them only
  * wait for a node, and otherwise `COPIES_BLOCKED`.
  */
-async function findBlockedCopies(database: Database, run: RunRow): Promise<PlanFailure | undefined> {
-  const { clusterId } = run;
+async function findBlockedCopies(engine: ReplicationRuntime, run: RunRow): Promise<PlanFailure | undefined> {
   const request = readManualRequest(run);
-  const originals = await readPlacementRecords(
-    database,
-    { clusterId, isClassTemplate: false },
-    { skipHealthy: true },
-  );
-  const reasons = originals.flatMap(({ original, nodes }) =>
-    nodes.flatMap((records) => {
-      const { node, status, reason, reasonCode } = computePlacement(records.node, records);
-      const isBlocked = status === 'BLOCKED' || status === 'FAILED' || records.decision?.status === 'BLOCKED';
+  const { originals = [], blockers = [] } = (await readClusterEvaluation(engine, run.clusterId)) ?? {};
+  const reasons = originals.flatMap((original) =>
+    original.placements.flatMap(({ node, lack }) => {
+      // The policy asks for an outdated replica to be kept.
+      const isBlocked =
+        lack?.status === 'BLOCKED' || (lack?.isBlocked && lack.reasonCode !== 'OUTDATED_KEPT');
       return isBlocked && isRequested(request, { source: original, node })
         ? {
-            isWaiting: reasonCode === 'NODE_OFFLINE',
-            text: `${original.name} on ${node}: ${reason ?? status}`,
+            isWaiting: lack.reasonCode === 'NODE_OFFLINE',
+            text: `${original.name} on ${node}: ${lack.reason}`,
           }
         : [];
     }),
   );
-  const { planFindings } = await database.cluster.findUniqueOrThrow({
-    where: { id: clusterId },
-    select: { planFindings: true },
-  });
   // The run's readers may have no access to the target cluster, so it is not named.
-  for (const { kind, linkTo, code } of coversCluster(request) ? parsePlanFindings(planFindings) : [])
+  for (const { kind, linkTo, code } of coversCluster(request) ? blockers : [])
     if (linkTo !== undefined && (kind === 'BLOCKED' || kind === 'FAILED'))
       reasons.push({ isWaiting: code === 'NODE_OFFLINE', text: 'A transfer to another cluster is blocked' });
   const first = reasons.find(({ isWaiting }) => !isWaiting) ?? reasons[0];
@@ -215,7 +201,7 @@ function loadRunPlan(
   { engine, cluster, lease, signal }: ReplicationRunContext,
   run: RunRow,
 ): Promise<ClusterPlan> {
-  return scanAndPlan({ engine, cluster, request: readManualRequest(run), lease, signal });
+  return scanAndPlan({ engine, cluster, request: readManualRequest(run), lease, signal, isRun: true });
 }
 
 /** Returns the templates and nodes requested for a manual run, or undefined for an automatic run. */
@@ -276,7 +262,7 @@ async function planRemovalSteps(
     );
   return {
     steps: remove.map((removal) => toRemoveStepSpec(removal, createToken(engine.random))),
-    findings: keep.map(toRemovalFinding),
+    findings: keep.map(toRemovalBlocker),
   };
 }
 
@@ -305,11 +291,17 @@ async function writePlannedRun(
     await database.replicationStep.deleteMany({ where: { token: { in: tokens } } });
     for (const data of chunk(rows)) await database.replicationStep.createMany({ data });
     await recount(database, run.id);
-    await savePlanDecisions(database, plan);
-    const findings = [...listPlanFindings(plan), ...contributions.flatMap((part) => part.findings ?? [])];
-    await savePlanFindings(database, clusterId, { findings, isComplete });
+    const found = [...listPlanBlockers(plan), ...contributions.flatMap((part) => part.findings ?? [])];
+    await savePlanBlockers(database, clusterId, found, isComplete ? () => true : isRequestedCopy(run));
     for (const part of contributions) await part.onCreated?.(database);
   });
+}
+
+/** Selects the stored blockers of the copies that a run's plan covers. */
+function isRequestedCopy(run: RunRow) {
+  const request = readManualRequest(run);
+  return ({ subject, vmid = 0, node = '' }: Pick<FoundBlocker, 'subject' | 'vmid' | 'node'>) =>
+    subject === 'replicas' && isRequested(request, { source: { vmid }, node });
 }
 
 function toRow(

@@ -6,6 +6,7 @@ import { resolveLineage, type Lineage } from '../../../inventory/lineage/lineage
 import type { ObservedNode, ObservedTemplate, TemplateDetails } from '../../../inventory/observation.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
+import { groupSameNames } from '../../placements/index.ts';
 import type { PlanInput, PlanRow, RunningStep } from './types.ts';
 
 /** The planner's indexed view of a cluster, which joins the scan with the database rows. */
@@ -63,7 +64,7 @@ export function buildClusterModel({
     nodes,
     storages: createStorageMap(observation.storages),
     sources,
-    listSameNames: indexSameNames(sources.filter(({ integrity }) => integrity === 'VERIFIED')),
+    listSameNames: groupSameNames(sources.filter(({ lineage }) => lineage.role === 'original')),
     replicas: Map.groupBy(replicas, ({ lineage, node }) =>
       formatPlacementKey(lineage.sourceReused ? undefined : lineage.sourceVmid, node),
     ),
@@ -131,19 +132,6 @@ export function isObserved(item: PlanTemplate): item is ObservedPlanTemplate {
 
 function byVmid(a: { vmid: number }, b: { vmid: number }): number {
   return a.vmid - b.vmid;
-}
-
-/**
- * Groups originals with the same kind and name on different nodes, including offline nodes. They may be
- * manual copies of one template, but are treated as such only if the policy sets `sameName: merge`.
- */
-function indexSameNames(sources: readonly PlanTemplate[]): ClusterModel['listSameNames'] {
-  const originals = sources.filter(({ lineage, kind }) => lineage.role === 'original' && kind !== undefined);
-  const groups = Map.groupBy(originals, ({ name, kind }) => `${kind} ${name}`);
-  return (source) => {
-    const group = groups.get(`${source.kind} ${source.name}`) ?? [];
-    return group.includes(source) ? group.filter((other) => other.node !== source.node) : [];
-  };
 }
 
 /** A template that exists, or is presumed to exist although this scan could not read it. */

@@ -20,14 +20,6 @@ export function listRepairWarnings(copy: PlanTemplate | undefined): Reason<Warni
   ];
 }
 
-/** Explains why a copy that was edited by hand is left alone. */
-export function describeModifiedCopy({ vmid, integrityDetail }: PlanTemplate): Reason<ReasonCode> {
-  return {
-    code: 'COPY_MODIFIED',
-    message: `Template copy ${vmid} is excluded from lookups and will not be overwritten. ${integrityDetail}. Undo the edits with "template-hub template restore", or accept them with "template-hub template adopt"`,
-  };
-}
-
 /** Stops further copies to a node if a replacement has lost its disks too, so that copies do not accumulate. */
 export function findRepeatedDiskLoss(replicas: readonly PlanTemplate[]): Reason<ReasonCode> | undefined {
   const damaged = replicas.filter(({ integrity }) => integrity === 'DISK_MISSING').map(({ vmid }) => vmid);

@@ -1,7 +1,7 @@
 import { createSpaceLedger, type ReasonCode, type SpaceLedger } from '../../../guests/index.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import type { Reason } from '../../../lib/reason.ts';
-import { findUnknownPolicyNames } from '../policy/validation.ts';
+import { findUnknownPolicyNames } from '../../placements/index.ts';
 import { buildClusterModel, type PlanContext } from './cluster-model.ts';
 import { listRepairWarnings } from './drift.ts';
 import {
@@ -14,7 +14,7 @@ import { findRejectionBlocker } from './rejections.ts';
 import { planOriginalRemovals, planReplicaRemovals } from './removals.ts';
 import { listCopies, planSources } from './sources.ts';
 import { draftStep, type StepDraft } from './step-draft.ts';
-import type { PlannedPlacement, Plan, PlanInput, PlannedStep } from './types.ts';
+import type { Plan, PlanInput, PlannedPlacement, PlannedStep } from './types.ts';
 
 /**
  * Computes the copies and removals that bring a cluster to its desired state. The function is pure and
@@ -94,6 +94,7 @@ function planPlacement(
     policy: input.policy,
     model,
     replacesVmid: candidate.outdated?.vmid,
+    reservedNames: input.reservedNames,
   });
   const result = 'reason' in draft ? draft : admitDraft(draft, { input, model, ledger });
   if ('reason' in result) return { placement: blockPlacement(placement, result.reason) };

@@ -1,11 +1,11 @@
-import { createHash } from 'node:crypto';
 import { getStorageKey, type ReasonCode, type StorageMap } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { ObservedStorage } from '../../../inventory/observation.ts';
 import { compareStrings } from '../../../lib/compare.ts';
+import { digest } from '../../../lib/digest.ts';
 import type { Reason } from '../../../lib/reason.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
-import type { ReplicationPolicy } from '../policy/policy.ts';
+import type { ReplicationPolicy } from '../../placements/index.ts';
 import type { ObservedPlanTemplate } from './cluster-model.ts';
 import { basisSchema, type PastRejection, type PlanBasis, type PlannedStep } from './types.ts';
 
@@ -108,9 +108,4 @@ export function digestPrivileges(permissions: Permissions, vmids: readonly numbe
     .map(([path, granted]) => [path, Object.entries(granted).map(String).toSorted()] as const)
     .sort(([a], [b]) => compareStrings(a, b));
   return digest(chosen);
-}
-
-/** Returns a short hash of a JSON value. */
-export function digest(value: unknown): string {
-  return createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 16);
 }

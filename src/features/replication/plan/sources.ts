@@ -13,7 +13,7 @@ import {
 import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
 import { listDifferences } from '../../../inventory/settings.ts';
 import { isFileStorage } from '../../../proxmox/storage-types.ts';
-import { findNodeExclusion } from '../policy/selection.ts';
+import { findNodeExclusion } from '../../placements/index.ts';
 import {
   formatPlacementKey,
   isObserved,

@@ -1,12 +1,12 @@
 import {
   blockedBy,
   digestContent,
-  type CopySource,
   findBlocker,
   getStorageKey,
   planPreparation,
   resolveCopySource,
   type CopyPreparation,
+  type CopySource,
   type ReasonCode,
   type WarningCode,
 } from '../../../guests/index.ts';
@@ -14,10 +14,12 @@ import { unknownFacts } from '../../../inventory/cluster-facts.ts';
 import { unknownGeneration } from '../../../inventory/lineage/marker.ts';
 import type { Reason } from '../../../lib/reason.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
-import type { ReplicationPolicy } from '../policy/policy.ts';
-import { formatReplicaName } from '../policy/replica-name.ts';
-import { computeInitialTags } from '../policy/replica-tags.ts';
-import { getTargetStorage } from '../policy/selection.ts';
+import {
+  avoidAliases,
+  computeInitialTags,
+  getTargetStorage,
+  type ReplicationPolicy,
+} from '../../placements/index.ts';
 import type { ClusterModel, ObservedPlanTemplate, PlanTemplate } from './cluster-model.ts';
 import { computeBasis } from './rejections.ts';
 import { findRoute, type CopyRoute } from './routes.ts';
@@ -33,6 +35,7 @@ export interface DraftRequest {
   policy: ReplicationPolicy;
   model: ClusterModel;
   replacesVmid?: number;
+  reservedNames?: ReadonlySet<string>;
 }
 
 /** A planned copy step for which storage space has not been reserved yet. */
@@ -159,7 +162,7 @@ function prepareCopy({ reference, target, model }: DraftRequest, route: CopyRout
 }
 
 function buildStep(
-  { source, reference, target, policy, model, replacesVmid }: DraftRequest,
+  { source, reference, target, policy, model, replacesVmid, reservedNames }: DraftRequest,
   { copy, route, prepare }: SelectedRoute & { prepare: CopyPreparation },
 ): Omit<PlannedStep, 'basis' | 'expected'> {
   const { vmid, name, lineage } = source;
@@ -180,7 +183,7 @@ function buildStep(
     clone: route.clone,
     migrate: route.migrate,
     prepare,
-    name: formatReplicaName(policy.namePattern, { name, node: target, vmid }),
+    name: avoidAliases(policy.namePattern, { name, node: target, vmid }, reservedNames),
     // The replicas of a class base keep the tags of the class.
     tags: lineage.classId === undefined ? computeInitialTags(policy.tags, observed.tags) : undefined,
     pool: policy.pool ?? (source.observed ?? source.row)?.pool ?? undefined,

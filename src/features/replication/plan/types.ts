@@ -16,7 +16,7 @@ import type { FamilyLookup, LineageRow } from '../../../inventory/lineage/lineag
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { Reason } from '../../../lib/reason.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
-import type { ReplicationPolicy } from '../policy/policy.ts';
+import type { AliasDemand, ReplicationPolicy } from '../../placements/index.ts';
 
 /**
  * How a replica reaches its node:
@@ -220,6 +220,7 @@ export interface PlanRow extends LineageRow, Omit<IntegrityRow, keyof CopyTimes>
   tags?: string;
   pool?: string | null;
   onSharedStorage?: boolean | null;
+  storageNames?: string | null;
   /** When a scan last found that the template was missing or had become a regular guest. */
   reopenedAt: Date | null;
   /** The guest's creation time. Proxmox does not record it for containers. */
@@ -242,16 +243,6 @@ export interface PastRejection {
   basis: string;
 }
 
-/** The replicas of one original that the aliases of its family need. */
-export interface AliasDemand {
-  /** The number of aliases. Each needs a template of its own. */
-  count: number;
-  /** The number of replicas on the original's node, where a user's original carries none. If 0, they are removed. */
-  ownNode: number;
-  /** Whether each node needs replicas even on shared storage, because an alias contains `<node>`. */
-  everyNode: boolean;
-}
-
 export interface PlanInput {
   findFamily?: FamilyLookup;
   observation: ClusterObservation;
@@ -265,6 +256,8 @@ export interface PlanInput {
   revoked?: ReadonlySet<number>;
   /** Keyed by the VMID of the original. */
   aliases?: ReadonlyMap<number, AliasDemand>;
+  /** The names of aliases, which no replica gets as its regular name. */
+  reservedNames?: ReadonlySet<string>;
   /** Original templates that are scheduled for removal, with any reasons why they cannot be removed yet. */
   pendingRemovals?: readonly (PendingOriginalRemoval & { readonly blocker?: Reason<DeferralCode> })[];
   /** The account's privileges and each node's resources. If omitted, the related checks are skipped. */

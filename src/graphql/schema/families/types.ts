@@ -4,12 +4,11 @@ import {
   formatFamily,
   hideCloudConfig,
   listVisibleFamilies,
-  readVersionBlockers,
   type ChannelView,
   type FamilyView,
-  type VersionBlocker,
   type VersionView,
 } from '../../../features/families/index.ts';
+import type { Gap } from '../../../features/placements/index.ts';
 import { builder, defineEnum } from '../builder.ts';
 
 const FamilyVersionState = defineEnum('FamilyVersionState', {
@@ -38,7 +37,7 @@ const VersionCloneRef = builder.objectRef<VersionClone>('VersionClone').implemen
   }),
 });
 
-const VersionBlockerRef = builder.objectRef<VersionBlocker>('VersionBlocker').implement({
+const VersionBlockerRef = builder.objectRef<Gap>('VersionBlocker').implement({
   description: 'A node or cluster where a version should be available but cannot currently be cloned.',
   fields: (t) => ({
     clusterId: t.exposeString('clusterId', { description: 'Cluster ID.' }),
@@ -69,7 +68,7 @@ export const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').
         'The nodes and linked clusters where the version must become available before it is READY. The list is empty unless the state is REPLICATING.',
       resolve: (version, _args, context) =>
         computeVersionState(version, context.clock.now()) === 'REPLICATING'
-          ? readVersionBlockers(context.store, version.id)
+          ? context.loaders.versionBlockers.load(version.id)
           : [],
     }),
     firstSeenAt: t.expose('firstSeenAt', {

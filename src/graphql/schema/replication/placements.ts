@@ -1,11 +1,15 @@
-import type { Placement } from '../../../features/replication/index.ts';
-import { countPlacements, type PlacementCount } from '../../../features/status/index.ts';
+import {
+  countPlacements,
+  readEvaluation,
+  type Placement,
+  type PlacementCount,
+} from '../../../features/placements/index.ts';
 import { builder, defineEnum } from '../builder.ts';
 import { requireCluster } from '../clusters/arguments.ts';
 
 const PlacementStatus = defineEnum('PlacementStatus', {
   description:
-    'Replication status of an original template on a node. The status is derived from the last scan, the last replication plan and any runs since then.',
+    'Replication status of an original template on a node. The status is derived from the policy, the last scan and any runs since then.',
   values: {
     PRESENT: 'The node has the original template or an up-to-date replica.',
     SHARED:
@@ -112,9 +116,10 @@ builder.queryField('placementCounts', (t) =>
     args: { clusterId: t.arg.string({ description: 'Filter by cluster ID.' }) },
     description:
       'Counts placements (combinations of a template and a node), grouped by cluster and replication status. Includes original templates and orphaned replicas, but not class templates.',
-    resolve: async (_parent, args, { prisma }) => {
+    resolve: async (_parent, args, { prisma, store, clock }) => {
       await requireCluster(prisma, args);
-      return countPlacements(prisma, args.clusterId ?? undefined);
+      const { clusters } = await readEvaluation({ store, clock });
+      return clusters.filter(({ id }) => id === (args.clusterId ?? id)).flatMap(countPlacements);
     },
   }),
 );

@@ -4,7 +4,7 @@ import {
   replicationPolicySchema,
   type EffectivePolicy,
   type ReplicationPolicy,
-} from '../../../features/replication/index.ts';
+} from '../../../features/placements/index.ts';
 import { builder, defineEnum } from '../builder.ts';
 import {
   defineOptionEnum,

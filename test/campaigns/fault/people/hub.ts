@@ -9,7 +9,7 @@ import { HealthLog } from '../../../../src/app/health-log.ts';
 import { loadConfig } from '../../../../src/config/loader.ts';
 import { createFamilyService, familySchema } from '../../../../src/features/families/index.ts';
 import { linkRulesSchema } from '../../../../src/features/links/index.ts';
-import { replicationPolicySchema } from '../../../../src/features/replication/index.ts';
+import { replicationPolicySchema } from '../../../../src/features/placements/index.ts';
 import { createContext, type ContextOptions } from '../../../../src/graphql/context.ts';
 import { createGraphqlYoga, executeDocument } from '../../../../src/graphql/execution/yoga.ts';
 import { createSchema } from '../../../../src/graphql/schema/index.ts';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { print } from '@0no-co/graphql.web';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { policyFields } from '../../../../src/cli/commands/replication/policy-view.ts';
-import { replicationPolicySchema } from '../../../../src/features/replication/policy/policy.ts';
+import { replicationPolicySchema } from '../../../../src/features/placements/policy/policy.ts';
 import { openCliSession } from '../../session.ts';
 import { runHubInProcess } from '../../support.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { buildSchema, getNamedType, isInputObjectType, type GraphQLInputObjectType } from 'graphql';
 import { describe, expect, it } from 'vitest';
 import { toFile, toForm, toInput, type Policy } from '../../../../src/dashboard/pages/policy/policy-form.ts';
-import { validatePolicy } from '../../../../src/features/replication/policy/validation.ts';
+import { validatePolicy } from '../../../../src/features/placements/policy/validation.ts';
 
 const schema = buildSchema(readFileSync(join(import.meta.dirname, '../../../../schema.graphql'), 'utf8'));
 

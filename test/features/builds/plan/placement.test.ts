@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { placeBuild } from '../../../../src/features/builds/plan/placement.ts';
 import { imageSourceSchema } from '../../../../src/features/families/index.ts';
-import { defaultPolicy } from '../../../../src/features/replication/index.ts';
+import { defaultPolicy } from '../../../../src/features/placements/index.ts';
 import { unknownFacts, type ClusterFacts } from '../../../../src/inventory/cluster-facts.ts';
 import { node, storage } from '../../replication/plan/support/observed.ts';
 

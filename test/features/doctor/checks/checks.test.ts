@@ -3,7 +3,7 @@ import { checkClocks } from '../../../../src/features/doctor/checks/clocks.ts';
 import { checkReplicaNames, checkVmids } from '../../../../src/features/doctor/checks/replicas.ts';
 import { checkStorages } from '../../../../src/features/doctor/checks/storages.ts';
 import { checkCertificate } from '../../../../src/features/doctor/diagnosis.ts';
-import { replicationPolicySchema } from '../../../../src/features/replication/policy/policy.ts';
+import { replicationPolicySchema } from '../../../../src/features/placements/policy/policy.ts';
 
 function storage(
   name: string,

@@ -3,7 +3,8 @@ import {
   findLowStorages,
   findMissingFeaturePrivileges,
 } from '../../../../src/features/doctor/checks/readiness.ts';
-import { replicationPolicySchema, type PlanFinding } from '../../../../src/features/replication/index.ts';
+import { replicationPolicySchema } from '../../../../src/features/placements/index.ts';
+import type { PlanFinding } from '../../../../src/features/replication/index.ts';
 import type { ObservedStorage } from '../../../../src/inventory/observation.ts';
 import { roles } from '../../../../src/proxmox/privileges.ts';
 

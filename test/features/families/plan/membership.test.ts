@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { assignOriginals, type Original } from '../../../../src/features/families/plan/membership.ts';
 import { familySchema, type FamilyInput } from '../../../../src/features/families/spec.ts';
-import { matchesSelector } from '../../../../src/features/replication/policy/selection.ts';
+import { matchesSelector } from '../../../../src/features/placements/policy/selection.ts';
 import { families, originals } from './arbitraries.ts';
 
 const ubuntu = {

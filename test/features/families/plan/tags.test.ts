@@ -4,7 +4,7 @@ import {
   mergeTags,
   type TaggedGuest,
 } from '../../../../src/features/families/plan/tags.ts';
-import type { ReplicaTags } from '../../../../src/features/replication/policy/replica-tags.ts';
+import type { ReplicaTags } from '../../../../src/features/placements/policy/replica-tags.ts';
 
 const none = { own: [], wanted: [] };
 const policy: ReplicaTags = { copy: true, add: ['copy'], remove: ['old'] };

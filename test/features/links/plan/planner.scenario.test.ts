@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { planLink } from '../../../../src/features/links/plan/planner.ts';
 import type { LinkPlanInput } from '../../../../src/features/links/plan/types.ts';
-import { defaultPolicy } from '../../../../src/features/replication/index.ts';
+import { defaultPolicy } from '../../../../src/features/placements/index.ts';
 import { unknownFacts } from '../../../../src/inventory/cluster-facts.ts';
 import type { ObservedGuest, ObservedTemplate } from '../../../../src/inventory/observation.ts';
 import {

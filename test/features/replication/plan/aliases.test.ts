@@ -1,8 +1,8 @@
 /** Tests the replicas that exist only to carry the alias of a channel. */
 import { expect, it } from 'vitest';
+import type { AliasDemand } from '../../../../src/features/placements/index.ts';
+import type { ReplicationPolicyInput } from '../../../../src/features/placements/policy/policy.ts';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
-import type { AliasDemand } from '../../../../src/features/replication/plan/types.ts';
-import type { ReplicationPolicyInput } from '../../../../src/features/replication/policy/policy.ts';
 import { cluster, input, node, template } from './support/observed.ts';
 
 const ownNode = { count: 1, ownNode: 1, everyNode: false };

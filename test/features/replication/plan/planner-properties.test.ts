@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
-import { formatBasis } from '../../../../src/features/replication/plan/rejections.ts';
-import type { PlanInput, PlannedStep } from '../../../../src/features/replication/plan/types.ts';
 import {
   findNodeExclusion,
   findTemplateExclusion,
-} from '../../../../src/features/replication/policy/selection.ts';
+} from '../../../../src/features/placements/policy/selection.ts';
+import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
+import { formatBasis } from '../../../../src/features/replication/plan/rejections.ts';
+import type { PlanInput, PlannedStep } from '../../../../src/features/replication/plan/types.ts';
 import { isThinStorage } from '../../../../src/guests/preconditions/storage.ts';
 import { unknownFacts } from '../../../../src/inventory/cluster-facts.ts';
 import { propertyRuns } from '../../../support/property-runs.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import type { ReplicationPolicyInput } from '../../../../src/features/placements/policy/policy.ts';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
-import type { ReplicationPolicyInput } from '../../../../src/features/replication/policy/policy.ts';
 import type { ObservedStorage, ObservedTemplate } from '../../../../src/inventory/observation.ts';
 import { input, node, observe, storage, template } from './support/observed.ts';
 

@@ -1,7 +1,7 @@
 /** Tests templates with the same name that were created manually on several nodes. */
 import { describe, expect, it } from 'vitest';
+import type { ReplicationPolicyInput } from '../../../../src/features/placements/policy/policy.ts';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
-import type { ReplicationPolicyInput } from '../../../../src/features/replication/policy/policy.ts';
 import { cluster, input, template } from './support/observed.ts';
 
 const byHand = [

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import manifest from '../../../../package.json' with { type: 'json' };
 import { createTemplateHub, type TemplateHub } from '../../../../src/app/main.ts';
 import { loadConfig } from '../../../../src/config/loader.ts';
-import { replicationPolicySchema } from '../../../../src/features/replication/policy/policy.ts';
+import { replicationPolicySchema } from '../../../../src/features/placements/policy/policy.ts';
 import { startSimulator, type StartedSimulator } from '../../../../src/simulator/simulator.ts';
 import { findWorld, readWorld } from '../../../../src/simulator/world/schema.ts';
 import { createSilentLogger } from '../../../../src/telemetry/logger.ts';

@@ -1,8 +1,8 @@
-import type { PlanInput, PlanRow } from '../../../../../src/features/replication/plan/types.ts';
 import {
   replicationPolicySchema,
   type ReplicationPolicyInput,
-} from '../../../../../src/features/replication/policy/policy.ts';
+} from '../../../../../src/features/placements/policy/policy.ts';
+import type { PlanInput, PlanRow } from '../../../../../src/features/replication/plan/types.ts';
 import type { Marker } from '../../../../../src/inventory/lineage/marker.ts';
 import type {
   ClusterObservation,

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
+import { replicationPolicySchema } from '../../../../../src/features/placements/policy/policy.ts';
 import type { PlanInput } from '../../../../../src/features/replication/plan/types.ts';
-import { replicationPolicySchema } from '../../../../../src/features/replication/policy/policy.ts';
 import type { ClusterFacts } from '../../../../../src/inventory/cluster-facts.ts';
 import type { ClusterObservation, ObservedTemplate } from '../../../../../src/inventory/observation.ts';
 import { gibibyte, node, observe, row, storage, template } from './observed.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findNextRunTime, findNextScanTime } from '../../../../src/features/replication/policy/timing.ts';
+import { findNextRunTime, findNextScanTime } from '../../../../src/features/placements/policy/timing.ts';
 
 const [minute, day] = [60_000, 86_400_000];
 const now = 100 * day;

@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import {
   replicationPolicySchema,
   type ReplicationPolicyInput,
-} from '../../../../src/features/replication/policy/policy.ts';
+} from '../../../../src/features/placements/policy/policy.ts';
 import {
   matchesSelector,
   findNodeExclusion,
   findTemplateExclusion,
   getTargetStorage,
   type SelectableTemplate,
-} from '../../../../src/features/replication/policy/selection.ts';
+} from '../../../../src/features/placements/policy/selection.ts';
 
 const policy = (raw: ReplicationPolicyInput) => replicationPolicySchema.parse(raw);
 const template: SelectableTemplate = { vmid: 100, name: 'debian-12', tags: ['gold', 'old'], pool: 'lab' };

@@ -3,14 +3,14 @@ import { describe, expect, it } from 'vitest';
 import {
   replicationPolicySchema,
   type ReplicationPolicyInput,
-} from '../../../../src/features/replication/policy/policy.ts';
+} from '../../../../src/features/placements/policy/policy.ts';
 import {
   findNextCronTime,
   findNextRunTime,
   findQuietEnd,
   findQuietStart,
   inQuietHours,
-} from '../../../../src/features/replication/policy/timing.ts';
+} from '../../../../src/features/placements/policy/timing.ts';
 
 const policy = (raw: ReplicationPolicyInput) => replicationPolicySchema.parse(raw);
 const at = (text: string) => Date.parse(text);

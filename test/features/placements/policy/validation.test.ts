@@ -1,9 +1,6 @@
 import { expect, it } from 'vitest';
-import { defaultPolicy } from '../../../../src/features/replication/policy/policy.ts';
-import {
-  validatePolicy,
-  InvalidPolicyError,
-} from '../../../../src/features/replication/policy/validation.ts';
+import { defaultPolicy } from '../../../../src/features/placements/policy/policy.ts';
+import { validatePolicy, InvalidPolicyError } from '../../../../src/features/placements/policy/validation.ts';
 
 it('policy validation fills in default values', () => {
   expect(validatePolicy({ paused: true })).toEqual({ ...defaultPolicy, paused: true });

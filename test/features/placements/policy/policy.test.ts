@@ -4,7 +4,7 @@ import {
   defaultPolicy,
   getDefaultClusterLimit,
   replicationPolicySchema,
-} from '../../../../src/features/replication/policy/policy.ts';
+} from '../../../../src/features/placements/policy/policy.ts';
 
 it('derives the default cluster limit from the node count', () => {
   expect([1, 6, 7, 32].map(getDefaultClusterLimit)).toEqual([3, 3, 4, 16]);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import {
   formatReplicaName,
   sanitizeGuestName,
-} from '../../../../src/features/replication/policy/replica-name.ts';
+} from '../../../../src/features/placements/policy/replica-name.ts';
 
 const parts = { name: 'ubuntu-22.04-template', node: 'pve2', vmid: 111 };
 const pattern = '<name>-replica';

@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 import {
   replicationPolicySchema,
   type ReplicationPolicyInput,
-} from '../../../../src/features/replication/policy/policy.ts';
+} from '../../../../src/features/placements/policy/policy.ts';
 import {
   findUnknownPolicyNames,
   type ClusterResourceNames,
-} from '../../../../src/features/replication/policy/validation.ts';
+} from '../../../../src/features/placements/policy/validation.ts';
 
 const cluster: ClusterResourceNames = {
   nodes: ['pve1', 'pve2'],

@@ -2,11 +2,8 @@ import { describe, expect, it } from 'vitest';
 import {
   computeInitialTags,
   computeReplicaTags,
-} from '../../../../src/features/replication/policy/replica-tags.ts';
-import {
-  validatePolicy,
-  InvalidPolicyError,
-} from '../../../../src/features/replication/policy/validation.ts';
+} from '../../../../src/features/placements/policy/replica-tags.ts';
+import { validatePolicy, InvalidPolicyError } from '../../../../src/features/placements/policy/validation.ts';
 
 function findIssues(tags: object): string[] {
   try {

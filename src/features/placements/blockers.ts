@@ -1,0 +1,130 @@
+/** Stores what only a plan can find, because it needs Proxmox: missing space, privileges or host resources. */
+import { isDeepStrictEqual } from 'node:util';
+import type { PlanBlocker, Template } from '../../../prisma/generated/sqlite/client.ts';
+import { digest } from '../../lib/digest.ts';
+import { parseJson } from '../../lib/json.ts';
+import { formatCause, parseCause, type Reason } from '../../lib/reason.ts';
+import { chunk } from '../../store/chunk.ts';
+import type { Database } from '../../store/database.ts';
+import { defaultPolicy, replicationPolicySchema, type ReplicationPolicy } from './policy/policy.ts';
+
+/** Something that keeps a copy, removal or transfer from being made, or a warning about it. */
+export interface FoundBlocker extends Reason {
+  /** `replicas` for a copy to `node`, `link` for a transfer to `linkTo`, and `plan` for a removal or a warning. */
+  readonly subject: PlanBlocker['subject'];
+  readonly kind: PlanBlocker['kind'];
+  /** The template concerned. Undefined if the blocker concerns a whole link. */
+  readonly vmid?: number;
+  readonly node?: string;
+  readonly linkTo?: string;
+}
+
+export interface Blocker extends FoundBlocker {
+  readonly templateId: number | null;
+}
+
+export const basisColumns = {
+  id: true,
+  vmid: true,
+  node: true,
+  generation: true,
+  diskBytes: true,
+  storageNames: true,
+} as const;
+
+type BasisTemplate = Pick<Template, keyof typeof basisColumns>;
+
+/** Hashes what a blocker was found for. A pause changes no plan, and other changes are found by the next scan. */
+export function computeBasis(template: BasisTemplate, policy: ReplicationPolicy): string {
+  const { node, generation, diskBytes, storageNames } = template;
+  return digest([node, generation, String(diskBytes), storageNames, { ...policy, paused: false }]);
+}
+
+/** Applies the one staleness rule: a blocker is ignored if its template is gone or its basis differs. */
+export function listCurrentBlockers(
+  stored: readonly PlanBlocker[],
+  templates: readonly BasisTemplate[],
+  policy: ReplicationPolicy,
+): Blocker[] {
+  const byId = new Map<number | null, BasisTemplate>(
+    stored.length > 0 ? templates.map((row) => [row.id, row]) : [],
+  );
+  return stored.flatMap(({ templateId, subject, kind, code, message, cause, node, linkTo, basis }) => {
+    const template = byId.get(templateId);
+    if (templateId !== null && !template) return [];
+    if (template && basis !== null && basis !== computeBasis(template, policy)) return [];
+    const location = {
+      templateId,
+      vmid: template?.vmid,
+      node: node ?? undefined,
+      linkTo: linkTo ?? undefined,
+    };
+    return { ...location, subject, kind, code, message, cause: parseCause(cause) };
+  });
+}
+
+/** Returns the stored policy if it is valid, otherwise that of the clusters file or the default. */
+export function choosePolicy(cluster: { policy: { policy: string } | null; filePolicy: string | null }) {
+  const parse = (json?: string | null) =>
+    json ? replicationPolicySchema.safeParse(parseJson(json)).data : undefined;
+  return parse(cluster.policy?.policy) ?? parse(cluster.filePolicy) ?? defaultPolicy;
+}
+
+/**
+ * Stores the blockers that a plan has found. Writes only the rows that changed.
+ *
+ * @param wasPlanned - Selects the stored blockers that the plan has checked again, and therefore replaces.
+ */
+export async function savePlanBlockers(
+  database: Pick<Database, 'cluster' | 'template' | 'planBlocker'>,
+  clusterId: string,
+  found: readonly FoundBlocker[],
+  wasPlanned: (blocker: Pick<FoundBlocker, 'subject' | 'vmid' | 'node' | 'linkTo'>) => boolean,
+): Promise<void> {
+  const stored = await database.planBlocker.findMany({
+    where: { clusterId },
+    include: { template: { select: { vmid: true } } },
+  });
+  const rows = new Map((await toRows(database, clusterId, found)).map((row) => [identify(row), row]));
+  const obsolete = stored.filter(({ id: _, template, ...row }) => {
+    const next = rows.get(identify(row));
+    if (isDeepStrictEqual(next, row)) return !rows.delete(identify(row));
+    const { subject, node, linkTo } = row;
+    return (
+      next ??
+      wasPlanned({ subject, vmid: template?.vmid, node: node ?? undefined, linkTo: linkTo ?? undefined })
+    );
+  });
+  for (const batch of chunk(obsolete))
+    await database.planBlocker.deleteMany({ where: { id: { in: batch.map(({ id }) => id) } } });
+  for (const data of chunk([...rows.values()])) await database.planBlocker.createMany({ data });
+}
+
+function identify({ subject, templateId, node, linkTo, code }: Omit<PlanBlocker, 'id'>): string {
+  return [subject, templateId, node, linkTo, subject === 'replicas' ? '' : code].join(' ');
+}
+
+async function toRows(
+  database: Pick<Database, 'cluster' | 'template'>,
+  clusterId: string,
+  found: readonly FoundBlocker[],
+): Promise<Omit<PlanBlocker, 'id'>[]> {
+  if (found.length === 0) return [];
+  const { templates, ...cluster } = await database.cluster.findUniqueOrThrow({
+    where: { id: clusterId },
+    select: {
+      policy: true,
+      filePolicy: true,
+      templates: { where: { state: { not: 'MISSING' } }, select: basisColumns },
+    },
+  });
+  const policy = choosePolicy(cluster);
+  const byVmid = new Map<number | undefined, BasisTemplate>(templates.map((row) => [row.vmid, row]));
+  return found.flatMap(({ subject, kind, code, message, cause, vmid, node = null, linkTo = null }) => {
+    const template = byVmid.get(vmid);
+    if (vmid !== undefined && !template) return [];
+    const basis = template ? computeBasis(template, policy) : null;
+    const location = { clusterId, templateId: template?.id ?? null, node, linkTo };
+    return { ...location, subject, kind, code, message, cause: formatCause(cause), basis };
+  });
+}

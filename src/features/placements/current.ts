@@ -1,0 +1,89 @@
+/** Keeps the evaluation of a database, and evaluates a cluster again only if its state has changed. */
+import { isDeepStrictEqual } from 'node:util';
+import type { Clock } from '../../lib/clock.ts';
+import { compareStrings } from '../../lib/compare.ts';
+import { chunk } from '../../store/chunk.ts';
+import type { Store } from '../../store/store.ts';
+import { evaluateCluster, type ClusterEvaluation, type Evaluation } from './evaluate.ts';
+import { readCatalog, readClusterSnapshots } from './snapshot.ts';
+
+interface EvaluationContext {
+  readonly store: Store;
+  readonly clock: Pick<Clock, 'now'>;
+}
+
+interface Kept extends Awaited<ReturnType<typeof readCatalog>> {
+  /** The position in the change feed up to which the evaluation is valid. */
+  readonly cursor: string;
+  readonly evaluation: Evaluation;
+}
+
+interface Cache {
+  last: Promise<Kept | undefined>;
+  /** The refresh that has not started yet, which all callers share until it does. */
+  next?: Promise<Kept>;
+}
+
+const caches = new WeakMap<object, Cache>();
+
+/**
+ * Returns the current evaluation of the clusters in the store's access scope. A teacher gets no cluster. Without a scope,
+ * the result is the same object for as long as nothing changes, and so is each of its clusters.
+ *
+ * Must not be called inside a transaction.
+ */
+export async function readEvaluation({ store, clock }: EvaluationContext): Promise<Evaluation> {
+  const root = store.unscoped ?? store;
+  const cache = caches.get(root.prisma) ?? { last: Promise.resolve(undefined) };
+  caches.set(root.prisma, cache);
+  if (!cache.next) {
+    cache.next = cache.last.then((kept) => {
+      cache.next = undefined;
+      return refresh(root, clock.now(), kept);
+    });
+    // The caller gets the error, and the next call starts from nothing.
+    cache.last = cache.next.catch(() => undefined);
+  }
+  const { evaluation } = await cache.next;
+  const { clusters = null, ownerId } = store.scope ?? {};
+  const visible = ownerId === undefined ? clusters : [];
+  return visible
+    ? { ...evaluation, clusters: evaluation.clusters.filter(({ id }) => visible.includes(id)) }
+    : evaluation;
+}
+
+/** Returns the current evaluation of one cluster, or undefined if it does not exist or is not accessible. */
+export async function readClusterEvaluation(
+  context: EvaluationContext,
+  clusterId: string,
+): Promise<ClusterEvaluation | undefined> {
+  return (await readEvaluation(context)).clusters.find(({ id }) => id === clusterId);
+}
+
+/** Above this number of changed rows, all clusters are evaluated again. */
+const maxChanges = 10_000;
+
+/** Limits the memory that the rows of a snapshot take. */
+const clustersPerSnapshot = 5;
+
+async function refresh({ prisma, changes }: Store, now: number, kept: Kept | undefined): Promise<Kept> {
+  const cursor = await changes.findEnd(kept?.cursor);
+  const range = kept && { after: kept.cursor, until: cursor, limit: maxChanges };
+  const entries = kept?.cursor === cursor ? [] : range && (await changes.read(range));
+  // Every scan writes its cluster's row. The columns that matter here are also recorded as `Placements`.
+  const changed = entries?.filter(({ kind }) => kind !== 'Cluster' && kind !== 'TemplateChange');
+  if (kept && changed?.length === 0 && now < kept.changesAt) return { ...kept, cursor };
+  const shared = await readCatalog(prisma, now);
+  const isSameCatalog = shared.revision === kept?.revision && isDeepStrictEqual(shared.catalog, kept.catalog);
+  const changedIds = new Set(changed?.map(({ clusterId }) => clusterId));
+  const valid =
+    isSameCatalog && changed ? kept.evaluation.clusters.filter(({ id }) => !changedIds.has(id)) : [];
+  const clusters = new Map(valid.map((cluster) => [cluster.id, cluster]));
+  const ids = (await prisma.cluster.findMany({ select: { id: true } })).map(({ id }) => id);
+  const stale = ids.filter((id) => !clusters.has(id));
+  for (const batch of chunk(stale, clustersPerSnapshot))
+    for (const snapshot of await readClusterSnapshots(prisma, batch))
+      clusters.set(snapshot.id, evaluateCluster(snapshot, shared.catalog));
+  const sorted = [...clusters.values()].sort((a, b) => compareStrings(a.id, b.id));
+  return { ...shared, cursor, evaluation: { ...shared.catalog, clusters: sorted } };
+}

@@ -1,0 +1,250 @@
+/** Applies the rules of this folder to a snapshot. Everything here is pure. */
+import { getBuildKey } from '../../inventory/revocations.ts';
+import { compareStrings } from '../../lib/compare.ts';
+import { splitNames } from '../../proxmox/lenient-schemas.ts';
+import {
+  findAliasDemand,
+  listClusterAliases,
+  listVersionAliases,
+  placeAlias,
+  type ClusterAlias,
+  type NamedTemplate,
+} from './alias-rules.ts';
+import { expandAlias, type AliasDemand, type AliasPlacement } from './aliases.ts';
+import { listCurrentBlockers, type Blocker } from './blockers.ts';
+import { avoidAliases, computeNames, findCreator, type DesiredName, type NamedGuest } from './names.ts';
+import { computePlacement, type NodePlacement } from './placement.ts';
+import { findUnknownPolicyNames } from './policy/validation.ts';
+import { findRequirement, groupSameNames, type RequiredOriginal } from './requirements.ts';
+import type { Catalog, ClusterSnapshot, SnapshotTemplate } from './snapshot.ts';
+
+/** An original, a link copy or a class base template. */
+export interface EvaluatedOriginal extends SnapshotTemplate {
+  readonly isRevoked: boolean;
+  readonly withdrawal: RequiredOriginal['withdrawal'];
+  /** Undefined if aliases have no bearing on the original's replicas. */
+  readonly demand: AliasDemand | undefined;
+  /** Whether `sameName: merge` treats the original and others as one template. */
+  readonly isMerged: boolean;
+  /** One for each node, sorted by node name. */
+  readonly placements: readonly NodePlacement[];
+}
+
+export interface ClusterEvaluation extends Pick<ClusterSnapshot, 'id' | 'policy' | 'nodes'> {
+  /** Sorted by VMID, like the other lists of templates. */
+  readonly originals: readonly EvaluatedOriginal[];
+  /** The replicas whose original is gone. */
+  readonly orphans: readonly SnapshotTemplate[];
+  /** The replicas that belong to a version by themselves, because their original is gone or was rebuilt. */
+  readonly carriers: readonly SnapshotTemplate[];
+  /** The up-to-date replicas of each original and node that has more of them than it needs. */
+  readonly duplicates: readonly (readonly SnapshotTemplate[])[];
+  /** The names that templates should have, by template ID. Omits templates that have and need only their regular name. */
+  readonly names: ReadonlyMap<number, DesiredName>;
+  readonly aliases: readonly ClusterAlias[];
+  /** The names of those aliases on all nodes. */
+  readonly reservedNames: ReadonlySet<string>;
+  /** Sorted by alias, then by node. */
+  readonly aliasPlacements: readonly AliasPlacement[];
+  /** The value to store as the cluster's used aliases, if it has changed. */
+  readonly newUsedAliases: readonly string[] | undefined;
+  /** The stored blockers that are still valid. */
+  readonly blockers: readonly Blocker[];
+  /** Whether any blocker is stored, valid or not, so that a scan must refresh it. */
+  readonly hasStoredBlockers: boolean;
+  /** Warnings about names in the policy that the cluster does not have. */
+  readonly policyWarnings: readonly string[];
+}
+
+/** The evaluation of the clusters that a caller may see. */
+export interface Evaluation extends Catalog {
+  /** Sorted by ID. */
+  readonly clusters: readonly ClusterEvaluation[];
+}
+
+/** Derives the placements and names of a cluster. */
+export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): ClusterEvaluation {
+  const cluster = {
+    ...unsorted,
+    nodes: unsorted.nodes.toSorted((a, b) => compareStrings(a.name, b.name)),
+    templates: unsorted.templates.toSorted((a, b) => a.vmid - b.vmid || a.id - b.id),
+  };
+  const { id, policy, nodes, templates, usedAliases } = cluster;
+  const aliases = listClusterAliases(cluster, catalog);
+  const blockers = listCurrentBlockers(cluster.blockers, templates, policy).sort((a, b) =>
+    compareStrings(`${a.vmid} ${a.node} ${a.message}`, `${b.vmid} ${b.node} ${b.message}`),
+  );
+  // An orphaned replica is unrelated to an original that has reused its source's VMID.
+  const replicas = Map.groupBy(
+    templates.filter(({ isReplica, state }) => isReplica && state !== 'ORPHANED'),
+    ({ sourceVmid, node, isClassTemplate }) => `${sourceVmid} ${node} ${isClassTemplate}`,
+  );
+  const originals = evaluateOriginals(cluster, catalog, { aliases, blockers, replicas });
+  const used = new Set([
+    ...usedAliases,
+    ...aliases.flatMap(({ pattern, isUsed }) => (isUsed ? pattern : [])),
+  ]);
+  return {
+    id,
+    policy,
+    nodes,
+    originals,
+    orphans: templates.filter(({ state }) => state === 'ORPHANED'),
+    carriers: templates.filter(({ isReplica, versionId }) => isReplica && versionId !== null),
+    duplicates: listDuplicates([...replicas.values()], originals),
+    aliases,
+    ...evaluateNames(cluster, catalog, { aliases, originals }),
+    newUsedAliases: used.size > usedAliases.length ? [...used].sort() : undefined,
+    blockers,
+    hasStoredBlockers: cluster.blockers.length > 0,
+    policyWarnings: findUnknownPolicyNames(policy, {
+      nodes: nodes.map(({ name }) => name),
+      storages: [...new Set(cluster.storages.map(({ name }) => name))].sort(),
+      templates: originals,
+    }),
+  };
+}
+
+function evaluateOriginals(
+  { policy, nodes, templates, storages, steps, copiedInPlace }: ClusterSnapshot,
+  { families, built, revoked }: Catalog,
+  facts: {
+    aliases: readonly ClusterAlias[];
+    blockers: readonly Blocker[];
+    replicas: ReadonlyMap<string, readonly SnapshotTemplate[]>;
+  },
+): EvaluatedOriginal[] {
+  const rows = templates.filter(({ isReplica }) => !isReplica);
+  const releases = new Map(
+    families.flatMap((family) =>
+      family.versions.map((version) => [version.id, { family, version }] as const),
+    ),
+  );
+  const listSameNames = groupSameNames(rows.filter(({ isClassTemplate }) => !isClassTemplate));
+  const storageMap = new Map(storages.map((storage) => [`${storage.node} ${storage.name}`, storage]));
+  const context = { policy, findStorage: (node: string, name: string) => storageMap.get(`${node} ${name}`) };
+  // A step concerns one build, and not the next template that gets its source's VMID.
+  const stepMap = new Map(steps.map((step) => [`${step.sourceVmid} ${step.targetNode}`, step]));
+  const findStep = ({ vmid, generation }: SnapshotTemplate, node: string) => {
+    const step = stepMap.get(`${vmid} ${node}`);
+    return step?.phase === 'FAILED' && (step.sourceGeneration ?? generation) !== generation
+      ? undefined
+      : step;
+  };
+  const copyBlockers = facts.blockers.filter(({ subject }) => subject === 'replicas');
+  const blockerMap = new Map(
+    copyBlockers.map((blocker) => [`${blocker.templateId} ${blocker.node}`, blocker]),
+  );
+  return rows.map((stored) => {
+    const release = releases.get(stored.versionId ?? 0);
+    const row = { ...stored, isRevoked: revoked.has(getBuildKey(stored)) };
+    const hasChannel = release?.family.channels.some(({ versionId }) => versionId === row.versionId);
+    const isRetired = release?.version.isRetired && !hasChannel;
+    const withdrawal = isRetired ? ('RETIRED' as const) : row.isRevoked ? ('REVOKED' as const) : undefined;
+    const mayRename = findCreator(row, built) === 'hub';
+    const demand =
+      release && findAliasDemand(row, release, { aliases: facts.aliases, mayRename, copiedInPlace });
+    const original: RequiredOriginal = {
+      ...row,
+      tags: splitNames(row.tags),
+      pool: row.pool ?? undefined,
+      isClassBase: row.isClassTemplate,
+      storages: splitNames(row.storageNames ?? ''),
+      withdrawal,
+      demand,
+      sameNames: listSameNames(stored),
+    };
+    const isOnline = nodes.some(({ name, state }) => name === row.node && state === 'ONLINE');
+    const placements = nodes.map((node) =>
+      computePlacement({
+        original: row,
+        isShared: isOnline && row.onSharedStorage === true,
+        node,
+        requirement: findRequirement(original, node.name, context),
+        outdated: policy.outdated,
+        replicas: facts.replicas.get(`${row.vmid} ${node.name} ${row.isClassTemplate}`) ?? [],
+        step: findStep(row, node.name),
+        blocker: blockerMap.get(`${row.id} ${node.name}`),
+      }),
+    );
+    const isMerged = policy.sameName === 'merge' && original.sameNames.length > 0;
+    return { ...row, withdrawal, demand, isMerged, placements };
+  });
+}
+
+function listDuplicates(groups: readonly SnapshotTemplate[][], originals: readonly EvaluatedOriginal[]) {
+  return groups
+    .filter((group) => group.length > 1)
+    .map((group) => group.filter((row) => row.state === 'PRESENT' && row.integrity === 'VERIFIED'))
+    .filter(([first, ...others]) => {
+      const count = originals.find(({ vmid }) => vmid === first?.sourceVmid)?.demand?.count ?? 1;
+      return first?.isClassTemplate === false && others.length >= Math.max(1, count);
+    });
+}
+
+function evaluateNames(
+  { policy, nodes, templates, recorded, isReplicating }: ClusterSnapshot,
+  { built, revoked }: Catalog,
+  { aliases, originals }: { aliases: readonly ClusterAlias[]; originals: readonly EvaluatedOriginal[] },
+): Pick<ClusterEvaluation, 'names' | 'reservedNames' | 'aliasPlacements'> {
+  const expand = (some: readonly ClusterAlias[]) =>
+    new Set(some.flatMap(({ pattern }) => nodes.map(({ name }) => expandAlias(pattern, name))));
+  const reserved = expand(aliases);
+  const sources = new Map(originals.map((original) => [original.vmid, original]));
+  const guests = templates.flatMap((row) => {
+    const { node } = row;
+    if (node === null || row.generation === null || row.integrity === 'UNVERIFIED') return [];
+    const isCopy = row.isReplica && !row.isClassTemplate && row.versionId === null && row.state === 'PRESENT';
+    const source = isCopy ? sources.get(row.sourceVmid ?? 0) : undefined;
+    const versionId = (source ?? row).versionId;
+    const guest: NamedGuest = {
+      ...row,
+      node,
+      creator: findCreator(row, built),
+      policyName: source && avoidAliases(policy.namePattern, { ...source, node }, reserved),
+      isRevoked: revoked.has(getBuildKey(source ?? row)),
+      aliases: listVersionAliases(aliases, versionId),
+      isRecorded: recorded.has(`${row.vmid} ${row.generation}`),
+    };
+    return { row, versionId, guest };
+  });
+  /** Of merged originals, the one that is copied to the node counts. */
+  const findPlacement = ({ pointer }: ClusterAlias, node: string) => {
+    const placements = originals
+      .filter(({ versionId }) => versionId !== null && versionId === pointer?.versionId)
+      .flatMap((original) => original.placements.filter((placement) => placement.node === node));
+    return placements.find(({ exclusion }) => exclusion?.code !== 'SAME_NAME') ?? placements[0];
+  };
+  const desiredNames = computeNames(
+    guests.map(({ guest }) => guest),
+    {
+      reserved,
+      followed: expand(aliases.filter(({ pointer }) => pointer)),
+      isShared: (name, node) =>
+        aliases.some(
+          (alias) =>
+            alias.pattern === name && findPlacement(alias, node)?.exclusion?.code === 'SHARED_STORAGE',
+        ),
+      isReplicating,
+    },
+  );
+  const named = guests.flatMap(({ row, versionId }): NamedTemplate | [] => {
+    const desired = desiredNames.get(row.vmid);
+    const isPlain = desired?.role === 'regular' && desired.regular === row.name && !desired.assigned;
+    return !desired || (isPlain && row.assignedName === null) ? [] : { row, versionId, desired };
+  });
+  const byNode = Map.groupBy(named, ({ row }) => row.node);
+  return {
+    names: new Map(named.map(({ row, desired }) => [row.id, desired])),
+    reservedNames: reserved,
+    aliasPlacements: aliases.flatMap((alias) =>
+      nodes.flatMap(
+        ({ name }) =>
+          placeAlias(alias, name, {
+            onNode: byNode.get(name) ?? [],
+            placement: findPlacement(alias, name),
+          }) ?? [],
+      ),
+    ),
+  };
+}

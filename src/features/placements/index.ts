@@ -1,0 +1,90 @@
+/**
+ * Derives what each node must have, under which names, and what it has. `snapshot.ts` reads the state, `evaluate.ts`
+ * applies the pure rules of this folder to it, and `current.ts` keeps the result until the state changes. The planner,
+ * the name reconciler, the removal gate, lookups on shared storage, the matrix, status and metrics all use that result.
+ *
+ * Rules:
+ * - `requirements.ts`: a node needs a copy of an original unless one exclusion applies, and one more for each further
+ *   alias.
+ * - `placement.ts`: what was observed takes precedence over a running step, a step over an exclusion, and an exclusion
+ *   over a blocker.
+ * - `readiness.ts`: a version is ready once a required node can clone it and no copy is pending. A node that is offline
+ *   or cannot receive the version does not hold it back.
+ * - `names.ts`: only a channel's version is given an alias. A node keeps an alias until its successor has it, unless the
+ *   holder is revoked, modified or damaged.
+ * - `alias-rules.ts`: an alias is not used for the first time in a cluster while a user's template of the same guest type
+ *   has that name. Any other namesake is only reported.
+ * - `blockers.ts`: a stored blocker is ignored once its basis differs. The next scan refreshes it.
+ *
+ * Invariants:
+ * - Only observations, people's decisions, steps, and blockers that need Proxmox to find are stored. No reader corrects a
+ *   stored result.
+ * - The evaluation depends on the state alone, and not on the order of the events or rows that led to it.
+ * - A placement is cloneable exactly if a lookup for its node succeeds.
+ */
+
+export { expandAlias, listAliases, type AliasDemand, type AliasPlacement } from './aliases.ts';
+export { savePlanBlockers, type Blocker, type FoundBlocker } from './blockers.ts';
+export { readClusterEvaluation, readEvaluation } from './current.ts';
+export type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from './evaluate.ts';
+export { avoidAliases, toShown, type DesiredName } from './names.ts';
+export { recordNamesakes, recordUsedAliases } from './namesakes.ts';
+export {
+  countPlacements,
+  listPlacements,
+  type Lack,
+  type NodePlacement,
+  type Placement,
+  type PlacementCount,
+  type PlacementStatus,
+} from './placement.ts';
+export {
+  defaultPolicy,
+  getDefaultClusterLimit,
+  replicationPolicySchema,
+  type EffectivePolicy,
+  type ReplicationPolicy,
+} from './policy/policy.ts';
+export { formatReplicaName, sanitizeGuestName } from './policy/replica-name.ts';
+export {
+  channelTagPrefix,
+  computeInitialTags,
+  computeReplicaTags,
+  normalizeTag,
+  type ReplicaTags,
+} from './policy/replica-tags.ts';
+export {
+  findNodeExclusion,
+  findTemplateExclusion,
+  getTargetStorage,
+  matchesSelector,
+  type SelectableTemplate,
+} from './policy/selection.ts';
+export {
+  findNextRunTime,
+  findNextScanTime,
+  findQuietEnd,
+  findQuietStart,
+  inQuietHours,
+} from './policy/timing.ts';
+export { findUnknownPolicyNames, InvalidPolicyError, validatePolicy } from './policy/validation.ts';
+export {
+  computeReadiness,
+  describeGaps,
+  listGaps,
+  listLinkGaps,
+  listVersionBlockers,
+  type Gap,
+  type Readiness,
+} from './readiness.ts';
+export {
+  describeModifiedCopy,
+  findIntegrityExclusion,
+  findRequirement,
+  findSharedStorages,
+  groupSameNames,
+  isDerivable,
+  outdatedKept,
+  type RequiredOriginal,
+} from './requirements.ts';
+export type { SnapshotTemplate } from './snapshot.ts';

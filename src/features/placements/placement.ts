@@ -1,0 +1,247 @@
+/** Decides the replication status of an original on a node. */
+import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
+import { findCloneRefusal } from '../../inventory/cloneable.ts';
+import { compareStrings } from '../../lib/compare.ts';
+import { parseCause, type Cause, type Reason } from '../../lib/reason.ts';
+import type { Blocker } from './blockers.ts';
+import type { ReplicationPolicy } from './policy/policy.ts';
+import { describeModifiedCopy, outdatedKept, type Requirement } from './requirements.ts';
+import type { SnapshotNode, SnapshotStep, SnapshotTemplate } from './snapshot.ts';
+
+/** The replication status of one original on one node. */
+export type PlacementStatus =
+  | 'PRESENT'
+  | 'SHARED'
+  | 'WAITING'
+  | 'IN_PROGRESS'
+  | 'MISSING'
+  | 'OUTDATED'
+  | 'FAILED'
+  | 'BLOCKED'
+  | 'EXCLUDED'
+  | 'UNKNOWN'
+  | 'ORPHANED';
+
+interface Explained {
+  readonly status: PlacementStatus;
+  readonly reasonCode: string | null;
+  readonly reason: string | null;
+}
+
+/** The replication status of an original on one node. */
+export interface Placement extends Explained {
+  readonly node: string;
+  /** Whether the node is online and a lookup for it returns the template. */
+  readonly cloneable: boolean;
+  /** Whether the node should be able to clone the template. */
+  readonly required: boolean;
+  /** Whether the original template is on this node. */
+  readonly original: boolean;
+  /** VMID of the template that exists or is being created on the node. */
+  readonly vmid: number | null;
+  /** Database ID of the original or replica on the node, if any. */
+  readonly templateId: number | null;
+  /** Database ID of the latest copy step. Null unless that step is pending, running or failed. */
+  readonly stepId: number | null;
+}
+
+/** The state of a replica that a node does not have, either to clone the template or to hold a further alias. */
+export interface Lack extends Explained {
+  readonly cause?: Cause;
+  /** Whether the node cannot receive the replica until something changes. */
+  readonly isBlocked: boolean;
+  /** The replica that is there but must not be cloned. */
+  readonly unusable: PlacementGuest | undefined;
+}
+
+export interface NodePlacement extends Placement {
+  readonly nodeState: SnapshotNode['state'];
+  /** Whether the template could be cloned if the node were online and the build were not revoked. */
+  readonly isUsable: boolean;
+  readonly exclusion: Requirement['exclusion'];
+  readonly lack: Lack | undefined;
+}
+
+type PlacementGuest = Pick<
+  SnapshotTemplate,
+  'id' | 'vmid' | 'state' | 'integrity' | 'integrityDetail' | 'isReplica'
+>;
+
+export interface PlacementFacts {
+  readonly original: PlacementGuest & { readonly node: string | null; readonly isRevoked: boolean };
+  /** Whether the original's node is online, and its disks are on shared storage. */
+  readonly isShared: boolean;
+  readonly node: SnapshotNode;
+  readonly requirement: Requirement;
+  readonly outdated: ReplicationPolicy['outdated'];
+  /** The original's replicas on the node, sorted by VMID. */
+  readonly replicas: readonly PlacementGuest[];
+  /** The latest step that copies the original to the node, if it is unfinished or has failed. */
+  readonly step?: Pick<SnapshotStep, 'id' | 'phase' | 'vmid' | 'errorCode' | 'errorMessage' | 'errorCause'>;
+  readonly blocker?: Pick<Blocker, 'kind' | 'code' | 'message' | 'cause'>;
+}
+
+/** Computes the status of an original on one node, and the reason for that status. */
+export function computePlacement(facts: PlacementFacts): NodePlacement {
+  const { original, node, requirement, replicas, step } = facts;
+  const { exclusion } = requirement;
+  const isOwn = original.node === node.name;
+  const current = replicas.filter(isUpToDate);
+  const stale = replicas.filter((replica) => !isUpToDate(replica));
+  const unusable = stale.find(({ state }) => state === 'PRESENT') ?? stale[0];
+  const guest = isOwn ? original : (current.find((row) => !findCloneRefusal(row)) ?? current[0] ?? unusable);
+  const hasTemplate = isOwn || current.length > 0;
+  const isShort = !hasTemplate || (!exclusion && current.length < requirement.replicas);
+  const lack = isShort ? describeLack(facts, unusable) : undefined;
+  const { status, reasonCode, reason } = !hasTemplate && lack ? lack : describePresence(node, guest);
+  const isIntact = !findCloneRefusal({ ...original, isRevoked: false });
+  const isUsable =
+    (guest !== undefined && !findCloneRefusal({ ...guest, isRevoked: false })) ||
+    (exclusion?.code === 'SHARED_STORAGE' && facts.isShared && isIntact);
+  const isOffered =
+    !original.isRevoked && original.integrity !== 'UNVERIFIED' && original.integrity !== 'UNTRUSTED';
+  return {
+    node: node.name,
+    status,
+    reasonCode,
+    reason,
+    cloneable: isUsable && !original.isRevoked && node.state === 'ONLINE' && status !== 'UNKNOWN',
+    required: isOffered && status !== 'EXCLUDED',
+    original: isOwn,
+    vmid: guest?.vmid ?? step?.vmid ?? null,
+    templateId: guest?.id ?? null,
+    stepId: step?.phase === 'FAILED' && settledStatuses.has(status) ? null : (step?.id ?? null),
+    nodeState: node.state,
+    isUsable,
+    exclusion,
+    lack,
+  };
+}
+
+/** Statuses in which a placement is in its desired state, so earlier failures no longer matter. */
+const settledStatuses: ReadonlySet<PlacementStatus> = new Set(['PRESENT', 'SHARED', 'EXCLUDED']);
+
+const differentFromOriginal: ReadonlySet<Integrity> = new Set(['DRIFTED', 'MODIFIED', 'DISK_MISSING']);
+
+function isUpToDate({ state, integrity }: PlacementGuest): boolean {
+  return state === 'PRESENT' && !differentFromOriginal.has(integrity);
+}
+
+function explain(status: PlacementStatus, reason?: Reason): Explained & Pick<Lack, 'cause'> {
+  return { status, reasonCode: reason?.code ?? null, reason: reason?.message ?? null, cause: reason?.cause };
+}
+
+function describePresence(node: SnapshotNode, guest: PlacementGuest | undefined): Explained {
+  if (!isObserved(node)) return explain('UNKNOWN', describeNode(node));
+  // A link copy acts as an original, but can be outdated.
+  return explain(guest?.state === 'OUTDATED' ? 'OUTDATED' : 'PRESENT');
+}
+
+/** Returns whether a blocker concerns the original and clears by itself, so that the copy is merely delayed. */
+export function isSourceDelay(code: string): boolean {
+  return code === 'SOURCE_LOCKED' || code === 'SOURCE_UNAVAILABLE';
+}
+
+function describeLack(facts: PlacementFacts, unusable: PlacementGuest | undefined): Lack {
+  const { node, step, requirement } = facts;
+  const isOffline = node.state === 'OFFLINE';
+  const error = step?.errorCode
+    ? {
+        code: step.errorCode,
+        message: step.errorMessage ?? step.errorCode,
+        cause: parseCause(step.errorCause),
+      }
+    : undefined;
+  const failure =
+    step?.phase === 'FAILED' ? (error ?? { code: 'STEP_FAILED', message: 'The copy failed' }) : undefined;
+  const report = (status: PlacementStatus, reason: Reason | undefined, isBlocked: boolean): Lack => ({
+    ...explain(status, reason),
+    isBlocked,
+    unusable,
+  });
+  if (step && !failure) return report(step.phase === 'PLANNED' ? 'WAITING' : 'IN_PROGRESS', error, false);
+  if (!isObserved(node)) return report('UNKNOWN', describeNode(node), false);
+  // If a copy on demand was requested, its fate is more informative than the exclusion.
+  const wasRequested = requirement.exclusion?.code === 'ON_DEMAND' && (failure ?? facts.blocker);
+  const exclusion = wasRequested ? undefined : requirement.exclusion;
+  if (exclusion) {
+    const status = exclusion.code === 'SHARED_STORAGE' ? 'SHARED' : 'EXCLUDED';
+    return report(unusable ? 'OUTDATED' : status, exclusion, false);
+  }
+  if (isOffline) return report(unusable ? 'OUTDATED' : 'BLOCKED', describeNode(node), true);
+  const blocker = findLocalBlocker(facts, unusable);
+  // A rejection is best explained by the step that met it.
+  const reason = facts.blocker?.kind === 'FAILED' ? (failure ?? blocker) : (blocker ?? failure);
+  if (!reason) return report(unusable ? 'OUTDATED' : 'MISSING', undefined, false);
+  const status = reason === failure || facts.blocker?.kind === 'FAILED' ? 'FAILED' : 'BLOCKED';
+  return report(unusable ? 'OUTDATED' : status, reason, !isSourceDelay(reason.code));
+}
+
+function findLocalBlocker({ blocker, outdated }: PlacementFacts, unusable: PlacementGuest | undefined) {
+  if (unusable?.state === 'PRESENT' && unusable.integrity === 'MODIFIED')
+    return describeModifiedCopy(unusable);
+  return blocker ?? (unusable?.state === 'OUTDATED' && outdated === 'keep' ? outdatedKept : undefined);
+}
+
+/** The error code recorded for a node if Proxmox listed no guests during the scan. */
+const noGuestsVisibleCode = 'NO_GUESTS_VISIBLE';
+
+function isObserved({ state, lastErrorCode }: SnapshotNode): boolean {
+  return state !== 'UNKNOWN' && lastErrorCode !== noGuestsVisibleCode;
+}
+
+function describeNode({ name, state, lastErrorCode: code, lastErrorMessage }: SnapshotNode): Reason {
+  if (state === 'OFFLINE') return { code: 'NODE_OFFLINE', message: `Node ${name} is offline` };
+  // Other codes may be stale, because node errors are not cleared while a cluster is unreachable.
+  if (code === 'NODE_UNKNOWN' || code === noGuestsVisibleCode)
+    return { code, message: lastErrorMessage ?? code };
+  const message = `The state of node ${name} is unknown because the last scan did not reach it`;
+  return { code: 'NODE_UNKNOWN', message };
+}
+
+interface PlacedCluster {
+  readonly id: string;
+  readonly originals: readonly (SnapshotTemplate & { readonly placements: readonly Placement[] })[];
+  readonly orphans: readonly SnapshotTemplate[];
+}
+
+/**
+ * Lists the placements of a cluster by template ID. An original has one for each node, sorted by node name. An orphaned
+ * replica has one, on its own node. Other replicas have none.
+ */
+export function listPlacements({ originals, orphans }: PlacedCluster): Map<number, readonly Placement[]> {
+  const unset = { original: false, cloneable: false, required: false, stepId: null, ...explain('ORPHANED') };
+  return new Map([
+    ...originals.map(({ id, placements }) => [id, placements] as const),
+    ...orphans.map(
+      ({ id, vmid, node }) => [id, node === null ? [] : [{ ...unset, node, vmid, templateId: id }]] as const,
+    ),
+  ]);
+}
+
+/** The number of placements in a cluster that have a particular status. */
+export interface PlacementCount {
+  readonly clusterId: string;
+  readonly status: PlacementStatus;
+  readonly count: number;
+  readonly required: number;
+  /** The number of required placements that can be cloned. */
+  readonly cloneable: number;
+}
+
+/** Counts a cluster's placements, with orphaned replicas and without class templates. Sorted by status. */
+export function countPlacements({ id, originals, orphans }: PlacedCluster): PlacementCount[] {
+  const isCounted = ({ isClassTemplate }: SnapshotTemplate) => !isClassTemplate;
+  const all = listPlacements({
+    id,
+    originals: originals.filter(isCounted),
+    orphans: orphans.filter(isCounted),
+  });
+  return [...Map.groupBy([...all.values()].flat(), ({ status }) => status)]
+    .sort(([a], [b]) => compareStrings(a, b))
+    .map(([status, placements]) => {
+      const required = placements.filter((placement) => placement.required);
+      const cloneable = required.filter((placement) => placement.cloneable).length;
+      return { clusterId: id, status, count: placements.length, required: required.length, cloneable };
+    });
+}

@@ -1,0 +1,181 @@
+/** Decides whether a version is ready, and explains where it cannot be cloned. */
+import { compareStrings } from '../../lib/compare.ts';
+import { splitNames } from '../../proxmox/lenient-schemas.ts';
+import type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from './evaluate.ts';
+import { isSourceDelay, type NodePlacement } from './placement.ts';
+import { matchesSelector } from './policy/selection.ts';
+import type { SnapshotLink } from './snapshot.ts';
+
+/** A node or cluster where an original cannot be cloned, or does not count because the policy excludes it. */
+export interface Gap {
+  readonly templateId: number;
+  readonly versionId: number | null;
+  readonly clusterId: string;
+  /** The affected node, or null if the version has not reached the cluster or has left it. */
+  readonly node: string | null;
+  readonly reason: string;
+  /**
+   * - PENDING: a copy is on its way. ORPHANED: a link copy has lost its original. Both hold the version back.
+   * - UNKNOWN: the last scan could not tell.
+   * - OFFLINE, BLOCKED and EXCLUDED: the location cannot receive the version, which holds nothing back.
+   */
+  readonly kind: 'PENDING' | 'ORPHANED' | 'UNKNOWN' | 'OFFLINE' | 'BLOCKED' | 'EXCLUDED';
+}
+
+/** UNKNOWN means that a version stays as ready as it was. */
+export type Readiness = 'READY' | 'NOT_READY' | 'UNKNOWN';
+
+/** Decides whether the version that consists of some originals is ready. `gaps` are the gaps of those originals. */
+export function computeReadiness(
+  originals: readonly Pick<EvaluatedOriginal, 'placements'>[],
+  gaps: readonly Pick<Gap, 'kind'>[],
+): Readiness {
+  const kinds = new Set(gaps.map(({ kind }) => kind));
+  if (kinds.has('PENDING') || kinds.has('ORPHANED')) return 'NOT_READY';
+  if (kinds.has('UNKNOWN')) return 'UNKNOWN';
+  const usable = originals.flatMap(({ placements }) =>
+    placements.filter((item) => item.isUsable && !isDeselected(item)),
+  );
+  if (usable.length === 0) return 'NOT_READY';
+  return usable.some(({ nodeState }) => nodeState === 'ONLINE') ? 'READY' : 'UNKNOWN';
+}
+
+const selectorCodes: ReadonlySet<string | undefined> = new Set([
+  'EXCLUDED_NODE',
+  'EXCLUDED_TEMPLATE',
+  'NOT_SELECTED',
+]);
+
+function isDeselected({ exclusion }: NodePlacement): boolean {
+  return selectorCodes.has(exclusion?.code);
+}
+
+/** Lists the gaps of the originals that `isWanted` selects, on nodes and across links. */
+export function listGaps(evaluation: Evaluation, isWanted: (original: EvaluatedOriginal) => boolean): Gap[] {
+  const onNodes = evaluation.clusters.flatMap(({ id: clusterId, originals }) =>
+    originals.filter(isWanted).flatMap((original) =>
+      original.placements.flatMap((placement) => {
+        const gap = findNodeGap(original, placement);
+        const { id: templateId, versionId } = original;
+        return gap ? { ...gap, templateId, versionId, clusterId, node: placement.node } : [];
+      }),
+    ),
+  );
+  return [...onNodes, ...listLinkGaps(evaluation, isWanted)];
+}
+
+function findNodeGap(
+  original: EvaluatedOriginal,
+  placement: NodePlacement,
+): Pick<Gap, 'kind' | 'reason'> | undefined {
+  const { status, exclusion, lack, isUsable, nodeState } = placement;
+  if (exclusion && isDeselected(placement)) return { kind: 'EXCLUDED', reason: exclusion.message };
+  if (status === 'UNKNOWN' || nodeState === 'UNKNOWN')
+    return { kind: 'UNKNOWN', reason: 'The last scan could not list the templates on the node' };
+  if (nodeState === 'OFFLINE') return { kind: 'OFFLINE', reason: 'The node is not online' };
+  if (isUsable) return undefined;
+  if (placement.original || !lack) {
+    const integrity = placement.original ? original.integrity : 'UNVERIFIED';
+    const reason = `Lookups do not return the template because its integrity status is ${integrity}`;
+    return { kind: integrity === 'DRIFTED' ? 'PENDING' : 'BLOCKED', reason };
+  }
+  if (lack.isBlocked) return { kind: 'BLOCKED', reason: lack.reason ?? lack.status };
+  if (exclusion) return undefined;
+  return {
+    kind: 'PENDING',
+    reason: lack.reason ?? 'The node does not have an up-to-date replica of this version yet',
+  };
+}
+
+/**
+ * Finds the originals that a link selects but has not transferred, and the link copies whose version has left the source
+ * cluster. After a transfer, the copy is an original in the target cluster, and its placements cover the nodes there.
+ */
+export function listLinkGaps(
+  evaluation: Evaluation,
+  isWanted: (original: EvaluatedOriginal) => boolean,
+): Gap[] {
+  const { links, clusters, families } = evaluation;
+  const familyIds = new Map<number | null, number>(
+    families.flatMap((family) => family.versions.map(({ id }) => [id, family.id] as const)),
+  );
+  const listOriginals = ({ originals }: ClusterEvaluation) =>
+    originals.filter(({ isClassTemplate, integrity }) => !isClassTemplate && integrity !== 'UNVERIFIED');
+  return links.flatMap((link) => {
+    const [from, to] = [link.fromId, link.toId].map((id) => clusters.find((cluster) => cluster.id === id));
+    if (!from || !to) return [];
+    const [sources, targets] = [listOriginals(from), listOriginals(to)];
+    const transferred = new Set(targets.map(({ buildId }) => buildId));
+    const waiting = sources
+      .filter((row) => isWanted(row) && row.sourceClusterId === null && row.withdrawal !== 'RETIRED')
+      .filter((row) => !transferred.has(row.buildId) && isSelected(link, row));
+    const versions = new Set(sources.map(({ versionId }) => versionId));
+    const sourceFamilies = new Set(sources.flatMap(({ versionId }) => familyIds.get(versionId) ?? []));
+    const orphaned = targets
+      .filter((row) => isWanted(row) && row.sourceClusterId === from.id && !versions.has(row.versionId))
+      .filter(({ versionId }) => sourceFamilies.has(familyIds.get(versionId) ?? 0));
+    const reason =
+      'The original no longer exists. Rebuild the template, or make a replica the new original with: template-hub template adopt --as-original';
+    const locate = ({ id, versionId }: EvaluatedOriginal) => ({ templateId: id, versionId, node: null });
+    return [
+      ...waiting.map((row): Gap => ({
+        ...locate(row),
+        clusterId: to.id,
+        ...explainTransfer(link, row, from),
+      })),
+      ...orphaned.map((row): Gap => ({ ...locate(row), clusterId: from.id, kind: 'ORPHANED', reason })),
+    ];
+  });
+}
+
+function isSelected({ templates: { include, exclude } }: SnapshotLink, row: EvaluatedOriginal): boolean {
+  const template = { ...row, tags: splitNames(row.tags), pool: row.pool ?? undefined };
+  return !matchesSelector(exclude, template) && (!include || matchesSelector(include, template));
+}
+
+function explainTransfer(
+  { fromId, toId, paused }: SnapshotLink,
+  original: EvaluatedOriginal,
+  { blockers }: ClusterEvaluation,
+): Pick<Gap, 'kind' | 'reason'> {
+  if (paused) return { kind: 'PENDING', reason: `The link from cluster ${fromId} is paused` };
+  const blocker = blockers.find(
+    ({ linkTo, templateId, kind, code }) =>
+      linkTo === toId &&
+      templateId === original.id &&
+      (kind === 'BLOCKED' || kind === 'FAILED') &&
+      !isSourceDelay(code),
+  );
+  if (blocker) return { kind: 'BLOCKED', reason: blocker.message };
+  const reason = `The link from cluster ${fromId} has not transferred the version yet (see: template-hub link plan)`;
+  return { kind: 'PENDING', reason };
+}
+
+/** Lists the locations that keep a version from being ready, sorted by cluster and node. */
+export function listVersionBlockers(evaluation: Evaluation, versionId: number): Gap[] {
+  const gaps = listGaps(evaluation, (original) => original.versionId === versionId);
+  const delays = gaps.filter(({ kind }) => kind === 'PENDING' || kind === 'ORPHANED' || kind === 'UNKNOWN');
+  // Without a delay, what holds a version back is that no required node can clone it.
+  const unique = new Map(
+    (delays.length > 0 ? delays : gaps).map((gap) => [`${gap.clusterId} ${gap.node} ${gap.reason}`, gap]),
+  );
+  return [...unique].sort(([a], [b]) => compareStrings(a, b)).map(([, gap]) => gap);
+}
+
+const maxDescribedGaps = 3;
+
+/** Formats the first few gaps as one sentence per cluster and reason, and counts the others. */
+export function describeGaps(gaps: readonly Gap[]): string[] {
+  const described = gaps.slice(0, maxDescribedGaps);
+  const groups = Map.groupBy(
+    described,
+    ({ clusterId, reason }) => `${clusterId}: ${reason.replace(/\.$/, '')}.`,
+  );
+  const sentences = [...groups].map(([text, group]) => {
+    const nodes = [...new Set(group.flatMap(({ node }) => node ?? []))];
+    if (nodes.length === 0) return `Cluster ${text}`;
+    return `${nodes.length === 1 ? 'Node' : 'Nodes'} ${nodes.join(', ')} in cluster ${text}`;
+  });
+  const omitted = gaps.length - described.length;
+  return omitted > 0 ? [...sentences, `Other affected locations: ${omitted}.`] : sentences;
+}

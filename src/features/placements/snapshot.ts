@@ -1,0 +1,246 @@
+/** Reads the state that the evaluation depends on, in a number of statements that does not grow with that state. */
+import { z } from 'zod';
+import type {
+  Node,
+  PlanBlocker,
+  ReplicationStep,
+  Storage,
+  Template,
+} from '../../../prisma/generated/sqlite/client.ts';
+import { isRevoked } from '../../inventory/revocations.ts';
+import { parseJson } from '../../lib/json.ts';
+import type { Database } from '../../store/database.ts';
+import { aliasRulesSchema, listAliases } from './aliases.ts';
+import { basisColumns, choosePolicy } from './blockers.ts';
+import { namesakesSchema, type Namesake } from './namesakes.ts';
+import { replicationPolicySchema, type ReplicationPolicy } from './policy/policy.ts';
+
+export interface SnapshotChannel {
+  readonly name: string;
+  readonly versionId: number | null;
+  /** The name of the version that the channel pointed to before its last move. */
+  readonly previous: string | null;
+}
+
+export interface SnapshotVersion {
+  readonly id: number;
+  readonly name: string;
+  readonly isRetired: boolean;
+  readonly isRevoked: boolean;
+}
+
+export interface SnapshotFamily {
+  readonly id: number;
+  readonly name: string;
+  /** Whether the family was removed from every clusters file. Its revocations and retirements still apply. */
+  readonly dormant: boolean;
+  /** The alias of each channel, which may contain `<node>`. */
+  readonly aliases: Readonly<Record<string, string>>;
+  readonly versions: readonly SnapshotVersion[];
+  readonly channels: readonly SnapshotChannel[];
+}
+
+export interface SnapshotLink extends Pick<ReplicationPolicy, 'paused' | 'templates'> {
+  readonly fromId: string;
+  readonly toId: string;
+}
+
+/** The part of the state that all clusters share. */
+export interface Catalog {
+  readonly families: readonly SnapshotFamily[];
+  readonly links: readonly SnapshotLink[];
+  /** The keys of the builds whose revocation is in effect (see `getBuildKey`). */
+  readonly revoked: ReadonlySet<string>;
+  /** The build IDs of the cloud images that Template Hub built. */
+  readonly built: ReadonlySet<string>;
+}
+
+const templateColumns = {
+  ...basisColumns,
+  name: true,
+  assignedName: true,
+  clusterId: true,
+  kind: true,
+  state: true,
+  integrity: true,
+  integrityDetail: true,
+  isReplica: true,
+  isClassTemplate: true,
+  classId: true,
+  sourceVmid: true,
+  sourceClusterId: true,
+  sourceGeneration: true,
+  versionId: true,
+  buildId: true,
+  onSharedStorage: true,
+  tags: true,
+  pool: true,
+} as const;
+
+/** A template that is not missing. */
+export type SnapshotTemplate = Pick<Template, keyof typeof templateColumns>;
+
+export type SnapshotNode = Pick<Node, 'name' | 'state' | 'lastErrorCode' | 'lastErrorMessage'>;
+
+const stepColumns = {
+  id: true,
+  clusterId: true,
+  sourceVmid: true,
+  sourceGeneration: true,
+  targetNode: true,
+  vmid: true,
+  phase: true,
+  errorCode: true,
+  errorMessage: true,
+  errorCause: true,
+} as const;
+
+export type SnapshotStep = Pick<ReplicationStep, keyof typeof stepColumns>;
+
+/** The state of one cluster. Its lists may be in any order. */
+export interface ClusterSnapshot {
+  readonly id: string;
+  readonly policy: ReplicationPolicy;
+  readonly nodes: readonly SnapshotNode[];
+  readonly storages: readonly Pick<Storage, 'node' | 'name' | 'shared' | 'active'>[];
+  readonly templates: readonly SnapshotTemplate[];
+  /** The latest copy step of each original and node, if it is unfinished or has failed. */
+  readonly steps: readonly SnapshotStep[];
+  /** The VMIDs of the originals that were ever copied within their own node, which only an alias requires. */
+  readonly copiedInPlace: ReadonlySet<number>;
+  readonly isReplicating: boolean;
+  readonly blockers: readonly PlanBlocker[];
+  /** The guests that are not templates and had the name of an alias in the last scan. */
+  readonly namesakes: readonly Namesake[];
+  /** The aliases that Template Hub has ever given to a template in this cluster. */
+  readonly usedAliases: readonly string[];
+  /** The templates whose name or tags this database has set, as `<VMID> <generation>`. */
+  readonly recorded: ReadonlySet<string>;
+}
+
+const linkRules = replicationPolicySchema.pick({ paused: true, templates: true }).strip();
+
+/**
+ * Reads the catalog at `now` (epoch milliseconds).
+ *
+ * @returns Also when the next scheduled revocation changes it, and a value that changes with any family's rules or
+ * revocations.
+ */
+export async function readCatalog(prisma: Database, now: number) {
+  const [rows, links, builds, revocations, lastMoves] = await Promise.all([
+    prisma.family.findMany({
+      include: { versions: { orderBy: { id: 'asc' } }, channels: { orderBy: { name: 'asc' } } },
+      orderBy: [{ priority: 'asc' }, { id: 'asc' }],
+    }),
+    prisma.linkState.findMany({
+      where: { fileRules: { not: null } },
+      orderBy: [{ toId: 'asc' }, { fromId: 'asc' }],
+    }),
+    prisma.imageBuild.findMany({ where: { buildId: { not: null } }, select: { buildId: true } }),
+    prisma.revokedBuild.findMany({ orderBy: { buildId: 'asc' } }),
+    prisma.channelMove.groupBy({ by: ['familyId', 'channel'], _max: { id: true } }),
+  ]);
+  const moveIds = lastMoves.flatMap(({ _max: { id } }) => id ?? []);
+  const moves =
+    moveIds.length > 0 ? await prisma.channelMove.findMany({ where: { id: { in: moveIds } } }) : [];
+  const previous = new Map(moves.map((move) => [`${move.familyId} ${move.channel}`, move.fromVersion]));
+  const catalog: Catalog = {
+    families: rows.map(({ id, name, dormant, spec, versions, channels }) => ({
+      id,
+      name,
+      dormant,
+      aliases: dormant ? {} : listAliases(aliasRulesSchema.parse(JSON.parse(spec))),
+      versions: versions.map(({ retiredAt, revokedFrom, ...version }) => ({
+        id: version.id,
+        name: version.name,
+        isRetired: retiredAt !== null,
+        isRevoked: isRevoked({ revokedFrom }, now),
+      })),
+      channels: channels.map(({ name: channel, versionId }) => ({
+        name: channel,
+        versionId,
+        previous: previous.get(`${id} ${channel}`) ?? null,
+      })),
+    })),
+    links: links.map(({ fromId, toId, fileRules, pausedAt }) => {
+      const { paused, templates } = linkRules.parse(JSON.parse(fileRules ?? '{}'));
+      return { fromId, toId, templates, paused: paused || pausedAt !== null };
+    }),
+    revoked: new Set(revocations.flatMap((row) => (isRevoked(row, now) ? row.buildId : []))),
+    built: new Set(builds.flatMap(({ buildId }) => buildId ?? [])),
+  };
+  const versions = rows.flatMap((family) => family.versions);
+  const changesAt = [...versions, ...revocations]
+    .map(({ revokedFrom }) => revokedFrom?.getTime() ?? 0)
+    .reduce((next, time) => (time > now ? Math.min(next, time) : next), Infinity);
+  const revision = JSON.stringify([
+    rows.map(({ spec }) => spec),
+    revocations,
+    versions.map(({ readySince: _, ...version }) => version),
+  ]);
+  return { catalog, changesAt, revision };
+}
+
+/** Reads the state of some clusters. Clusters that do not exist are omitted. */
+export async function readClusterSnapshots(
+  prisma: Database,
+  clusterIds: readonly string[],
+): Promise<ClusterSnapshot[]> {
+  const where = { clusterId: { in: [...clusterIds] } };
+  // Steps are read before the templates, so that a copy that finishes in between is not taken for a missing one.
+  const steps = Map.groupBy(await readOpenSteps(prisma, clusterIds), ({ clusterId }) => clusterId);
+  const clusters = await prisma.cluster.findMany({
+    where: { id: where.clusterId },
+    select: {
+      id: true,
+      filePolicy: true,
+      namesakes: true,
+      usedAliases: true,
+      policy: true,
+      nodes: { select: { name: true, state: true, lastErrorCode: true, lastErrorMessage: true } },
+      storages: { where: { enabled: true }, select: { node: true, name: true, shared: true, active: true } },
+      planBlockers: true,
+      appliedTags: { select: { vmid: true, generation: true } },
+      runs: { where: { kind: 'REPLICATION', status: 'RUNNING' }, select: { id: true } },
+      steps: {
+        where: { kind: 'REPLICA', method: { in: ['LINKED_COPY', 'FULL_CLONE'] } },
+        select: { sourceVmid: true },
+      },
+    },
+  });
+  const rows = await prisma.template.findMany({
+    where: { ...where, state: { not: 'MISSING' } },
+    select: templateColumns,
+  });
+  const templates = Map.groupBy(rows, ({ clusterId }) => clusterId);
+  return clusters.map(({ id, nodes, storages, ...cluster }) => ({
+    id,
+    nodes,
+    storages,
+    policy: choosePolicy(cluster),
+    templates: templates.get(id) ?? [],
+    steps: steps.get(id) ?? [],
+    copiedInPlace: new Set(cluster.steps.map(({ sourceVmid }) => sourceVmid)),
+    isReplicating: cluster.runs.length > 0,
+    blockers: cluster.planBlockers,
+    namesakes: namesakesSchema.parse(parseJson(cluster.namesakes)),
+    usedAliases: z.array(z.string()).parse(parseJson(cluster.usedAliases)),
+    recorded: new Set(cluster.appliedTags.map(({ vmid, generation }) => `${vmid} ${generation}`)),
+  }));
+}
+
+async function readOpenSteps({ replicationStep }: Database, ids: readonly string[]): Promise<SnapshotStep[]> {
+  const where = { clusterId: { in: [...ids] }, kind: 'REPLICA' as const };
+  const open = await replicationStep.findMany({
+    where: { ...where, phase: { notIn: ['DONE', 'CANCELLED'] } },
+    select: stepColumns,
+  });
+  if (open.length === 0) return [];
+  const latest = await replicationStep.groupBy({
+    by: ['clusterId', 'sourceVmid', 'targetNode'],
+    where: { ...where, id: { gte: open.reduce((first, { id }) => Math.min(first, id), Infinity) } },
+    _max: { id: true },
+  });
+  const latestIds = new Set(latest.map(({ _max: { id } }) => id));
+  return open.filter(({ id }) => latestIds.has(id));
+}

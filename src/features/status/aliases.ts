@@ -1,0 +1,70 @@
+/** Problems with the names that tools clone. */
+import { createProblem, type Problem } from '../../lib/problem.ts';
+import type { AliasPlacement, ClusterEvaluation } from '../placements/index.ts';
+
+/** Reports each guest that a tool could select in place of a channel's version. */
+export function listNamesakeProblems({ id: clusterId, aliases }: ClusterEvaluation): Problem[] {
+  return aliases.flatMap(({ family, channel, namesakes, isWithheld }) =>
+    namesakes.map(({ vmid, node, name }) => {
+      const effect = isWithheld
+        ? 'No version gets that name until the guest gives it up'
+        : 'Tools that clone by name may get that guest instead';
+      return createProblem(
+        { clusterId, node, vmid },
+        {
+          kind: 'CONFLICT',
+          code: 'ALIAS_TAKEN',
+          severity: 'ERROR',
+          subject: `family ${family.name}`,
+          title: `The name ${name} is taken`,
+          message: `Guest ${vmid} on ${node} is named ${name}, which is the alias of ${family.name}@${channel}. ${effect}. Rename the guest in Proxmox, or give the channel another alias`,
+          remedy: { commands: [`template-hub family show ${family.name}`] },
+        },
+      );
+    }),
+  );
+}
+
+/**
+ * Reports, once for each channel, the nodes on which its alias serves another version, and those on which it is missing.
+ * This is only information while the nodes are about to catch up. Offline nodes are reported separately.
+ */
+export function listAliasProblems({ id: clusterId, nodes, aliasPlacements }: ClusterEvaluation): Problem[] {
+  const online = new Set(nodes.flatMap(({ name, state }) => (state === 'ONLINE' ? name : [])));
+  const behind = aliasPlacements.filter(
+    ({ node, wanted, isCurrent }) => wanted && !isCurrent && online.has(node),
+  );
+  const groups = Map.groupBy(
+    behind,
+    ({ family, channel, holder }) => `${family} ${channel} ${Boolean(holder)}`,
+  );
+  return [...groups.values()].flatMap((group) => {
+    const [first] = group;
+    if (!first) return [];
+    const { family, channel, wanted, holder } = first;
+    return createProblem(
+      { clusterId, nodes: group.map(({ node }) => node) },
+      {
+        kind: group.some(({ obstacle }) => obstacle) ? 'BLOCKED' : 'PENDING',
+        code: holder ? 'ALIAS_BEHIND' : 'ALIAS_MISSING',
+        subject: `family ${family}`,
+        discriminator: channel,
+        title: holder ? 'Previous version still served' : 'Name to clone missing',
+        message: `${family}@${channel} is version ${wanted}. ${describeAliases(group).join('. ')}`,
+        remedy: { commands: [`template-hub family show ${family}`] },
+      },
+    );
+  });
+}
+
+/** Says what the nodes that are behind serve and why, in one sentence for all nodes to which the same applies. */
+function describeAliases(placements: readonly AliasPlacement[]): string[] {
+  const sentences = Map.groupBy(placements, ({ name, holder, wanted, hasSuccessor, obstacle }) => {
+    const served =
+      holder?.version === undefined || holder.version === wanted ? 'an earlier copy' : holder.version;
+    const waiting = hasSuccessor ? 'The new template is about to be renamed' : 'The copy is pending';
+    const reason = obstacle?.message.replace(/\.$/, '') ?? waiting;
+    return `${holder ? `${name} is still ${served}` : `no template is named ${name}`}. ${reason}`;
+  });
+  return [...sentences].map(([text, group]) => `On ${group.map(({ node }) => node).join(', ')}, ${text}`);
+}
