@@ -1,4 +1,5 @@
 import type { Clock } from '../../lib/clock.ts';
+import { readDatabaseId } from '../../store/database-id.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { describeGaps, listVersionBlockers, readEvaluation } from '../placements/index.ts';
@@ -62,6 +63,7 @@ export async function promoteVersion(
 ): Promise<ChannelMoveResult> {
   await acceptRebuild({ store, clock }, promotion);
   const evaluation = await readEvaluation({ store, clock });
+  const databaseId = await readDatabaseId(store.unscoped ?? store);
   const now = clock.now();
   return store.transaction(async (database) => {
     await lockFamilies(database);
@@ -77,7 +79,7 @@ export async function promoteVersion(
       const field = code === 'CHANNEL_READ_ONLY' ? 'channel' : 'version';
       throw new FamilyError(code, [message, ...describeGaps(blockers)].join(' '), [field]);
     }
-    return moveChannel(database, family, promotion, { to: version, now });
+    return moveChannel(database, family, promotion, { to: version, now, databaseId });
   });
 }
 
@@ -121,6 +123,7 @@ export async function removeChannel(
 ): Promise<{ readonly name: string }> {
   const { channel, dryRun = false } = removal;
   const at = new Date(context.clock.now());
+  const databaseId = await readDatabaseId(context.store.unscoped ?? context.store);
   await context.store.transaction(async (database) => {
     await lockFamilies(database);
     const family = await findFamily(database, removal.family);
@@ -131,7 +134,7 @@ export async function removeChannel(
     }
     if (dryRun) return;
     await database.familyChannel.delete({ where: { id } });
-    await recordMove(database, family, removal, { at });
+    await recordMove(database, family, removal, { at, databaseId });
   });
   if (!dryRun) await reconcileFamilies(context);
   return { name: channel };
@@ -143,10 +146,11 @@ export async function removeChannel(
  * @throws {FamilyError} `FAMILY_NOT_FOUND`, `CHANNEL_NOT_FOUND`, `CHANNEL_READ_ONLY` or
  * `NOTHING_TO_ROLL_BACK`
  */
-export function rollbackChannel(
+export async function rollbackChannel(
   { store, clock }: FamilyContext,
   rollback: ChannelRequest,
 ): Promise<ChannelMoveResult> {
+  const databaseId = await readDatabaseId(store.unscoped ?? store);
   const now = clock.now();
   return store.transaction(async (database) => {
     await lockFamilies(database);
@@ -170,7 +174,7 @@ export function rollbackChannel(
     }
     const rejection = validateChannelMove({ channel, version: target, force: true, now });
     if (rejection) throw new FamilyError(rejection.code, rejection.message, ['channel']);
-    return moveChannel(database, family, rollback, { to: target, now });
+    return moveChannel(database, family, rollback, { to: target, now, databaseId });
   });
 }
 
@@ -198,18 +202,18 @@ async function recordMove(
   database: Database,
   family: StoredFamily,
   { channel, actor, isAdmin, reason }: ChannelRequest,
-  { toVersion, at }: { toVersion?: string; at: Date },
+  { toVersion, at, databaseId }: { toVersion?: string; at: Date; databaseId: string },
 ): Promise<void> {
   const from = findChannelVersion(family, channel);
   // An operator who takes a channel from a version may retire that version.
-  if (from && !isAdmin)
+  if (from && from.name !== toVersion && !isAdmin)
     await database.familyVersion.updateMany({
       where: { id: from.id, keptByRules: fingerprintRules(family.spec) },
       data: { keptByRules: formatUnpinnedMark(family.spec) },
     });
   const { name: fromVersion, builds: fromBuilds } = from ?? {};
   await database.channelMove.create({
-    data: { familyId: family.id, channel, at, actor, fromVersion, fromBuilds, toVersion, reason },
+    data: { familyId: family.id, channel, at, actor, fromVersion, fromBuilds, toVersion, reason, databaseId },
   });
   const change = toVersion === undefined ? 'removed' : `moved to ${toVersion}`;
   const message = `${family.name}@${channel} was ${change} by ${actor}${reason ? `: ${reason}` : ''}`;
@@ -222,12 +226,17 @@ async function moveChannel(
   database: Database,
   family: StoredFamily,
   request: ChannelRequest,
-  { to, now }: { to: { id: number; name: string }; now: number },
+  { to, now, databaseId }: { to: { id: number; name: string }; now: number; databaseId: string },
 ): Promise<ChannelMoveResult> {
   const { channel, dryRun } = request;
   const from = findChannelVersion(family, channel);
   const moved = { family: family.name, channel, from: from?.name ?? null, to: to.name };
-  if (dryRun || from?.id === to.id) return moved;
+  const last = await database.channelMove.findFirst({
+    where: { familyId: family.id, channel },
+    orderBy: { id: 'desc' },
+  });
+  // In a restored database, repeating the last promotion confirms it.
+  if (dryRun || (from?.id === to.id && last?.databaseId === databaseId)) return moved;
   const at = new Date(now);
   const key = { familyId: family.id, name: channel };
   const target = { versionId: to.id, movedAt: at };
@@ -236,7 +245,7 @@ async function moveChannel(
     create: { ...key, ...target },
     update: target,
   });
-  await recordMove(database, family, request, { toVersion: to.name, at });
+  await recordMove(database, family, request, { toVersion: to.name, at, databaseId });
   return moved;
 }
 

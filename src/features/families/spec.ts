@@ -2,7 +2,7 @@ import { RE2JS, RE2JSSyntaxException } from 're2js';
 import { z } from 'zod';
 import { maxLength } from '../../lib/validation.ts';
 import { vmidSchema } from '../../lib/vmid.ts';
-import { expandAlias, listAliases, sanitizeGuestName } from '../placements/index.ts';
+import { channelName, expandAlias, listAliases, sanitizeGuestName } from '../placements/index.ts';
 import { findFatalSettings } from './customization.ts';
 import { isVersionOrder } from './plan/versions.ts';
 import { imageSourceSchema } from './source.ts';
@@ -46,9 +46,7 @@ const glob = nonEmpty.describe(
 );
 
 /** Validates a family or channel name, which must be safe to use in URL paths and Proxmox tags. */
-export const familyName = z
-  .string()
-  .regex(/^[A-Za-z0-9][\w.-]{0,62}$/, 'must be 1–63 letters, digits, ".", "_" or "-"');
+export const familyName = z.string().regex(channelName, 'must be 1–63 letters, digits, ".", "_" or "-"');
 
 const aliasesSchema = z
   .record(

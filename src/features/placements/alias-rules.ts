@@ -12,6 +12,7 @@ import type {
   SnapshotTemplate,
   SnapshotVersion,
 } from './snapshot.ts';
+import type { DisputedChannel } from './unconfirmed.ts';
 
 /** An alias of a family that has templates in a cluster. */
 export interface ClusterAlias {
@@ -19,8 +20,10 @@ export interface ClusterAlias {
   readonly channel: string;
   /** The alias, which may contain `<node>`. */
   readonly pattern: string;
-  /** The channel's state. Undefined if it does not exist. */
+  /** The channel's state. Undefined if it does not exist, and empty while it is unconfirmed. */
   readonly pointer: SnapshotChannel | undefined;
+  /** The versions that keep the alias or the channel's tag while the channel is unconfirmed. */
+  readonly frozen?: readonly (number | null)[];
   /** The guests that have the name without having got it from Template Hub, sorted by VMID. */
   readonly namesakes: readonly Namesake[];
   /** Whether a template has ever got the alias in this cluster. */
@@ -30,7 +33,11 @@ export interface ClusterAlias {
 }
 
 /** Lists the aliases of the families that have a template in the cluster, or whose alias a template still holds. */
-export function listClusterAliases(cluster: ClusterSnapshot, { families, built }: Catalog): ClusterAlias[] {
+export function listClusterAliases(
+  cluster: ClusterSnapshot,
+  { families, built }: Catalog,
+  unconfirmed: readonly DisputedChannel[],
+): ClusterAlias[] {
   const aliased = families.filter(({ aliases }) => Object.keys(aliases).length > 0);
   if (aliased.length === 0) return [];
   const byName = Map.groupBy(cluster.templates, ({ name, assignedName }) => assignedName ?? name);
@@ -53,8 +60,13 @@ export function listClusterAliases(cluster: ClusterSnapshot, { families, built }
       const kinds = new Set(listMembers(family).map(({ kind }) => kind));
       const isUsed = isHeld || cluster.usedAliases.includes(pattern);
       const isWithheld = !isUsed && foreign.some(({ kind }) => kinds.has(kind));
-      const pointer = family.channels.find(({ name }) => name === channel);
-      return { family, channel, pattern, pointer, namesakes, isUsed, isWithheld };
+      const frozen = unconfirmed
+        .find((item) => item.family === family && item.channel === channel)
+        ?.claims.map(({ versionId }) => versionId);
+      const pointer = frozen
+        ? { name: channel, versionId: null, previous: null }
+        : family.channels.find(({ name }) => name === channel);
+      return { family, channel, pattern, pointer, frozen, namesakes, isUsed, isWithheld };
     }),
   );
 }
@@ -75,6 +87,7 @@ export function findAliasDemand(
   const own = facts.aliases.filter((alias) => alias.family === family);
   // If a family never had aliases, a replica is next to its original because a user has moved one of them.
   if (family.dormant || (own.length === 0 && !facts.copiedInPlace.has(original.vmid))) return undefined;
+  if (own.some(({ frozen }) => frozen?.includes(version.id))) return undefined;
   const patterns = listVersionAliases(own, version.id);
   // The previous version makes a rollback immediate. An empty channel may have been lost with the database.
   const isKept = own.some(({ pointer }) => !pointer?.versionId || pointer.previous === version.name);

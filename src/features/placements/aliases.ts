@@ -3,11 +3,12 @@ import { z } from 'zod';
 import type { Reason } from '../../lib/reason.ts';
 import { sanitizeGuestName } from './policy/replica-name.ts';
 
-/** The part of a family's definition that determines its aliases. */
+/** The part of a family's definition that determines its aliases and channel tags. */
 export const aliasRulesSchema = z.object({
   name: z.string(),
   aliases: z.record(z.string(), z.string()).optional(),
   source: z.unknown().optional(),
+  channels: z.unknown().optional(),
 });
 
 /** Returns the alias of each channel. A cloud image family uses its own name for `latest` by default. */

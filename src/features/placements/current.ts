@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Clock } from '../../lib/clock.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import { chunk } from '../../store/chunk.ts';
+import { readDatabaseId } from '../../store/database-id.ts';
 import type { Store } from '../../store/store.ts';
 import { evaluateCluster, type ClusterEvaluation, type Evaluation } from './evaluate.ts';
 import { readCatalog, readClusterSnapshots } from './snapshot.ts';
@@ -66,14 +67,16 @@ const maxChanges = 10_000;
 /** Limits the memory that the rows of a snapshot take. */
 const clustersPerSnapshot = 5;
 
-async function refresh({ prisma, changes }: Store, now: number, kept: Kept | undefined): Promise<Kept> {
+async function refresh(store: Store, now: number, kept: Kept | undefined): Promise<Kept> {
+  const { prisma, changes } = store;
   const cursor = await changes.findEnd(kept?.cursor);
   const range = kept && { after: kept.cursor, until: cursor, limit: maxChanges };
   const entries = kept?.cursor === cursor ? [] : range && (await changes.read(range));
   // Every scan writes its cluster's row. The columns that matter here are also recorded as `Placements`.
   const changed = entries?.filter(({ kind }) => kind !== 'Cluster' && kind !== 'TemplateChange');
   if (kept && changed?.length === 0 && now < kept.changesAt) return { ...kept, cursor };
-  const shared = await readCatalog(prisma, now);
+  const databaseId = await readDatabaseId(store);
+  const shared = await readCatalog(prisma, now, databaseId);
   const isSameCatalog = shared.revision === kept?.revision && isDeepStrictEqual(shared.catalog, kept.catalog);
   const changedIds = new Set(changed?.map(({ clusterId }) => clusterId));
   const valid =
@@ -82,7 +85,7 @@ async function refresh({ prisma, changes }: Store, now: number, kept: Kept | und
   const ids = (await prisma.cluster.findMany({ select: { id: true } })).map(({ id }) => id);
   const stale = ids.filter((id) => !clusters.has(id));
   for (const batch of chunk(stale, clustersPerSnapshot))
-    for (const snapshot of await readClusterSnapshots(prisma, batch))
+    for (const snapshot of await readClusterSnapshots(prisma, batch, databaseId))
       clusters.set(snapshot.id, evaluateCluster(snapshot, shared.catalog));
   const sorted = [...clusters.values()].sort((a, b) => compareStrings(a.id, b.id));
   return { ...shared, cursor, evaluation: { ...shared.catalog, clusters: sorted } };

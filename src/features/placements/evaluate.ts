@@ -17,6 +17,7 @@ import { computePlacement, type NodePlacement } from './placement.ts';
 import { findUnknownPolicyNames } from './policy/validation.ts';
 import { findRequirement, groupSameNames, type RequiredOriginal } from './requirements.ts';
 import type { Catalog, ClusterSnapshot, SnapshotTemplate } from './snapshot.ts';
+import { latestChannel, listDisputedChannels, type DisputedChannel } from './unconfirmed.ts';
 
 /** An original, a link copy or a class base template. */
 export interface EvaluatedOriginal extends SnapshotTemplate {
@@ -48,6 +49,10 @@ export interface ClusterEvaluation extends Pick<ClusterSnapshot, 'id' | 'policy'
   readonly aliasPlacements: readonly AliasPlacement[];
   /** The value to store as the cluster's used aliases, if it has changed. */
   readonly newUsedAliases: readonly string[] | undefined;
+  /** The channels whose aliases and tags stay where they are until someone promotes a version. */
+  readonly unconfirmed: readonly DisputedChannel[];
+  /** The builds that hold an alias of `latest` that a lost or restored database points elsewhere. */
+  readonly formerLatest: readonly string[];
   /** The stored blockers that are still valid. */
   readonly blockers: readonly Blocker[];
   /** Whether any blocker is stored, valid or not, so that a scan must refresh it. */
@@ -70,7 +75,9 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     templates: unsorted.templates.toSorted((a, b) => a.vmid - b.vmid || a.id - b.id),
   };
   const { id, policy, nodes, templates, usedAliases } = cluster;
-  const aliases = listClusterAliases(cluster, catalog);
+  const disputed = listDisputedChannels(cluster, catalog);
+  const unconfirmed = disputed.filter(({ channel }) => channel !== latestChannel);
+  const aliases = listClusterAliases(cluster, catalog, unconfirmed);
   const blockers = listCurrentBlockers(cluster.blockers, templates, policy).sort((a, b) =>
     compareStrings(`${a.vmid} ${a.node} ${a.message}`, `${b.vmid} ${b.node} ${b.message}`),
   );
@@ -95,6 +102,10 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     aliases,
     ...evaluateNames(cluster, catalog, { aliases, originals }),
     newUsedAliases: used.size > usedAliases.length ? [...used].sort() : undefined,
+    unconfirmed,
+    formerLatest: disputed.flatMap(({ channel, claims }) =>
+      channel === latestChannel ? claims.map(({ build }) => build) : [],
+    ),
     blockers,
     hasStoredBlockers: cluster.blockers.length > 0,
     policyWarnings: findUnknownPolicyNames(policy, {

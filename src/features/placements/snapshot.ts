@@ -3,11 +3,12 @@ import { z } from 'zod';
 import type {
   Node,
   PlanBlocker,
+  RecoveryState,
   ReplicationStep,
   Storage,
   Template,
 } from '../../../prisma/generated/sqlite/client.ts';
-import { isRevoked } from '../../inventory/revocations.ts';
+import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
 import { parseJson } from '../../lib/json.ts';
 import type { Database } from '../../store/database.ts';
 import { aliasRulesSchema, listAliases } from './aliases.ts';
@@ -38,6 +39,9 @@ export interface SnapshotFamily {
   readonly aliases: Readonly<Record<string, string>>;
   readonly versions: readonly SnapshotVersion[];
   readonly channels: readonly SnapshotChannel[];
+  readonly hasChannelTags?: boolean;
+  /** The channels that someone has set or removed in this database, rather than in the one that it was restored from. */
+  readonly confirmedChannels?: readonly string[];
 }
 
 export interface SnapshotLink extends Pick<ReplicationPolicy, 'paused' | 'templates'> {
@@ -116,6 +120,8 @@ export interface ClusterSnapshot {
   readonly usedAliases: readonly string[];
   /** The templates whose name or tags this database has set, as `<VMID> <generation>`. */
   readonly recorded: ReadonlySet<string>;
+  /** The builds that existed when the database was last found empty or restored. */
+  readonly recoveredBuilds?: ReadonlySet<string>;
 }
 
 const linkRules = replicationPolicySchema.pick({ paused: true, templates: true }).strip();
@@ -126,7 +132,7 @@ const linkRules = replicationPolicySchema.pick({ paused: true, templates: true }
  * @returns Also when the next scheduled revocation changes it, and a value that changes with any family's rules or
  * revocations.
  */
-export async function readCatalog(prisma: Database, now: number) {
+export async function readCatalog(prisma: Database, now: number, databaseId: string) {
   const [rows, links, builds, revocations, lastMoves] = await Promise.all([
     prisma.family.findMany({
       include: { versions: { orderBy: { id: 'asc' } }, channels: { orderBy: { name: 'asc' } } },
@@ -144,12 +150,19 @@ export async function readCatalog(prisma: Database, now: number) {
   const moves =
     moveIds.length > 0 ? await prisma.channelMove.findMany({ where: { id: { in: moveIds } } }) : [];
   const previous = new Map(moves.map((move) => [`${move.familyId} ${move.channel}`, move.fromVersion]));
+  const confirmed = Map.groupBy(
+    moves.filter((move) => move.databaseId === databaseId),
+    ({ familyId }) => familyId,
+  );
+  const parsed = rows.map((row) => ({ ...row, rules: aliasRulesSchema.parse(JSON.parse(row.spec)) }));
   const catalog: Catalog = {
-    families: rows.map(({ id, name, dormant, spec, versions, channels }) => ({
+    families: parsed.map(({ id, name, dormant, rules, versions, channels }) => ({
       id,
       name,
       dormant,
-      aliases: dormant ? {} : listAliases(aliasRulesSchema.parse(JSON.parse(spec))),
+      aliases: dormant ? {} : listAliases(rules),
+      hasChannelTags: !dormant && rules.channels === 'tags',
+      confirmedChannels: (confirmed.get(id) ?? []).map(({ channel }) => channel).sort(),
       versions: versions.map(({ retiredAt, revokedFrom, ...version }) => ({
         id: version.id,
         name: version.name,
@@ -185,6 +198,7 @@ export async function readCatalog(prisma: Database, now: number) {
 export async function readClusterSnapshots(
   prisma: Database,
   clusterIds: readonly string[],
+  databaseId: string,
 ): Promise<ClusterSnapshot[]> {
   const where = { clusterId: { in: [...clusterIds] } };
   // Steps are read before the templates, so that a copy that finishes in between is not taken for a missing one.
@@ -213,6 +227,7 @@ export async function readClusterSnapshots(
     select: templateColumns,
   });
   const templates = Map.groupBy(rows, ({ clusterId }) => clusterId);
+  const recoveries = await prisma.recoveryState.findMany({ where });
   return clusters.map(({ id, nodes, storages, ...cluster }) => ({
     id,
     nodes,
@@ -226,7 +241,22 @@ export async function readClusterSnapshots(
     namesakes: namesakesSchema.parse(parseJson(cluster.namesakes)),
     usedAliases: z.array(z.string()).parse(parseJson(cluster.usedAliases)),
     recorded: new Set(cluster.appliedTags.map(({ vmid, generation }) => `${vmid} ${generation}`)),
+    recoveredBuilds: listRecoveredBuilds(
+      recoveries.find(({ clusterId }) => clusterId === id),
+      databaseId,
+      templates.get(id) ?? [],
+    ),
   }));
+}
+
+/** Until the scan after a restore has been recorded, every build may predate the restore. */
+function listRecoveredBuilds(
+  state: RecoveryState | undefined,
+  databaseId: string,
+  templates: readonly SnapshotTemplate[],
+) {
+  const isCurrent = state?.databaseId === databaseId;
+  return new Set(isCurrent ? z.array(z.string()).parse(parseJson(state.builds)) : templates.map(getBuildKey));
 }
 
 async function readOpenSteps({ replicationStep }: Database, ids: readonly string[]): Promise<SnapshotStep[]> {

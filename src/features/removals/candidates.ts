@@ -91,6 +91,7 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
       ),
     ),
     aliases: new Map(evaluation?.aliasPlacements.map(({ holder, name }) => [holder?.vmid, name])),
+    unconfirmed: evaluation?.unconfirmed ?? [],
     pending: new Map(pending.map((removal) => [removal.vmid, removal])),
   };
 }
@@ -200,12 +201,12 @@ function isUsableOn(node: string, versionId: number, { byVersion, byBuild, exclu
 
 /**
  * Lists the channels that protect a build from removal. A channel is included if it points to `version`. A
- * channel other than `latest` is also included if its version contains `build`.
+ * channel other than `latest` is also included if its version contains `build`, or may have before a database loss.
  */
 function listChannels(
   build: string,
   version: Version | undefined,
-  { families, versions }: Facts,
+  { families, versions, unconfirmed }: Facts,
 ): Pick<Candidate, 'channels' | 'formerChannels'> {
   const list = (isDormant: boolean) =>
     families
@@ -216,7 +217,10 @@ function listChannels(
           return isPromoted || versionId === version?.id ? `${family.name}@${name}` : [];
         }),
       );
-  return { channels: list(false), formerChannels: list(true) };
+  const claimed = unconfirmed.flatMap(({ family, channel, claims }) =>
+    claims.some((claim) => claim.build === build) ? `${family.name}@${channel}` : [],
+  );
+  return { channels: [...new Set([...list(false), ...claimed])], formerChannels: list(true) };
 }
 
 /**

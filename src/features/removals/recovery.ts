@@ -1,21 +1,13 @@
 import { z } from 'zod';
 import { getBuildKey } from '../../inventory/revocations.ts';
+import { splitNames } from '../../proxmox/lenient-schemas.ts';
+import { readDatabaseId } from '../../store/database-id.ts';
 import type { Store } from '../../store/store.ts';
+import { channelTagPrefix } from '../placements/index.ts';
 import type { RecordedScan } from '../replication/index.ts';
 
 /** The ID of a SQLite database that is not a copy of another one. */
 const initialSqliteId = '0';
-
-/**
- * Reads a value that changes when a backup is restored. SQLite backups increment `user_version`, and
- * `pg_restore` recreates the tables with new object IDs.
- */
-async function readDatabaseId({ prisma, provider }: Store): Promise<string> {
-  const rows = await (provider === 'sqlite'
-    ? prisma.$queryRaw`SELECT CAST(user_version AS TEXT) AS id FROM pragma_user_version`
-    : prisma.$queryRaw`SELECT 'recovery_states'::regclass::oid::text AS id`);
-  return z.tuple([z.object({ id: z.string() })]).parse(rows)[0].id;
-}
 
 /**
  * Checks whether this is a cluster's first scan with an empty or restored database. If so, records the builds
@@ -28,14 +20,21 @@ export async function recordRecovery({ store, observation }: RecordedScan, now: 
   if (state?.databaseId === databaseId) return;
   const templates = await store.prisma.template.findMany({
     where: { clusterId },
-    select: { id: true, buildId: true, sourceVmid: true },
+    select: { id: true, buildId: true, sourceVmid: true, assignedName: true, tags: true },
   });
   const step = await store.prisma.replicationStep.findFirst({
     where: { OR: [{ clusterId }, { remoteClusterId: clusterId }] },
     select: { id: true },
   });
-  // Copies without any recorded step were created with another database.
-  const wasEmpty = step === null && templates.some(({ sourceVmid }) => sourceVmid !== null);
+  // Copies, aliases and channel tags without any recorded step come from another database.
+  const wasEmpty =
+    step === null &&
+    templates.some(
+      ({ sourceVmid, assignedName, tags }) =>
+        sourceVmid !== null ||
+        assignedName !== null ||
+        splitNames(tags).some((tag) => tag.startsWith(channelTagPrefix)),
+    );
   // A backup from a release without recovery states has steps, but no state.
   const isOldBackup = step !== null && store.provider === 'sqlite' && databaseId !== initialSqliteId;
   const isRecovery = state !== null || wasEmpty || isOldBackup;

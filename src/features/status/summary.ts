@@ -21,6 +21,7 @@ import {
 } from './operations.ts';
 import { listCopyProblems, listLinkProblems, listPlanProblems } from './placements.ts';
 import type { ProblemSource } from './problem.ts';
+import { describeUnconfirmedPromotions } from './promotions.ts';
 import { readScanFindings } from './scan-findings.ts';
 import {
   listDuplicates,
@@ -84,14 +85,14 @@ export async function listProblems(
     }),
     ...sources.map((read) => read(store, clusterIds, clock)),
   ]);
+  const clusters = evaluation.clusters.filter(({ id }) => clusterIds.includes(id));
   const all = addChannelProblems({ evaluation, clusterIds, moves, isRestricted: Boolean(scope?.clusters) }, [
     ...findings.filter((finding) => clusterIds.includes(finding.clusterId ?? '')),
-    ...evaluation.clusters
-      .filter(({ id }) => clusterIds.includes(id))
-      .flatMap((cluster) => [
-        ...rules.flatMap((list) => list(cluster)),
-        ...listLinkProblems(cluster, evaluation, findings),
-      ]),
+    ...clusters.flatMap((cluster) => [
+      ...rules.flatMap((list) => list(cluster)),
+      ...listLinkProblems(cluster, evaluation, findings),
+    ]),
+    ...describeUnconfirmedPromotions(clusters.flatMap(({ unconfirmed }) => unconfirmed)),
     ...recorded.flat(),
   ]);
   const records = new Map((await store.prisma.problemRecord.findMany()).map((row) => [row.key, row]));

@@ -1,10 +1,10 @@
 import type { FamilyChannel, FamilyVersion } from '../../../../prisma/generated/sqlite/client.ts';
 import type { Reason } from '../../../lib/reason.ts';
+import { latestChannel } from '../../placements/index.ts';
 import type { FamilySpec } from '../spec.ts';
 import { compareVersions, computeVersionState, isValidVersion, type VersionFacts } from './versions.ts';
 
-/** The channel that automatically follows the newest version. */
-export const latestChannel = 'latest';
+export { latestChannel };
 
 /** Returns the version that a channel points to, if any. */
 export function findChannelVersion(

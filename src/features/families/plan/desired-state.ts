@@ -7,7 +7,7 @@ import { describeOriginal, type VersionDecision } from './builds.ts';
 import { findChannelVersion, findLatest, latestChannel } from './channels.ts';
 import { parseVersionBuilds, type BuildClaim } from './claims.ts';
 import { findRetired, listRetirementWarnings } from './retention.ts';
-import { isValidVersion, type VersionFacts } from './versions.ts';
+import { compareVersions, isValidVersion, type VersionFacts } from './versions.ts';
 
 export interface DesiredVersion extends VersionFacts {
   /** The database ID, or undefined if the version has not been stored yet. */
@@ -33,10 +33,12 @@ export interface Coverage {
   readonly findReadiness: (templateIds: readonly number[]) => Readiness;
   /** IDs of the link copies whose version no longer exists in the link's source cluster. */
   readonly orphaned: ReadonlySet<number>;
-  /** IDs of the versions that a node serves under an alias, with no successor there. */
+  /** IDs of the versions that a node serves under an alias, with no successor there, or that may have been promoted. */
   readonly served: ReadonlySet<number | null | undefined>;
   /** IDs of the originals that `sameName: merge` treats as one template with others. */
   readonly merged: ReadonlySet<number>;
+  /** The builds that had an alias of `latest` before the database was lost or restored. */
+  readonly formerLatest: ReadonlySet<string>;
 }
 
 export function computeCoverage(evaluation: Evaluation): Coverage {
@@ -45,6 +47,7 @@ export function computeCoverage(evaluation: Evaluation): Coverage {
   const gaps = listGaps(evaluation, ({ isClassTemplate }) => !isClassTemplate);
   const byTemplate = Map.groupBy(gaps, ({ templateId }) => templateId);
   const aliases = evaluation.clusters.flatMap(({ aliasPlacements }) => aliasPlacements);
+  const unconfirmed = evaluation.clusters.flatMap((cluster) => cluster.unconfirmed);
   return {
     findReadiness: (ids) =>
       // An original that was recorded after the evaluation was made has not been checked yet.
@@ -55,12 +58,14 @@ export function computeCoverage(evaluation: Evaluation): Coverage {
           )
         : 'UNKNOWN',
     orphaned: new Set(gaps.flatMap(({ kind, templateId }) => (kind === 'ORPHANED' ? templateId : []))),
-    served: new Set(
-      aliases.flatMap(({ holder, isCurrent, hasSuccessor }) =>
+    served: new Set([
+      ...aliases.flatMap(({ holder, isCurrent, hasSuccessor }) =>
         holder && (isCurrent || !hasSuccessor) ? holder.versionId : [],
       ),
-    ),
+      ...unconfirmed.flatMap(({ claims }) => claims.map(({ versionId }) => versionId)),
+    ]),
     merged: new Set(all.flatMap(({ id, isMerged }) => (isMerged ? id : []))),
+    formerLatest: new Set(evaluation.clusters.flatMap(({ formerLatest }) => formerLatest)),
   };
 }
 
@@ -89,7 +94,13 @@ export function computeDesiredFamily(
 ): DesiredFamily {
   const { spec, channels } = family;
   const versions = listVersions(family, { decisions, coverage, revocations, now });
-  const current = findChannelVersion(family, latestChannel)?.name;
+  // After a database loss or restore, `latest` resumes where its alias is, whichever version is ready first.
+  const current = decisions
+    .filter(({ builds }) => builds.accepted.some((id) => coverage.formerLatest.has(id)))
+    .flatMap(({ version }) => version ?? [])
+    .concat(findChannelVersion(family, latestChannel)?.name ?? [])
+    .sort((a, b) => compareVersions(spec.version.order, a, b))
+    .at(-1);
   // Link copies alone must not keep `latest` on a version that the source cluster has lost.
   const isOrphaned = decisions.some(
     ({ version, members }) =>

@@ -128,6 +128,17 @@ function toChannelTag(channel: string): string {
   return normalizeTag(`${channelTagPrefix}${channel}`);
 }
 
+/** Leaves the tags of some channels as they are on a guest, or removes them if the guest must not be cloned. */
+export function freezeChannelTags(
+  { tags, channels: { own, wanted } }: Pick<TaggedGuest, 'tags' | 'channels'>,
+  channels: readonly string[],
+  isSafe: boolean,
+): TaggedGuest['channels'] {
+  const frozen = channels.map(toChannelTag);
+  const kept = isSafe ? intersect(frozen, tags) : [];
+  return { own, wanted: [...wanted.filter((tag) => !frozen.includes(tag)), ...kept] };
+}
+
 /** Computes the channel tags of each version of a family. `now` is in epoch milliseconds. */
 export function computeChannelTags({ channels, versions }: TaggedFamily, now: number): ChannelTags {
   const usable = versions.filter((version) => !isRevoked(version, now));

@@ -17,6 +17,7 @@ import {
 } from '../../placements/index.ts';
 import {
   computeDesiredTags,
+  freezeChannelTags,
   isSameTags,
   mergeTags,
   withdrawTags,
@@ -66,14 +67,18 @@ type TagTables = Pick<Database, 'template' | 'appliedTags' | 'replicationStep' |
 /** Returns the pending tag updates of a cluster. `now` is in epoch milliseconds. */
 export async function findTagDrift(
   database: TagTables,
-  { evaluation: { id: clusterId, policy, names, newUsedAliases }, findFamily }: TaggedCluster,
+  { evaluation: { id: clusterId, policy, names, newUsedAliases, unconfirmed }, findFamily }: TaggedCluster,
   now: number,
 ): Promise<TagDrift> {
   const { gone, guests } = await readTagState(database, clusterId, findFamily);
   const desired = guests.map((guest) => {
     const { id, name: regular, assignedName: assigned } = guest.row;
     const name = names.get(id) ?? { regular, assigned, role: assigned === null ? 'regular' : 'kept' };
-    return planGuestTags(guest, policy.tags, name);
+    const frozen = unconfirmed.flatMap(({ family, channel }) =>
+      family.hasChannelTags && family.name === guest.release?.family ? channel : [],
+    );
+    const channels = freezeChannelTags(guest, frozen, name.role !== 'withdrawn' && !guest.release?.isRevoked);
+    return planGuestTags({ ...guest, channels }, policy.tags, name);
   });
   const unrecorded = desired.filter(
     (plan) => plan.tagCountChange === undefined && !isRecorded(plan) && !hasUnknownAlias(plan),

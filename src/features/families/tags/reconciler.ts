@@ -4,7 +4,7 @@ import type { Store } from '../../../store/store.ts';
 import { readEvaluation, type ClusterEvaluation } from '../../placements/index.ts';
 import type { Replicator } from '../../replication/index.ts';
 import { computeChannelTags } from '../plan/tags.ts';
-import type { FamilyReconciler } from '../reconciler.ts';
+import { reconcileFamilies, type FamilyReconciler } from '../reconciler.ts';
 import { readFamilies } from '../repository.ts';
 import { findTagDrift, hasWork, type FamilyTags, type TaggedCluster } from './drift.ts';
 import { syncClusterTags, type TagSyncContext } from './sync.ts';
@@ -131,7 +131,14 @@ async function readClusters(
   clusterIds: readonly string[],
 ): Promise<TaggedCluster[]> {
   const { store, replicator, inSync } = options;
-  const { clusters } = await readEvaluation(options);
+  let { clusters } = await readEvaluation(options);
+  // A cluster that was scanned after the last reconciliation may hold a newer `latest` than the database knows.
+  if (clusters.some(({ formerLatest }) => formerLatest.length > 0)) {
+    await reconcileFamilies(options);
+    const seen = new Set(clusters.flatMap(({ formerLatest }) => formerLatest));
+    ({ clusters } = await readEvaluation(options));
+    clusters = clusters.filter(({ formerLatest }) => formerLatest.every((build) => seen.has(build)));
+  }
   const changed = clusters.filter((cluster) => clusterIds.includes(cluster.id) && !inSync.has(cluster));
   if (changed.length === 0) return [];
   const findFamily = await readChannelTags(options);

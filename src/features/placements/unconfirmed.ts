@@ -1,0 +1,113 @@
+/** Finds the promotions that a lost or restored database may lack. They are reported, and never inferred. */
+import { getBuildKey } from '../../inventory/revocations.ts';
+import { compareStrings } from '../../lib/compare.ts';
+import { splitNames } from '../../proxmox/lenient-schemas.ts';
+import { expandAlias } from './aliases.ts';
+import { channelTagPrefix, normalizeTag } from './policy/replica-tags.ts';
+import type { Catalog, ClusterSnapshot, SnapshotFamily, SnapshotTemplate } from './snapshot.ts';
+
+/** The channel that automatically follows the newest version, and so needs no confirmation. */
+export const latestChannel = 'latest';
+
+/** The valid names of families and channels. */
+export const channelName = /^[A-Za-z0-9][\w.-]{0,62}$/;
+
+type Claimant = Pick<
+  SnapshotTemplate,
+  | 'id'
+  | 'buildId'
+  | 'versionId'
+  | 'node'
+  | 'assignedName'
+  | 'tags'
+  | 'integrity'
+  | 'isReplica'
+  | 'isClassTemplate'
+  | 'classId'
+>;
+
+/** A template that has the alias or the tag of a channel. */
+export interface ChannelClaim {
+  readonly build: string;
+  /** Null if the build has no original in the cluster, or no version. */
+  readonly versionId: number | null;
+}
+
+/** A channel about which Proxmox and the database disagree in one cluster. */
+export interface DisputedChannel {
+  readonly family: SnapshotFamily;
+  readonly channel: string;
+  /** Includes the claims that agree with the database. */
+  readonly claims: readonly ChannelClaim[];
+}
+
+/**
+ * Lists the channels whose alias or tag is on a build that existed when the database was lost or restored, and that
+ * the channel does not point to. A channel that someone has set or removed since then is not disputed.
+ */
+export function listDisputedChannels(
+  {
+    templates,
+    recoveredBuilds,
+  }: Pick<ClusterSnapshot, 'recoveredBuilds'> & { templates: readonly Claimant[] },
+  { families, revoked }: Pick<Catalog, 'families' | 'revoked'>,
+): DisputedChannel[] {
+  if (!recoveredBuilds?.size) return [];
+  const members = templates.filter(({ isReplica, versionId }) => !isReplica && versionId !== null);
+  const versionIds = new Map(members.map((row) => [getBuildKey(row), row.versionId]));
+  const marked = templates.filter(
+    (row) =>
+      (row.assignedName !== null || row.tags.includes(channelTagPrefix)) &&
+      mayClaim(row) &&
+      !revoked.has(getBuildKey(row)),
+  );
+  return families.flatMap((family) => {
+    const own = new Set(family.versions.map(({ id }) => id));
+    const claims = marked.flatMap((row) => {
+      const build = getBuildKey(row);
+      const versionId = versionIds.get(build) ?? null;
+      if (versionId !== null && !own.has(versionId)) return [];
+      const channels = [
+        ...listAliasChannels(row, family),
+        ...(versionId ? listTagChannels(row, family) : []),
+      ];
+      return [...new Set(channels)].map((channel) => ({ channel, build, versionId }));
+    });
+    return [...Map.groupBy(claims, ({ channel }) => channel)]
+      .filter(([channel, group]) => {
+        const wanted = family.channels.find(({ name }) => name === channel)?.versionId ?? undefined;
+        const isOpen = !family.confirmedChannels?.includes(channel);
+        return (
+          isOpen && group.some(({ build, versionId }) => versionId !== wanted && recoveredBuilds.has(build))
+        );
+      })
+      .toSorted(([a], [b]) => compareStrings(a, b))
+      .map(([channel, group]) => ({ family, channel, claims: group }));
+  });
+}
+
+/** An unsafe template loses its alias and tags in any case, and the owner of a class template may edit its tags. */
+function mayClaim({ integrity, isClassTemplate, classId }: Claimant): boolean {
+  return (integrity === 'VERIFIED' || integrity === 'DRIFTED') && !isClassTemplate && classId === null;
+}
+
+function listAliasChannels({ assignedName, node }: Claimant, { aliases }: SnapshotFamily): string[] {
+  return Object.entries(aliases).flatMap(([channel, alias]) =>
+    expandAlias(alias, node ?? '') === assignedName ? channel : [],
+  );
+}
+
+/** Proxmox may change the case of a tag, so the family's own spelling of a channel takes precedence. */
+function listTagChannels({ tags }: Claimant, family: SnapshotFamily): string[] {
+  if (!family.hasChannelTags) return [];
+  const known = [
+    ...family.channels.map(({ name }) => name),
+    ...Object.keys(family.aliases),
+    ...(family.confirmedChannels ?? []),
+  ];
+  return splitNames(tags)
+    .map(normalizeTag)
+    .flatMap((tag) => (tag.startsWith(channelTagPrefix) ? tag.slice(channelTagPrefix.length) : []))
+    .filter((name) => name !== latestChannel && channelName.test(name))
+    .map((name) => known.find((other) => normalizeTag(other) === name) ?? name);
+}

@@ -1,0 +1,52 @@
+/** The problem that asks an administrator to confirm promotions after the database was lost or restored. */
+import { compareStrings } from '../../lib/compare.ts';
+import { createProblem, type Problem } from '../../lib/problem.ts';
+import { quoteShell } from '../../lib/shell.ts';
+import type { DisputedChannel } from '../placements/index.ts';
+
+/** Returns one error for the unconfirmed channels of all clusters, or nothing if there are none. */
+export function describeUnconfirmedPromotions(unconfirmed: readonly DisputedChannel[]): Problem[] {
+  if (unconfirmed.length === 0) return [];
+  const channels = [
+    ...Map.groupBy(unconfirmed, ({ family, channel }) => `${family.name}@${channel}`).values(),
+  ]
+    .flatMap((group) =>
+      group[0] ? suggest({ ...group[0], claims: group.flatMap(({ claims }) => claims) }) : [],
+    )
+    .toSorted((a, b) => compareStrings(a.text, b.text));
+  const list = channels.map(({ text }) => text).join('; ');
+  const problem = createProblem(
+    {},
+    {
+      kind: 'CONFLICT',
+      code: 'PROMOTIONS_UNCONFIRMED',
+      severity: 'ERROR',
+      subject: 'families',
+      title: 'Promotions need confirmation',
+      message: `The database was lost or restored, and may lack promotions: ${list}. These channels keep their aliases and tags in Proxmox until you promote the suggested version or another one`,
+      remedy: { commands: [...new Set(channels.map(({ command }) => command))] },
+    },
+  );
+  return [problem];
+}
+
+/** Suggests the version with the most aliases and tags. Without any, the version in the database remains. */
+function suggest({ family, channel, claims }: DisputedChannel): { text: string; command: string } {
+  const count = ({ id }: { id: number }) => claims.filter(({ versionId }) => versionId === id).length;
+  const usable = family.versions.filter(({ isRevoked }) => !isRevoked);
+  const claimed = usable
+    .filter((version) => count(version) > 0)
+    .toSorted((a, b) => count(b) - count(a) || b.id - a.id);
+  const storedId = family.channels.find(({ name }) => name === channel)?.versionId;
+  const stored = usable.find(({ id }) => id === storedId);
+  const version = claimed[0] ?? stored;
+  const shown = claimed.map(({ name }) => name).join(' and ') || 'a build without a version';
+  // The version may have been retired meanwhile, or may still be on its way to a node.
+  const flags = channel === 'stable' ? '--force' : '--force --yes';
+  return {
+    text: `${family.name}@${channel} is on ${shown} in Proxmox${stored ? ` and on ${stored.name} in the database` : ''}`,
+    command: version
+      ? `template-hub family promote ${family.name} ${quoteShell(version.name)} ${channel} ${flags}`
+      : `template-hub family show ${family.name}`,
+  };
+}
