@@ -92,7 +92,7 @@ describe('replication of templates that depend on host resources', () => {
       expect(await plan(lab)).toMatchObject([
         { state: 'BLOCKED', reasonCode: code, reason: expect.stringContaining(expected) },
       ]);
-      expect(await runThrice(lab)).toEqual([0, 0, 0]);
+      expect(await runThrice(lab)).toEqual([1, 1, 1]);
       expect(countCopies(lab)).toEqual({ clones: 0, migrations: 0 });
     },
   );

@@ -57,10 +57,18 @@ test('a node in maintenance mode does not prevent a version from becoming ready'
   );
 });
 
-test('`template-hub family show` explains why a version is not ready', async () => {
+test('a node that cannot receive a version does not hold it back, and its lookup says why it fails', async () => {
   const scenario = await openScenario('san', { families });
   await scenario.run();
-  const explanation = /pve2.*fullCloneOnly/s;
+  expect(await scenario.resolve('debian', 'pve1')).toBe(9000);
+  const { stderr } = await scenario.hub('template', 'resolve', 'debian', '--node', 'pve2');
+  expect(stderr).toMatch(/pve2.*fullCloneOnly/s);
+});
+
+test('lookups, promotions and `template-hub family show` explain why a version is not ready', async () => {
+  const scenario = await openScenario('san', { families, replication: { mode: 'SELECTED' } });
+  await scenario.run();
+  const explanation = /pve2.*templates\.include/s;
   expect((await scenario.hub('template', 'resolve', 'debian', '--node', 'pve1')).stderr).toMatch(explanation);
   expect((await scenario.hub('family', 'promote', 'debian', '1.0.0', 'stable')).stderr).toMatch(explanation);
   expect((await scenario.hub('family', 'show', 'debian')).stdout).toMatch(explanation);

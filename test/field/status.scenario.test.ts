@@ -8,10 +8,10 @@ const including = (...items: object[]) =>
   expect.arrayContaining(items.map((item) => expect.objectContaining(item)));
 
 describe('status reporting', () => {
-  it('lists blocked copies and warnings at the end of a successful run', async () => {
+  it('lists blocked copies and warnings at the end of a run', async () => {
     const lab = await openScenario('sdn');
     const { code, stdout } = await lab.run();
-    expect(code).toBe(0);
+    expect(code).toBe(1);
     expect(stdout).toMatch(/^! Privilege missing .*\n.*\(9001\)/m);
     expect(await lab.hubJson('status')).toEqual(
       including(

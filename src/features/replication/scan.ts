@@ -69,7 +69,7 @@ export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
   });
 }
 
-/** @param save - Records a scan. It is called for `first`, for a confirmed version of it, or for both. */
+/** @param save - Records `first`, a confirmed version of it, or both, before they are planned. */
 async function planScan(
   options: ScanOptions,
   first: ClusterObservation,
@@ -177,9 +177,7 @@ async function refreshBlockers(options: ScanOptions, first: ClusterObservation):
     (await engine.store.prisma.pendingRemoval.count({ where: { clusterId } })) > 0;
   try {
     if (isOutstanding) {
-      const { plan, observation } = await planScan(options, first, async (confirmed) => {
-        if (confirmed !== first) await record(options, confirmed);
-      });
+      const { plan, observation } = await planScan(options, first, async () => undefined);
       if (plan.blocker !== undefined && plan.blocker.code !== 'PAUSED') return;
       const { keep } = await partitionPlannedRemovals({ client, signal }, plan.removals);
       const copies = listPlanBlockers(plan).filter(({ kind }) => kind !== 'DEGRADED');

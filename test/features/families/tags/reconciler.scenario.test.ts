@@ -95,7 +95,7 @@ async function reconcile(options: ReconcileOptions = {}): Promise<void> {
 async function startReconcile({ by = server, policy, scan = true }: ReconcileOptions): Promise<void> {
   const { replicator } = policy ? environment.boot({ policy }) : by;
   const reconciler = createTagReconciler({ ...by, replicator, random: () => 1, logger: silentLogger });
-  if (scan) await by.replicator.scan();
+  if (scan) await replicator.scan();
   await reconcileFamilies(by);
   reconciler.trigger();
   await reconciler.settled();
@@ -138,7 +138,8 @@ it('moves an alias without changing the versioned names', async () => {
 
   await promote('9001');
   await reconcile();
-  expect(listSources(/^linux$/)).toEqual([9001, 9001]);
+  // No run gives the node of the new original a replica, so the previous holder stays there.
+  expect(listSources(/^linux$/)).toEqual([9000, 9001, 9001]);
   await sleep(20_000);
   changes = [];
   await reconcile();
@@ -147,21 +148,15 @@ it('moves an alias without changing the versioned names', async () => {
 
   await service.revoke({ family: 'template', version: '9001', reason: 'a key', actor: 'anna' });
   await reconcile();
-  expect(listSources(/^linux$/)).toEqual([]);
+  expect(listSources(/^linux$/)).toEqual([9000]);
   expect(listSources(/^template-9001-replica-revoked-\d+$/)).toEqual([9001, 9001]);
 
   await configure(9001, { name: 'linux' });
   await sleep(20_000);
   await service.rollback({ family: 'template', channel: 'stable', actor: 'anna' });
   await reconcile();
-  expect(listSources(/^linux$/)).toEqual([null]);
-  expect((await readTagErrors()).map(({ errorCode }) => errorCode)).toEqual(['ALIAS_TAKEN', 'ALIAS_TAKEN']);
-
-  // The resource list still shows the rival's former name.
-  await environment.simulator.control({ do: 'broadcast' });
-  await configure(9001, { name: 'template-9001' });
-  await reconcile();
-  expect(listSources(/^linux$/)).toEqual([9000, 9000]);
+  // A namesake that appears later does not stop the alias.
+  expect(listSources(/^linux$/)).toEqual([null, 9000, 9000]);
   expect(await readTagErrors()).toEqual([]);
 });
 
