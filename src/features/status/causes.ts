@@ -38,13 +38,21 @@ export function createRemedy(command: string, action: NonNullable<Remedy['action
   return { commands: [command], action };
 }
 
+function formatRunCommand({ clusterId, retry }: Record<string, unknown>, vmids: readonly number[]): string {
+  const options = [...(retry ? ['--retry'] : []), ...(vmids.length > 0 ? ['--vmid', ...vmids] : [])];
+  return ['template-hub replicate run --cluster', String(clusterId), ...options].join(' ');
+}
+
 /** Creates the remedy for a problem that the next replication run resolves. */
 export function createRunRemedy(clusterId: string | null, label: string, vmid?: number | null): Remedy {
   const action = { label, mutation: 'replicate', input: { clusterId, ...(vmid && { vmids: [vmid] }) } };
-  return createRemedy(
-    `template-hub replicate run --cluster ${clusterId}${vmid ? ` --vmid ${vmid}` : ''}`,
-    action,
-  );
+  return createRemedy(formatRunCommand(action.input, vmid ? [vmid] : []), action);
+}
+
+/** Lists a remedy's commands for all of `vmids`. The last command of a run's remedy is the run itself. */
+function widenCommands({ commands, action }: Remedy, vmids: readonly number[]): string[] {
+  if (action?.mutation !== 'replicate' || action.input['vmids'] === undefined) return [...commands];
+  return [...commands.slice(0, -1), formatRunCommand(action.input, vmids)];
 }
 
 /**
@@ -58,11 +66,7 @@ export function groupProblems(problems: readonly Problem[]): Problem[] {
     const collect = <Value>(read: (problem: Problem) => Value | Value[]) => [...new Set(group.flatMap(read))];
     const others = collect(({ message }) => message).length - 1;
     const vmids = collect(({ remedy }) => remedy?.action?.input['vmids'] ?? []).map(Number);
-    const commands = collect(({ remedy }) =>
-      (remedy?.commands ?? []).map((command) =>
-        vmids.length === 0 ? command : command.replace(/(?<= --vmid )\d+$/, vmids.join(' ')),
-      ),
-    );
+    const commands = collect(({ remedy }) => (remedy ? widenCommands(remedy, vmids) : []));
     const action = first.remedy?.action;
     const input = action?.input['vmids'] === undefined ? { ...action?.input } : { ...action.input, vmids };
     return {
@@ -74,24 +78,23 @@ export function groupProblems(problems: readonly Problem[]): Problem[] {
   });
 }
 
-/** Returns whether a reason names a cause's privilege or full storage. Only its text records them. */
-function namesCause({ code, message }: Problem, cause: Problem): boolean {
-  const words = new Set(message.match(/\w+(?:[.-]+\w+)*/g));
-  if (/^privileges for (replication|links)$/.test(cause.subject))
-    return (cause.message.match(/\w+(?:\.\w+)+/g) ?? []).some((name) => words.has(name));
-  // A storage that is only almost full may have been acknowledged as harmless.
-  if (cause.code !== 'STORAGE_LOW' || cause.severity !== 'ERROR') return false;
-  return /NO_SPACE|STORAGE_FULL/.test(code) && words.has(cause.subject.replace('storage ', ''));
-}
+/** The subjects under which scans report the privileges that copies and transfers need. */
+const copyPrivilegeSubjects = new Set(['privileges for replication', 'privileges for links']);
 
-/** Returns whether `cause`, in either cluster of a link, is the reason why a transfer to `linkTo` is blocked. */
-export function blocksTransfer(cause: Problem, transfer: Problem, linkTo: string): boolean {
-  const { clusterId, code, message } = transfer;
-  const isInTarget = code === 'NO_SPACE' || message.includes(`account of cluster ${linkTo} `);
-  // Scans do not check the link's token.
-  if (cause.clusterId !== (isInTarget ? linkTo : clusterId) || message.includes("link's token")) return false;
-  const node = /for storage (\S+)\//.exec(message)?.[1];
-  return (node === undefined || cause.nodes.includes(node)) && namesCause(transfer, cause);
+/** Returns whether `finding`, which a scan made, reports the full storage or a privilege that `blocked` waits for. */
+export function isCauseOf(finding: Problem, { cause, clusterId }: Problem): boolean {
+  const found = finding.cause;
+  if (finding.clusterId !== (cause?.clusterId ?? clusterId)) return false;
+  if (cause?.type === 'privileges' && found?.type === 'privileges')
+    // A scan reports only the privileges that the account has on no path.
+    return (
+      copyPrivilegeSubjects.has(finding.subject) &&
+      cause.missing.some(({ privilege }) => found.missing.some((other) => other.privilege === privilege))
+    );
+  // A storage that is only almost full may have been acknowledged as harmless.
+  if (finding.code !== 'STORAGE_LOW' || finding.severity !== 'ERROR') return false;
+  if (cause?.type !== 'storage' || found?.type !== 'storage' || cause.storage !== found.storage) return false;
+  return cause.node === undefined || finding.nodes.includes(cause.node);
 }
 
 /** Returns whether `cause` is the reason why `copy`, a problem of one placement, is blocked or has failed. */
@@ -99,7 +102,7 @@ function explains(cause: Problem, copy: Problem): boolean {
   const { clusterId, subject, code, nodes } = copy;
   if (subject !== 'replicas' || cause.clusterId !== clusterId || code === 'NO_SPACE_ON_SOURCE') return false;
   if (cause.code !== 'PRIVILEGE_MISSING' && !nodes.every((node) => cause.nodes.includes(node))) return false;
-  return cause.code === 'MODIFIED' ? code === 'COPY_MODIFIED' : namesCause(copy, cause);
+  return cause.code === 'MODIFIED' ? code === 'COPY_MODIFIED' : isCauseOf(cause, copy);
 }
 
 /** Replaces each copy whose cause is listed with that cause, so that grouping adds the copy's node and severity. */

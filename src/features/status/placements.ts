@@ -8,7 +8,7 @@ import type {
   NodePlacement,
   PlacementStatus,
 } from '../placements/index.ts';
-import { blocksTransfer, identifyCause, listGrantCommands } from './causes.ts';
+import { identifyCause, isCauseOf, listGrantCommands } from './causes.ts';
 
 /**
  * Reports each online node where a required replica is missing or outdated. Unavailable nodes are reported
@@ -110,7 +110,7 @@ export function listLinkProblems(
     const link = links.find(({ fromId, toId }) => fromId === id && toId === blocker.linkTo);
     if (!link || !clusters.some((cluster) => cluster.id === link.toId)) return [];
     const problem = describeBlocker(id, blocker);
-    const found = findings.find((finding) => blocksTransfer(finding, problem, link.toId));
+    const found = findings.find((finding) => isCauseOf(finding, problem));
     if (!found) return problem;
     return problem.severity === 'ERROR' ? { ...found, severity: problem.severity } : found;
   });

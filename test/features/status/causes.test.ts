@@ -1,6 +1,13 @@
 import { expect, test } from 'vitest';
-import { attributeToCauses, groupProblems, identifyCause } from '../../../src/features/status/causes.ts';
+import {
+  attributeToCauses,
+  createRunRemedy,
+  groupProblems,
+  identifyCause,
+} from '../../../src/features/status/causes.ts';
 import { computeOverallState, createProblem } from '../../../src/lib/problem.ts';
+import type { Cause } from '../../../src/lib/reason.ts';
+import { findCause } from '../../../src/proxmox/error-classification.ts';
 
 function blocked(code: string, vmid: number, node: string) {
   const location = { clusterId: 'lab', vmid, node };
@@ -27,39 +34,65 @@ test.each([
   expect(Object.fromEntries(entries)).toEqual(expected);
 });
 
+const storage = (name: string, node?: string): Cause => ({ type: 'storage', storage: name, node });
+const lacks = (privilege: string, path = '/vms'): Cause => ({
+  type: 'privileges',
+  missing: [{ privilege, path }],
+});
+const lvm = { code: 'STORAGE_LOW', subject: 'storage local-lvm', cause: storage('local-lvm') };
+
 const listed = {
-  full: { code: 'STORAGE_LOW', subject: 'storage local-lvm', severity: 'ERROR', nodes: ['a', 'b'] },
-  low: { code: 'STORAGE_LOW', subject: 'storage local-lvm', severity: 'WARNING', nodes: ['a'] },
-  privilege: { code: 'PRIVILEGE_MISSING', subject: 'privileges for replication', nodes: [] },
+  full: { ...lvm, severity: 'ERROR', nodes: ['a', 'b'] },
+  low: { ...lvm, severity: 'WARNING', nodes: ['a'] },
+  privilege: {
+    code: 'PRIVILEGE_MISSING',
+    subject: 'privileges for replication',
+    cause: lacks('VM.Migrate'),
+    nodes: [],
+  },
   edited: { code: 'MODIFIED', subject: 'templates', nodes: ['a'] },
 } as const;
 
 test.each([
-  ['full', 'NO_SPACE', 'Storage local-lvm is full', {}, ['a', 'b']],
-  ['full', 'STORAGE_FULL', 'No space on local-lvm.', {}, ['a', 'b']],
-  ['full', 'NO_SPACE', 'Storage local-lvm-2 is full', {}, null],
-  ['full', 'NO_SPACE', 'Storage local-lvm is full', { nodes: ['c'] }, null],
-  ['full', 'NO_SPACE', 'Storage local-lvm is full', { clusterId: 'edge' }, null],
-  ['full', 'STORAGE_UNAVAILABLE', 'Storage local-lvm is inactive', {}, null],
-  ['low', 'NO_SPACE', 'Storage local-lvm is too small', {}, null],
-  ['privilege', 'FORBIDDEN', 'Permission check failed (/vms/1, VM.Migrate)', {}, ['a']],
-  ['privilege', 'PRIVILEGE_MISSING', 'The account needs VM.Migrate.', {}, ['a']],
-  ['privilege', 'PRIVILEGE_MISSING', 'The account needs SDN.Use', {}, null],
-  ['privilege', 'PRIVILEGE_MISSING', 'The token needs VM.Migrate', { subject: 'link' }, null],
-  ['edited', 'COPY_MODIFIED', 'Edited', {}, ['a']],
-  ['edited', 'NO_SPACE', 'Full', {}, null],
-] as const)('the cause "%s" and %s (%s, %j) merge on the nodes %j', (...row) => {
-  const [name, code, message, change, nodes] = row;
-  const details = {
-    ...listed[name],
-    kind: 'BLOCKED',
-    message: 'The account needs VM.Migrate on /vms',
-  } as const;
-  const cause = createProblem({ clusterId: 'lab', nodes: details.nodes }, details);
-  const copy = { ...blocked(code, 1, 'a'), severity: 'ERROR', message, ...change } as const;
-  expect(groupProblems(attributeToCauses([copy, cause]))).toEqual(
-    nodes ? [{ ...cause, nodes, severity: 'ERROR' }] : [copy, cause],
+  ['full', 'NO_SPACE', storage('local-lvm', 'a'), {}, ['a', 'b']],
+  ['full', 'STORAGE_FULL', storage('local-lvm'), {}, ['a', 'b']],
+  ['full', 'STORAGE_FULL', storage('local-lvm', 'source'), {}, null],
+  ['full', 'NO_SPACE', storage('local-lvm-2'), {}, null],
+  ['full', 'NO_SPACE', storage('local-lvm'), { nodes: ['c'] }, null],
+  ['full', 'NO_SPACE', storage('local-lvm'), { clusterId: 'edge' }, null],
+  ['full', 'STORAGE_UNAVAILABLE', undefined, {}, null],
+  ['low', 'NO_SPACE', storage('local-lvm'), {}, null],
+  [
+    'privilege',
+    'FORBIDDEN',
+    findCause('FORBIDDEN', 'Permission check failed (/vms/1, VM.Migrate)'),
+    {},
+    ['a'],
+  ],
+  ['privilege', 'PRIVILEGE_MISSING', lacks('VM.Migrate', '/pool/a'), {}, ['a']],
+  ['privilege', 'PRIVILEGE_MISSING', lacks('SDN.Use'), {}, null],
+  ['privilege', 'PRIVILEGE_MISSING', lacks('VM.Migrate'), { subject: 'link' }, null],
+  ['edited', 'COPY_MODIFIED', undefined, {}, ['a']],
+  ['edited', 'NO_SPACE', storage('local-lvm'), {}, null],
+] as const)('the cause "%s" and %s (%j, %j) merge on the nodes %j', (...row) => {
+  const [name, code, cause, change, nodes] = row;
+  const details = { ...listed[name], kind: 'BLOCKED', message: 'A finding' } as const;
+  const finding = createProblem({ clusterId: 'lab', nodes: details.nodes }, details);
+  const copy = { ...blocked(code, 1, 'a'), severity: 'ERROR', cause, ...change } as const;
+  expect(groupProblems(attributeToCauses([copy, finding]))).toEqual(
+    nodes ? [{ ...finding, nodes, severity: 'ERROR' }] : [copy, finding],
   );
+});
+
+test('the remedy of a group runs all of its templates with one command', () => {
+  const problems = [1, 2].map((vmid) => ({
+    ...blocked('NO_SPACE', vmid, 'a'),
+    remedy: createRunRemedy('lab', 'Run', vmid),
+  }));
+  expect(groupProblems(problems)[0]?.remedy).toMatchObject({
+    commands: ['template-hub replicate run --cluster lab --vmid 1 2'],
+    action: { input: { vmids: [1, 2] } },
+  });
 });
 
 test.each([
