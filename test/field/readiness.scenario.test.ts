@@ -66,7 +66,7 @@ test('a node that cannot receive a version does not hold it back, and its lookup
 });
 
 test('lookups, promotions and `template-hub family show` explain why a version is not ready', async () => {
-  const scenario = await openScenario('san', { families, replication: { mode: 'SELECTED' } });
+  const scenario = await openScenario('san', { families, policy: { mode: 'SELECTED' } });
   await scenario.run();
   const explanation = /pve2.*templates\.include/s;
   expect((await scenario.hub('template', 'resolve', 'debian', '--node', 'pve1')).stderr).toMatch(explanation);

@@ -134,13 +134,7 @@ function mustWait(
   const successor = findSuccessor(plan, onNode);
   if (successor) return successor.current !== current && !isSwap(plan, onNode);
   if (!isAlias) return isReplicating;
-  const isLastHolder = !onNode.some(
-    (other) =>
-      other.guest.assignedName === current &&
-      other.guest.vmid > guest.vmid &&
-      (other.reason ?? 'outdated') === 'outdated',
-  );
-  if (!isLastHolder || (held.has(current) && isShared(current, guest.node))) return false;
+  if (held.has(current) && isShared(current, guest.node)) return false;
   // An alias that this database did not assign may belong to a channel that was lost with the previous database.
   return followed.has(current) || !guest.isRecorded;
 }
