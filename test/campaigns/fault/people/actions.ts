@@ -235,7 +235,7 @@ const hubActions = {
   'fix-rules': (session) => setRules(session, intendedRules),
   'back-up-database': async ({ hub, model }) => {
     await hub.backUp();
-    model.stableInBackup = model.stable;
+    model.stableInBackup = model.stableInDatabase;
   },
   'restore-database': (session) => replaceDatabase(session, 'backup'),
   'lose-database': (session) => replaceDatabase(session, 'empty'),
@@ -351,7 +351,11 @@ async function replaceDatabase(session: Session, replacement: 'backup' | 'empty'
   model.recoveredStable = [...(model.recoveredStable ?? []), model.stable];
   model.events.add('database replaced');
   if (replacement === 'backup') model.recoveredStable.push(model.stableInBackup);
-  for (const build of model.builds) build.graceFrom = clock.now();
+  model.stableInDatabase = replacement === 'backup' ? model.stableInBackup : undefined;
+  for (const build of model.builds) {
+    build.graceFrom = clock.now();
+    model.recovered.add(build.image);
+  }
   await hub.replaceDatabase(replacement);
   await session.scan();
 }

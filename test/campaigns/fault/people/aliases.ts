@@ -31,6 +31,13 @@ function isWithheld(model: Model, guests: readonly Guest[], cluster: string): bo
   );
 }
 
+type AliasState = Pick<HealthView, 'model' | 'aliasedChannel'>;
+
+/** Returns whether the alias awaits the confirmation of a promotion. `latest` has none. */
+function isFrozen({ model, aliasedChannel }: AliasState, guests: readonly Guest[]): boolean {
+  return aliasedChannel !== 'latest' && isUnconfirmed(model, guests);
+}
+
 /** Returns whether a copy is revoked, modified or damaged. */
 function isUnsafe(model: Model, { id, image, config }: Guest): boolean {
   const isModified = model.edited.has(id) || config['ciuser'] === tampered;
@@ -38,16 +45,20 @@ function isUnsafe(model: Model, { id, image, config }: Guest): boolean {
 }
 
 /** Lists what Template Hub must not have done to the alias between two moments. */
-export function listAliasEvents(model: Model, before: readonly Guest[], after: readonly Guest[]): string[] {
+export function listAliasEvents(
+  { model, aliasedChannel }: AliasState,
+  before: readonly Guest[],
+  after: readonly Guest[],
+): string[] {
   const holders = listHolders(model, after);
-  const isFrozen = isUnconfirmed(model, before);
+  const mustStay = isFrozen({ model, aliasedChannel }, before);
   const lost = listHolders(model, before)
     .filter((former) => !isUnsafe(model, former) && !mayBeRevoked(model, former.image))
     .flatMap((former) => {
       const successors = holders.filter(({ node }) => node === former.node);
       if (successors.length === 0)
         return `${describeGuest(former)} lost the alias before its successor had it`;
-      return isFrozen && !successors.some(({ image }) => image === former.image)
+      return mustStay && !successors.some(({ image }) => image === former.image)
         ? `${describeGuest(former)} lost the alias before the promotions were confirmed`
         : [];
     });
@@ -67,7 +78,7 @@ export function listAliasDefects(view: HealthView): string[] {
     // Nothing can be renamed on a node that is offline.
     const isOnline = !view.offlineNodes.includes(node);
     if (isOnline && holders.some((holder) => isUnsafe(model, holder))) return `${found}, which is unsafe`;
-    if (isUnconfirmed(model, guests) || isWithheld(model, guests, clusterId)) return [];
+    if (isFrozen(view, guests) || isWithheld(model, guests, clusterId)) return [];
     if (isOnline && holders.length > 1) return found;
     const [holder] = holders;
     const { served } = lookup ?? {};

@@ -186,7 +186,7 @@ test.each([{}, pending])('a missing bridge is never the cause: %j', (reported) =
 });
 
 const taggedHolder = { ...holder, config: { tags: 'channel-stable' } };
-const unconfirmed = { recoveredStable: ['one'] };
+const unconfirmed = { stable: 'one', recoveredStable: ['one'] };
 
 test.each<[Partial<Problem>, Partial<HealthView>]>([
   [offline, { offlineNodes: ['pve2'] }],
@@ -214,7 +214,9 @@ test.each<[string, Guest[], Guest[], Partial<HealthView['model']>, number]>([
   ["a first use despite a user's VM", [{ ...rival, template: false }], [holder], rivalled, 0],
   ['a later use', [rival], [rival, holder], { ...rivalled, aliasedClusters: new Set(['lab']) }, 0],
 ])('counts the wrong alias changes in %s', (_title, before, after, changes, count) => {
-  expect(listAliasEvents(withModel(changes).model, before, after)).toHaveLength(count);
+  expect(listAliasEvents({ ...withModel(changes), aliasedChannel: 'stable' }, before, after)).toHaveLength(
+    count,
+  );
 });
 
 const original = guest(9000);

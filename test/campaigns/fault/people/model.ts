@@ -55,6 +55,8 @@ export interface Model {
   stable?: string;
   /** Every image that people pointed `stable` to, oldest first. */
   readonly stableHistory: string[];
+  /** The image that `stable` points to in the database, which differs if a promotion was lost with a database. */
+  stableInDatabase?: string;
   /** The image that `stable` points to in the database backup. */
   stableInBackup?: string;
   /** The images that `stable` may point to after the database was replaced. Cleared by a promotion. */
@@ -63,6 +65,8 @@ export interface Model {
   isPromotionWaived?: boolean;
   /** Images that stricter rules would retire at once. The intended rules apply to them until an approval. */
   readonly awaitingApproval: Set<string>;
+  /** Images that existed when the database was replaced. They stay until an approval or a promotion. */
+  readonly recovered: Set<string>;
   /** Source of unique numbers. */
   serial: number;
 }
@@ -80,6 +84,7 @@ export function createModel(): Model {
     restored: new Set(),
     adopted: new Set(),
     awaitingApproval: new Set(),
+    recovered: new Set(),
     serial: 0,
   };
 }
@@ -87,13 +92,15 @@ export function createModel(): Model {
 /** Records that an administrator approved the pending removals. */
 export function recordApproval(model: Model): void {
   model.awaitingApproval.clear();
+  model.recovered.clear();
   model.isPromotionWaived = model.recoveredStable?.some((image) => image !== model.stable) ?? false;
   for (const build of model.builds) build.discarded ||= build.revoked;
 }
 
 /** Records that a person pointed `stable` to an image. */
 export function recordStable(model: Model, image: string): void {
-  model.stable = image;
+  model.stable = model.stableInDatabase = image;
+  model.recovered.clear();
   model.stableHistory.push(image);
   model.recoveredStable = undefined;
   model.isPromotionWaived = false;
@@ -173,11 +180,12 @@ export function isRequired(
   );
 }
 
-/** Returns whether the database was replaced, and nobody has repeated the promotion that a tag still shows. */
+/** Returns whether the last promotion was lost with the database, and a usable template's tag still shows it. */
 export function isUnconfirmed(model: Model, guests: readonly Guest[]): boolean {
-  return (
-    model.recoveredStable !== undefined &&
-    guests.some((guest) => hasTag(guest, 'channel-stable') && !model.foreign.has(guest.id))
+  const { stable, stableInDatabase, recoveredStable } = model;
+  if (!recoveredStable || stable === stableInDatabase || mayBeRevoked(model, stable)) return false;
+  return guests.some(
+    (guest) => guest.image === stable && hasTag(guest, 'channel-stable') && !isTampered(model, guest),
   );
 }
 
@@ -198,7 +206,7 @@ export function checkRemoval(
   const isOriginal = guest.id === build.originalId;
   const hasWantedEdits = model.edited.has(guest.id) && !model.restored.has(guest.id);
   if (!isOriginal && !hasWantedEdits && isOnNode(build)) return undefined;
-  if (isUnconfirmed(model, guests)) return 'the promotions have not been confirmed';
+  if (model.recovered.has(build.image)) return 'nobody has decided since the database was replaced';
   if (isOriginal && now < build.graceFrom + dayMs) return 'the grace period has not ended';
   if (build.discarded) return undefined;
   if (build.image === model.stable && !model.isPromotionWaived) return 'stable points to the build';

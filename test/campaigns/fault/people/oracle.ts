@@ -260,7 +260,12 @@ export class Oracle {
     this.#checkedLists.set(clusterId, body);
     const model = this.#model;
     const all = listGuests(this.#simulator);
-    for (const event of listAliasEvents(model, this.#lastGuests, all)) this.report('selector_wrong', event);
+    for (const event of listAliasEvents(
+      { model, aliasedChannel: aliasedChannels[this.#storage] },
+      this.#lastGuests,
+      all,
+    ))
+      this.report('selector_wrong', event);
     for (const holder of listHolders(model, all)) model.aliasedClusters.add(holder.clusterId);
     this.#lastGuests = all;
     const guests = all.filter((guest) => guest.clusterId === clusterId);

@@ -66,10 +66,11 @@ async function paste(session: Session, command: string) {
   const image = (await oracle.resolve(version, { clusterId: 'lab' })).guest?.image ?? '';
   if (family !== intendedRules.family || !model.stableHistory.includes(image)) return undefined;
   // The model must know the decision before the resulting work acts on it.
-  const { stable, recoveredStable, isPromotionWaived } = model;
+  const { stable, stableInDatabase, recoveredStable, isPromotionWaived } = model;
   recordStable(model, image);
   const outcome = await execute(session, command);
-  if (outcome.code !== 0) Object.assign(model, { stable, recoveredStable, isPromotionWaived });
+  if (outcome.code !== 0)
+    Object.assign(model, { stable, stableInDatabase, recoveredStable, isPromotionWaived });
   return outcome;
 }
 

@@ -6,7 +6,6 @@ import {
   isRequired,
   isSelected,
   isTampered,
-  isUnconfirmed,
   listImages,
   listNamesakes,
   mayBeRevoked,
@@ -107,9 +106,9 @@ function checkNewestIsReported(session: Session, view: HealthView): void {
 
 /** Checks that `latest` does not wait for nodes that cannot receive the newest build. */
 function checkLatestIsNotHeld(session: Session, view: HealthView): void {
-  const { model, guests, lookups, fullNodes, offlineNodes } = view;
+  const { guests, lookups, fullNodes, offlineNodes } = view;
   const build = findPlainLatest(session);
-  if (!build || isUnconfirmed(model, guests)) return;
+  if (!build) return;
   const required = locations.filter((location) => isRequired(view, [build.image], location));
   const gaps = required.filter((location) => !hasCopy(view, build, location)).map(({ node }) => node);
   const hasDevice = guests.some(({ id, config }) => id === build.originalId && config['hostpci0']);
