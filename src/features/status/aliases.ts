@@ -25,15 +25,21 @@ export function listNamesakeProblems({ id: clusterId, aliases }: ClusterEvaluati
   );
 }
 
+const offline = { code: 'NODE_OFFLINE', message: 'The node is offline' };
+
 /**
  * Reports, once for each channel, the nodes on which its alias serves another version, and those on which it is missing.
- * This is only information while the nodes are about to catch up. Offline nodes are reported separately.
+ * This is only information while the nodes are about to catch up or are offline, which is a problem of its own.
  */
 export function listAliasProblems({ id: clusterId, nodes, aliasPlacements }: ClusterEvaluation): Problem[] {
-  const online = new Set(nodes.flatMap(({ name, state }) => (state === 'ONLINE' ? name : [])));
-  const behind = aliasPlacements.filter(
-    ({ node, wanted, isCurrent }) => wanted && !isCurrent && online.has(node),
-  );
+  const states = new Map(nodes.map(({ name, state }) => [name, state]));
+  const behind = aliasPlacements
+    .filter(({ wanted, isCurrent }) => wanted && !isCurrent)
+    .flatMap((placement) => {
+      const state = states.get(placement.node);
+      if (state === 'OFFLINE' && placement.holder) return { ...placement, obstacle: offline };
+      return state === 'ONLINE' ? placement : [];
+    });
   const groups = Map.groupBy(
     behind,
     ({ family, channel, holder }) => `${family} ${channel} ${Boolean(holder)}`,
@@ -45,7 +51,7 @@ export function listAliasProblems({ id: clusterId, nodes, aliasPlacements }: Clu
     return createProblem(
       { clusterId, nodes: group.map(({ node }) => node) },
       {
-        kind: group.some(({ obstacle }) => obstacle) ? 'BLOCKED' : 'PENDING',
+        kind: group.some(({ obstacle }) => obstacle && obstacle !== offline) ? 'BLOCKED' : 'PENDING',
         code: holder ? 'ALIAS_BEHIND' : 'ALIAS_MISSING',
         subject: `family ${family}`,
         discriminator: channel,

@@ -59,14 +59,14 @@ test('a crash during a rename, and later a lost database, cause no new copy and 
   expect(session.oracle.violations).toEqual([]);
 });
 
-test('a database that is lost in the middle of a rename causes no new copy and leaves one holder per node', async () => {
+test('a database that is lost in the middle of a rename causes no new copy and leaves the alias where it is', async () => {
   const { session, hub, copies } = await crashDuringRename();
+  const holders = listHolders(session);
   await actions['lose-database'](session);
   await hub.mutate('replicate', {});
   await hub.wait(10_000);
-  // Proxmox has no record of which version was promoted last, so either may hold the alias.
-  const nodes = listHolders(session).map((holder) => holder.split(' ')[0]);
-  expect(nodes).toEqual(locations.map(({ node }) => node).toSorted());
+  // Proxmox has no record of which version was promoted last, so only an administrator can decide.
+  expect(listHolders(session)).toEqual(holders);
   expect(copies).toEqual([]);
   expect(session.oracle.violations).toEqual([]);
 });

@@ -16,18 +16,18 @@ export function listHolders(model: Model, guests: readonly Guest[]): Guest[] {
   return guests.filter((guest) => guest.name === model.policy.alias && !isPeoples(model, guest));
 }
 
-/** Lists the guests of people that a tool could select instead of a holder. It never selects a container. */
+/** Lists the guests of people that a tool could select instead of a holder. Packer and Ansible also select containers by name. */
 export function listNamesakeGuests(model: Model, guests: readonly Guest[]): Guest[] {
-  return guests.filter(
-    (guest) => guest.name === model.policy.alias && guest.type === 'qemu' && isPeoples(model, guest),
-  );
+  return guests.filter((guest) => guest.name === model.policy.alias && isPeoples(model, guest));
 }
 
 /** Returns whether a user's template keeps the alias from being used in a cluster for the first time. */
 function isWithheld(model: Model, guests: readonly Guest[], cluster: string): boolean {
   return (
     !model.aliasedClusters.has(cluster) &&
-    listNamesakeGuests(model, guests).some(({ clusterId, template }) => clusterId === cluster && template)
+    listNamesakeGuests(model, guests).some(
+      ({ clusterId, template, type }) => clusterId === cluster && template && type === 'qemu',
+    )
   );
 }
 
