@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
+import { z } from 'zod';
 import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
+
+const statusSchema = z.array(z.object({ subject: z.string(), code: z.string() }));
 
 test('scans alone compare link copies and their replicas with the original, in either order', async () => {
   const links = [{ ...labToEdge, schedule: '0 0 29 2 *' }];
@@ -26,4 +29,32 @@ test('scans alone compare link copies and their replicas with the original, in e
   await scenario.set(9000, { ciuser });
   expect(await scan('edge', 'lab')).toBe(2);
   expect(await scan('edge')).toBe(2);
+});
+
+test('a scan of either cluster refreshes a blocked transfer without starting it', async () => {
+  const scenario = await openScenario('link', { links: [labToEdge], policy: { mode: 'ON_DEMAND' } });
+  const maintain = (maintenance: boolean) =>
+    scenario.apply({ do: 'set-node', cluster: 'edge', node: 'edge1', maintenance });
+  const scan = async (cluster: string) => {
+    await scenario.hub('scan', '--cluster', cluster);
+    const problems = statusSchema.parse(JSON.parse((await scenario.hub('status', '--json')).stdout));
+    return problems.filter(({ subject }) => subject === 'link').map(({ code }) => code);
+  };
+  await maintain(true);
+  await scenario.run('--cluster', 'lab');
+  expect(await scan('edge')).toEqual(['NODE_IN_MAINTENANCE']);
+  await maintain(false);
+  expect(await scan('edge')).toEqual(['TRANSFER_SCHEDULED']);
+
+  await scenario.set(9000, { args: '-cpu host' });
+  expect(await scan('lab')).toEqual(['OPTION_REJECTED']);
+  await scenario.delete(9000);
+  await scenario.add(9000, 'unrelated');
+  expect(await scan('lab')).toEqual(['TRANSFER_SCHEDULED']);
+  expect(scenario.state().counts.clones).toBe(0);
+
+  await scenario.hub('link', 'pause', 'lab', 'edge');
+  expect(await scan('lab')).toEqual(['PAUSED']);
+  await scenario.hub('link', 'resume', 'lab', 'edge');
+  expect(await scan('lab')).not.toContain('PAUSED');
 });
