@@ -34,6 +34,7 @@ import {
   createRemoteCopyAccess,
   createTransferStepHandler,
   planTransferSteps,
+  refreshLinkBlockers,
   type Link,
   type LinkContext,
   type LinkService,
@@ -152,6 +153,8 @@ function createPlanningHooks(options: JobServicesOptions, links: LinkContext): R
       async (input) => ({ steps: await planPendingRemovals(input, now()) }),
       (input) => planTransferSteps(links, input),
     ],
+    // Outside a run, a scan plans blocked links again instead.
+    refreshBlockers: (scan) => refreshLinkBlockers(links, scan),
   };
 }
 

@@ -6,6 +6,7 @@ import { confirmObservation } from '../../inventory/scan/confirmation.ts';
 import { readTemplateRows } from '../../inventory/template-rows.ts';
 import { JobError, type JobLogger } from '../../jobs/index.ts';
 import type { Clock, Random } from '../../lib/clock.ts';
+import { createLimiter, type Limiter } from '../../lib/concurrency.ts';
 import type { NodeEndpoint } from '../../lib/endpoint.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
@@ -32,11 +33,17 @@ export interface LinksOptions {
 export interface LinkContext extends LinksOptions {
   /** Template caches by cluster ID. Not shared with inventory scans, which run concurrently. */
   readonly caches: ReadonlyMap<string, TemplateCache>;
+  /** By `<from> <to>`. The scans of a link's two clusters take turns, so that the later one has the last word. */
+  readonly refreshes: ReadonlyMap<string, Limiter>;
 }
 
 export function createLinkContext(options: LinksOptions): LinkContext {
   const ids = [...options.clients.keys()];
-  return { ...options, caches: new Map(ids.map((id) => [id, createTemplateCache()])) };
+  return {
+    ...options,
+    caches: new Map(ids.map((id) => [id, createTemplateCache()])),
+    refreshes: new Map(options.links.map(({ from, to }) => [`${from} ${to}`, createLimiter(1)])),
+  };
 }
 
 /** Returns a cluster's Proxmox client. Throws `CLUSTER_NOT_FOUND` for an unknown cluster. */

@@ -38,6 +38,8 @@ import type { EndpointFacts, LinkPlan, LinkPlanInput, RejectedTransfer } from '.
 export interface LinkPlanOptions {
   /** The current state of the source cluster, as read from Proxmox. */
   observation: ClusterObservation;
+  /** The state of the target cluster, if a scan has just read it. */
+  target?: ClusterObservation;
   request?: PlanRequest;
   signal?: AbortSignal;
 }
@@ -59,7 +61,7 @@ export async function loadLinkPlan(
   options: LinkPlanOptions,
 ): Promise<LinkPlanResult> {
   if (options.request !== undefined) context.caches.get(link.to)?.guests.expire();
-  const target = await observeLinkedCluster(context, link.to, options.signal);
+  const target = options.target ?? (await observeLinkedCluster(context, link.to, options.signal));
   const input = await loadPlanInput(context, { link, target, options });
   const replace = (from: ClusterObservation, to: ClusterObservation): LinkPlanInput => ({
     ...input,

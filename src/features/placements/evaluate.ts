@@ -55,7 +55,7 @@ export interface ClusterEvaluation extends Pick<ClusterSnapshot, 'id' | 'policy'
   readonly formerLatest: readonly string[];
   /** The stored blockers that are still valid. */
   readonly blockers: readonly Blocker[];
-  /** Whether any blocker is stored, valid or not, so that a scan must refresh it. */
+  /** Whether any blocker of a copy or removal is stored, valid or not, so that a scan must refresh it. */
   readonly hasStoredBlockers: boolean;
   /** Warnings about names in the policy that the cluster does not have. */
   readonly policyWarnings: readonly string[];
@@ -107,7 +107,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
       channel === latestChannel ? claims.map(({ build }) => build) : [],
     ),
     blockers,
-    hasStoredBlockers: cluster.blockers.length > 0,
+    hasStoredBlockers: cluster.blockers.some(({ subject }) => subject !== 'link'),
     policyWarnings: findUnknownPolicyNames(policy, {
       nodes: nodes.map(({ name }) => name),
       storages: [...new Set(cluster.storages.map(({ name }) => name))].sort(),

@@ -57,6 +57,8 @@ export interface ReplicationHooks {
   gateRemovals(clusterId: string, removals: readonly SelectedRemoval[]): Promise<GateDecision>;
   /** Functions that add extra steps to each replication run. They run concurrently. */
   readonly planners: readonly ((input: PlannerContext) => Promise<PlannerResult>)[];
+  /** Brings the stored blockers of `planners` up to date after a scan that is not part of a run. */
+  refreshBlockers(scan: Pick<PlannerContext, 'observation' | 'signal'>): Promise<void>;
 }
 
 export interface GateDecision {

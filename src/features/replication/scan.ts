@@ -139,7 +139,10 @@ export function scanOnce(options: ScanOptions): Promise<ScanResult> {
 
 /** Scans a cluster, records the result and brings its stored blockers up to date, without starting any work. */
 export function scanAndRefresh(options: ScanOptions): Promise<ScanResult> {
-  return scan(options, (observation) => refreshBlockers(options, observation));
+  return scan(options, async (observation) => {
+    await refreshBlockers(options, observation);
+    await options.engine.hooks.refreshBlockers({ observation, signal: options.signal });
+  });
 }
 
 interface ScanResult {

@@ -97,7 +97,7 @@ export function listPlanProblems({ id, blockers, policyWarnings }: ClusterEvalua
 }
 
 /**
- * Reports the transfers from a cluster that are blocked, if their link exists and the caller may see its target.
+ * Reports a cluster's paused links and blocked transfers, if the link exists and the caller may see its target.
  *
  * @param findings - What scans have found in all clusters. One that is the reason for a blocker takes its place.
  */
@@ -106,14 +106,22 @@ export function listLinkProblems(
   { links, clusters }: Evaluation,
   findings: readonly Problem[],
 ): Problem[] {
-  return blockers.flatMap((blocker) => {
-    const link = links.find(({ fromId, toId }) => fromId === id && toId === blocker.linkTo);
-    if (!link || !clusters.some((cluster) => cluster.id === link.toId)) return [];
+  const visible = links.filter(
+    ({ fromId, toId }) => fromId === id && clusters.some((other) => other.id === toId),
+  );
+  const paused = visible.flatMap(({ toId: linkTo, paused: isPaused }) => {
+    const message = `The link to cluster ${linkTo} is paused`;
+    return isPaused ? describeBlocker(id, { kind: 'BLOCKED', code: 'PAUSED', message, linkTo }) : [];
+  });
+  const blocked = blockers.flatMap((blocker) => {
+    const link = visible.find(({ toId }) => toId === blocker.linkTo);
+    if (!link) return [];
     const problem = describeBlocker(id, blocker);
     const found = findings.find((finding) => isCauseOf(finding, problem));
     if (!found) return problem;
     return problem.severity === 'ERROR' ? { ...found, severity: problem.severity } : found;
   });
+  return [...paused, ...blocked];
 }
 
 /** Describes a blocker of a removal or, if `linkTo` is set, of a transfer. */

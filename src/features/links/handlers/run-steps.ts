@@ -12,14 +12,15 @@ import { toRowKind } from '../../../inventory/template-rows.ts';
 import { createToken, type PlanFailure } from '../../../jobs/index.ts';
 import type { Random } from '../../../lib/clock.ts';
 import { describeError } from '../../../lib/hub-error.ts';
+import type { Reason } from '../../../lib/reason.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Store } from '../../../store/store.ts';
 import type { PlannerContext, PlannedStepSpec, PlannerResult } from '../../replication/index.ts';
 import { getClient, type LinkContext } from '../context.ts';
 import type { Link } from '../link.ts';
 import { loadLinkPlan } from '../plan-loader.ts';
-import { listLinkFindings, toLinkFinding } from '../plan/findings.ts';
-import type { LinkPlan, LinkCode, PlannedTransfer } from '../plan/types.ts';
+import { isOutage, listLinkFindings, toLinkFinding } from '../plan/findings.ts';
+import type { LinkPlan, PlannedTransfer } from '../plan/types.ts';
 import { readLinks } from '../repository.ts';
 import { isSlotComplete, findDueSlot, recordSlot } from '../schedule.ts';
 
@@ -115,7 +116,7 @@ async function planStepsForLink(
       return toConversionSpec(guest, link, transfer);
     });
     const findings = listLinkFindings(plan, canStart);
-    const unread = plan.lines.find(({ reason }) => reason && unreadTargetReasons.has(reason.code))?.reason;
+    const unread = plan.lines.find(({ reason }) => isUnavailable(reason))?.reason;
     const failure = isDue && unread ? toLinkFailure(link, unread) : undefined;
     if (!canStart) return { steps: conversions, findings, failure };
     const steps = [...conversions, ...toLinkStepSpecs({ link, plan, sourceClones, targetCopies, random })];
@@ -135,13 +136,10 @@ async function planStepsForLink(
   }
 }
 
-/** The reasons for which a transfer is not planned because the target cluster could not be read. */
-const unreadTargetReasons: ReadonlySet<LinkCode> = new Set([
-  'CLUSTER_UNREACHABLE',
-  'NO_GUESTS_VISIBLE',
-  'TARGET_NOT_LISTED',
-  'NO_ENDPOINT',
-]);
+/** Returns whether a transfer is not planned because the target cluster is unavailable. */
+function isUnavailable(reason: Reason | undefined): boolean {
+  return reason !== undefined && (isOutage(reason) || reason.code === 'NO_ENDPOINT');
+}
 
 /** The failure is final, because retries would delay the source cluster's other runs. */
 function toLinkFailure({ to }: Link, reason: PlanFailure): PlanFailure {

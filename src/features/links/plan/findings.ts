@@ -13,16 +13,33 @@ const withheldCodes = new Set<LinkCode | undefined>([
   'VERSION_REVOKED',
 ]);
 
+const outageCodes = new Set<string>([
+  'CLUSTER_UNREACHABLE',
+  'NO_QUORUM',
+  'NO_GUESTS_VISIBLE',
+  'TARGET_NOT_LISTED',
+] satisfies LinkCode[]);
+
+/** Returns whether a link is blocked by the state of one of its clusters, which that cluster's scans report. */
+export function isOutage({ code }: Reason): boolean {
+  return outageCodes.has(code);
+}
+
+/** Returns whether the database already shows a reason, so that storing it would only let it go stale. */
+function isRecorded(reason: Reason): boolean {
+  return isOutage(reason) || reason.code === 'PAUSED' || reason.code === 'COPY_MODIFIED';
+}
+
 /**
- * Lists the transfers that a link cannot make, and its warnings.
+ * Lists the transfers that a link cannot make, and its warnings, as far as only a plan can find them.
  *
- * @param isStarting - Whether the run starts the planned transfers. Otherwise they wait for the link's schedule.
+ * @param isStarting - Whether the run starts the planned transfers. Otherwise they wait for a later run.
  */
 export function listLinkFindings(
   { to: linkTo, blocker, lines }: LinkPlan,
   isStarting: boolean,
 ): FoundBlocker[] {
-  if (blocker) return [toLinkFinding(linkTo, blocker)];
+  if (blocker) return isRecorded(blocker) ? [] : [toLinkFinding(linkTo, blocker)];
   return lines.flatMap(({ sourceVmid: vmid, sourceName, status, reason, warnings, bytes }) => {
     const report = (kind: FoundBlocker['kind'], { code, message, cause }: Reason) => ({
       subject: 'link' as const,
@@ -35,13 +52,13 @@ export function listLinkFindings(
     });
     const findings = listLastingWarnings(warnings).map((warning) => report('DEGRADED', warning));
     const isExcluded = status === 'EXCLUDED' || (status === 'OUTDATED' && withheldCodes.has(reason?.code));
-    if (reason && !isExcluded && reason.code !== 'NOT_REQUESTED')
+    if (reason && !isExcluded && reason.code !== 'NOT_REQUESTED' && !isRecorded(reason))
       findings.push(report(status === 'FAILED' ? status : 'BLOCKED', reason));
     if (bytes !== undefined && !isStarting)
       findings.push(
         report('PENDING', {
           code: 'TRANSFER_SCHEDULED',
-          message: "The transfer will start at the link's next scheduled time",
+          message: "The transfer will start in the next run that the link's schedule allows",
         }),
       );
     return findings;
