@@ -144,7 +144,7 @@ test.each<[Partial<Problem>, Partial<HealthView>, Partial<HealthView>]>([
   [{ kind: 'FAILED', code: 'TASK_FAILED' }, withModel({ events: new Set(['copy disrupted']) }), {}],
   [behind, { guests: [oldHolder] }, { guests: [holder] }],
   [{ ...behind, code: 'ALIAS_MISSING' }, {}, { guests: [holder] }],
-  [taken, { ...marked('foreign'), guests: [holder] }, { ...marked('foreign'), guests: [container] }],
+  [taken, { ...marked('foreign'), guests: [container] }, { guests: [holder] }],
   [{ code: 'PROMOTIONS_UNCONFIRMED' }, withModel({ recoveredStable: ['one'] }), {}],
   [copy('MODIFIED'), marked('edited'), {}],
   [copy('MODIFIED'), marked('edited'), { ...marked('edited'), guests: [] }],
