@@ -27,18 +27,23 @@ export async function readSourceHealth(
     where: { dormant: false, spec: { contains: '"source":' } },
     select: { spec: true },
   });
-  const results: SourceHealth[] = [];
   const specs = rows.map(({ spec }) => parseStoredFamily(spec));
-  for (const { family, clusterId, publishedAt, staleAt } of await readSourceStatuses(store, specs)) {
-    if (!clusterIds.includes(clusterId)) continue;
-    const run = await prisma.replicationRun.findFirst({
-      where: { family, clusterId, status: 'FINISHED', outcome: { not: 'CANCELLED' } },
-      orderBy: { id: 'desc' },
-    });
-    results.push({
+  const statuses = await readSourceStatuses(store, specs);
+  if (statuses.length === 0) return [];
+  const last = await prisma.replicationRun.groupBy({
+    by: ['family', 'clusterId'],
+    where: { family: { not: null }, status: 'FINISHED', outcome: { not: 'CANCELLED' } },
+    _max: { id: true },
+  });
+  const failed = await prisma.replicationRun.findMany({
+    where: { id: { in: last.flatMap(({ _max }) => _max.id ?? []) }, outcome: { not: 'SUCCEEDED' } },
+  });
+  return statuses
+    .filter(({ clusterId }) => clusterIds.includes(clusterId))
+    .map(({ family, clusterId, publishedAt, staleAt }) => ({
       family,
       clusterId,
-      failedRun: run === null || run.outcome === 'SUCCEEDED' ? undefined : run,
+      failedRun: failed.find((run) => run.family === family && run.clusterId === clusterId),
       image:
         publishedAt === null || staleAt === null
           ? undefined
@@ -47,9 +52,7 @@ export async function readSourceHealth(
               ageMs: Math.max(0, clock.now() - publishedAt.getTime()),
               isStale: staleAt.getTime() <= clock.now(),
             },
-    });
-  }
-  return results;
+    }));
 }
 
 /** Reports each family whose last check or build failed, or whose image is stale. */
