@@ -29,9 +29,11 @@ import {
   type VersionView,
 } from '../features/families/index.ts';
 import {
+  listAliasStatuses,
   listPlacements,
   listVersionBlockers,
   readEvaluation,
+  type AliasStatus,
   type EffectivePolicy,
   type Gap,
   type Placement,
@@ -105,6 +107,8 @@ export interface Loaders {
   readonly placements: DataLoader<number, readonly Placement[]>;
   /** Loads what keeps a version from being ready, by version ID. */
   readonly versionBlockers: DataLoader<number, Gap[]>;
+  /** Loads what a channel's alias serves on each node, by `family@channel`. */
+  readonly aliasPlacements: DataLoader<string, AliasStatus[]>;
   readonly change: DataLoader<number, TemplateChange | null>;
   readonly event: DataLoader<number, HubEvent | null>;
   /**
@@ -171,6 +175,13 @@ export function createLoaders(options: LoaderOptions): Loaders {
     placements: createLoader<number, readonly Placement[]>(async () => {
       const { clusters } = await readEvaluation({ store, clock });
       return new Map(clusters.flatMap((cluster) => [...listPlacements(cluster)]));
+    }, []),
+    aliasPlacements: createLoader<string, AliasStatus[]>(async () => {
+      const { clusters } = await readEvaluation({ store, clock });
+      return Map.groupBy(
+        clusters.flatMap(listAliasStatuses),
+        ({ family, channel }) => `${family}@${channel}`,
+      );
     }, []),
     change: createIdLoader((rows) => store.prisma.templateChange.findMany(rows)),
     event: createIdLoader((rows) => store.prisma.hubEvent.findMany(rows)),

@@ -176,7 +176,7 @@ function listEvents({ family, versions, latest }: DesiredFamily, now: Date): Fam
     const before = stored.get(version.name);
     const subject = { family: name, version: version.name };
     const appeared = `Version ${version.name} of ${name} was discovered`;
-    const ready = `Version ${version.name} of ${name} is available on all target nodes`;
+    const ready = `Version ${version.name} of ${name} is ready`;
     return [
       ...(before ? [] : [{ ...subject, kind: 'VERSION_DISCOVERED' as const, message: appeared }]),
       // A retired or revoked version needs no replicas, so it gets a `readySince` too.

@@ -11,6 +11,7 @@ import { compareVersions, type VersionFacts } from './plan/versions.ts';
 import { parseStoredFamily, type FamilySpec } from './spec.ts';
 
 export interface ChannelView {
+  readonly family: string;
   readonly name: string;
   /** The version that the channel points to. Null if it is unset or not visible to the caller. */
   readonly version: string | null;
@@ -75,6 +76,7 @@ export async function listVisibleFamilies(
           ]
         : [],
     channels: channels.map(({ name: channel, versionId, movedAt }) => ({
+      family: familyName,
       name: channel,
       version: (versionId === null ? undefined : nameOf.get(versionId)) ?? null,
       alias: new Map(Object.entries(spec.aliases)).get(channel) ?? null,

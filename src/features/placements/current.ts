@@ -6,6 +6,8 @@ import { chunk } from '../../store/chunk.ts';
 import { readDatabaseId } from '../../store/database-id.ts';
 import type { Store } from '../../store/store.ts';
 import { evaluateCluster, type ClusterEvaluation, type Evaluation } from './evaluate.ts';
+import { avoidAliases } from './names.ts';
+import type { NameParts } from './policy/replica-name.ts';
 import { readCatalog, readClusterSnapshots } from './snapshot.ts';
 
 interface EvaluationContext {
@@ -59,6 +61,14 @@ export async function readClusterEvaluation(
   clusterId: string,
 ): Promise<ClusterEvaluation | undefined> {
   return (await readEvaluation(context)).clusters.find(({ id }) => id === clusterId);
+}
+
+/** Returns a function that names a finished copy in a cluster, if its regular name is an alias there. */
+export function createAliasAvoider(context: EvaluationContext, clusterId: string) {
+  return async (copy: NameParts): Promise<string | undefined> => {
+    const reserved = (await readClusterEvaluation(context, clusterId))?.reservedNames;
+    return reserved?.has(copy.name) ? avoidAliases('<name>', copy, reserved) : undefined;
+  };
 }
 
 /** Above this number of changed rows, all clusters are evaluated again. */

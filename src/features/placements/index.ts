@@ -25,9 +25,10 @@
  * - A placement is cloneable exactly if a lookup for its node succeeds.
  */
 
+export { explainAliasDelay, listAliasStatuses, type AliasStatus } from './alias-status.ts';
 export { expandAlias, listAliases, type AliasDemand, type AliasPlacement } from './aliases.ts';
 export { savePlanBlockers, type Blocker, type FoundBlocker } from './blockers.ts';
-export { readClusterEvaluation, readEvaluation } from './current.ts';
+export { createAliasAvoider, readClusterEvaluation, readEvaluation } from './current.ts';
 export type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from './evaluate.ts';
 export { avoidAliases, toShown, type DesiredName } from './names.ts';
 export { recordNamesakes, recordUsedAliases } from './namesakes.ts';

@@ -1,6 +1,6 @@
 /** Problems with the names that tools clone. */
 import { createProblem, type Problem } from '../../lib/problem.ts';
-import type { AliasPlacement, ClusterEvaluation } from '../placements/index.ts';
+import { explainAliasDelay, type AliasPlacement, type ClusterEvaluation } from '../placements/index.ts';
 
 /** Reports each guest that a tool could select in place of a channel's version. */
 export function listNamesakeProblems({ id: clusterId, aliases }: ClusterEvaluation): Problem[] {
@@ -65,11 +65,11 @@ export function listAliasProblems({ id: clusterId, nodes, aliasPlacements }: Clu
 
 /** Says what the nodes that are behind serve and why, in one sentence for all nodes to which the same applies. */
 function describeAliases(placements: readonly AliasPlacement[]): string[] {
-  const sentences = Map.groupBy(placements, ({ name, holder, wanted, hasSuccessor, obstacle }) => {
+  const sentences = Map.groupBy(placements, (placement) => {
+    const { name, holder, wanted } = placement;
     const served =
       holder?.version === undefined || holder.version === wanted ? 'an earlier copy' : holder.version;
-    const waiting = hasSuccessor ? 'The new template is about to be renamed' : 'The copy is pending';
-    const reason = obstacle?.message.replace(/\.$/, '') ?? waiting;
+    const reason = explainAliasDelay(placement);
     return `${holder ? `${name} is still ${served}` : `no template is named ${name}`}. ${reason}`;
   });
   return [...sentences].map(([text, group]) => `On ${group.map(({ node }) => node).join(', ')}, ${text}`);

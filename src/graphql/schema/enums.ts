@@ -163,7 +163,8 @@ export const HubEventKind = defineEnum<stored.HubEventKind>('HubEventKind', {
       'A run ended without failures or was cancelled. This event is not emitted for automatic runs that had nothing to do.',
     RUN_FAILED: 'A run failed completely or partially.',
     VERSION_DISCOVERED: 'A new version of a template family was discovered.',
-    VERSION_READY: 'A version of a template family became available on all required nodes.',
+    VERSION_READY:
+      'A version of a template family became ready: a required node can clone it, and no copy is pending.',
     VERSION_REVOKED: 'A version of a template family was revoked.',
     CHANNEL_MOVED: 'A channel of a template family now points to a different version.',
     PROBLEM_OPENED:

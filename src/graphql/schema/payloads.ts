@@ -74,7 +74,7 @@ const codes = {
   TOKEN_REVOKED: 'The token was permanently revoked.',
   VERSION_GONE: 'The original templates of the version no longer exist.',
   VERSION_NOT_FOUND: 'The family has no such version.',
-  VERSION_NOT_READY: 'The version is retired or has not yet been replicated to all required nodes.',
+  VERSION_NOT_READY: 'The version is retired, a copy of it is pending, or no required node can clone it.',
   VERSION_REVOKED: 'The version was revoked.',
   VMID_RANGE_TAKEN: 'The VMID range contains VMIDs that are already in use.',
   TEACHER_LIMIT: 'The request exceeds the pools, storages or number of VMs that teachers may use.',

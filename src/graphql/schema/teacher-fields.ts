@@ -3,7 +3,7 @@
 /** The types whose fields teachers may all use. */
 const teacherTypes = `Activity AddStudentsPayload CancelReplicationRunPayload Class ClassConnection ClassEdge
   ClassFailure ClassMachine ClassPlan ClassRunPayload CreateClassPayload DeleteClassPayload DeployClassPayload
-  FamilyChannel IncompleteGuest KeptClassGuest LeftoverGuest Node PageInfo Placement PlannedClassGuest
+  IncompleteGuest KeptClassGuest LeftoverGuest Node PageInfo Placement PlannedClassGuest
   PlannedClassRemoval PowerResult PublishClassPayload RemoveStudentsPayload ReplicationRun ReplicationRunConnection
   ReplicationRunEdge ReplicationStep ResetStudentPayload RetryReplicationRunPayload Roster RosterEntry RunWait
   SetClassPowerPayload Template TemplateChange TemplateChangeConnection TemplateChangeEdge TemplateConnection
@@ -20,6 +20,7 @@ const teacherFields: Readonly<Partial<Record<string, string>>> = {
     quorate status statusSince templateCount version`,
   ClusterNode: 'cluster id name state',
   Family: 'channels name versions',
+  FamilyChannel: 'alias movedAt name version',
   FamilyVersion: 'name originals state',
   Server: 'graphiql mode nextRunAt now scanInterval version',
 };

@@ -10,7 +10,7 @@ import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { hasOwnBase } from '../../proxmox/guests/disks.ts';
 import type { Store } from '../../store/store.ts';
 import { inspectProvenVmid, type GuestInspection, type PresentGuest } from '../inspection.ts';
-import { publishName } from '../phases/convert.ts';
+import { publishName, type Naming } from '../phases/convert.ts';
 import { toRemoveStepSpec, type RemoveStepSpec } from '../step-spec.ts';
 import { readTaskHistory } from '../tasks.ts';
 
@@ -68,7 +68,7 @@ export async function findLeftoverTransfers(
 }
 
 /** Renames the copies that became templates just before their step failed or the database was lost. */
-export async function publishLeftoverNames(scan: LeftoverScan): Promise<void> {
+export async function publishLeftoverNames(scan: LeftoverScan & Naming): Promise<void> {
   for (const { vmid, name, template } of scan.observation.guests) {
     if (!template || !isIncompleteName(name)) continue;
     const guest = await ignoreProxmoxError(inspectProvenVmid(scan, vmid));

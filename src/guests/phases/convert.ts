@@ -1,3 +1,4 @@
+import { writeNameNote } from '../../inventory/assigned-name.ts';
 import { readCopiedBuildId } from '../../inventory/lineage/builds.ts';
 import { fingerprintIdentity, isCopiedDisk } from '../../inventory/lineage/generation.ts';
 import { isIncompleteName } from '../../inventory/lineage/incomplete-name.ts';
@@ -14,13 +15,18 @@ import { findOwnGuest } from '../ownership.ts';
 import { nextPhase, readCloneState } from '../step-state.ts';
 import { awaitTask, failWithoutEffect, findRunningTasks, isSuccess } from '../tasks.ts';
 
+export interface Naming {
+  /** Returns the name that a template must have in place of its regular name, if any. */
+  readonly assignName?: (guest: { name: string; node: string; vmid: number }) => Promise<string | undefined>;
+}
+
 const convertTypes = ['qmtemplate', 'vztemplate'];
 
 /**
  * Handles the CONVERTING phase: converts the guest to a template. An interrupted conversion is completed one
  * disk at a time.
  */
-export async function convertPhase(context: StepContext, step: StepRow): Promise<StepRow> {
+export async function convertPhase(context: StepContext & Naming, step: StepRow): Promise<StepRow> {
   const { recipe } = readCloneState(step);
   const done = { phase: nextPhase('CONVERTING', recipe), upid: null, attempts: 0 };
   if (!recipe.convert) return context.journal.writeStep(step, done);
@@ -37,15 +43,18 @@ export async function convertPhase(context: StepContext, step: StepRow): Promise
   return context.journal.writeStep(step, { ...done, parameters: withResult(step, finished) });
 }
 
-/** Gives a finished template its regular name. If that is forbidden, a later run tries again. */
+/** Gives a finished template its name. If that is forbidden, a later run tries again. */
 export async function publishName(
-  { client, signal }: { client: StepContext['client']; signal?: AbortSignal },
+  { client, signal, assignName }: Naming & { client: StepContext['client']; signal?: AbortSignal },
   guest: PresentGuest,
   name: string,
 ): Promise<PresentGuest> {
   const { address, config } = guest;
   if (!isIncompleteName(config.name)) return guest;
-  const set = { [address.kind === 'qemu' ? 'name' : 'hostname']: name };
+  const assigned = await assignName?.({ ...address, name });
+  const set = { [address.kind === 'qemu' ? 'name' : 'hostname']: assigned ?? name };
+  if (assigned !== undefined)
+    set['description'] = writeNameNote(config.description ?? '', { ...address, regular: name, assigned });
   await ignoreProxmoxError(
     updateGuestConfig(client, address, { set, digest: config.digest, signal }),
     'FORBIDDEN',

@@ -84,10 +84,14 @@ async function addCluster({ prisma }: Store, clusterId: string, size: number): P
   }
 }
 
-/** Adds a family with a source, a run, a channel move, a built version and a build in progress. */
+/** Adds a family with a source, a failed run, a channel move, a blocked version and a build in progress. */
 async function addBuiltFamily({ prisma }: Store, name: string, clusterId: string): Promise<void> {
   const at = new Date(0);
-  const spec = JSON.stringify({ name, source: { image: 'debian-13', cluster: clusterId } });
+  const spec = JSON.stringify({
+    name,
+    aliases: { latest: name },
+    source: { image: 'debian-13', cluster: clusterId },
+  });
   const moves = { create: { channel: 'latest', at, actor: name } };
   const { id: familyId } = await prisma.family.create({ data: { name, spec, moves } });
   const { id: versionId } = await prisma.familyVersion.create({
@@ -96,6 +100,10 @@ async function addBuiltFamily({ prisma }: Store, name: string, clusterId: string
   await prisma.familyChannel.create({ data: { familyId, name: 'latest', versionId, movedAt: at } });
   await prisma.template.create({ data: { clusterId, name, vmid: 900, node: 'pve1', versionId } });
   const step = { clusterId, sourceVmid: 0, targetNode: 'pve1', method: 'LOCAL_MIGRATE', name, token: name };
+  const ended = { clusterId, trigger: 'TIMER', status: 'FINISHED', outcome: 'FAILED' } as const;
+  const copy = { sourceVmid: 900, targetNode: 'pve2', phase: 'FAILED', token: `copy-${name}` } as const;
+  await prisma.replicationRun.create({ data: { ...ended, steps: { create: { ...step, ...copy } } } });
+  await prisma.replicationRun.create({ data: { ...ended, family: name, kind: 'BUILD' } });
   await prisma.replicationRun.create({
     data: { clusterId, family: name, kind: 'BUILD', trigger: 'TIMER', steps: { create: step } },
   });
@@ -195,6 +203,24 @@ describe.each([localAdmin, restricted])('for the caller $name', (caller) => {
     });
   });
 
+  test('every image family has a failed build, a blocked version and an alias', async () => {
+    const document = `{
+      problems { key }
+      families { versions { blockers { node } } channels { aliasPlacements { clusterId } } }
+    }`;
+    const including = (...items: object[]): unknown => expect.arrayContaining(items);
+    expect((await run(document, large.store, caller)).data).toMatchObject({
+      problems: including(...clusterIds.map((id) => ({ key: `${id}/family-image-${id}/BUILD_FAILED` }))),
+      families: [
+        {},
+        ...clusterIds.map((clusterId) => ({
+          versions: [{ blockers: including({ node: expect.any(String) }) }],
+          channels: [{ aliasPlacements: including({ clusterId }) }],
+        })),
+      ],
+    });
+  });
+
   test.each([
     ['{ templates { nodes { name vmid } } }', 1],
     ['{ templates { totalCount edges { cursor node { name tags } } } }', 2],
@@ -219,6 +245,9 @@ describe.each([localAdmin, restricted])('for the caller $name', (caller) => {
     '{ classes { nodes { failures { code } incompleteGuests { vmid } } } }',
     '{ families { versions { originals { cluster { name } } } } }',
     '{ families { channels { version } moves { actor } versions { state clones { vmid } } } }',
+    '{ families { versions { blockers { reason } } moves { actor } } }',
+    '{ families { channels { aliasPlacements { status } } } }',
+    '{ problems { key } }',
     '{ families { versions { provenance { clusterId } } } }',
     '{ families { builds { phase } source { publishedAt lastRun { cluster { name } } } } }',
     '{ links { copies { cluster { name } } transfers { phase } leftovers { vmid } } }',

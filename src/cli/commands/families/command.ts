@@ -12,6 +12,7 @@ import { formatEnum } from '../../output/format.ts';
 import { createTable, toDateCell } from '../../output/table.ts';
 import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
 import { readRulesFile } from '../../rules.ts';
+import { aliasFields, describeAlias } from './aliases.ts';
 import {
   buildFields,
   describeBuilds,
@@ -154,6 +155,9 @@ export const familyDocument = graphql(
     query ($name: String!) {
       family(name: $name) {
         ...FamilyFields
+        channels {
+          ...AliasFields
+        }
         builds {
           ...BuildFields
         }
@@ -190,7 +194,7 @@ export const familyDocument = graphql(
       }
     }
   `,
-  [familyFields, buildFields],
+  [familyFields, aliasFields, buildFields],
 );
 
 export type FamilyView = NonNullable<ResultOf<typeof familyDocument>['family']>;
@@ -226,7 +230,7 @@ function describeFamily(family: FamilyView, now: number): Block[] {
   return [
     ...(source ? [...describeSource(source, now), ''] : []),
     ...describeVersions(family),
-    ...channels.flatMap(({ name, alias }) => (alias === null ? [] : `Name to clone for ${name}: ${alias}`)),
+    ...channels.flatMap(describeAlias),
     ...describeBuilds(builds),
     // Retired versions accumulate. The JSON output has their provenance.
     ...versions.flatMap(({ provenance, originals }) =>

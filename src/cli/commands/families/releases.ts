@@ -5,8 +5,11 @@ import { graphql, mutation, type InputOf, type ResultOf } from '../../api/graphq
 import { confirmByName } from '../../confirmation.ts';
 import type { CliContext } from '../../context.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
+import { addWatchOptions, type WatchOptions } from '../replication/run-watcher.ts';
+import { describeAlias, fetchChannel, waitForChannel } from './aliases.ts';
 
-interface MoveOptions extends ApiOptions {
+interface MoveOptions extends ApiOptions, WatchOptions {
+  readonly wait?: boolean;
   readonly reason?: string;
   readonly yes?: boolean;
   readonly force?: boolean;
@@ -23,7 +26,7 @@ export function registerReleaseCommands(group: Command, context: CliContext): vo
     .argument('<channel>', 'channel name, such as stable')
     .option('--force', 'promote even if the version is not ready')
     .option('--yes', 'create a new channel without confirmation');
-  addMoveOptions(promote).action((family: string, version: string, channel: string, options: MoveOptions) => {
+  addWaitOptions(promote).action((family: string, version: string, channel: string, options: MoveOptions) => {
     const { force = false, reason, dryRun = false } = options;
     const input = { family, version, channel, force, reason, dryRun };
     return moveChannel(
@@ -40,7 +43,7 @@ export function registerReleaseCommands(group: Command, context: CliContext): vo
     .description('point a release channel back to its previous template version')
     .argument('<family>', 'family name')
     .argument('<channel>', 'channel name');
-  addMoveOptions(rollback).action((family: string, channel: string, options: MoveOptions) => {
+  addWaitOptions(rollback).action((family: string, channel: string, options: MoveOptions) => {
     const input = { family, channel, reason: options.reason, dryRun: options.dryRun ?? false };
     return moveChannel((api) => mutate(api, rollbackDocument, input), options, context);
   });
@@ -83,6 +86,11 @@ function addMoveOptions(command: Command): Command {
   );
 }
 
+function addWaitOptions(command: Command): Command {
+  command.option('--wait', 'create missing copies now and wait until every online node serves the version');
+  return addMoveOptions(addWatchOptions(command));
+}
+
 const promoteDocument = graphql(mutation('promoteVersion', 'moved { family channel fromVersion toVersion }'));
 const rollbackDocument = graphql(
   mutation('rollbackChannel', 'moved { family channel fromVersion toVersion }'),
@@ -113,13 +121,22 @@ async function moveChannel(
   options: MoveOptions,
   context: CliContext,
 ): Promise<void> {
-  const payload = await withApi(options, { ...context, needsClusters: true }, send);
-  if (options.json) return writeJson(context.stdout, payload.moved);
-  const { family, channel, fromVersion, toVersion } = payload.moved ?? {};
-  const before = fromVersion ? ` (was ${fromVersion})` : '';
-  writeBlocks(context, [
-    `${family}@${channel} ${options.dryRun ? 'would point' : 'now points'} to ${toVersion}${before}.`,
-  ]);
+  const { json, dryRun } = options;
+  const runsJobs = options.wait && !dryRun;
+  await withApi(options, { ...context, runsJobs, needsClusters: true }, async (api) => {
+    const { moved } = await send(api);
+    const { family = '', channel = '', fromVersion, toVersion } = moved ?? {};
+    const before = fromVersion ? ` (was ${fromVersion})` : '';
+    const result = `${family}@${channel} ${dryRun ? 'would point' : 'now points'} to ${toVersion}${before}.`;
+    if (!json) writeBlocks(context, [result]);
+    if (runsJobs) await waitForChannel(api, { family, channel }, { options, context });
+    if (json) return writeJson(context.stdout, moved);
+    if (dryRun) return;
+    writeBlocks(context, [
+      ...(runsJobs ? [`Every online node serves ${toVersion}.`] : []),
+      ...describeAlias(await fetchChannel(api, { family, channel })),
+    ]);
+  });
 }
 
 async function revokeVersion(

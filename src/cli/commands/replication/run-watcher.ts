@@ -28,7 +28,7 @@ export async function requestRuns(api: ApiClient, input: RunRequest): Promise<Ru
   return runs;
 }
 
-interface WatchInvocation {
+export interface WatchInvocation {
   readonly options: WatchOptions & { readonly json?: boolean; readonly server?: string };
   readonly context: CliContext;
 }

@@ -83,6 +83,13 @@ export const familyDocument = graphql(
           name
           version
           alias
+          aliasPlacements {
+            clusterId
+            node
+            vmid
+            version
+            reason
+          }
         }
         versions {
           name

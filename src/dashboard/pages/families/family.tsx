@@ -169,11 +169,7 @@ function ChannelCard({ family, channel, start }: ChannelCardProps) {
     >
       <strong class="channel-version">{channel.version ?? 'None yet'}</strong>
       <span>{version && describeCoverage(version)}</span>
-      {channel.alias !== null && (
-        <span>
-          Name to clone: <code>{channel.alias}</code>
-        </span>
-      )}
+      {channel.alias !== null && <Alias channel={channel} />}
       <ul class="lines">
         {recent.map(({ at, fromVersion, toVersion, actor }) => (
           <li key={`${at} ${toVersion}`}>
@@ -196,6 +192,30 @@ function ChannelCard({ family, channel, start }: ChannelCardProps) {
         )
       )}
     </Card>
+  );
+}
+
+/** Shows the name to clone, if any template has it, and the nodes on which it is behind. */
+function Alias({ channel: { alias, version: wanted, aliasPlacements } }: { channel: Channel }) {
+  const behind = Map.groupBy(
+    aliasPlacements.filter(({ reason }) => reason !== null),
+    ({ clusterId, vmid, version, reason }) => {
+      const served = version === null || version === wanted ? 'an earlier copy' : version;
+      return `in ${clusterId}, the name is ${vmid === null ? 'not available' : `still ${served}`}. ${reason}.`;
+    },
+  );
+  return (
+    <>
+      <span>
+        {aliasPlacements.some(({ vmid }) => vmid !== null) ? 'Name to clone: ' : 'No template has the alias '}
+        <code>{alias}</code>
+      </span>
+      {[...behind].map(([text, group]) => (
+        <p key={text} class="notice warn">
+          {`On ${group.map(({ node }) => node).join(', ')} ${text}`}
+        </p>
+      ))}
+    </>
   );
 }
 

@@ -5,7 +5,7 @@ import { compareStrings } from '../../../lib/compare.ts';
 export interface VersionFacts {
   readonly name: string;
   readonly firstSeenAt: Date;
-  /** The time when the version became available on all target nodes. Null while any copy is missing. */
+  /** The time when the version became ready. Null while it is not. */
   readonly readySince: Date | null;
   readonly retiredAt: Date | null;
   /** When the revocation takes effect. May be in the future. */
@@ -14,7 +14,7 @@ export interface VersionFacts {
 }
 
 /**
- * The lifecycle state of a version. REPLICATING means that the version has not reached all target nodes; GONE
+ * The lifecycle state of a version. REPLICATING means that the version is not ready; GONE
  * means that all its originals have been deleted.
  */
 export type VersionState = 'REPLICATING' | 'READY' | 'RETIRED' | 'REVOKED' | 'GONE';

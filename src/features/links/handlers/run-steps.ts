@@ -15,6 +15,7 @@ import { describeError } from '../../../lib/hub-error.ts';
 import type { Reason } from '../../../lib/reason.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Store } from '../../../store/store.ts';
+import { createAliasAvoider } from '../../placements/index.ts';
 import type { PlannerContext, PlannedStepSpec, PlannerResult } from '../../replication/index.ts';
 import { getClient, type LinkContext } from '../context.ts';
 import type { Link } from '../link.ts';
@@ -104,7 +105,7 @@ async function planStepsForLink(
     logPlan(context, plan);
     const client = getClient(context, link.to);
     const targetScan = { client, store, observation: target, signal };
-    await publishLeftoverNames(targetScan);
+    await publishLeftoverNames({ ...targetScan, assignName: createAliasAvoider(context, link.to) });
     const received = await findLeftoverTransfers(targetScan, names);
     const targetCopies = received.filter(
       ({ marker }) => marker.kind === 'link-copy' && marker.transfer.from === link.from,

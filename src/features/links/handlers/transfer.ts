@@ -32,6 +32,7 @@ import { formatCause } from '../../../lib/reason.ts';
 import { getVersion } from '../../../proxmox/endpoints/nodes.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
+import { createAliasAvoider } from '../../placements/index.ts';
 import { getClient, type LinkContext } from '../context.ts';
 import type { Link } from '../link.ts';
 import { probeEndpoints } from '../plan-loader.ts';
@@ -107,7 +108,8 @@ async function convertAtTarget(
   }
   const { pool } = await linkContext.readPolicy(target.context.client.clusterId);
   if (pool !== undefined && step.upid === null) await joinTargetPool(target, pool);
-  const converted = await convertPhase(target.context, target.step);
+  const assignName = createAliasAvoider(linkContext, target.context.client.clusterId);
+  const converted = await convertPhase({ ...target.context, assignName }, target.step);
   return converted === target.step ? step : converted;
 }
 

@@ -19,7 +19,12 @@ import {
   type StepData,
 } from '../../../jobs/index.ts';
 import { chunk } from '../../../store/chunk.ts';
-import { readClusterEvaluation, savePlanBlockers, type FoundBlocker } from '../../placements/index.ts';
+import {
+  createAliasAvoider,
+  readClusterEvaluation,
+  savePlanBlockers,
+  type FoundBlocker,
+} from '../../placements/index.ts';
 import { coversCluster, listPlanBlockers, toRemovalBlocker } from '../findings.ts';
 import { isRequested } from '../plan/placement-rules.ts';
 import type { Plan, PlannedRemoval, PlanRequest } from '../plan/types.ts';
@@ -55,7 +60,7 @@ export function createReplicationRunHandler(engine: ReplicationRuntime): RunHand
 }
 
 /**
- * Scans the cluster and plans the run. All steps and placement decisions are stored in one transaction, so
+ * Scans the cluster and plans the run. All steps and blockers are stored in one transaction, so
  * planning is safe to repeat after a crash.
  */
 async function planRun(context: ReplicationRunContext, run: RunRow): Promise<PlanFailure | undefined> {
@@ -211,7 +216,7 @@ function readManualRequest(run: RunRow): PlanRequest | undefined {
 }
 
 async function buildStepSpecs(
-  { engine: { store, random }, cluster: { client }, signal }: ReplicationRunContext,
+  { engine: { store, clock, random }, cluster: { client }, signal }: ReplicationRunContext,
   scan: ClusterPlan,
   reopened: readonly Reopening[],
 ): Promise<PlannedStepSpec[]> {
@@ -220,7 +225,8 @@ async function buildStepSpecs(
   const steps = scan.plan.steps.filter(
     (planned) => !active.some(({ step }) => isSamePlacement(planned, step)),
   );
-  await publishLeftoverNames({ store, client, observation, signal });
+  const assignName = createAliasAvoider({ store, clock }, observation.clusterId);
+  await publishLeftoverNames({ store, client, observation, signal, assignName });
   const names = listReplicaNames(observation, policy);
   const clones = await findLeftoverReplicas({ store, client, observation, signal }, names);
   const { adopted, surplus, rest } = assignUntrackedClones(steps, clones);

@@ -8,15 +8,15 @@ import {
   type FamilyView,
   type VersionView,
 } from '../../../features/families/index.ts';
-import type { Gap } from '../../../features/placements/index.ts';
+import type { AliasStatus, Gap } from '../../../features/placements/index.ts';
 import { builder, defineEnum } from '../builder.ts';
 
 const FamilyVersionState = defineEnum('FamilyVersionState', {
   description: 'Lifecycle state of a version.',
   values: {
-    REPLICATING: 'The version has not yet been replicated to all required nodes.',
+    REPLICATING: 'A copy of the version is pending, or no required node can clone it.',
     READY:
-      'The version can be cloned on all required nodes, including the nodes in the target clusters of links.',
+      'A required node can clone the version, and no copy is pending, including in the target clusters of links. Nodes that are offline or cannot receive the version may lack it.',
     RETIRED: 'The version was retired by a retention rule and is no longer replicated.',
     REVOKED: 'The version was revoked, so `resolveTemplate` no longer returns it.',
     GONE: 'The original templates of this version no longer exist.',
@@ -65,7 +65,7 @@ export const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').
       type: [VersionBlockerRef],
       complexity: { field: 2, multiplier: 4 },
       description:
-        'The nodes and linked clusters where the version must become available before it is READY. The list is empty unless the state is REPLICATING.',
+        'What keeps the version from being READY: the nodes and linked clusters where a copy is pending or, if there are none, why no required node can clone it. The list is empty unless the state is REPLICATING.',
       resolve: (version, _args, context) =>
         computeVersionState(version, context.clock.now()) === 'REPLICATING'
           ? context.loaders.versionBlockers.load(version.id)
@@ -78,7 +78,7 @@ export const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').
     readySince: t.expose('readySince', {
       type: 'DateTime',
       nullable: true,
-      description: 'When the version became available on all required nodes. Null if it is not ready.',
+      description: 'When the version became READY. Null if it is not ready.',
     }),
     retiredAt: t.expose('retiredAt', {
       type: 'DateTime',
@@ -118,6 +118,41 @@ export const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').
   }),
 });
 
+const AliasPlacementStatus = defineEnum('AliasPlacementStatus', {
+  description: "Whether an alias serves its channel's version on a node.",
+  values: {
+    CURRENT: "An up-to-date template of the channel's version has the name.",
+    RENAMING: 'The node has a template of that version, which has not been renamed yet.',
+    PENDING: 'The node needs a copy, which the next run creates.',
+    BLOCKED: 'The node cannot get that version or that name until the reason is resolved.',
+    OFFLINE: 'The node is behind and not online.',
+  },
+});
+
+const AliasPlacementRef = builder.objectRef<AliasStatus>('AliasPlacement').implement({
+  description: "What a channel's alias serves on one node.",
+  fields: (t) => ({
+    clusterId: t.exposeString('clusterId', { description: 'Cluster ID.' }),
+    node: t.exposeString('node', { description: 'Name of the node.' }),
+    name: t.exposeString('name', { description: 'The alias on this node.' }),
+    status: t.expose('status', { type: AliasPlacementStatus, description: 'Whether the alias is current.' }),
+    vmid: t.int({
+      nullable: true,
+      description: 'VMID of the template that Template Hub gave the name. Null if there is none.',
+      resolve: ({ holder }) => holder?.vmid,
+    }),
+    version: t.string({
+      nullable: true,
+      description: 'The version of that template, if it belongs to one.',
+      resolve: ({ holder }) => holder?.version,
+    }),
+    reason: t.exposeString('reason', {
+      nullable: true,
+      description: 'Why the alias is not current. Null if it is.',
+    }),
+  }),
+});
+
 const FamilyChannelRef = builder.objectRef<ChannelView>('FamilyChannel').implement({
   description: 'A named pointer to one version of a family, such as `latest`.',
   fields: (t) => ({
@@ -132,6 +167,14 @@ const FamilyChannelRef = builder.objectRef<ChannelView>('FamilyChannel').impleme
       nullable: true,
       description:
         "The template name to clone in Proxmox, from `aliases` in the family's rules. `<node>` stands for the name of the node. Null if the channel has no alias.",
+    }),
+    aliasPlacements: t.field({
+      type: [AliasPlacementRef],
+      complexity: { field: 2, multiplier: 4 },
+      description:
+        'What the alias serves on each node that has it or should have it, in the clusters that the caller can access. A node keeps the previous version under the alias until it has the new one.',
+      resolve: ({ family, name, alias }, _args, { loaders }) =>
+        alias === null ? [] : loaders.aliasPlacements.load(`${family}@${name}`),
     }),
     movedAt: t.expose('movedAt', {
       type: 'DateTime',

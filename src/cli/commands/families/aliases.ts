@@ -1,0 +1,163 @@
+/** Shows what the aliases of a family serve, and waits until a channel's version is served everywhere. */
+import { sleepUnlessAborted } from '../../../lib/clock.ts';
+import { toSingleLine } from '../../../telemetry/printable.ts';
+import type { ApiClient } from '../../api/client.ts';
+import { graphql, type ResultOf } from '../../api/graphql.ts';
+import { CommandFailed } from '../../errors.ts';
+import { createNote, styled } from '../../output/text.ts';
+import type { Block } from '../../output/writer.ts';
+import { followReplication, requestRuns, type WatchInvocation } from '../replication/run-watcher.ts';
+
+export const aliasFields = graphql(`
+  fragment AliasFields on FamilyChannel {
+    name
+    version
+    alias
+    aliasPlacements {
+      clusterId
+      node
+      name
+      vmid
+      version
+      status
+      reason
+    }
+  }
+`);
+
+type Channel = ResultOf<typeof aliasFields>;
+
+/** A node that does not serve a channel's version. */
+interface Delay extends Pick<Channel['aliasPlacements'][number], 'clusterId' | 'node' | 'status'> {
+  readonly text: string;
+}
+
+/** Formats the name to clone, if any template has it, and the nodes on which it is behind. */
+export function describeAlias(channel: Channel): Block[] {
+  const { name, alias, aliasPlacements } = channel;
+  if (alias === null) return [];
+  return [
+    aliasPlacements.some(({ vmid }) => vmid !== null)
+      ? `Name to clone for ${name}: ${alias}`
+      : `No template has the alias of ${name} (${alias}).`,
+    ...describeDelays(listAliasDelays(channel)).map((text) => createNote(styled('yellow', '!'), text)),
+  ];
+}
+
+function listAliasDelays({ version: wanted, aliasPlacements }: Channel): Delay[] {
+  return aliasPlacements.flatMap((placement) => {
+    const { name, vmid, version, status, reason } = placement;
+    if (status === 'CURRENT') return [];
+    const served = version === null || version === wanted ? 'an earlier copy' : version;
+    const state = vmid === null ? `${name} is not available` : `${name} is still ${served}`;
+    return { ...placement, text: `${state}. ${reason}.` };
+  });
+}
+
+/** Returns one sentence for all nodes of a cluster to which the same applies. */
+function describeDelays(delays: readonly Delay[]): string[] {
+  return [...Map.groupBy(delays, ({ clusterId, text }) => `in ${clusterId}, ${text}`)].map(([text, group]) =>
+    toSingleLine(`On ${group.map(({ node }) => node).join(', ')} ${text}`),
+  );
+}
+
+const channelsDocument = graphql(
+  `
+    query ($family: String!) {
+      family(name: $family) {
+        channels {
+          ...AliasFields
+        }
+      }
+    }
+  `,
+  [aliasFields],
+);
+
+interface Target {
+  readonly family: string;
+  readonly channel: string;
+}
+
+/** @throws {CommandFailed} `CHANNEL_NOT_FOUND` */
+export async function fetchChannel(api: ApiClient, target: Target): Promise<Channel> {
+  const { family } = await api.request(channelsDocument, { family: target.family });
+  const channel = family?.channels.find(({ name }) => name === target.channel);
+  if (channel) return channel;
+  throw new CommandFailed('CHANNEL_NOT_FOUND', `Channel ${target.family}@${target.channel} was removed.`);
+}
+
+const placementsDocument = graphql(`
+  query ($family: String!) {
+    family(name: $family) {
+      versions {
+        name
+        originals {
+          clusterId
+          cluster {
+            nodes {
+              name
+              state
+            }
+          }
+          placements {
+            node
+            required
+            cloneable
+            reason
+          }
+        }
+      }
+    }
+  }
+`);
+
+/** Lists the online nodes that are behind: those of the alias or, without one, those that lack a required copy. */
+async function fetchDelays(api: ApiClient, target: Target): Promise<Delay[]> {
+  const channel = await fetchChannel(api, target);
+  if (channel.alias !== null) return listAliasDelays(channel).filter(({ status }) => status !== 'OFFLINE');
+  const { family } = await api.request(placementsDocument, { family: target.family });
+  const originals = family?.versions.find(({ name }) => name === channel.version)?.originals ?? [];
+  return originals.flatMap(({ clusterId, cluster, placements }) =>
+    placements
+      .filter(({ required, cloneable }) => required && !cloneable)
+      .filter(({ node }) => cluster.nodes.some(({ name, state }) => name === node && state === 'ONLINE'))
+      .map(({ node, reason }) => {
+        const text = `version ${channel.version} is not available. ${reason ?? 'The copy is pending.'}`;
+        return { clusterId, node, status: 'PENDING', text };
+      }),
+  );
+}
+
+/** Renaming takes a request per template. One that takes longer has failed or is paused, and is retried much later. */
+const maxRenameMs = 60_000;
+const pollIntervalMs = 500;
+
+/**
+ * Waits until every online node serves the version that a channel points to. Requests a run, regardless of the
+ * policy's schedule, in each cluster that lacks a copy. The run also checks again whatever blocked that copy.
+ *
+ * @throws {CommandFailed} `VERSION_NOT_SERVED`, which names the nodes and reasons, `TIMEOUT` or `INTERRUPTED`.
+ */
+export async function waitForChannel(api: ApiClient, target: Target, invocation: WatchInvocation) {
+  const { clock, signal } = invocation.context;
+  const deadline = clock.now() + (invocation.options.timeout ?? Infinity);
+  const lacking = (await fetchDelays(api, target)).filter(({ status }) => status !== 'RENAMING');
+  const clusterIds = [...new Set(lacking.map(({ clusterId }) => clusterId))];
+  const runs = await Promise.all(clusterIds.map((clusterId) => requestRuns(api, { clusterId })));
+  if (runs.length > 0) await followReplication(api, runs.flat(), invocation);
+  const end = Math.min(deadline, clock.now() + maxRenameMs);
+  let delays = await fetchDelays(api, target);
+  while (delays.some(({ status }) => status === 'RENAMING') && clock.now() < end) {
+    await sleepUnlessAborted(clock, pollIntervalMs, signal);
+    if (signal.aborted) throw new CommandFailed('INTERRUPTED', 'Stopped waiting. The channel was moved.');
+    delays = await fetchDelays(api, target);
+  }
+  if (delays.length === 0) return;
+  const lines = [
+    `${target.family}@${target.channel} was moved, but not every node serves it.`,
+    ...describeDelays(delays),
+    'See: template-hub status',
+  ];
+  throw new CommandFailed(clock.now() < deadline ? 'VERSION_NOT_SERVED' : 'TIMEOUT', lines.join('\n'));
+}
