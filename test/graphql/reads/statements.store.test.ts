@@ -203,24 +203,6 @@ describe.each([localAdmin, restricted])('for the caller $name', (caller) => {
     });
   });
 
-  test('every image family has a failed build, a blocked version and an alias', async () => {
-    const document = `{
-      problems { key }
-      families { versions { blockers { node } } channels { aliasPlacements { clusterId } } }
-    }`;
-    const including = (...items: object[]): unknown => expect.arrayContaining(items);
-    expect((await run(document, large.store, caller)).data).toMatchObject({
-      problems: including(...clusterIds.map((id) => ({ key: `${id}/family-image-${id}/BUILD_FAILED` }))),
-      families: [
-        {},
-        ...clusterIds.map((clusterId) => ({
-          versions: [{ blockers: including({ node: expect.any(String) }) }],
-          channels: [{ aliasPlacements: including({ clusterId }) }],
-        })),
-      ],
-    });
-  });
-
   test.each([
     ['{ templates { nodes { name vmid } } }', 1],
     ['{ templates { totalCount edges { cursor node { name tags } } } }', 2],
@@ -256,5 +238,24 @@ describe.each([localAdmin, restricted])('for the caller $name', (caller) => {
     const { count: statements } = await run(document, small.store, caller);
     expect(statements).toBeGreaterThan(0);
     expect((await run(document, large.store, caller)).count).toBe(statements);
+  });
+
+  // The evaluation is kept once it has been read, so this must follow the counts.
+  test('every image family has a failed build, a blocked version and an alias', async () => {
+    const document = `{
+      problems { key }
+      families { versions { blockers { node } } channels { aliasPlacements { clusterId } } }
+    }`;
+    const including = (...items: object[]): unknown => expect.arrayContaining(items);
+    expect((await run(document, large.store, caller)).data).toMatchObject({
+      problems: including(...clusterIds.map((id) => ({ key: `${id}/family-image-${id}/BUILD_FAILED` }))),
+      families: [
+        {},
+        ...clusterIds.map((clusterId) => ({
+          versions: [{ blockers: including({ node: expect.any(String) }) }],
+          channels: [{ aliasPlacements: including({ clusterId }) }],
+        })),
+      ],
+    });
   });
 });

@@ -121,10 +121,10 @@ async function fetchDelays(api: ApiClient, target: Target): Promise<Delay[]> {
   return originals.flatMap(({ clusterId, cluster, placements }) =>
     placements
       .filter(({ required, cloneable }) => required && !cloneable)
-      .filter(({ node }) => cluster.nodes.some(({ name, state }) => name === node && state === 'ONLINE'))
+      .filter(({ node }) => cluster?.nodes.some(({ name, state }) => name === node && state === 'ONLINE'))
       .map(({ node, reason }) => {
         const text = `version ${channel.version} is not available. ${reason ?? 'The copy is pending.'}`;
-        return { clusterId, node, status: 'PENDING', text };
+        return { clusterId: clusterId ?? '', node, status: 'PENDING', text };
       }),
   );
 }
