@@ -16,7 +16,7 @@ import { avoidAliases, computeNames, findCreator, type DesiredName, type NamedGu
 import { computePlacement, type NodePlacement } from './placement.ts';
 import { findUnknownPolicyNames } from './policy/validation.ts';
 import { findRequirement, groupSameNames, type RequiredOriginal } from './requirements.ts';
-import type { Catalog, ClusterSnapshot, SnapshotTemplate } from './snapshot.ts';
+import type { Catalog, ClusterSnapshot, SnapshotStep, SnapshotTemplate } from './snapshot.ts';
 import { latestChannel, listDisputedChannels, type DisputedChannel } from './unconfirmed.ts';
 
 /** An original, a link copy or a class base template. */
@@ -29,6 +29,8 @@ export interface EvaluatedOriginal extends SnapshotTemplate {
   readonly isMerged: boolean;
   /** One for each node, sorted by node name. */
   readonly placements: readonly NodePlacement[];
+  /** The last transfer to each other cluster, if it has failed. */
+  readonly failedTransfers: readonly SnapshotStep[];
 }
 
 export interface ClusterEvaluation extends Pick<ClusterSnapshot, 'id' | 'policy' | 'nodes'> {
@@ -134,14 +136,12 @@ function evaluateOriginals(
   const listSameNames = groupSameNames(rows.filter(({ isClassTemplate }) => !isClassTemplate));
   const storageMap = new Map(storages.map((storage) => [`${storage.node} ${storage.name}`, storage]));
   const context = { policy, findStorage: (node: string, name: string) => storageMap.get(`${node} ${name}`) };
-  // A step concerns one build, and not the next template that gets its source's VMID.
-  const stepMap = new Map(steps.map((step) => [`${step.sourceVmid} ${step.targetNode}`, step]));
-  const findStep = ({ vmid, generation }: SnapshotTemplate, node: string) => {
-    const step = stepMap.get(`${vmid} ${node}`);
-    return step?.phase === 'FAILED' && (step.sourceGeneration ?? generation) !== generation
-      ? undefined
-      : step;
-  };
+  const stepMap = Map.groupBy(steps, ({ sourceVmid }) => sourceVmid);
+  // A failure concerns one build, and not the next template that gets its source's VMID.
+  const listSteps = ({ vmid, generation }: SnapshotTemplate) =>
+    (stepMap.get(vmid) ?? []).filter(
+      (step) => step.phase !== 'FAILED' || (step.sourceGeneration ?? generation) === generation,
+    );
   const copyBlockers = facts.blockers.filter(({ subject }) => subject === 'replicas');
   const blockerMap = new Map(
     copyBlockers.map((blocker) => [`${blocker.templateId} ${blocker.node}`, blocker]),
@@ -165,6 +165,7 @@ function evaluateOriginals(
       demand,
       sameNames: listSameNames(stored),
     };
+    const ownSteps = listSteps(row);
     const isOnline = nodes.some(({ name, state }) => name === row.node && state === 'ONLINE');
     const placements = nodes.map((node) =>
       computePlacement({
@@ -174,12 +175,17 @@ function evaluateOriginals(
         requirement: findRequirement(original, node.name, context),
         outdated: policy.outdated,
         replicas: facts.replicas.get(`${row.vmid} ${node.name} ${row.isClassTemplate}`) ?? [],
-        step: findStep(row, node.name),
+        step: ownSteps.find(
+          ({ targetNode, remoteClusterId }) => targetNode === node.name && !remoteClusterId,
+        ),
         blocker: blockerMap.get(`${row.id} ${node.name}`),
       }),
     );
     const isMerged = policy.sameName === 'merge' && original.sameNames.length > 0;
-    return { ...row, withdrawal, demand, isMerged, placements };
+    const failedTransfers = ownSteps.filter(
+      ({ remoteClusterId, phase }) => remoteClusterId && phase === 'FAILED',
+    );
+    return { ...row, withdrawal, demand, isMerged, placements, failedTransfers };
   });
 }
 
@@ -230,7 +236,11 @@ function evaluateNames(
     guests.map(({ guest }) => guest),
     {
       reserved,
-      followed: expand(aliases.filter(({ pointer }) => pointer)),
+      followed: expand(
+        aliases.filter(
+          ({ pointer, family, channel }) => pointer ?? !family.confirmedChannels?.includes(channel),
+        ),
+      ),
       isShared: (name, node) =>
         aliases.some(
           (alias) =>

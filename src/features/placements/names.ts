@@ -31,7 +31,7 @@ export interface DesiredName {
 export interface NameContext {
   /** The names of the cluster's aliases on all nodes. */
   readonly reserved: ReadonlySet<string>;
-  /** Those of them whose channel exists. */
+  /** Those of them whose channel nobody has removed. */
   readonly followed: ReadonlySet<string>;
   /** Returns whether a node needs no holder of its own for a name, because it clones from shared storage. */
   readonly isShared: (name: string, node: string) => boolean;

@@ -169,6 +169,8 @@ function describeLack(facts: PlacementFacts, unusable: PlacementGuest | undefine
     return report(unusable ? 'OUTDATED' : status, exclusion, false);
   }
   if (isOffline) return report(unusable ? 'OUTDATED' : 'BLOCKED', describeNode(node), true);
+  // A plan has found that the cause of the last failure is gone.
+  if (facts.blocker?.kind === 'PENDING') return report(unusable ? 'OUTDATED' : 'MISSING', undefined, false);
   const blocker = findLocalBlocker(facts, unusable);
   // A rejection is best explained by the step that met it.
   const reason = facts.blocker?.kind === 'FAILED' ? (failure ?? blocker) : (blocker ?? failure);

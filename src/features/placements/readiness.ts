@@ -139,14 +139,14 @@ function explainTransfer(
   { blockers }: ClusterEvaluation,
 ): Pick<Gap, 'kind' | 'reason'> {
   if (paused) return { kind: 'PENDING', reason: `The link from cluster ${fromId} is paused` };
-  const blocker = blockers.find(
-    ({ linkTo, templateId, kind, code }) =>
-      linkTo === toId &&
-      templateId === original.id &&
-      (kind === 'BLOCKED' || kind === 'FAILED') &&
-      !isSourceDelay(code),
+  const planned = blockers.filter(
+    ({ linkTo, templateId, kind }) => linkTo === toId && templateId === original.id && kind !== 'DEGRADED',
   );
+  const blocker = planned.find(({ kind, code }) => kind !== 'PENDING' && !isSourceDelay(code));
   if (blocker) return { kind: 'BLOCKED', reason: blocker.message };
+  const failure = original.failedTransfers.find(({ remoteClusterId }) => remoteClusterId === toId);
+  if (failure && planned.length === 0)
+    return { kind: 'BLOCKED', reason: failure.errorMessage ?? 'The transfer failed' };
   const reason = `The link from cluster ${fromId} has not transferred the version yet (see: template-hub link plan)`;
   return { kind: 'PENDING', reason };
 }

@@ -92,6 +92,7 @@ const stepColumns = {
   sourceVmid: true,
   sourceGeneration: true,
   targetNode: true,
+  remoteClusterId: true,
   vmid: true,
   phase: true,
   errorCode: true,
@@ -108,7 +109,7 @@ export interface ClusterSnapshot {
   readonly nodes: readonly SnapshotNode[];
   readonly storages: readonly Pick<Storage, 'node' | 'name' | 'shared' | 'active'>[];
   readonly templates: readonly SnapshotTemplate[];
-  /** The latest copy step of each original and node, if it is unfinished or has failed. */
+  /** The latest step that copies each original to a node or to another cluster, if it is unfinished or has failed. */
   readonly steps: readonly SnapshotStep[];
   /** The VMIDs of the originals that were ever copied within their own node, which only an alias requires. */
   readonly copiedInPlace: ReadonlySet<number>;
@@ -260,14 +261,14 @@ function listRecoveredBuilds(
 }
 
 async function readOpenSteps({ replicationStep }: Database, ids: readonly string[]): Promise<SnapshotStep[]> {
-  const where = { clusterId: { in: [...ids] }, kind: 'REPLICA' as const };
+  const where = { clusterId: { in: [...ids] }, kind: { in: ['REPLICA' as const, 'TRANSFER' as const] } };
   const open = await replicationStep.findMany({
     where: { ...where, phase: { notIn: ['DONE', 'CANCELLED'] } },
     select: stepColumns,
   });
   if (open.length === 0) return [];
   const latest = await replicationStep.groupBy({
-    by: ['clusterId', 'sourceVmid', 'targetNode'],
+    by: ['clusterId', 'sourceVmid', 'targetNode', 'remoteClusterId'],
     where: { ...where, id: { gte: open.reduce((first, { id }) => Math.min(first, id), Infinity) } },
     _max: { id: true },
   });

@@ -1,7 +1,7 @@
 /** Selects what a plan has found out from Proxmox, so that status can report it without calling Proxmox. */
 import type { Reason } from '../../lib/reason.ts';
 import { isDerivable, type FoundBlocker } from '../placements/index.ts';
-import type { Plan, PlannedRemoval, PlanRequest } from './plan/types.ts';
+import type { PastRejection, Plan, PlannedRemoval, PlanRequest } from './plan/types.ts';
 
 /** Omits the warnings that a template's integrity status reports. */
 export function listLastingWarnings(warnings: readonly Reason[]): Reason[] {
@@ -23,6 +23,22 @@ export function listPlanBlockers({ placements }: Plan): FoundBlocker[] {
     const kind = reason.code === 'PREVIOUSLY_REJECTED' ? 'FAILED' : 'BLOCKED';
     return [{ ...reason, subject: 'replicas', kind, vmid, node }];
   });
+}
+
+/** Lists the copies that Proxmox once rejected and that the plan would now try again, so that they are merely pending. */
+export function listLiftedRejections({ steps }: Plan, rejections: readonly PastRejection[]): FoundBlocker[] {
+  return rejections
+    .filter(({ sourceVmid, targetNode }) =>
+      steps.some((step) => step.sourceVmid === sourceVmid && step.targetNode === targetNode),
+    )
+    .map(({ sourceVmid: vmid, targetNode: node }) => ({
+      subject: 'replicas',
+      kind: 'PENDING',
+      code: 'REJECTION_LIFTED',
+      message: 'The next run will try the copy again',
+      vmid,
+      node,
+    }));
 }
 
 /** Reports a removal that passed the gate but is blocked in Proxmox, for example by linked clones. */

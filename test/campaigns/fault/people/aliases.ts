@@ -126,6 +126,8 @@ export function hasAliasCause(problem: Problem, view: HealthView): boolean {
       lookup !== undefined &&
       hasVersion(holder, lookup) &&
       (lookup.served !== undefined || lookup.images.length === 1) &&
+      // A restored original is a new build for Template Hub, because nothing proves its content.
+      findBuild(model, holder.image)?.vmids.length === 1 &&
       holder.config['ciuser'] === findBuild(model, holder.image)?.user;
     return code === 'ALIAS_BEHIND' && !holders.every(isCurrent);
   };

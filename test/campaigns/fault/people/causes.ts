@@ -75,10 +75,13 @@ function namesFullPool(
   const words = new Set(message.match(/[\w-]+/g));
   const named = locations.flatMap(({ node }) => (words.has(node) ? node : []));
   const isTarget = code === 'NO_SPACE' && subject === 'replicas';
-  const claimed = [...named, ...(isTarget ? nodes : [])];
+  const claimed = [...named, ...(isTarget || code === 'STORAGE_FULL' ? nodes : [])];
   const isFull = (node: string) => fullNodes.includes(node);
   return (
-    words.has(storage) && claimed.length > 0 && (isTarget ? claimed.every(isFull) : claimed.some(isFull))
+    // Proxmox's own error for a failed write names no storage.
+    (words.has(storage) || code === 'STORAGE_FULL') &&
+    claimed.length > 0 &&
+    (isTarget ? claimed.every(isFull) : claimed.some(isFull))
   );
 }
 

@@ -11,7 +11,7 @@ import {
   type Lookup,
   type Problem,
 } from './view.ts';
-import { describeGuest, type Guest } from './world.ts';
+import { describeGuest, locations, type Guest } from './world.ts';
 
 /** Returns whether a problem only says that a copy waits for the next run. */
 export function isWaiting({ kind, code, severity, subject }: Problem): boolean {
@@ -78,6 +78,10 @@ function concerns(problem: Problem, lookup: Lookup, view: HealthView): boolean {
   if (code.startsWith('ALIAS_'))
     return code !== 'ALIAS_TAKEN' && lookup.name === view.aliasedChannel && nodes.includes(lookup.node);
   if (subject === 'link') return isAboutBuild && clusterId !== lookup.clusterId;
+  // A full storage on the node that a link sends to stands for the transfers that it keeps from the cluster.
+  const isUntransferred = !guests.some((guest) => guest.clusterId === lookup.clusterId && holdsBuild(guest));
+  if (code === 'STORAGE_LOW' && isUntransferred && nodes.includes(locations[4].node))
+    return problem.severity === 'ERROR' && lookup.clusterId === clusterId;
   if (!nodes.includes(lookup.node)) return false;
   if (kind === 'UNAVAILABLE' || (subject === 'replicas' && problem.vmid === null)) return true;
   // A full storage stands for the copies that it blocks.
