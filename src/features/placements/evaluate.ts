@@ -29,8 +29,8 @@ export interface EvaluatedOriginal extends SnapshotTemplate {
   readonly isMerged: boolean;
   /** One for each node, sorted by node name. */
   readonly placements: readonly NodePlacement[];
-  /** The last transfer to each other cluster, if it has failed. */
-  readonly failedTransfers: readonly SnapshotStep[];
+  /** The last copy to each node and the last transfer to each other cluster, if it has failed. */
+  readonly failedSteps: readonly SnapshotStep[];
 }
 
 export interface ClusterEvaluation extends Pick<ClusterSnapshot, 'id' | 'policy' | 'nodes'> {
@@ -182,10 +182,8 @@ function evaluateOriginals(
       }),
     );
     const isMerged = policy.sameName === 'merge' && original.sameNames.length > 0;
-    const failedTransfers = ownSteps.filter(
-      ({ remoteClusterId, phase }) => remoteClusterId && phase === 'FAILED',
-    );
-    return { ...row, withdrawal, demand, isMerged, placements, failedTransfers };
+    const failedSteps = ownSteps.filter(({ phase }) => phase === 'FAILED');
+    return { ...row, withdrawal, demand, isMerged, placements, failedSteps };
   });
 }
 

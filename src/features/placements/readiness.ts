@@ -144,7 +144,7 @@ function explainTransfer(
   );
   const blocker = planned.find(({ kind, code }) => kind !== 'PENDING' && !isSourceDelay(code));
   if (blocker) return { kind: 'BLOCKED', reason: blocker.message };
-  const failure = original.failedTransfers.find(({ remoteClusterId }) => remoteClusterId === toId);
+  const failure = original.failedSteps.find(({ remoteClusterId }) => remoteClusterId === toId);
   if (failure && planned.length === 0)
     return { kind: 'BLOCKED', reason: failure.errorMessage ?? 'The transfer failed' };
   const reason = `The link from cluster ${fromId} has not transferred the version yet (see: template-hub link plan)`;

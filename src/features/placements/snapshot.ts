@@ -98,6 +98,7 @@ const stepColumns = {
   errorCode: true,
   errorMessage: true,
   errorCause: true,
+  rejectedAt: true,
 } as const;
 
 export type SnapshotStep = Pick<ReplicationStep, keyof typeof stepColumns>;

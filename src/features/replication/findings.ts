@@ -1,7 +1,8 @@
 /** Selects what a plan has found out from Proxmox, so that status can report it without calling Proxmox. */
-import type { Reason } from '../../lib/reason.ts';
-import { isDerivable, type FoundBlocker } from '../placements/index.ts';
-import type { PastRejection, Plan, PlannedRemoval, PlanRequest } from './plan/types.ts';
+import type { ClusterObservation } from '../../inventory/observation.ts';
+import { parseCause, type Reason } from '../../lib/reason.ts';
+import { isDerivable, type EvaluatedOriginal, type FoundBlocker } from '../placements/index.ts';
+import type { Plan, PlannedRemoval, PlanRequest } from './plan/types.ts';
 
 /** Omits the warnings that a template's integrity status reports. */
 export function listLastingWarnings(warnings: readonly Reason[]): Reason[] {
@@ -25,20 +26,27 @@ export function listPlanBlockers({ placements }: Plan): FoundBlocker[] {
   });
 }
 
-/** Lists the copies that Proxmox once rejected and that the plan would now try again, so that they are merely pending. */
-export function listLiftedRejections({ steps }: Plan, rejections: readonly PastRejection[]): FoundBlocker[] {
-  return rejections
-    .filter(({ sourceVmid, targetNode }) =>
-      steps.some((step) => step.sourceVmid === sourceVmid && step.targetNode === targetNode),
-    )
-    .map(({ sourceVmid: vmid, targetNode: node }) => ({
-      subject: 'replicas',
-      kind: 'PENDING',
-      code: 'REJECTION_LIFTED',
-      message: 'The next run will try the copy again',
-      vmid,
-      node,
-    }));
+/**
+ * Lists the copies that failed for a cause that is now gone, so that they are merely pending. A failure without a
+ * known cause stands until the copy is tried again.
+ */
+export function listLiftedFailures(
+  failedSteps: EvaluatedOriginal['failedSteps'],
+  { steps }: Pick<Plan, 'steps'>,
+  { guests }: Pick<ClusterObservation, 'guests'>,
+): FoundBlocker[] {
+  return failedSteps.flatMap(
+    ({ sourceVmid: vmid, targetNode: node, remoteClusterId, rejectedAt, errorCause }) => {
+      const cause = parseCause(errorCause);
+      const isPlanned =
+        !remoteClusterId && steps.some((step) => step.sourceVmid === vmid && step.targetNode === node);
+      const isLocked =
+        cause?.type === 'lock' && guests.some((guest) => guest.vmid === cause.vmid && guest.lock);
+      if (!isPlanned || isLocked || !(cause ?? rejectedAt)) return [];
+      const message = 'The next run will try the copy again';
+      return { subject: 'replicas', kind: 'PENDING', code: 'RETRY_PENDING', message, vmid, node };
+    },
+  );
 }
 
 /** Reports a removal that passed the gate but is blocked in Proxmox, for example by linked clones. */

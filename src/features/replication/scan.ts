@@ -27,7 +27,7 @@ import {
   type ReplicationPolicy,
 } from '../placements/index.ts';
 import { readPolicy } from './effective-policy.ts';
-import { coversCluster, listLiftedRejections, listPlanBlockers, toRemovalBlocker } from './findings.ts';
+import { coversCluster, listLiftedFailures, listPlanBlockers, toRemovalBlocker } from './findings.ts';
 import { formatPlacementKey } from './plan/cluster-model.ts';
 import { planReplication } from './plan/planner.ts';
 import { deferRemovals, listSelectedRemovals } from './plan/removals.ts';
@@ -184,7 +184,8 @@ async function refreshBlockers(options: ScanOptions, first: ClusterObservation):
       if (plan.blocker !== undefined && plan.blocker.code !== 'PAUSED') return;
       const { keep } = await partitionPlannedRemovals({ client, signal }, plan.removals);
       const copies = listPlanBlockers(plan).filter(({ kind }) => kind !== 'DEGRADED');
-      const lifted = listLiftedRejections(plan, await readRejections(engine.store.prisma, clusterId));
+      const failed = evaluation.originals.flatMap(({ failedSteps }) => failedSteps);
+      const lifted = listLiftedFailures(failed, plan, observation);
       const found = [...copies, ...lifted, ...keep.map(toRemovalBlocker)];
       await unlessScanSuperseded(
         lease ? guardStore(engine.store, lease) : engine.store,

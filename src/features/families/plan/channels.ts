@@ -92,7 +92,7 @@ export function validateChannelMove({
       message: `Cannot point a channel to version ${name} because its original templates no longer exist. If the version was rebuilt after a promotion, repeat that promotion with the force option.`,
     };
   if (state === 'READY' || force) return undefined;
-  const problem = state === 'RETIRED' ? 'was retired' : 'has not been replicated to all target nodes yet';
+  const problem = state === 'RETIRED' ? 'was retired' : 'is not ready';
   return {
     code: 'VERSION_NOT_READY',
     message: `Version ${name} ${problem}. Use the force option to move channel ${channel} anyway.`,
