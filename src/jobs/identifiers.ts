@@ -2,17 +2,7 @@ import { hash } from 'node:crypto';
 import { readFileSync, readlinkSync } from 'node:fs';
 import { hostname } from 'node:os';
 import type { Random } from '../lib/clock.ts';
-
-const alphabet = 'abcdefghijklmnopqrstuvwxyz0123456789';
-const tokenLength = 20;
-
-/** Creates a random 103-bit token for lineage markers and lease owner IDs. */
-export function createToken(random: Random): string {
-  return Array.from(
-    { length: tokenLength },
-    () => alphabet[Math.floor(random() * alphabet.length)] ?? 'a',
-  ).join('');
-}
+import { createToken } from '../lib/token.ts';
 
 /** Creates the ID that identifies this process in leases: `host/pid/token/namespace`. */
 export function createOwnerId(random: Random): string {

@@ -23,7 +23,7 @@ export {
   type StepHandler,
 } from './handlers.ts';
 export { withClusterLease, type LeasedResources, type LeaseRequest } from './heartbeat.ts';
-export { createToken, isOwnerDead } from './identifiers.ts';
+export { isOwnerDead } from './identifiers.ts';
 export type { StepChange } from './journal.ts';
 export { clusterLeaseName, guardClient, guardStore, Lease, LeaseLostError } from './lease.ts';
 export { readConfiguredNames, readServers, type ServerInstance } from './membership.ts';

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
-import { createToken } from '../../src/jobs/identifiers.ts';
 import type { RunKind } from '../../src/jobs/rows.ts';
+import { createToken } from '../../src/lib/token.ts';
 import { createNoOpTasks, type NoOpCall } from '../features/replication/support/no-op-tasks.ts';
 import { buildWorld, clusterId } from '../features/replication/support/small-world.ts';
 import {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
-import { createToken } from '../../src/jobs/identifiers.ts';
 import { isRunnable } from '../../src/jobs/queue.ts';
 import type { RunRow } from '../../src/jobs/rows.ts';
+import { createToken } from '../../src/lib/token.ts';
 import { buildWorld, clusterId } from '../features/replication/support/small-world.ts';
 import {
   createTestEnvironment,

@@ -48,9 +48,12 @@ export async function seedStore({ prisma }: Store): Promise<void> {
       const availability = { shared: index > 1, active: state === 'ONLINE', enabled: true };
       for (const name of ['tank', 'nas'])
         await prisma.storage.create({ data: { ...storage, ...availability, name } });
-      const decision = { clusterId, sourceVmid: 112, node: data.name, reasonCode: 'NO_SPACE' };
-      const status = (['EXCLUDED', 'SHARED', 'BLOCKED', 'FAILED'] as const)[index] ?? 'OUTDATED';
-      await prisma.placementDecision.create({ data: { ...decision, status, reason: 'no "room"' } });
+      const template = await prisma.template.findFirst({ where: { clusterId, vmid: 112 } });
+      const blocker = { clusterId, templateId: template?.id, node: data.name, code: 'NO_SPACE' };
+      const kind = index === 3 ? 'FAILED' : 'BLOCKED';
+      await prisma.planBlocker.create({
+        data: { ...blocker, subject: 'replicas', kind, message: 'no "room"' },
+      });
     }
   }
   await prisma.cluster.create({

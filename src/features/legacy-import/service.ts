@@ -1,5 +1,5 @@
-import { createToken } from '../../jobs/index.ts';
 import type { Clock, Random } from '../../lib/clock.ts';
+import { createToken } from '../../lib/token.ts';
 import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';

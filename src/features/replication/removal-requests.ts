@@ -8,7 +8,6 @@ import {
 } from '../../guests/index.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
 import {
-  createToken,
   getCluster,
   JobError,
   submitRun,
@@ -16,6 +15,7 @@ import {
   type EngineCluster,
   type RunHandler,
 } from '../../jobs/index.ts';
+import { createToken } from '../../lib/token.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import { readPolicy } from './effective-policy.ts';
 import { buildClusterModel } from './plan/cluster-model.ts';

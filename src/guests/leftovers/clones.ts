@@ -2,8 +2,9 @@
 import { isIncompleteName, toRegularName } from '../../inventory/lineage/incomplete-name.ts';
 import type { Marker } from '../../inventory/lineage/marker.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
-import { createToken, finalPhases } from '../../jobs/index.ts';
+import { finalPhases } from '../../jobs/index.ts';
 import type { Random } from '../../lib/clock.ts';
+import { createToken } from '../../lib/token.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';

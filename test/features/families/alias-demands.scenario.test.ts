@@ -25,7 +25,7 @@ test.each(['local-lvm', 'local-zfs'] as const)(
     await environment.settle(server);
     const logger = pino({ level: 'silent' });
     const follow = createAliasFollower(
-      { store, clients: new Map([['lab', undefined]]), logger },
+      { store, clock, clients: new Map([['lab', undefined]]), logger },
       server.replicator,
     );
     const service = createFamilyService(environment, async () => void (await follow()));

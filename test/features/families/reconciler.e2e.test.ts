@@ -97,10 +97,14 @@ describe.each(['sqlite', 'postgresql'])('family reconciliation on %s', (provider
     expect((await show()).channels).toEqual(['latest 1']);
     await addReplica(201, 200);
     await record();
-    await addTemplate(300, 'ubuntu-3', { onSharedStorage: true });
-    const decision = { clusterId: 'lab', sourceVmid: 300, node: 'pve2', status: 'SHARED' } as const;
-    await store.prisma.placementDecision.create({
-      data: { ...decision, reasonCode: 'SHARED_STORAGE', reason: '' },
+    await addTemplate(300, 'ubuntu-3', { onSharedStorage: true, storageNames: 'nas' });
+    const nas = { name: 'nas', type: 'nfs', content: 'images', shared: true, active: true, enabled: true };
+    await store.prisma.storage.createMany({
+      data: ['pve1', 'pve2'].map((node) => ({ ...nas, clusterId: 'lab', node })),
+    });
+    await store.prisma.cluster.update({
+      where: { id: 'lab' },
+      data: { filePolicy: '{"sharedStorage":"skip"}' },
     });
     await record();
     expect(await show()).toEqual({
@@ -130,16 +134,6 @@ describe.each(['sqlite', 'postgresql'])('family reconciliation on %s', (provider
     for (const version of [1, 2, 3]) await addTemplate(version * 100, `ubuntu-${version}`);
     for (const version of [2, 3]) await addReplica(version * 100 + 1, version * 100);
     await service.save({ family });
-    await store.prisma.placementDecision.create({
-      data: {
-        clusterId: 'lab',
-        sourceVmid: 100,
-        node: 'pve2',
-        status: 'EXCLUDED',
-        reasonCode: 'VERSION_RETIRED',
-        reason: '',
-      },
-    });
     await record();
     expect((await show()).versions[0]).toBe('1 RETIRED 100');
     expect(await store.prisma.hubEvent.count({ where: { kind: 'VERSION_READY' } })).toBe(0);

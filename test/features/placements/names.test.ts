@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { computeNames, toShown, type NamedGuest } from '../../../../src/features/families/plan/names.ts';
+import { computeNames, toShown, type NamedGuest } from '../../../src/features/placements/names.ts';
 
 const replica: Omit<NamedGuest, 'vmid'> = {
   name: 'v1',
@@ -80,14 +80,17 @@ test.each<[string, Partial<NamedGuest>[], string[], boolean?]>([
   ['a removed alias is withdrawn', [holder], ['v1']],
   ['one holder remains after a lost database', [unrecorded, unrecorded], ['v1', 'os']],
   [
-    'it yields to a restored channel without a replica',
+    'it stays while a restored channel has no replica',
     [unrecorded, { ...next, creator: 'other' }],
-    ['v1', 'v2'],
+    ['os', 'v2'],
   ],
-  ['it yields to a restored channel on another node', [unrecorded, { ...next, node: 'pve2' }], ['v1', 'os']],
+  ['it stays while the successor is on another node', [unrecorded, { ...next, node: 'pve2' }], ['os', 'os']],
+  ['it yields to a restored channel on its node', [unrecorded, { ...next, ...holder }], ['v1', 'os']],
   ['it stays while only another channel is known', [unrecorded, { aliases: ['new'] }], ['os', 'new']],
 ])('%s', (_title, changes, expected, isReplicating = false) => {
   const guests = changes.map((change, index) => ({ ...replica, vmid: 100 + index, ...change }));
-  const names = computeNames(guests, isReplicating);
+  const aliases = new Set(guests.flatMap((guest) => guest.aliases));
+  const context = { reserved: aliases, followed: aliases, isShared: () => false, isReplicating };
+  const names = computeNames(guests, context);
   expect(guests.map(({ vmid }) => names.get(vmid)).map((name) => name && toShown(name))).toEqual(expected);
 });

@@ -67,10 +67,10 @@ async function readPlacements(vmid: number): Promise<string[]> {
   return found?.placements.map(({ status, reasonCode }) => [status, reasonCode ?? []].flat().join(' ')) ?? [];
 }
 
-/** Returns the revision of the placement decision table. */
-const countWrites = () => environment.store.revision.current().get('placement_decisions');
+/** Returns the revision of the table of blockers. */
+const countWrites = () => environment.store.revision.current().get('plan_blockers');
 
-test('a run does not rewrite unchanged placement statuses', async () => {
+test('a run stores nothing about excluded and shared placements', async () => {
   await boot({ nodes: { exclude: ['pve4'] }, sharedStorage: 'skip' });
   expect(await readPlacements(9000)).toEqual(['PRESENT', 'PRESENT', 'PRESENT', 'EXCLUDED EXCLUDED_NODE']);
   const shared = 'SHARED SHARED_STORAGE';
@@ -86,6 +86,7 @@ test('a run does not rewrite unchanged placement statuses', async () => {
   const [run] = (await environment.drive(server.replicator.request({ trigger: 'TIMER' }))) ?? [];
   await environment.drive(server.replicator.finished(run?.id ?? 0));
   expect(countWrites()).toBe(before);
+  expect(await environment.store.prisma.planBlocker.count()).toBe(0);
 });
 
 test('a policy change updates the replication status of templates without starting a run', async () => {

@@ -4,8 +4,7 @@ import { Integrity, TemplateState } from '../../../prisma/generated/sqlite/enums
 import { lookUpTemplate } from '../../../src/features/families/lookup.ts';
 import { reconcileFamilies } from '../../../src/features/families/reconciler.ts';
 import { createFamilyService, type FamilyService } from '../../../src/features/families/service.ts';
-import { countPlacements } from '../../../src/features/placements/index.ts';
-import { readPlacements } from '../../../src/features/replication/index.ts';
+import { countPlacements, readEvaluation, savePlanBlockers } from '../../../src/features/placements/index.ts';
 import { listProblems } from '../../../src/features/status/index.ts';
 import { findTemplatesByName } from '../../../src/inventory/template-lookup.ts';
 import type { Store } from '../../../src/store/store.ts';
@@ -44,12 +43,17 @@ afterEach(() => remove());
 
 const change = (vmid: number, data: Parameters<Store['prisma']['template']['updateMany']>[0]['data']) =>
   store.prisma.template.updateMany({ where: { vmid }, data });
+const retire = (name: string) =>
+  store.prisma.familyVersion.updateMany({ where: { name }, data: { retiredAt: new Date(0) } });
 const resolves = async (node: string) =>
   (await lookUpTemplate(store, { ...stable, node }, clock.now())).instance !== null;
 const listErrors = async () =>
   (await listProblems(store, clock)).filter(({ severity }) => severity === 'ERROR');
+const readClusters = async () => (await readEvaluation({ store, clock })).clusters;
+const setPolicy = (policy: object) =>
+  store.prisma.cluster.updateMany({ data: { filePolicy: JSON.stringify(policy) } });
 const countCoverage = async () => {
-  const counts = await countPlacements(store.prisma);
+  const counts = (await readClusters()).flatMap(countPlacements);
   return (['cloneable', 'required'] as const).map((key) =>
     counts.reduce((sum, count) => sum + count[key], 0),
   );
@@ -60,7 +64,7 @@ test('every view agrees with the lookup for each state and integrity of a replic
     for (const integrity of Object.values(Integrity)) {
       await change(201, { state, integrity });
       const byName = await findTemplatesByName(store.prisma, { name: 'deb-200' });
-      const [placements] = (await readPlacements(store.prisma, { vmid: 200 })).values();
+      const placements = (await readClusters())[0]?.originals.find(({ vmid }) => vmid === 200)?.placements;
       const views = [
         await resolves('pve2'),
         byName.some(({ node }) => node === 'pve2'),
@@ -100,7 +104,7 @@ test('a copy in progress is not an error', async () => {
 test.each([
   [{ state: 'MISSING' }, []],
   [{ integrity: 'DISK_MISSING' }, ['CHANNEL_GONE']],
-  [{ integrity: 'MODIFIED' }, ['CHANNEL_GONE']],
+  [{ integrity: 'MODIFIED' }, []],
 ] as const)('while latest waits for its first version, a replica %j causes %j', async (facts, errors) => {
   await store.prisma.channelMove.deleteMany();
   await store.prisma.familyChannel.deleteMany({ where: { name: 'stable' } });
@@ -124,17 +128,15 @@ test('a revoked channel is an error until it is rolled back', async () => {
 });
 
 test.each([
-  ['VERSION_RETIRED', [{ code: 'REPLICA_MISSING', nodes: ['pve2'] }]],
-  ['VERSION_REVOKED', [{ code: 'REPLICA_MISSING', nodes: ['pve2'] }]],
-  ['EXCLUDED_NODE', []],
+  [[], [{ code: 'REPLICA_MISSING', nodes: ['pve2'] }]],
+  [['pve2'], []],
 ])(
-  'a rollback to a version whose replica the last plan omitted as %s reports %j',
-  async (reasonCode, errors) => {
+  'with the nodes %j excluded, a rollback to a retired version without its replica reports %j',
+  async (exclude, errors) => {
+    await setPolicy({ nodes: { exclude } });
     await change(101, { state: 'MISSING' });
-    await store.prisma.placementDecision.create({
-      data: { clusterId, sourceVmid: 100, node: 'pve2', status: 'EXCLUDED', reasonCode, reason: '' },
-    });
-    expect(await listErrors()).toEqual([]);
+    await retire('100');
+    expect(await summarizeProblems()).toEqual([]);
     await service.rollback(stable);
     expect(await resolves('pve2')).toBe(false);
     expect(await listErrors()).toMatchObject(errors);
@@ -143,17 +145,7 @@ test.each([
 
 test('a template does not inherit the exclusion of a retired version that had its VMID', async () => {
   await change(101, { state: 'MISSING' });
-  await store.prisma.familyVersion.updateMany({ where: { name: '100' }, data: { retiredAt: new Date(0) } });
-  await store.prisma.placementDecision.create({
-    data: {
-      clusterId,
-      sourceVmid: 100,
-      node: 'pve2',
-      status: 'EXCLUDED',
-      reasonCode: 'VERSION_RETIRED',
-      reason: '',
-    },
-  });
+  await retire('100');
   expect(await summarizeProblems()).toEqual([]);
   await change(100, { name: 'tools', versionId: null, buildId: 'tools' });
   expect(await listProblems(store, clock)).toMatchObject([{ code: 'REPLICA_MISSING', vmid: 100 }]);
@@ -204,18 +196,19 @@ test('channels without any template left are errors', async () => {
 });
 
 test('a template on the shared storage of an offline node is an error on the other nodes', async () => {
-  await change(200, { onSharedStorage: true });
+  await change(200, { onSharedStorage: true, storageNames: 'nas' });
   await change(201, { state: 'MISSING' });
-  await store.prisma.placementDecision.create({
-    data: {
-      clusterId,
-      sourceVmid: 200,
-      node: 'pve2',
-      status: 'SHARED',
-      reasonCode: 'SHARED_STORAGE',
-      reason: '',
-    },
-  });
+  await setPolicy({ sharedStorage: 'skip' });
+  const nas = {
+    clusterId,
+    name: 'nas',
+    type: 'nfs',
+    content: 'images',
+    shared: true,
+    active: true,
+    enabled: true,
+  };
+  await store.prisma.storage.createMany({ data: ['pve1', 'pve2'].map((node) => ({ ...nas, node })) });
   expect([await resolves('pve2'), await listErrors()]).toEqual([true, []]);
   await store.prisma.node.updateMany({ where: { name: 'pve1' }, data: { state: 'OFFLINE' } });
   expect(await resolves('pve2')).toBe(false);
@@ -256,13 +249,17 @@ test.each([
   [{ integrity: 'DISK_MISSING' }, 'NO_SPACE', ['ERROR NO_SPACE 200 pve1', 'ERROR DISK_MISSING 202 pve1']],
 ] as const)(
   'an alias holder %j next to its original, with a copy blocked by %s, is reported as %j',
-  async (facts, reasonCode, expected) => {
+  async (facts, code, expected) => {
     await saveAliases({ stable: 'debian' });
     await addReplica(202, 'pve1', facts);
-    if (reasonCode)
-      await store.prisma.placementDecision.create({
-        data: { clusterId, sourceVmid: 200, node: 'pve1', status: 'BLOCKED', reasonCode, reason: 'Blocked' },
-      });
+    const blocker = {
+      subject: 'replicas',
+      kind: 'BLOCKED',
+      vmid: 200,
+      node: 'pve1',
+      message: 'Blocked',
+    } as const;
+    if (code) await savePlanBlockers(store.prisma, clusterId, [{ ...blocker, code }], () => true);
     expect(await summarizeProblems()).toEqual(expected);
   },
 );
@@ -293,26 +290,4 @@ test('a replica is a duplicate only if no alias needs it', async () => {
   expect(await summarizeProblems()).toEqual(['WARNING DUPLICATE_REPLICA 202 pve2']);
   await saveAliases({ stable: 'debian', latest: 'debian-next' });
   expect(await summarizeProblems()).toEqual([]);
-});
-
-test('a removal is reported as blocked only by the channels that still point to its build', async () => {
-  await service.promote({ ...stable, channel: 'testing', version: '200' });
-  const removal = { clusterId, vmid: 201, name: 'copy', node: 'pve2', cause: 'ORPHANED', basis: '' };
-  const reason = 'Template 201 is kept because its build is in use by deb@stable, deb@testing.';
-  await store.prisma.pendingRemoval.create({
-    data: { ...removal, passedGate: false, needsApproval: false, reasonCode: 'STILL_WANTED', reason },
-  });
-  const listChannels = async () =>
-    (await listProblems(store, clock))
-      .filter(({ code }) => code === 'STILL_WANTED')
-      .map(({ message }) => message.match(/deb@\w+/g));
-  expect(await listChannels()).toEqual([['deb@stable', 'deb@testing']]);
-  await service.promote({ ...stable, version: '100' });
-  expect(await listChannels()).toEqual([['deb@testing']]);
-  // A link copy can belong to a version that does not list its build.
-  const { id: versionId } = await store.prisma.familyVersion.findFirstOrThrow({ where: { name: '200' } });
-  await change(201, { versionId, buildId: 'copied' });
-  expect(await listChannels()).toEqual([['deb@testing']]);
-  await service.promote({ ...stable, channel: 'testing', version: '100' });
-  expect(await listChannels()).toEqual([]);
 });

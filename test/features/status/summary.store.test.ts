@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { assertInputType, buildSchema, coerceInputValue } from 'graphql';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { checkProblems } from '../../../src/features/doctor/index.ts';
-import { savePlanFindings, type PlanFinding } from '../../../src/features/replication/findings.ts';
+import { savePlanBlockers, type FoundBlocker } from '../../../src/features/placements/index.ts';
 import { listProblems } from '../../../src/features/status/index.ts';
 import type { LeftoverGuestRow } from '../../../src/guests/index.ts';
 import { createTemplateCache } from '../../../src/inventory/scan/cache.ts';
@@ -31,6 +31,9 @@ function scan() {
   return scanCluster(scanned, { store, clock: cluster.clock });
 }
 
+const saveBlockers = (found: readonly FoundBlocker[], isComplete = true) =>
+  savePlanBlockers(store.prisma, clusterId, found, () => isComplete);
+
 beforeEach(async () => {
   ({ store, remove } = await openTemporaryStore());
   await scan();
@@ -50,16 +53,7 @@ test('a fully replicated cluster has no problems', async () => {
 
 test('a replica that does not exist yet is reported as pending unless the policy excludes it', async () => {
   await store.prisma.template.deleteMany({ where: { isReplica: true } });
-  await store.prisma.placementDecision.create({
-    data: {
-      clusterId,
-      sourceVmid: 9000,
-      node: 'pve3',
-      status: 'EXCLUDED',
-      reasonCode: 'EXCLUDED_NODE',
-      reason: 'Excluded',
-    },
-  });
+  await store.prisma.cluster.updateMany({ data: { filePolicy: '{"nodes":{"exclude":["pve3"]}}' } });
   expect(await listProblems(store, clock)).toMatchObject([{ kind: 'PENDING', vmid: 9000, nodes: ['pve2'] }]);
 });
 
@@ -71,16 +65,14 @@ test('a full storage is one problem, and its remedy covers every blocked templat
       { ...replica, vmid: 102, node: 'pve3', sourceVmid: 9001 },
     ],
   });
-  const decision = {
-    clusterId,
+  const blocker = {
+    subject: 'replicas',
+    kind: 'BLOCKED',
     node: 'pve2',
-    status: 'BLOCKED',
-    reasonCode: 'NO_SPACE',
-    reason: 'Full',
+    code: 'NO_SPACE',
+    message: 'Full',
   } as const;
-  await store.prisma.placementDecision.createMany({
-    data: [9000, 9001].map((sourceVmid) => ({ ...decision, sourceVmid })),
-  });
+  await saveBlockers([9000, 9001].map((vmid) => ({ ...blocker, vmid })));
   expect(await listProblems(store, clock)).toMatchObject([
     {
       key: 'lab/replicas/NO_SPACE/pve2',
@@ -282,43 +274,26 @@ test.each([
 
 const listFor = (...clusters: string[]) =>
   listProblems(createScopedStore(store, { clusters, hub: false }), clock);
-const findings: PlanFinding[] = [{ kind: 'BLOCKED', code: 'NO_SPACE', message: 'No space', linkTo: 'edge' }];
+const blocked = {
+  subject: 'link',
+  kind: 'BLOCKED',
+  code: 'NO_SPACE',
+  message: 'No space',
+  linkTo: 'edge',
+} as const;
+
+async function addLink(): Promise<void> {
+  await store.prisma.cluster.create({ data: { id: 'edge', name: 'edge', host: 'edge1', status: 'ONLINE' } });
+  await store.prisma.linkState.create({ data: { fromId: clusterId, toId: 'edge', fileRules: '{}' } });
+}
 
 test('only callers with access to both clusters see the problems of a link', async () => {
-  await savePlanFindings(store.prisma, clusterId, { findings, isComplete: true });
+  await addLink();
+  await saveBlockers([blocked]);
   expect(await listFor('lab')).toEqual([]);
   expect(await listFor('edge')).toEqual([]);
   expect(await listFor('lab', 'edge')).toMatchObject([{ code: 'NO_SPACE' }]);
 });
-
-test.each([
-  ['CLUSTER_UNREACHABLE', { status: 'UNREACHABLE' }],
-  ['NO_QUORUM', { quorate: false }],
-  ['NO_GUESTS_VISIBLE', { status: 'DEGRADED' }],
-  ['TARGET_NOT_LISTED', { status: 'DEGRADED' }],
-] as const)(
-  'a link is blocked by %s only until a scan finds that the outage is over',
-  async (code, outage) => {
-    const edge = { id: 'edge', name: 'edge', host: 'edge1', status: 'ONLINE', quorate: true } as const;
-    await store.prisma.cluster.create({ data: { ...edge, ...outage } });
-    const blocked = { kind: 'BLOCKED', code, message: 'Down', linkTo: 'edge' } as const;
-    await savePlanFindings(store.prisma, clusterId, { findings: [blocked], isComplete: true });
-    expect(await listProblems(store, clock, clusterId)).toMatchObject([{ code, subject: 'link' }]);
-    await store.prisma.replicationRun.create({
-      data: { clusterId, trigger: 'TIMER', status: 'FINISHED', finishedAt: new Date(2000) },
-    });
-    const recordScan = (time: number) =>
-      store.prisma.cluster.update({ where: { id: edge.id }, data: { ...edge, lastScanAt: new Date(time) } });
-    await recordScan(1000);
-    expect(await listProblems(store, clock, clusterId)).toMatchObject([{ code, subject: 'link' }]);
-    await recordScan(3000);
-    expect(await listProblems(store, clock, clusterId)).toEqual([]);
-    await store.prisma.node.create({
-      data: { clusterId: edge.id, name: 'edge1', state: 'ONLINE', lastErrorCode: 'TIMEOUT' },
-    });
-    expect(await listProblems(store, clock, clusterId)).toHaveLength(code === 'TARGET_NOT_LISTED' ? 1 : 0);
-  },
-);
 
 const full = { code: 'STORAGE_LOW', subject: 'storage lvm', severity: 'ERROR', nodes: ['pve1'] } as const;
 const denied = (feature: string) => ({ code: 'PRIVILEGE_MISSING', subject: `privileges for ${feature}` });
@@ -342,13 +317,12 @@ test.each([
   ['lab', denied('replication'), 'PRIVILEGE_MISSING', 'The account of cluster edge needs VM.Allocate', false],
 ] as const)('in %s, %j and a transfer with %s (%s) are one problem: %s', async (...row) => {
   const [id, details, code, message, isMerged] = row;
-  await store.prisma.cluster.create({ data: { id: 'edge', name: 'edge', host: 'edge1', status: 'ONLINE' } });
+  await addLink();
   const cause = { kind: 'BLOCKED', message: 'Needs VM.Allocate', ...details } as const;
   const scanned = [{ ...cause, commands: ['fix'], nodes: 'nodes' in cause ? [...cause.nodes] : [] }];
-  await savePlanFindings(store.prisma, id, { findings: scanned, isScan: true });
+  await store.prisma.cluster.update({ where: { id }, data: { scanFindings: JSON.stringify(scanned) } });
   const alone = await listProblems(store, clock);
-  const transfer = { kind: 'BLOCKED', code, message, vmid: 9000, linkTo: 'edge' } as const;
-  await savePlanFindings(store.prisma, clusterId, { findings: [transfer], isComplete: true });
+  await saveBlockers([{ ...blocked, code, message, vmid: 9000 }]);
   const problems = await listProblems(store, clock);
   expect(problems.filter(({ subject }) => subject !== 'link')).toEqual(alone);
   expect(problems).toHaveLength(isMerged ? 1 : 2);
@@ -358,8 +332,9 @@ test.each([
 });
 
 test('a run that covers only part of a cluster does not clear previously reported problems', async () => {
-  await savePlanFindings(store.prisma, clusterId, { findings, isComplete: true });
-  await savePlanFindings(store.prisma, clusterId, { findings: [], isComplete: false });
+  await addLink();
+  await saveBlockers([blocked]);
+  await saveBlockers([], false);
   expect(await listProblems(store, clock)).toMatchObject([{ code: 'NO_SPACE' }]);
 });
 
@@ -370,8 +345,8 @@ test('a scan deletes the database record of a node that has left the cluster', a
 });
 
 test('a scan that finds a template gone ends the findings about it', async () => {
-  const reported = findings.map((finding) => ({ ...finding, vmid: 9000 }));
-  await savePlanFindings(store.prisma, clusterId, { findings: reported, isComplete: true });
+  await addLink();
+  await saveBlockers([{ ...blocked, vmid: 9000 }]);
   const listCodes = async () => (await listProblems(store, clock)).map(({ code }) => code);
   expect(await listCodes()).toContain('NO_SPACE');
   await store.prisma.template.updateMany({ where: { vmid: 9000 }, data: { state: 'MISSING' } });
@@ -388,10 +363,8 @@ test('the remedy of a damaged link copy does not name a source cluster outside t
 });
 
 test('a copy is no longer blocked by an edited replica that was deleted', async () => {
+  await store.prisma.template.updateMany({ where: { vmid: 100 }, data: { integrity: 'MODIFIED' } });
+  expect(await listProblems(store, clock)).toMatchObject([{ kind: 'MODIFIED', nodes: ['pve2'] }]);
   await store.prisma.template.deleteMany({ where: { vmid: 100 } });
-  const reason = { status: 'BLOCKED', reasonCode: 'COPY_MODIFIED', reason: 'Edited' } as const;
-  await store.prisma.placementDecision.create({
-    data: { clusterId, sourceVmid: 9000, node: 'pve2', ...reason },
-  });
   expect(await listProblems(store, clock)).toMatchObject([{ kind: 'PENDING', nodes: ['pve2'] }]);
 });

@@ -30,7 +30,6 @@ export async function addAccessFixtures(store: Store, clusterId: string): Promis
   await prisma.node.create({ data: { clusterId, name: node, state: 'ONLINE' } });
   const storage = { clusterId, node, name: `storage-of-${clusterId}`, type: 'dir', content: 'images' };
   await prisma.storage.create({ data: { ...storage, shared: false, active: true, enabled: true } });
-  const decision = { clusterId, sourceVmid: 4711, node: `${node}-3`, status: 'EXCLUDED' } as const;
   await prisma.pendingRemoval.create({
     data: {
       clusterId,
@@ -42,9 +41,6 @@ export async function addAccessFixtures(store: Store, clusterId: string): Promis
       passedGate: false,
       needsApproval: true,
     },
-  });
-  await prisma.placementDecision.create({
-    data: { ...decision, reasonCode: 'EXCLUDED_NODE', reason: clusterId },
   });
   const created = await prisma.class.create({
     data: { name: `class of ${clusterId}`, clusterId, sourceVmid: 4711, vmidFirst: 10_000, vmidLast: 10_099 },
@@ -80,6 +76,14 @@ export async function addAccessFixtures(store: Store, clusterId: string): Promis
       sourceNode: node,
     },
   });
+  const blocker = {
+    clusterId,
+    templateId: template.id,
+    node: `${node}-3`,
+    code: 'NO_SPACE',
+    message: clusterId,
+  };
+  await prisma.planBlocker.create({ data: { ...blocker, subject: 'replicas', kind: 'BLOCKED' } });
   const run = await prisma.replicationRun.create({
     data: {
       clusterId,

@@ -7,13 +7,13 @@ import {
 /** Plans and finishes BUILD runs. A run checks one family's source, and has a step only if a build is needed. */
 import { toRegularName } from '../../../inventory/lineage/incomplete-name.ts';
 import {
-  createToken,
   recount,
   type PlanFailure,
   type RunContext,
   type RunHandler,
   type RunRow,
 } from '../../../jobs/index.ts';
+import { createToken } from '../../../lib/token.ts';
 import { isFileStorage } from '../../../proxmox/storage-types.ts';
 import type { Database } from '../../../store/database.ts';
 import { readFamilies, type ImageSource } from '../../families/index.ts';

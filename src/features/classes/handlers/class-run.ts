@@ -6,8 +6,9 @@ import {
   recordRemovalBlockers,
   type RemoveStepSpec,
 } from '../../../guests/index.ts';
-import { createToken, type RunRow, type StepRow } from '../../../jobs/index.ts';
+import type { RunRow, StepRow } from '../../../jobs/index.ts';
 import type { Reason } from '../../../lib/reason.ts';
+import { createToken } from '../../../lib/token.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Database } from '../../../store/database.ts';
 import type { PlannerContext } from '../../replication/index.ts';

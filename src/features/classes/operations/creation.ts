@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import { readDefaultRange } from '../../../guests/index.ts';
-import { createToken } from '../../../jobs/index.ts';
 import { didYouMean } from '../../../lib/suggestions.ts';
+import { createToken } from '../../../lib/token.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
 import { readTrustRule } from '../../../store/clusters.ts';
 import type { Database } from '../../../store/database.ts';

@@ -1,6 +1,6 @@
 import { inspectVmid } from '../../../guests/index.ts';
 import { formatPublishedGeneration, parsePublishedRevision } from '../../../inventory/lineage/publication.ts';
-import { createToken } from '../../../jobs/index.ts';
+import { createToken } from '../../../lib/token.ts';
 import { getGuestStatus } from '../../../proxmox/endpoints/guests.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import {

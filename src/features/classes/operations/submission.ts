@@ -1,5 +1,6 @@
 import { findConfirmationError, recordRemovalBlockers } from '../../../guests/index.ts';
-import { createToken, JobError, type RunKind, type RunRow, type RunTrigger } from '../../../jobs/index.ts';
+import { JobError, type RunKind, type RunRow, type RunTrigger } from '../../../jobs/index.ts';
+import { createToken } from '../../../lib/token.ts';
 import type { Database } from '../../../store/database.ts';
 import { findClass, findLiveClass, type ClassContext } from '../context.ts';
 import { ClassError } from '../errors.ts';

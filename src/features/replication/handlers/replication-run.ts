@@ -9,7 +9,6 @@ import {
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { signProvenMarkers } from '../../../inventory/proof/verification.ts';
 import {
-  createToken,
   guardClient,
   guardStore,
   recount,
@@ -18,6 +17,7 @@ import {
   type RunRow,
   type StepData,
 } from '../../../jobs/index.ts';
+import { createToken } from '../../../lib/token.ts';
 import { chunk } from '../../../store/chunk.ts';
 import {
   createAliasAvoider,

@@ -159,18 +159,16 @@ it('`template-hub db copy` copies tables that are larger than one batch', async 
     await prisma.template.createMany({ data: numbers.map((vmid) => ({ name: `t${vmid}`, vmid })) });
     const clusters = ['a', 'b'].map((id) => ({ id, name: id, host: id, port: 8006 }));
     await prisma.cluster.createMany({ data: clusters });
-    const decision = { status: 'EXCLUDED', reasonCode: 'x', reason: '' } as const;
     const keys = numbers.map((index) => ({
       clusterId: index % 2 === 0 ? 'a' : 'b',
-      sourceVmid: index % 7,
-      node: `pve${index}`,
+      vmid: Math.floor(index / 2),
     }));
-    await prisma.placementDecision.createMany({ data: keys.map((key) => ({ ...decision, ...key })) });
+    await prisma.appliedTags.createMany({ data: keys.map((key) => ({ ...key, generation: '' })) });
   });
   const destination = await postgres.createDatabase('large');
   expect(await copy(large, destination)).toMatchObject({ code: 0, stderr: '' });
   const counts = await withStore(destination, ({ prisma }) =>
-    Promise.all([prisma.template.count(), prisma.placementDecision.count()]),
+    Promise.all([prisma.template.count(), prisma.appliedTags.count()]),
   );
   expect(counts).toEqual([numbers.length, numbers.length]);
 });

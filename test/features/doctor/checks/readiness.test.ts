@@ -4,7 +4,7 @@ import {
   findMissingFeaturePrivileges,
 } from '../../../../src/features/doctor/checks/readiness.ts';
 import { replicationPolicySchema } from '../../../../src/features/placements/index.ts';
-import type { PlanFinding } from '../../../../src/features/replication/index.ts';
+import type { ScanFinding } from '../../../../src/features/status/index.ts';
 import type { ObservedStorage } from '../../../../src/inventory/observation.ts';
 import { roles } from '../../../../src/proxmox/privileges.ts';
 
@@ -17,7 +17,7 @@ describe('findLowStorages', () => {
     content: ['images'],
     active: true,
   };
-  const find = (storages: Partial<ObservedStorage>[], policy: object = {}, earlier: PlanFinding[] = []) =>
+  const find = (storages: Partial<ObservedStorage>[], policy: object = {}, earlier: ScanFinding[] = []) =>
     findLowStorages(
       { storages: storages.map((storage) => ({ ...base, total: 100, ...storage })), templates: [] },
       replicationPolicySchema.parse({ storage: { '*': 'fast' }, ...policy }),
@@ -48,7 +48,7 @@ describe('findLowStorages', () => {
   });
 
   it('leaves a level only after more space is free than on entering it', () => {
-    let findings: PlanFinding[] = [];
+    let findings: ScanFinding[] = [];
     const levels = [16, 15, 17, 11, 10, 12, 13, 17, 18, 16].map((available) => {
       findings = find([{ available }], {}, findings);
       return findings[0]?.severity?.[0] ?? '-';

@@ -8,7 +8,7 @@ const nodes = list(matrix.nodes).map((number) => `node${String(number).padStart(
 
 /**
  * Seeds an empty database with the matrix. Originals are assigned to nodes round-robin. The other nodes of
- * each original cycle through four placements: synced, excluded, copying and no replica.
+ * each original cycle through four placements: synced, blocked, copying and no replica.
  */
 export async function seedMatrix({ prisma }: Store): Promise<void> {
   for (const number of list(matrix.clusters)) {
@@ -27,7 +27,7 @@ export async function seedMatrix({ prisma }: Store): Promise<void> {
         return {
           original,
           node,
-          kind: offset === 0 ? 'home' : ['none', 'replica', 'unwanted', 'step'][offset % 4],
+          kind: offset === 0 ? 'home' : ['none', 'replica', 'blocked', 'step'][offset % 4],
         };
       }),
     );
@@ -40,15 +40,17 @@ export async function seedMatrix({ prisma }: Store): Promise<void> {
       return { ...template, vmid: 20_000 + index, name, node, isReplica: true, sourceVmid };
     });
     await prisma.template.createMany({ data: rows.filter((row) => row !== undefined) });
-    const at = placements.filter(({ kind }) => kind === 'unwanted');
-    await prisma.placementDecision.createMany({
+    const at = placements.filter(({ kind }) => kind === 'blocked');
+    const stored = await prisma.template.findMany({ where: { clusterId, isReplica: false } });
+    await prisma.planBlocker.createMany({
       data: at.map(({ original, node }) => ({
         clusterId,
-        sourceVmid: 9000 + original,
+        templateId: stored.find(({ vmid }) => vmid === 9000 + original)?.id,
         node,
-        status: 'EXCLUDED' as const,
-        reasonCode: 'EXCLUDED_NODE',
-        reason: `The policy excludes ${node}`,
+        subject: 'replicas' as const,
+        kind: 'BLOCKED' as const,
+        code: 'NO_SPACE',
+        message: `The storage on ${node} is full`,
       })),
     });
     const copies = placements.filter(({ kind }) => kind === 'step');

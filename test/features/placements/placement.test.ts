@@ -1,15 +1,12 @@
 import { expect, test } from 'vitest';
-import {
-  computePlacement,
-  type PlacementRecords,
-  type PlacementNode,
-} from '../../../src/features/replication/placement-status.ts';
+import { computePlacement, type PlacementFacts } from '../../../src/features/placements/placement.ts';
+import type { SnapshotNode } from '../../../src/features/placements/snapshot.ts';
 
-const online: PlacementNode = { name: 'b', state: 'ONLINE', lastErrorCode: null, lastErrorMessage: null };
-const offline: PlacementNode = { ...online, state: 'OFFLINE' };
-const unknown: PlacementNode = { ...online, state: 'UNKNOWN' };
-const lost: PlacementNode = { ...unknown, lastErrorCode: 'NODE_OFFLINE', lastErrorMessage: 'off' };
-const blind: PlacementNode = {
+const online: SnapshotNode = { name: 'b', state: 'ONLINE', lastErrorCode: null, lastErrorMessage: null };
+const offline: SnapshotNode = { ...online, state: 'OFFLINE' };
+const unknown: SnapshotNode = { ...online, state: 'UNKNOWN' };
+const lost: SnapshotNode = { ...unknown, lastErrorCode: 'NODE_OFFLINE', lastErrorMessage: 'off' };
+const blind: SnapshotNode = {
   ...online,
   lastErrorCode: 'NO_GUESTS_VISIBLE',
   lastErrorMessage: 'no privileges',
@@ -19,23 +16,33 @@ const original = { id: 1, vmid: 111, state: 'PRESENT', integrity: 'VERIFIED', is
 const replica = { id: 2, vmid: 201, state: 'PRESENT', integrity: 'VERIFIED', isReplica: true } as const;
 const outdated = { ...replica, state: 'OUTDATED' } as const;
 
-const cloning = { id: 7, phase: 'CLONING', vmid: 300, errorCode: null, errorMessage: null } as const;
+const cloning = {
+  id: 7,
+  phase: 'CLONING',
+  vmid: 300,
+  errorCode: null,
+  errorMessage: null,
+  errorCause: null,
+} as const;
 const planned = { ...cloning, phase: 'PLANNED', vmid: null } as const;
 const again = { ...planned, errorCode: 'STORAGE_LOCK_TIMEOUT', errorMessage: 'locked' } as const;
 const failed = { ...planned, phase: 'FAILED', errorCode: 'STORAGE_FULL', errorMessage: 'full' } as const;
-const cancelled = { ...planned, phase: 'CANCELLED' } as const;
 
-const excluded = { status: 'EXCLUDED', reasonCode: 'EXCLUDED_NODE', reason: 'excluded' } as const;
-const onDemand = { status: 'EXCLUDED', reasonCode: 'ON_DEMAND', reason: 'on demand' } as const;
-const shared = { status: 'SHARED', reasonCode: 'SHARED_STORAGE', reason: 'shared' } as const;
-const noSpace = { status: 'BLOCKED', reasonCode: 'NO_SPACE', reason: 'no space' } as const;
-const rejected = { status: 'FAILED', reasonCode: 'PREVIOUSLY_REJECTED', reason: 'refused' } as const;
-const retained = { status: 'OUTDATED', reasonCode: 'OUTDATED_KEPT', reason: 'kept' } as const;
+const excluded = { code: 'EXCLUDED_NODE', message: 'excluded' } as const;
+const onDemand = { code: 'ON_DEMAND', message: 'on demand' } as const;
+const shared = { code: 'SHARED_STORAGE', message: 'shared' } as const;
+const noSpace = { kind: 'BLOCKED', code: 'NO_SPACE', message: 'no space' } as const;
+const rejected = { kind: 'FAILED', code: 'PREVIOUSLY_REJECTED', message: 'refused' } as const;
+
+interface Records extends Partial<Pick<PlacementFacts, 'step' | 'blocker' | 'outdated'>> {
+  readonly guest?: PlacementFacts['replicas'][number];
+  readonly exclusion?: PlacementFacts['requirement']['exclusion'];
+}
 
 /** Status, VMID, step ID and reason code. */
 type Expected = [string, number | null, number | null, string | null];
 
-test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
+test.each<[string, SnapshotNode, Records, Expected]>([
   ['the original', online, { guest: original }, ['PRESENT', 111, null, null]],
   ['the original on an offline node', offline, { guest: original }, ['PRESENT', 111, null, null]],
   ['a replica', online, { guest: replica }, ['PRESENT', 201, null, null]],
@@ -48,7 +55,7 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
   [
     'a replica that an earlier plan blocked',
     online,
-    { guest: replica, decision: noSpace },
+    { guest: replica, blocker: noSpace },
     ['PRESENT', 201, null, null],
   ],
   [
@@ -74,7 +81,7 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
   [
     'an outdated replica that the policy retains',
     online,
-    { guest: outdated, decision: retained },
+    { guest: outdated, outdated: 'keep' },
     ['OUTDATED', 201, null, 'OUTDATED_KEPT'],
   ],
   [
@@ -110,9 +117,9 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
     ['IN_PROGRESS', 300, 7, null],
   ],
   [
-    'a running step on a node that an earlier plan excluded',
+    'a running step on an excluded node',
     online,
-    { step: cloning, decision: excluded },
+    { step: cloning, exclusion: excluded },
     ['IN_PROGRESS', 300, 7, null],
   ],
   ['a queued step', online, { step: planned }, ['WAITING', null, 7, null]],
@@ -123,42 +130,42 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
     ['WAITING', null, 7, 'STORAGE_LOCK_TIMEOUT'],
   ],
 
-  ['an excluded node', online, { decision: excluded }, ['EXCLUDED', null, null, 'EXCLUDED_NODE']],
+  ['an excluded node', online, { exclusion: excluded }, ['EXCLUDED', null, null, 'EXCLUDED_NODE']],
   [
     'an excluded node with a failed step',
     online,
-    { decision: excluded, step: failed },
+    { exclusion: excluded, step: failed },
     ['EXCLUDED', null, null, 'EXCLUDED_NODE'],
   ],
   [
     'an excluded node that is offline',
     offline,
-    { decision: excluded },
+    { exclusion: excluded },
     ['EXCLUDED', null, null, 'EXCLUDED_NODE'],
   ],
   [
     'an on-demand replica that was not requested',
     online,
-    { decision: onDemand },
+    { exclusion: onDemand },
     ['EXCLUDED', null, null, 'ON_DEMAND'],
   ],
   [
     'an on-demand replica whose copy failed',
     online,
-    { decision: onDemand, step: failed },
+    { exclusion: onDemand, step: failed },
     ['FAILED', null, 7, 'STORAGE_FULL'],
   ],
-  ['a template on shared storage', online, { decision: shared }, ['SHARED', null, null, 'SHARED_STORAGE']],
+  ['a template on shared storage', online, { exclusion: shared }, ['SHARED', null, null, 'SHARED_STORAGE']],
 
   ['an offline node', offline, {}, ['BLOCKED', null, null, 'NODE_OFFLINE']],
   [
     'an offline node without free space',
     offline,
-    { decision: noSpace },
+    { blocker: noSpace },
     ['BLOCKED', null, null, 'NODE_OFFLINE'],
   ],
   ['an offline node with a failed step', offline, { step: failed }, ['BLOCKED', null, 7, 'NODE_OFFLINE']],
-  ['a node without free space', online, { decision: noSpace }, ['BLOCKED', null, null, 'NO_SPACE']],
+  ['a node without free space', online, { blocker: noSpace }, ['BLOCKED', null, null, 'NO_SPACE']],
 
   ['a failed step', online, { step: failed }, ['FAILED', null, 7, 'STORAGE_FULL']],
   [
@@ -170,13 +177,7 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
   [
     'a previously rejected copy',
     online,
-    { decision: rejected },
-    ['FAILED', null, null, 'PREVIOUSLY_REJECTED'],
-  ],
-  [
-    'a previously rejected copy with a cancelled step',
-    online,
-    { decision: rejected, step: cancelled },
+    { blocker: rejected },
     ['FAILED', null, null, 'PREVIOUSLY_REJECTED'],
   ],
 
@@ -184,7 +185,7 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
   [
     'an excluded node in an unknown state',
     unknown,
-    { decision: excluded },
+    { exclusion: excluded },
     ['UNKNOWN', null, null, 'NODE_UNKNOWN'],
   ],
   [
@@ -196,17 +197,25 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
   ['a node with no visible guests', blind, {}, ['UNKNOWN', null, null, 'NO_GUESTS_VISIBLE']],
 
   ['an empty node', online, {}, ['MISSING', null, null, null]],
-  ['a cancelled step', online, { step: cancelled }, ['MISSING', null, null, null]],
   [
     'a retained outdated replica that was since deleted',
     online,
-    { decision: retained },
+    { outdated: 'keep' },
     ['MISSING', null, null, null],
   ],
 ])('the placement status and reason code are correct for %s', (_name, node, records, expected) => {
-  const source = { isRevoked: false, isOffered: true, isShared: false };
-  const placed = computePlacement(node, { source, guest: null, step: null, decision: null, ...records });
+  const { guest, exclusion, ...others } = records;
+  const isOwn = guest === original;
+  const placed = computePlacement({
+    node,
+    original: { ...original, node: isOwn ? node.name : 'a', isRevoked: false },
+    isShared: false,
+    requirement: { replicas: isOwn ? 0 : 1, exclusion },
+    outdated: 'replace',
+    replicas: guest && !isOwn ? [guest] : [],
+    ...others,
+  });
   expect([placed.status, placed.vmid, placed.stepId, placed.reasonCode]).toEqual(expected);
-  expect(placed.original).toBe(records.guest === original);
-  expect(placed.templateId).toBe(records.guest?.id ?? null);
+  expect(placed.original).toBe(isOwn);
+  expect(placed.templateId).toBe(guest?.id ?? null);
 });

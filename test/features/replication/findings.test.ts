@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { listPlanBlockers } from '../../../src/features/replication/findings.ts';
+import { planReplication } from '../../../src/features/replication/plan/planner.ts';
+import type { PlannedPlacement } from '../../../src/features/replication/plan/types.ts';
+import type { ReasonCode } from '../../../src/guests/index.ts';
+import { cluster, input, template } from './plan/support/observed.ts';
+
+const plan = planReplication(input(cluster(template({ vmid: 100, node: 'pve1' }))));
+
+test.each<[PlannedPlacement['status'], ReasonCode | undefined, string | undefined]>([
+  ['BLOCKED', 'NO_SPACE', 'BLOCKED'],
+  ['OUTDATED', 'NO_SPACE', 'BLOCKED'],
+  ['FAILED', 'PREVIOUSLY_REJECTED', 'FAILED'],
+  ['EXCLUDED', 'EXCLUDED_NODE', undefined],
+  ['EXCLUDED', 'SHARED_STORAGE', undefined],
+  ['OUTDATED', 'OUTDATED_KEPT', undefined],
+  ['BLOCKED', 'COPY_MODIFIED', undefined],
+  ['BLOCKED', 'NODE_OFFLINE', undefined],
+  ['PLANNED', 'NOT_REQUESTED', undefined],
+  ['PLANNED', undefined, undefined],
+  ['IN_PROGRESS', undefined, undefined],
+  ['PRESENT', undefined, undefined],
+])('a placement that is %s because of %s is stored as %s', (status, code, kind) => {
+  const reason = code && { code, message: code };
+  const placements = [{ sourceVmid: 100, sourceName: 'a', node: 'pve2', status, reason }];
+  const expected = kind ? [{ ...reason, subject: 'replicas', kind, vmid: 100, node: 'pve2' }] : [];
+  expect(listPlanBlockers({ ...plan, placements })).toEqual(expected);
+});
