@@ -78,7 +78,7 @@ test.each<[string, Partial<NamedGuest>[], string[], boolean?]>([
   ['without an alias, it keeps its name', [carrier], ['v1']],
   ['it leaves that name to a replacement', [carrier, {}], ['v1-outdated-100', 'v1']],
   ['a removed alias is withdrawn', [holder], ['v1']],
-  ['one holder remains after a lost database', [unrecorded, unrecorded], ['v1', 'os']],
+  ['every holder remains after a lost database', [unrecorded, unrecorded], ['os', 'os']],
   [
     'it stays while a restored channel has no replica',
     [unrecorded, { ...next, creator: 'other' }],

@@ -6,6 +6,7 @@ import { savePlanBlockers, type FoundBlocker } from '../../../src/features/place
 import { listProblems } from '../../../src/features/status/index.ts';
 import type { LeftoverGuestRow } from '../../../src/guests/index.ts';
 import { createTemplateCache } from '../../../src/inventory/scan/cache.ts';
+import type { Cause } from '../../../src/lib/reason.ts';
 import { createScopedStore } from '../../../src/store/scoped-store.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { FakeCluster, fakeTemplate } from '../../inventory/support/fake-cluster.ts';
@@ -295,34 +296,49 @@ test('only callers with access to both clusters see the problems of a link', asy
   expect(await listFor('lab', 'edge')).toMatchObject([{ code: 'NO_SPACE' }]);
 });
 
-const full = { code: 'STORAGE_LOW', subject: 'storage lvm', severity: 'ERROR', nodes: ['pve1'] } as const;
-const denied = (feature: string) => ({ code: 'PRIVILEGE_MISSING', subject: `privileges for ${feature}` });
+const storage = (name: string, node?: string): Cause => ({ type: 'storage', storage: name, node });
+const lacks = (privilege: string): Cause => ({ type: 'privileges', missing: [{ privilege, path: '/vms' }] });
+const inTarget = (cause: Cause): Cause => ({ ...cause, clusterId: 'edge' });
+const full = {
+  code: 'STORAGE_LOW',
+  subject: 'storage lvm',
+  severity: 'ERROR',
+  nodes: ['pve1'],
+  cause: storage('lvm'),
+};
+const denied = (feature: string) => ({
+  code: 'PRIVILEGE_MISSING',
+  subject: `privileges for ${feature}`,
+  cause: lacks('VM.Allocate'),
+});
 
-test.each([
-  ['edge', full, 'NO_SPACE', 'edge: The copies planned for storage pve1/lvm need 8 GiB', true],
-  ['edge', full, 'NO_SPACE', 'edge: The copies planned for storage lvm need 8 GiB', true],
-  ['edge', full, 'NO_SPACE', 'edge: The copies planned for storage pve2/lvm need 8 GiB', false],
-  ['edge', full, 'NO_SPACE', 'edge: The copies planned for storage pve1/lvm-2 need 8 GiB', false],
-  ['edge', { ...full, severity: 'WARNING' }, 'NO_SPACE', 'The copies planned for storage lvm need', false],
-  ['lab', full, 'NO_SPACE', 'edge: The copies planned for storage pve1/lvm need 8 GiB', false],
-  ['lab', full, 'NO_SPACE_ON_SOURCE', 'The copies planned for storage pve1/lvm need 8 GiB', true],
-  ['edge', full, 'NO_SPACE_ON_SOURCE', 'The copies planned for storage pve1/lvm need 8 GiB', false],
-  ['lab', denied('links'), 'PRIVILEGE_MISSING', 'VM.Allocate is missing on /vms', true],
-  ['lab', denied('replication'), 'PREVIOUSLY_REJECTED', 'Check failed (/vms/1, VM.Allocate)', true],
-  ['lab', denied('classes'), 'PRIVILEGE_MISSING', 'VM.Allocate is missing on /vms', false],
-  ['lab', denied('links'), 'PRIVILEGE_MISSING', 'The account does not have SDN.Use', false],
-  ['lab', denied('links'), 'PRIVILEGE_MISSING', "The link's token needs VM.Allocate", false],
-  ['edge', denied('links'), 'PRIVILEGE_MISSING', 'VM.Allocate is missing on /vms', false],
-  ['edge', denied('replication'), 'PRIVILEGE_MISSING', 'The account of cluster edge needs VM.Allocate', true],
-  ['lab', denied('replication'), 'PRIVILEGE_MISSING', 'The account of cluster edge needs VM.Allocate', false],
-] as const)('in %s, %j and a transfer with %s (%s) are one problem: %s', async (...row) => {
-  const [id, details, code, message, isMerged] = row;
+test.each<[string, object, string, Cause | undefined, boolean]>([
+  ['edge', full, 'NO_SPACE', inTarget(storage('lvm', 'pve1')), true],
+  ['edge', full, 'NO_SPACE', inTarget(storage('lvm')), true],
+  ['edge', full, 'NO_SPACE', inTarget(storage('lvm', 'pve2')), false],
+  ['edge', full, 'NO_SPACE', inTarget(storage('lvm-2', 'pve1')), false],
+  ['edge', { ...full, severity: 'WARNING' }, 'NO_SPACE', inTarget(storage('lvm')), false],
+  ['lab', full, 'NO_SPACE', inTarget(storage('lvm', 'pve1')), false],
+  ['lab', full, 'NO_SPACE_ON_SOURCE', storage('lvm', 'pve1'), true],
+  ['edge', full, 'NO_SPACE_ON_SOURCE', storage('lvm', 'pve1'), false],
+  ['lab', denied('links'), 'PRIVILEGE_MISSING', lacks('VM.Allocate'), true],
+  ['lab', denied('replication'), 'PREVIOUSLY_REJECTED', lacks('VM.Allocate'), true],
+  ['lab', denied('classes'), 'PRIVILEGE_MISSING', lacks('VM.Allocate'), false],
+  ['lab', denied('links'), 'PRIVILEGE_MISSING', lacks('SDN.Use'), false],
+  // What the link's token lacks has no cause, because scans do not check that token.
+  ['lab', denied('links'), 'PRIVILEGE_MISSING', undefined, false],
+  ['edge', denied('links'), 'PRIVILEGE_MISSING', lacks('VM.Allocate'), false],
+  ['edge', denied('replication'), 'PRIVILEGE_MISSING', inTarget(lacks('VM.Allocate')), true],
+  ['lab', denied('replication'), 'PRIVILEGE_MISSING', inTarget(lacks('VM.Allocate')), false],
+])('in %s, %j and a transfer with %s (%j) are one problem: %s', async (...row) => {
+  const [id, details, code, cause, isMerged] = row;
   await addLink();
-  const cause = { kind: 'BLOCKED', message: 'Needs VM.Allocate', ...details } as const;
-  const scanned = [{ ...cause, commands: ['fix'], nodes: 'nodes' in cause ? [...cause.nodes] : [] }];
-  await store.prisma.cluster.update({ where: { id }, data: { scanFindings: JSON.stringify(scanned) } });
+  const scanFindings = JSON.stringify([
+    { kind: 'BLOCKED', message: 'A finding', commands: ['fix'], ...details },
+  ]);
+  await store.prisma.cluster.update({ where: { id }, data: { scanFindings } });
   const alone = await listProblems(store, clock);
-  await saveBlockers([{ ...blocked, code, message, vmid: 9000 }]);
+  await saveBlockers([{ ...blocked, code, cause, vmid: 9000 }]);
   const problems = await listProblems(store, clock);
   expect(problems.filter(({ subject }) => subject !== 'link')).toEqual(alone);
   expect(problems).toHaveLength(isMerged ? 1 : 2);
