@@ -27,9 +27,14 @@ export function listNamesakeProblems({ id: clusterId, aliases }: ClusterEvaluati
 
 const offline = { code: 'NODE_OFFLINE', message: 'The node is offline' };
 
+function isStuck({ obstacle }: AliasPlacement): boolean {
+  return obstacle !== undefined && obstacle.code !== offline.code && obstacle.code !== 'NODE_IN_MAINTENANCE';
+}
+
 /**
  * Reports, once for each channel, the nodes on which its alias serves another version, and those on which it is missing.
- * This is only information while the nodes are about to catch up or are offline, which is a problem of its own.
+ * This is only information while the nodes are about to catch up, are offline or are in maintenance. Otherwise, another
+ * version is a warning, and a missing name is an error because tools fail.
  */
 export function listAliasProblems({ id: clusterId, nodes, aliasPlacements }: ClusterEvaluation): Problem[] {
   const states = new Map(nodes.map(({ name, state }) => [name, state]));
@@ -48,10 +53,12 @@ export function listAliasProblems({ id: clusterId, nodes, aliasPlacements }: Clu
     const [first] = group;
     if (!first) return [];
     const { family, channel, wanted, holder } = first;
+    const isBlocked = group.some(isStuck);
     return createProblem(
       { clusterId, nodes: group.map(({ node }) => node) },
       {
-        kind: group.some(({ obstacle }) => obstacle && obstacle !== offline) ? 'BLOCKED' : 'PENDING',
+        kind: isBlocked ? 'BLOCKED' : 'PENDING',
+        ...(isBlocked && !holder && { severity: 'ERROR' }),
         code: holder ? 'ALIAS_BEHIND' : 'ALIAS_MISSING',
         subject: `family ${family}`,
         discriminator: channel,

@@ -12,8 +12,22 @@ const blind: SnapshotNode = {
   lastErrorMessage: 'no privileges',
 };
 
-const original = { id: 1, vmid: 111, state: 'PRESENT', integrity: 'VERIFIED', isReplica: false } as const;
-const replica = { id: 2, vmid: 201, state: 'PRESENT', integrity: 'VERIFIED', isReplica: true } as const;
+const original = {
+  id: 1,
+  vmid: 111,
+  state: 'PRESENT',
+  integrity: 'VERIFIED',
+  integrityDetail: null,
+  isReplica: false,
+} as const;
+const replica = {
+  id: 2,
+  vmid: 201,
+  state: 'PRESENT',
+  integrity: 'VERIFIED',
+  integrityDetail: null,
+  isReplica: true,
+} as const;
 const outdated = { ...replica, state: 'OUTDATED' } as const;
 
 const cloning = {

@@ -14,6 +14,7 @@ import { ManualClock } from '../../support/manual-clock.ts';
 const clusterId = 'lab';
 const clock = new ManualClock(Date.parse('2026-01-01T00:00:00Z'));
 const stable = { family: 'deb', channel: 'stable', actor: 'anna' };
+const replica = { isReplica: true, generation: 'first', sourceGeneration: 'first' };
 let store: Store;
 let service: FamilyService;
 let remove: () => Promise<void>;
@@ -27,10 +28,10 @@ beforeEach(async () => {
   });
   await store.prisma.template.createMany({
     data: [100, 200].flatMap((vmid) => {
-      const build = { clusterId, clusterIp: 'lab', buildId: `build-${vmid}` };
+      const build = { clusterId, clusterIp: 'lab', buildId: `build-${vmid}`, generation: 'first' };
       return [
         { ...build, vmid, name: `deb-${vmid}`, node: 'pve1' },
-        { ...build, vmid: vmid + 1, name: 'copy', node: 'pve2', isReplica: true, sourceVmid: vmid },
+        { ...build, vmid: vmid + 1, name: 'copy', node: 'pve2', sourceVmid: vmid, ...replica },
       ];
     }),
   });
@@ -216,42 +217,43 @@ test('a template on the shared storage of an offline node is an error on the oth
   expect(await listErrors()).toMatchObject([error, error]);
 });
 
-const saveAliases = (aliases: Record<string, string>) =>
-  service.save({
-    family: {
-      name: 'deb',
-      originals: { names: ['deb-*'] },
-      version: { pattern: 'deb-(?<version>.+)' },
-      aliases,
-    },
-  });
+/** Saves the aliases, and gives the templates the names that the name reconciler would set. */
+async function saveAliases(aliases: Record<string, string>) {
+  const version = { pattern: 'deb-(?<version>.+)' };
+  await service.save({ family: { name: 'deb', originals: { names: ['deb-*'] }, version, aliases } });
+  for (const [id, { assigned }] of (await readClusters()).flatMap(({ names }) => [...names]))
+    await store.prisma.template.update({ where: { id }, data: { assignedName: assigned } });
+}
 const addReplica = (
   vmid: number,
   node: string,
   facts: { state?: TemplateState; integrity?: Integrity } = {},
 ) =>
   store.prisma.template.create({
-    data: { clusterId, sourceVmid: 200, name: 'copy', isReplica: true, vmid, node, ...facts },
+    data: { clusterId, sourceVmid: 200, name: 'copy', vmid, node, ...replica, ...facts },
   });
 const summarizeProblems = async () =>
   (await listProblems(store, clock)).map(
     ({ severity, code, vmid, nodes }) => `${severity} ${code} ${vmid} ${nodes.join()}`,
   );
 
+const nameBlocked = 'ERROR ALIAS_MISSING null pve1';
+const namePending = 'INFO ALIAS_MISSING null pve1';
+
 test.each([
   [{}, 'NO_SPACE', []],
-  [{ state: 'MISSING' }, 'NO_SPACE', ['ERROR NO_SPACE 200 pve1']],
-  [{ state: 'MISSING' }, 'NODE_IN_MAINTENANCE', ['WARNING NODE_IN_MAINTENANCE 200 pve1']],
-  [{ state: 'OUTDATED' }, null, ['ERROR REPLICA_OUTDATED 200 pve1']],
-  [{ integrity: 'DRIFTED' }, null, ['ERROR DRIFTED 202 pve1']],
-  [{ integrity: 'MODIFIED' }, null, ['ERROR MODIFIED 202 pve1']],
-  [{ integrity: 'MODIFIED' }, 'COPY_MODIFIED', ['ERROR MODIFIED 202 pve1']],
-  [{ integrity: 'DISK_MISSING' }, 'NO_SPACE', ['ERROR NO_SPACE 200 pve1', 'ERROR DISK_MISSING 202 pve1']],
+  [{ state: 'MISSING' }, 'NO_SPACE', [nameBlocked, 'WARNING NO_SPACE 200 pve1']],
+  [{ state: 'MISSING' }, 'NODE_IN_MAINTENANCE', ['WARNING NODE_IN_MAINTENANCE 200 pve1', namePending]],
+  [{ state: 'OUTDATED' }, null, ['WARNING REPLICA_OUTDATED 200 pve1', namePending]],
+  [{ integrity: 'DRIFTED' }, null, ['WARNING DRIFTED 202 pve1', namePending]],
+  [{ integrity: 'MODIFIED' }, null, [nameBlocked, 'WARNING MODIFIED 202 pve1']],
+  [{ integrity: 'MODIFIED' }, 'COPY_MODIFIED', [nameBlocked, 'WARNING MODIFIED 202 pve1']],
+  [{ integrity: 'DISK_MISSING' }, 'NO_SPACE', [nameBlocked, 'ERROR DISK_MISSING 202 pve1']],
 ] as const)(
   'an alias holder %j next to its original, with a copy blocked by %s, is reported as %j',
   async (facts, code, expected) => {
-    await saveAliases({ stable: 'debian' });
     await addReplica(202, 'pve1', facts);
+    await saveAliases({ stable: 'debian' });
     const blocker = {
       subject: 'replicas',
       kind: 'BLOCKED',
@@ -271,7 +273,11 @@ test('an edited replica is only a warning while every alias has a holder on its 
   await saveAliases({ stable: 'debian' });
   expect(await summarizeProblems()).toEqual(['WARNING MODIFIED 202 pve1', 'WARNING MODIFIED 204 pve2']);
   await saveAliases({ stable: 'debian', latest: 'debian-next' });
-  expect(await summarizeProblems()).toEqual(['ERROR MODIFIED 202 pve1', 'ERROR MODIFIED 204 pve2']);
+  expect(await summarizeProblems()).toEqual([
+    'ERROR ALIAS_MISSING null pve1,pve2',
+    'WARNING MODIFIED 202 pve1',
+    'WARNING MODIFIED 204 pve2',
+  ]);
 });
 
 test('a link copy carries one alias itself, and needs a replica for the second', async () => {
@@ -281,13 +287,16 @@ test('a link copy carries one alias itself, and needs a replica for the second',
   await saveAliases({ stable: 'debian' });
   expect(await summarizeProblems()).toEqual(['WARNING MODIFIED 202 pve1']);
   await saveAliases({ stable: 'debian', latest: 'debian-next' });
-  expect(await summarizeProblems()).toEqual(['ERROR MODIFIED 202 pve1']);
+  expect(await summarizeProblems()).toEqual([
+    'ERROR ALIAS_MISSING null pve1,pve2',
+    'WARNING MODIFIED 202 pve1',
+  ]);
 });
 
 test('a replica is a duplicate only if no alias needs it', async () => {
   await addReplica(202, 'pve2');
   await saveAliases({ stable: 'debian' });
-  expect(await summarizeProblems()).toEqual(['WARNING DUPLICATE_REPLICA 202 pve2']);
+  expect(await summarizeProblems()).toEqual(['WARNING DUPLICATE_REPLICA 202 pve2', namePending]);
   await saveAliases({ stable: 'debian', latest: 'debian-next' });
-  expect(await summarizeProblems()).toEqual([]);
+  expect(await summarizeProblems()).toEqual([namePending, namePending]);
 });
