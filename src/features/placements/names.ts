@@ -139,8 +139,12 @@ function mustWait(
   return followed.has(current) || !guest.isRecorded;
 }
 
+/** Finds the template that is to get another one's name. A user's template of that name succeeds nothing. */
 function findSuccessor({ current }: NamePlan, onNode: readonly NamePlan[]): NamePlan | undefined {
-  return onNode.find(({ wanted }) => toShown(wanted) === current);
+  return onNode.find(
+    ({ guest, wanted }) =>
+      toShown(wanted) === current && (wanted.role === 'alias' || guest.creator === 'hub'),
+  );
 }
 
 /** Returns whether holders wait for each other's aliases, so that one of them has to go first. */

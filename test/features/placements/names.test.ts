@@ -40,6 +40,11 @@ test.each<[string, Partial<NamedGuest>[], string[], boolean?]>([
   ],
   ['the new holder comes first', [holder, next], ['os', 'os']],
   ['the old holder follows', [holder, { ...next, ...holder }], ['v1', 'os'], true],
+  [
+    "a user's template of that name is no successor",
+    [holder, { creator: 'other', name: 'os' }, { ...next, node: 'pve2' }],
+    ['os', 'os', 'os'],
+  ],
   ['a revoked holder does not wait', [{ ...holder, isRevoked: true }, next], ['v1-revoked-100', 'os'], true],
   ['a modified copy does not wait', [{ ...next, integrity: 'MODIFIED' }], ['v2-modified-100'], true],
   ['an outdated copy waits for the run', [outdated], ['v1'], true],

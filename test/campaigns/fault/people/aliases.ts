@@ -101,13 +101,18 @@ function hasVersion({ image = '' }: Guest, { served, images }: Lookup): boolean 
 }
 
 /** A channel that points to a revoked or lost version has a problem of its own, and no node could catch up with it. */
-function isReported(code: string, lookup: Lookup, { problems, isAfterRun }: HealthView): boolean {
+function isReported(
+  code: string,
+  lookup: Lookup,
+  { problems, isAfterRun, offlineNodes }: HealthView,
+): boolean {
   return problems.some((problem) =>
     isChannelProblem(problem)
       ? /REVOKED|GONE/.test(problem.code) && namesChannel(problem, lookup)
       : problem.code === code &&
         problem.nodes.includes(lookup.node) &&
-        !(isAfterRun && problem.severity === 'INFO'),
+        // An offline node has a warning of its own.
+        (problem.severity !== 'INFO' || !isAfterRun || offlineNodes.includes(lookup.node)),
   );
 }
 

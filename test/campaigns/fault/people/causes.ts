@@ -181,7 +181,18 @@ const removalCauses: GuestCauses = {
   IN_GRACE_PERIOD: (guest, view) =>
     readMarker(guest)?.kind !== 'replica' &&
     (hasNewerBuild(guest, view) || mayBeRevoked(view.model, findImage(guest, view.guests))),
-  HAS_REPLICAS: (guest, { guests }) => guests.some((other) => findSource(other, guests) === guest),
+  // After a rebuild, the copies of the former build count as outdated copies of the new one.
+  HAS_REPLICAS: (guest, { guests, model }) => {
+    const build = findBuild(model, guest.image);
+    const former = build ? listNamesakes(model, build).map(({ image }) => image) : [];
+    return guests.some(
+      (other) =>
+        findSource(other, guests) === guest ||
+        (other.clusterId === guest.clusterId &&
+          !isPeoples(model, other) &&
+          former.includes(other.image ?? '')),
+    );
+  },
   USED_BY_CLASS: (_guest, { guests }) => guests.some((other) => readMarker(other)?.classId !== undefined),
   UNVERIFIED: (guest, view) =>
     ['MODIFIED', 'DISK_MISSING', 'DRIFTED', 'UNVERIFIED'].some((key) => guestCauses[key]?.(guest, view)),
