@@ -126,7 +126,7 @@ function findApprovalReason(candidate: Candidate, isBulk: boolean): Reason<Defer
   if (version?.isRetired && !version.wasKeptByRules)
     return wait(
       'RULES_CHANGED',
-      `new or changed rules of family ${version.family} retired version ${version.name}`,
+      `new or changed rules of family ${version.family}, or a rename, retired version ${version.name}`,
     );
   if (version?.isRetired && version.isRetiredByOperator && version.revokedBy === undefined)
     return wait(

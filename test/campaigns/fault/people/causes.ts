@@ -211,8 +211,10 @@ const removalCauses: GuestCauses = {
     ),
   DATABASE_RECOVERED: (_guest, { model }) => model.events.has('database replaced'),
   // A replaced database and a changed alias also change the rules that Template Hub has recorded.
-  RULES_CHANGED: (_guest, { model }) =>
-    model.events.has('rules changed') || model.events.has('database replaced'),
+  RULES_CHANGED: (guest, { guests, model }) =>
+    (findBuild(model, findImage(guest, guests))?.names.length ?? 0) > 1 ||
+    model.events.has('rules changed') ||
+    model.events.has('database replaced'),
   MANY_BUILDS: (_guest, { model }) => model.builds.filter((build) => rank(build) > 0).length > 3,
 };
 
