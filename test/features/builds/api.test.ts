@@ -78,6 +78,7 @@ test('a version shows its provenance, and its family reports an old image as sta
     data: { clusterId: 'cluster1', vmid: 7001, name: 'any', node: 'pve1', buildId: 'disk' },
   });
   await prisma.node.deleteMany();
+  await prisma.node.create({ data: { clusterId: 'cluster1', name: 'pve1', state: 'ONLINE' } });
   await save({ name: 'old', source });
 
   const { data } = await hub.query(`{ family(name: "old") {

@@ -100,15 +100,17 @@ function hasVersion({ image = '' }: Guest, { served, images }: Lookup): boolean 
   return served ? image === served.image : images.includes(image);
 }
 
-/** A channel that points to a revoked or lost version has a problem of its own, and no node could catch up with it. */
+/** A channel that cannot be cloned has an error of its own, which also explains why its alias is missing. */
 function isReported(
   code: string,
   lookup: Lookup,
   { problems, isAfterRun, offlineNodes }: HealthView,
 ): boolean {
+  const isAbsent = code === 'ALIAS_MISSING' && !lookup.served;
   return problems.some((problem) =>
     isChannelProblem(problem)
-      ? /REVOKED|GONE/.test(problem.code) && namesChannel(problem, lookup)
+      ? (/REVOKED|GONE/.test(problem.code) || (isAbsent && problem.nodes.includes(lookup.node))) &&
+        namesChannel(problem, lookup)
       : problem.code === code &&
         problem.nodes.includes(lookup.node) &&
         // An offline node has a warning of its own.

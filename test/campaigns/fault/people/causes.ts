@@ -25,7 +25,7 @@ function hasCause(problem: Problem, view: HealthView): boolean {
   const onEveryNode = (holds: (node: string) => boolean) => nodes.length > 0 && nodes.every(holds);
   if (isChannelProblem(problem))
     return lookups
-      .filter((lookup) => lookup.served && namesChannel(problem, lookup))
+      .filter((lookup) => lookup.isChannel && lookup.served && namesChannel(problem, lookup))
       .every(({ node }) => nodes.length > 0 && !nodes.includes(node));
   if (code.startsWith('ALIAS_')) return hasAliasCause(problem, view);
   if (code === 'PROMOTIONS_UNCONFIRMED') return view.model.recoveredStable !== undefined;
