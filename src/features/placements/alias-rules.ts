@@ -1,9 +1,8 @@
 /** Decides which aliases apply in a cluster, which replicas they need, and what they serve on each node. */
-import type { Reason } from '../../lib/reason.ts';
 import { expandAlias, type AliasDemand, type AliasPlacement } from './aliases.ts';
 import { findCreator, toShown, type DesiredName } from './names.ts';
 import type { Namesake } from './namesakes.ts';
-import type { NodePlacement } from './placement.ts';
+import { findObstacle, type NodePlacement } from './placement.ts';
 import type {
   Catalog,
   ClusterSnapshot,
@@ -135,15 +134,12 @@ export function placeAlias(
     holder: holder && { vmid: holder.row.vmid, versionId: holder.versionId, version },
     isCurrent: holder !== undefined && holder === successor,
     hasSuccessor: successor !== undefined,
-    obstacle: successor ? undefined : findObstacle(placement),
+    obstacle: successor
+      ? undefined
+      : placement
+        ? (placement.exclusion ?? findObstacle(placement))
+        : notInCluster,
   };
 }
 
-function findObstacle(placement: NodePlacement | undefined): Reason | undefined {
-  if (!placement) return { code: 'NOT_IN_CLUSTER', message: 'The cluster does not have that version' };
-  const { lack, exclusion } = placement;
-  if (exclusion) return exclusion;
-  return lack?.isBlocked
-    ? { code: lack.reasonCode ?? lack.status, message: lack.reason ?? lack.status }
-    : undefined;
-}
+const notInCluster = { code: 'NOT_IN_CLUSTER', message: 'The cluster does not have that version' };

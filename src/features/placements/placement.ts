@@ -58,6 +58,8 @@ export interface NodePlacement extends Placement {
   readonly nodeState: SnapshotNode['state'];
   /** Whether the template could be cloned if the node were online and the build were not revoked. */
   readonly isUsable: boolean;
+  /** The integrity of the original or replica on the node, if there is one. */
+  readonly integrity: Integrity | undefined;
   readonly exclusion: Requirement['exclusion'];
   readonly lack: Lack | undefined;
 }
@@ -112,10 +114,23 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
     templateId: guest?.id ?? null,
     stepId: step?.phase === 'FAILED' && settledStatuses.has(status) ? null : (step?.id ?? null),
     nodeState: node.state,
+    integrity: guest?.integrity,
     isUsable,
     exclusion,
     lack,
   };
+}
+
+/** Returns why a node cannot get a usable template or a further replica, if that will not change by itself. */
+export function findObstacle({ lack, isUsable, integrity, original }: NodePlacement): Reason | undefined {
+  if (!isUsable && (original || !lack) && integrity !== 'DRIFTED')
+    return {
+      code: 'NOT_VERIFIED',
+      message: `Lookups do not return the template because its integrity status is ${integrity}`,
+    };
+  return lack?.isBlocked
+    ? { code: lack.reasonCode ?? lack.status, message: lack.reason ?? lack.status }
+    : undefined;
 }
 
 /** Statuses in which a placement is in its desired state, so earlier failures no longer matter. */

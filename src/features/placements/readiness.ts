@@ -2,7 +2,7 @@
 import { compareStrings } from '../../lib/compare.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from './evaluate.ts';
-import { isSourceDelay, type NodePlacement } from './placement.ts';
+import { findObstacle, isSourceDelay, type NodePlacement } from './placement.ts';
 import { matchesSelector } from './policy/selection.ts';
 import type { SnapshotLink } from './snapshot.ts';
 
@@ -55,7 +55,7 @@ export function listGaps(evaluation: Evaluation, isWanted: (original: EvaluatedO
   const onNodes = evaluation.clusters.flatMap(({ id: clusterId, originals }) =>
     originals.filter(isWanted).flatMap((original) =>
       original.placements.flatMap((placement) => {
-        const gap = findNodeGap(original, placement);
+        const gap = findNodeGap(placement);
         const { id: templateId, versionId } = original;
         return gap ? { ...gap, templateId, versionId, clusterId, node: placement.node } : [];
       }),
@@ -64,26 +64,19 @@ export function listGaps(evaluation: Evaluation, isWanted: (original: EvaluatedO
   return [...onNodes, ...listLinkGaps(evaluation, isWanted)];
 }
 
-function findNodeGap(
-  original: EvaluatedOriginal,
-  placement: NodePlacement,
-): Pick<Gap, 'kind' | 'reason'> | undefined {
+function findNodeGap(placement: NodePlacement): Pick<Gap, 'kind' | 'reason'> | undefined {
   const { status, exclusion, lack, isUsable, nodeState } = placement;
   if (exclusion && isDeselected(placement)) return { kind: 'EXCLUDED', reason: exclusion.message };
   if (status === 'UNKNOWN' || nodeState === 'UNKNOWN')
     return { kind: 'UNKNOWN', reason: 'The last scan could not list the templates on the node' };
   if (nodeState === 'OFFLINE') return { kind: 'OFFLINE', reason: 'The node is not online' };
   if (isUsable) return undefined;
-  if (placement.original || !lack) {
-    const integrity = placement.original ? original.integrity : 'UNVERIFIED';
-    const reason = `Lookups do not return the template because its integrity status is ${integrity}`;
-    return { kind: integrity === 'DRIFTED' ? 'PENDING' : 'BLOCKED', reason };
-  }
-  if (lack.isBlocked) return { kind: 'BLOCKED', reason: lack.reason ?? lack.status };
+  const obstacle = findObstacle(placement);
+  if (obstacle) return { kind: 'BLOCKED', reason: obstacle.message };
   if (exclusion) return undefined;
   return {
     kind: 'PENDING',
-    reason: lack.reason ?? 'The node does not have an up-to-date replica of this version yet',
+    reason: lack?.reason ?? 'The node does not have an up-to-date replica of this version yet',
   };
 }
 

@@ -152,8 +152,13 @@ function findCopy(original: PlanTemplate, { input, target }: TransferContext): P
 }
 
 /** Returns whether the original is an adopted replica with the same build as the link copy. */
-function hasAdoptedBuild({ row }: Pick<PlanTemplate, 'row'>, { observed }: PlanTemplate): boolean {
-  const marker = observed?.details.marker;
+function hasAdoptedBuild(
+  { row }: Pick<PlanTemplate, 'row'>,
+  { observed, row: source }: PlanTemplate,
+): boolean {
+  // The notes of an original that the scan could not read are unknown, but its recorded build is not.
+  if (!observed) return Boolean(source?.buildId) && source?.buildId === row?.buildId;
+  const { marker } = observed.details;
   return marker?.kind === 'original' && marker.build !== undefined && marker.build === row?.buildId;
 }
 

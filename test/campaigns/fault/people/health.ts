@@ -11,7 +11,7 @@ import {
   type Lookup,
   type Problem,
 } from './view.ts';
-import { describeGuest, locations, type Guest } from './world.ts';
+import { describeGuest, type Guest } from './world.ts';
 
 /** Returns whether a problem only says that a copy waits for the next run. */
 export function isWaiting({ kind, code, severity, subject }: Problem): boolean {
@@ -78,10 +78,13 @@ function concerns(problem: Problem, lookup: Lookup, view: HealthView): boolean {
   if (code.startsWith('ALIAS_'))
     return code !== 'ALIAS_TAKEN' && lookup.name === view.aliasedChannel && nodes.includes(lookup.node);
   if (subject === 'link') return isAboutBuild && clusterId !== lookup.clusterId;
-  // A full storage on the node that a link sends to stands for the transfers that it keeps from the cluster.
-  const isUntransferred = !guests.some((guest) => guest.clusterId === lookup.clusterId && holdsBuild(guest));
-  if (code === 'STORAGE_LOW' && isUntransferred && nodes.includes(locations[4].node))
-    return problem.severity === 'ERROR' && lookup.clusterId === clusterId;
+  // A failed run of the source, or a full storage on the receiving node, stands for the transfers that it prevents.
+  const hasArrived = (image: string) =>
+    guests.some((guest) => guest.clusterId === 'edge' && guest.image === image);
+  if (lookup.clusterId === 'edge' && !lookup.images.every(hasArrived)) {
+    if (code === 'RUN_FAILED') return clusterId === 'lab';
+    if (code === 'STORAGE_LOW' && nodes.includes('edge1')) return problem.severity === 'ERROR';
+  }
   if (!nodes.includes(lookup.node)) return false;
   if (kind === 'UNAVAILABLE' || (subject === 'replicas' && problem.vmid === null)) return true;
   // A full storage stands for the copies that it blocks.
