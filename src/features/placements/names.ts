@@ -6,7 +6,7 @@ import { formatReplicaName, type NameParts } from './policy/replica-name.ts';
 
 export interface NamedGuest extends Pick<
   Template,
-  'vmid' | 'name' | 'assignedName' | 'isReplica' | 'state' | 'integrity' | 'versionId'
+  'vmid' | 'name' | 'assignedName' | 'isReplica' | 'state' | 'integrity' | 'versionId' | 'onSharedStorage'
 > {
   readonly node: string;
   /** Who created the template. Users' originals and class templates are `other`. */
@@ -83,8 +83,8 @@ export function computeNames(guests: readonly NamedGuest[], context: NameContext
   const held = new Set(
     nodes
       .flat()
-      .flatMap(({ wanted, current }) =>
-        wanted.role === 'alias' && toShown(wanted) === current ? current : [],
+      .flatMap(({ guest, wanted, current }) =>
+        guest.onSharedStorage && wanted.role === 'alias' && toShown(wanted) === current ? current : [],
       ),
   );
   return new Map(
@@ -117,7 +117,7 @@ function planNames(guests: readonly NamedGuest[], { reserved }: NameContext): Na
  * Returns whether a template keeps its current name for now. An unsafe one never does. Otherwise it keeps an alias until
  * its successor has it, however long that takes, and a regular name until then or until the replication run ends.
  *
- * @param context.held - The aliases that an up-to-date template has on any node.
+ * @param context.held - The aliases that an up-to-date template on shared storage has.
  */
 function mustWait(
   plan: NamePlan,

@@ -98,7 +98,8 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
   const { status, reasonCode, reason } = !hasTemplate && lack ? lack : describePresence(node, guest);
   const isIntact = !findCloneRefusal({ ...original, isRevoked: false });
   const isUsable =
-    (guest !== undefined && !findCloneRefusal({ ...guest, isRevoked: false })) ||
+    (isOwn && isIntact) ||
+    current.some((row) => !findCloneRefusal(row)) ||
     (exclusion?.code === 'SHARED_STORAGE' && facts.isShared && isIntact);
   const isOffered =
     !original.isRevoked && original.integrity !== 'UNVERIFIED' && original.integrity !== 'UNTRUSTED';

@@ -9,6 +9,7 @@ const replica: Omit<NamedGuest, 'vmid'> = {
   state: 'PRESENT',
   integrity: 'VERIFIED',
   versionId: null,
+  onSharedStorage: false,
   creator: 'hub',
   isRevoked: false,
   aliases: [],

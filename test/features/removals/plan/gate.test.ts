@@ -56,6 +56,9 @@ const holds: Record<HoldCode, { needsApproval: boolean; cases: [Change, ...Chang
       { channels: ['debian@stable'], cause: 'ORPHANED' },
       { version: { isRetired: false } },
       { version: null },
+      { alias: 'debian' },
+      { alias: 'debian', cause: 'ORPHANED', version: null },
+      { alias: 'debian', cause: 'REPLACED', isReplacedBySameBuild: true },
     ],
   },
   UNKNOWN_CHANNEL_TAG: {
