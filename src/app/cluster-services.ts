@@ -128,17 +128,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
     links: jobs?.links,
     builds: jobs?.builds,
     classes: createClassService({ ...dependencies, replicator, clusters: config.clusters }),
-    doctor:
-      jobs &&
-      createDoctor({
-        ...dependencies,
-        clusters: config.clusters,
-        createClient: options.createClient,
-        guard: (client) => duplicates.guard(client),
-        findPolicy: async (id) => (await jobs.replicator.readPolicies([id])).get(id)?.policy,
-        diagnoseBuilds: (clusterId) => jobs.builds.diagnose(clusterId),
-        diagnoseLinks: (clusterId) => diagnoseLinks(jobs.links, clusterId),
-      }),
+    doctor: jobs && createClusterDoctor(options, jobs, { clients, duplicates }),
     start: async () => {
       // Families may have changed since the last shutdown.
       isStarted = true;
@@ -160,6 +150,26 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
       for (const client of clients.values()) client.close();
     },
   };
+}
+
+function createClusterDoctor(
+  { config, store, logger, clock, random, createClient }: ClusterServicesOptions,
+  { replicator, builds, links }: ReturnType<typeof createJobServices>,
+  { clients, duplicates }: ReturnType<typeof connectClusters>,
+) {
+  return createDoctor({
+    store,
+    clients,
+    clock,
+    random,
+    logger,
+    clusters: config.clusters,
+    createClient,
+    guard: (client) => duplicates.guard(client),
+    findPolicy: async (id) => (await replicator.readPolicies([id])).get(id)?.policy,
+    diagnoseBuilds: (clusterId) => builds.diagnose(clusterId),
+    diagnoseLinks: (clusterId) => diagnoseLinks(links, clusterId),
+  });
 }
 
 function toJobSettings({ config, leaseMs }: ClusterServicesOptions) {

@@ -168,21 +168,7 @@ export function createLoaders(options: LoaderOptions): Loaders {
       const clusters = await store.prisma.cluster.findMany({ where, select: { id: true, measures: true } });
       return new Map(clusters.map(({ id, measures }) => [id, measures]));
     }, {}),
-    versionBlockers: createLoader<number, Gap[]>(async (ids) => {
-      const evaluation = await readEvaluation({ store, clock });
-      return new Map(ids.map((id) => [id, listVersionBlockers(evaluation, id)]));
-    }, []),
-    placements: createLoader<number, readonly Placement[]>(async () => {
-      const { clusters } = await readEvaluation({ store, clock });
-      return new Map(clusters.flatMap((cluster) => [...listPlacements(cluster)]));
-    }, []),
-    aliasPlacements: createLoader<string, AliasStatus[]>(async () => {
-      const { clusters } = await readEvaluation({ store, clock });
-      return Map.groupBy(
-        clusters.flatMap(listAliasStatuses),
-        ({ family, channel }) => `${family}@${channel}`,
-      );
-    }, []),
+    ...createEvaluationLoaders(options),
     change: createIdLoader((rows) => store.prisma.templateChange.findMany(rows)),
     event: createIdLoader((rows) => store.prisma.hubEvent.findMany(rows)),
     // Look up the replicator on each call: a configuration reload can replace it during a subscription.
@@ -219,6 +205,26 @@ export function createLoaders(options: LoaderOptions): Loaders {
       async (ids) => services.replicator?.findRunWaits(ids) ?? readRunWaits({ store, clock }, ids),
       null,
     ),
+  };
+}
+
+function createEvaluationLoaders(options: LoaderOptions) {
+  return {
+    versionBlockers: createLoader<number, Gap[]>(async (ids) => {
+      const evaluation = await readEvaluation(options);
+      return new Map(ids.map((id) => [id, listVersionBlockers(evaluation, id)]));
+    }, []),
+    placements: createLoader<number, readonly Placement[]>(async () => {
+      const { clusters } = await readEvaluation(options);
+      return new Map(clusters.flatMap((cluster) => [...listPlacements(cluster)]));
+    }, []),
+    aliasPlacements: createLoader<string, AliasStatus[]>(async () => {
+      const { clusters } = await readEvaluation(options);
+      return Map.groupBy(
+        clusters.flatMap(listAliasStatuses),
+        ({ family, channel }) => `${family}@${channel}`,
+      );
+    }, []),
   };
 }
 

@@ -12,7 +12,7 @@ import {
 const volume = { clusterId: 'lab', vmid: 100, node: 'pve1', volume: 'data:100/vm-100-disk-0.qcow2' };
 
 test('a warning is added to the advice only once', () => {
-  const { advice = '' } = addLeftVolumes({ advice: 'Earlier.' }, [volume]);
+  const { advice } = addLeftVolumes({ advice: 'Earlier.' }, [volume]);
   expect(addAdvice(advice, 'Later.')).toBe(`${advice} Later.`);
   expect(addLeftVolumes({ advice }, [volume]).advice).toBe(advice);
   expect(addLeftVolumes({ advice }, [])).toEqual({ advice });

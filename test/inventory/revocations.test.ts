@@ -48,7 +48,7 @@ test.each([
   ['postponing', 70, 90, true, 70],
   ['undoing', 10, null, false, 50],
   ['cancelling', 70, null, false, 70],
-])('the columns after %s a revocation', (_name, before, from, revokesLater, undone) => {
+])('the columns after %s a revocation', (_name, ...[before, from, revokesLater, undone]) => {
   expect(changeRevocation(times(before), at(from), 50)).toEqual({ ...times(from, undone), revokesLater });
 });
 

@@ -73,7 +73,7 @@ export function canJoinFamily({ integrity }: StoredOriginal): boolean {
 }
 
 /** The columns that determine the family, version and build of a template. */
-export const originalColumns = {
+const originalColumns = {
   id: true,
   vmid: true,
   name: true,

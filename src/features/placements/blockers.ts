@@ -86,9 +86,9 @@ export async function savePlanBlockers(
     include: { template: { select: { vmid: true } } },
   });
   const rows = new Map((await toRows(database, clusterId, found)).map((row) => [identify(row), row]));
-  const obsolete = stored.filter(({ id: _, template, ...row }) => {
+  const obsolete = stored.filter(({ template, ...row }) => {
     const next = rows.get(identify(row));
-    if (isDeepStrictEqual(next, row)) return !rows.delete(identify(row));
+    if (isDeepStrictEqual({ ...next, id: row.id }, row)) return !rows.delete(identify(row));
     const { subject, node, linkTo } = row;
     return (
       next ??

@@ -35,7 +35,6 @@ export { recordNamesakes, recordUsedAliases } from './namesakes.ts';
 export {
   countPlacements,
   listPlacements,
-  type Lack,
   type NodePlacement,
   type Placement,
   type PlacementCount,

@@ -191,7 +191,7 @@ export async function readCatalog(prisma: Database, now: number, databaseId: str
   const revision = JSON.stringify([
     rows.map(({ spec }) => spec),
     revocations,
-    versions.map(({ readySince: _, ...version }) => version),
+    versions.map((version) => ({ ...version, readySince: null })),
   ]);
   return { catalog, changesAt, revision };
 }

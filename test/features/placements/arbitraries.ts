@@ -36,7 +36,7 @@ const policy = fc.record(
     sharedStorage: fc.constantFrom('replicate', 'skip'),
     outdated: mostly('replace', 'keep'),
     nodes: fc.record({ exclude: fc.uniqueArray(node, { maxLength: 1 }) }, plain),
-    templates: fc.constant({ exclude: { tags: ['staging'] } }),
+    templates: fc.constant({ exclude: { tags: Array.of('staging') } }),
   },
   plain,
 );

@@ -213,7 +213,7 @@ test.each<[string, Guest[], Guest[], Partial<HealthView['model']>, number]>([
   ["a first use despite a user's template", [rival], [rival, holder], rivalled, 1],
   ["a first use despite a user's VM", [{ ...rival, template: false }], [holder], rivalled, 0],
   ['a later use', [rival], [rival, holder], { ...rivalled, aliasedClusters: new Set(['lab']) }, 0],
-])('counts the wrong alias changes in %s', (_title, before, after, changes, count) => {
+])('counts the wrong alias changes in %s', (_title, ...[before, after, changes, count]) => {
   expect(listAliasEvents({ ...withModel(changes), aliasedChannel: 'stable' }, before, after)).toHaveLength(
     count,
   );
@@ -234,7 +234,7 @@ test.each<[string, Guest[], Partial<Problem>, Partial<HealthView>, number]>([
   ['an unreported previous version', [oldHolder], {}, {}, 1],
   ['a mere note after a run', [oldHolder], { ...behind, severity: 'INFO' }, { isAfterRun: true }, 1],
   ['a node that is not required', [], {}, { lookups: [{ ...failed, isRequired: false }] }, 0],
-])('counts the alias defects of %s', (_title, guests, reported, state, count) => {
+])('counts the alias defects of %s', (_title, ...[guests, reported, state, count]) => {
   expect(listAliasDefects(view(problem(reported), { ...withModel({}), guests, ...state }))).toHaveLength(
     count,
   );

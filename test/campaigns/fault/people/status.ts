@@ -1,6 +1,7 @@
 /** Checks that the status, the state of versions and the outcome of runs do not claim more than the clusters have. */
 import { z } from 'zod';
 import { listSilentLookups } from './health.ts';
+import type { Hub } from './hub.ts';
 import {
   findBuild,
   isRequired,
@@ -13,9 +14,15 @@ import {
   readVersion,
   type Build,
 } from './model.ts';
-import type { Session } from './session.ts';
+import type { Oracle } from './oracle.ts';
 import { hasAddress, type HealthView, type Lookup } from './view.ts';
 import { describeGuest, labLocations, locations, type Guest, type Location } from './world.ts';
+
+/** The parts of a session that the checks read. */
+interface Session extends Pick<HealthView, 'model' | 'guests'> {
+  readonly hub: Hub;
+  readonly oracle: Oracle;
+}
 
 const lastRunQuery = `query ($clusterId: String) {
   result: replicationRuns(clusterId: $clusterId, kind: REPLICATION, first: 1) { nodes { outcome } }
