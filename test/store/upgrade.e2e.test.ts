@@ -20,7 +20,6 @@ const renamed: Record<string, string> = {
   given_tags: 'applied_tags',
   leaving_originals: 'pending_original_removals',
   loose_guests: 'leftover_guests',
-  plan_verdicts: 'placement_decisions',
   'audit_events.origin': 'client_address',
   'audit_events.what': 'action',
   'audit_events.who': 'actor',
@@ -38,6 +37,14 @@ const renamed: Record<string, string> = {
   'replication_steps.refused_at': 'rejected_at',
   'replication_steps.way': 'method',
 };
+
+/** What the upgrade converts or drops, because a scan finds it again. Separate tests cover the conversions. */
+const converted = new Set([
+  'plan_verdicts',
+  'clusters.plan_findings',
+  'family_versions.unrevoked_at',
+  'templates.origin_settings',
+]);
 
 /** Queries that describe a schema. The order of a table's columns depends on its history, and is left out. */
 const catalogs = {
@@ -115,7 +122,7 @@ function applyRenames([table, rows]: [string, Row[]]): [string, Row[]] {
   const rename = (row: Row) =>
     Object.fromEntries(
       Object.entries(row)
-        .filter(([name]) => `${table}.${name}` !== 'family_versions.unrevoked_at')
+        .filter(([name]) => !converted.has(`${table}.${name}`))
         .map(([name, value]) => [renamed[`${table}.${name}`] ?? name, value]),
     );
   return [renamed[table] ?? table, rows.map(rename)];
@@ -152,13 +159,13 @@ describe.each(['sqlite', 'postgresql'] as const)('a 0.3.0 database on %s', (prov
       later.map(({ name }) => name),
     );
     expect(mismatch).toBeUndefined();
-    const expected = Object.fromEntries(before.map(applyRenames));
+    const expected = Object.fromEntries(before.filter(([table]) => !converted.has(table)).map(applyRenames));
     const { link_states: links = [], ...tables } = await readRows(provider, url);
     expect({ ...tables, link_states: links.map(parseEditedRules) }).toMatchObject({
       ...expected,
       link_states: expected['link_states']?.map(expectLinkState),
     });
-    expect(await readSequences(provider, url)).toEqual(sequences);
+    expect(await readSequences(provider, url)).toMatchObject(sequences);
     const fresh = await createDatabase(provider, 'fresh', '');
     await (await openStore({ url: fresh })).close();
     expect(await readSchema(provider, url)).toEqual(await readSchema(provider, fresh));
@@ -224,6 +231,26 @@ describe.each(['sqlite', 'postgresql'] as const)('a 0.3.0 database on %s', (prov
     expect(await prisma.problemRecord.findMany()).toMatchObject([
       { key: 'key', acknowledged: true, acknowledgedUntil: expect.any(Date) },
     ]);
+  });
+
+  test('keeps the blockers of the last plan and the findings of the last scan', async () => {
+    const url = await createDatabase(provider, 'blockers');
+    const transfer = { kind: 'BLOCKED', code: 'NO_SPACE', message: 'Full', vmid: 102, linkTo: 'edge' };
+    const finding = { kind: 'DEGRADED', code: 'STORAGE_LOW', message: 'Low', subject: 'storage local' };
+    await executeSql(
+      url,
+      `UPDATE clusters SET plan_findings = '${JSON.stringify([transfer, finding])}';
+       UPDATE plan_verdicts SET source_vmid = 102;`,
+    );
+    const store = await openStore({ url, upgrade: true });
+    onTestFinished(() => store.close());
+
+    expect(await store.prisma.planBlocker.findMany({ orderBy: { id: 'asc' } })).toMatchObject([
+      { subject: 'replicas', templateId: 1, node: 'node', kind: 'BLOCKED', code: 'reason_code' },
+      { subject: 'link', templateId: 1, linkTo: 'edge', kind: 'BLOCKED', code: 'NO_SPACE' },
+    ]);
+    const { scanFindings } = await store.prisma.cluster.findFirstOrThrow();
+    expect(JSON.parse(scanFindings)).toEqual([finding]);
   });
 
   test('is unchanged if the upgrade fails', async () => {

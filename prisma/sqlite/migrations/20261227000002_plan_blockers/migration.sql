@@ -25,6 +25,9 @@ JOIN "templates" t ON t."cluster_id" = d."cluster_id" AND t."proxmox_vmid" = d."
 WHERE d."status" NOT IN ('EXCLUDED', 'SHARED') AND "reason_code" NOT IN ('SOURCE_UNTRUSTED', 'EXCLUDED_NODE', 'NOT_REQUIRED_BY_CLASS', 'EXCLUDED_TEMPLATE', 'NOT_SELECTED',
     'VERSION_RETIRED', 'VERSION_REVOKED', 'ON_DEMAND', 'SHARED_STORAGE', 'SAME_NAME', 'COPY_MODIFIED', 'OUTDATED_KEPT');
 
+-- Unreadable findings counted as none, and must not stop the upgrade.
+UPDATE "clusters" SET "plan_findings" = '[]' WHERE "plan_findings" NOT LIKE '[%]';
+
 INSERT INTO "plan_blockers" ("cluster_id", "template_id", "subject", "node", "link_to", "kind", "code", "message")
 SELECT c."id", t."id", CAST(CASE WHEN f.value ->> 'linkTo' IS NULL THEN 'plan' ELSE 'link' END AS TEXT),
     f.value ->> 'node', f.value ->> 'linkTo', CAST(f.value ->> 'kind' AS TEXT), f.value ->> 'code', f.value ->> 'message'
