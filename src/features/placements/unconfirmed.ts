@@ -67,13 +67,19 @@ export function listDisputedChannels(
       const build = getBuildKey(row);
       const versionId = versionIds.get(build) ?? null;
       if (versionId !== null && !own.has(versionId)) return [];
-      const channels = [
-        ...listAliasChannels(row, family),
-        ...(versionId ? listTagChannels(row, family) : []),
-      ];
-      return [...new Set(channels)].map((channel) => ({ channel, build, versionId }));
+      const aliased = listAliasChannels(row, family);
+      const tagged = versionId !== null || row.isReplica ? listTagChannels(row, family) : [];
+      return [...new Set([...aliased, ...tagged])].map((channel) => ({
+        channel,
+        build,
+        versionId,
+        isOwn: versionId !== null || aliased.includes(channel),
+      }));
     });
-    return [...Map.groupBy(claims, ({ channel }) => channel)]
+    // The tag of a replica without a version names no family. It counts wherever nothing else shows the channel.
+    const shown = new Set(claims.flatMap(({ channel, isOwn }) => (isOwn ? channel : [])));
+    const counted = claims.filter(({ channel, isOwn }) => isOwn || !shown.has(channel));
+    return [...Map.groupBy(counted, ({ channel }) => channel)]
       .filter(([channel, group]) => {
         const wanted = family.channels.find(({ name }) => name === channel)?.versionId ?? undefined;
         const isOpen = !family.confirmedChannels?.includes(channel);
