@@ -24,6 +24,8 @@ it('the legacy importer writes the same rows to PostgreSQL as to SQLite', async 
     [...clusters, ...templates, ...classes, ...machines].map(({ updatedAt: _changed, ...row }) => ({
       ...row,
       createdAt: 'managed' in row || 'vmid' in row ? row.createdAt : undefined,
+      // Each class gets a random key.
+      markerKey: 'markerKey' in row && row.markerKey?.length,
     }));
   expect(strip(await dumpStore(store))).toEqual(strip(await dumpStore(fixture.store)));
   await fixture.close();
