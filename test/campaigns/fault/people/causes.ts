@@ -200,7 +200,9 @@ const removalCauses: GuestCauses = {
     (model.events.has('database replaced') || model.events.has('rules changed')) &&
     guests.some((other) => other.image === findImage(guest, guests) && hasTag(other, 'channel-stable')),
   SUCCESSOR_NOT_READY: hasNewerBuild,
+  // People deleted the original, even if they restored its backup under another VMID.
   LAST_COPY: (guest, { guests, model }) =>
+    (findBuild(model, guest.image)?.vmids.length ?? 0) > 1 ||
     !guests.some(
       (other) =>
         other.clusterId === guest.clusterId &&

@@ -78,12 +78,14 @@ function concerns(problem: Problem, lookup: Lookup, view: HealthView): boolean {
   if (code.startsWith('ALIAS_'))
     return code !== 'ALIAS_TAKEN' && lookup.name === view.aliasedChannel && nodes.includes(lookup.node);
   if (subject === 'link') return isAboutBuild && clusterId !== lookup.clusterId;
-  // A failed run of the source, or a full storage on the receiving node, stands for the transfers that it prevents.
+  // A failed run of the source, or a full storage at either end, stands for the transfers that it prevents.
   const hasArrived = (image: string) =>
     guests.some((guest) => guest.clusterId === 'edge' && guest.image === image);
   if (lookup.clusterId === 'edge' && !lookup.images.every(hasArrived)) {
     if (code === 'RUN_FAILED') return clusterId === 'lab';
-    if (code === 'STORAGE_LOW' && nodes.includes('edge1')) return problem.severity === 'ERROR';
+    const ends = ['edge1', ...guests.flatMap((guest) => (holdsBuild(guest) ? guest.node : []))];
+    if (code === 'STORAGE_LOW' && ends.some((node) => nodes.includes(node)))
+      return problem.severity === 'ERROR';
   }
   if (!nodes.includes(lookup.node)) return false;
   if (kind === 'UNAVAILABLE' || (subject === 'replicas' && problem.vmid === null)) return true;
