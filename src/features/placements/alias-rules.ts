@@ -1,4 +1,5 @@
 /** Decides which aliases apply in a cluster, which replicas they need, and what they serve on each node. */
+import type { Reason } from '../../lib/reason.ts';
 import { expandAlias, type AliasDemand, type AliasPlacement } from './aliases.ts';
 import { findCreator, toShown, type DesiredName } from './names.ts';
 import type { Namesake } from './namesakes.ts';
@@ -134,12 +135,13 @@ export function placeAlias(
     holder: holder && { vmid: holder.row.vmid, versionId: holder.versionId, version },
     isCurrent: holder !== undefined && holder === successor,
     hasSuccessor: successor !== undefined,
-    obstacle: successor
-      ? undefined
-      : placement
-        ? (placement.exclusion ?? findObstacle(placement))
-        : notInCluster,
+    obstacle: successor ? undefined : pointer ? explainAbsence(placement) : noChannel,
   };
 }
 
-const notInCluster = { code: 'NOT_IN_CLUSTER', message: 'The cluster does not have that version' };
+const noChannel = { code: 'NO_CHANNEL', message: 'Promote a version to the channel' };
+
+function explainAbsence(placement: NodePlacement | undefined): Reason | undefined {
+  if (!placement) return { code: 'NOT_IN_CLUSTER', message: 'The cluster does not have that version' };
+  return placement.exclusion ?? findObstacle(placement);
+}

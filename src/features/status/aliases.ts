@@ -39,7 +39,7 @@ function isStuck({ obstacle }: AliasPlacement): boolean {
 export function listAliasProblems({ id: clusterId, nodes, aliasPlacements }: ClusterEvaluation): Problem[] {
   const states = new Map(nodes.map(({ name, state }) => [name, state]));
   const behind = aliasPlacements
-    .filter(({ wanted, isCurrent }) => wanted && !isCurrent)
+    .filter(({ wanted, isCurrent, obstacle }) => (wanted ? !isCurrent : obstacle?.code === 'NO_CHANNEL'))
     .flatMap((placement) => {
       const state = states.get(placement.node);
       if (state === 'OFFLINE' && placement.holder) return { ...placement, obstacle: offline };
@@ -63,7 +63,7 @@ export function listAliasProblems({ id: clusterId, nodes, aliasPlacements }: Clu
         subject: `family ${family}`,
         discriminator: channel,
         title: holder ? 'Previous version still served' : 'Name to clone missing',
-        message: `${family}@${channel} is version ${wanted}. ${describeAliases(group).join('. ')}`,
+        message: `${family}@${channel} ${wanted ? `is version ${wanted}` : 'does not exist'}. ${describeAliases(group).join('. ')}`,
         remedy: { commands: [`template-hub family show ${family}`] },
       },
     );
