@@ -103,11 +103,16 @@ interface DesiredRetention {
 /** Warns if the most recent build is retired in favor of older builds, which suggests a wrong version order. */
 export function listRetirementWarnings(
   { family, versions, now }: Omit<RetiredSearch, 'pointedTo'>,
-  members: readonly { original: { name: string; builtAt: Date }; version: string | undefined }[],
+  members: readonly {
+    original: { name: string; builtAt: Date; sourceClusterId?: string | null };
+    version: string | undefined;
+  }[],
   retired: ReadonlySet<string>,
 ): string[] {
   const usable = new Set(versions.flatMap((version) => (isRevoked(version, now) ? [] : version.name)));
   const builds = members
+    // A link copy is as old as its transfer.
+    .filter(({ original }) => !original.sourceClusterId)
     .flatMap(({ original, version = '' }) => (usable.has(version) ? { ...original, version } : []))
     .toSorted((a, b) => b.builtAt.getTime() - a.builtAt.getTime());
   const [newest] = builds;
