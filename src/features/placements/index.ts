@@ -30,7 +30,7 @@ export { expandAlias, listAliases, type AliasDemand, type AliasPlacement } from 
 export { savePlanBlockers, type Blocker, type FoundBlocker } from './blockers.ts';
 export { createAliasAvoider, readClusterEvaluation, readEvaluation } from './current.ts';
 export type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from './evaluate.ts';
-export { avoidAliases, toShown, type DesiredName } from './names.ts';
+export { avoidAliases, isAliasName, toShown, type DesiredName } from './names.ts';
 export { recordNamesakes, recordUsedAliases } from './namesakes.ts';
 export {
   countPlacements,

@@ -67,6 +67,11 @@ export function avoidAliases(
   return reserved?.has(name) ? formatReplicaName('<name>-copy-<vmid>', { ...parts, name }) : name;
 }
 
+/** Returns whether an assigned name is an alias. All others end with the template's VMID. */
+export function isAliasName(assigned: string, vmid: number): boolean {
+  return !assigned.endsWith(`-${vmid}`);
+}
+
 interface NamePlan {
   readonly guest: NamedGuest;
   /** The word that tells why the template must not be cloned. */
@@ -125,10 +130,10 @@ function mustWait(
   { reserved, followed, held, isShared, isReplicating }: NameContext & { held: ReadonlySet<string> },
 ): boolean {
   const { guest, reason, wanted, current } = plan;
-  if (current === toShown(wanted) || (reason !== undefined && reason !== 'outdated')) return false;
+  const isUnsafe = guest.isRevoked || (reason !== undefined && reason !== 'outdated');
+  if (current === toShown(wanted) || isUnsafe) return false;
   // Of the reserved names, a template may wait only with one that it got as an alias.
-  const isAlias =
-    guest.assignedName !== null && (reserved.has(current) || !current.endsWith(`-${guest.vmid}`));
+  const isAlias = guest.assignedName !== null && (reserved.has(current) || isAliasName(current, guest.vmid));
   if (!isAlias && (guest.assignedName !== null || reserved.has(current) || wanted.role === 'alias'))
     return false;
   const successor = findSuccessor(plan, onNode);

@@ -1,4 +1,5 @@
 import assert from 'node:assert';
+import { writeNameNote } from '../../inventory/assigned-name.ts';
 import { giveUpEdits } from '../../inventory/drift.ts';
 import { markDescription, stripMarkers } from '../../inventory/lineage/marker.ts';
 import type { ClusterObservation, ObservedTemplate } from '../../inventory/observation.ts';
@@ -10,7 +11,7 @@ import { finalPhases, getCluster, JobError, type RunRow } from '../../jobs/index
 import { createToken } from '../../lib/token.ts';
 import { updateGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
-import { channelTagPrefix } from '../placements/index.ts';
+import { channelTagPrefix, isAliasName } from '../placements/index.ts';
 import { planAdoption, rejectAdoption, type Adoption } from './plan/adoption.ts';
 import { requestReplication } from './requests.ts';
 import type { ReplicationRuntime } from './runtime.ts';
@@ -139,10 +140,15 @@ async function updateGuest(
 ): Promise<void> {
   if (marker === undefined) return;
   const { vmid, kind, details } = template;
-  const description = marker
+  const marked = marker
     ? markDescription(details?.description, signMarker(engine.store.vault, cluster.id, marker))
     : stripMarkers(details?.description);
-  const name = columns.name === template.name ? undefined : columns.name;
+  const regular = columns.name === template.name ? undefined : columns.name;
+  // An alias stays until its successor has it. The name reconciler then applies the regular name.
+  const assigned = details?.assignedName;
+  const keepsAlias = regular !== undefined && assigned !== undefined && isAliasName(assigned, vmid);
+  const description = keepsAlias ? writeNameNote(marked, { vmid, regular, assigned }) : marked;
+  const name = keepsAlias ? undefined : regular;
   // Other tools select templates by channel tag, so an independent original must not keep the inherited ones.
   const tags = template.tags.filter((tag) => marker !== null || !tag.startsWith(channelTagPrefix));
   const set = {

@@ -329,6 +329,11 @@ describe("a promotion of a user's template", () => {
       { ...shared, policy: { sharedStorage: 'skip', schedule: '0 3 * * *' } },
       allBehind,
     ],
+    [
+      'is asked for if the alias has outlived its channel, as after a family was renamed',
+      { ...promoted, channels: {} },
+      { named: [101, 102, 103], problems: ['WARNING ALIAS_BEHIND pve1,pve2,pve3'] },
+    ],
     ['takes the alias from a revoked holder', { ...promoted, revoked: [1] }, withdrawn],
     ['from a modified holder', changeHolder({ integrity: 'MODIFIED' }), withdrawn],
     ['and from a damaged holder', changeHolder({ integrity: 'DISK_MISSING' }), withdrawn],

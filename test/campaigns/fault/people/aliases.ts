@@ -11,14 +11,19 @@ import {
 } from './view.ts';
 import { describeGuest, locations, type Guest } from './world.ts';
 
+/** A copy that people have adopted as an original did not get its name from them. */
+function isCopy(model: Model, guest: Guest): boolean {
+  return !isPeoples(model, guest) || (model.adopted.has(guest.id) && !model.foreign.has(guest.id));
+}
+
 /** Lists the copies that have the alias. */
 export function listHolders(model: Model, guests: readonly Guest[]): Guest[] {
-  return guests.filter((guest) => guest.name === model.policy.alias && !isPeoples(model, guest));
+  return guests.filter((guest) => guest.name === model.policy.alias && isCopy(model, guest));
 }
 
 /** Lists the guests of people that a tool could select instead of a holder. Packer and Ansible also select containers by name. */
 export function listNamesakeGuests(model: Model, guests: readonly Guest[]): Guest[] {
-  return guests.filter((guest) => guest.name === model.policy.alias && isPeoples(model, guest));
+  return guests.filter((guest) => guest.name === model.policy.alias && !isCopy(model, guest));
 }
 
 /** Returns whether a user's template keeps the alias from being used in a cluster for the first time. */
