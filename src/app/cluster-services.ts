@@ -128,7 +128,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
     links: jobs?.links,
     builds: jobs?.builds,
     classes: createClassService({ ...dependencies, replicator, clusters: config.clusters }),
-    doctor: jobs && createClusterDoctor(options, jobs, { clients, duplicates }),
+    doctor: jobs && createClusterDoctor(options, jobs, duplicates),
     start: async () => {
       // Families may have changed since the last shutdown.
       isStarted = true;
@@ -153,16 +153,14 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
 }
 
 function createClusterDoctor(
-  { config, store, logger, clock, random, createClient }: ClusterServicesOptions,
+  { config, store, clock, random, createClient }: ClusterServicesOptions,
   { replicator, builds, links }: ReturnType<typeof createJobServices>,
-  { clients, duplicates }: ReturnType<typeof connectClusters>,
+  duplicates: ReturnType<typeof connectClusters>['duplicates'],
 ) {
   return createDoctor({
     store,
-    clients,
     clock,
     random,
-    logger,
     clusters: config.clusters,
     createClient,
     guard: (client) => duplicates.guard(client),

@@ -42,7 +42,7 @@ test.each([
   expect(findUnrecordedRevocation({ ...template, ...changes }, rows)?.getTime()).toBe(from);
 });
 
-test.each([
+test.each<[string, number | null, number | null, boolean, number | null]>([
   ['scheduling', null, 90, true, null],
   ['bringing forward', 70, 50, false, null],
   ['postponing', 70, 90, true, 70],

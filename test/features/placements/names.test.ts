@@ -33,6 +33,22 @@ test.each<[string, Partial<NamedGuest>[], string[], boolean?]>([
     ['v1', 'v1'],
   ],
   ["a user's original is never renamed", [{ creator: 'other', ...next, isRevoked: true }], ['v2']],
+  [
+    'an adopted holder keeps its alias',
+    [
+      { creator: 'other', ...holder },
+      { ...next, node: 'pve2' },
+    ],
+    ['os', 'os'],
+  ],
+  [
+    'unless it is revoked',
+    [
+      { creator: 'other', ...holder, isRevoked: true },
+      { ...next, node: 'pve2' },
+    ],
+    ['v1', 'os'],
+  ],
   ['an alias may contain the node', [{ aliases: ['os-<node>'] }], ['os-pve1']],
   [
     'each node has one holder',
