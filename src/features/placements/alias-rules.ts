@@ -139,6 +139,20 @@ export function placeAlias(
   };
 }
 
+/** An alias whose template still holds another alias is held up by whatever holds up that one. */
+export function inheritObstacle(
+  placement: AliasPlacement,
+  _index: number,
+  all: readonly AliasPlacement[],
+): AliasPlacement {
+  const { family, node, wanted, hasSuccessor, obstacle } = placement;
+  if (hasSuccessor || obstacle || wanted === undefined) return placement;
+  const blocking = all.find(
+    (other) => other.node === node && other.family === family && other.holder?.version === wanted,
+  );
+  return { ...placement, obstacle: blocking?.obstacle };
+}
+
 const noChannel = { code: 'NO_CHANNEL', message: 'Promote a version to the channel' };
 
 function explainAbsence(placement: NodePlacement | undefined): Reason | undefined {

@@ -4,6 +4,7 @@ import { compareStrings } from '../../lib/compare.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import {
   findAliasDemand,
+  inheritObstacle,
   listClusterAliases,
   listVersionAliases,
   placeAlias,
@@ -256,14 +257,16 @@ function evaluateNames(
   return {
     names: new Map(named.map(({ row, desired }) => [row.id, desired])),
     reservedNames: reserved,
-    aliasPlacements: aliases.flatMap((alias) =>
-      nodes.flatMap(
-        ({ name }) =>
-          placeAlias(alias, name, {
-            onNode: byNode.get(name) ?? [],
-            placement: findPlacement(alias, name),
-          }) ?? [],
-      ),
-    ),
+    aliasPlacements: aliases
+      .flatMap((alias) =>
+        nodes.flatMap(
+          ({ name }) =>
+            placeAlias(alias, name, {
+              onNode: byNode.get(name) ?? [],
+              placement: findPlacement(alias, name),
+            }) ?? [],
+        ),
+      )
+      .map(inheritObstacle),
   };
 }

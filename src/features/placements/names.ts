@@ -140,8 +140,8 @@ function mustWait(
   if (successor) return successor.current !== current && !isSwap(plan, onNode);
   if (!isAlias) return isReplicating;
   if (held.has(current) && isShared(current, guest.node)) return false;
-  // An alias that this database did not assign may belong to a channel that was lost with the previous database.
-  return followed.has(current) || !guest.isRecorded;
+  // Until a channel claims the template, an alias that this database did not assign may be that of a lost channel.
+  return followed.has(current) || (!guest.isRecorded && wanted.role !== 'alias');
 }
 
 /** Finds the template that is to get another one's name. A user's template of that name succeeds nothing. */

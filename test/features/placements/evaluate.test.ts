@@ -244,6 +244,11 @@ describe('a node that cannot receive a version', () => {
       },
     ],
     [
+      'also blocks the alias that waits for the holder of that version',
+      { ...full, aliases: { latest: 'os', stable: 'old' }, channels: { latest: 1, stable: 1 } },
+      { problems: ['ERROR NO_SPACE pve3', 'WARNING ALIAS_BEHIND pve3', 'ERROR ALIAS_MISSING pve3'] },
+    ],
+    [
       'loses a revoked version, while the others serve the new one',
       { ...full, revoked: [1] },
       { latest: 2, named: [200, 202], problems: ['ERROR NO_SPACE pve3', 'ERROR ALIAS_MISSING pve3'] },

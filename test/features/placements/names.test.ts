@@ -108,6 +108,7 @@ test.each<[string, Partial<NamedGuest>[], string[], boolean?]>([
   ],
   ['it stays while the successor is on another node', [unrecorded, { ...next, node: 'pve2' }], ['os', 'os']],
   ['it yields to a restored channel on its node', [unrecorded, { ...next, ...holder }], ['v1', 'os']],
+  ['it takes the new alias of its confirmed channel', [{ ...unrecorded, aliases: ['new'] }], ['new']],
   ['it stays while only another channel is known', [unrecorded, { aliases: ['new'] }], ['os', 'new']],
 ])('%s', (_title, changes, expected, isReplicating = false) => {
   const guests = changes.map((change, index) => ({ ...replica, vmid: 100 + index, ...change }));
