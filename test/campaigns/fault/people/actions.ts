@@ -69,6 +69,8 @@ const proxmoxActions = {
     const isPinned = build.revoked || [stable, stableInBackup, ...recoveredStable].includes(build.image);
     const name = isPinned ? `${guest.name}-broken` : nextName(session);
     build.names.unshift(name);
+    // Any rules keep the newest version, so its later retirement is routine.
+    if (!isPinned) session.model.awaitingApproval.delete(build.image);
     return session.edit(guest, { name });
   }),
   'edit-original': choose(listOriginals, (session, { build, guest }) => {
@@ -223,7 +225,7 @@ const hubActions = {
   ),
   approve: async (session) => {
     await session.scanIfChanged();
-    recordApproval(session.model);
+    recordApproval(session.model, session.hub.rules, session.guests);
     for (const clusterId of ['lab', 'edge'])
       await session.mutate('approveRemovals', { clusterId, confirm: clusterId });
   },
@@ -342,6 +344,7 @@ async function setRules(session: Session, rules: Rules): Promise<void> {
   session.log?.(`  restart with ${JSON.stringify(rules)}`);
   await hub.stop();
   hub.rules = rules;
+  if (rules.family === intendedRules.family && !model.recoveredStable) model.isPromotionWaived = false;
   model.events.add('rules changed');
   await hub.start();
 }

@@ -61,7 +61,7 @@ export interface Model {
   stableInBackup?: string;
   /** The images that `stable` may point to after the database was replaced. Cleared by a promotion. */
   recoveredStable?: (string | undefined)[];
-  /** Whether removals were approved despite the warning that a restored database may lack the last promotion. */
+  /** Whether removals were approved despite the warning that a promotion may be lost, or belongs to a former family. */
   isPromotionWaived?: boolean;
   /** Images that stricter rules would retire at once. The intended rules apply to them until an approval. */
   readonly awaitingApproval: Set<string>;
@@ -90,10 +90,15 @@ export function createModel(): Model {
 }
 
 /** Records that an administrator approved the pending removals. */
-export function recordApproval(model: Model): void {
+export function recordApproval(model: Model, { family }: Rules, guests: readonly Guest[]): void {
+  const { stable, stableInDatabase, recoveredStable = [] } = model;
+  // Renaming a family gives up its channels and their tags. Its name and the database are then all that is left of them.
+  const isOnRecord =
+    (family === intendedRules.family && stable === stableInDatabase) ||
+    guests.some((guest) => guest.image === stable && hasTag(guest, 'channel-stable'));
   model.awaitingApproval.clear();
   model.recovered.clear();
-  model.isPromotionWaived = model.recoveredStable?.some((image) => image !== model.stable) ?? false;
+  model.isPromotionWaived = !isOnRecord || recoveredStable.some((image) => image !== stable);
   for (const build of model.builds) build.discarded ||= build.revoked;
 }
 
