@@ -24,6 +24,7 @@ export const stepFields = graphql(`
     notBefore
     startedAt
     finishedAt
+    errorCode
     errorMessage
     upid
     run {

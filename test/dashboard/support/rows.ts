@@ -64,6 +64,7 @@ export function createStep(overrides: Partial<StepRow> = {}): StepRow {
     notBefore: null,
     startedAt: moment,
     finishedAt: null,
+    errorCode: null,
     errorMessage: null,
     upid: null,
     run: { id: 'run-1', databaseId: 1 },

@@ -79,13 +79,11 @@ export function rankStep({ phase }: Pick<StepRow, 'phase'>): number {
   return phaseRanks[phase] ?? 1;
 }
 
-/** Groups the failed steps whose errors differ only in the guest's name and VMID, largest group first. */
-export function groupFailures<Step extends Pick<StepRow, 'phase' | 'name' | 'vmid' | 'errorMessage'>>(
+/** Groups the failed steps by their error code, largest group first. */
+export function groupFailures<Step extends Pick<StepRow, 'phase' | 'errorCode'>>(
   steps: readonly Step[],
 ): Step[][] {
-  const failed = steps.filter(({ phase, errorMessage }) => phase === 'FAILED' && errorMessage !== null);
-  const groups = Map.groupBy(failed, ({ errorMessage, name, vmid }) =>
-    errorMessage?.replaceAll(name, '').replaceAll(String(vmid), ''),
-  );
+  const failed = steps.filter(({ phase, errorCode }) => phase === 'FAILED' && errorCode !== null);
+  const groups = Map.groupBy(failed, ({ errorCode }) => errorCode);
   return [...groups.values()].sort((a, b) => b.length - a.length);
 }

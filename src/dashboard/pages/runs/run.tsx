@@ -95,11 +95,10 @@ const maxVisibleErrors = 3;
 const describeFailedSteps = (names: readonly string[]) =>
   `${pluralize(names.length, 'step')} failed: ${names.slice(0, 3).join(', ')}${names.length > 3 ? ', …' : ''}`;
 
-/** Shows the error of the run, and each distinct error of its steps once. */
-function Failures({ run: { errorMessage, steps } }: { run: RunView }) {
+/** Shows the error of the run, and one example of each error code of its steps. The table has the others. */
+function Failures({ run: { errorCode, errorMessage, steps } }: { run: RunView }) {
   const isRunError =
-    errorMessage !== null &&
-    steps.every((step) => step.phase !== 'FAILED' || step.errorMessage !== errorMessage);
+    errorMessage !== null && steps.every((step) => step.phase !== 'FAILED' || step.errorCode !== errorCode);
   const notices = groupFailures(steps).map((group) => (
     <div key={group[0]?.id} class="notice bad">
       <strong>{describeFailedSteps(group.map(({ name }) => name))}</strong>
