@@ -50,8 +50,10 @@ export async function reportLeftover(
   { reason, ...guest }: LeftoverRecord & { reason: Reason },
   now: Date,
 ): Promise<boolean> {
-  const where = { clusterId_vmid: { clusterId: guest.clusterId, vmid: guest.vmid } };
-  if ((await database.leftoverGuest.findUnique({ where }))?.reason === reason.message) return false;
+  const { clusterId, vmid, name, node } = guest;
+  const same = { clusterId, vmid, name, node, state: 'UNKNOWN', reasonCode: reason.code } as const;
+  if ((await database.leftoverGuest.count({ where: same })) > 0) return false;
+  const where = { clusterId_vmid: { clusterId, vmid } };
   const data = { ...guest, ...toBlockerColumns(reason, now), state: 'UNKNOWN', since: now } as const;
   await database.leftoverGuest.upsert({ where, create: data, update: { ...data, classId: null } });
   return true;
