@@ -7,7 +7,6 @@ import { migratePhase } from './phases/migrate.ts';
 import { rollbackPhase } from './phases/rollback.ts';
 import { withSourceFailover } from './source-failover.ts';
 import { readCloneState, formatCloneState } from './step-state.ts';
-import { addAdvice } from './volumes.ts';
 
 /** The handler properties, other than `phases`, shared by all steps that clone a guest. */
 export const cloneStepTraits: Omit<StepHandler, 'phases'> = {
@@ -37,7 +36,8 @@ export const cloneStepPhases = {
 function avoidId(step: StepRow, { code, message }: StepFailure): { vmid: null; parameters: string } {
   const state = readCloneState(step);
   const avoid = step.vmid === null ? state.avoid : [...state.avoid, step.vmid];
-  const advice = code === 'VOLUME_EXISTS' ? addAdvice(state.advice, message) : state.advice;
+  const advice =
+    code === 'VOLUME_EXISTS' ? { ...state.advice, [`avoided ${step.vmid}`]: message } : state.advice;
   return { vmid: null, parameters: formatCloneState({ ...state, avoid, advice }) };
 }
 

@@ -165,7 +165,6 @@ export {
 export { describePoolShortage, findPoolShortage, listTargetStorages, PoolWatch } from './thin-pools.ts';
 export { createUpdateStepHandler, readRejectedUpdates, type RemoteCopyAccess } from './update-step.ts';
 export {
-  addAdvice,
   addLeftVolumes,
   findLeftoverVolumes,
   findUnreferencedVolumes,

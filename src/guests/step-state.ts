@@ -1,5 +1,11 @@
 import { z } from 'zod';
-import { rollbackStateSchema, StepFailure, type StepPhase, type StepRow } from '../jobs/index.ts';
+import {
+  adviceSchema,
+  rollbackStateSchema,
+  StepFailure,
+  type StepPhase,
+  type StepRow,
+} from '../jobs/index.ts';
 import { vmidSchema } from '../lib/vmid.ts';
 
 const vmidRangeSchema = z.object({ first: vmidSchema, last: vmidSchema });
@@ -224,7 +230,7 @@ const cloneStateSchema = z.object({
 const removeStateSchema = z.object({
   recipe: removeOptionsSchema,
   /** Warnings about disk volumes that remain on storage after the guest is deleted. */
-  advice: z.string().optional(),
+  advice: adviceSchema.optional(),
   leftVolumes: leftVolumesSchema.optional(),
 });
 

@@ -1,4 +1,4 @@
-import { finalPhases, isTransient, type StepContext, type StepRow } from '../jobs/index.ts';
+import { finalPhases, isTransient, type Advice, type StepContext, type StepRow } from '../jobs/index.ts';
 import { quoteShell } from '../lib/shell.ts';
 import { listStorageContent } from '../proxmox/endpoints/storages.ts';
 import { getTaskLog } from '../proxmox/endpoints/tasks.ts';
@@ -130,33 +130,38 @@ export async function findLeftoverVolumes(
  * Records volumes that Template Hub's own tasks left, and warns about them. Only the status has the command that
  * deletes them: a step's message stays, and a later guest with the same VMID gets disks with the same names.
  */
-export function addLeftVolumes<State extends { advice?: string; leftVolumes?: LeftVolume[] }>(
+export function addLeftVolumes<State extends { advice?: Advice; leftVolumes?: LeftVolume[] }>(
   state: State,
   volumes: readonly LeftVolume[],
 ): State {
   if (volumes.length === 0) return state;
-  const list = volumes.map(({ node, volume }) => `${volume} on ${node}`).join(', ');
+  const leftVolumes = mergeVolumes(state.leftVolumes, volumes);
+  const list = leftVolumes.map(({ node, volume }) => `${volume} on ${node}`).join(', ');
   const text = `Proxmox left behind volumes that no guest in this cluster uses: ${list}. To delete them, see: template-hub status.`;
-  const leftVolumes = [...(state.leftVolumes ?? []), ...leftVolumesSchema.parse(volumes)];
-  return { ...state, advice: addAdvice(state.advice, text), leftVolumes };
+  return { ...state, advice: { ...state.advice, leftVolumes: text }, leftVolumes };
 }
 
 /**
  * Records the volumes of unknown origin that made a step skip a free VMID, and warns about them. The command in
  * the warning does nothing once a guest has the VMID.
  */
-export function addSkippedVolumes<State extends { advice?: string; skippedVolumes?: LeftVolume[] }>(
+export function addSkippedVolumes<State extends { advice?: Advice; skippedVolumes?: LeftVolume[] }>(
   state: State,
   volumes: readonly LeftVolume[],
 ): State {
   if (volumes.length === 0) return state;
-  const commands = volumes.map(
+  const skippedVolumes = mergeVolumes(state.skippedVolumes, volumes);
+  const commands = skippedVolumes.map(
     ({ node, volume, vmid }) =>
       `run "pvesh get /cluster/nextid --vmid ${vmid} && pvesm free ${quoteShell(volume)}" on ${node}`,
   );
   const text = `Proxmox left behind volumes that no guest in this cluster uses. To delete them, ${commands.join(', ')}.`;
-  const skippedVolumes = [...(state.skippedVolumes ?? []), ...leftVolumesSchema.parse(volumes)];
-  return { ...state, advice: addAdvice(state.advice, text), skippedVolumes };
+  return { ...state, advice: { ...state.advice, skippedVolumes: text }, skippedVolumes };
+}
+
+function mergeVolumes(recorded: readonly LeftVolume[] | undefined, found: readonly LeftVolume[]) {
+  const all = [...(recorded ?? []), ...leftVolumesSchema.parse(found)];
+  return [...new Map(all.map((item) => [`${item.clusterId} ${item.node} ${item.volume}`, item])).values()];
 }
 
 /** Reads the steps that record left or skipped volumes, with both kinds in one list. */
@@ -208,12 +213,6 @@ export async function withdrawDeletedVolumes(context: StepContext, step: StepRow
     );
   };
   await context.journal.transaction((database) => withdrawVolumes(database, isGone));
-}
-
-/** Appends `text` to the warnings that a step reports to the user, unless the text is already included. */
-export function addAdvice(advice: string | undefined, text: string): string {
-  if (advice === undefined) return text;
-  return advice.includes(text) ? advice : `${advice} ${text}`;
 }
 
 interface StorageLocation {

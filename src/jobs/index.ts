@@ -61,6 +61,13 @@ export {
   type FailureReason,
 } from './step-failure.ts';
 export { isLastAttempt } from './step-executor.ts';
-export { findPredecessorError, rollbackStateSchema, startedColumns } from './step-state.ts';
+export {
+  adviceSchema,
+  findPredecessorError,
+  formatAdvice,
+  rollbackStateSchema,
+  startedColumns,
+  type Advice,
+} from './step-state.ts';
 export { runIdempotent, submitRun, type NewStep, type RunSpec, type StepData } from './submission.ts';
 export { startWorkers } from './worker.ts';

@@ -5,7 +5,7 @@ import { getRetryAfterMs, isProxmoxError, ProxmoxError } from '../proxmox/errors
 import type { RejectionRecord, StepContext, StepHandler } from './handlers.ts';
 import { isFinal, type StepRow } from './rows.ts';
 import { isRejection, isRepeatedFailure, StepFailure, toFailure } from './step-failure.ts';
-import { type RollbackOutcome, updateRollbackState, readRollbackState } from './step-state.ts';
+import { formatAdvice, type RollbackOutcome, updateRollbackState, readRollbackState } from './step-state.ts';
 
 export interface StepRun {
   context: StepContext;
@@ -211,7 +211,7 @@ function failStep(
 
 /** Adds the warnings of earlier attempts, which may name volumes that they left behind. */
 function includeAdvice<Change extends ErrorColumns>(step: StepRow, change: Change): Change {
-  const { advice } = readRollbackState(step);
+  const advice = formatAdvice(readRollbackState(step).advice);
   return advice === undefined ? change : { ...change, errorMessage: `${change.errorMessage} ${advice}` };
 }
 

@@ -8,6 +8,22 @@ const rollbackOutcomeSchema = z.enum(['RETRY', 'FAIL', 'CANCEL']);
 export type RollbackOutcome = z.output<typeof rollbackOutcomeSchema>;
 
 /**
+ * Warnings to report when a step finishes, by topic. A phase that is repeated replaces the warning of its topic.
+ * Steps of release 0.3 stored one text.
+ */
+export const adviceSchema = z.union([
+  z.record(z.string(), z.string()),
+  z.string().transform((earlier): Record<string, string> => ({ earlier })),
+]);
+
+export type Advice = z.output<typeof adviceSchema>;
+
+/** Joins the warnings in the order in which their topics first arose. Returns undefined if there are none. */
+export function formatAdvice(advice: Advice = {}): string | undefined {
+  return Object.values(advice).join(' ') || undefined;
+}
+
+/**
  * The keys that the engine writes in a step's `parameters` JSON. All other keys belong to the step's handler
  * and are preserved.
  */
@@ -26,7 +42,7 @@ export const rollbackStateSchema = z.looseObject({
   /** Number of times the step was rolled back and restarted. */
   rounds: z.int().default(0),
   /** Warnings to report when the step finishes, in whatever way. */
-  advice: z.string().optional(),
+  advice: adviceSchema.optional(),
 });
 
 type RollbackState = z.output<typeof rollbackStateSchema>;

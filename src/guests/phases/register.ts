@@ -1,7 +1,13 @@
 import { freshCopyColumns } from '../../inventory/drift.ts';
 import { readCopiedBuildId } from '../../inventory/lineage/builds.ts';
 import { readClusterAddress, type TemplateRow } from '../../inventory/template-rows.ts';
-import type { PhaseHandler, StepContext, StepRow } from '../../jobs/index.ts';
+import {
+  formatAdvice,
+  type Advice,
+  type PhaseHandler,
+  type StepContext,
+  type StepRow,
+} from '../../jobs/index.ts';
 import type { Reason } from '../../lib/reason.ts';
 import type { Database } from '../../store/database.ts';
 import { clonesCopy } from '../clone-source.ts';
@@ -17,7 +23,7 @@ export function createRegisterPhase(write: ResultWriter): PhaseHandler {
 
 interface Completion {
   /** A warning about unreferenced volumes. */
-  advice?: string;
+  advice?: Advice;
   startError?: string;
   warnings?: readonly Reason[];
   write: ResultWriter;
@@ -30,8 +36,9 @@ export function completeStep(
   { advice, startError, warnings = [], write }: Completion,
 ): Promise<StepRow> {
   const now = new Date(clock.now());
+  const volumes = formatAdvice(advice);
   const all = [
-    ...(advice === undefined ? [] : [{ code: 'UNREFERENCED_VOLUMES', message: advice }]),
+    ...(volumes === undefined ? [] : [{ code: 'UNREFERENCED_VOLUMES', message: volumes }]),
     ...(startError === undefined ? [] : [{ code: 'NOT_STARTED', message: startError }]),
     ...warnings,
   ];

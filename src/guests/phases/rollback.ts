@@ -1,5 +1,5 @@
 import { fromRowKind } from '../../inventory/template-rows.ts';
-import { StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
+import { formatAdvice, StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
 import { computeBackoff } from '../../lib/backoff.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
@@ -16,7 +16,7 @@ import {
   hasRunningTask,
   cloneTaskFilter,
 } from '../tasks.ts';
-import { addAdvice, findUnreferencedVolumes, addLeftVolumes } from '../volumes.ts';
+import { findUnreferencedVolumes, addLeftVolumes } from '../volumes.ts';
 import { isHolder, recordPartialVolumes, requestHolder } from './volume-holder.ts';
 
 const lockingTaskTypes = ['qmigrate', 'vzmigrate', 'qmtemplate', 'vztemplate', 'qmdestroy', 'vzdestroy'];
@@ -34,7 +34,8 @@ export async function rollbackPhase(context: StepContext, step: StepRow): Promis
     const manualStart = await detectManualStart(context, step, inspection);
     if (manualStart === undefined) return removeOwn(context, step, inspection);
     const state = readCloneState(step);
-    return finishRollback(context, step, { ...state, advice: addAdvice(state.advice, manualStart.message) });
+    const advice = { ...state.advice, [`kept ${step.vmid}`]: manualStart.message };
+    return finishRollback(context, step, { ...state, advice });
   }
   if (ownership === 'LOCKED' || (ownership === 'STUB' && (await hasCloned(context, step)))) {
     await awaitLock(context, step);
@@ -119,7 +120,7 @@ export function finishRollback(context: StepContext, step: StepRow, state: Clone
   }
   const phase = state.verdict === 'CANCEL' ? 'CANCELLED' : 'FAILED';
   const cause = state.because?.errorMessage ?? step.errorMessage;
-  const reason = [cause, state.advice].filter((text) => text !== undefined && text !== null);
+  const reason = [cause, formatAdvice(state.advice)].filter((text) => text !== undefined && text !== null);
   const errorMessage = reason.length === 0 ? null : reason.join(' ');
   const finishedAt = new Date(now);
   const left = state.leftVolumes && { parameters: formatCloneState(state) };

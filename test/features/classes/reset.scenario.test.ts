@@ -128,7 +128,7 @@ describe('a reset', () => {
     const step = await store.prisma.replicationStep.findFirstOrThrow();
     const where = { id: step.id };
     const state = addLeftVolumes(readCloneState(step), [stale, ...others]);
-    const data = { errorMessage: state.advice, parameters: formatCloneState(state) };
+    const data = { errorMessage: state.advice?.['leftVolumes'], parameters: formatCloneState(state) };
     await store.prisma.replicationStep.update({ where, data });
     await reset(1);
     const updated = await store.prisma.replicationStep.findUniqueOrThrow({ where });

@@ -1,6 +1,5 @@
 import {
   abortTask,
-  addAdvice,
   addLeftVolumes,
   allocatePhase,
   awaitUnlock,
@@ -355,17 +354,17 @@ async function rollBack(job: BuildJob): Promise<StepRow> {
       (await wasStartedManually(job, 'vm', guest)));
   if (guest !== undefined && !isKept) await attachPartialVolumes(job, guest);
   if (!isKept) await removeBuildGuest(job, 'vm');
-  const warnings = [
-    isKept
-      ? `VM ${guest.address.vmid} may be in use or contain user data, so it was kept. Delete it if it is not needed.`
-      : undefined,
-    await removeStagingFiles(job),
-  ];
+  const kept =
+    isKept &&
+    `VM ${guest.address.vmid} may be in use or contain user data, so it was kept. Delete it if it is not needed.`;
+  const staging = await removeStagingFiles(job);
   await assertNoStaleClone(job);
   const state = addLeftVolumes(readCloneState(job.step), await findUnreferencedVolumes(job, job.step));
-  const advice = warnings
-    .filter((warning) => warning !== undefined)
-    .reduce<string | undefined>(addAdvice, state.advice);
+  const advice = {
+    ...state.advice,
+    ...(kept && { [`kept ${job.step.vmid}`]: kept }),
+    ...(staging && { staging }),
+  };
   return finishRollback(job, job.step, { ...state, advice });
 }
 

@@ -4,7 +4,6 @@
  */
 import {
   abortTask,
-  addAdvice,
   describeTaskFailure,
   earliestTask,
   failWithoutEffect,
@@ -131,7 +130,7 @@ async function restoreTeacher(context: StepContext, step: StepRow): Promise<Step
   const warning = reason && `Teacher VM ${step.cloneSourceVmid} could not be started again: ${reason}`;
   // A rollback reports only `advice`.
   const report =
-    step.phase === 'PREPARING' ? { startError: warning } : { advice: addAdvice(advice, warning ?? '') };
+    step.phase === 'PREPARING' ? { startError: warning } : { advice: { ...advice, teacher: warning ?? '' } };
   return saveState(context, step, { teacher: { ...teacher, mustStart: false }, ...(warning && report) });
 }
 

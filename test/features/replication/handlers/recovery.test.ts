@@ -82,7 +82,7 @@ test('reopenStep leaves a failed step unchanged while replication to its target 
 });
 
 test('reopenStep preserves the manual cleanup instructions of a failed step', () => {
-  const advice = 'run "pvesm free data:100/x" on pve1';
+  const advice = { skippedVolumes: 'run "pvesm free data:100/x" on pve1' };
   const parameters = formatCloneState({ ...readCloneState(failed), verdict: 'FAIL', advice });
   const { change } = reopenStep(
     { step: { ...failed, parameters }, inspection: buildPresentGuest() },
