@@ -15,6 +15,7 @@ import { expandAlias, type AliasDemand, type AliasPlacement } from './aliases.ts
 import { listCurrentBlockers, type Blocker } from './blockers.ts';
 import { avoidAliases, computeNames, findCreator, type DesiredName, type NamedGuest } from './names.ts';
 import { computePlacement, type NodePlacement } from './placement.ts';
+import { findNodeExclusion } from './policy/selection.ts';
 import { findUnknownPolicyNames } from './policy/validation.ts';
 import { findRequirement, groupSameNames, type RequiredOriginal } from './requirements.ts';
 import type { Catalog, ClusterSnapshot, SnapshotStep, SnapshotTemplate } from './snapshot.ts';
@@ -117,6 +118,22 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
       templates: originals,
     }),
   };
+}
+
+/**
+ * Lists the nodes that would need a version if it had not been revoked or lost. Replicas do not keep the name, tags or
+ * pool that selected their original, so without an original in the cluster, only the selection of nodes applies.
+ */
+export function listExpectingNodes(
+  { originals, nodes, policy }: ClusterEvaluation,
+  versionId: number,
+): string[] {
+  const placements = originals.flatMap((row) => (row.versionId === versionId ? row.placements : []));
+  if (placements.length === 0)
+    return nodes.flatMap(({ name }) => (findNodeExclusion(policy, name) ? [] : name));
+  return placements
+    .filter(({ status, exclusion }) => status !== 'EXCLUDED' || exclusion?.code === 'VERSION_REVOKED')
+    .map(({ node }) => node);
 }
 
 function evaluateOriginals(

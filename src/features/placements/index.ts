@@ -29,7 +29,12 @@ export { explainAliasDelay, listAliasStatuses, type AliasStatus } from './alias-
 export { expandAlias, listAliases, type AliasDemand, type AliasPlacement } from './aliases.ts';
 export { savePlanBlockers, type Blocker, type FoundBlocker } from './blockers.ts';
 export { createAliasAvoider, readClusterEvaluation, readEvaluation } from './current.ts';
-export type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from './evaluate.ts';
+export {
+  listExpectingNodes,
+  type ClusterEvaluation,
+  type EvaluatedOriginal,
+  type Evaluation,
+} from './evaluate.ts';
 export { avoidAliases, isAliasName, toShown, type DesiredName } from './names.ts';
 export { recordNamesakes, recordUsedAliases } from './namesakes.ts';
 export {

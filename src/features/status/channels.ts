@@ -4,7 +4,7 @@ import { findCloneRefusal } from '../../inventory/cloneable.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import { findPreviousVersion, latestChannel } from '../families/index.ts';
 import {
-  findNodeExclusion,
+  listExpectingNodes,
   listLinkGaps,
   type ClusterEvaluation,
   type Evaluation,
@@ -106,24 +106,25 @@ function findOutages(version: Version | undefined, facts: ChannelFacts, index: I
   const findCause = (rows: readonly SnapshotTemplate[]) =>
     isRevoked ? 'REVOKED' : rows.some(isOriginal) ? 'UNAVAILABLE' : 'GONE';
   // A version without templates belongs to no cluster, so callers with restricted access do not see it.
-  if (members.length === 0)
+  if (!version || members.length === 0)
     return facts.isRestricted ? [] : [{ clusterId: null, cause: findCause([]), nodes: [] }];
   return index.clusters.flatMap((cluster): Outage | [] => {
-    const { id: clusterId, nodes, policy, orphans } = cluster;
+    const { id: clusterId, nodes, orphans } = cluster;
     const local = members.filter((row) => row.clusterId === clusterId);
-    if (version && findCause(local) === 'UNAVAILABLE')
+    if (findCause(local) === 'UNAVAILABLE')
       return { clusterId, cause: 'UNAVAILABLE', ...findFailures(cluster, version, index) };
     // Replicas that lost their original serve only pinned versions, but show that their cluster needs the build.
     const hasLost = orphans.some(
       ({ buildId }) => buildId !== null && members.some((row) => row.buildId === buildId),
     );
     const isAwaited = index.untransferred.some(
-      (gap) => gap.clusterId === clusterId && gap.versionId === version?.id,
+      (gap) => gap.clusterId === clusterId && gap.versionId === version.id,
     );
     if (local.length === 0 && !hasLost && !isAwaited) return [];
     const carriers = local.filter((row) => !findCloneRefusal({ ...row, isRevoked, isCarrier: true }));
+    const expecting = listExpectingNodes(cluster, version.id);
     const failing = nodes
-      .filter(({ name, state }) => state === 'ONLINE' && !findNodeExclusion(policy, name))
+      .filter(({ name, state }) => state === 'ONLINE' && expecting.includes(name))
       .flatMap(({ name }) => (carriers.some(({ node }) => node === name) ? [] : name));
     return { clusterId, cause: findCause(local.length === 0 && isAwaited ? members : local), nodes: failing };
   });
