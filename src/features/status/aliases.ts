@@ -1,6 +1,7 @@
 /** Problems with the names that tools clone. */
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import { explainAliasDelay, type AliasPlacement, type ClusterEvaluation } from '../placements/index.ts';
+import type { Topic } from './problem.ts';
 
 /** Reports each guest that a tool could select in place of a channel's version. */
 export function listNamesakeProblems({ id: clusterId, aliases }: ClusterEvaluation): Problem[] {
@@ -81,3 +82,5 @@ function describeAliases(placements: readonly AliasPlacement[]): string[] {
   });
   return [...sentences].map(([text, group]) => `On ${group.map(({ node }) => node).join(', ')}, ${text}`);
 }
+
+export const aliasTopic: Topic = { rules: [listAliasProblems, listNamesakeProblems] };

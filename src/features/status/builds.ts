@@ -5,7 +5,7 @@ import { createProblem, type Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
 import { parseStoredFamily, readSourceStatuses } from '../families/index.ts';
 import { createRemedy } from './causes.ts';
-import { formatGuest, type ProblemSource } from './problem.ts';
+import { formatGuest, type ProblemSource, type Topic } from './problem.ts';
 
 export interface SourceHealth {
   readonly family: string;
@@ -56,7 +56,7 @@ export async function readSourceHealth(
 }
 
 /** Reports each family whose last check or build failed, or whose image is stale. */
-export const readSourceProblems: ProblemSource = async (store, clusterIds, clock) =>
+const readSourceProblems: ProblemSource = async (store, clusterIds, clock) =>
   (await readSourceHealth(store, clusterIds, clock)).flatMap((source) => [
     ...describeFailure(source),
     ...describeStaleness(source),
@@ -107,7 +107,7 @@ function describeStaleness({ family, clusterId, image }: SourceHealth): Problem[
 }
 
 /** Reports the guests that a failed build could not remove. A step keeps its VMID until its rollback succeeds. */
-export const readBuildLeftovers: ProblemSource = async ({ prisma }, clusterIds) => {
+const readBuildLeftovers: ProblemSource = async ({ prisma }, clusterIds) => {
   const steps = await prisma.replicationStep.findMany({
     where: { clusterId: { in: clusterIds }, kind: 'BUILD', phase: 'FAILED', vmid: { not: null } },
     select: { runId: true, clusterId: true, name: true, vmid: true, targetNode: true, errorMessage: true },
@@ -131,3 +131,5 @@ export const readBuildLeftovers: ProblemSource = async ({ prisma }, clusterIds) 
     );
   });
 };
+
+export const buildTopic: Topic = { sources: [readSourceProblems, readBuildLeftovers] };

@@ -8,10 +8,10 @@ import { readEvaluation } from '../placements/index.ts';
 import { createRemedy, createRunRemedy, identifyCause, listGrantCommands } from './causes.ts';
 import { readClassFailures } from './class-failures.ts';
 import { listCopyProblems } from './placements.ts';
-import { formatGuest, type ProblemSource } from './problem.ts';
+import { formatGuest, type ProblemSource, type Topic } from './problem.ts';
 
 /** Reports unavailable clusters and nodes. */
-export const readClusterProblems: ProblemSource = async ({ prisma }, clusterIds) => {
+const readClusterProblems: ProblemSource = async ({ prisma }, clusterIds) => {
   const clusters = await prisma.cluster.findMany({
     where: { id: { in: clusterIds } },
     include: { nodes: true },
@@ -80,7 +80,7 @@ function describeAvailability(cluster: Cluster & { nodes: Node[] }): Problem[] {
 }
 
 /** Reports family warnings. They can mention any cluster, so callers with restricted access do not see them. */
-export const readFamilyProblems: ProblemSource = async ({ prisma, scope }) => {
+const readFamilyProblems: ProblemSource = async ({ prisma, scope }) => {
   if (scope?.clusters) return [];
   const families = await prisma.family.findMany({ where: { dormant: false } });
   return families.flatMap(({ name, warnings }) =>
@@ -105,7 +105,7 @@ export const readFamilyProblems: ProblemSource = async ({ prisma, scope }) => {
 const routineDeferrals: ReadonlySet<string> = new Set(['IN_GRACE_PERIOD', 'HAS_REPLICAS', 'BEING_COPIED']);
 
 /** Reports the automatic removals that the last plan deferred. */
-export const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds) => {
+const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds) => {
   const removals = await prisma.pendingRemoval.findMany({ where: { clusterId: { in: clusterIds } } });
   const waiting = Map.groupBy(removals, ({ clusterId, needsApproval }) => needsApproval && clusterId);
   return removals.flatMap(({ reasonCode: code, reason, needsApproval, ...guest }) => {
@@ -132,7 +132,7 @@ export const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds)
 };
 
 /** Reports the templates whose channel or policy tags could not be updated. */
-export const readTagFailures: ProblemSource = async ({ prisma }, clusterIds) => {
+const readTagFailures: ProblemSource = async ({ prisma }, clusterIds) => {
   const rows = await prisma.appliedTags.findMany({
     where: { clusterId: { in: clusterIds }, errorMessage: { not: null } },
   });
@@ -164,7 +164,7 @@ const availabilityCodes: ReadonlySet<string | null> = new Set([
 ]);
 
 /** Reports each cluster whose last replication run failed for a reason that no other problem describes. */
-export const readFailedRuns: ProblemSource = async ({ prisma }, clusterIds) => {
+const readFailedRuns: ProblemSource = async ({ prisma }, clusterIds) => {
   const latest = await prisma.replicationRun.groupBy({
     by: ['clusterId'],
     where: { clusterId: { in: clusterIds }, kind: 'REPLICATION', status: 'FINISHED' },
@@ -202,7 +202,7 @@ export const readFailedRuns: ProblemSource = async ({ prisma }, clusterIds) => {
   });
 };
 
-export const readClassProblems: ProblemSource = async ({ prisma }, clusterIds) => {
+const readClassProblems: ProblemSource = async ({ prisma }, clusterIds) => {
   const classes = await prisma.class.findMany({
     where: { clusterId: { in: clusterIds }, state: 'DEGRADED' },
   });
@@ -268,3 +268,15 @@ function describeOwner({ classId, number }: LeftoverGuestRow): string {
   if (classId === null) return '';
   return number === null ? ` (class ${classId})` : ` (student ${number} of class ${classId})`;
 }
+
+export const operationTopic: Topic = {
+  sources: [
+    readClusterProblems,
+    readFamilyProblems,
+    readTagFailures,
+    readFailedRuns,
+    readClassProblems,
+    readLeftoverGuests,
+    readPendingRemovals,
+  ],
+};

@@ -9,6 +9,7 @@ import type {
   PlacementStatus,
 } from '../placements/index.ts';
 import { identifyCause, isCauseOf, listGrantCommands } from './causes.ts';
+import type { Topic } from './problem.ts';
 
 /**
  * Reports each online node where a required replica is missing or outdated. Unavailable nodes are reported
@@ -87,7 +88,7 @@ const blockerTitles = {
 };
 
 /** Reports the blocked removals of a cluster, and the warnings about its policy and its planned copies. */
-export function listPlanProblems({ id, blockers, policyWarnings }: ClusterEvaluation): Problem[] {
+function listPlanProblems({ id, blockers, policyWarnings }: ClusterEvaluation): Problem[] {
   return [
     ...policyWarnings.map((message) =>
       describeBlocker(id, { kind: 'DEGRADED', code: 'POLICY_WARNING', message }),
@@ -148,3 +149,5 @@ function describeBlocker(
     },
   );
 }
+
+export const placementTopic: Topic = { rules: [listCopyProblems, listPlanProblems] };

@@ -1,6 +1,7 @@
 import type { Clock } from '../../lib/clock.ts';
 import type { Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
+import type { ClusterEvaluation } from '../placements/index.ts';
 
 /** Reads one group of problems for the given clusters, within the store's access scope. */
 export type ProblemSource = (
@@ -8,6 +9,14 @@ export type ProblemSource = (
   clusterIds: string[],
   clock: Pick<Clock, 'now'>,
 ) => Promise<Problem[]>;
+
+/** The functions of one file that find problems. */
+export interface Topic {
+  /** Pure functions of one cluster's evaluation. */
+  readonly rules?: readonly ((cluster: ClusterEvaluation) => Problem[])[];
+  /** Problems that are read from other records. */
+  readonly sources?: readonly ProblemSource[];
+}
 
 /** Formats a guest as `debian-12 (9000) on pve1`. */
 export function formatGuest({

@@ -3,62 +3,32 @@ import type { Clock } from '../../lib/clock.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import type { Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
-import { readEvaluation, type ClusterEvaluation } from '../placements/index.ts';
-import { listAliasProblems, listNamesakeProblems } from './aliases.ts';
-import { readBuildLeftovers, readSourceProblems } from './builds.ts';
+import { readEvaluation } from '../placements/index.ts';
+import { aliasTopic } from './aliases.ts';
+import { buildTopic } from './builds.ts';
 import { attributeToCauses, groupProblems } from './causes.ts';
 import { addChannelProblems } from './channels.ts';
 import { readEditedRuleProblems } from './edited-link-rules.ts';
 import { readExpiryProblems } from './expiry.ts';
-import {
-  readClassProblems,
-  readClusterProblems,
-  readFailedRuns,
-  readFamilyProblems,
-  readLeftoverGuests,
-  readPendingRemovals,
-  readTagFailures,
-} from './operations.ts';
-import { listCopyProblems, listLinkProblems, listPlanProblems } from './placements.ts';
-import type { ProblemSource } from './problem.ts';
+import { operationTopic } from './operations.ts';
+import { listLinkProblems, placementTopic } from './placements.ts';
+import type { Topic } from './problem.ts';
 import { describeUnconfirmedPromotions } from './promotions.ts';
 import { readScanFindings } from './scan-findings.ts';
-import {
-  listDuplicates,
-  readDivergedOriginals,
-  readIntegrityProblems,
-  readLostOriginals,
-} from './templates.ts';
+import { templateTopic } from './templates.ts';
 import { isAcknowledged, severityRanks } from './transitions.ts';
 import { readVolumeProblems } from './volumes.ts';
 
-/** Pure functions of one cluster's evaluation. */
-const rules: readonly ((cluster: ClusterEvaluation) => Problem[])[] = [
-  listCopyProblems,
-  listPlanProblems,
-  listDuplicates,
-  listAliasProblems,
-  listNamesakeProblems,
+const topics: readonly Topic[] = [
+  placementTopic,
+  aliasTopic,
+  templateTopic,
+  buildTopic,
+  operationTopic,
+  { sources: [readExpiryProblems, readEditedRuleProblems, readVolumeProblems] },
 ];
-
-/** Problems that are read from other records. */
-const sources: readonly ProblemSource[] = [
-  readClusterProblems,
-  readExpiryProblems,
-  readEditedRuleProblems,
-  readIntegrityProblems,
-  readLostOriginals,
-  readDivergedOriginals,
-  readFamilyProblems,
-  readSourceProblems,
-  readBuildLeftovers,
-  readTagFailures,
-  readFailedRuns,
-  readClassProblems,
-  readLeftoverGuests,
-  readVolumeProblems,
-  readPendingRemovals,
-];
+const rules = topics.flatMap((topic) => topic.rules ?? []);
+const sources = topics.flatMap((topic) => topic.sources ?? []);
 
 /**
  * Lists the problems of the configured clusters in the store's access scope, most severe first.

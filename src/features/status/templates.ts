@@ -4,7 +4,7 @@ import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { createProblem, type Problem, type Remedy } from '../../lib/problem.ts';
 import { readEvaluation, type ClusterEvaluation } from '../placements/index.ts';
 import { createRemedy, createRunRemedy } from './causes.ts';
-import { formatGuest, type ProblemSource } from './problem.ts';
+import { formatGuest, type ProblemSource, type Topic } from './problem.ts';
 
 const subject = 'templates';
 const guestColumns = { clusterId: true, node: true, vmid: true, name: true } as const;
@@ -20,7 +20,7 @@ const integrityProblems = {
 } as const;
 
 /** Reports the templates that are not served because they failed an integrity check. */
-export const readIntegrityProblems: ProblemSource = async ({ prisma, scope }, clusterIds) => {
+const readIntegrityProblems: ProblemSource = async ({ prisma, scope }, clusterIds) => {
   const rows = await prisma.template.findMany({
     where: { clusterId: { in: clusterIds }, state: { not: 'MISSING' }, integrity: { not: 'VERIFIED' } },
     select: {
@@ -98,7 +98,7 @@ function adoptAsOriginal({ clusterId, vmid }: Pick<TemplateRow, 'clusterId' | 'v
 }
 
 /** Reports each node that has more current replicas of one original than its aliases need. */
-export function listDuplicates({ id: clusterId, duplicates }: ClusterEvaluation): Problem[] {
+function listDuplicates({ id: clusterId, duplicates }: ClusterEvaluation): Problem[] {
   return duplicates.flatMap((replicas) =>
     replicas.slice(-1).map(({ node, sourceVmid, vmid }) =>
       createProblem(
@@ -120,7 +120,7 @@ export function listDuplicates({ id: clusterId, duplicates }: ClusterEvaluation)
 }
 
 /** Reports each build that has replicas but no original. This is an error if a channel points to the build. */
-export const readLostOriginals: ProblemSource = async ({ prisma }, clusterIds) => {
+const readLostOriginals: ProblemSource = async ({ prisma }, clusterIds) => {
   const orphans = await prisma.template.findMany({
     where: { clusterId: { in: clusterIds }, state: 'ORPHANED', isReplica: true, isClassTemplate: false },
     select: { ...guestColumns, sourceVmid: true, buildId: true, integrity: true },
@@ -174,7 +174,7 @@ export const readLostOriginals: ProblemSource = async ({ prisma }, clusterIds) =
 };
 
 /** Reports originals that `sameName: merge` treats as one template although they differ. */
-export const readDivergedOriginals: ProblemSource = async (store, clusterIds, clock) => {
+const readDivergedOriginals: ProblemSource = async (store, clusterIds, clock) => {
   const { clusters } = await readEvaluation({ store, clock });
   const ids = clusters.flatMap(({ originals }) =>
     originals.flatMap(({ id, isMerged }) => (isMerged ? id : [])),
@@ -208,4 +208,9 @@ export const readDivergedOriginals: ProblemSource = async (store, clusterIds, cl
       { kind: 'CONFLICT', code: 'SAME_NAME_MISMATCH', subject, discriminator: group[0]?.name, message },
     );
   });
+};
+
+export const templateTopic: Topic = {
+  rules: [listDuplicates],
+  sources: [readIntegrityProblems, readLostOriginals, readDivergedOriginals],
 };
