@@ -117,6 +117,25 @@ test('a guest that takes the name later is reported, and the alias still follows
   expect(findByName(lab, 'base')).toEqual(['pve1 510', 'pve1 9000', 'pve2 9000']);
 });
 
+test('a container that inherits the alias as its host name is reported, and stops no update', async () => {
+  const lab = await openScenario('one', { families: [familyOf('ct', { aliases: { latest: 'base' } })] });
+  const addVersion = async (vmid: number, name: string) => {
+    const disks = [{ key: 'rootfs', storage: 'local-lvm', size: '2G' }];
+    const guest = { vmid, name, type: 'lxc', node: 'pve1', template: true } as const;
+    await lab.apply({ do: 'add-guest', cluster: 'lab', guest: { ...guest, disks } });
+    await lab.run();
+    await lab.run();
+  };
+  await addVersion(9101, 'ct-1.0.0');
+  const holder = lab.guests().find(({ name, node }) => name === 'base' && node === 'pve2');
+  await lab.admin('POST', `/nodes/pve2/lxc/${holder?.vmid}/clone`, { newid: '510', full: '1' });
+  await addVersion(9102, 'ct-2.0.0');
+  // The clone has also inherited the notes that name the first version.
+  expect(findByName(lab, 'base')).toEqual(['pve1 9102', 'pve2 9101', 'pve2 9102']);
+  expect(lab.guests().find(({ vmid }) => vmid === 510)).toMatchObject({ name: 'base', template: false });
+  expect(await lab.hubJson('status')).toMatchObject([{ code: 'ALIAS_TAKEN', severity: 'ERROR', vmid: 510 }]);
+});
+
 test('a link copy never has the name of an alias of the target cluster', async () => {
   const families = [familyOf('ubuntu', { aliases: { stable: 'base' } })];
   const lab = await openScenario('link', { families, links: [labToEdge] });

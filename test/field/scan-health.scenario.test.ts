@@ -47,7 +47,11 @@ test('a blocker ends with its cause, and freeing space raises no second alarm', 
   const fault = { kind: 'storage-full', storage: 'local-lvm', node: 'pve2' } as const;
   await lab.apply({ do: 'fault-on', cluster: 'lab', fault });
   await lab.add(9001, 'gpu', { config: { hostpci0: '0000:01:00.0' } });
-  await lab.run();
+  const run = await lab.run('--json');
+  expect(run.code).toBe(1);
+  expect(JSON.parse(run.stdout)).toMatchObject([
+    { outcome: 'BLOCKED', errorCode: 'COPIES_BLOCKED', stepsTotal: 0 },
+  ]);
   const announced = await announce();
   expect(announced).toEqual(['SOURCE_USES_HOST_DEVICES', 'STORAGE_LOW']);
 

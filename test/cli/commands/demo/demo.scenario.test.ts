@@ -62,6 +62,12 @@ describe('template-hub demo', () => {
     expect(await query('class', 'show', '1')).toMatch(/ready[^]*Amara Okafor/);
     const stats: unknown = await (await fetch(`${url}/api/templates/stats`)).json();
     expect(stats).toMatchObject({ total_templates: 28, original_templates: 10, replica_templates: 16 });
+    // The only copies that are left wait for the offline node.
+    const run = await runHubInProcess(['replicate', 'run', '--json', '--server', url ?? ''], session);
+    expect(run.code).toBe(0);
+    expect(JSON.parse(run.stdout)).toContainEqual(
+      expect.objectContaining({ clusterId: 'beta', outcome: 'BLOCKED', errorCode: 'NODE_OFFLINE' }),
+    );
     expect((await first.stop()).code).toBe(0);
     const second = session.start(['demo', '--port', '0']);
     expect(await second.waitFor(/All .* \((\d+) clones created\)/)).toMatchObject({ 1: '0' });
