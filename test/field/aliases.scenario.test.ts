@@ -1,5 +1,6 @@
 /** Tests the names that tools clone, from the command line to the guests in Proxmox. */
 import { expect, test, vi } from 'vitest';
+import { roles } from '../../src/proxmox/privileges.ts';
 import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
 
 type Lab = Awaited<ReturnType<typeof openScenario>>;
@@ -119,6 +120,8 @@ test('a guest that takes the name later is reported, and the alias still follows
 
 test('a container that inherits the alias as its host name is reported, and stops no update', async () => {
   const lab = await openScenario('one', { families: [familyOf('ct', { aliases: { latest: 'base' } })] });
+  const role = { id: 'TemplateHub', privileges: [...roles.TemplateHub, 'VM.Config.Network'] };
+  await lab.apply({ do: 'set-role', cluster: 'lab', role });
   const addVersion = async (vmid: number, name: string) => {
     const disks = [{ key: 'rootfs', storage: 'local-lvm', size: '2G' }];
     const guest = { vmid, name, type: 'lxc', node: 'pve1', template: true } as const;

@@ -126,7 +126,7 @@ async function moveChannel(
   await withApi(options, { ...context, runsJobs, needsClusters: true }, async (api) => {
     const { moved } = await send(api);
     const { family = '', channel = '', fromVersion, toVersion } = moved ?? {};
-    const before = fromVersion ? ` (was ${fromVersion})` : '';
+    const before = fromVersion && fromVersion !== toVersion ? ` (was ${fromVersion})` : '';
     const result = `${family}@${channel} ${dryRun ? 'would point' : 'now points'} to ${toVersion}${before}.`;
     if (!json) writeBlocks(context, [result]);
     if (runsJobs) await waitForChannel(api, { family, channel }, { options, context });

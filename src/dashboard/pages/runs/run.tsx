@@ -96,7 +96,7 @@ const describeFailedSteps = (names: readonly string[]) =>
   `${pluralize(names.length, 'step')} failed: ${names.slice(0, 3).join(', ')}${names.length > 3 ? ', …' : ''}`;
 
 /** Shows the error of the run, and one example of each error code of its steps. The table has the others. */
-function Failures({ run: { errorCode, errorMessage, steps } }: { run: RunView }) {
+function Failures({ run: { outcome, errorCode, errorMessage, steps } }: { run: RunView }) {
   const isRunError =
     errorMessage !== null && steps.every((step) => step.phase !== 'FAILED' || step.errorCode !== errorCode);
   const notices = groupFailures(steps).map((group) => (
@@ -108,7 +108,8 @@ function Failures({ run: { errorCode, errorMessage, steps } }: { run: RunView })
   return (
     <>
       {isRunError && (
-        <div class="notice bad above">
+        <div class={`notice above ${outcome === 'BLOCKED' ? 'warn' : 'bad'}`}>
+          {outcome === 'BLOCKED' && <strong>Some required copies could not be made</strong>}
           <Advice message={errorMessage} />
         </div>
       )}
