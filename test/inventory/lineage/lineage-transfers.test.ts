@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { buildClusterModel, isSameBuild } from '../../../src/features/replication/plan/cluster-model.ts';
 import { resolveLineage } from '../../../src/inventory/lineage/lineage.ts';
 import {
   formatMarker,
@@ -6,7 +7,11 @@ import {
   parseTransitMarker,
   type Marker,
 } from '../../../src/inventory/lineage/marker.ts';
-import { template } from '../../features/replication/plan/support/observed.ts';
+import type { ObservedTemplate } from '../../../src/inventory/observation.ts';
+import { reconcileTemplates } from '../../../src/inventory/record/template-changes.ts';
+import type { TemplateRow } from '../../../src/inventory/template-rows.ts';
+import { observe, template } from '../../features/replication/plan/support/observed.ts';
+import { templateRow } from '../support/template-row.ts';
 
 const marker: Marker = {
   kind: 'link-copy',
@@ -36,14 +41,14 @@ const arrival = (vmid: number, at: number) =>
   });
 
 it('resolveLineage treats the newest transferred copy as the original of older copies', () => {
-  const replica = template({
+  const outdated = template({
     vmid: 702,
     name: 't9000-replica',
     node: 'pve2',
     marker: { source: 700, generation: '1'.repeat(16) },
   });
   const lineages = resolveLineage({
-    templates: [arrival(700, 1), arrival(701, 2), replica],
+    templates: [arrival(700, 1), arrival(701, 2), outdated],
     rows: [],
     nodes: [],
   });
@@ -58,4 +63,73 @@ it('resolveLineage treats the newest transferred copy as the original of older c
     sourceVmid: 701,
     sourceGeneration: '1'.repeat(16),
   });
+});
+
+const [build, otherBuild] = ['b'.repeat(16), 'c'.repeat(16)];
+
+function linkCopy(vmid: number, { at = vmid, content = build, config }: LinkCopyInput = {}) {
+  const transfer = { from: 'north', to: 'south', via: 105, at };
+  const own = { ...marker, vmid, generation: content, build: content, transfer };
+  return template({ vmid, node: 'pve1', config, marker: own });
+}
+
+interface LinkCopyInput {
+  at?: number;
+  content?: string;
+  config?: Record<string, string>;
+}
+
+const first = linkCopy(700);
+const copied = { source: 700, generation: first.details?.generation, build };
+const replica = template({ vmid: 702, name: 't9000-replica', node: 'pve2', marker: copied });
+const recreated = linkCopy(700, { at: 800, config: { scsi0: 'local:700/base-700-disk-1.raw,size=10G' } });
+const diskless = linkCopy(700, { config: { smbios1: 'uuid=700' } });
+const transferred = { sourceClusterId: 'north', sourceVmid: 9000, sourceGeneration: build, buildId: build };
+
+/** What the database may remember of link copy 700, which must not matter. */
+const histories: Record<string, TemplateRow[]> = {
+  lost: [],
+  'from before the change': [templateRow({ id: 1, vmid: 700, name: 't9000', ...transferred })],
+  'from after a renewal': [
+    templateRow({ id: 1, vmid: 700, isReplica: true, sourceVmid: 701, sourceGeneration: build }),
+  ],
+};
+
+describe.each(Object.entries(histories))('with a database that is %s', (_history, rows) => {
+  it.each<[string, ObservedTemplate[], number, string]>([
+    ['is unchanged', [first], 700, 'PRESENT'],
+    ['has lost its disk', [diskless], 700, 'PRESENT'],
+    ['has lost its disk and was transferred again', [diskless, linkCopy(701)], 701, 'OUTDATED'],
+    ['was deleted', [], 700, 'ORPHANED'],
+    ['was deleted and transferred again', [linkCopy(701)], 701, 'OUTDATED'],
+    ['was transferred again to the same VMID', [recreated], 700, 'OUTDATED'],
+    [
+      'gave its VMID to another template',
+      [template({ vmid: 700, node: 'pve1', config: {} }), linkCopy(701)],
+      701,
+      'OUTDATED',
+    ],
+    ['was deleted before another build arrived', [linkCopy(701, { content: otherBuild })], 700, 'ORPHANED'],
+  ])('the scan and the planner agree on a replica whose link copy %s', (_case, others, sourceVmid, state) => {
+    const observation = observe({
+      templates: [...others, replica],
+      gone: others.some(({ vmid }) => vmid === 700) ? [] : [700],
+      trust: { pools: [], vmidRanges: [{ first: 9000, last: 9999 }] },
+    });
+    const context = { host: 'south', classes: [], clusterIds: new Set(['north']) };
+    const { creates } = reconcileTemplates({ ...context, observation, rows });
+    expect(creates.find(({ vmid }) => vmid === 702)).toMatchObject({ sourceVmid, state });
+
+    const { replicas, sources } = buildClusterModel({ observation, rows, running: [] });
+    const [planned] = replicas.get(`${sourceVmid}/pve2`) ?? [];
+    const source = sources.find(({ vmid }) => vmid === sourceVmid);
+    const compared = planned && source && (isSameBuild(planned, source) ? 'PRESENT' : 'OUTDATED');
+    expect([planned?.vmid, compared ?? 'ORPHANED']).toEqual([702, state]);
+  });
+});
+
+it('a deleted link copy does not replace an older one', () => {
+  const rows = [{ ...templateRow({ vmid: 701, ...transferred }), copiedAt: new Date(900_000) }];
+  const lineages = resolveLineage({ templates: [first], rows, nodes: [], gone: [701] });
+  expect(lineages.get(700)?.role).toBe('original');
 });

@@ -158,6 +158,9 @@ test.each<[Pin, string, BuildOriginal[], number | null]>([
   ['promoted', 'OUTDATED', [second], 1],
   ['revoked', 'ORPHANED', [], 1],
   ['unpinned', 'ORPHANED', [], null],
+  ['unpinned', 'ORPHANED', [original(1, { clusterId: 'north' })], 1],
+  ['unpinned', 'ORPHANED', [original(1, { clusterId: 'edge', sourceClusterId: 'lab' })], null],
+  ['unpinned', 'OUTDATED', [first], null],
   ['promoted', 'OUTDATED', [first], null],
   ['promoted', 'PRESENT', [], null],
 ])('a replica of a version that is %s, in state %s (case %#)', (pin, state, originals, versionId) => {
