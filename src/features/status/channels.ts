@@ -113,7 +113,7 @@ function findOutages(version: Version | undefined, facts: ChannelFacts, index: I
     const local = members.filter((row) => row.clusterId === clusterId);
     if (findCause(local) === 'UNAVAILABLE')
       return { clusterId, cause: 'UNAVAILABLE', ...findFailures(cluster, version, index) };
-    // Replicas that lost their original serve only pinned versions, but show that their cluster needs the build.
+    // Replicas that lost their original may not serve the version, but show that their cluster needs the build.
     const hasLost = orphans.some(
       ({ buildId }) => buildId !== null && members.some((row) => row.buildId === buildId),
     );
@@ -126,7 +126,7 @@ function findOutages(version: Version | undefined, facts: ChannelFacts, index: I
     const failing = nodes
       .filter(({ name, state }) => state === 'ONLINE' && expecting.includes(name))
       .flatMap(({ name }) => (carriers.some(({ node }) => node === name) ? [] : name));
-    return { clusterId, cause: findCause(local.length === 0 && isAwaited ? members : local), nodes: failing };
+    return { clusterId, cause: findCause(isAwaited ? members : local), nodes: failing };
   });
 }
 

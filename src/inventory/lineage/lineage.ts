@@ -1,6 +1,7 @@
 import { isTrusted, type TrustRule } from '../../lib/trust.ts';
 import type { ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
+import { isCopiedDisk } from './generation.ts';
 import { findLegacyReplicas } from './legacy.ts';
 import {
   legacyToken,
@@ -14,7 +15,7 @@ import { isPublished } from './publication.ts';
 /** The lineage columns of a `Template` row. */
 export type LineageRow = Pick<TemplateRow, 'vmid' | 'name' | 'isReplica' | 'isClassTemplate' | 'classId'> &
   Pick<TemplateRow, 'sourceVmid' | 'sourceGeneration' | 'copiedAt'> &
-  Partial<Pick<TemplateRow, 'sourceClusterId' | 'state' | 'generation' | 'tags' | 'pool'>>;
+  Partial<Pick<TemplateRow, 'sourceClusterId' | 'state' | 'generation' | 'buildId' | 'tags' | 'pool'>>;
 
 /** A template's role and its relationship to its source. */
 export interface Lineage {
@@ -60,6 +61,8 @@ type LineageTemplate = Pick<ObservedTemplate, 'vmid' | 'name' | 'details'> &
 export interface LineageInput {
   templates: readonly LineageTemplate[];
   rows: readonly LineageRow[];
+  /** See `ClusterObservation.gone`. */
+  gone?: readonly number[];
   /** Names of the cluster's nodes. */
   nodes: readonly string[];
   /** Looks up a template's family. If omitted, rebuilt templates are recognized by name only. */
@@ -84,13 +87,20 @@ interface LineageIndex {
 export function resolveLineage({
   templates,
   rows,
+  gone = [],
   nodes,
   findFamily,
   trust,
 }: LineageInput): Map<number, Lineage> {
   const lineages = new Map<number, Lineage>();
   const legacy = findLegacyReplicas(templates, nodes);
-  for (const row of rows) lineages.set(row.vmid, lineageFromRow(row));
+  const templatesByVmid = new Map(templates.map((template) => [template.vmid, template]));
+  for (const row of rows) {
+    const isGone = !templatesByVmid.has(row.vmid) && (row.state === 'MISSING' || gone.includes(row.vmid));
+    // A deleted copy is nobody's source. Only the chains of the legacy application, which recorded no
+    // generations, lead through one.
+    if (!isGone || row.sourceGeneration === null) lineages.set(row.vmid, lineageFromRow(row));
+  }
   for (const template of templates) {
     const { basis = 'name' } = template.proof ?? {};
     if (basis !== 'name') legacy.delete(template.vmid);
@@ -104,18 +114,62 @@ export function resolveLineage({
     }
   }
   const index: LineageIndex = {
-    templates: new Map(templates.map((template) => [template.vmid, template])),
+    templates: templatesByVmid,
     rows: new Map(rows.map((row) => [row.vmid, row])),
     lineages,
     findFamily,
     trust,
   };
+  const linkCopies = indexLinkCopies(index);
   for (const [vmid, lineage] of lineages) {
-    if (isPublished(lineage) || isSourceReused(vmid, lineage, index))
+    const followed = followLinkCopy(vmid, linkCopies, index);
+    if (followed) lineages.set(vmid, followed);
+    else if (isPublished(lineage) || isSourceReused(vmid, lineage, index))
       lineages.set(vmid, { ...lineage, sourceReused: true });
   }
   const chains = supersedeTransferredCopies(index);
   return new Map([...chains].map(([vmid, lineage]) => [vmid, flattenChain(lineage, chains)]));
+}
+
+/**
+ * Finds the source of a replica whose link copy was deleted, damaged or replaced: the link copy that has the same
+ * build, whatever its VMID. The replica is outdated, because the original may have been edited between two transfers
+ * of one build, unless its own link copy has merely lost a disk.
+ */
+function followLinkCopy(vmid: number, linkCopies: LinkCopyIndex, index: LineageIndex): Lineage | undefined {
+  const { templates, rows, lineages } = index;
+  const lineage = lineages.get(vmid);
+  const candidates = linkCopies.get(readBuildId(vmid, index)) ?? [];
+  if (lineage?.role !== 'replica' || lineage.classId !== undefined || candidates.length === 0)
+    return undefined;
+  const { sourceVmid = 0, sourceGeneration = unknownGeneration } = lineage;
+  const source = templates.get(sourceVmid)?.details;
+  const generation = source?.generation ?? rows.get(sourceVmid)?.generation;
+  if (lineages.has(sourceVmid) && (lineage.sourceGeneration ?? generation) === generation) return undefined;
+  if (!candidates.includes(sourceVmid)) return { ...lineage, sourceVmid: candidates[0], sourceGeneration };
+  const hasLostDisk = templates
+    .get(vmid)
+    ?.details?.disks.some(
+      (disk) => isCopiedDisk(disk) && source?.disks.every(({ drive }) => drive !== disk.drive),
+    );
+  return hasLostDisk ? { ...lineage, sourceGeneration: source?.generation } : lineage;
+}
+
+/** The VMIDs of link copies by build ID. */
+type LinkCopyIndex = ReadonlyMap<string | undefined, readonly number[]>;
+
+function indexLinkCopies(index: LineageIndex): LinkCopyIndex {
+  const vmids = [...index.lineages].flatMap(([vmid, { origin }]) => (origin ? vmid : []));
+  const byBuild = Map.groupBy(
+    vmids.sort((a, b) => a - b),
+    (vmid) => readBuildId(vmid, index),
+  );
+  byBuild.delete(undefined);
+  return byBuild;
+}
+
+function readBuildId(vmid: number, { templates, rows }: LineageIndex): string | undefined {
+  return templates.get(vmid)?.details?.marker?.build ?? rows.get(vmid)?.buildId ?? undefined;
 }
 
 /**

@@ -75,6 +75,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
   const lineages = resolveLineage({
     templates: observation.templates,
     rows: trustedRows,
+    gone: observation.gone,
     nodes,
     findFamily,
     trust: observation.trust,

@@ -212,8 +212,8 @@ export interface DetachedReplica extends Pick<BuildOriginal, 'id' | 'versionId' 
 
 /**
  * Returns the replicas whose version must change. A replica normally belongs to a version through its
- * original. If the original of a promoted or revoked build is missing from a cluster, its replicas are
- * assigned to the version directly.
+ * original or link copy. If its cluster has neither, it is assigned to the version directly, provided that the build
+ * is promoted or revoked, or that its original exists in another cluster.
  */
 export function assignDetachedReplicas(
   replicas: readonly DetachedReplica[],
@@ -222,18 +222,19 @@ export function assignDetachedReplicas(
 ): { id: number; versionId: number | null }[] {
   if (replicas.length === 0) return [];
   const decided = new Map(decisions.map(({ family, version, builds }) => [`${family} ${version}`, builds]));
-  const pinned = listKnownVersions(families)
-    .filter(({ pin }) => pin !== undefined)
-    .map((version) => ({ ...version, ...decided.get(`${version.family} ${version.name}`) }));
-  const byBuild = indexVersions(pinned);
-  const present = new Set(
-    decisions.flatMap(({ members }) =>
-      members.map(({ original }) => `${original.clusterId} ${original.buildId}`),
-    ),
+  const byBuild = indexVersions(
+    listKnownVersions(families).map((version) => ({
+      ...version,
+      ...decided.get(`${version.family} ${version.name}`),
+    })),
   );
+  const members = decisions.flatMap((decision) => decision.members.map(({ original }) => original));
+  const present = new Set(members.map(({ clusterId, buildId }) => `${clusterId} ${buildId}`));
+  const withOriginal = new Set(members.filter(isSource).map(({ buildId }) => buildId));
   return replicas.flatMap(({ id, clusterId, buildId, state, versionId: before }) => {
     const isDetached = ['ORPHANED', 'OUTDATED'].includes(state) && !present.has(`${clusterId} ${buildId}`);
-    const versionId = (isDetached ? byBuild.get(buildId)?.id : undefined) ?? null;
+    const version = isDetached ? byBuild.get(buildId) : undefined;
+    const versionId = version && (version.pin !== undefined || withOriginal.has(buildId)) ? version.id : null;
     return versionId === before ? [] : { id, versionId };
   });
 }
