@@ -76,6 +76,7 @@ export async function readCopiedBuildId(
 ): Promise<string | null> {
   const { clusterId, sourceVmid: vmid, sourceGeneration: generation } = step;
   if (generation === null) return null;
-  const where = { clusterId, vmid, generation };
+  // A link copy may be copied before a scan has recorded its generation.
+  const where = { clusterId, vmid, OR: [{ generation }, { generation: null }] };
   return (await database.template.findFirst({ where, select: { buildId: true } }))?.buildId ?? generation;
 }

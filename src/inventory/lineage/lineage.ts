@@ -168,8 +168,12 @@ function indexLinkCopies(index: LineageIndex): LinkCopyIndex {
   return byBuild;
 }
 
+/** Prefers the guest's row, because earlier releases could write a link copy's generation as its replica's build. */
 function readBuildId(vmid: number, { templates, rows }: LineageIndex): string | undefined {
-  return templates.get(vmid)?.details?.marker?.build ?? rows.get(vmid)?.buildId ?? undefined;
+  const details = templates.get(vmid)?.details;
+  const row = rows.get(vmid);
+  const isOwnRow = !details || row?.generation === details.generation;
+  return (isOwnRow ? row?.buildId : undefined) ?? details?.marker?.build;
 }
 
 /**

@@ -133,3 +133,10 @@ it('a deleted link copy does not replace an older one', () => {
   const lineages = resolveLineage({ templates: [first], rows, nodes: [], gone: [701] });
   expect(lineages.get(700)?.role).toBe('original');
 });
+
+it('the recorded build of a replica counts even if its marker has another one', () => {
+  const mislabeled = template({ vmid: 702, node: 'pve2', marker: { ...copied, build: copied.generation } });
+  const rows = [templateRow({ vmid: 702, generation: mislabeled.details?.generation, buildId: build })];
+  const lineages = resolveLineage({ templates: [linkCopy(701), mislabeled], rows, nodes: [] });
+  expect(lineages.get(702)?.sourceVmid).toBe(701);
+});
