@@ -182,12 +182,14 @@ const removalCauses: GuestCauses = {
     readMarker(guest)?.kind !== 'replica' &&
     (hasNewerBuild(guest, view) || mayBeRevoked(view.model, findImage(guest, view.guests))),
   // After a rebuild, the copies of the former build count as outdated copies of the new one.
-  HAS_REPLICAS: (guest, { guests, model }) => {
+  HAS_REPLICAS: (guest, view) => {
+    const { guests, model } = view;
     const build = findBuild(model, guest.image);
     const former = build ? listNamesakes(model, build).map(({ image }) => image) : [];
     return guests.some(
       (other) =>
         findSource(other, guests) === guest ||
+        isInheritedReplica(other, guest, view) ||
         (other.clusterId === guest.clusterId &&
           !isPeoples(model, other) &&
           former.includes(other.image ?? '')),
@@ -219,6 +221,29 @@ const removalCauses: GuestCauses = {
     model.events.has('database replaced'),
   MANY_BUILDS: (_guest, { model }) => model.builds.filter((build) => rank(build) > 0).length > 3,
 };
+
+/**
+ * Returns whether a replica was made from an earlier transfer of a link copy's image, which people deleted or damaged.
+ * After a run, it must have a reason of its own to remain.
+ */
+function isInheritedReplica(
+  replica: Guest,
+  linkCopy: Guest,
+  { guests, problems, isAfterRun }: HealthView,
+): boolean {
+  const isHeld = problems.some(
+    ({ subject, code, nodes }) =>
+      subject === 'removals' && code !== 'HAS_REPLICAS' && nodes.includes(replica.node),
+  );
+  return (
+    readMarker(linkCopy)?.kind === 'link-copy' &&
+    readMarker(replica)?.kind === 'replica' &&
+    replica.clusterId === linkCopy.clusterId &&
+    replica.image === linkCopy.image &&
+    findSource(replica, guests)?.image !== replica.image &&
+    (isHeld || !isAfterRun)
+  );
+}
 
 function isServed({ id }: Guest, { lookups }: HealthView): boolean {
   return lookups.some(({ served }) => served?.id === id);
