@@ -74,6 +74,7 @@ export interface ReplicationRuntime extends JobRuntime {
   intervals: Required<ReplicationIntervals>;
   runAtStart: boolean;
   scanLimiter: Limiter;
+  recordLimiter: Limiter;
   hooks: ReplicationHooks;
 }
 
@@ -87,6 +88,12 @@ export interface ReplicationRunContext extends Omit<RunContext, 'engine'> {
  */
 const maxConcurrentScans = 8;
 
+/**
+ * Recording a new cluster takes seconds of this process's CPU time. With more transactions at once, all of them
+ * exceed their time limit together, and none of the clusters is ever recorded.
+ */
+const maxConcurrentRecordings = 2;
+
 /** Creates the replication runtime, using defaults for omitted options. */
 export function createReplicationRuntime(
   options: ReplicatorOptions,
@@ -99,6 +106,7 @@ export function createReplicationRuntime(
     intervals: { runMs: 15 * 60_000, scanMs: 0, ...options.intervals, ...runtime.intervals },
     runAtStart: options.runAtStart ?? true,
     scanLimiter: createLimiter(maxConcurrentScans),
+    recordLimiter: createLimiter(maxConcurrentRecordings),
     hooks,
   };
 }

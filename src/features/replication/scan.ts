@@ -234,12 +234,9 @@ async function record(
   const store = lease ? guardStore(engine.store, lease) : engine.store;
   const { host, name } = await readClusterKey(engine, cluster.id);
   const findFamily = await engine.hooks.loadFamilyLookup(cluster.id);
-  const summary = await recordObservation(store, observation, {
-    host,
-    name,
-    now: engine.clock.now(),
-    findFamily,
-  });
+  const summary = await engine.recordLimiter.run(() =>
+    recordObservation(store, observation, { host, name, now: engine.clock.now(), findFamily }),
+  );
   if (!summary.isRecorded || !isReached(observation)) return summary;
   // With several servers, the policy that counts is that of the server which scans and plans the cluster.
   await recordFilePolicies(store.prisma, [{ id: cluster.id, replication: engine.policies.get(cluster.id) }]);
