@@ -3,6 +3,9 @@ import { z } from 'zod';
 import type { Reason } from '../../lib/reason.ts';
 import { sanitizeGuestName } from './policy/replica-name.ts';
 
+/** The channel that automatically follows the newest version, and so needs no confirmation. */
+export const latestChannel = 'latest';
+
 /** The part of a family's definition that determines its aliases and channel tags. */
 export const aliasRulesSchema = z.object({
   name: z.string(),

@@ -11,7 +11,7 @@ import {
   type ClusterAlias,
   type NamedTemplate,
 } from './alias-rules.ts';
-import { expandAlias, type AliasDemand, type AliasPlacement } from './aliases.ts';
+import { expandAlias, latestChannel, type AliasDemand, type AliasPlacement } from './aliases.ts';
 import { listCurrentBlockers, type Blocker } from './blockers.ts';
 import { avoidAliases, computeNames, findCreator, type DesiredName, type NamedGuest } from './names.ts';
 import { computePlacement, type NodePlacement } from './placement.ts';
@@ -19,7 +19,7 @@ import { findNodeExclusion } from './policy/selection.ts';
 import { findUnknownPolicyNames } from './policy/validation.ts';
 import { findRequirement, groupSameNames, type RequiredOriginal } from './requirements.ts';
 import type { Catalog, ClusterSnapshot, SnapshotStep, SnapshotTemplate } from './snapshot.ts';
-import { latestChannel, listDisputedChannels, type DisputedChannel } from './unconfirmed.ts';
+import { listDisputedChannels, type DisputedChannel } from './unconfirmed.ts';
 
 /** An original, a link copy or a class base template. */
 export interface EvaluatedOriginal extends SnapshotTemplate {

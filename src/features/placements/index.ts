@@ -14,8 +14,8 @@
  *   holder is revoked, modified or damaged.
  * - `alias-rules.ts`: an alias is not used for the first time in a cluster while a user's template of the same guest type
  *   has that name. Any other namesake is only reported.
- * - `unconfirmed.ts`: after a database loss or restore, a channel that Proxmox shows on another version counts as empty
- *   until someone promotes a version, so its alias stays where it is.
+ * - `unconfirmed.ts`: after a database loss or restore, or a family's rename, a channel that Proxmox shows on another
+ *   version counts as empty until someone promotes a version, so its alias stays where it is.
  * - `blockers.ts`: a stored blocker is ignored once its basis differs. The next scan refreshes it.
  *
  * Invariants:
@@ -26,7 +26,7 @@
  */
 
 export { explainAliasDelay, listAliasStatuses, type AliasStatus } from './alias-status.ts';
-export { expandAlias, listAliases, type AliasDemand, type AliasPlacement } from './aliases.ts';
+export { expandAlias, latestChannel, listAliases, type AliasDemand, type AliasPlacement } from './aliases.ts';
 export { savePlanBlockers, type Blocker, type FoundBlocker } from './blockers.ts';
 export { createAliasAvoider, readClusterEvaluation, readEvaluation } from './current.ts';
 export {
@@ -95,4 +95,4 @@ export {
   type RequiredOriginal,
 } from './requirements.ts';
 export type { SnapshotTemplate } from './snapshot.ts';
-export { channelName, latestChannel, type DisputedChannel } from './unconfirmed.ts';
+export { channelName, type DisputedChannel } from './unconfirmed.ts';

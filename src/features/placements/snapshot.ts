@@ -1,6 +1,8 @@
 /** Reads the state that the evaluation depends on, in a number of statements that does not grow with that state. */
 import { z } from 'zod';
 import type {
+  FamilyChannel,
+  FamilyVersion,
   Node,
   PlanBlocker,
   RecoveryState,
@@ -11,7 +13,7 @@ import type {
 import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
 import { parseJson } from '../../lib/json.ts';
 import type { Database } from '../../store/database.ts';
-import { aliasRulesSchema, listAliases } from './aliases.ts';
+import { aliasRulesSchema, latestChannel, listAliases } from './aliases.ts';
 import { basisColumns, choosePolicy } from './blockers.ts';
 import { namesakesSchema, type Namesake } from './namesakes.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from './policy/policy.ts';
@@ -57,6 +59,8 @@ export interface Catalog {
   readonly revoked: ReadonlySet<string>;
   /** The build IDs of the cloud images that Template Hub built. */
   readonly built: ReadonlySet<string>;
+  /** What the channels of dormant families other than `latest` point to, as `<channel> <build ID>`. */
+  readonly formerlyPromoted?: ReadonlySet<string>;
 }
 
 const templateColumns = {
@@ -183,6 +187,7 @@ export async function readCatalog(prisma: Database, now: number, databaseId: str
     }),
     revoked: new Set(revocations.flatMap((row) => (isRevoked(row, now) ? row.buildId : []))),
     built: new Set(builds.flatMap(({ buildId }) => buildId ?? [])),
+    formerlyPromoted: new Set(rows.filter(({ dormant }) => dormant).flatMap(listPromotedBuilds)),
   };
   const versions = rows.flatMap((family) => family.versions);
   const changesAt = [...versions, ...revocations]
@@ -194,6 +199,15 @@ export async function readCatalog(prisma: Database, now: number, databaseId: str
     versions.map((version) => ({ ...version, readySince: null })),
   ]);
   return { catalog, changesAt, revision };
+}
+
+const versionBuilds = z.object({ accepted: z.array(z.string()).default([]) });
+
+function listPromotedBuilds(family: { channels: FamilyChannel[]; versions: FamilyVersion[] }): string[] {
+  return family.channels.flatMap(({ name, versionId }) => {
+    const version = family.versions.find(({ id }) => id === versionId && name !== latestChannel);
+    return versionBuilds.parse(parseJson(version?.builds ?? '{}')).accepted.map((id) => `${name} ${id}`);
+  });
 }
 
 /** Reads the state of some clusters. Clusters that do not exist are omitted. */

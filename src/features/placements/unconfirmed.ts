@@ -1,13 +1,10 @@
-/** Finds the promotions that a lost or restored database may lack. They are reported, and never inferred. */
+/** Finds the promotions that a lost or restored database, or a renamed family, may lack. They are reported, and never inferred. */
 import { getBuildKey } from '../../inventory/revocations.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
-import { expandAlias } from './aliases.ts';
+import { expandAlias, latestChannel } from './aliases.ts';
 import { channelTagPrefix, normalizeTag } from './policy/replica-tags.ts';
 import type { Catalog, ClusterSnapshot, SnapshotFamily, SnapshotTemplate } from './snapshot.ts';
-
-/** The channel that automatically follows the newest version, and so needs no confirmation. */
-export const latestChannel = 'latest';
 
 /** The valid names of families and channels. */
 export const channelName = /^[A-Za-z0-9][\w.-]{0,62}$/;
@@ -42,17 +39,20 @@ export interface DisputedChannel {
 }
 
 /**
- * Lists the channels whose alias or tag is on a build that existed when the database was lost or restored, and that
- * the channel does not point to. A channel that someone has set or removed since then is not disputed.
+ * Lists the channels whose alias or tag is on a build that the channel does not point to, if that build existed when
+ * the database was lost or restored, or was promoted in a former family. A channel that someone has set or removed
+ * since then is not disputed.
  */
 export function listDisputedChannels(
   {
     templates,
     recoveredBuilds,
   }: Pick<ClusterSnapshot, 'recoveredBuilds'> & { templates: readonly Claimant[] },
-  { families, revoked }: Pick<Catalog, 'families' | 'revoked'>,
+  { families, revoked, formerlyPromoted }: Pick<Catalog, 'families' | 'revoked' | 'formerlyPromoted'>,
 ): DisputedChannel[] {
-  if (!recoveredBuilds?.size) return [];
+  if (!recoveredBuilds?.size && !formerlyPromoted?.size) return [];
+  const mayBeLost = (channel: string, { build, versionId }: ChannelClaim) =>
+    recoveredBuilds?.has(build) || (versionId !== null && formerlyPromoted?.has(`${channel} ${build}`));
   const members = templates.filter(({ isReplica, versionId }) => !isReplica && versionId !== null);
   const versionIds = new Map(members.map((row) => [getBuildKey(row), row.versionId]));
   const marked = templates.filter(
@@ -83,9 +83,7 @@ export function listDisputedChannels(
       .filter(([channel, group]) => {
         const wanted = family.channels.find(({ name }) => name === channel)?.versionId ?? undefined;
         const isOpen = !family.confirmedChannels?.includes(channel);
-        return (
-          isOpen && group.some(({ build, versionId }) => versionId !== wanted && recoveredBuilds.has(build))
-        );
+        return isOpen && group.some((claim) => claim.versionId !== wanted && mayBeLost(channel, claim));
       })
       .toSorted(([a], [b]) => compareStrings(a, b))
       .map(([channel, group]) => ({ family, channel, claims: group }));

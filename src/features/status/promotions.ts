@@ -1,4 +1,4 @@
-/** The problem that asks an administrator to confirm promotions after the database was lost or restored. */
+/** The problem that asks an administrator to confirm promotions that the database or a renamed family lacks. */
 import { compareStrings } from '../../lib/compare.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import { quoteShell } from '../../lib/shell.ts';
@@ -23,7 +23,7 @@ export function describeUnconfirmedPromotions(unconfirmed: readonly DisputedChan
       severity: 'ERROR',
       subject: 'families',
       title: 'Promotions need confirmation',
-      message: `The database was lost or restored, and may lack promotions: ${list}. These channels keep their aliases and tags in Proxmox until you promote the suggested version or another one`,
+      message: `Promotions may be missing because the database was lost or restored, or a family was renamed: ${list}. These channels keep their aliases and tags in Proxmox until you promote the suggested version or another one`,
       remedy: { commands: [...new Set(channels.map(({ command }) => command))] },
     },
   );

@@ -33,7 +33,7 @@ function dispute(marked: Template[], changes: Partial<SnapshotFamily> = {}) {
   const recoveredBuilds = new Set([1, 2, 4, 5, 6].map((version) => `build-${version}`));
   return listDisputedChannels(
     { templates, recoveredBuilds },
-    { families: [family], revoked: new Set(['build-4']) },
+    { families: [family], revoked: new Set(['build-4']), formerlyPromoted: new Set(['old build-3']) },
   );
 }
 
@@ -43,6 +43,12 @@ const promoteQa = (name: string) => `template-hub family promote debian 2.0 ${na
 test.each<[string, Template[], Partial<SnapshotFamily>, string[]]>([
   ['an alias of a lost channel', [holder(2)], {}, [promote('2.0')]],
   ['a tag of a lost channel', [tagged('channel-qa;linux')], {}, [promoteQa('qa')]],
+  [
+    'a tag of the family before it was renamed',
+    [tagged('channel-old;channel-own', { buildId: 'build-3' })],
+    {},
+    ['template-hub family promote debian 3.0 old --force --yes'],
+  ],
   ['two lost channels', [holder(1), tagged('channel-qa')], {}, [promoteQa('qa'), promote('1.0')]],
   ['an alias on another version than in the backup', [holder(2)], points(1), [promote('2.0')]],
   ['a tag on another version than in the backup', [tagged('channel-qa')], points(1, 'QA'), [promoteQa('QA')]],

@@ -225,7 +225,7 @@ const hubActions = {
   ),
   approve: async (session) => {
     await session.scanIfChanged();
-    recordApproval(session.model, session.hub.rules, session.guests);
+    recordApproval(session.model);
     for (const clusterId of ['lab', 'edge'])
       await session.mutate('approveRemovals', { clusterId, confirm: clusterId });
   },
@@ -344,7 +344,7 @@ async function setRules(session: Session, rules: Rules): Promise<void> {
   session.log?.(`  restart with ${JSON.stringify(rules)}`);
   await hub.stop();
   hub.rules = rules;
-  if (rules.family === intendedRules.family && !model.recoveredStable) model.isPromotionWaived = false;
+  model.isFamilyRenamed = rules.family !== intendedRules.family;
   model.events.add('rules changed');
   await hub.start();
 }

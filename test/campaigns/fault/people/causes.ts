@@ -28,7 +28,8 @@ function hasCause(problem: Problem, view: HealthView): boolean {
       .filter((lookup) => lookup.isChannel && lookup.served && namesChannel(problem, lookup))
       .every(({ node }) => nodes.length > 0 && !nodes.includes(node));
   if (code.startsWith('ALIAS_')) return hasAliasCause(problem, view);
-  if (code === 'PROMOTIONS_UNCONFIRMED') return view.model.recoveredStable !== undefined;
+  if (code === 'PROMOTIONS_UNCONFIRMED')
+    return view.model.recoveredStable !== undefined || view.model.isFamilyRenamed === true;
   if (kind === 'UNAVAILABLE') return onEveryNode((node) => offlineNodes.includes(node));
   if (subject === `storage ${view.storage}`) return onEveryNode((node) => fullNodes.includes(node));
   if (subject === 'privileges for classes') return view.restrictedClusters.includes(problem.clusterId ?? '');

@@ -61,8 +61,10 @@ export interface Model {
   stableInBackup?: string;
   /** The images that `stable` may point to after the database was replaced. Cleared by a promotion. */
   recoveredStable?: (string | undefined)[];
-  /** Whether removals were approved despite the warning that a promotion may be lost, or belongs to a former family. */
+  /** Whether removals were approved despite the warning that a restored database may lack the last promotion. */
   isPromotionWaived?: boolean;
+  /** Whether the family has a mistyped name, under which nobody has promoted anything. */
+  isFamilyRenamed?: boolean;
   /** Images that stricter rules would retire at once. The intended rules apply to them until an approval. */
   readonly awaitingApproval: Set<string>;
   /** Images that existed when the database was replaced. They stay until an approval or a promotion. */
@@ -90,15 +92,10 @@ export function createModel(): Model {
 }
 
 /** Records that an administrator approved the pending removals. */
-export function recordApproval(model: Model, { family }: Rules, guests: readonly Guest[]): void {
-  const { stable, stableInDatabase, recoveredStable = [] } = model;
-  // Renaming a family gives up its channels and their tags. Its name and the database are then all that is left of them.
-  const isOnRecord =
-    (family === intendedRules.family && stable === stableInDatabase) ||
-    guests.some((guest) => guest.image === stable && hasTag(guest, 'channel-stable'));
+export function recordApproval(model: Model): void {
   model.awaitingApproval.clear();
   model.recovered.clear();
-  model.isPromotionWaived = !isOnRecord || recoveredStable.some((image) => image !== stable);
+  model.isPromotionWaived = model.recoveredStable?.some((image) => image !== model.stable) ?? false;
   for (const build of model.builds) build.discarded ||= build.revoked;
 }
 

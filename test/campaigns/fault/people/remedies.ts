@@ -77,7 +77,7 @@ async function paste(session: Session, command: string) {
 /** Runs a command with the real CLI, and records what the administrator thereby decided. */
 async function execute(session: Session, command: string) {
   const { model, guests } = session;
-  if (command.includes(' approve')) recordApproval(model, session.hub.rules, guests);
+  if (command.includes(' approve')) recordApproval(model);
   const restored = guests.find(
     ({ vmid, clusterId }) => command === `template-hub template restore ${vmid} --cluster ${clusterId}`,
   );
