@@ -58,3 +58,17 @@ test('a scan of either cluster refreshes a blocked transfer without starting it'
   await scenario.hub('link', 'resume', 'lab', 'edge');
   expect(await scan('lab')).not.toContain('PAUSED');
 });
+
+test("an outage of a link's target holds no version back, and keeps the link's blockers", async () => {
+  const scenario = await openScenario('link', { families: [familyOf('debian')], links: [labToEdge] });
+  await scenario.apply({ do: 'set-node', cluster: 'edge', node: 'edge1', maintenance: true });
+  await scenario.run();
+  for (const node of ['edge1', 'edge2'])
+    await scenario.apply({ do: 'fault-on', cluster: 'edge', fault: { kind: 'node-off', node } });
+  await scenario.add(9001, 'debian-1.1.0');
+  await scenario.hub('scan');
+  await scenario.run('--cluster', 'lab');
+  const problems = statusSchema.parse(JSON.parse((await scenario.hub('status', '--json')).stdout));
+  expect.soft(problems).toContainEqual({ subject: 'link', code: 'NODE_IN_MAINTENANCE' });
+  expect(await scenario.resolve('debian', 'pve1')).toBe(9001);
+});

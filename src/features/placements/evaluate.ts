@@ -35,7 +35,7 @@ export interface EvaluatedOriginal extends SnapshotTemplate {
   readonly failedSteps: readonly SnapshotStep[];
 }
 
-export interface ClusterEvaluation extends Pick<ClusterSnapshot, 'id' | 'policy' | 'nodes'> {
+export interface ClusterEvaluation extends Pick<ClusterSnapshot, 'id' | 'policy' | 'isAvailable' | 'nodes'> {
   /** Sorted by VMID, like the other lists of templates. */
   readonly originals: readonly EvaluatedOriginal[];
   /** The replicas whose original is gone. */
@@ -98,6 +98,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
   return {
     id,
     policy,
+    isAvailable: cluster.isAvailable,
     nodes,
     originals,
     orphans: templates.filter(({ state }) => state === 'ORPHANED'),

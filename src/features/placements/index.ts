@@ -9,7 +9,7 @@
  * - `placement.ts`: what was observed takes precedence over a running step, a step over an exclusion, and an exclusion
  *   over a blocker.
  * - `readiness.ts`: a version is ready once a required node can clone it and no copy is pending. A node that is offline
- *   or cannot receive the version does not hold it back.
+ *   or cannot receive the version does not hold it back, nor does such a target of a link.
  * - `names.ts`: only a channel's version is given an alias. A node keeps an alias until its successor has it, unless the
  *   holder is revoked, modified or damaged.
  * - `alias-rules.ts`: an alias is not used for the first time in a cluster while a user's template of the same guest type

@@ -52,10 +52,10 @@ function isDeselected({ exclusion }: NodePlacement): boolean {
 
 /** Lists the gaps of the originals that `isWanted` selects, on nodes and across links. */
 export function listGaps(evaluation: Evaluation, isWanted: (original: EvaluatedOriginal) => boolean): Gap[] {
-  const onNodes = evaluation.clusters.flatMap(({ id: clusterId, originals }) =>
+  const onNodes = evaluation.clusters.flatMap(({ id: clusterId, isAvailable, originals }) =>
     originals.filter(isWanted).flatMap((original) =>
       original.placements.flatMap((placement) => {
-        const gap = findNodeGap(placement);
+        const gap = findNodeGap(placement, !isAvailable && original.sourceClusterId !== null);
         const { id: templateId, versionId } = original;
         return gap ? { ...gap, templateId, versionId, clusterId, node: placement.node } : [];
       }),
@@ -64,9 +64,13 @@ export function listGaps(evaluation: Evaluation, isWanted: (original: EvaluatedO
   return [...onNodes, ...listLinkGaps(evaluation, isWanted)];
 }
 
-function findNodeGap(placement: NodePlacement): Pick<Gap, 'kind' | 'reason'> | undefined {
+/** A link's target that is unavailable counts as offline, both before and after the transfer. */
+const targetOffline = { kind: 'OFFLINE', reason: 'The cluster is unreachable or has no quorum' } as const;
+
+function findNodeGap(placement: NodePlacement, isCutOff: boolean): Pick<Gap, 'kind' | 'reason'> | undefined {
   const { status, exclusion, lack, isUsable, nodeState } = placement;
   if (exclusion && isDeselected(placement)) return { kind: 'EXCLUDED', reason: exclusion.message };
+  if (isCutOff) return targetOffline;
   if (status === 'UNKNOWN' || nodeState === 'UNKNOWN')
     return { kind: 'UNKNOWN', reason: 'The last scan could not list the templates on the node' };
   if (nodeState === 'OFFLINE') return { kind: 'OFFLINE', reason: 'The node is not online' };
@@ -114,7 +118,7 @@ export function listLinkGaps(
       ...waiting.map((row): Gap => ({
         ...locate(row),
         clusterId: to.id,
-        ...explainTransfer(link, row, from),
+        ...explainTransfer(link, row, { from, to }),
       })),
       ...orphaned.map((row): Gap => ({ ...locate(row), clusterId: from.id, kind: 'ORPHANED', reason })),
     ];
@@ -129,11 +133,15 @@ function isSelected({ templates: { include, exclude } }: SnapshotLink, row: Eval
 function explainTransfer(
   { fromId, toId, paused }: SnapshotLink,
   original: EvaluatedOriginal,
-  { blockers }: ClusterEvaluation,
+  { from, to }: Record<'from' | 'to', ClusterEvaluation>,
 ): Pick<Gap, 'kind' | 'reason'> {
+  // A pause postpones a transfer that could be made.
   if (paused) return { kind: 'PENDING', reason: `The link from cluster ${fromId} is paused` };
-  const planned = blockers.filter(
-    ({ linkTo, templateId, kind }) => linkTo === toId && templateId === original.id && kind !== 'DEGRADED',
+  if (!to.isAvailable) return targetOffline;
+  // A blocker without a template concerns the whole link.
+  const planned = from.blockers.filter(
+    ({ linkTo, templateId, kind }) =>
+      linkTo === toId && (templateId ?? original.id) === original.id && kind !== 'DEGRADED',
   );
   const blocker = planned.find(({ kind, code }) => kind !== 'PENDING' && !isSourceDelay(code));
   if (blocker) return { kind: 'BLOCKED', reason: blocker.message };

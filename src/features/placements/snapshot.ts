@@ -111,6 +111,8 @@ export type SnapshotStep = Pick<ReplicationStep, keyof typeof stepColumns>;
 export interface ClusterSnapshot {
   readonly id: string;
   readonly policy: ReplicationPolicy;
+  /** False if the last scan found the cluster unreachable or without quorum. */
+  readonly isAvailable: boolean;
   readonly nodes: readonly SnapshotNode[];
   readonly storages: readonly Pick<Storage, 'node' | 'name' | 'shared' | 'active'>[];
   readonly templates: readonly SnapshotTemplate[];
@@ -223,6 +225,8 @@ export async function readClusterSnapshots(
     where: { id: where.clusterId },
     select: {
       id: true,
+      status: true,
+      quorate: true,
       filePolicy: true,
       namesakes: true,
       usedAliases: true,
@@ -249,6 +253,7 @@ export async function readClusterSnapshots(
     nodes,
     storages,
     policy: choosePolicy(cluster),
+    isAvailable: cluster.status !== 'UNREACHABLE' && cluster.quorate !== false,
     templates: templates.get(id) ?? [],
     steps: steps.get(id) ?? [],
     copiedInPlace: new Set(cluster.steps.map(({ sourceVmid }) => sourceVmid)),

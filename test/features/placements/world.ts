@@ -141,6 +141,7 @@ export function buildSnapshot(world: World): { cluster: ClusterSnapshot; catalog
       }),
     ),
     copiedInPlace: new Set(),
+    isAvailable: true,
     isReplicating: world.isReplicating ?? false,
     namesakes: world.namesakes ?? [],
     usedAliases: world.usedAliases ?? [],

@@ -16,7 +16,7 @@ import type { Reason } from '../../../lib/reason.ts';
 import { createToken } from '../../../lib/token.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Store } from '../../../store/store.ts';
-import { createAliasAvoider } from '../../placements/index.ts';
+import { createAliasAvoider, readClusterEvaluation } from '../../placements/index.ts';
 import type { PlannerContext, PlannedStepSpec, PlannerResult } from '../../replication/index.ts';
 import { getClient, type LinkContext } from '../context.ts';
 import type { Link } from '../link.ts';
@@ -117,7 +117,10 @@ async function planStepsForLink(
       const transfer = canStart ? plan.steps.find((step) => isCloneFor(guest, step)) : undefined;
       return toConversionSpec(guest, link, transfer);
     });
-    const findings = listLinkFindings(plan, canStart);
+    const findings =
+      plan.blocker && isOutage(plan.blocker)
+        ? await readStoredBlockers(context, link)
+        : listLinkFindings(plan, canStart);
     const unread = plan.lines.find(({ reason }) => isUnavailable(reason))?.reason;
     const failure = isDue && unread ? toLinkFailure(link, unread) : undefined;
     if (!canStart) return { steps: conversions, findings, failure };
@@ -136,6 +139,12 @@ async function planStepsForLink(
     const failure = isDue ? toLinkFailure(link, reason) : undefined;
     return { steps: [], findings: [toLinkFinding(to, reason)], failure };
   }
+}
+
+/** A run replaces all stored blockers, so it repeats those that an outage keeps it from checking. */
+async function readStoredBlockers(context: LinkContext, { from, to }: Link) {
+  const { blockers = [] } = (await readClusterEvaluation(context, from)) ?? {};
+  return blockers.filter(({ linkTo }) => linkTo === to);
 }
 
 /** Returns whether a transfer is not planned because the target cluster is unavailable. */
