@@ -126,7 +126,7 @@ function findApprovalReason(candidate: Candidate, isBulk: boolean): Reason<Defer
   if (version?.isRetired && !version.wasKeptByRules)
     return wait(
       'RULES_CHANGED',
-      `new or changed rules of family ${version.family}, or a rename, retired version ${version.name}`,
+      `the current rules of family ${version.family} never kept version ${version.name}. Either the rules are new, or a template was added or renamed with an old version`,
     );
   if (version?.isRetired && version.isRetiredByOperator && version.revokedBy === undefined)
     return wait(
