@@ -91,6 +91,8 @@ const proxmoxActions = {
   'restore-original': choose(listOriginals, async (session, { build, guest }) => {
     const vmid = session.findFreeVmid('lab', firstVmids.administrator);
     build.vmids.push(vmid);
+    for (const { id, image } of session.guests)
+      if (image === build.image && id !== guest.id) session.model.beforeRestore.add(id);
     await session.remove(guest);
     await session.add({ ...guest, vmid });
   }),

@@ -1,7 +1,16 @@
 /** States the cause of each problem in terms of the simulator and of what people did. */
 import { tampered } from '../sources/disruption.ts';
 import { hasAliasCause } from './aliases.ts';
-import { findBuild, isPeoples, isSelected, listNamesakes, mayBeRevoked, rank } from './model.ts';
+import {
+  findBuild,
+  isPeoples,
+  isSelected,
+  listNamesakes,
+  mayBeRevoked,
+  rank,
+  type Build,
+  type Model,
+} from './model.ts';
 import {
   findGuest,
   findImage,
@@ -217,7 +226,7 @@ const removalCauses: GuestCauses = {
   DATABASE_RECOVERED: (_guest, { model }) => model.events.has('database replaced'),
   // A replaced database and a changed alias also change the rules that Template Hub has recorded.
   RULES_CHANGED: (guest, { guests, model }) =>
-    (findBuild(model, findImage(guest, guests))?.names.length ?? 0) > 1 ||
+    hasIrregularVersion(model, findBuild(model, findImage(guest, guests))) ||
     model.events.has('rules changed') ||
     model.events.has('database replaced'),
   MANY_BUILDS: (_guest, { model }) => model.builds.filter((build) => rank(build) > 0).length > 3,
@@ -246,6 +255,14 @@ function isInheritedReplica(
   );
 }
 
+/** Returns whether people renamed a build, or gave it a new version that was already superseded. */
+function hasIrregularVersion({ builds }: Model, build: Build | undefined): boolean {
+  if (!build) return false;
+  const earlier = builds.slice(0, builds.indexOf(build));
+  const isNew = earlier.every(({ names }) => names.at(-1) !== build.names[0]);
+  return build.names.length > 1 || (isNew && earlier.some((other) => rank(other) >= rank(build)));
+}
+
 function isServed({ id }: Guest, { lookups }: HealthView): boolean {
   return lookups.some(({ served }) => served?.id === id);
 }
@@ -265,7 +282,8 @@ function isTransferred(guest: Guest, { guests, model }: HealthView): boolean {
       copy.template &&
       copy.image === guest.image &&
       copy.config['ciuser'] === guest.config['ciuser'] &&
-      !model.foreign.has(copy.id),
+      !model.foreign.has(copy.id) &&
+      model.beforeRestore.has(copy.id) === model.beforeRestore.has(guest.id),
   );
 }
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { formatMarker, unknownGeneration } from '../../../../src/inventory/lineage/marker.ts';
 import { listAliasDefects, listAliasEvents } from './aliases.ts';
 import { listStaleProblems } from './causes.ts';
 import { listSilentLookups, listUnreported } from './health.ts';
@@ -57,6 +58,19 @@ const pending = { kind: 'PENDING', severity: 'INFO' };
 const link = { subject: 'link', nodes: [] };
 const storage = { code: 'STORAGE_LOW', subject: 'storage', vmid: null };
 const run = { code: 'RUN_FAILED', subject: 'runs', nodes: [], vmid: null };
+const description = formatMarker({
+  kind: 'link-copy',
+  vmid: 200,
+  source: 9000,
+  generation: unknownGeneration,
+  token: 'token',
+  transfer: { from: 'lab', to: 'edge', via: 300, at: 1 },
+});
+const linked = {
+  guests: [guest(9000), guest(200, { clusterId: 'edge', config: { ciuser: 'admin', description } })],
+  lookups: [{ ...failed, clusterId: 'edge' }],
+};
+const restored = { ...linked, model: { ...createModel(), beforeRestore: new Set(['id-200']) } };
 
 test.each<[string, Partial<Problem>, Partial<HealthView>, boolean]>([
   ['no problem', {}, { problems: [] }, true],
@@ -82,6 +96,8 @@ test.each<[string, Partial<Problem>, Partial<HealthView>, boolean]>([
   ['a full storage on another node', { ...storage, severity: 'ERROR', nodes: ['pve3'] }, {}, true],
   ['a storage that is almost full', storage, {}, true],
   ['a failed run', run, {}, true],
+  ['a failed run after the transfer', run, linked, true],
+  ['a failed run before the transfer of a restored original', run, restored, false],
   ['a tag failure', { subject: 'tags', vmid: 200 }, {}, true],
   ['a waiting copy', pending, {}, false],
   ['a copy that still waits after a run', pending, { isAfterRun: true }, true],
@@ -124,6 +140,10 @@ function withModel(changes: Partial<HealthView['model']>) {
   ]);
   return { model: { ...model, builds, ...changes } };
 }
+function publishedAfter(name: string) {
+  const earlier: Build = { ...build, image: 'old', names: [name], vmids: [9001], revoked: false };
+  return withModel({ builds: [earlier, ...view(problem({})).model.builds] });
+}
 const rulesChanged = withModel({ events: new Set(['rules changed']) });
 const volumeOn = (node: string) => ({ volumes: [{ clusterId: 'lab', node, volid }] });
 
@@ -136,6 +156,7 @@ test.each<[Partial<Problem>, Partial<HealthView>, Partial<HealthView>]>([
   [{ code: 'STORAGE_LOW', subject: 'storage thin', vmid: null }, { fullNodes: ['pve2'] }, {}],
   [run, {}, served],
   [{ ...link, ...pending, code: 'TRANSFER_SCHEDULED' }, {}, { guests: [] }],
+  [{ ...link, ...pending, code: 'TRANSFER_SCHEDULED' }, restored, linked],
   [noSpace, { fullNodes: ['pve2'] }, { fullNodes: ['pve3'] }],
   [noSpace, { fullNodes: ['pve2'] }, { fullNodes: ['pve2'], storage: 'other' }],
   [{ ...noSpace, ...link }, { fullNodes: ['pve2'] }, {}],
@@ -168,6 +189,8 @@ test.each<[Partial<Problem>, Partial<HealthView>, Partial<HealthView>]>([
   [copy('TAGS_NOT_APPLIED', 'tags'), { offlineNodes: ['pve2'] }, {}],
   [copy('RULES_CHANGED', 'removals'), rulesChanged, { ...rulesChanged, ...served }],
   [copy('RULES_CHANGED', 'removals'), rulesChanged, {}],
+  [copy('RULES_CHANGED', 'removals'), publishedAfter('debian-2.0.0'), publishedAfter('debian-0.9')],
+  [copy('RULES_CHANGED', 'removals'), publishedAfter('debian-2.0.0'), publishedAfter('debian-1.0.0')],
   [copy('STILL_WANTED', 'removals'), { ...served, ...withCopy({}) }, served],
   [copy('REVOKED_BY_OPERATOR', 'removals'), { model: unrevokedElsewhere }, {}],
 ])('accepts %j only while it has a cause', (reported, withCause, withoutCause) => {

@@ -80,7 +80,10 @@ function concerns(problem: Problem, lookup: Lookup, view: HealthView): boolean {
   if (subject === 'link') return isAboutBuild && clusterId !== lookup.clusterId;
   // A failed run of the source, or a full storage at either end, stands for the transfers that it prevents.
   const hasArrived = (image: string) =>
-    guests.some((guest) => guest.clusterId === 'edge' && guest.image === image);
+    guests.some(
+      (guest) =>
+        guest.clusterId === 'edge' && guest.image === image && !view.model.beforeRestore.has(guest.id),
+    );
   if (lookup.clusterId === 'edge' && !lookup.images.every(hasArrived)) {
     if (code === 'RUN_FAILED') return clusterId === 'lab';
     const ends = ['edge1', ...guests.flatMap((guest) => (holdsBuild(guest) ? guest.node : []))];

@@ -49,6 +49,8 @@ export interface Model {
   readonly edited: Set<string>;
   /** IDs of edited copies whose edits an administrator gave up with `template-hub template restore`. */
   readonly restored: Set<string>;
+  /** IDs of the copies that existed when people replaced their original with its backup, which they may differ from. */
+  readonly beforeRestore: Set<string>;
   /** IDs of guests that a printed remedy gave a new role. Users' guests remain in `foreign`. */
   readonly adopted: Set<string>;
   /** The image that `stable` was last promoted or rolled back to. */
@@ -84,6 +86,7 @@ export function createModel(): Model {
     foreign: new Set(),
     edited: new Set(),
     restored: new Set(),
+    beforeRestore: new Set(),
     adopted: new Set(),
     awaitingApproval: new Set(),
     recovered: new Set(),
