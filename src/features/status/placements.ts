@@ -8,7 +8,7 @@ import type {
   NodePlacement,
   PlacementStatus,
 } from '../placements/index.ts';
-import { identifyCause, isCauseOf, listGrantCommands } from './causes.ts';
+import { createRunRemedy, identifyCause, isCauseOf, listGrantCommands } from './causes.ts';
 import type { Topic } from './problem.ts';
 
 /**
@@ -138,6 +138,10 @@ function describeBlocker(
       : `template-hub link plan --from ${clusterId} --to ${linkTo}`;
   const needsCheck = linkTo !== undefined && ['PRIVILEGE_MISSING', 'NO_ENDPOINT'].includes(blocker.code);
   const check = needsCheck ? [`template-hub link check --from ${clusterId} --to ${linkTo}`] : [];
+  const commands = [...check, command];
+  // Transfers that wait for one cause become one problem, whose remedy then names all their templates.
+  const isShared = linkTo !== undefined && blocker.vmid && discriminator !== blocker.vmid;
+  const run = isShared ? createRunRemedy(clusterId, 'Replicate now', blocker.vmid) : undefined;
   return createProblem(
     { ...blocker, clusterId },
     {
@@ -145,7 +149,7 @@ function describeBlocker(
       subject,
       title,
       discriminator: [linkTo, discriminator].filter(Boolean).join('/') || null,
-      remedy: { commands: [...check, command] },
+      remedy: { ...run, commands: [...commands, ...(run?.commands ?? [])] },
     },
   );
 }
