@@ -5,6 +5,7 @@ import {
   hasAddress,
   isChannelProblem,
   namesChannel,
+  readMarker,
   type HealthView,
   type Lookup,
   type Problem,
@@ -140,10 +141,24 @@ export function hasAliasCause(problem: Problem, view: HealthView): boolean {
       (lookup.served !== undefined || lookup.images.length === 1) &&
       // A restored original is a new build for Template Hub, because nothing proves its content.
       findBuild(model, holder.image)?.vmids.length === 1 &&
+      !predatesTransfer(holder, view) &&
       holder.config['ciuser'] === findBuild(model, holder.image)?.user;
     return code === 'ALIAS_BEHIND' && !holders.every(isCurrent);
   };
   return nodes.length > 0 && nodes.every(isTrue);
+}
+
+/** Returns whether a replica's image was transferred again, after people deleted or damaged its link copy. */
+function predatesTransfer(replica: Guest, { model, guests }: HealthView): boolean {
+  const order = [...model.templates];
+  return guests.some(
+    (guest) =>
+      guest.clusterId === replica.clusterId &&
+      guest.image === replica.image &&
+      readMarker(guest)?.kind === 'link-copy' &&
+      !model.foreign.has(guest.id) &&
+      order.indexOf(guest.id) > order.indexOf(replica.id),
+  );
 }
 
 /** Lists the nodes on which the alias could stand for `build`, but does not. */

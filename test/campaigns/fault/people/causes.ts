@@ -232,26 +232,14 @@ const removalCauses: GuestCauses = {
   MANY_BUILDS: (_guest, { model }) => model.builds.filter((build) => rank(build) > 0).length > 3,
 };
 
-/**
- * Returns whether a replica was made from an earlier transfer of a link copy's image, which people deleted or damaged.
- * After a run, it must have a reason of its own to remain.
- */
-function isInheritedReplica(
-  replica: Guest,
-  linkCopy: Guest,
-  { guests, problems, isAfterRun }: HealthView,
-): boolean {
-  const isHeld = problems.some(
-    ({ subject, code, nodes }) =>
-      subject === 'removals' && code !== 'HAS_REPLICAS' && nodes.includes(replica.node),
-  );
+/** Returns whether a replica was made from an earlier transfer of a link copy's image, which people deleted or damaged. */
+function isInheritedReplica(replica: Guest, linkCopy: Guest, { guests }: HealthView): boolean {
   return (
     readMarker(linkCopy)?.kind === 'link-copy' &&
     readMarker(replica)?.kind === 'replica' &&
     replica.clusterId === linkCopy.clusterId &&
     replica.image === linkCopy.image &&
-    findSource(replica, guests)?.image !== replica.image &&
-    (isHeld || !isAfterRun)
+    findSource(replica, guests)?.image !== replica.image
   );
 }
 

@@ -43,6 +43,8 @@ export interface Model {
   readonly events: Set<'database replaced' | 'rules changed' | 'copy disrupted'>;
   /** IDs of finished copies whose disk people have removed. */
   readonly damaged: Set<string>;
+  /** IDs of all templates that have existed, in the order in which they appeared. */
+  readonly templates: Set<string>;
   /** IDs of guests that are neither originals nor created by Template Hub. */
   readonly foreign: Set<string>;
   /** IDs of copies that were edited by hand. */
@@ -83,6 +85,7 @@ export function createModel(): Model {
     events: new Set(),
     damaged: new Set(),
     stableHistory: [],
+    templates: new Set(),
     foreign: new Set(),
     edited: new Set(),
     restored: new Set(),

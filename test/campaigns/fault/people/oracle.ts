@@ -267,6 +267,7 @@ export class Oracle {
     ))
       this.report('selector_wrong', event);
     for (const holder of listHolders(model, all)) model.aliasedClusters.add(holder.clusterId);
+    for (const { id, template } of all) if (template) model.templates.add(id);
     this.#lastGuests = all;
     const guests = all.filter((guest) => guest.clusterId === clusterId);
     const view = { resources: parseResources(body), guests };

@@ -54,7 +54,9 @@ export interface HealthView {
 
 /** Lists the guests that a problem names. Copies that fail for one cause are one problem, whose remedy names all. */
 export function listVmids({ subject, vmid, commands }: Problem): (number | null)[] {
-  const remedied = subject === 'replicas' ? /--vmid ([\d ]+)$/.exec(commands.at(-1) ?? '') : null;
+  const remedied = ['replicas', 'link'].includes(subject)
+    ? /--vmid ([\d ]+)$/.exec(commands.at(-1) ?? '')
+    : null;
   return [vmid, ...(remedied?.[1]?.split(' ').map(Number) ?? [])];
 }
 
