@@ -63,6 +63,21 @@ describe('a revoked build', () => {
     expect(await scenario.resolve('debian@latest', 'pve1')).toBe(9000);
   });
 
+  test('includes a backup that was restored before, even if the former VMID has been reused', async () => {
+    const scenario = await openScenario('one', { families });
+    const config = { smbios1: 'uuid=00000000-0000-4000-8000-000000009001' };
+    await scenario.add(9001, 'debian-1.1.0', { config });
+    await scenario.run();
+    await scenario.hub('family', 'promote', 'debian', '1.1.0', 'stable');
+    await scenario.delete(9001);
+    await scenario.add(9001, 'tools');
+    await scenario.add(9002, 'debian-1.1.0', { config });
+    await scenario.hub('scan');
+    await revoke(scenario, '1.1.0');
+    await scenario.run();
+    expect(scenario.guests().find(({ vmid }) => vmid === 9002)?.config['tags']).toContain('revoked-');
+  });
+
   test('is no longer replicated or transferred to other clusters', async () => {
     const scenario = await openScenario('link', { families, links: [labToEdge] });
     await scenario.hub('scan');

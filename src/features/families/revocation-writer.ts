@@ -15,16 +15,14 @@ export async function writeRevocation(
 ): Promise<void> {
   const { revokesLater } = changeRevocation(undefined, columns.revokedFrom, now);
   await database.familyVersion.update({ where: { id: version.id }, data: { ...columns, revokesLater } });
-  const { accepted } = parseVersionBuilds(version);
+  const { accepted, machines: recorded = {} } = parseVersionBuilds(version);
   const isOriginal = { isReplica: false, isClassTemplate: false };
   const originals = await database.template.findMany({
     where: { ...isOriginal, OR: [{ versionId: version.id }, { buildId: { in: accepted } }] },
   });
-  const machines = new Map(
-    originals.flatMap((row) =>
-      row.sourceClusterId === null && row.machineId ? [[row.buildId, row.machineId]] : [],
-    ),
-  );
+  const machines = new Map<string | null, string>(Object.entries(recorded));
+  for (const { buildId, machineId, sourceClusterId } of originals)
+    if (sourceClusterId === null && machineId) machines.set(buildId, machineId);
   const stored = await readRevokedBuilds(database);
   const machineIds = accepted.flatMap((id) => machines.get(id) ?? stored.get(id)?.machineId ?? []);
   const backups = await database.template.findMany({

@@ -242,10 +242,11 @@ function evaluateNames(
     };
     return { row, versionId, guest };
   });
-  /** Of merged originals, the one that is copied to the node counts. */
+  /** An intact original counts before one that it replaces. Of merged originals, the one that is copied counts. */
   const findPlacement = ({ pointer }: ClusterAlias, node: string) => {
     const placements = originals
       .filter(({ versionId }) => versionId !== null && versionId === pointer?.versionId)
+      .sort((a, b) => Number(b.integrity === 'VERIFIED') - Number(a.integrity === 'VERIFIED'))
       .flatMap((original) => original.placements.filter((placement) => placement.node === node));
     return placements.find(({ exclusion }) => exclusion?.code !== 'SAME_NAME') ?? placements[0];
   };

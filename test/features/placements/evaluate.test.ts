@@ -273,6 +273,19 @@ describe('a node that cannot receive a version', () => {
       { latest: 2, named: [200, 202, 203], retired: [1], problems: [] },
     ],
     [
+      'differs from one that waits for the replacement of a damaged original',
+      {
+        ...image,
+        templates: [
+          original(1, { vmid: 50, integrity: 'DISK_MISSING' }),
+          original(1, holds),
+          replica(1, 2, holds),
+        ],
+        blockers: [{ original: original(1, { vmid: 50 }), node: 'pve3' }],
+      },
+      { problems: expect.arrayContaining(['INFO ALIAS_MISSING pve3']) },
+    ],
+    [
       'differs from one whose copy is pending',
       partly,
       { latest: 1, named: [100, 102, 103], problems: ['INFO REPLICA_MISSING pve3'] },

@@ -99,12 +99,17 @@ function decideVersion<T extends BuildOriginal>(
   const members = winners.flatMap((winner) => winner.claims);
   const losers = candidates.filter((item) => !winners.includes(item)).map(({ template }) => template);
   const displaced = toIdList(losers.map((template) => (isSource(template) ? null : template.buildId)));
+  const machines = { ...kept.machines };
+  for (const { template } of winners)
+    if (isSource(template) && template.buildId && template.machineId)
+      machines[template.buildId] = template.machineId;
   return {
     members,
     builds: {
       accepted: toIdList([...kept.accepted, ...winners.map(({ template }) => template.buildId)]),
       excluded: toIdList(candidates.filter(isExcluded).map(({ template }) => template.buildId)),
       ...(displaced.length > 0 && { displaced }),
+      ...(Object.keys(machines).length > 0 && { machines }),
     },
     conflicts: describeConflicts(candidates, winners, pin),
   };

@@ -13,6 +13,8 @@ const versionBuilds = z.object({
   excluded: idList,
   /** The build IDs of link copies that have no original and lost the version to another build. */
   displaced: z.array(z.string()).optional(),
+  /** The machine ID of each accepted build's original, which identifies its backups after its VMID has been reused. */
+  machines: z.record(z.string(), z.string()).optional(),
 });
 
 export type VersionBuilds = z.output<typeof versionBuilds>;
