@@ -164,7 +164,8 @@ export function buildSnapshot(world: World): { cluster: ClusterSnapshot; catalog
   };
   const toBuilds = (ids: readonly number[]) => new Set(ids.map((id) => `build-${id}`));
   const built = toBuilds(world.isBuilt ? versionIds : []);
-  return { cluster, catalog: { families: [family], links: [], revoked: toBuilds(revoked), built } };
+  const builds = { revoked: toBuilds(revoked), built, formerlyPromoted: new Set<string>() };
+  return { cluster, catalog: { families: [family], links: [], ...builds } };
 }
 
 export function evaluate(world: World): { cluster: ClusterEvaluation; evaluation: Evaluation } {
