@@ -76,8 +76,10 @@ export function listDisputedChannels(
         isOwn: versionId !== null || aliased.includes(channel),
       }));
     });
-    // The tag of a replica without a version names no family. It counts wherever nothing else shows the channel.
-    const shown = new Set(claims.flatMap(({ channel, isOwn }) => (isOwn ? channel : [])));
+    // The tag of a replica without a version names no family. It counts unless a build of that time shows the channel.
+    const shown = new Set(
+      claims.flatMap((claim) => (claim.isOwn && mayBeLost(claim.channel, claim) ? claim.channel : [])),
+    );
     const counted = claims.filter(({ channel, isOwn }) => isOwn || !shown.has(channel));
     return [...Map.groupBy(counted, ({ channel }) => channel)]
       .filter(([channel, group]) => {

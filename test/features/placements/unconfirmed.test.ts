@@ -62,6 +62,12 @@ test.each<[string, Template[], Partial<SnapshotFamily>, string[]]>([
     ['template-hub family show debian'],
   ],
   [
+    'a tag without an original beside one that a later build has inherited',
+    [tagged('channel-qa', { buildId: 'build-6' }), tagged('channel-qa', { buildId: 'build-3' })],
+    {},
+    ['template-hub family promote debian 3.0 qa --force --yes'],
+  ],
+  [
     'a tag without an original beside one that agrees with the backup',
     [tagged('channel-qa', { buildId: 'build-6' }), tagged('channel-qa')],
     points(2, 'qa'),

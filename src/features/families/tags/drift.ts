@@ -75,7 +75,7 @@ export async function findTagDrift(
     const { id, name: regular, assignedName: assigned } = guest.row;
     const name = names.get(id) ?? { regular, assigned, role: assigned === null ? 'regular' : 'kept' };
     const frozen = unconfirmed.flatMap(({ family, channel }) =>
-      family.hasChannelTags && family.name === guest.release?.family ? channel : [],
+      family.hasChannelTags && family.name === (guest.release?.family ?? family.name) ? channel : [],
     );
     const channels = freezeChannelTags(guest, frozen, name.role !== 'withdrawn' && !guest.release?.isRevoked);
     return planGuestTags({ ...guest, channels }, policy.tags, name);

@@ -1,5 +1,6 @@
 import { isRevoked } from '../../../inventory/revocations.ts';
 import { createWakeSignal } from '../../../lib/concurrency.ts';
+import { readDatabaseId } from '../../../store/database-id.ts';
 import type { Store } from '../../../store/store.ts';
 import { readEvaluation, type ClusterEvaluation } from '../../placements/index.ts';
 import type { Replicator } from '../../replication/index.ts';
@@ -125,7 +126,7 @@ async function reconcileCluster(options: ReconcileContext, cluster: TaggedCluste
   );
 }
 
-/** Returns the clusters to reconcile, which are those that have changed and are not paused. */
+/** Returns the clusters to reconcile, which are those that have changed, are not paused and are not known only from a backup. */
 async function readClusters(
   options: ReconcileContext,
   clusterIds: readonly string[],
@@ -144,8 +145,13 @@ async function readClusters(
   const findFamily = await readChannelTags(options);
   const policies = await replicator.readPolicies(changed.map(({ id }) => id));
   const paused = await store.prisma.cluster.findMany({ where: { paused: true }, select: { id: true } });
+  const restored = await store.prisma.recoveryState.findMany({
+    where: { databaseId: { not: await readDatabaseId(store) } },
+    select: { clusterId: true },
+  });
+  const skipped = new Set([...paused.map(({ id }) => id), ...restored.map(({ clusterId }) => clusterId)]);
   return changed
-    .filter(({ id }) => !policies.get(id)?.policy.paused && !paused.some((cluster) => cluster.id === id))
+    .filter(({ id }) => !policies.get(id)?.policy.paused && !skipped.has(id))
     .map((evaluation) => ({ evaluation, findFamily }));
 }
 
