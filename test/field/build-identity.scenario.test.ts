@@ -65,7 +65,7 @@ describe('a revoked build', () => {
 
   test('includes a backup that was restored before, even if the former VMID has been reused', async () => {
     const scenario = await openScenario('one', { families });
-    const config = { smbios1: 'uuid=00000000-0000-4000-8000-000000009001' };
+    const config = { smbios1: 'uuid=00000000-0000-4000-8000-000000009001', meta: 'ctime=1790000000' };
     await scenario.add(9001, 'debian-1.1.0', { config });
     await scenario.run();
     await scenario.hub('family', 'promote', 'debian', '1.1.0', 'stable');
