@@ -59,7 +59,7 @@ export interface Catalog {
   readonly revoked: ReadonlySet<string>;
   /** The build IDs of the cloud images that Template Hub built. */
   readonly built: ReadonlySet<string>;
-  /** What the channels of dormant families other than `latest` point to, as `<channel> <build ID>`. */
+  /** The builds that were promoted in families that are now dormant, as `<channel> <build ID>`. */
   readonly formerlyPromoted?: ReadonlySet<string>;
 }
 

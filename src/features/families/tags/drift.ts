@@ -74,6 +74,7 @@ export async function findTagDrift(
   const desired = guests.map((guest) => {
     const { id, name: regular, assignedName: assigned } = guest.row;
     const name = names.get(id) ?? { regular, assigned, role: assigned === null ? 'regular' : 'kept' };
+    // A replica that lost its original has no family, but its tag may be the last trace of a promotion.
     const frozen = unconfirmed.flatMap(({ family, channel }) =>
       family.hasChannelTags && family.name === (guest.release?.family ?? family.name) ? channel : [],
     );

@@ -126,7 +126,7 @@ async function reconcileCluster(options: ReconcileContext, cluster: TaggedCluste
   );
 }
 
-/** Returns the clusters to reconcile, which are those that have changed, are not paused and are not known only from a backup. */
+/** Returns the clusters to reconcile, which are those that have changed and are not paused. */
 async function readClusters(
   options: ReconcileContext,
   clusterIds: readonly string[],
@@ -145,6 +145,7 @@ async function readClusters(
   const findFamily = await readChannelTags(options);
   const policies = await replicator.readPolicies(changed.map(({ id }) => id));
   const paused = await store.prisma.cluster.findMany({ where: { paused: true }, select: { id: true } });
+  // Until its first scan after a restore, a cluster's inventory is that of the backup, and may lack namesakes.
   const restored = await store.prisma.recoveryState.findMany({
     where: { databaseId: { not: await readDatabaseId(store) } },
     select: { clusterId: true },
