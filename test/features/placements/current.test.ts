@@ -229,6 +229,13 @@ test('the evaluation is current after each event, and does not depend on their o
   );
 });
 
+test('a cluster that loses its quorum is evaluated again', async () => {
+  await store.prisma.cluster.updateMany({ data: { status: 'DEGRADED', quorate: true } });
+  const before = await read();
+  await store.prisma.cluster.updateMany({ data: { quorate: false } });
+  expect([before, await read()].map(({ clusters }) => clusters[0]?.isAvailable)).toEqual([true, false]);
+});
+
 test('a scan that changes nothing evaluates nothing, until a scheduled revocation takes effect', async () => {
   const { prisma } = store;
   await save({ templates: [original(1), replica(1, 2)], channels: { stable: 1 } });

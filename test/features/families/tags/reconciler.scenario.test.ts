@@ -165,6 +165,15 @@ describe('the channel tag reconciler', () => {
     await service.save({ family });
   });
 
+  it('changes nothing after a restore until the cluster has been scanned', async () => {
+    await promote('9000');
+    await environment.store.prisma.recoveryState.updateMany({ data: { databaseId: 'backup' } });
+    await reconcile({ scan: false });
+    expect(changes).toEqual([]);
+    await reconcile();
+    expect(await readTags()).toEqual(everywhere('channel-stable;linux;old', 'channel-latest'));
+  });
+
   it('updates the tags when a channel moves to another version', async () => {
     await promote('9000');
     await reconcile();
