@@ -1,5 +1,6 @@
 import { basename, dirname, resolve } from 'node:path';
 import { z } from 'zod';
+import { aliasClashAdvice, findAliasClash, type AliasedFamily } from '../lib/alias-scope.ts';
 import { didYouMean } from '../lib/suggestions.ts';
 import { findMissingTrust } from '../lib/trust.ts';
 import { readSection } from './clusters-file.ts';
@@ -8,7 +9,11 @@ import { toConfigIssues, type ConfigIssue } from './errors.ts';
 import { describeFileError, readTextFile } from './text-file.ts';
 
 const withName = z.object({ name: z.string() });
-const withAliases = z.object({ aliases: z.record(z.string(), z.string()) });
+const withAliases = withName.extend({
+  aliases: z.record(z.string(), z.string()),
+  source: z.object({ cluster: z.string() }).optional(),
+  originals: z.object({ clusters: z.array(z.string()).optional() }),
+});
 const withRemovalScope = z.object({
   removeOriginals: z.boolean(),
   originals: z.object({ clusters: z.array(z.string()).optional() }),
@@ -58,7 +63,7 @@ export function readFamilies({ file, schema, clusters, issues }: FamiliesContext
     }
   });
   const names = new Set<string>();
-  const aliases = new Set<string>();
+  const earlier: AliasedFamily[] = [];
   for (const [index, family] of families.entries()) {
     if (family === undefined) continue;
     const checked = schema?.safeParse(family);
@@ -75,11 +80,10 @@ export function readFamilies({ file, schema, clusters, issues }: FamiliesContext
     const { name } = withName.safeParse(family).data ?? {};
     if (name === undefined) continue;
     if (names.has(name)) issues.push({ where: locate('name'), message: `duplicate family name ${name}` });
-    for (const alias of Object.values(withAliases.safeParse(checked?.data).data?.aliases ?? {})) {
-      if (aliases.has(alias) && !names.has(name))
-        issues.push({ where: locate('aliases'), message: `another family has the alias ${alias}` });
-      aliases.add(alias);
-    }
+    const aliased = withAliases.safeParse(checked?.data).data;
+    const clash = aliased && findAliasClash(aliased, earlier);
+    if (clash) issues.push({ where: locate('aliases'), message: `${clash}. ${aliasClashAdvice}` });
+    if (aliased) earlier.push(aliased);
     names.add(name);
   }
   return families;

@@ -9,8 +9,8 @@ import { familySchema } from '../../src/features/families/spec.ts';
 const folder = mkdtempSync(join(tmpdir(), 'hub-families-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function load(families: unknown) {
-  writeFileSync(join(folder, 'clusters.json'), JSON.stringify({ clusters: [], families }));
+function load(families: unknown, clusters: object[] = []) {
+  writeFileSync(join(folder, 'clusters.json'), JSON.stringify({ clusters, families }));
   return loadConfig({ environment: {}, folder, family: familySchema }).families;
 }
 
@@ -19,6 +19,20 @@ const family = { name: 'x', originals: { names: ['x-*'] }, version: { pattern: '
 test('the configuration loader reads families from the clusters file', () => {
   expect(load([family])).toEqual([family]);
   expect(load(undefined)).toEqual([]);
+});
+
+test('families of different clusters may have the same alias', () => {
+  const clusters = ['a', 'b'].map((id) => ({
+    id,
+    host: `${id}.invalid`,
+    token: 'hub@pve!hub=00000000-0000-4000-8000-000000000001',
+  }));
+  const families = clusters.map(({ id }) => ({
+    name: id,
+    source: { cluster: id, image: 'debian-13' },
+    aliases: { latest: 'os' },
+  }));
+  expect(load(families, clusters)).toEqual(families);
 });
 
 test.each([

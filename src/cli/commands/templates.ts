@@ -162,7 +162,7 @@ function registerResolve(group: Command, context: CliContext): void {
   const resolve = group
     .command('resolve')
     .description('look up a family or template by name and print the VMID to clone from')
-    .argument('<name>', 'template, or family with an optional @channel or @version (default: @latest)')
+    .argument('<name>', 'template, alias, or family with an optional @channel or @version (default: @latest)')
     .option('--node <name>', 'target node for the clone')
     .option('--cluster <id>', 'target cluster for the clone')
     .addHelpText(

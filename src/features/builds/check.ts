@@ -5,7 +5,13 @@ import { isRevoked, readRevokedBuilds } from '../../inventory/revocations.ts';
 import { getCluster, type Lease } from '../../jobs/index.ts';
 import type { Problem } from '../../lib/problem.ts';
 import { reportOn } from '../doctor/index.ts';
-import { findFatalSettings, listSourceWarnings, type ImageSource } from '../families/index.ts';
+import {
+  findFatalSettings,
+  listSourceWarnings,
+  type FamilySpec,
+  type ImageSource,
+} from '../families/index.ts';
+import { findAliasObstacle, suggestAlias } from '../placements/index.ts';
 import { readPolicy, scanOnce, type ReplicationRuntime } from '../replication/index.ts';
 import { discoverRelease } from './discovery/discover.ts';
 import type { Downloader } from './discovery/download.ts';
@@ -87,6 +93,22 @@ function checkRecipe(source: ImageSource): Problem[] {
     ),
     ...listSourceWarnings(source).map((message) => warn('SETTING_INEFFECTIVE', `source.${message}`)),
   ];
+}
+
+/** Warns about each alias whose name is taken. That does not block a build, because other guests must not stop updates. */
+export function checkAliases(
+  { name, aliases }: FamilySpec,
+  scan: ClusterObservation,
+  families: readonly FamilySpec[],
+): Problem[] {
+  const findObstacle = (alias: string) => findAliasObstacle(alias, { name, scan, families });
+  return Object.entries(aliases).flatMap(([channel, alias]) => {
+    const obstacle = findObstacle(alias);
+    if (!obstacle) return [];
+    const setting = `"aliases: { ${channel}: ${suggestAlias(alias, findObstacle)} }"`;
+    const message = `The name ${alias} is taken: ${obstacle.message}. Tools that clone by name may get the wrong image. Free the name, or set ${setting} in the definition of family ${name}`;
+    return reportOn('builds').warn('ALIAS_TAKEN', message);
+  });
 }
 
 async function discover(

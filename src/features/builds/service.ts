@@ -13,11 +13,12 @@ import {
   FamilyError,
   findFamily,
   parseFamily,
+  readFamilies,
   reconcileFamilies,
   type FamilySpec,
 } from '../families/index.ts';
 import { readPolicy, scanOnce, type RecordedScan, type Replicator } from '../replication/index.ts';
-import { checkSource, type BuildContext, type SourceCheck } from './check.ts';
+import { checkAliases, checkSource, type BuildContext, type SourceCheck } from './check.ts';
 import { createBuildRunHandler } from './handlers/build-run.ts';
 import { checkPreconditions } from './preflight.ts';
 import { findNextCheck, listSources, queueBuild, type BuildRequest } from './requests.ts';
@@ -74,8 +75,8 @@ export function createBuildJobs(options: BuildOptions): BuildJobs {
         check(
           options,
           'family' in request
-            ? await readSource(request.family)
-            : requireSource(await parseFamily(prisma, request.definition)),
+            ? (await findFamily(prisma, request.family)).spec
+            : await parseFamily(prisma, request.definition),
         ),
       diagnose: (clusterId) => diagnose(options, clusterId),
     },
@@ -132,12 +133,12 @@ async function queueCleanup(
   return submit({ kind: 'BUILD', clusterId, trigger, steps: [], rollBack: steps.map(({ id }) => id) });
 }
 
-async function check(
-  context: BuildContext,
-  request: Pick<BuildRequest, 'family' | 'source'>,
-): Promise<SourceCheck> {
+async function check(context: BuildContext, spec: FamilySpec): Promise<SourceCheck> {
+  const request = requireSource(spec);
   try {
-    return await checkSource(context, request);
+    const result = await checkSource(context, request);
+    const families = (await readFamilies(context.engine.store.prisma)).map((family) => family.spec);
+    return { ...result, checks: [...result.checks, ...checkAliases(spec, result.observation, families)] };
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
     throw new JobError('PROXMOX_FAILURE', `Cannot check family ${request.family}: ${error.message}`, {

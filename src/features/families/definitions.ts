@@ -1,3 +1,4 @@
+import { aliasClashAdvice, findAliasClash } from '../../lib/alias-scope.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import { findMissingTrust } from '../../lib/trust.ts';
 import type { Database } from '../../store/database.ts';
@@ -114,12 +115,9 @@ export async function parseFamily(
   const stored = (await readFamilies(database)).map(({ spec }) => spec);
   const spec = parseSpec(restoreCloudConfig(family, stored));
   await validateClusters(database, spec);
-  for (const other of stored.filter(({ name }) => name !== spec.name)) {
-    const alias = Object.values(spec.aliases).find((name) => Object.values(other.aliases).includes(name));
-    if (alias === undefined) continue;
-    const message = `aliases: family ${other.name} already has the alias ${alias}. Choose another name.`;
-    throw new FamilyError('INVALID_INPUT', message, ['family', 'aliases']);
-  }
+  const clash = findAliasClash(spec, stored);
+  if (clash)
+    throw new FamilyError('INVALID_INPUT', `aliases: ${clash}. ${aliasClashAdvice}.`, ['family', 'aliases']);
   return spec;
 }
 

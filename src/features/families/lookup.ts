@@ -1,6 +1,10 @@
+import { listHomeClusters } from '../../lib/alias-scope.ts';
 import type { Store } from '../../store/store.ts';
 import {
+  aliasRulesSchema,
   describeGaps,
+  findAliasByName,
+  latestChannel,
   listGaps,
   listVersionBlockers,
   readEvaluation,
@@ -25,10 +29,12 @@ import { listVisibleFamilies, listVisibleVersions } from './views.ts';
  */
 export async function lookUpTemplate(
   store: Store,
-  request: ResolutionRequest,
+  asked: ResolutionRequest,
   now: number,
 ): Promise<Resolution> {
-  const facts = await readResolutionFacts(store, request);
+  const named = await readResolutionFacts(store, asked);
+  const request = await followAlias({ store, now }, asked, named.clusterIds);
+  const facts = request === asked ? named : await readResolutionFacts(store, request);
   const resolution = resolveTemplate(request, facts, now);
   const { reasonCode, reason } = resolution;
   if (reasonCode !== 'CHANNEL_EMPTY' && reasonCode !== 'NOT_ON_NODE' && reasonCode !== 'NOT_IN_CLUSTER')
@@ -38,6 +44,39 @@ export async function lookUpTemplate(
   if (shared) return { ...resolution, instance: shared, reasonCode: null, reason: null };
   const details = await explainUnavailable({ store, evaluation, now }, request, facts);
   return { ...resolution, reason: [reason, ...details].join(' ') };
+}
+
+/**
+ * Replaces an alias with the family that has it in the requested cluster, and `latest` with the alias's channel. The name
+ * of a family that is at home in that cluster takes precedence.
+ */
+async function followAlias(
+  { store, now }: { store: Store; now: number },
+  request: ResolutionRequest,
+  clusterIds: readonly string[],
+): Promise<ResolutionRequest> {
+  const { family: name, channel, node } = request;
+  // Teachers get no evaluation. The lookup that follows applies the caller's scope.
+  const root = store.unscoped ?? store;
+  const named = await root.prisma.family.findFirst({
+    where: { name, dormant: false },
+    select: { spec: true },
+  });
+  const home = named ? listHomeClusters(aliasRulesSchema.parse(JSON.parse(named.spec))) : [];
+  if (!home || clusterIds.every((id) => home.includes(id))) return request;
+  const { clusters } = await readEvaluation({ store: root, clock: { now: () => now } });
+  const [alias] = clusters
+    .filter(({ id }) => clusterIds.includes(id))
+    .flatMap(
+      ({ aliases, nodes }) =>
+        findAliasByName(aliases, name, node ? [node] : nodes.map((item) => item.name)) ?? [],
+    );
+  if (!alias || alias.family.name === name) return request;
+  return {
+    ...request,
+    family: alias.family.name,
+    channel: channel === latestChannel ? alias.channel : channel,
+  };
 }
 
 /** Finds a template on another online node whose disks the requested node can use (`sharedStorage: skip`). */

@@ -1,8 +1,9 @@
 /** Decides which aliases apply in a cluster, which replicas they need, and what they serve on each node. */
+import { getBuildKey } from '../../inventory/revocations.ts';
 import type { Reason } from '../../lib/reason.ts';
-import { expandAlias, type AliasDemand, type AliasPlacement } from './aliases.ts';
+import { expandAlias, isAtHome, type AliasDemand, type AliasPlacement } from './aliases.ts';
 import { findCreator, toShown, type DesiredName } from './names.ts';
-import type { Namesake } from './namesakes.ts';
+import { createNamesakeFinder, type Namesake } from './namesakes.ts';
 import { findObstacle, type NodePlacement } from './placement.ts';
 import type {
   Catalog,
@@ -14,7 +15,7 @@ import type {
 } from './snapshot.ts';
 import type { DisputedChannel } from './unconfirmed.ts';
 
-/** An alias of a family that has templates in a cluster. */
+/** An alias in a cluster, with the one family that it belongs to there. */
 export interface ClusterAlias {
   readonly family: SnapshotFamily;
   readonly channel: string;
@@ -30,44 +31,76 @@ export interface ClusterAlias {
   readonly isUsed: boolean;
   /** Whether no template may get the alias yet, because a user's template had the name first. */
   readonly isWithheld: boolean;
+  /** The other families that have templates in the cluster and the same alias, which they do not get. */
+  readonly rivals: readonly Pick<ClusterAlias, 'family' | 'channel'>[];
 }
 
-/** Lists the aliases of the families that have a template in the cluster, or whose alias a template still holds. */
+/**
+ * Lists the aliases of the families that the cluster builds or has a template of, and those that a template still holds.
+ * If several families have an alias, it belongs to the one that is at home in the cluster, or else to the first.
+ */
 export function listClusterAliases(
   cluster: ClusterSnapshot,
-  { families, built }: Catalog,
+  { families, built, links }: Catalog,
   unconfirmed: readonly DisputedChannel[],
 ): ClusterAlias[] {
-  const aliased = families.filter(({ aliases }) => Object.keys(aliases).length > 0);
-  if (aliased.length === 0) return [];
-  const byName = Map.groupBy(cluster.templates, ({ name, assignedName }) => assignedName ?? name);
-  const byVersion = Map.groupBy(cluster.templates, ({ versionId }) => versionId);
-  const listMembers = ({ versions }: SnapshotFamily) => versions.flatMap(({ id }) => byVersion.get(id) ?? []);
-  const present = aliased.filter((family) => listMembers(family).length > 0);
-  const claimed = new Set(present.flatMap(({ aliases }) => Object.values(aliases)));
-  return aliased.flatMap((family) =>
-    Object.entries(family.aliases).flatMap(([channel, pattern]) => {
-      const names = new Set(cluster.nodes.map(({ name }) => expandAlias(pattern, name)));
-      const named = [...names].flatMap((name) => byName.get(name) ?? []);
-      const isHeld = named.some(({ assignedName }) => assignedName !== null);
-      if (!present.includes(family) && (!isHeld || claimed.has(pattern))) return [];
-      // Template Hub renames its own copies, so only the others remain in the way.
-      const foreign = named.filter((row) => row.assignedName === null && findCreator(row, built) !== 'hub');
-      const namesakes = [
-        ...foreign.map(({ vmid, node, name }) => ({ vmid, node: node ?? '', name })),
-        ...cluster.namesakes.filter(({ name }) => names.has(name)),
-      ].sort((a, b) => a.vmid - b.vmid);
-      const kinds = new Set(listMembers(family).map(({ kind }) => kind));
-      const isUsed = isHeld || cluster.usedAliases.includes(pattern);
-      const isWithheld = !isUsed && foreign.some(({ kind }) => kinds.has(kind));
-      const frozen = unconfirmed
-        .find((item) => item.family === family && item.channel === channel)
-        ?.claims.map(({ versionId }) => versionId);
-      const pointer = frozen
-        ? { name: channel, versionId: null, previous: null }
-        : family.channels.find(({ name }) => name === channel);
-      return { family, channel, pattern, pointer, frozen, namesakes, isUsed, isWithheld };
-    }),
+  const { id, nodes, templates } = cluster;
+  if (families.every(({ aliases }) => Object.keys(aliases).length === 0)) return [];
+  const byVersion = Map.groupBy(templates, ({ versionId }) => versionId);
+  const claims = families.flatMap((family) => {
+    const kinds = new Set(
+      family.versions.flatMap((version) => byVersion.get(version.id) ?? []).map(({ kind }) => kind),
+    );
+    if (family.buildCluster === id) kinds.add('QEMU');
+    const state = { family, kinds, isPresent: kinds.size > 0, isNative: isAtHome(family, id) };
+    return Object.entries(family.aliases).map(([channel, pattern]) => ({ ...state, channel, pattern }));
+  });
+  const byAssignedName = Map.groupBy(templates, ({ assignedName }) => assignedName);
+  const memberBuilds = new Set(templates.flatMap((row) => (row.versionId === null ? [] : getBuildKey(row))));
+  const isLinkTarget = links.some(({ toId }) => toId === id);
+  const findNamesakes = createNamesakeFinder<Namesake & Partial<Pick<SnapshotTemplate, 'kind'>>>(nodes, [
+    ...templates.map((row) => ({
+      ...row,
+      node: row.node ?? '',
+      isManaged: row.assignedName !== null || findCreator(row, built) === 'hub',
+    })),
+    ...cluster.namesakes,
+  ]);
+  return [...Map.groupBy(claims, ({ pattern }) => pattern)].flatMap(([pattern, group]) => {
+    const holders = nodes.flatMap(({ name }) => byAssignedName.get(expandAlias(pattern, name)) ?? []);
+    const [owner, ...others] = group.toSorted(
+      (a, b) => Number(b.isNative) - Number(a.isNative) || Number(b.isPresent) - Number(a.isPresent),
+    );
+    // A holder can be left of another cluster's family only if a link brought it, and no other family has its build.
+    const isLeft = holders.some(
+      (row) => owner?.isNative || (isLinkTarget && !memberBuilds.has(getBuildKey(row))),
+    );
+    if (!owner || !(isLeft || group.some(({ isPresent }) => isPresent))) return [];
+    const { family, channel, kinds } = owner;
+    const found = findNamesakes(pattern);
+    const namesakes = found.map(({ vmid, node, name }) => ({ vmid, node, name }));
+    const isUsed = holders.length > 0 || cluster.usedAliases.includes(pattern);
+    const isWithheld = !isUsed && found.some(({ kind }) => kind !== undefined && kinds.has(kind));
+    const frozen = unconfirmed
+      .find((item) => item.family === family && item.channel === channel)
+      ?.claims.map(({ versionId }) => versionId);
+    const pointer = frozen
+      ? { name: channel, versionId: null, previous: null }
+      : family.channels.find(({ name }) => name === channel);
+    const rivals = others.filter(({ isPresent }) => isPresent);
+    return { family, channel, pattern, pointer, frozen, namesakes, isUsed, isWithheld, rivals };
+  });
+}
+
+/** Finds the alias that has a name on one of the nodes, unless it is withheld or its channel does not exist. */
+export function findAliasByName(
+  aliases: readonly ClusterAlias[],
+  name: string,
+  nodes: readonly string[],
+): ClusterAlias | undefined {
+  return aliases.find(
+    ({ pattern, pointer, isWithheld }) =>
+      pointer && !isWithheld && nodes.some((node) => expandAlias(pattern, node) === name),
   );
 }
 

@@ -10,7 +10,8 @@ export const latestChannel = 'latest';
 export const aliasRulesSchema = z.object({
   name: z.string(),
   aliases: z.record(z.string(), z.string()).optional(),
-  source: z.unknown().optional(),
+  source: z.object({ cluster: z.string() }).optional(),
+  originals: z.object({ clusters: z.array(z.string()).optional() }).optional(),
   channels: z.unknown().optional(),
 });
 
@@ -21,6 +22,11 @@ export function listAliases({
   source,
 }: z.output<typeof aliasRulesSchema>): Record<string, string> {
   return aliases ?? (source ? { latest: sanitizeGuestName(name) } : {});
+}
+
+/** Returns whether a family's originals are made in a cluster, so that it needs no link to get there. */
+export function isAtHome({ homeClusters }: { homeClusters?: readonly string[] }, clusterId: string): boolean {
+  return homeClusters?.includes(clusterId) ?? true;
 }
 
 /** Returns the name that the holder of an alias has on a node. */

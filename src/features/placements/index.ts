@@ -13,7 +13,8 @@
  * - `names.ts`: only a channel's version is given an alias. A node keeps an alias until its successor has it, unless the
  *   holder is revoked, modified or damaged.
  * - `alias-rules.ts`: an alias is not used for the first time in a cluster while a user's template of the same guest type
- *   has that name. Any other namesake is only reported.
+ *   has that name. Any other namesake is only reported. In each cluster an alias belongs to one family, and a family
+ *   that is at home there takes precedence over one that a link brings in.
  * - `unconfirmed.ts`: after a database loss or restore, or a family's rename, a channel that Proxmox shows on another
  *   version counts as empty until someone promotes a version, so its alias stays where it is.
  * - `blockers.ts`: a stored blocker is ignored once its basis differs. The next scan refreshes it.
@@ -25,8 +26,16 @@
  * - A placement is cloneable exactly if a lookup for its node succeeds.
  */
 
+export { findAliasByName } from './alias-rules.ts';
 export { explainAliasDelay, listAliasStatuses, type AliasStatus } from './alias-status.ts';
-export { expandAlias, latestChannel, listAliases, type AliasDemand, type AliasPlacement } from './aliases.ts';
+export {
+  aliasRulesSchema,
+  expandAlias,
+  latestChannel,
+  listAliases,
+  type AliasDemand,
+  type AliasPlacement,
+} from './aliases.ts';
 export { savePlanBlockers, type Blocker, type FoundBlocker } from './blockers.ts';
 export { createAliasAvoider, readClusterEvaluation, readEvaluation } from './current.ts';
 export {
@@ -36,7 +45,7 @@ export {
   type Evaluation,
 } from './evaluate.ts';
 export { avoidAliases, isAliasName, toShown, type DesiredName } from './names.ts';
-export { recordNamesakes, recordUsedAliases } from './namesakes.ts';
+export { findAliasObstacle, recordNamesakes, recordUsedAliases, suggestAlias } from './namesakes.ts';
 export {
   countPlacements,
   listPlacements,

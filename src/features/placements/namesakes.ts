@@ -1,6 +1,7 @@
-/** Records the two facts about aliases that the inventory of templates does not show. */
+/** Finds the guests that have an alias's name, and records the two facts that the inventory of templates does not show. */
 import { z } from 'zod';
 import type { ClusterObservation } from '../../inventory/observation.ts';
+import { findAliasClash, type AliasedFamily } from '../../lib/alias-scope.ts';
 import type { Store } from '../../store/store.ts';
 import { aliasRulesSchema, expandAlias, listAliases } from './aliases.ts';
 
@@ -8,6 +9,63 @@ export const namesakesSchema = z.array(z.object({ vmid: z.int(), node: z.string(
 
 /** A guest that has the name of an alias without having got it from Template Hub. */
 export type Namesake = z.output<typeof namesakesSchema>[number];
+
+/**
+ * Returns a function that lists the namesakes of an alias, sorted by VMID.
+ *
+ * @param guests - `isManaged` means that Template Hub has given the guest its name or may rename it, so it is not in the way.
+ */
+export function createNamesakeFinder<Guest extends Namesake>(
+  nodes: readonly { name: string }[],
+  guests: readonly (Guest & { isManaged?: boolean })[],
+): (alias: string) => Guest[] {
+  const byName = Map.groupBy(
+    guests.filter(({ isManaged }) => !isManaged),
+    ({ name }) => name,
+  );
+  return (alias) =>
+    [...new Set(nodes.map(({ name }) => expandAlias(alias, name)))]
+      .flatMap((name) => byName.get(name) ?? [])
+      .sort((a, b) => a.vmid - b.vmid);
+}
+
+interface ObstacleInput {
+  /** The family that wants the alias. It need not be saved. */
+  readonly name: string;
+  readonly scan: Pick<ClusterObservation, 'clusterId' | 'nodes' | 'guests' | 'templates'>;
+  readonly families: readonly AliasedFamily[];
+}
+
+/** Says which family or guests have the name of an alias in a scanned cluster, without a final period. */
+export function findAliasObstacle(
+  alias: string,
+  { name: family, scan, families }: ObstacleInput,
+): { code: 'FAMILY' | 'GUEST'; message: string } | undefined {
+  const wanted = { name: family, aliases: { alias }, source: { cluster: scan.clusterId } };
+  const clash = findAliasClash(wanted, families);
+  if (clash) return { code: 'FAMILY', message: clash };
+  const templates = new Map(scan.templates.map((template) => [template.vmid, template]));
+  const guests = scan.guests.map((guest) => {
+    const { name = guest.name ?? '', details } = templates.get(guest.vmid) ?? {};
+    return { ...guest, name, isManaged: (details?.assignedName ?? details?.marker) !== undefined };
+  });
+  const found = createNamesakeFinder(
+    scan.nodes,
+    guests,
+  )(alias).map(
+    ({ template, vmid, node, name }) =>
+      `${template ? 'template' : 'guest'} ${vmid} on ${node} is named ${name}`,
+  );
+  return found.length > 0 ? { code: 'GUEST', message: found.join(', and ') } : undefined;
+}
+
+/** Returns the first variant of a taken alias that has no obstacle, such as `debian-13-cloud`. */
+export function suggestAlias(alias: string, findObstacle: (alias: string) => unknown): string {
+  for (let count = 1; ; count += 1) {
+    const other = alias.replace(/(-<node>)?$/, `-cloud${count > 1 ? count : ''}$1`);
+    if (!findObstacle(other)) return other;
+  }
+}
 
 /** Stores the guests that are not templates and have the name of any family's alias. Writes only if they changed. */
 export async function recordNamesakes({

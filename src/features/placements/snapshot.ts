@@ -11,6 +11,7 @@ import type {
   Template,
 } from '../../../prisma/generated/sqlite/client.ts';
 import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
+import { listHomeClusters } from '../../lib/alias-scope.ts';
 import { parseJson } from '../../lib/json.ts';
 import type { Database } from '../../store/database.ts';
 import { aliasRulesSchema, latestChannel, listAliases } from './aliases.ts';
@@ -39,6 +40,10 @@ export interface SnapshotFamily {
   readonly dormant: boolean;
   /** The alias of each channel, which may contain `<node>`. */
   readonly aliases: Readonly<Record<string, string>>;
+  /** See `listHomeClusters`. */
+  readonly homeClusters?: readonly string[];
+  /** The cluster that builds the family from a cloud image, if any. */
+  readonly buildCluster?: string;
   readonly versions: readonly SnapshotVersion[];
   readonly channels: readonly SnapshotChannel[];
   readonly hasChannelTags?: boolean;
@@ -169,6 +174,8 @@ export async function readCatalog(prisma: Database, now: number, databaseId: str
       name,
       dormant,
       aliases: dormant ? {} : listAliases(rules),
+      homeClusters: listHomeClusters(rules),
+      buildCluster: rules.source?.cluster,
       hasChannelTags: !dormant && rules.channels === 'tags',
       confirmedChannels: (confirmed.get(id) ?? []).map(({ channel }) => channel).sort(),
       versions: versions.map(({ retiredAt, revokedFrom, ...version }) => ({

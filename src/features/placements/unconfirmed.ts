@@ -2,7 +2,7 @@
 import { getBuildKey } from '../../inventory/revocations.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
-import { expandAlias, latestChannel } from './aliases.ts';
+import { expandAlias, isAtHome, latestChannel } from './aliases.ts';
 import { channelTagPrefix, normalizeTag } from './policy/replica-tags.ts';
 import type { Catalog, ClusterSnapshot, SnapshotFamily, SnapshotTemplate } from './snapshot.ts';
 
@@ -45,9 +45,10 @@ export interface DisputedChannel {
  */
 export function listDisputedChannels(
   {
+    id: clusterId,
     templates,
     recoveredBuilds,
-  }: Pick<ClusterSnapshot, 'recoveredBuilds'> & { templates: readonly Claimant[] },
+  }: Pick<ClusterSnapshot, 'id' | 'recoveredBuilds'> & { templates: readonly Claimant[] },
   { families, revoked, formerlyPromoted }: Pick<Catalog, 'families' | 'revoked' | 'formerlyPromoted'>,
 ): DisputedChannel[] {
   if (!recoveredBuilds?.size && !formerlyPromoted?.size) return [];
@@ -61,13 +62,17 @@ export function listDisputedChannels(
       mayClaim(row) &&
       !revoked.has(getBuildKey(row)),
   );
+  const natives = families.filter((family) => isAtHome(family, clusterId));
   return families.flatMap((family) => {
     const own = new Set(family.versions.map(({ id }) => id));
     const claims = marked.flatMap((row) => {
       const build = getBuildKey(row);
       const versionId = versionIds.get(build) ?? null;
       if (versionId !== null && !own.has(versionId)) return [];
-      const aliased = listAliasChannels(row, family);
+      // A holder without a version is taken for one of the cluster's own family, if that has the alias too.
+      const isNativeAlias =
+        versionId === null && natives.some((other) => listAliasChannels(row, other).length > 0);
+      const aliased = isNativeAlias && !isAtHome(family, clusterId) ? [] : listAliasChannels(row, family);
       const tagged = versionId !== null || row.isReplica ? listTagChannels(row, family) : [];
       return [...new Set([...aliased, ...tagged])].map((channel) => ({
         channel,

@@ -26,6 +26,26 @@ export function listNamesakeProblems({ id: clusterId, aliases }: ClusterEvaluati
   );
 }
 
+/** Reports each family that has templates in the cluster, but does not get its alias because another family has it. */
+export function listRivalProblems({ id: clusterId, aliases }: ClusterEvaluation): Problem[] {
+  return aliases.flatMap(({ family: owner, pattern, rivals }) =>
+    rivals.map(({ family, channel }) =>
+      createProblem(
+        { clusterId },
+        {
+          kind: 'CONFLICT',
+          code: 'ALIAS_TAKEN',
+          subject: `family ${family.name}`,
+          discriminator: `@${channel}`,
+          title: `Two families have the alias ${pattern}`,
+          message: `In this cluster, ${pattern} belongs to family ${owner.name}, so the templates of ${family.name}@${channel} do not get that name. Give one of the families another alias, or keep ${family.name} out of this cluster`,
+          remedy: { commands: [`template-hub family show ${owner.name}`] },
+        },
+      ),
+    ),
+  );
+}
+
 const offline = { code: 'NODE_OFFLINE', message: 'The node is offline' };
 
 function isStuck({ obstacle }: AliasPlacement): boolean {
@@ -83,4 +103,4 @@ function describeAliases(placements: readonly AliasPlacement[]): string[] {
   return [...sentences].map(([text, group]) => `On ${group.map(({ node }) => node).join(', ')}, ${text}`);
 }
 
-export const aliasTopic: Topic = { rules: [listAliasProblems, listNamesakeProblems] };
+export const aliasTopic: Topic = { rules: [listAliasProblems, listNamesakeProblems, listRivalProblems] };

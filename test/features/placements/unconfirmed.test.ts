@@ -17,7 +17,11 @@ const tagged = (tags: string, changes: Partial<Template> = {}) =>
   holder(2, { assignedName: null, tags, ...changes });
 const points = (versionId: number, name = 'stable') => ({ channels: [{ name, versionId, previous: null }] });
 
-function dispute(marked: Template[], changes: Partial<SnapshotFamily> = {}) {
+function dispute(
+  marked: Template[],
+  changes: Partial<SnapshotFamily> = {},
+  native?: Partial<SnapshotFamily>,
+) {
   const family = {
     id: 1,
     name: 'debian',
@@ -32,8 +36,12 @@ function dispute(marked: Template[], changes: Partial<SnapshotFamily> = {}) {
   const templates = [...[1, 2, 3, 4, 5].map((version) => original(version)), ...marked];
   const recoveredBuilds = new Set([1, 2, 4, 5, 6].map((version) => `build-${version}`));
   return listDisputedChannels(
-    { templates, recoveredBuilds },
-    { families: [family], revoked: new Set(['build-4']), formerlyPromoted: new Set(['old build-3']) },
+    { id: 'lab', templates, recoveredBuilds },
+    {
+      families: native ? [family, { ...family, ...native }] : [family],
+      revoked: new Set(['build-4']),
+      formerlyPromoted: new Set(['old build-3']),
+    },
   );
 }
 
@@ -105,4 +113,11 @@ test('the clusters share one error, which suggests one version for a channel', (
   expect(problems).toMatchObject([
     { severity: 'ERROR', clusterId: null, remedy: { commands: [promote('1.0')] } },
   ]);
+});
+
+test("an alias without an original counts for the cluster's own family, and otherwise for a linked one", () => {
+  const linked = { homeClusters: ['other'] };
+  const native = { id: 2, name: 'native', homeClusters: ['lab'], versions: [] };
+  expect(dispute([holder(6)], linked, native)).toMatchObject([{ family: { name: 'native' } }]);
+  expect(dispute([holder(6)], linked)).toMatchObject([{ family: { name: 'debian' } }]);
 });

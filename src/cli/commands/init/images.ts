@@ -11,7 +11,7 @@ import {
   type FamilySpec,
   type ImagePresetName,
 } from '../../../features/families/index.ts';
-import { sanitizeGuestName, type ReplicationPolicy } from '../../../features/placements/index.ts';
+import type { ReplicationPolicy } from '../../../features/placements/index.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../../inventory/observation.ts';
 import { abortable } from '../../../lib/concurrency.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
@@ -21,6 +21,7 @@ import { UsageError } from '../../errors.ts';
 import { writeBlocks } from '../../output/writer.ts';
 import { readSshKeys } from '../../ssh-keys.ts';
 import { printDiagnosis } from '../doctor.ts';
+import { chooseNaming } from './aliases.ts';
 import { chooseNextAction } from './connection.ts';
 import { stagingStorage } from './goals.ts';
 import {
@@ -36,13 +37,13 @@ interface ImageInput {
   readonly client: ProxmoxClient;
   readonly scan: ClusterObservation;
   readonly lookup: Lookup;
-  /** The families that the clusters file already defines. */
+  /** The families that the clusters file or the API already defines. */
   readonly existing: readonly FamilySpec[];
 }
 
 /** Returns the entries for `families` in the clusters file, omitting images that the cluster already builds. */
 export async function chooseFamilies(context: SetupContext, input: ImageInput): Promise<object[]> {
-  const { client, lookup, existing } = input;
+  const { client, existing } = input;
   const { options } = context;
   const cluster = client.clusterId;
   const isNew = (image: ImagePresetName) =>
@@ -62,20 +63,22 @@ export async function chooseFamilies(context: SetupContext, input: ImageInput): 
     schema: z.string().regex(/^([a-z_][\w.-]{0,31})?$/, 'must be a Linux user name, such as alice'),
   });
   const login = { user, sshKeys: await promptSshKeys(context), bridge: await promptBridge(context, input) };
-  return images.map((image) => {
-    const name = existing.some((family) => family.name === image) ? `${image}-${cluster}` : image;
+  const families: object[] = [];
+  for (const image of images) {
+    const { name, aliases, tag } = await chooseNaming(context, image, input);
     const { source, ...rest } = defineImageFamily(name, { image, cluster, mirror: options.mirror, ...login });
     const family = {
       name,
-      source: lookup === 'tag' ? { ...source, options: { ...source.options, tags: name } } : source,
+      source: tag ? { ...source, options: { ...source.options, tags: tag } } : source,
       keep: rest.keep,
-      channels: lookup === 'tag' ? 'tags' : undefined,
-      aliases: lookup === 'unique-name' ? { latest: `${sanitizeGuestName(name)}-<node>` } : undefined,
+      channels: tag ? 'tags' : undefined,
+      aliases,
     };
     const issue = familySchema.safeParse(family).error?.issues[0];
     if (issue) throw new UsageError(`Cannot add family ${name}: ${issue.path.join('.')} ${issue.message}`);
-    return family;
-  });
+    families.push(family);
+  }
+  return families;
 }
 
 async function promptSshKeys(context: SetupContext): Promise<string> {

@@ -23,6 +23,7 @@ import { CommandFailed, UsageError } from '../../errors.ts';
 import { writeBlocks } from '../../output/writer.ts';
 import { loadSettings, overrideEnvironment } from '../../settings.ts';
 import { createStoreReader, readStoredPolicies } from '../doctor.ts';
+import { describeNameToClone, listSavedFamilies } from './aliases.ts';
 import {
   connectCluster,
   printCommandsOnly,
@@ -129,10 +130,7 @@ function describeNextSteps(
     lines.push(
       'The server downloads, builds and tests each image, copies it to every node',
       'and checks daily for a newer one. After a few minutes, clone this name:',
-      ...families.map(
-        ({ name, aliases, channels }) =>
-          `  ${aliases['latest']}${channels === 'tags' ? ` (or the tags ${name} and channel-latest)` : ''}`,
-      ),
+      ...families.map(describeNameToClone),
       `To see the progress, run: template-hub family show ${families[0]?.name}`,
     );
   if (goals.has('classes')) lines.push('Create a class in the dashboard, or with: template-hub class create');
@@ -165,8 +163,14 @@ async function collectChoices(
     );
   const isAsked = goals.has('images') || (entry !== undefined && goals.has('templates'));
   const lookup = await chooseLookup({ ...context, isInteractive: context.isInteractive && isAsked });
+  const readStore = createStoreReader({ databaseUrl: loadDatabaseUrl(context) }, context.folder);
   const families = goals.has('images')
-    ? await chooseFamilies(context, { client, scan, lookup, existing })
+    ? await chooseFamilies(context, {
+        client,
+        scan,
+        lookup,
+        existing: [...existing, ...(await listSavedFamilies(readStore))],
+      })
     : [];
   const { user, sshKey, bridge, mirror } = context.options;
   if (families.length === 0 && (user ?? sshKey ?? bridge ?? mirror) !== undefined) {
@@ -174,7 +178,6 @@ async function collectChoices(
     if (!goals.has('images')) throw new UsageError(`${message} Add --image, or omit them.`);
     printWarnings(context, [`${message} To change a family, edit the clusters file.`]);
   }
-  const readStore = createStoreReader({ databaseUrl: loadDatabaseUrl(context) }, context.folder);
   // The database keeps the stored policy of a cluster that was configured before with the same ID.
   const stored = (await readStoredPolicies(readStore)).get(cluster.id);
   const choices = entry

@@ -1,6 +1,6 @@
 /** A request to find the template to clone for a given family, channel and location. */
 export interface ResolutionRequest {
-  /** A family name or, if no family has that name and the channel is `latest`, a template name. */
+  /** A family name, an alias in the cluster or, if it is neither and the channel is `latest`, a template name. */
   readonly family: string;
   /** A channel name or a version name. If both exist with this name, the channel is used. */
   readonly channel: string;

@@ -68,7 +68,8 @@ builder.queryField('resolveTemplate', (t) =>
     args: {
       family: t.arg.string({
         required: true,
-        description: 'Name of a family or, with `latest`, of a template. A family takes precedence.',
+        description:
+          'Name of a family, an alias in the cluster or, with `latest`, the name of a template, in that order of precedence. An alias comes before a family of another cluster, and with `latest` stands for its own channel.',
       }),
       channel: t.arg.string({
         defaultValue: 'latest',

@@ -1,0 +1,112 @@
+/** The name that the setup tells people to clone, on separate hosts and beside a template that has it. */
+import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { parse } from 'yaml';
+import { createSimulatedImage } from '../../../../src/simulator/images.ts';
+import { startMirror } from '../../../features/builds/support/mirror.ts';
+import { openScenario } from '../../../field/support/scenario.ts';
+import { runHubInProcess } from '../../support.ts';
+import { token } from './open-cluster.ts';
+
+async function openWorld(world: string) {
+  const lab = await openScenario(world, {
+    tls: true,
+    // A link needs the same storage on both sides.
+    change: (cluster) => ({
+      ...cluster,
+      storages: cluster.storages.map((item) =>
+        item.type === 'zfspool' ? { ...item, id: 'local-lvm', type: 'lvmthin' } : item,
+      ),
+    }),
+  });
+  const { folder, clock } = lab;
+  rmSync(join(folder, 'clusters.json'));
+  const mirror = await startMirror();
+  onTestFinished(() => mirror.close());
+  await mirror.publish('debian-13', { image: createSimulatedImage({ name: 'debian' }), date: new Date() });
+  /** Runs the unattended setup for the world's nth cluster, and returns its output. */
+  const init = async (index: number, ...args: string[]) => {
+    const { url, fingerprint } = lab.addresses[index] ?? {};
+    const id = lab.simulator.state().clusters[index]?.id;
+    const flags = [
+      `--id=${id}`,
+      `--address=${url}`,
+      `--fingerprint=${fingerprint}`,
+      `--mirror=${mirror.url}`,
+    ];
+    const outcome = await runHubInProcess(['init', '--yes', '--image=debian-13', ...flags, ...args], {
+      folder,
+      clock,
+      environment: { PVE_TOKEN: token, COLUMNS: '80' },
+    });
+    expect(outcome).toMatchObject({ code: 0 });
+    return outcome.stdout;
+  };
+  const listNamed = (name: string, cluster?: string) =>
+    lab.guests(cluster).filter((guest) => guest.name === name);
+  return { ...lab, init, listNamed, file: join(folder, 'clusters.yaml') };
+}
+
+test('two hosts get the same name, and each keeps it for its own family beside a link', async () => {
+  const { init, hub, hubJson, listNamed, run, file } = await openWorld('two-hosts');
+  await init(0, '--select-by=tag');
+  const output = await init(1, '--select-by=tag');
+  expect(output).toContain('  debian-13 (or the tags debian-13 and channel-latest)');
+  expect(output).toContain('family show debian-13-office');
+  for (const [cluster, family] of Object.entries({ home: 'debian-13', office: 'debian-13-office' })) {
+    expect(await hub('family', 'build', family)).toMatchObject({ code: 0 });
+    const named = listNamed('debian-13', cluster);
+    expect(named.map(({ config }) => config['tags']?.split(';'))).toEqual([
+      expect.arrayContaining(['debian-13', 'channel-latest']),
+    ]);
+    const found = await hubJson('template', 'resolve', 'debian-13', '--cluster', cluster);
+    expect(found).toMatchObject({ family, clusterId: cluster, vmid: named[0]?.vmid });
+  }
+  expect(await hubJson('status')).toEqual([]);
+
+  const listHolders = () => listNamed('debian-13', 'home').map(({ vmid }) => vmid);
+  const before = listHolders();
+  appendFileSync(file, `links: ${JSON.stringify([{ from: 'office', to: 'home', token }])}\n`);
+  expect(await run()).toMatchObject({ code: 0 });
+  expect(await hubJson('status')).toMatchObject([
+    { code: 'ALIAS_TAKEN', severity: 'WARNING', clusterId: 'home', subject: 'family debian-13-office' },
+  ]);
+  expect(listHolders()).toEqual(before);
+});
+
+test('a family that was saved through the API keeps its name when the second host gets its alias', async () => {
+  const { init, hub, file, folder } = await openWorld('two-hosts');
+  await init(0, '--select-by=unique-name');
+  const { families, ...rest } = parse(readFileSync(file, 'utf8'));
+  writeFileSync(file, JSON.stringify(rest));
+  writeFileSync(join(folder, 'family.json'), JSON.stringify(families[0]));
+  expect(await hub('family', 'save', join(folder, 'family.json'))).toMatchObject({ code: 0 });
+  expect(await init(1, '--select-by=unique-name')).toMatch(/^ {2}debian-13-<node>$/m);
+  expect(parse(readFileSync(file, 'utf8'))).toMatchObject({
+    families: [{ name: 'debian-13-office', aliases: { latest: 'debian-13-<node>' } }],
+  });
+  expect(await hub('family', 'save', join(folder, 'family.json'))).toMatchObject({ code: 0 });
+});
+
+test('the setup takes another alias beside a hand-made template, and the check names the setting', async () => {
+  const { init, hub, hubJson, listNamed, resolve, file } = await openWorld('name-taken');
+  const output = await init(0, '--select-by=name', '--use=templates');
+  expect(output).toMatch(/9000\s+on\s+pve1/);
+  expect(output).toMatch(/^ {2}debian-13-cloud$/m);
+
+  const saved = readFileSync(file, 'utf8');
+  writeFileSync(file, saved.replace('debian-13-cloud', 'debian-13'));
+  const message = expect.stringMatching(/9000.*aliases: \{ latest: debian-13-cloud \}/);
+  expect(await hubJson('family', 'check', 'debian-13')).toMatchObject([
+    { action: 'BUILD', preconditions: [{ code: 'ALIAS_TAKEN', message }] },
+  ]);
+
+  writeFileSync(file, saved);
+  expect(await hub('family', 'build', 'debian-13')).toMatchObject({ code: 0 });
+  const named = listNamed('debian-13-cloud');
+  expect(named.map(({ node }) => node).sort()).toEqual(['pve1', 'pve2', 'pve3']);
+  for (const { config } of named) expect(config['description']).toMatch(/regular=debian-13-\d{8}/);
+  expect(await resolve('debian-13-cloud', 'pve2')).toBe(named.find(({ node }) => node === 'pve2')?.vmid);
+  expect(await hubJson('family', 'check', 'debian-13')).toMatchObject([{ preconditions: [] }]);
+});
