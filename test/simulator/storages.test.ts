@@ -242,3 +242,9 @@ test.each([
   const reply = await lab.call('GET', '/nodes/pve1/storage/tank/content/tank:base-100-disk-0');
   expect(reply.data).toMatchObject({ used });
 });
+
+test('the content types of a storage can be replaced', async () => {
+  const lab = createLab('dir');
+  await lab.call('PUT', '/storage/second', { body: { content: 'iso' } });
+  expect((await lab.call('GET', '/storage/second')).data).toMatchObject({ type: 'dir', content: 'iso' });
+});

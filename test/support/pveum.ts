@@ -105,6 +105,13 @@ const commands: readonly Command[] = [
     parameters: ([type = '', storage = '']) => ({ type, storage }),
     options: ['path', 'content'],
   },
+  {
+    program: 'pvesm',
+    usage: ['set', '<storage>'],
+    method: 'PUT',
+    path: ([storage]) => `/storage/${storage}`,
+    options: ['content'],
+  },
 ];
 
 /** Formats permissions like `pveum user permissions`. */
@@ -118,7 +125,7 @@ function showPermissions(data: unknown): string {
 /** Runs the Proxmox commands on a screen, as if they had been pasted into a shell. */
 export async function pasteCommands(screen: string, send: SendAsRoot): Promise<ShellOutcome[]> {
   const outcomes: ShellOutcome[] = [];
-  for (const [line] of screen.replaceAll(/\\\r?\n/g, '').matchAll(/^ *pve\w+ .*/gm))
+  for (const [line] of screen.replaceAll(/\\\r?\n/g, '').matchAll(/^ *pve[a-z]+ .*/gm))
     outcomes.push(await runShell(line, send));
   return outcomes;
 }

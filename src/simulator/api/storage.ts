@@ -24,6 +24,7 @@ const emptyZvolBytes = 56 * 1024;
 export const storageHandlers: Handlers = {
   'GET /storage': listDefinitions,
   'POST /storage': createDirectoryStorage,
+  'PUT /storage/{storage}': setContent,
   'GET /storage/{storage}': ({ cluster, parameters }) =>
     describeDefinition(
       cluster,
@@ -56,6 +57,12 @@ function createDirectoryStorage({ cluster, parameters }: ApiCall): object {
   const content = parameters.text('content')?.split(',');
   cluster.setStorage(storageSchema.parse({ id, type: 'dir', path: parameters.require('path'), content }));
   return { storage: id, type: 'dir' };
+}
+
+function setContent({ cluster, parameters }: ApiCall): object {
+  const storage = cluster.requireStorage(parameters.require('storage'));
+  cluster.setStorage({ ...storage, content: parameters.text('content')?.split(',') ?? storage.content });
+  return { storage: storage.id, type: storage.type };
 }
 
 function listDefinitions({ cluster, identity, parameters }: ApiCall): object[] {

@@ -48,6 +48,10 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
       path: requiredText,
       content: text,
     }),
+    define('PUT /storage/{storage}', needs('/storage', 'Datastore.Allocate'), {
+      storage: volume.storage,
+      content: text,
+    }),
     define('GET /', all),
     define('GET /access/domains', { user: 'world' }),
     define('GET /nodes/{node}/time', needs('/nodes/{node}', 'Sys.Audit'), { node }, proxied),
