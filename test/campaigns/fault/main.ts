@@ -13,6 +13,7 @@ import { replaySequence, runPeopleCampaign } from './people/campaign.ts';
 import { describeCrashes, planPublishingRuns } from './publishing/plan.ts';
 import { scenarios } from './scenarios.ts';
 import { killServers } from './server-kills/kill-servers.ts';
+import { replayShape, runShapesCampaign } from './shapes/campaign.ts';
 import { planSourceRuns } from './sources/run.ts';
 import { createFailedReport, sumReports, type RunReport } from './support/execute-run.ts';
 import { planRuns, planTwoServers, type PlannedRun, type RunPlan } from './support/plan-runs.ts';
@@ -24,6 +25,7 @@ const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] 
        npm run -s fault -- --builds [--runs 100] [--seed 1] [--share 0.2]
        npm run -s fault -- --links [--runs 300] [--seed 1] [--share 0.2]
        npm run -s fault -- --people [--runs 200] [--seed 1] [--shrink 3] [--replay ACTIONS]
+       npm run -s fault -- --shapes [--runs 100] [--seed 1] [--replay SEED:INDEX]
        npm run -s fault -- --server [--kills 100] [--seed 1]
        npm run -s fault -- --servers 3 [--runs 100] [--seed 1]
 --server       kill servers while clients write, and check that acknowledged writes survive
@@ -33,8 +35,10 @@ const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] 
 --links        replicate between clusters while servers crash and transfers fail
 --publishing   run only the third of --classes in which a teacher publishes and resets VMs
 --people       mix human actions with runs and crashes, and check what is served and deleted
+--shapes       run the quick start on generated clusters, and clone by name on every node
 --shrink N     with --people, shrink the first N failing sequences; 0 skips shrinking
 --replay ACTIONS  with --people, repeat a sequence from a failure report and print each action
+--replay SEED:INDEX  with --shapes, repeat a run from a failure report and print each command
 --two-servers  run two stalling servers on one database and cluster, instead of killing one
 --verbose      print a line for each run
 --only INDEX   repeat a single run, using the index from its failure report`;
@@ -51,6 +55,7 @@ const { values } = parseArgs({
     builds: { type: 'boolean', default: false },
     links: { type: 'boolean', default: false },
     people: { type: 'boolean', default: false },
+    shapes: { type: 'boolean', default: false },
     shrink: { type: 'string', default: '3' },
     replay: { type: 'string' },
     'two-servers': { type: 'boolean', default: false },
@@ -76,6 +81,7 @@ if (
 }
 
 if (values.people) process.exit(await reportPeople(Number(values.shrink)));
+if (values.shapes) process.exit(await reportShapes());
 if (values.server) process.exit(await reportServerKills(Number(values.kills)));
 if (values.servers !== undefined) process.exit(await reportMultiServer(Number(values.servers)));
 
@@ -182,6 +188,15 @@ async function reportPeople(shrink: number): Promise<number> {
   const passed = await (values.replay === undefined
     ? runPeopleCampaign({ runs: runs ?? 1, seed: seed ?? 1, workers: workers ?? 1, shrink, log: printLine })
     : replaySequence(values.replay, printLine));
+  return passed ? 0 : 1;
+}
+
+/** Runs the campaign of cluster shapes and returns the exit code. */
+async function reportShapes(): Promise<number> {
+  const run = values.replay === undefined ? undefined : (/^(\d+):(\d+)$/.exec(values.replay) ?? fail(usage));
+  const passed = await (run
+    ? replayShape(Number(run[1]), Number(run[2]), printLine)
+    : runShapesCampaign({ runs: runs ?? 1, seed: seed ?? 1, workers: workers ?? 1, log: printLine }));
   return passed ? 0 : 1;
 }
 

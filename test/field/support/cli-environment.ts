@@ -132,7 +132,7 @@ export async function openCliEnvironment(
 }
 
 /** Returns a client factory that passes requests directly to the simulator that listens at the address. */
-function connectInProcess(
+export function connectInProcess(
   simulator: Simulator,
   addresses: readonly SimulatorAddress[],
 ): typeof createProxmoxClient {

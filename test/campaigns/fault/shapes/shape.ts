@@ -1,0 +1,117 @@
+/** Generates the installations that people have, together with the storage that each node uses for its guests. */
+import type { Random } from '../../../../src/lib/clock.ts';
+import { createRandom } from '../../../features/replication/support/random.ts';
+
+const systemStorages = ['local-lvm', 'local-zfs', 'vm-dir'] as const;
+const sharedStorages = ['nas', 'ceph', 'san'] as const;
+export type StorageId = (typeof systemStorages | typeof sharedStorages)[number] | 'bulk' | 'tank';
+
+export interface NodeShape {
+  readonly name: string;
+  /** The storages that accept disks. */
+  readonly storages: readonly StorageId[];
+  /** Where the administrator puts new guests. Undefined if the node has no storage for them. */
+  readonly guestStorage?: StorageId;
+  /** The number of guests, all of which boot from the guest storage. */
+  readonly guests?: number;
+  /** When the guest storage fills up: before the setup, or before the second version. */
+  readonly full?: 'at-setup' | 'later';
+}
+
+/** A cluster, or a separate host if it has one node. */
+export interface ClusterShape {
+  readonly id: string;
+  readonly version: string;
+  readonly nodes: readonly NodeShape[];
+  /** A user's guest that has the name of the image. */
+  readonly namesake?: { readonly kind: 'template' | 'vm' | 'container'; readonly node: string };
+}
+
+export type Shape = readonly ClusterShape[];
+
+export function isShared(storage: StorageId): boolean {
+  return sharedStorages.some((id) => id === storage);
+}
+
+/** Returns the shape of one run of a campaign. */
+export function generateShape(seed: number, index: number): Shape {
+  const random = createRandom(seed * 10_007 + index);
+  if (random() < 0.8) return [generateCluster(random, 'lab', pick(random, [1, 2, 2, 3, 3, 3, 4, 5]))];
+  return ['home', 'office', 'shed']
+    .slice(0, pick(random, [2, 2, 3]))
+    .map((id) => generateCluster(random, id, 1));
+}
+
+function pick<Item>(random: Random, items: readonly [Item, ...Item[]]): Item {
+  return items[Math.floor(random() * items.length)] ?? items[0];
+}
+
+function generateCluster(random: Random, id: string, size: number): ClusterShape {
+  const hasGuests = random() < 0.65;
+  const nodes = addDefects(random, generateNodes(random, size, hasGuests), hasGuests);
+  const [first, ...others] = nodes.flatMap(({ name, guestStorage }) => (guestStorage ? name : []));
+  const namesake =
+    first !== undefined && random() < 0.25
+      ? {
+          kind: pick(random, ['template', 'template', 'vm', 'container'] as const),
+          node: pick(random, [first, ...others]),
+        }
+      : undefined;
+  return { id, version: pick(random, ['8.4.21', '9.2.11']), nodes, namesake };
+}
+
+function generateNodes(random: Random, size: number, hasGuests: boolean): NodeShape[] {
+  const shared = sharedStorages.filter((id) => random() < (id === 'nas' ? 0.35 : 0.2));
+  const [main] = shared.toReversed();
+  // A node that joined later may have no access to the shared storage.
+  const outsider = size > 2 && random() < 0.2 ? Math.floor(random() * size) : undefined;
+  const isDiskless = main !== undefined && outsider === undefined && random() < 0.2;
+  const usesShared = isDiskless || random() < (main === 'nas' ? 0.3 : 0.7);
+  const isMixed = random() < 0.5;
+  const common = pick(random, systemStorages);
+  return Array.from({ length: size }, (_, index): NodeShape => {
+    const name = size === 1 ? 'pve' : `pve${index + 1}`;
+    const guests = hasGuests ? pick(random, [1, 2, 3]) : 0;
+    // Without guests, nothing would tell which of two shared storages is meant for them.
+    if (isDiskless) return { name, storages: hasGuests ? shared : [main], guestStorage: main, guests };
+    const system = isMixed ? pick(random, systemStorages) : common;
+    const reachable = index === outsider ? [] : shared;
+    // Nor would anything tell a bulk disk from a guest storage of its own kind.
+    const canTell = hasGuests || system !== 'vm-dir';
+    const extra =
+      canTell && random() < 0.25 ? [pick<StorageId>(random, hasGuests ? ['bulk', 'tank'] : ['bulk'])] : [];
+    const isOnShared = usesShared && index !== outsider && random() < 0.9;
+    const used = hasGuests ? (isOnShared ? main : undefined) : reachable.find((id) => id === 'ceph');
+    return { name, storages: [system, ...extra, ...reachable], guestStorage: used ?? system, guests };
+  });
+}
+
+/** Fills one node and takes the storage of another. A cluster keeps a node that can build, but a host may not. */
+function addDefects(random: Random, nodes: readonly NodeShape[], hasGuests: boolean): NodeShape[] {
+  const isHost = nodes.length === 1;
+  const draw = (chance: number) => (random() < chance ? Math.floor(random() * nodes.length) : undefined);
+  const bare = draw(isHost ? 0.05 : 0.2);
+  const full = nodes.length === 2 && bare !== undefined ? undefined : draw(isHost ? 0.08 : 0.4);
+  const when = isHost ? 'at-setup' : pick(random, ['at-setup', 'later'] as const);
+  return nodes.map((node, index) => {
+    if (index === bare) return { name: node.name, storages: [] };
+    const isLocal = node.guestStorage !== undefined && !isShared(node.guestStorage);
+    return index === full && isLocal && hasGuests ? { ...node, full: when } : node;
+  });
+}
+
+/** Formats a shape with one line for each node. An asterisk marks the guest storage. */
+export function describeShape(shape: Shape): string[] {
+  return shape.flatMap(({ id, version, nodes, namesake }) =>
+    nodes.map(({ name, storages, guestStorage, guests = 0, full }) => {
+      const facts = [
+        storages.map((storage) => (storage === guestStorage ? `${storage}*` : storage)).join(' ') ||
+          'no storage',
+        `${guests} guests`,
+        ...(full ? [`full ${full}`] : []),
+        ...(namesake?.node === name ? [`a ${namesake.kind} has the name`] : []),
+      ];
+      return `${id}/${name} (${version}): ${facts.join(', ')}`;
+    }),
+  );
+}

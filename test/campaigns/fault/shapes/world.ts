@@ -1,0 +1,96 @@
+/** Turns a shape into a simulator world, as it is before anybody has heard of Template Hub. */
+import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
+import type { ClusterShape, NodeShape, Shape, StorageId } from './shape.ts';
+
+type ClusterInput = WorldInput['clusters'][number];
+type StorageInput = NonNullable<ClusterInput['storages']>[number];
+type GuestInput = NonNullable<ClusterInput['guests']>[number];
+
+export const imageName = 'debian-13';
+
+const gib = 1024 ** 3;
+/** Bytes per second. Slower copies would only add polls. */
+const bandwidth = 100 * gib;
+const systemBytes = 400 * gib;
+const files = ['images', 'rootdir', 'iso', 'vztmpl', 'backup'];
+
+const definitions: Record<StorageId, Omit<StorageInput, 'id'>> = {
+  'local-lvm': { type: 'lvmthin', total: systemBytes, options: { vgname: 'pve', thinpool: 'data' } },
+  'local-zfs': { type: 'zfspool', total: systemBytes, options: { pool: 'rpool/data', sparse: '1' } },
+  'vm-dir': { type: 'dir', total: systemBytes, path: '/srv/vms' },
+  bulk: { type: 'dir', total: '4T', path: '/mnt/pve/bulk', content: files },
+  tank: { type: 'zfspool', total: '4T', options: { pool: 'tank' } },
+  nas: { type: 'nfs', total: '8T', content: files },
+  ceph: { type: 'rbd', total: '6T' },
+  san: { type: 'lvm', total: '2T', shared: true, options: { vgname: 'san' } },
+};
+
+export function buildWorld(shape: Shape): WorldInput {
+  return { clusters: shape.map((cluster, index) => buildCluster(cluster, `127.0.${index + 1}`)) };
+}
+
+function buildCluster(cluster: ClusterShape, subnet: string): ClusterInput {
+  const { id, version, nodes } = cluster;
+  const address = (index: number) => `${subnet}.${11 + index}`;
+  const storages = [...new Set(nodes.flatMap((node) => node.storages))].map((storage) => {
+    const names = nodes.filter((node) => node.storages.includes(storage)).map(({ name }) => name);
+    return {
+      id: storage,
+      ...definitions[storage],
+      nodes: names.length < nodes.length ? names : undefined,
+      bandwidth,
+    };
+  });
+  return {
+    id,
+    name: nodes.length > 1 ? id : null,
+    host: address(0),
+    version,
+    nodes: nodes.map(({ name }, index) => ({ name, ip: address(index), host: address(index), bandwidth })),
+    storages: [
+      { id: 'local', type: 'dir', path: '/var/lib/vz', content: ['iso', 'vztmpl', 'backup'] },
+      ...storages,
+    ],
+    users: [{ id: 'root@pam', password: 'secret' }],
+    guests: [...nodes.flatMap(listGuests), ...listNamesakes(cluster), ...listFillers(cluster, 'at-setup')],
+  };
+}
+
+/** The third guest of a node keeps its data on another storage, if there is one. */
+function listGuests(
+  { name: node, storages, guestStorage, guests = 0 }: NodeShape,
+  position: number,
+): GuestInput[] {
+  if (guestStorage === undefined) return [];
+  const other = storages.find((storage) => storage !== guestStorage);
+  return Array.from({ length: guests }, (_, index) => ({
+    vmid: 100 + 10 * position + index,
+    node,
+    name: `app-${position}-${index}`,
+    disks: [
+      { key: 'scsi0', storage: guestStorage, size: '16G', data: '2G' },
+      ...(index === 2 && other ? [{ key: 'scsi1', storage: other, size: '100G', data: '60G' }] : []),
+    ],
+  }));
+}
+
+function listNamesakes({ nodes, namesake }: ClusterShape): GuestInput[] {
+  const storage = nodes.find(({ name }) => name === namesake?.node)?.guestStorage;
+  if (!namesake || !storage) return [];
+  const { kind, node } = namesake;
+  const guest = { vmid: 9000, node, name: imageName, template: kind === 'template' };
+  const disk = { storage, size: '3G', image: 'hand-made' };
+  return kind === 'container'
+    ? [{ ...guest, type: 'lxc', disks: [{ ...disk, key: 'rootfs' }] }]
+    : [{ ...guest, disks: [{ ...disk, key: 'scsi0' }] }];
+}
+
+/** Lists the guests that fill a guest storage to about 97%, which still leaves room for one clone. */
+export function listFillers({ nodes }: ClusterShape, when: NodeShape['full']): GuestInput[] {
+  const size = 0.96 * systemBytes;
+  return nodes.flatMap(({ name: node, guestStorage: storage, full }, index) =>
+    storage && full === when
+      ? { vmid: 800 + index, node, name: 'archive', disks: [{ key: 'scsi0', storage, size, data: size }] }
+      : [],
+  );
+}
