@@ -108,6 +108,8 @@ export {
   findStorageBlockers,
   getStorageKey,
   isThinStorage,
+  listDestinations,
+  stagingStorage,
   supportsLinkedClones,
   type StorageMap,
 } from './preconditions/storage.ts';

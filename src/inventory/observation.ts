@@ -50,6 +50,8 @@ export interface ObservedStorage {
   sparse?: boolean;
   /** Bytes of data by volume ID, after compression on ZFS. Set by `readSizes`. */
   written?: ReadonlyMap<string, number>;
+  /** The number of the node's guests that have a disk on the storage. Set by `countGuests`. */
+  guests?: number;
 }
 
 /** A VM or container found by a scan. A field is undefined if its value is unknown. */

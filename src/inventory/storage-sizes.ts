@@ -1,8 +1,10 @@
-/** Adds what a space check needs and a scan does not read: whether ZFS is sparse, and the data on disks. */
+/** Adds what a plan needs and a scan does not read: whether ZFS is sparse, the data on disks, and where guests are. */
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { getVolumeUsage, listStorageContent, listStorageDefinitions } from '../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError } from '../proxmox/errors.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
+import { holdsDisks } from '../proxmox/storage-types.ts';
+import { isIncompleteName } from './lineage/incomplete-name.ts';
 import type { ClusterObservation, ObservedStorage } from './observation.ts';
 
 interface SizeSubject {
@@ -48,12 +50,16 @@ export async function readSizes<Subject extends SizeSubject>(
   return { ...subject, storages };
 }
 
-/** Assumes the best result of `readSizes`, so that a draft plan includes every copy that may turn out to fit. */
+/**
+ * Assumes the best results of `readSizes` and `countGuests`, so that a draft plan includes every copy that may turn out
+ * to fit: disks are empty, and guests are where the most space is.
+ */
 export function assumeSmallestSizes(observation: ClusterObservation): ClusterObservation {
   const byNode = Map.groupBy(observation.templates, ({ node }) => node);
   const storages = observation.storages.map((storage) => {
     const volumes = listMeasurable(storage, byNode.get(storage.node) ?? []);
-    return { ...storage, sparse: true, written: new Map(volumes.map(({ volume }) => [volume, 1])) };
+    const written = new Map(volumes.map(({ volume }) => [volume, 1]));
+    return { ...storage, sparse: true, written, guests: storage.available };
   });
   return { ...observation, storages };
 }
@@ -70,4 +76,36 @@ function listMeasurable({ node, name, type, active }: ObservedStorage, templates
         .filter((disk) => disk.storage === name && !/^(?:efi|tpm|unused)/.test(disk.drive))
         .flatMap(({ volume = '' }) => (independentBase.test(volume) ? { vmid, volume } : [])),
     );
+}
+
+/**
+ * Sets `guests` on the storages of each node that has several for guest disks. Templates and our unfinished copies
+ * do not count, because they would confirm our own choice. Omits what cannot be read.
+ */
+export async function countGuests(
+  client: ProxmoxClient,
+  observation: ClusterObservation,
+  signal?: AbortSignal,
+): Promise<ClusterObservation> {
+  const users = observation.guests.filter(({ template, name }) => !template && !isIncompleteName(name));
+  const candidates = observation.storages.filter(({ active, content }) => active && holdsDisks(content));
+  const count = async (storage: ObservedStorage): Promise<ObservedStorage> => {
+    const { node, name } = storage;
+    const guests = users.filter((guest) => guest.node === node);
+    const choices = candidates.filter((other) => other.node === node);
+    if (choices.length < 2 || !choices.includes(storage)) return storage;
+    const contents = new Set(guests.map(({ kind }) => (kind === 'qemu' ? 'images' : 'rootdir')));
+    const lists = await Promise.all(
+      [...contents]
+        .filter((content) => storage.content.includes(content))
+        .map((content) =>
+          ignoreProxmoxError(listStorageContent(client, { node, storage: name }, { content, signal })),
+        ),
+    );
+    const owners = new Set(lists.flatMap((volumes = []) => volumes.map(({ vmid }) => vmid)));
+    return { ...storage, guests: guests.filter(({ vmid }) => owners.has(vmid)).length };
+  };
+  const storages = await Promise.all(observation.storages.map(count));
+  signal?.throwIfAborted();
+  return { ...observation, storages };
 }

@@ -2,7 +2,7 @@
 import { readClusterFacts } from '../../inventory/cluster-facts.ts';
 import { toRegularName } from '../../inventory/lineage/incomplete-name.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
-import { readSizes } from '../../inventory/storage-sizes.ts';
+import { countGuests, readSizes } from '../../inventory/storage-sizes.ts';
 import type { Problem } from '../../lib/problem.ts';
 import { quoteShell } from '../../lib/shell.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
@@ -66,7 +66,7 @@ export async function checkPreconditions(input: PreflightInput): Promise<Preflig
   const sized = await readSizes(client, { ...observation, templates: [] }, { vmids: [], signal });
   const result = placeBuild({
     ...input,
-    observation: sized,
+    observation: await countGuests(client, sized, signal),
     facts,
     imageBytes: await readImageSize({ ...input, facts }),
   });

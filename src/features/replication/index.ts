@@ -17,6 +17,7 @@ export {
 } from './plan/cluster-model.ts';
 export { findSourceBlocker, isRequested } from './plan/placement-rules.ts';
 export { digestPrivileges } from './plan/rejections.ts';
+export { findRoute } from './plan/routes.ts';
 export { planReplication } from './plan/planner.ts';
 export type {
   DeferralCode,

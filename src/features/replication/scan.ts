@@ -10,7 +10,7 @@ import {
 } from '../../inventory/record/recorder.ts';
 import { confirmObservation } from '../../inventory/scan/confirmation.ts';
 import { observeCluster, type ObserveOptions } from '../../inventory/scan/scanner.ts';
-import { assumeSmallestSizes, readSizes } from '../../inventory/storage-sizes.ts';
+import { assumeSmallestSizes, countGuests, readSizes } from '../../inventory/storage-sizes.ts';
 import { readTemplateRows, readTrackedTemplates } from '../../inventory/template-rows.ts';
 import { finalPhases, guardStore, type EngineCluster, type Lease } from '../../jobs/index.ts';
 import type { Limiter } from '../../lib/concurrency.ts';
@@ -129,7 +129,8 @@ async function readFacts(options: ScanOptions, { observation, policy }: PlanSour
   const nodes = [...new Set(work.map(({ targetNode }) => targetNode))];
   const { client } = cluster;
   const facts = await readClusterFacts({ client, guests, nodes, storages: observation.storages, signal });
-  return { observation: await readSizes(client, observation, { vmids: [...vmids], signal }), policy, facts };
+  const sized = await readSizes(client, observation, { vmids: [...vmids], signal });
+  return { observation: await countGuests(client, sized, signal), policy, facts };
 }
 
 /** Scans a cluster and records the result, without planning. */

@@ -9,6 +9,7 @@ import { blockedBy, type ReasonCode } from './reasons.ts';
 import type { SpaceUse } from './space.ts';
 import {
   acceptsDisks,
+  byFreeSpace,
   canMigrateVolume,
   getStorageKey,
   getVolumeFormat,
@@ -126,7 +127,7 @@ export interface DiskConversion {
 
 /**
  * Chooses an intermediate storage on the source node, because a full clone can convert disk formats but a
- * migration cannot. Prefers the candidate with the destination's name, then the first suitable candidate.
+ * migration cannot. Prefers the candidate with the destination's name, then the one with the most free space.
  */
 export function findConversion(
   source: CopySource,
@@ -135,7 +136,7 @@ export function findConversion(
 ): DiskConversion | { reason: Reason<ReasonCode> } {
   const { name, type, node } = destination;
   const suitable = candidates.filter((via) => canMigrateVolume({ from: via.type, format: 'raw', to: type }));
-  const via = suitable.find((candidate) => candidate.name === name) ?? suitable[0];
+  const via = suitable.find((candidate) => candidate.name === name) ?? suitable.sort(byFreeSpace)[0];
   if (!via) {
     const message = `Disks cannot be migrated from any storage on node ${source.node} to storage ${name} (${type}) on node ${node}. Add a storage of the same type to both nodes`;
     return blockedBy('FORMAT_NOT_CONVERTIBLE', message);

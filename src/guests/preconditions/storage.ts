@@ -13,20 +13,79 @@ export interface StorageMap {
   all(node: string): ObservedStorage[];
   /** Whether the scan found a storage with this name on any node. */
   isSeen(name: string): boolean;
-  /** Lists a node's storages that accept disks of this guest kind, most free space first. */
-  usable(node: string, kind: GuestKind): ObservedStorage[];
+  /** Lists a node's storages that accept disks of this guest kind, the storage of its guests first. */
+  usable(node: string, kind: GuestKind): readonly ObservedStorage[];
 }
 
 export function createStorageMap(storages: readonly ObservedStorage[]): StorageMap {
   const byKey = new Map(storages.map((storage) => [`${storage.node}/${storage.name}`, storage]));
+  const usable = new Map<string, readonly ObservedStorage[]>();
   return {
     find: (node, name) => byKey.get(`${node}/${name}`),
     all: (node) =>
       storages.filter((storage) => storage.node === node).sort((a, b) => compareStrings(a.name, b.name)),
     isSeen: (name) => storages.some((storage) => storage.name === name),
-    usable: (node, kind) =>
-      storages.filter((storage) => storage.node === node && acceptsDisks(storage, kind)).sort(byFreeSpace),
+    usable: (node, kind) => {
+      const key = `${node}/${kind}`;
+      const sorted =
+        usable.get(key) ??
+        sortByPreference(
+          node,
+          storages.filter((storage) => acceptsDisks(storage, kind)),
+        );
+      usable.set(key, sorted);
+      return sorted;
+    },
   };
+}
+
+/** The directory storage that the setup creates for downloads. If it allows disks, that is only for conversions. */
+export const stagingStorage = 'template-hub';
+
+/** Lists the storages of a node that may receive a template: the one that is `named`, or all in order of preference. */
+export function listDestinations(
+  map: StorageMap,
+  node: string,
+  kind: GuestKind,
+  named?: string,
+): ObservedStorage[] {
+  return map.usable(node, kind).filter(({ name }) => (named ? name === named : name !== stagingStorage));
+}
+
+/**
+ * Sorts a node's storages so that the one that it uses for guests comes first. Each criterion only breaks the ties of
+ * the previous ones.
+ *
+ * @param all - The storages of all nodes that accept the same kind of guest.
+ */
+function sortByPreference(node: string, all: readonly ObservedStorage[]): ObservedStorage[] {
+  const candidates = all.filter(({ name }) => name !== stagingStorage);
+  const withLocal = new Set(candidates.flatMap((storage) => (storage.shared ? [] : storage.node)));
+  const hasLocalEverywhere = candidates.every((storage) => withLocal.has(storage.node));
+  const rank = (storage: ObservedStorage): number[] => {
+    const namesakes = candidates.filter(({ name }) => name === storage.name);
+    const isFile = isFileStorage(storage.type);
+    return [
+      // A local template can be cloned to a NAS, but a template on a NAS not to another node's local storage.
+      !(storage.shared && isFile && hasLocalEverywhere),
+      storage.guests ?? 0,
+      namesakes.reduce((sum, { guests = 0 }) => sum + guests, 0),
+      // Without guests to go by: Ceph is installed for them, and the installer creates block storage for them.
+      storage.type === 'rbd',
+      supportsLinkedClones(storage),
+      !storage.shared,
+      !isFile,
+      namesakes.length,
+    ].map(Number);
+  };
+  const ranked = all.flatMap((storage) => (storage.node === node ? { storage, ranks: rank(storage) } : []));
+  return ranked
+    .sort(
+      (a, b) =>
+        b.ranks.map((value, index) => value - (a.ranks[index] ?? 0)).find(Boolean) ??
+        byFreeSpace(a.storage, b.storage),
+    )
+    .map(({ storage }) => storage);
 }
 
 /** Returns whether the storage is active and allows disks of this guest kind. */
@@ -75,7 +134,7 @@ export function parseStorageKey(key: string): { storage: string; node?: string }
   return second === undefined ? { storage: first } : { storage: second, node: first };
 }
 
-function byFreeSpace(a: ObservedStorage, b: ObservedStorage): number {
+export function byFreeSpace(a: ObservedStorage, b: ObservedStorage): number {
   return (b.available ?? 0) - (a.available ?? 0) || compareStrings(a.name, b.name);
 }
 

@@ -43,6 +43,7 @@ export function registerInit(command: Command, context: CliContext): void {
     .option('--user <name>', "login user of clones (default: the image's user)")
     .option('--ssh-key <key...>', "the user's public SSH keys, or their files")
     .option('--bridge <name>', 'network bridge of clones (default: vmbr0, if every node has it)')
+    .option('--storage <name>', 'storage to build on (default: where the nodes keep their guests)')
     .option('--template <name...>', 'names or patterns of the templates to replicate (default: all)')
     .option('--trusted-pool <pool...>', 'use only originals in these pools (default: any original)')
     .option(
@@ -52,7 +53,7 @@ export function registerInit(command: Command, context: CliContext): void {
     .addOption(
       new Option(
         '--shared-storage <mode>',
-        'whether to copy templates on shared storage; skipped by default',
+        'whether templates on shared storage get local replicas; skipped by default',
       ).choices(['skip', 'replicate']),
     )
     .option('--network', 'let the packaged service accept connections from the network')

@@ -8,6 +8,7 @@ import {
   type CheckResult,
 } from '../../../features/doctor/index.ts';
 import { validatePolicy } from '../../../features/placements/index.ts';
+import { stagingStorage } from '../../../guests/index.ts';
 import { parseToken } from '../../../lib/account.ts';
 import { quoteShell, wrapShell } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
@@ -18,8 +19,6 @@ import { promptList, type Goal, type SetupContext } from './prompts.ts';
 
 /** The API token that the printed commands create. */
 export const account = { user: 'template-hub@pve', id: 'hub' };
-
-export const stagingStorage = 'template-hub';
 
 /** @param version - The Proxmox VE version, if known. */
 export async function chooseGoals(context: SetupContext, version?: string): Promise<ReadonlySet<Goal>> {

@@ -12,6 +12,7 @@ import {
   type ImagePresetName,
 } from '../../../features/families/index.ts';
 import type { ReplicationPolicy } from '../../../features/placements/index.ts';
+import { stagingStorage } from '../../../guests/index.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../../inventory/observation.ts';
 import { abortable } from '../../../lib/concurrency.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
@@ -23,7 +24,6 @@ import { readSshKeys } from '../../ssh-keys.ts';
 import { printDiagnosis } from '../doctor.ts';
 import { chooseNaming } from './aliases.ts';
 import { chooseNextAction } from './connection.ts';
-import { stagingStorage } from './goals.ts';
 import {
   printWarnings,
   promptChoice,
@@ -32,6 +32,7 @@ import {
   type Lookup,
   type SetupContext,
 } from './prompts.ts';
+import { chooseExclusions, chooseImageStorage, describePlacement } from './storage.ts';
 
 interface ImageInput {
   readonly client: ProxmoxClient;
@@ -63,10 +64,17 @@ export async function chooseFamilies(context: SetupContext, input: ImageInput): 
     schema: z.string().regex(/^([a-z_][\w.-]{0,31})?$/, 'must be a Linux user name, such as alice'),
   });
   const login = { user, sshKeys: await promptSshKeys(context), bridge: await promptBridge(context, input) };
+  const storage = await chooseImageStorage(context, input.scan);
   const families: object[] = [];
   for (const image of images) {
     const { name, aliases, tag } = await chooseNaming(context, image, input);
-    const { source, ...rest } = defineImageFamily(name, { image, cluster, mirror: options.mirror, ...login });
+    const { source, ...rest } = defineImageFamily(name, {
+      image,
+      cluster,
+      mirror: options.mirror,
+      storage,
+      ...login,
+    });
     const family = {
       name,
       source: tag ? { ...source, options: { ...source.options, tags: tag } } : source,
@@ -119,16 +127,21 @@ async function promptBridge(context: SetupContext, { client, scan }: ImageInput)
 /**
  * Makes the checks that precede a build, so that the first build does not fail on something that can be fixed now.
  *
+ * @returns The nodes that the user wants to exclude.
  * @throws {CommandFailed} `CHECKS_FAILED` in an unattended setup.
  */
 export async function checkFamilies(
   context: SetupContext,
   client: ProxmoxClient,
-  input: Pick<ClusterConfig, 'trust'> & { families: readonly FamilySpec[]; policy: ReplicationPolicy },
-): Promise<void> {
+  input: Pick<ClusterConfig, 'trust'> & {
+    families: readonly FamilySpec[];
+    policy: ReplicationPolicy;
+    canExclude: boolean;
+  },
+): Promise<string[]> {
   const { families, policy, trust } = input;
   const { clock, signal } = context;
-  if (families.length === 0) return;
+  if (families.length === 0) return [];
   writeBlocks(context, ['', 'Checking that the cluster can build the templates...']);
   for (let attempt = 1; ; attempt += 1) {
     const observation = { ...(await abortable(scanForDoctor(client), signal)), trust };
@@ -145,7 +158,16 @@ export async function checkFamilies(
     );
     const found = results.flatMap((result) => result.checks);
     const checks = [...new Map(found.map((check) => [check.message, check])).values()];
+    const placements = results.flatMap(({ placement }) => placement ?? []);
+    const hasNodeNames = families.some(({ aliases }) => aliases['latest']?.includes('<node>'));
+    if (placements[0])
+      writeBlocks(
+        context,
+        describePlacement(placements[0], policy.sharedStorage === 'skip' && !hasNodeNames),
+      );
     if (checks.length > 0) printDiagnosis({ clusterId: client.clusterId, checks }, context);
-    if ((await chooseNextAction(context, checks)) === 'continue') return;
+    if ((await chooseNextAction(context, checks)) !== 'continue') continue;
+    const excluded = await chooseExclusions(context, placements, input.canExclude);
+    if (excluded !== 'retry') return excluded;
   }
 }

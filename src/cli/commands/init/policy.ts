@@ -7,6 +7,7 @@ import type { ClusterObservation, ObservedTemplate } from '../../../inventory/ob
 import { listClaims } from '../../../inventory/proof/claims.ts';
 import type { Pins } from '../../../inventory/proof/first-use.ts';
 import { hashClaim } from '../../../inventory/proof/rules.ts';
+import { matchesAnyGlob } from '../../../lib/glob.ts';
 import { vmidRangeSchema, type VmidRange } from '../../../lib/vmid.ts';
 import { formatBytes, pluralize } from '../../output/format.ts';
 import { createTable } from '../../output/table.ts';
@@ -20,15 +21,17 @@ import {
   type Lookup,
   type SetupContext,
 } from './prompts.ts';
+import { chooseStoragePolicy, type StoragePolicy } from './storage.ts';
 
 /** The policy keys of an entry in the clusters file. */
 export interface PolicyEntry {
   readonly trust?: { readonly pools: string[] };
-  readonly replication: Required<Pick<ReplicationPolicy, 'mode' | 'vmidRange' | 'sharedStorage'>> & {
-    readonly templates?: { readonly include: { readonly names: string[] } };
-    readonly namePattern?: string;
-    readonly tags?: { readonly copy: true };
-  };
+  readonly replication: Required<Pick<ReplicationPolicy, 'mode' | 'vmidRange'>> &
+    StoragePolicy & {
+      readonly templates?: { readonly include: { readonly names: string[] } };
+      readonly namePattern?: string;
+      readonly tags?: { readonly copy: true };
+    };
 }
 
 /** Matches the templates of every cloud image family, which are named `<family>-YYYYMMDD.N`. */
@@ -64,7 +67,7 @@ const rangeSchema = z
     'must be an ascending range of VMIDs from 100, such as 90000-99999',
   );
 
-/** Collects the templates, trusted pools, VMID range and shared storage setting. */
+/** Collects the templates, trusted pools, VMID range and storage settings. */
 export async function choosePolicy(
   context: SetupContext,
   observation: ClusterObservation,
@@ -86,17 +89,8 @@ export async function choosePolicy(
     defaultValue: `${defaultRange.first}-${defaultRange.last}`,
     schema: rangeSchema,
   });
-  const hasShared = observation.storages.some(
-    ({ shared, content }) => shared && (content.includes('images') || content.includes('rootdir')),
-  );
-  const sharedStorage =
-    options.sharedStorage ??
-    (hasShared && names?.length !== 0
-      ? await promptChoice(context, 'Replicate templates that are on shared storage, such as Ceph or NFS?', [
-          ['skip', 'No, nodes can clone them from the shared storage'],
-          ['replicate', 'Yes, give each node its own copy'],
-        ])
-      : 'skip');
+  const selected = originals.filter(({ name }) => !names || matchesAnyGlob(names, name));
+  const storagePolicy = await chooseStoragePolicy(context, observation, selected);
   return {
     trust: pools.length > 0 ? { pools } : undefined,
     replication: {
@@ -104,7 +98,7 @@ export async function choosePolicy(
       templates: names?.length ? { include: { names } } : undefined,
       ...lookupSettings[lookup],
       vmidRange,
-      sharedStorage,
+      ...storagePolicy,
     },
   };
 }

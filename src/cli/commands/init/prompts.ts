@@ -21,6 +21,7 @@ export interface InitOptions {
   readonly user?: string;
   readonly sshKey?: string[];
   readonly bridge?: string;
+  readonly storage?: string;
   readonly address?: string;
   readonly fingerprint?: string;
   readonly id?: string;

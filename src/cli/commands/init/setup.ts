@@ -14,6 +14,7 @@ import { listOverrideWarnings } from '../../../features/replication/index.ts';
 import { readDefaultRange } from '../../../guests/index.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { previewProof, type StoreReader } from '../../../inventory/proof/verification.ts';
+import { countGuests } from '../../../inventory/storage-sizes.ts';
 import { abortable } from '../../../lib/concurrency.ts';
 import { reloadHint } from '../../../lib/reload.ts';
 import { quoteShell } from '../../../lib/shell.ts';
@@ -53,7 +54,7 @@ import { findService, startService } from './service.ts';
 /** The user's choices. The entries are as they will be written in the clusters file. */
 interface Choices {
   /** Undefined if the file already has the cluster. */
-  readonly entry?: object;
+  readonly entry?: { readonly replication: object; readonly [key: string]: unknown };
   readonly families: readonly object[];
   readonly policy: ReplicationPolicy;
   readonly trust: ClusterConfig['trust'];
@@ -123,12 +124,12 @@ function describeNextSteps(
     : [];
   if (entry && !paused && mode !== 'ON_DEMAND' && goals.has('templates'))
     lines.push(
-      'The server copies your templates to every node when it starts.',
+      'The server replicates your templates when it starts.',
       `The copies are named ${namePattern}.`,
     );
   if (families.length > 0)
     lines.push(
-      'The server downloads, builds and tests each image, copies it to every node',
+      'The server downloads, builds and tests each image, stores it as shown above',
       'and checks daily for a newer one. After a few minutes, clone this name:',
       ...families.map(describeNameToClone),
       `To see the progress, run: template-hub family show ${families[0]?.name}`,
@@ -155,7 +156,11 @@ async function collectChoices(
   client: ProxmoxClient,
   { cluster, entry, goals, existing }: Connection & { existing: readonly FamilySpec[] },
 ): Promise<Choices> {
-  const scan = await abortable(scanForDoctor(client), context.signal);
+  const scan = await countGuests(
+    client,
+    await abortable(scanForDoctor(client), context.signal),
+    context.signal,
+  );
   if (!scan.reachable)
     throw new CommandFailed(
       'UNREACHABLE',
@@ -172,15 +177,15 @@ async function collectChoices(
         existing: [...existing, ...(await listSavedFamilies(readStore))],
       })
     : [];
-  const { user, sshKey, bridge, mirror } = context.options;
-  if (families.length === 0 && (user ?? sshKey ?? bridge ?? mirror) !== undefined) {
-    const message = '--user, --ssh-key, --bridge and --mirror apply only to new cloud images.';
+  const { user, sshKey, bridge, storage, mirror } = context.options;
+  if (families.length === 0 && (user ?? sshKey ?? bridge ?? storage ?? mirror) !== undefined) {
+    const message = '--user, --ssh-key, --bridge, --storage and --mirror apply only to new cloud images.';
     if (!goals.has('images')) throw new UsageError(`${message} Add --image, or omit them.`);
     printWarnings(context, [`${message} To change a family, edit the clusters file.`]);
   }
   // The database keeps the stored policy of a cluster that was configured before with the same ID.
   const stored = (await readStoredPolicies(readStore)).get(cluster.id);
-  const choices = entry
+  const choices: Omit<Choices, 'families'> = entry
     ? await reviewPolicy(context, client, { connection: entry, scan, goals, lookup, readStore, stored })
     : { policy: stored ?? validatePolicy(cluster.replication ?? {}), trust: cluster.trust };
   const { mode, templates } = choices.policy;
@@ -188,8 +193,15 @@ async function collectChoices(
     printWarnings(context, [
       `The cluster's policy may not copy the new templates. Set its mode to SELECTED, and add "${builtTemplates}" to templates.include.names.`,
     ]);
-  await checkFamilies(context, client, { ...choices, families: parseFamilies(families) });
-  return { ...choices, families };
+  const canExclude = choices.entry !== undefined && stored === undefined;
+  const exclude = await checkFamilies(context, client, {
+    ...choices,
+    canExclude,
+    families: parseFamilies(families),
+  });
+  if (!choices.entry || exclude.length === 0) return { ...choices, families };
+  const replication = { ...choices.entry.replication, nodes: { exclude } };
+  return { ...choices, families, entry: { ...choices.entry, replication } };
 }
 
 interface PolicyInput {

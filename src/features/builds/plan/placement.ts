@@ -6,7 +6,8 @@ import {
   findBlocker,
   getStorageKey,
   isThinStorage,
-  supportsLinkedClones,
+  listDestinations,
+  stagingStorage,
   type ReasonCode,
   type TargetCluster,
 } from '../../../guests/index.ts';
@@ -19,7 +20,8 @@ import { parseHostRequirements } from '../../../proxmox/guests/host-requirements
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import { reportOn, type PrivilegeRequirement } from '../../doctor/index.ts';
 import { needsCustomization, type ImageSource } from '../../families/index.ts';
-import { findNodeExclusion, type ReplicationPolicy } from '../../placements/index.ts';
+import { findNodeExclusion, getTargetStorage, type ReplicationPolicy } from '../../placements/index.ts';
+import { compareReach, listReach, type NodeReach } from './reach.ts';
 import { createRecipe } from './recipe.ts';
 
 const report = reportOn('builds');
@@ -34,6 +36,8 @@ export interface BuildPlacement {
   readonly seeds: ObservedStorage | undefined;
   readonly pool: string | undefined;
   readonly vmids: ReplicationPolicy['vmidRange'];
+  /** What each node gets once the template is replicated. */
+  readonly reach: readonly NodeReach[];
 }
 
 export interface PlacementInput {
@@ -45,7 +49,7 @@ export interface PlacementInput {
   readonly imageBytes?: number;
 }
 
-/** `checks` lists the host resources that the node lacks. */
+/** `checks` lists the host resources that the node lacks, and the nodes that will not get the template. */
 type PlacementResult = { placement: BuildPlacement; checks: Problem[] } | { failure: Problem };
 
 function fail(code: string, message: string, commands?: string[]): { failure: Problem } {
@@ -60,8 +64,61 @@ export function getBuildRequirements(source: ImageSource): GuestRequirements {
   return { needs: parseHostRequirements('qemu', Object.fromEntries(options)), disks: [] };
 }
 
-/** Returns a placement on the first suitable node or, if no node is suitable, the problem of the first node. */
+/**
+ * Returns the placement from which the most nodes get the template, and names the others. If no node is suitable,
+ * returns the problem of the first node.
+ */
 export function placeBuild(input: PlacementInput): PlacementResult {
+  const result = choosePlacement(input);
+  if ('failure' in result) return result;
+  const { reach } = result.placement;
+  const commands = listConversionCommands(input, reach);
+  const warnings = reach.flatMap(({ node, reason }) => {
+    if (!reason) return [];
+    const message = `Node ${node} will not get the template. ${reason.message}`;
+    if (temporaryCodes.has(reason.code))
+      return report.warn(reason.code, `${message}. It gets a copy once it is back`);
+    const exclude = `If it needs no templates, add it to nodes.exclude in the replication policy`;
+    return commands && reason.code === 'FORMAT_NOT_CONVERTIBLE'
+      ? report.warn(
+          reason.code,
+          `Node ${node} will not get the template, because its type of storage differs. ${exclude}. Otherwise, run this on any node before the next build, so that disks can be converted`,
+          commands,
+        )
+      : report.warn(reason.code, `${message}. ${exclude}`);
+  });
+  return { ...result, checks: [...result.checks, ...warnings] };
+}
+
+const temporaryCodes: ReadonlySet<ReasonCode> = new Set([
+  'NODE_OFFLINE',
+  'NODE_UNKNOWN',
+  'NODE_IN_MAINTENANCE',
+  'NODE_NOT_LISTED',
+]);
+
+/** Lists the nodes that will not get the template until someone changes their storage or the policy. */
+export function listUnservedNodes({ reach }: BuildPlacement): string[] {
+  return reach.flatMap(({ node, reason }) => (reason && !temporaryCodes.has(reason.code) ? node : []));
+}
+
+/** Returns the command that allows conversions on the staging storage, if more nodes would then get the template. */
+function listConversionCommands(input: PlacementInput, reach: readonly NodeReach[]): string[] | undefined {
+  const { observation } = input;
+  const staging = observation.storages.find(({ name }) => name === stagingStorage);
+  if (!staging || !reach.some(({ reason }) => reason?.code === 'FORMAT_NOT_CONVERTIBLE')) return undefined;
+  const content = [...staging.content, 'images'];
+  const storages = observation.storages.map((item) =>
+    item.name === staging.name ? { ...item, content } : item,
+  );
+  const result = choosePlacement({ ...input, observation: { ...observation, storages } });
+  const countServed = (list: readonly NodeReach[]) => list.filter(({ storage }) => storage).length;
+  return 'placement' in result && countServed(result.placement.reach) > countServed(reach)
+    ? [`pvesm set ${staging.name} --content ${content.join(',')}`]
+    : undefined;
+}
+
+function choosePlacement(input: PlacementInput): PlacementResult {
   const { source, policy, observation, facts } = input;
   const cluster = { nodes: observation.nodes, storages: createStorageMap(observation.storages), facts };
   const candidates = source.node
@@ -71,7 +128,9 @@ export function placeBuild(input: PlacementInput): PlacementResult {
   const results = candidates
     .filter((_, index) => !blockers[index])
     .map((node) => placeOnNode(node, cluster, input));
-  const placed = results.filter((result) => 'placement' in result);
+  const placed = results
+    .filter((result) => 'placement' in result)
+    .sort((a, b) => compareReach(a.placement.reach, b.placement.reach));
   const problem =
     blockers.map((blocker) => blocker?.message).join('; ') || 'The replication policy includes no node';
   return (
@@ -88,10 +147,13 @@ const importTypes: ReadonlySet<string> = new Set(['dir', 'nfs', 'cifs', 'cephfs'
 function placeOnNode(node: string, cluster: TargetCluster, input: PlacementInput): PlacementResult {
   const { source, policy, observation } = input;
   const { storages } = cluster;
-  const wanted = source.storage ?? policy.storage[node] ?? policy.storage['*'];
-  const usable = storages.usable(node, 'qemu').filter(({ name }) => name === (wanted ?? name));
-  const disks = usable.find(supportsLinkedClones) ?? usable[0];
-  if (disks === undefined)
+  const wanted = source.storage ?? getTargetStorage(policy, node);
+  const bytes = source.diskGiB * gib;
+  // The node's own free space does not count here: a full storage is reported, rather than replaced with a NAS.
+  const [best] = listDestinations(storages, node, 'qemu', wanted)
+    .map((disks) => ({ disks, reach: listReach(disks, { cluster, policy, bytes }) }))
+    .sort((a, b) => compareReach(a.reach, b.reach));
+  if (best === undefined)
     return fail(
       'STORAGE_UNAVAILABLE',
       `Node ${node} has no active storage ${wanted ? `named ${wanted} ` : ''}that accepts VM disks. Correct source.storage, and check that the account has ${requiredTo.readStorages} on the storage`,
@@ -117,7 +179,7 @@ function placeOnNode(node: string, cluster: TargetCluster, input: PlacementInput
       'SOURCE_UNTRUSTED',
       "The template would be outside the cluster's trust rule, so it could not be replicated. Set source.pool or source.vmidRange to a trusted pool or VMID range",
     );
-  const placement = { node, disks, imports, seeds, ...location };
+  const placement = { node, ...best, imports, seeds, ...location };
   const guest = getBuildRequirements(source);
   const { blockers, warnings } = checkNode(cluster, { node, purpose: 'build', guest });
   const olderCpus = observation.nodes
@@ -140,8 +202,9 @@ const advice: Partial<Record<ReasonCode, string>> = {
 };
 
 /** Returns whether a storage holds only staging files, so that Datastore.Allocate on it endangers no disk or backup. */
-export function isStagingOnly({ content }: Pick<ObservedStorage, 'content'>): boolean {
-  return content.every((type) => type === 'import' || type === 'iso');
+export function isStagingOnly({ name, content }: Pick<ObservedStorage, 'name' | 'content'>): boolean {
+  const allowed = name === stagingStorage ? ['import', 'iso', 'images'] : ['import', 'iso'];
+  return content.every((type) => allowed.includes(type));
 }
 
 function describeMissingContent(
@@ -150,7 +213,7 @@ function describeMissingContent(
   candidate: ObservedStorage | undefined,
   { importStorage }: ImageSource,
 ): PlacementResult {
-  const name = importStorage ?? 'template-hub';
+  const name = importStorage ?? stagingStorage;
   const command = candidate
     ? `pvesm set ${quoteShell(candidate.name)} --content ${quoteShell([...candidate.content, type].join(','))}`
     : `pvesm add dir ${name} --path /var/lib/${name}-staging --content import,iso`;

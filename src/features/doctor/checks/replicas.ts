@@ -3,7 +3,7 @@ import { readClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { createTemplateCache } from '../../../inventory/scan/cache.ts';
 import { observeCluster } from '../../../inventory/scan/scanner.ts';
-import { readSizes } from '../../../inventory/storage-sizes.ts';
+import { countGuests, readSizes } from '../../../inventory/storage-sizes.ts';
 import type { VmidRange } from '../../../lib/vmid.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { formatReplicaName, sanitizeGuestName, type ReplicationPolicy } from '../../placements/index.ts';
@@ -40,7 +40,7 @@ export async function planInitialRun(
     template.proof?.basis === 'row' ? { ...template, proof: undefined } : template,
   );
   const vmids = templates.flatMap(({ vmid, details }) => (details?.marker ? [] : vmid));
-  const sized = await readSizes(client, observation, { vmids });
+  const sized = await countGuests(client, await readSizes(client, observation, { vmids }));
   return planReplication({
     observation: { ...sized, templates: named },
     policy,

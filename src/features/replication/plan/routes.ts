@@ -5,6 +5,7 @@ import {
   findConversion,
   findStorageBlockers,
   isLinkedCloneIndependent,
+  listDestinations,
   listSpaceUses,
   type CopiedDisk,
   type CopySource,
@@ -14,7 +15,7 @@ import {
 } from '../../../guests/index.ts';
 import type { ObservedNode, ObservedStorage } from '../../../inventory/observation.ts';
 import type { Reason } from '../../../lib/reason.ts';
-import type { CloneParameters, MigrateParameters, CopyMethod } from './types.ts';
+import type { CloneParameters, CopyMethod, MigrateParameters } from './types.ts';
 
 /** The clone and migration operations that copy a guest to a node, and the space that they need. */
 export interface CopyRoute extends SpaceDemand {
@@ -90,7 +91,7 @@ function findRouteByNames(request: RouteRequest): RouteResult {
 /** Finds a way to copy a guest to any target storage that the policy allows, avoiding disk conversion if possible. */
 function routeToAnyStorage(request: RouteRequest): RouteResult {
   const { storages, source, target, policyStorage } = request;
-  const usable = storages.usable(target, source.kind).filter(({ name }) => name === (policyStorage ?? name));
+  const usable = listDestinations(storages, target, source.kind, policyStorage);
   const results = usable
     .filter(({ name }) => !checkStorages(request, [name]))
     .map((storage) => routeToStorage(request, storage));

@@ -3,6 +3,7 @@ import { placeBuild } from '../../../../src/features/builds/plan/placement.ts';
 import { imageSourceSchema } from '../../../../src/features/families/index.ts';
 import { defaultPolicy } from '../../../../src/features/placements/index.ts';
 import { unknownFacts, type ClusterFacts } from '../../../../src/inventory/cluster-facts.ts';
+import type { ObservedStorage } from '../../../../src/inventory/observation.ts';
 import { node, storage } from '../../replication/plan/support/observed.ts';
 
 const names = ['pve1', 'pve2'];
@@ -55,4 +56,68 @@ test.each([
   expect(
     placeBuild({ source, policy: defaultPolicy, observation: cluster, facts: unknownFacts }),
   ).toMatchObject(expected);
+});
+
+const three = ['pve1', 'pve2', 'pve3'];
+const on = (nodes: string[], name: string, overrides: Partial<ObservedStorage>) =>
+  nodes.map((item) => storage(`${item}/${name}`, overrides));
+const staging = (...extra: string[]) => on(three, 'template-hub', { content: ['import', 'iso', ...extra] });
+const thin = on(three, 'local-lvm', { type: 'lvmthin' });
+const mixed = [...thin.slice(0, 2), storage('pve3/local-zfs', { type: 'zfspool' })];
+const nas = on(three, 'nas', { type: 'nfs', shared: true, available: 2 ** 43 });
+const full = thin.map((pool) => ({ ...pool, available: 0 }));
+
+function place(storages: ObservedStorage[], settings: object = {}) {
+  const source = imageSourceSchema.parse({ cluster: 'lab', image: 'debian-13', ...settings });
+  const policy = { ...defaultPolicy, sharedStorage: 'skip' as const };
+  const cluster = { nodes: three.map((name) => node(name)), storages };
+  const result = placeBuild({ source, policy, observation: cluster, facts: unknownFacts });
+  if ('failure' in result) return result.failure.code;
+  const { disks, reach } = result.placement;
+  const commands = result.checks.flatMap(({ remedy }) => remedy?.commands ?? []);
+  expect(result.checks.map(({ code }) => code)).toEqual(reach.flatMap(({ reason }) => reason?.code ?? []));
+  return [
+    `${disks.node}/${disks.name}:`,
+    ...reach.map((item) => item.storage ?? item.reason?.code),
+    ...commands,
+  ].join(' ');
+}
+
+test.each<[string, ObservedStorage[], string, object?]>([
+  ['a NAS', [...staging(), ...thin, ...nas], 'pve1/local-lvm: local-lvm local-lvm local-lvm'],
+  [
+    'a chosen NAS',
+    [...staging(), ...thin, ...nas],
+    'pve1/nas: nas SHARED_STORAGE SHARED_STORAGE',
+    { storage: 'nas' },
+  ],
+  [
+    'Ceph',
+    [...staging(), ...thin, ...on(three, 'ceph', { type: 'rbd', shared: true })],
+    'pve1/ceph: ceph ceph ceph',
+  ],
+  [
+    'mixed types',
+    [...staging(), ...mixed],
+    'pve1/local-lvm: local-lvm local-lvm FORMAT_NOT_CONVERTIBLE pvesm set template-hub --content import,iso,images',
+  ],
+  [
+    'mixed types and conversion',
+    [...staging('images'), ...mixed],
+    'pve3/local-zfs: local-lvm local-lvm local-zfs',
+  ],
+  ['mixed types and a NAS', [...staging(), ...mixed, ...nas], 'pve1/local-lvm: local-lvm local-lvm nas'],
+  [
+    'a node without guest storage',
+    [...staging('images'), ...thin.slice(1)],
+    'pve2/local-lvm: NO_STORAGE local-lvm local-lvm',
+  ],
+  [
+    'a full node',
+    [...staging(), ...full.slice(0, 1), ...thin.slice(1)],
+    'pve2/local-lvm: NO_SPACE local-lvm local-lvm',
+  ],
+  ['full nodes and a NAS', [...staging(), ...full, ...nas], 'NO_SPACE'],
+])('a build with %s', (_title, storages, expected, settings) => {
+  expect(place(storages, settings)).toBe(expected);
 });

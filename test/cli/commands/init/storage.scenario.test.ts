@@ -1,0 +1,81 @@
+/** The storage choices of the setup, on clusters whose nodes differ. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { parse } from 'yaml';
+import { createSimulator } from '../../../../src/simulator/simulator.ts';
+import { worldSchema } from '../../../../src/simulator/world/schema.ts';
+import { startIdleClock } from '../../../support/idle-clock.ts';
+import { createTempFolder, runHubInProcess } from '../../support.ts';
+import { startDialogInProcess } from '../../terminal.ts';
+
+const [enter, down] = ['\r', '\u001B[B'];
+const secret = '00000000-0000-4000-8000-000000000001';
+
+async function openCluster(storages: object[], guests: object[] = []) {
+  const cluster = {
+    id: 'lab',
+    name: 'lab',
+    version: '9.2.11',
+    nodes: ['pve1', 'pve2', 'pve3'].map((name) => ({ name })),
+    storages: [
+      { id: 'template-hub', type: 'dir', path: '/staging', content: ['import', 'iso'] },
+      ...storages,
+    ],
+    guests,
+    users: [{ id: 'root@pam', password: 'secret' }, { id: 'hub@pve' }],
+    tokens: [{ user: 'hub@pve', id: 'hub', secret, privsep: false }],
+    acl: [{ path: '/', id: 'hub@pve', role: 'Administrator' }],
+  };
+  const { clock, stop } = startIdleClock();
+  const simulator = createSimulator({
+    world: worldSchema.parse({ clusters: [cluster] }),
+    clock,
+    random: Math.random,
+  });
+  const { folder, remove } = createTempFolder();
+  onTestFinished(() => simulator.close().then(stop).finally(remove));
+  const [server] = await simulator.listen({ host: '127.0.0.1', port: 0 });
+  const flags = ['init', '--id=lab', `--address=${server?.url}`, `--fingerprint=${server?.fingerprint}`];
+  const options = { folder, clock, environment: { PVE_TOKEN: `hub@pve!hub=${secret}`, COLUMNS: '80' } };
+  const readFile = (): unknown => parse(readFileSync(join(folder, 'clusters.yaml'), 'utf8'));
+  return { flags, options, readFile };
+}
+
+test('the setup lets the user choose the storage, and exclude a node that would get nothing', async () => {
+  const { flags, options, readFile } = await openCluster([
+    { id: 'local-lvm', type: 'lvmthin', nodes: ['pve1', 'pve2'] },
+    { id: 'bulk', type: 'dir', path: '/bulk', nodes: ['pve1'], content: ['images'] },
+    { id: 'local-zfs', type: 'zfspool', nodes: ['pve3'] },
+  ]);
+  const image = ['--use=images', '--image=debian-13', '--select-by=name', '--user=alice'];
+  const terminal = startDialogInProcess([...flags, ...image, '--vmid-range=900-999'], options);
+  await terminal.respond('Public SSH key', enter);
+  await terminal.respond('Storage of the templates', down + enter);
+  await terminal.respond('pve3 will not get the template.', down + down + enter);
+  expect(await terminal.exitCode).toBe(0);
+  expect(readFile()).toMatchObject({
+    clusters: [{ replication: { nodes: { exclude: ['pve3'] } } }],
+    families: [{ source: { storage: 'local-lvm' } }],
+  });
+});
+
+test("local replicas of a template on a NAS go to the storage of each node's guests", async () => {
+  const disks = (storage: string) => [{ key: 'scsi0', storage, size: '1G' }];
+  const { flags, options, readFile } = await openCluster(
+    [
+      { id: 'local-lvm', type: 'lvmthin' },
+      { id: 'fast', type: 'dir', path: '/fast', nodes: ['pve2'], content: ['images'] },
+      { id: 'nas', type: 'nfs', content: ['images'] },
+    ],
+    [
+      { vmid: 100, node: 'pve2', name: 'web', disks: disks('fast') },
+      { vmid: 9000, node: 'pve1', name: 'base', template: true, disks: disks('nas') },
+    ],
+  );
+  expect(await runHubInProcess([...flags, '--shared-storage=replicate', '--yes'], options)).toMatchObject({
+    code: 0,
+  });
+  const storage = { pve1: 'local-lvm', pve2: 'fast', pve3: 'local-lvm' };
+  expect(readFile()).toMatchObject({ clusters: [{ replication: { sharedStorage: 'replicate', storage } }] });
+});
