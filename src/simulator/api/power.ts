@@ -1,5 +1,6 @@
 import type { Guest } from '../engine/guests.ts';
 import { isHaManaged } from '../engine/high-availability.ts';
+import { startTask } from '../engine/start-task.ts';
 import { serverError } from '../errors.ts';
 import { requireGuest, requireVm } from '../guests/guest-lock.ts';
 import { type HaAction, requestLater } from '../guests/ha-requests.ts';
@@ -46,6 +47,26 @@ export function powerHandlers(type: Guest['type']): Handlers {
     ),
   };
 }
+
+/** Shuts a VM down. As in Proxmox, where `qmeventd` does this, a separate task then starts it again. */
+export const rebootVm: Handler = (call) => {
+  const { cluster, node, parameters } = call;
+  const vmid = parameters.requireInteger('vmid');
+  const guest = requireVm(cluster, { node, vmid });
+  if (!guest.running) throw serverError(`VM ${vmid} not running`);
+  const timeout = parameters.integer('timeout') ?? defaultTimeout;
+  return forkWorker(call, { type: 'qmreboot', id: vmid }, async (inner) => {
+    if (!guest.running) return;
+    await shutDownGuest(inner, guest, { timeout, force: false });
+    await startTask(cluster, {
+      node,
+      type: 'qmstart',
+      id: String(vmid),
+      identity: { user: 'root@pam' },
+      run: (worker) => startGuest({ cluster, worker, node }, guest),
+    });
+  });
+};
 
 /** Throws if the container is already in the requested power state. */
 function checkContainerState({ guests }: ApiCall['cluster'], vmid: number, starts: boolean): void {

@@ -27,7 +27,7 @@ import {
   serializeConfig,
 } from './guest-views.ts';
 import { migrateVm, precheckMigration } from './migration.ts';
-import { powerHandlers } from './power.ts';
+import { powerHandlers, rebootVm } from './power.ts';
 import { updateAsync, updateNow } from './qemu-config.ts';
 import { createVm } from './qemu-create.ts';
 import type { Endpoint } from './schema.ts';
@@ -52,6 +52,7 @@ export function createQemuHandlers(options: Endpoint['parameters']): Handlers {
     [`GET ${base}/migrate`]: precheckMigration,
     [`POST ${base}/migrate`]: migrateVm,
     'GET /nodes/{node}/qemu/{vmid}/agent/network-get-interfaces': listAgentInterfaces,
+    [`POST ${base}/status/reboot`]: rebootVm,
     ...powerHandlers('qemu'),
     ...snapshotHandlers('qemu'),
   };

@@ -36,6 +36,12 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
     ...listRoles(),
     createVm(bundled),
     resizeDisk(bundled),
+    define(
+      'POST /nodes/{node}/qemu/{vmid}/status/reboot',
+      needs('/vms/{vmid}', 'VM.PowerMgmt'),
+      { node, vmid: vmid('path'), timeout: unsigned },
+      proxied,
+    ),
     ...listFileEndpoints(),
     ...listLxcPower(),
     ...listSnapshots(),

@@ -26,7 +26,7 @@ export function parseVolumeId(text: string): VolumeId | undefined {
 }
 
 export function parseDrive(key: string, text: string): Drive {
-  const [first = '', ...rest] = text.split(',');
+  const [first = '', ...rest] = text.split(',').filter((part) => part !== '');
   const options = new Map(rest.map((part) => splitOption(part)));
   const volume = first.replace(/^(?:file|volume)=/, '');
   return { key, volume, options };
