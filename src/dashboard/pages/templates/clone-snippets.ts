@@ -1,8 +1,15 @@
-import { curlCommand } from '../../live/session.ts';
+import { buildAnsibleRecipe, buildTerraformRecipe, type Clone } from './recipes.ts';
 
 export interface SnippetOptions {
   /** The copy of the template that is currently nearest to the target node. */
-  readonly nearest: { readonly vmid: number; readonly node: string | null; readonly kind: 'QEMU' | 'LXC' };
+  readonly nearest: {
+    readonly vmid: number;
+    readonly node: string | null;
+    readonly kind: Clone['kind'];
+    readonly onSharedStorage: boolean | null;
+  };
+  /** The aliases that serve the template's version, on each node. */
+  readonly aliases: readonly { readonly name: string; readonly clusterId: string; readonly node: string }[];
   readonly clusterId: string;
   /** VMID of the original template. */
   readonly vmid: number;
@@ -10,51 +17,26 @@ export interface SnippetOptions {
   readonly node: string;
   /** Origin of this server, such as http://127.0.0.1:8080. */
   readonly origin: string;
+  /** The start of a `curl` command that this server accepts. */
+  readonly curl: string;
 }
 
-export type Tool = 'shell' | 'terraform' | 'ansible' | 'curl';
-
-/** Builds shell, Terraform and Ansible examples for cloning a template, plus a `curl` VMID lookup. */
-export function buildSnippets({
-  nearest,
-  clusterId,
-  vmid,
-  node,
-  origin,
-}: SnippetOptions): { tool: Tool; text: string }[] {
-  const isVm = nearest.kind === 'QEMU';
-  const source = nearest.node ?? node;
+/**
+ * Builds examples for cloning a template, plus a VMID lookup. All of them keep the template's hardware, so they work
+ * whatever its drives are. A copy on local storage is cloned on its own node.
+ */
+export function buildSnippets({ nearest, aliases, clusterId, vmid, node, origin, curl }: SnippetOptions) {
+  const { kind } = nearest;
+  const holder = nearest.node ?? node;
+  const target = nearest.onSharedStorage ? node : holder;
+  const alias = aliases.find((alias) => alias.clusterId === clusterId && alias.node === holder);
+  const clone = { kind, source: alias?.name ?? { vmid: nearest.vmid, node: holder }, target };
+  const command = `${kind === 'QEMU' ? 'qm' : 'pct'} clone ${nearest.vmid} $(pvesh get /cluster/nextid)`;
   const query = `{ nearestTemplate(clusterId: ${JSON.stringify(clusterId)}, vmid: ${vmid}, node: ${JSON.stringify(node)}) { vmid node } }`;
-  return [
-    {
-      tool: 'shell',
-      text: `# on ${source}\n${isVm ? 'qm' : 'pct'} clone ${nearest.vmid} $(pvesh get /cluster/nextid)`,
-    },
-    {
-      tool: 'terraform',
-      text: [
-        `resource "proxmox_virtual_environment_${isVm ? 'vm' : 'container'}" "clone" {`,
-        `  node_name = "${node}"`,
-        '  clone {',
-        `    vm_id     = ${nearest.vmid}`,
-        `    node_name = "${source}"`,
-        '  }',
-        '}',
-      ].join('\n'),
-    },
-    {
-      tool: 'ansible',
-      text: [
-        `- community.proxmox.proxmox${isVm ? '_kvm' : ''}:`,
-        `    node: ${source}`,
-        ...(isVm
-          ? [`    vmid: ${nearest.vmid}`, '    clone: template', '    name: clone']
-          : [`    clone: ${nearest.vmid}`, '    hostname: clone']),
-      ].join('\n'),
-    },
-    {
-      tool: 'curl',
-      text: `${curlCommand.value} ${origin}/graphql -H 'content-type: application/json' \\\n  -d '${JSON.stringify({ query })}'`,
-    },
-  ];
+  return {
+    shell: `# on ${holder}\n${command}${target === holder ? '' : ` --target ${target}`}`,
+    terraform: buildTerraformRecipe(clone),
+    ansible: buildAnsibleRecipe(clone),
+    lookup: `${curl} ${origin}/graphql -H 'content-type: application/json' \\\n  -d '${JSON.stringify({ query })}'`,
+  };
 }

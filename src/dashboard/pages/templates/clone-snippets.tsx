@@ -4,8 +4,10 @@ import { Snippet } from '../../components/snippet.tsx';
 import type { TemplateRow } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
+import { curlCommand } from '../../live/session.ts';
 import { toAbsoluteUrl } from '../../live/urls.ts';
 import { buildSnippets } from './clone-snippets.ts';
+import { useReleases } from './releases.ts';
 
 const nearestDocument = graphql(`
   query Nearest($clusterId: String!, $vmid: Int!, $node: String!) {
@@ -13,16 +15,28 @@ const nearestDocument = graphql(`
       vmid
       node
       kind
+      onSharedStorage
+    }
+    families {
+      name
+      channels {
+        aliasPlacements {
+          name
+          clusterId
+          node
+          version
+        }
+      }
     }
   }
 `);
 
-const toolLabels = {
-  shell: 'Node shell',
-  terraform: 'Terraform (bpg/proxmox)',
-  ansible: 'Ansible',
-  curl: 'API lookup (curl)',
-};
+const tools = [
+  ['shell', 'Node shell'],
+  ['terraform', 'Terraform (bpg/proxmox)'],
+  ['ansible', 'Ansible'],
+  ['lookup', 'API lookup (curl)'],
+] as const;
 
 /** Shows commands for cloning a template, using the copy that is nearest to the selected node. */
 export function CloneSnippets({ template }: { template: TemplateRow }) {
@@ -30,7 +44,8 @@ export function CloneSnippets({ template }: { template: TemplateRow }) {
   const [node, setNode] = useState(template.node ?? nodes[0] ?? '');
   const clusterId = template.clusterId ?? '';
   const variables = { clusterId, vmid: template.vmid, node };
-  const result = useQuery(nearestDocument, variables, { kinds: ['templates'] });
+  const result = useQuery(nearestDocument, variables, { kinds: ['templates', 'families'] });
+  const release = useReleases().get(template.id);
   if (nodes.length === 0) return null;
   return (
     <section class="card">
@@ -44,23 +59,29 @@ export function CloneSnippets({ template }: { template: TemplateRow }) {
         </select>
       </label>
       <QueryResult result={result}>
-        {({ nearestTemplate: nearest }) =>
-          nearest ? (
+        {({ nearestTemplate: nearest, families }) => {
+          if (!nearest) return <p>No copy of this template is available to clone.</p>;
+          const aliases = families
+            .filter(({ name }) => name === release?.family)
+            .flatMap(({ channels }) => channels.flatMap(({ aliasPlacements }) => aliasPlacements))
+            .filter(({ version }) => version === release?.version);
+          const server = { origin: toAbsoluteUrl('/').slice(0, -1), curl: curlCommand.value };
+          const snippets = buildSnippets({ ...variables, ...server, nearest, aliases });
+          return (
             <>
-              <p>{`The nearest copy is template ${nearest.vmid} on ${nearest.node ? `node ${nearest.node}` : 'an unknown node'}.`}</p>
-              {buildSnippets({ ...variables, nearest, origin: toAbsoluteUrl('/').slice(0, -1) }).map(
-                ({ tool, text }) => (
-                  <details key={tool} open={tool === 'shell'}>
-                    <summary>{toolLabels[tool]}</summary>
-                    <Snippet text={text} label={toolLabels[tool]} />
-                  </details>
-                ),
-              )}
+              <p>
+                {`The nearest copy is template ${nearest.vmid} on ${nearest.node ? `node ${nearest.node}` : 'an unknown node'}.`}
+                {nearest.node !== node && !nearest.onSharedStorage && ' It can be cloned only there.'}
+              </p>
+              {tools.map(([tool, label]) => (
+                <details key={tool} open={tool === 'shell'}>
+                  <summary>{label}</summary>
+                  <Snippet text={snippets[tool]} label={label} />
+                </details>
+              ))}
             </>
-          ) : (
-            <p>No copy of this template is available to clone.</p>
-          )
-        }
+          );
+        }}
       </QueryResult>
     </section>
   );

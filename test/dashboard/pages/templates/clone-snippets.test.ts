@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import {
+  buildSnippets,
+  type SnippetOptions,
+} from '../../../../src/dashboard/pages/templates/clone-snippets.ts';
+
+const nearest = { vmid: 90002, node: 'pve2', kind: 'QEMU', onSharedStorage: false } as const;
+const alias = { name: 'debian-13', clusterId: 'lab', node: 'pve2' };
+
+function build(change: Partial<SnippetOptions>) {
+  const options = { clusterId: 'lab', vmid: 90000, node: 'pve2', origin: '', curl: 'curl', aliases: [] };
+  return buildSnippets({ ...options, nearest, ...change });
+}
+
+const lastTask = (playbook: string): unknown => [parse(playbook)].flat().at(-1);
+
+test.each([
+  ['on its node', {}, [{ ...alias, name: 'debian-pve1', node: 'pve1' }, alias]],
+  ['on shared storage', { node: 'pve1', onSharedStorage: true }, [{ ...alias, node: 'pve1' }]],
+])('Terraform and Ansible select the alias of a template %s instead of its VMID', (_, change, aliases) => {
+  const { terraform, ansible } = build({ nearest: { ...nearest, ...change }, aliases });
+  for (const text of [terraform, ansible]) {
+    expect(text).toContain('debian-13');
+    expect(text).not.toContain('90002');
+  }
+});
+
+test('an alias that serves the version only elsewhere is not used', () => {
+  const { terraform, ansible } = build({
+    aliases: [
+      { ...alias, node: 'pve1' },
+      { ...alias, clusterId: 'other' },
+    ],
+  });
+  expect(terraform).toMatch(/vm_id += 90002/);
+  expect(lastTask(ansible)).toMatchObject({ 'community.proxmox.proxmox_kvm': { vmid: 90002 } });
+});
+
+test.each([
+  ['QEMU', [alias], 'proxmox_kvm', 'newid'],
+  ['QEMU', [], 'proxmox_kvm', 'newid'],
+  ['LXC', [alias], 'proxmox', 'vmid'],
+  ['LXC', [], 'proxmox', 'vmid'],
+] as const)('a second run neither replaces nor repeats a %s clone (%j)', (kind, aliases, module, key) => {
+  const { terraform, ansible } = build({ nearest: { ...nearest, kind }, aliases });
+  expect(terraform).toContain('ignore_changes = [clone]');
+  expect(lastTask(ansible)).toMatchObject({ [`community.proxmox.${module}`]: { [key]: expect.any(Number) } });
+});
+
+test.each([
+  [true, 'pve2'],
+  [false, 'pve1'],
+])('a template on another node (shared: %s) is cloned to %s', (onSharedStorage, target) => {
+  const { shell, terraform, ansible } = build({ nearest: { ...nearest, node: 'pve1', onSharedStorage } });
+  expect(shell.includes('--target pve2')).toBe(onSharedStorage);
+  expect(/node_name = "(\w+)"/.exec(terraform)?.[1]).toBe(target);
+  expect(lastTask(ansible)).toMatchObject({ 'community.proxmox.proxmox_kvm': { node: 'pve1', target } });
+});
