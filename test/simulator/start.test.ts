@@ -90,6 +90,19 @@ describe('the VM start task', () => {
     expect((await start({ hostpci0: '01:00', serial0: '/dev/ttyS0' }, { nodes })).exit).toBe('OK');
   });
 
+  test.each<[Record<string, string>, string]>([
+    [{ kvm: '0', cores: '2' }, 'OK'],
+    [{ kvm: '0', cores: '2', sockets: '2', vcpus: '1' }, 'MAX 2 vcpus allowed per VM on this node'],
+    [{ kvm: '0', cpu: 'host' }, 'start failed: QEMU exited with code 1'],
+    [
+      { kvm: '1' },
+      'KVM virtualisation configured, but not available. Either disable in VM configuration or enable in BIOS.',
+    ],
+  ])('with %j on a node that has two CPUs and no KVM ends with: %s', async (config, exit) => {
+    const nodes = [{ name: 'pve1', cpus: 2, kvm: false }, { name: 'pve2' }];
+    expect((await start(config, { nodes })).exit).toBe(exit);
+  });
+
   test('requires the storage to support disk images', async () => {
     const lab = new Lab();
     await lab.control({ do: 'set-storage', storage: { id: 'local', type: 'dir', content: ['iso'] } });

@@ -61,7 +61,7 @@ function getStatus({ cluster, node: name }: ApiCall): object {
       cpus: node.cpus,
       sockets: 1,
       mhz: '2400.000',
-      hvm: '1',
+      hvm: node.kvm ? '1' : '',
       user_hz: 100,
       flags: listCpuFlags()
         .filter((flag) => !node.missingCpuFlags.includes(flag))

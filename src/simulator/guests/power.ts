@@ -90,7 +90,9 @@ function checkStart(call: StorageCall, guest: Guest): void {
   if (guest.type === 'lxc') return checkContainerStart(call, guest);
   checkHookScript(call, guest);
   checkMachine(call.cluster, guest);
+  checkKvm(call, guest);
   for (const device of listHostDevices(guest.config)) checkDevice(call, device);
+  checkCpuCount(call, guest);
   for (const volume of listStartVolumes(guest)) requireContent(call, volume);
   if (call.cluster.behaviour.readsBridgeSize) requireReadableBridges(call, guest);
   for (const volume of listStartVolumes(guest)) requireVolume(call, volume);
@@ -98,7 +100,28 @@ function checkStart(call: StorageCall, guest: Guest): void {
   checkCpu(call, guest);
 }
 
+function checkKvm({ cluster, node }: StorageCall, { config }: Guest): void {
+  if (cluster.requireNode(node).kvm || config.get('kvm') === '0') return;
+  throw serverError(
+    'KVM virtualisation configured, but not available. Either disable in VM configuration or enable in BIOS.',
+  );
+}
+
+/** The limit applies to all CPUs of the VM, even if `vcpus` plugs in fewer. */
+function checkCpuCount({ cluster, node }: StorageCall, { config }: Guest): void {
+  const { cpus } = cluster.requireNode(node);
+  if (Number(config.get('sockets') ?? 1) * Number(config.get('cores') ?? 1) > cpus)
+    throw serverError(`MAX ${cpus} vcpus allowed per VM on this node`);
+}
+
 function checkCpu({ cluster, node, worker }: StorageCall, { config }: Guest): void {
+  if (
+    config.get('kvm') === '0' &&
+    parseProperties(config.get('cpu') ?? '', 'cputype').get('cputype') === 'host'
+  ) {
+    worker.log("kvm: CPU model 'host' requires KVM or HVF");
+    throw serverError('start failed: QEMU exited with code 1');
+  }
   const missing = cluster.requireNode(node).missingCpuFlags.filter((flag) => needsCpuFlag(config, flag));
   if (missing.length === 0) return;
   for (const flag of missing) worker.log(`kvm: warning: host doesn't support requested feature: ${flag}`);

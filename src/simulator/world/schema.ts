@@ -70,6 +70,8 @@ export const nodeSchema = z.object({
   pci: z.array(z.string()).default([]),
   /** The flags that the node's CPU lacks, as `/proc/cpuinfo` spells them. By default it supports x86-64-v4. */
   missingCpuFlags: z.array(z.string()).default([]),
+  /** Whether the node has hardware virtualization. Without it, only VMs with `kvm: 0` start. */
+  kvm: z.boolean().default(true),
   /** Whether the node is in HA maintenance mode. */
   maintenance: z.boolean().default(false),
 });
