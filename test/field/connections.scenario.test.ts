@@ -7,6 +7,7 @@ import { getCACertificates, setDefaultCACertificates } from 'node:tls';
 import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
 import type { SimulatorAddress } from '../../src/simulator/simulator.ts';
+import { nodeSchema } from '../../src/simulator/world/schema.ts';
 import { runHubInProcess } from '../cli/support.ts';
 import { openScenario } from './support/scenario.ts';
 
@@ -93,6 +94,41 @@ test('the setup does not pin a certificate that verifies, so a renewal changes n
   expect(read()).not.toHaveProperty('fingerprint');
   first.target = pve2;
   expect(await scan()).toBe(0);
+});
+
+test('the setup saves the nodes that it can verify, so the cluster outlasts the entered one', async () => {
+  const lab = await openScenario('n', {
+    tls: true,
+    change: (cluster) => ({
+      ...cluster,
+      nodes: [
+        { name: 'pve1', ip: '127.0.0.1' },
+        { name: 'pve2', ip: '127.0.0.21', host: '127.0.0.21' },
+        { name: 'absent', ip: '127.0.0.22' },
+        { name: 'misplaced', ip: '127.0.0.23' },
+        { name: 'pve3', ip: '127.0.0.24', host: '127.0.0.23' },
+      ].map((node) => nodeSchema.parse(node)),
+      tokens: cluster.tokens.map((entry) => ({ ...entry, privsep: false })),
+    }),
+  });
+  const [pve1, pve2] = lab.addresses;
+  if (!pve1 || !pve2) throw new Error('the simulator lacks an address');
+  const file = join(lab.folder, 'clusters.json');
+  rmSync(file);
+  const hub = (args: string[], variables = {}) =>
+    runHubInProcess(args, { ...lab, environment: { CLUSTERS_FILE: file, COLUMNS: '80', ...variables } });
+  const flags = ['--yes', `--address=${pve2.url}`, `--fingerprint=${pve2.fingerprint}`];
+  const { stdout } = await hub(['init', ...flags], { PVE_TOKEN: token });
+  expect(stdout).toMatch(/Not added[^]*absent[^]*misplaced[^]*pve3/);
+  expect(JSON.parse(readFileSync(file, 'utf8')).clusters).toMatchObject([
+    {
+      host: [pve2, pve1].map(({ host, port }) => `${host}:${port}`),
+      fingerprint: [pve2.fingerprint, pve1.fingerprint],
+    },
+  ]);
+
+  await lab.control({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve2' } });
+  expect((await hub(['scan'])).code).toBe(0);
 });
 
 test('renewing the pin of a certificate that verifies removes the pin', async () => {

@@ -69,6 +69,21 @@ export function listMachineVersions(
   );
 }
 
+const fingerprintsResponse = listOf(z.object({ node: text, ssl_fingerprint: maybe(text) })).transform(
+  (rows) => new Map(rows.map(({ node, ssl_fingerprint: sha256 }) => [node, sha256])),
+);
+
+/**
+ * Fetches the SHA-256 fingerprint of the certificate that each node serves, by node name. The responding node reads
+ * them from the cluster file system, so a node that is off causes no delay. Requires no privileges.
+ */
+export function listNodeFingerprints(
+  client: ProxmoxClient,
+  options?: CallOptions,
+): Promise<ReadonlyMap<string, string | undefined>> {
+  return client.call(get('/nodes', fingerprintsResponse, options));
+}
+
 export const certificatesPath = '/nodes/localhost/certificates/info';
 
 export const caFingerprintResponse = listOf(

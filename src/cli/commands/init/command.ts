@@ -44,6 +44,7 @@ export function registerInit(command: Command, context: CliContext): void {
     .option('--ssh-key <key...>', "the user's public SSH keys, or their files")
     .option('--bridge <name>', 'network bridge of clones (default: vmbr0, if every node has it)')
     .option('--storage <name>', 'storage to build on (default: where the nodes keep their guests)')
+    .option('--package <name...>', 'packages to install in the templates, such as qemu-guest-agent')
     .option('--template <name...>', 'names or patterns of the templates to replicate (default: all)')
     .option('--trusted-pool <pool...>', 'use only originals in these pools (default: any original)')
     .option(

@@ -25,6 +25,7 @@ import { writeBlocks } from '../../output/writer.ts';
 import { areAllExpected, createUnreachableError, listFingerprints } from '../clusters/pin.ts';
 import { printDiagnosis } from '../doctor.ts';
 import { account, checkGoals, chooseGoals, formatSetupCommands } from './goals.ts';
+import { findOtherHosts, type VerifiedHost } from './hosts.ts';
 import { printWarnings, promptChoice, promptText, type Goal, type SetupContext } from './prompts.ts';
 
 /** The connection keys of an entry in the clusters file. */
@@ -91,17 +92,21 @@ export async function connectCluster(
   const id = await promptId(context, existing);
   const version = await readVersion(context, server);
   const goals = await chooseGoals(context, version);
-  const host = unwrapSingle(server.endpoints.map(formatEndpoint));
-  const pin = server.isVerified ? {} : { fingerprint: unwrapSingle(server.fingerprints) };
   const provided = requireSecrets(context)['PVE_TOKEN'] || undefined;
   if (provided === undefined) await printAccountCommands(context, goals, version);
   let token = await promptToken(context, provided);
-  for (;;) {
+  const connect = (added: readonly VerifiedHost[]): Connection => {
+    const host = unwrapSingle([...server.endpoints, ...added].map(formatEndpoint));
+    const fingerprints = new Set([...server.fingerprints, ...listFingerprints(added)]);
+    const pin = server.isVerified ? {} : { fingerprint: unwrapSingle([...fingerprints]) };
     const entry = { id, host, ...pin, token };
-    const connection = { cluster: toClusterConfig(context, entry), entry, goals };
+    return { cluster: toClusterConfig(context, entry), entry, goals };
+  };
+  for (;;) {
+    const connection = connect([]);
     const checks = await runChecks(context, connection, existing);
     const action = await chooseNextAction(context, checks, { canChangeToken: true });
-    if (action === 'continue') return connection;
+    if (action === 'continue') return connect(await findOtherHosts(context, connection.cluster));
     if (action === 'token') token = await promptToken(context, undefined);
   }
 }

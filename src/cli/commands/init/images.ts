@@ -33,6 +33,7 @@ import {
   type SetupContext,
 } from './prompts.ts';
 import { chooseExclusions, chooseImageStorage, describePlacement } from './storage.ts';
+import { chooseVmDefaults } from './vm-defaults.ts';
 
 interface ImageInput {
   readonly client: ProxmoxClient;
@@ -65,6 +66,7 @@ export async function chooseFamilies(context: SetupContext, input: ImageInput): 
   });
   const login = { user, sshKeys: await promptSshKeys(context), bridge: await promptBridge(context, input) };
   const storage = await chooseImageStorage(context, input.scan);
+  const applyDefaults = await chooseVmDefaults(context, { images, nodes: input.scan.nodes, ...login });
   const families: object[] = [];
   for (const image of images) {
     const { name, aliases, tag } = await chooseNaming(context, image, input);
@@ -77,7 +79,7 @@ export async function chooseFamilies(context: SetupContext, input: ImageInput): 
     });
     const family = {
       name,
-      source: tag ? { ...source, options: { ...source.options, tags: tag } } : source,
+      source: applyDefaults(tag ? { ...source, options: { ...source.options, tags: tag } } : source),
       keep: rest.keep,
       channels: tag ? 'tags' : undefined,
       aliases,

@@ -22,6 +22,7 @@ export interface InitOptions {
   readonly sshKey?: string[];
   readonly bridge?: string;
   readonly storage?: string;
+  readonly package?: string[];
   readonly address?: string;
   readonly fingerprint?: string;
   readonly id?: string;

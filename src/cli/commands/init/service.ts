@@ -83,6 +83,10 @@ export async function startService(context: SetupContext, service: Service): Pro
       `  ${token}`,
     ]);
   } else writeBlocks(context, ['', `Sign in with the API_TOKEN that ${environmentFile} already sets.`]);
+  writeBlocks(context, [
+    'Scripts that call the API need it too, even on this machine, in the header',
+    '"Authorization: Bearer <token>".',
+  ]);
   if (opensNetwork) saveVariable(environmentFile, 'HOST', config.host);
   if (systemctl) await restart(context, systemctl, config);
   else

@@ -177,9 +177,10 @@ async function collectChoices(
         existing: [...existing, ...(await listSavedFamilies(readStore))],
       })
     : [];
-  const { user, sshKey, bridge, storage, mirror } = context.options;
-  if (families.length === 0 && (user ?? sshKey ?? bridge ?? storage ?? mirror) !== undefined) {
-    const message = '--user, --ssh-key, --bridge, --storage and --mirror apply only to new cloud images.';
+  const { user, sshKey, bridge, storage, package: packages, mirror } = context.options;
+  if (families.length === 0 && (user ?? sshKey ?? bridge ?? storage ?? packages ?? mirror) !== undefined) {
+    const message =
+      '--user, --ssh-key, --bridge, --storage, --package and --mirror apply only to new cloud images.';
     if (!goals.has('images')) throw new UsageError(`${message} Add --image, or omit them.`);
     printWarnings(context, [`${message} To change a family, edit the clusters file.`]);
   }

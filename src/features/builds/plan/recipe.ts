@@ -21,6 +21,8 @@ export const recipeSchema = z.object({
 
 export type Recipe = z.output<typeof recipeSchema>;
 
+export const defaultCores = 2;
+
 /** Applies the defaults that let a cloud image boot, and then the source's overrides. */
 export function createRecipe(source: ImageSource): Recipe {
   const { image, diskGiB, packages, cloudConfig, bootTest, buildAddress } = source;
@@ -30,7 +32,7 @@ export function createRecipe(source: ImageSource): Recipe {
     ostype: 'l26',
     // The API's default, kvm64, cannot boot the RHEL family.
     cpu: preset?.cpu ?? 'x86-64-v2-AES',
-    cores: 2,
+    cores: defaultCores,
     memory: 2048,
     // Debian can miss IDE drives, so the seed and the cloud-init drive use SCSI, too.
     scsihw: 'virtio-scsi-single',

@@ -88,6 +88,7 @@ test('--network saves a token and shows it once, and a second run keeps it', asy
   const output = hub.readOutput();
   expect(output.split(token)).toHaveLength(2);
   expect(output).toContain('unencrypted');
+  expect(output).toContain('Authorization: Bearer');
   await hub.start({ network: true });
   expect(hub.readVariables()).toEqual(saved);
   expect(hub.readOutput()).not.toContain(token);

@@ -18,12 +18,12 @@ const sshKey = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAECAwQFBgcICQoLDA0ODxAREhMU
 const withValue = z.object({ value: z.string() });
 
 /** Starts three nodes with the installer's storages, and with no guest, role, token or user other than root. */
-async function openStockCluster(version: string) {
+async function openStockCluster(version: string, { cpus = 8 } = {}) {
   const cluster = {
     id: 'lab',
     name: 'lab',
     version,
-    nodes: nodes.map((name) => ({ name, bridges: ['vmbr0', 'vmbr1'] })),
+    nodes: nodes.map((name) => ({ name, cpus, bridges: ['vmbr0', 'vmbr1'] })),
     storages: [
       { id: 'local', type: 'dir', path: '/var/lib/vz', content: ['iso', 'vztmpl', 'backup'] },
       { id: 'local-lvm', type: 'lvmthin', options: { vgname: 'pve', thinpool: 'data' } },
@@ -81,13 +81,15 @@ test('the dialog leads to Debian 13 on every node with one paste', async () => {
   await terminal.respond('Login user', `alice${enter}`);
   await terminal.respond('Public SSH key', sshKey + enter);
   await terminal.respond('Network bridge', down + enter);
-  await terminal.respond('VMID range', enter);
+  for (const prompt of ['guest agent', 'VMID range']) await terminal.respond(prompt, enter);
   expect(await terminal.waitFor('Start the server')).toMatch(/^ {2}debian-13\r?$/m);
   expect(await terminal.exitCode).toBe(0);
+  expect(terminal.output()).not.toContain('no login');
 
   const hub = await serve(() => 'debian-13');
   for (const { config } of listGuests())
     expect(config).toMatchObject({
+      agent: '1',
       ciuser: 'alice',
       sshkeys: expect.stringContaining('ssh-ed25519'),
       net0: expect.stringContaining('bridge=vmbr1'),
@@ -96,8 +98,10 @@ test('the dialog leads to Debian 13 on every node with one paste', async () => {
   expect(await hub('status')).toMatchObject({ code: 0 });
 });
 
-test('an unattended setup for classes deploys and starts a class', async () => {
-  const { folder, clock, mirror, flags, listGuests, paste, serve } = await openStockCluster('9.2.11');
+test('an unattended setup for classes deploys and starts a class, even on nodes with one CPU', async () => {
+  const { folder, clock, mirror, flags, listGuests, paste, serve } = await openStockCluster('9.2.11', {
+    cpus: 1,
+  });
   const args = [...flags, '--use=classes', '--image=debian-13', `--mirror=${mirror.url}`];
   const { stdout } = await runHubInProcess([...args, '--print-commands'], { folder, clock });
   expect(stdout).toMatch(/^((pve| {2}).*\n)+$/);
@@ -108,6 +112,8 @@ test('an unattended setup for classes deploys and starts a class', async () => {
     environment,
   });
   expect(outcome).toMatchObject({ code: 0, stderr: '' });
+  expect(outcome.stdout).toMatch(/no login[^]*source\.options\.cores/);
+  expect(readFileSync(join(folder, 'clusters.yaml'), 'utf8')).not.toContain('packages');
 
   const hub = await serve((node) => `debian-13-${node}`);
   for (const command of [
@@ -150,13 +156,14 @@ test('a second run adds cloud images and classes to an existing token with one p
   });
 
   const more = ['--use=classes', '--image=debian-13', `--mirror=${mirror.url}`, '--select-by=tag', '--yes'];
+  more.push('--package=qemu-guest-agent');
   const init = () => runHubInProcess([...flags, ...more], { folder, clock, environment: { COLUMNS: '80' } });
   const refused = await init();
   expect(refused.code).toBe(1);
   await paste(refused.stdout);
   expect(await init()).toMatchObject({ code: 0 });
   const saved = readFileSync(join(folder, 'clusters.yaml'), 'utf8');
-  expect(saved).toMatch(/image: debian-13[^]*channels: tags/);
+  expect(saved).toMatch(/image: debian-13[^]*qemu-guest-agent[^]*channels: tags/);
   expect(await init()).toMatchObject({ code: 0 });
   expect(readFileSync(join(folder, 'clusters.yaml'), 'utf8')).toBe(saved);
 });
