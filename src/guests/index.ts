@@ -84,7 +84,7 @@ export {
   type DependentCode,
 } from './preconditions/dependents.ts';
 export { planPreparation, type CopyPreparation } from './preconditions/preparation.ts';
-export { blockedBy, type ReasonCode, type WarningCode } from './preconditions/reasons.ts';
+export { blockedBy, isCpuProblem, type ReasonCode, type WarningCode } from './preconditions/reasons.ts';
 export {
   canCloneInPlace,
   isLinkedCloneIndependent,

@@ -183,6 +183,7 @@ const rules: readonly Rule[] = [
     /if (?:VM|CT) is running|is running - destroy failed|container is running|running VM without --online/,
   ),
   rule('RUNNING', 'never', /(?:CT|container) (?:\d+ )?is running|can't migrate running/),
+  rule('KVM_UNAVAILABLE', 'never', /KVM virtuali[sz]ation configured, but not available/),
   rule('PROTECTED', 'never', /protection mode enabled/),
   rule('HA_MANAGED', 'never', /used in HA resources/),
   rule('REPLICATION_JOB', 'never', /there is a replication job/i),

@@ -132,6 +132,7 @@ export const proxmoxErrorCodes = [
   'STATE_CHANGED',
   'RUNNING',
   'ALREADY_RUNNING',
+  'KVM_UNAVAILABLE',
   'PROTECTED',
   'HAS_SNAPSHOTS',
   'SNAPSHOT_NOT_FOUND',

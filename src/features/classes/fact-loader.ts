@@ -147,10 +147,11 @@ export async function readNodes(
   const storages = await database.storage.findMany({ where: { clusterId }, orderBy: { name: 'asc' } });
   const cluster = await database.cluster.findUnique({ where: { id: clusterId }, select: { measures: true } });
   const measures = cluster?.measures;
-  return nodes.map(({ name, state, version, memoryTotal }) => ({
+  return nodes.map(({ name, state, version, cpus, memoryTotal }) => ({
     name,
     state,
     version: version ?? undefined,
+    cpus: cpus ?? undefined,
     freeMemory: subtract(memoryTotal, findMeasurement(measures, { name }).used),
     storages: storages
       .filter(({ node }) => node === name)

@@ -115,6 +115,11 @@ export function findFatalSettings(source: ImageSource): { path: (string | number
   });
   if (!arePublicKeys([source.options.sshkeys ?? []].flat().join('\n')))
     issues.push({ path: ['options', 'sshkeys'], message: 'must be complete public keys, one per line' });
+  if (source.options.kvm === false && /(^|,)(cputype=)?host(,|$)/.test(source.options.cpu ?? ''))
+    issues.push({
+      path: ['options', 'cpu'],
+      message: 'must not be "host" while options.kvm is off; use "max"',
+    });
   return [...new Map(issues.map((issue) => [issue.path.join(), issue])).values()];
 }
 

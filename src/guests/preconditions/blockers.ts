@@ -19,7 +19,8 @@ import type { DiskRequest, StorageMap } from './storage.ts';
  */
 export type Purpose = 'copy' | 'transfer' | 'start' | 'build';
 
-type NodeStatus = Pick<ObservedNode, 'name' | 'state' | 'failure'> & Partial<Pick<ObservedNode, 'listed'>>;
+type NodeStatus = Pick<ObservedNode, 'name' | 'state' | 'failure' | 'cpus'> &
+  Partial<Pick<ObservedNode, 'listed'>>;
 
 /** What is known about the cluster of the node to check. */
 export interface TargetCluster {
@@ -216,6 +217,14 @@ export const findMissingCpuFlags: Rule = ({ guest, node, facts }) => {
   if (missing.length === 0) return [];
   const message = `The CPU of node ${node} lacks ${missing.join(', ')} for CPU type ${cpu.type} (cpu)`;
   return [{ code: 'CPU_UNSUPPORTED', message }];
+};
+
+/** Proxmox refuses to start a VM that has more CPUs than its node has threads. */
+export const findTooFewCpus: Rule = ({ guest, node, status }) => {
+  const [needed, available] = [guest?.needs.cpus, status?.cpus];
+  if (!needed || !available || needed <= available) return [];
+  const message = `The VM has ${needed} CPUs (cores), but node ${node} has only ${available}`;
+  return [{ code: 'TOO_FEW_CPUS', message }];
 };
 
 /** Determines whether a file on a storage is available to a node. */

@@ -11,6 +11,7 @@ import {
   findMissingMappings,
   findMissingPrivileges,
   findOldQemu,
+  findTooFewCpus,
   findUnlistedTemplates,
   findUnmappedMigration,
   findUnreachableNode,
@@ -48,6 +49,7 @@ const preconditions: readonly Precondition[] = [
   { find: findMissingMappings, copy: 'warn', transfer: 'warn', start: 'block', build: 'warn' },
   { find: findOldQemu, copy: 'warn', transfer: 'warn', start: 'block', build: 'warn' },
   { find: findMissingCpuFlags, copy: 'warn', transfer: 'warn', start: 'block', build: 'block' },
+  { find: findTooFewCpus, copy: 'warn', transfer: 'warn', start: 'block', build: 'block' },
 ];
 
 export interface NodeCheck {

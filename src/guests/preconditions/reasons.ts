@@ -18,6 +18,7 @@ export type ReasonCode =
   | 'MAPPING_MISSING'
   | 'MACHINE_UNSUPPORTED'
   | 'CPU_UNSUPPORTED'
+  | 'TOO_FEW_CPUS'
   // Source
   | 'SOURCE_UNAVAILABLE'
   | 'SOURCE_LOCKED'
@@ -62,6 +63,11 @@ export type WarningCode =
   | 'ISO_EJECTED'
   | 'HOOK_SCRIPT_REMOVED'
   | 'OVERCOMMITTED';
+
+/** Returns whether the node's CPU keeps a guest from starting. Unlike a bridge or a file, it cannot be added later. */
+export function isCpuProblem({ code }: Reason): boolean {
+  return code === 'CPU_UNSUPPORTED' || code === 'TOO_FEW_CPUS';
+}
 
 export function blockedBy(code: ReasonCode, message: string): { reason: Reason<ReasonCode> } {
   return { reason: { code, message } };

@@ -37,6 +37,8 @@ export interface HostRequirements {
   machine?: { type: string; version: string };
   /** The CPU type, and the host flags that it is known to need, as `/proc/cpuinfo` spells them. */
   cpu?: { type: string; flags: string[] };
+  /** The number of a VM's CPUs, including unplugged ones. Omitted if every node has enough. */
+  cpus?: number;
 }
 
 /** Extracts the host requirements from a guest configuration, sorted by option key. */
@@ -45,12 +47,14 @@ export function parseHostRequirements(
   options: Readonly<Record<string, string>>,
 ): HostRequirements {
   const lines = Object.entries(options).sort(([a], [b]) => compareStrings(a, b));
+  const cpus = Number(options['sockets'] ?? 1) * Number(options['cores'] ?? 1);
   return {
     devices: kind === 'qemu' ? lines.flatMap(readDevice) : [],
     networkDevices: lines.flatMap(readNetworkDevice),
     files: lines.flatMap(readFiles),
     machine: readMachine(options['machine']),
     cpu: readCpu(options),
+    cpus: kind === 'qemu' && cpus > 1 ? cpus : undefined,
   };
 }
 

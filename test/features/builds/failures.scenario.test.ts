@@ -82,6 +82,24 @@ test.each(cases)(
   },
 );
 
+test('a build without KVM names the option with which it succeeds, even on a CPU that lacks flags', async () => {
+  const nodes = [
+    { name: 'pve1', kvm: false },
+    { name: 'pve2', kvm: false, missingCpuFlags: ['aes'] },
+  ];
+  const lab = await openBuildLab({ clusters: [buildCluster({ nodes })], source: { packages: ['curl'] } });
+  expect(await lab.build()).toMatchObject({
+    outcome: 'FAILED',
+    errorCode: 'KVM_UNAVAILABLE',
+    errorMessage: expect.stringContaining('source.options.kvm: false'),
+  });
+  expect(lab.leftovers()).toEqual([]);
+
+  await lab.save({ node: 'pve2', options: { kvm: false } });
+  expect(await lab.build()).toMatchObject({ outcome: 'SUCCEEDED' });
+  expect(await lab.served()).toEqual(['first', 'first']);
+});
+
 test.each(['staging', 'local-lvm'])(
   'a build fails cleanly if storage %s fills up after planning',
   async (storage) => {

@@ -155,6 +155,7 @@ test.for<[object, string[]]>([
 test.for([
   [run('reboot'), 'source.cloudConfig.runcmd.0'],
   [{ options: { sshkeys: 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIICu4umD' } }, 'source.options.sshkeys'],
+  [{ options: { kvm: false, cpu: 'cputype=host,hidden=1' } }, 'source.options.cpu'],
 ] as const)('%j is refused, but does not stop the server from loading the family', ([settings, path]) => {
   expect(refusedPaths(settings)).toEqual([path]);
   expect(familySchema.safeParse({ name: 'a', source: { ...base, ...settings } }).success).toBe(true);

@@ -128,6 +128,12 @@ const table: [string, Situation, ReasonCode, string][] = [
       'warn warn block block',
     ],
   ),
+  [
+    'too few CPUs',
+    { config: { cores: '2', sockets: '2', vcpus: '1' }, node: { cpus: 3 } },
+    'TOO_FEW_CPUS',
+    'warn warn block block',
+  ],
   ['no privilege for a custom CPU model', customCpu('9.2.11'), 'PRIVILEGE_MISSING', 'block block block -'],
 ];
 
@@ -144,6 +150,8 @@ describe.each(purposes)('checkNode for the purpose %s', (purpose) => {
     ...['x86-64-v2', 'x86-64-v2-AES,flags=-aes', 'host,flags=+aes', 'EPYC', 'kvm64,flags=+spec-ctrl'].map(
       (cpu): [string, Situation] => [`an old CPU for ${cpu}`, { config: { cpu }, facts: oldCpu }],
     ),
+    ['just enough CPUs', { config: { cores: '2', sockets: '2' }, node: { cpus: 4 } }],
+    ['an unknown number of CPUs', { config: { cores: '64' } }],
     ['an emulated CPU', { config: { cpu: 'x86-64-v3', kvm: '0' }, facts: oldCpu }],
     ['an empty list of CPU flags', { config: { cpu: 'x86-64-v3' }, facts: { cpuFlags: index('pve2', '') } }],
     ['a custom CPU model on an older version', customCpu('8.4.21')],

@@ -55,3 +55,8 @@ it('parseHostRequirements lists the bridges and snippet files that a VM or conta
       ],
     });
 });
+
+it('counts the CPUs only of a VM, because a container starts with those that its node has', () => {
+  expect(parseHostRequirements('qemu', { cores: '4', sockets: '2' }).cpus).toBe(8);
+  expect(parseHostRequirements('lxc', { cores: '4' }).cpus).toBeUndefined();
+});

@@ -119,6 +119,9 @@ export async function runTask(
   await awaitSuccess(job, upid, onTransient);
 }
 
+const kvmAdvice =
+  'Set source.options.kvm: false to emulate the CPU, which is much slower, or set source.node to a node that has KVM.';
+
 /** Waits for a task whose UPID is already recorded. See `runTask`. */
 export async function awaitSuccess(
   job: BuildJob,
@@ -128,6 +131,8 @@ export async function awaitSuccess(
   const result = await awaitTask(job, job.step, upid, job.watch.poll);
   if (isSuccess(result)) return;
   const reason = describeTaskFailure(result);
+  if (reason.code === 'KVM_UNAVAILABLE')
+    throw new StepFailure('give-up', { ...reason, message: `${reason.message} ${kvmAdvice}` });
   // A task can fail after doing its work, which the next attempt detects. The engine gives up if the error recurs.
   const mayHaveWorked = reason.code === 'TASK_FAILED' && onTransient === 'retry';
   throw new StepFailure(isRetryableTask(result) || mayHaveWorked ? onTransient : 'give-up', reason);

@@ -5,6 +5,7 @@ import {
   createStorageMap,
   findBlocker,
   getStorageKey,
+  isCpuProblem,
   isThinStorage,
   listDestinations,
   stagingStorage,
@@ -59,7 +60,7 @@ function fail(code: string, message: string, commands?: string[]): { failure: Pr
 /** Returns the host resources that the built VM needs. */
 export function getBuildRequirements(source: ImageSource): GuestRequirements {
   const options = Object.entries(createRecipe(source).options).map(
-    ([key, value]) => [key, String(value)] as const,
+    ([key, value]) => [key, String(typeof value === 'boolean' ? Number(value) : value)] as const,
   );
   return { needs: parseHostRequirements('qemu', Object.fromEntries(options)), disks: [] };
 }
@@ -185,7 +186,7 @@ function placeOnNode(node: string, cluster: TargetCluster, input: PlacementInput
   const olderCpus = observation.nodes
     .filter(({ name }) => name !== node && !findNodeExclusion(policy, name))
     .flatMap(({ name }) => checkNode(cluster, { node: name, purpose: 'copy', guest }).warnings)
-    .filter(({ code }) => code === 'CPU_UNSUPPORTED');
+    .filter(isCpuProblem);
   const checks = [
     ...blockers.map(({ code, message }) => report.fail(code, message + (advice[code] ?? ''))),
     ...[...warnings, ...olderCpus].map(({ code, message }) =>
@@ -199,6 +200,7 @@ const advice: Partial<Record<ReasonCode, string>> = {
   BRIDGE_MISSING: `, or the account lacks ${requiredTo.useBridges} on it. Grant that privilege, or set source.options.net0 to "virtio,bridge=<name>"`,
   CPU_UNSUPPORTED:
     ', so the VM cannot start there. Set source.options.cpu to an older type if the image supports one',
+  TOO_FEW_CPUS: ', so the VM cannot start there. Lower source.options.cores',
 };
 
 /** Returns whether a storage holds only staging files, so that Datastore.Allocate on it endangers no disk or backup. */

@@ -1,4 +1,4 @@
-import { lacksGuestPrivilege } from '../../../guests/index.ts';
+import { isCpuProblem, lacksGuestPrivilege } from '../../../guests/index.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import { ClassError } from '../errors.ts';
 import { isCurrentBase, planBases, planCopy, type BaseChoice } from './bases.ts';
@@ -264,7 +264,7 @@ function listNodeWarnings(facts: ClassFacts, create: readonly PlannedGuest[]): s
     const isUsed = create.some(({ role, node }) => role !== 'BASE' && node === name);
     return isUsed
       ? warnings.map(({ message }) => `${message}: VMs on this node cannot start until this is fixed.`)
-      : [...blockers, ...warnings.filter(({ code }) => code === 'CPU_UNSUPPORTED')].map(
+      : [...blockers, ...warnings.filter(isCpuProblem)].map(
           ({ message }) => `${message}: no VMs are placed on this node.`,
         );
   });

@@ -78,6 +78,8 @@ export interface NodeFacts {
   state: ObservedNodeState;
   /** Proxmox VE version, if known. */
   version?: string;
+  /** Number of CPU threads, if known. */
+  cpus?: number;
   /** Free memory, in bytes. */
   freeMemory?: number;
   storages: readonly Omit<ObservedStorage, 'node'>[];

@@ -1,6 +1,7 @@
 import {
   checkNode,
   createStorageMap,
+  isCpuProblem,
   type NodeCheck,
   type NodeRequest,
   type ReasonCode,
@@ -133,8 +134,7 @@ function findClassBlocker(
     source: migrates ? { ...(source.substitute ?? source), migrates } : undefined,
   };
   const { blockers, warnings } = checkClassNode(facts, node, request);
-  // Unlike a bridge or a file, a CPU feature cannot be added before the VMs are started.
-  const blocker = blockers[0] ?? warnings.find(({ code }) => code === 'CPU_UNSUPPORTED');
+  const blocker = blockers[0] ?? warnings.find(isCpuProblem);
   if (blocker || !spec.start) return blocker;
   const [missing] = checkClassNode(facts, node, { ...request, purpose: 'start' }).blockers;
   return missing && { ...missing, message: `VMs would fail to start: ${missing.message}` };

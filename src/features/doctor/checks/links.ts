@@ -22,6 +22,7 @@ const setupWarnings = new Set([
   'SNIPPET_MISSING',
   'MACHINE_UNSUPPORTED',
   'CPU_UNSUPPORTED',
+  'TOO_FEW_CPUS',
   'POOL_NOT_ASSIGNED',
 ]);
 

@@ -121,3 +121,21 @@ test.each<[string, ObservedStorage[], string, object?]>([
 ])('a build with %s', (_title, storages, expected, settings) => {
   expect(place(storages, settings)).toBe(expected);
 });
+
+const tooFew = { code: 'TOO_FEW_CPUS', message: expect.stringMatching(/pve1 .*source\.options\.cores/) };
+
+test.each<[string, object, object]>([
+  [
+    'uses another node and warns',
+    {},
+    { placement: { node: 'pve2' }, checks: [{ severity: 'WARNING', ...tooFew }] },
+  ],
+  ['fails if it must use that node', { node: 'pve1' }, { checks: [{ severity: 'ERROR', ...tooFew }] }],
+  ['can have one core', { options: { cores: 1 } }, { placement: { node: 'pve1' }, checks: [] }],
+])('if a node has one CPU, a build %s', (_title, settings, expected) => {
+  const source = imageSourceSchema.parse({ cluster: 'lab', image: 'debian-13', ...settings });
+  const cluster = { ...observation, nodes: [node('pve1', { cpus: 1 }), node('pve2', { cpus: 2 })] };
+  expect(
+    placeBuild({ source, policy: defaultPolicy, observation: cluster, facts: unknownFacts }),
+  ).toMatchObject(expected);
+});

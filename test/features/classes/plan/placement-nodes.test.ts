@@ -37,6 +37,7 @@ describe('findUsableNodes', () => {
       {},
       true,
     ],
+    ['rejects a node with too few CPUs', { cpus: 2 }, { source: createSource({ cores: '4' }) }, false],
     ['rejects a node that VMs cannot be migrated to', {}, { source: unmovable }, false],
     [
       'accepts a node that has a base template even if migration is impossible',
