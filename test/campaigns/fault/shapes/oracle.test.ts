@@ -65,6 +65,11 @@ test.each<[string, Partial<Evidence>, ViolationKind[]]>([
   ['a node that the setup only lists', { ...bare, setup: '✓  nodes  pve is online' }, ['silent']],
   ['a warning about similar names', { ...bare, setup: '! pve2 refuses hub@pve' }, ['silent']],
   ["a warning about the user's templates", { ...bare, setup: '! Not in the plan: pve is full' }, ['silent']],
+  [
+    'a warning about failover',
+    { ...bare, setup: '! Not added for failover: pve (not reachable)' },
+    ['silent'],
+  ],
 ])('a clone with %s', (_title, change, expected) => {
   expect(judgeClone({ ...healthy, ...change })).toEqual(expected);
 });

@@ -66,8 +66,10 @@ function isAboutMissingCopy({ severity, code }: Problem): boolean {
   return severity !== 'INFO' && code !== 'ALIAS_TAKEN';
 }
 
-/** Returns whether a warning or an error names the node. The plan of the user's own templates does not count. */
+/** Returns whether a warning or an error names the node. Failover and the plan of the user's own templates do not count. */
 function warnsAbout(setup: string, node: string): boolean {
   const mention = new RegExp(`(?<![\\w@/-])${node}(?![\\w-])`);
-  return setup.split('\n').some((line) => /^ *[!✗] (?!Not in the plan)/.test(line) && mention.test(line));
+  return setup
+    .split('\n')
+    .some((line) => /^ *[!✗] (?!Not in the plan|Not added for failover)/.test(line) && mention.test(line));
 }
