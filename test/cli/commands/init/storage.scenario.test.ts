@@ -52,6 +52,7 @@ test('the setup lets the user choose the storage, and exclude a node that would 
   const terminal = startDialogInProcess([...flags, ...image, '--vmid-range=900-999'], options);
   await terminal.respond('Public SSH key', enter);
   await terminal.respond('Storage of the templates', down + enter);
+  await terminal.respond('guest agent', down + enter);
   await terminal.respond('pve3 will not get the template.', down + down + enter);
   expect(await terminal.exitCode).toBe(0);
   expect(readFile()).toMatchObject({
