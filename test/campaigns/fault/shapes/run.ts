@@ -84,8 +84,8 @@ async function readJson<Result>(
 const familiesSchema = z.array(z.object({ name: z.string(), source: z.object({ clusterId: z.string() }) }));
 
 /** Runs the unattended setup and pastes every command that it prints. Repeats a failed setup once, after its fixes. */
-async function setUp(site: Site, cluster: ClusterShape): Promise<Installation> {
-  const { id, namesake } = cluster;
+async function setUp(site: Site, original: ClusterShape): Promise<Installation> {
+  const { id, namesake } = original;
   const address = site.addresses.find((candidate) => candidate.cluster === id);
   const args = [
     'init',
@@ -107,6 +107,7 @@ async function setUp(site: Site, cluster: ClusterShape): Promise<Installation> {
   const attempt = await init('--yes', environment);
   const { isSaved, setup } =
     attempt.isSaved || attempt.pasted.length === 0 ? attempt : await init('--yes', environment);
+  const cluster = adoptLocalStorage(site, original);
   if (!isSaved) return { cluster, setup, name: imageName };
 
   const printed = /clone this name.*:\n +(\S+)/i.exec(setup)?.[1];
@@ -117,6 +118,16 @@ async function setUp(site: Site, cluster: ClusterShape): Promise<Installation> {
   const family = families.find(({ source }) => source.clusterId === id)?.name;
   if (family === undefined) throw new Error(`The setup saved no family for ${id}`);
   return { cluster, setup, family, name: namesake ? printed : imageName };
+}
+
+/** A pasted fix can allow disks on `local`. A node that had no guest storage then has one, and must be served. */
+function adoptLocalStorage({ simulator }: Site, cluster: ClusterShape): ClusterShape {
+  const { storages = [] } = simulator.snapshot().clusters.find(({ id }) => id === cluster.id) ?? {};
+  if (!storages.some(({ id, content }) => id === 'local' && content.includes('images'))) return cluster;
+  return {
+    ...cluster,
+    nodes: cluster.nodes.map((node) => ({ ...node, guestStorage: node.guestStorage ?? 'local' })),
+  };
 }
 
 const buildsSchema = z.object({

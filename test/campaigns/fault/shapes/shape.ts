@@ -8,10 +8,10 @@ export type StorageId = (typeof systemStorages | typeof sharedStorages)[number] 
 
 export interface NodeShape {
   readonly name: string;
-  /** The storages that accept disks. */
+  /** The storages that accept disks. They are inactive if the node has no guest storage. */
   readonly storages: readonly StorageId[];
   /** Where the administrator puts new guests. Undefined if the node has no storage for them. */
-  readonly guestStorage?: StorageId;
+  readonly guestStorage?: StorageId | 'local';
   /** The number of guests, all of which boot from the guest storage. */
   readonly guests?: number;
   /** When the guest storage fills up: before the setup, or before the second version. */
@@ -29,7 +29,7 @@ export interface ClusterShape {
 
 export type Shape = readonly ClusterShape[];
 
-export function isShared(storage: StorageId): boolean {
+function isShared(storage: string): boolean {
   return sharedStorages.some((id) => id === storage);
 }
 
@@ -94,7 +94,8 @@ function addDefects(random: Random, nodes: readonly NodeShape[], hasGuests: bool
   const full = nodes.length === 2 && bare !== undefined ? undefined : draw(isHost ? 0.08 : 0.4);
   const when = isHost ? 'at-setup' : pick(random, ['at-setup', 'later'] as const);
   return nodes.map((node, index) => {
-    if (index === bare) return { name: node.name, storages: [] };
+    // A storage is often defined for all nodes, although one of them lacks its pool.
+    if (index === bare) return { name: node.name, storages: node.storages.slice(0, pick(random, [0, 1, 1])) };
     const isLocal = node.guestStorage !== undefined && !isShared(node.guestStorage);
     return index === full && isLocal && hasGuests ? { ...node, full: when } : node;
   });
@@ -107,7 +108,7 @@ export function describeShape(shape: Shape): string[] {
       const facts = [
         storages.map((storage) => (storage === guestStorage ? `${storage}*` : storage)).join(' ') ||
           'no storage',
-        `${guests} guests`,
+        guestStorage ? `${guests} guests` : 'nothing active',
         ...(full ? [`full ${full}`] : []),
         ...(namesake?.node === name ? [`a ${namesake.kind} has the name`] : []),
       ];

@@ -25,6 +25,14 @@ export async function openSite(shape: Shape, log: Log) {
   const mirror = await startMirror();
   const world = buildWorld(shape);
   const simulator = createSimulator({ world, clock, random: createRandom(1), download: mirror.fetch });
+  for (const { id: cluster, nodes } of shape)
+    for (const { name: node, storages, guestStorage } of nodes)
+      for (const storage of guestStorage ? [] : storages)
+        await simulator.control({
+          do: 'fault-on',
+          cluster,
+          fault: { kind: 'storage-offline', storage, node },
+        });
   const addresses = await simulator.listen({ port: 0 });
   const createClient = connectInProcess(simulator, addresses);
   const { folder, remove } = createTempFolder();
