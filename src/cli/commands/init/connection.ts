@@ -291,9 +291,15 @@ async function runChecks(
     }),
   );
   // These findings depend on choices that come later. The plan review reports them.
-  const checks = [...all, ...hosts].filter(
+  const relevant = [...all, ...hosts].filter(
     ({ subject, severity }) =>
       subject !== 'trust' && subject !== 'vmids' && (subject !== 'templates' || severity === 'ERROR'),
+  );
+  // A node that cannot receive templates does not keep the others from being set up.
+  const checks = relevant.map((check) =>
+    check.code === 'NO_STORAGE' || check.code === 'STORAGE_FULL'
+      ? { ...check, severity: 'WARNING' as const }
+      : check,
   );
   const findings = checks.filter(({ subject, severity }) => subject === 'connection' || severity !== 'OK');
   printDiagnosis({ clusterId: cluster.id, checks: findings }, context);

@@ -76,17 +76,19 @@ export function placeBuild(input: PlacementInput): PlacementResult {
   const commands = listConversionCommands(input, reach);
   const warnings = reach.flatMap(({ node, reason }) => {
     if (!reason) return [];
-    const message = `Node ${node} will not get the template. ${reason.message}`;
-    if (temporaryCodes.has(reason.code))
-      return report.warn(reason.code, `${message}. It gets a copy once it is back`);
-    const exclude = `If it needs no templates, add it to nodes.exclude in the replication policy`;
-    return commands && reason.code === 'FORMAT_NOT_CONVERTIBLE'
-      ? report.warn(
-          reason.code,
-          `Node ${node} will not get the template, because its type of storage differs. ${exclude}. Otherwise, run this on any node before the next build, so that disks can be converted`,
-          commands,
-        )
-      : report.warn(reason.code, `${message}. ${exclude}`);
+    const warn = (text: string, remedy?: string[]) =>
+      report.warn(reason.code, `Node ${node} will not get the template. ${text}`, remedy);
+    if (temporaryCodes.has(reason.code)) return warn(`${reason.message}. It gets a copy once it is back`);
+    const exclude = 'If it needs no templates, add it to nodes.exclude in the replication policy';
+    if (reason.code !== 'FORMAT_NOT_CONVERTIBLE') return warn(`${reason.message}. ${exclude}`);
+    const differs = `Proxmox cannot migrate disks from ${result.placement.disks.name} to its type of storage`;
+    if (commands)
+      return warn(`${differs}. ${exclude}. Otherwise, run this on any node before the next build`, commands);
+    const own = choosePlacement({ ...input, source: { ...input.source, node } });
+    const cause = 'failure' in own ? own.failure : own.checks.find(({ severity }) => severity === 'ERROR');
+    return warn(
+      `${differs}${cause ? `, and it cannot build the template: ${cause.message}` : ''}. ${exclude}`,
+    );
   });
   return { ...result, checks: [...result.checks, ...warnings] };
 }

@@ -1,4 +1,9 @@
-import { describePoolShortage, findPoolShortage, supportsLinkedClones } from '../../../guests/index.ts';
+import {
+  describePoolShortage,
+  findPoolShortage,
+  stagingStorage,
+  supportsLinkedClones,
+} from '../../../guests/index.ts';
 import { describeError } from '../../../lib/hub-error.ts';
 import { quoteShell } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
@@ -12,9 +17,9 @@ const { pass, warn, fail } = reportOn('storages');
 /** Storage types that support disk images. */
 const imageTypes = new Set(['dir', 'nfs', 'cifs', 'lvm', 'lvmthin', 'zfspool', 'rbd', 'btrfs']);
 
-/** Returns the enabled storages that accept disk images. */
+/** Returns the enabled storages that accept the disks of guests. */
 export function listImageStorages(definitions: readonly StorageDefinition[]): StorageDefinition[] {
-  return definitions.filter(({ content, disabled }) => content.includes('images') && !disabled);
+  return definitions.filter((storage) => storage.content.includes('images') && isCandidate(storage));
 }
 
 /** Returns the nodes on which none of the storages is available. */
@@ -78,7 +83,7 @@ export function checkStorages(
 
 function reportNodeWithoutStorage(node: string, definitions: readonly StorageDefinition[]): CheckResult {
   const candidate = definitions.find(
-    (storage) => imageTypes.has(storage.type) && !storage.disabled && isAvailableOn(storage, node),
+    (storage) => imageTypes.has(storage.type) && isCandidate(storage) && isAvailableOn(storage, node),
   );
   const message = `${node} has no visible storage for disk images, so it cannot receive replicas: add a storage, or grant ${requiredTo.readStorages} on /storage`;
   // Preserve the existing content types.
@@ -86,6 +91,10 @@ function reportNodeWithoutStorage(node: string, definitions: readonly StorageDef
     `pvesm set ${quoteShell(candidate.storage)} --content ${quoteShell([...candidate.content, 'images'].join(','))}`,
   ];
   return fail('NO_STORAGE', message, commands);
+}
+
+function isCandidate({ storage, disabled }: StorageDefinition): boolean {
+  return !disabled && storage !== stagingStorage;
 }
 
 function isAvailableOn({ nodes }: StorageDefinition, node: string): boolean {

@@ -80,3 +80,13 @@ test("local replicas of a template on a NAS go to the storage of each node's gue
   const storage = { pve1: 'local-lvm', pve2: 'fast', pve3: 'local-lvm' };
   expect(readFile()).toMatchObject({ clusters: [{ replication: { sharedStorage: 'replicate', storage } }] });
 });
+
+test('a node without guest storage does not stop an unattended setup, which names it', async () => {
+  const { flags, options } = await openCluster([
+    { id: 'local-lvm', type: 'lvmthin', nodes: ['pve1', 'pve2'] },
+  ]);
+  const { code, stdout } = await runHubInProcess([...flags, '--image=debian-13', '--yes'], options);
+  expect(code).toBe(0);
+  expect(stdout).toMatch(/^pve3 +none$/m);
+  expect(stdout).not.toContain('pvesm set template-hub');
+});
