@@ -21,13 +21,28 @@ const byName = { ...byAddress, host: 'pve2.example.org', isVerified: true };
 const stranger = { ...byName, sha256: other };
 
 test.each([
-  ['pins the reported certificate', [stranger, byAddress], own, true, byAddress],
-  ['without pins uses the address that verifies', [byAddress, byName], own, false, byName],
-  ['without pins gets no pin', [byAddress], own, false, undefined],
-  ['refuses another certificate', [{ ...byAddress, sha256: other }], own, true, undefined],
-  ['refuses another certificate that verifies', [stranger], own, false, undefined],
-  ['refuses a node without a reported certificate', [byName], undefined, true, undefined],
-  ['omits a node that does not answer', [], own, true, undefined],
-])('an entry %s', (_title, answers, reported, isPinned, expected) => {
-  expect(chooseHost(answers, { reported, isPinned })).toEqual(expected ?? expect.any(String));
+  ['pins the reported certificate', [stranger, byAddress], { reported: own, isPinned: true }, byAddress],
+  [
+    'without pins uses the address that verifies',
+    [byAddress, byName],
+    { reported: own, isPinned: false },
+    byName,
+  ],
+  ['without pins gets no pin', [byAddress], { reported: own, isPinned: false }, undefined],
+  [
+    'refuses another certificate',
+    [{ ...byAddress, sha256: other }],
+    { reported: own, isPinned: true },
+    undefined,
+  ],
+  ['refuses another certificate that verifies', [stranger], { reported: own, isPinned: false }, undefined],
+  [
+    'refuses a node without a reported certificate',
+    [byName],
+    { reported: undefined, isPinned: true },
+    undefined,
+  ],
+  ['omits a node that does not answer', [], { reported: own, isPinned: true }, undefined],
+])('an entry %s', (_title, answers, trust, expected) => {
+  expect(chooseHost(answers, trust)).toEqual(expected ?? expect.any(String));
 });
