@@ -65,6 +65,7 @@ test.each<[string, Partial<Evidence>, ViolationKind[]]>([
   ['a node that the setup only lists', { ...bare, setup: '✓  nodes  pve is online' }, ['silent']],
   ['a warning about similar names', { ...bare, setup: '! pve2 refuses hub@pve' }, ['silent']],
   ["a warning about the user's templates", { ...bare, setup: '! Not in the plan: pve is full' }, ['silent']],
+  ['a warning about a taken name', { ...bare, setup: '! The name os is taken: VM 1 on pve' }, ['silent']],
   [
     'a warning about failover',
     { ...bare, setup: '! Not added for failover: pve (not reachable)' },

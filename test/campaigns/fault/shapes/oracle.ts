@@ -66,10 +66,13 @@ function isAboutMissingCopy({ severity, code }: Problem): boolean {
   return severity !== 'INFO' && code !== 'ALIAS_TAKEN';
 }
 
-/** Returns whether a warning or an error names the node. Failover and the plan of the user's own templates do not count. */
+/** Returns whether a warning or an error names the node. Failover, a taken name and the user's own templates do not count. */
 function warnsAbout(setup: string, node: string): boolean {
   const mention = new RegExp(`(?<![\\w@/-])${node}(?![\\w-])`);
   return setup
     .split('\n')
-    .some((line) => /^ *[!✗] (?!Not in the plan|Not added for failover)/.test(line) && mention.test(line));
+    .some(
+      (line) =>
+        /^ *[!✗] (?!Not in the plan|Not added for failover|The name )/.test(line) && mention.test(line),
+    );
 }

@@ -108,7 +108,9 @@ async function setUp(site: Site, original: ClusterShape): Promise<Installation> 
   const { isSaved, setup } =
     attempt.isSaved || attempt.pasted.length === 0 ? attempt : await init('--yes', environment);
   const cluster = adoptLocalStorage(site, original);
-  if (!isSaved) return { cluster, setup, name: imageName };
+  // A setup that refuses the cluster has already said which name it would use instead of a taken one.
+  const replacement = namesake && /are named (\S+) instead/.exec(setup)?.[1];
+  if (!isSaved) return { cluster, setup, name: replacement ?? imageName };
 
   const printed = /clone this name.*:\n +(\S+)/i.exec(setup)?.[1];
   if (printed === undefined) throw new Error(`The setup does not say which name to clone:\n${setup}`);
