@@ -63,19 +63,19 @@ function sortByPreference(node: string, all: readonly ObservedStorage[]): Observ
   const withLocal = new Set(candidates.flatMap((storage) => (storage.shared ? [] : storage.node)));
   const hasLocalEverywhere = candidates.every((storage) => withLocal.has(storage.node));
   const rank = (storage: ObservedStorage): number[] => {
-    const namesakes = candidates.filter(({ name }) => name === storage.name);
+    const onAllNodes = candidates.filter(({ name }) => name === storage.name);
     const isFile = isFileStorage(storage.type);
     return [
       // A local template can be cloned to a NAS, but a template on a NAS not to another node's local storage.
       !(storage.shared && isFile && hasLocalEverywhere),
       storage.guests ?? 0,
-      namesakes.reduce((sum, { guests = 0 }) => sum + guests, 0),
+      onAllNodes.reduce((sum, { guests = 0 }) => sum + guests, 0),
       // Without guests to go by: Ceph is installed for them, and the installer creates block storage for them.
       storage.type === 'rbd',
       supportsLinkedClones(storage),
       !storage.shared,
       !isFile,
-      namesakes.length,
+      onAllNodes.length,
     ].map(Number);
   };
   const ranked = all.flatMap((storage) => (storage.node === node ? { storage, ranks: rank(storage) } : []));

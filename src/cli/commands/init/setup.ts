@@ -129,8 +129,8 @@ function describeNextSteps(
     );
   if (families.length > 0)
     lines.push(
-      'The server downloads, builds and tests each image, stores it as shown above',
-      'and checks daily for a newer one. After a few minutes, clone this name:',
+      'The server downloads, builds and tests each image, and checks daily for a',
+      'newer one. After a few minutes, clone this name:',
       ...families.map(describeNameToClone),
       `To see the progress, run: template-hub family show ${families[0]?.name}`,
     );

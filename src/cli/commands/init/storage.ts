@@ -22,8 +22,9 @@ function listNodeStorages(scan: ClusterObservation) {
 
 /** Asks for the storage of cloud images, if a node has several. Undefined leaves the choice to each build. */
 export async function chooseImageStorage(context: SetupContext, scan: ClusterObservation) {
+  if (context.options.storage) return context.options.storage;
   const nodes = listNodeStorages(scan);
-  if (context.options.storage ?? nodes.every(({ all }) => all.length === 1)) return context.options.storage;
+  if (nodes.every(({ all }) => all.length === 1)) return undefined;
   const preferred = [...new Set(nodes.map((node) => node.preferred.name))].join(', ');
   const byName = Map.groupBy(
     nodes.flatMap(({ all }) => all),
@@ -65,7 +66,7 @@ export async function chooseStoragePolicy(
       : 'skip');
   if (list && !context.options.sharedStorage && !context.isInteractive)
     printWarnings(context, [
-      `Other nodes cannot clone the templates on ${list} to their local storage. For local replicas, pass --shared-storage replicate.`,
+      `Other nodes cannot clone the templates on ${list} to their local storage. For local replicas, set "sharedStorage: replicate" and each node's "storage" in the cluster's replication policy.`,
     ]);
   return {
     sharedStorage,
@@ -78,14 +79,19 @@ export async function chooseStoragePolicy(
   };
 }
 
+/** Returns whether every node clones from the shared storage of the build. */
+export function isOneCopyEnough({ disks, reach }: Pick<BuildPlacement, 'disks' | 'reach'>): boolean {
+  return disks.shared && reach.every(({ storage }) => storage === disks.name);
+}
+
 /**
  * Says where a build runs and from which storage each node clones.
  *
- * @param isShared - Whether nodes use a template on shared storage instead of replicas.
+ * @param skipsReplicas - Whether nodes use a template on shared storage instead of replicas.
  */
-export function describePlacement({ node, disks, reach }: BuildPlacement, isShared: boolean): Block[] {
+export function describePlacement({ node, disks, reach }: BuildPlacement, skipsReplicas: boolean): Block[] {
   const built = `Templates are built on node ${node} and storage ${disks.name}.`;
-  if (isShared && disks.shared && reach.every(({ storage = disks.name }) => storage === disks.name))
+  if (skipsReplicas && isOneCopyEnough({ disks, reach }))
     return [`${built} That storage is shared, so one copy is enough: other nodes clone it from ${node}.`];
   const rows = reach.map((item) => [item.node, item.storage ?? 'none']);
   return rows.length > 1 ? [built, createTable(['node', 'template on'], rows)] : [built];

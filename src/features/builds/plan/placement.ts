@@ -78,7 +78,11 @@ export function placeBuild(input: PlacementInput): PlacementResult {
     if (!reason) return [];
     const warn = (text: string, remedy?: string[]) =>
       report.warn(reason.code, `Node ${node} will not get the template. ${text}`, remedy);
-    if (temporaryCodes.has(reason.code)) return warn(`${reason.message}. It gets a copy once it is back`);
+    if (temporaryCodes.has(reason.code))
+      return report.warn(
+        reason.code,
+        `${reason.message}, so it is not known whether it can receive the template`,
+      );
     const exclude = 'If it needs no templates, add it to nodes.exclude in the replication policy';
     if (reason.code !== 'FORMAT_NOT_CONVERTIBLE') return warn(`${reason.message}. ${exclude}`);
     const differs = `Proxmox cannot migrate disks from ${result.placement.disks.name} to its type of storage`;
@@ -117,7 +121,7 @@ function listConversionCommands(input: PlacementInput, reach: readonly NodeReach
   const result = choosePlacement({ ...input, observation: { ...observation, storages } });
   const countServed = (list: readonly NodeReach[]) => list.filter(({ storage }) => storage).length;
   return 'placement' in result && countServed(result.placement.reach) > countServed(reach)
-    ? [`pvesm set ${staging.name} --content ${content.join(',')}`]
+    ? [`pvesm set ${staging.name} --content ${quoteShell(content.join(','))}`]
     : undefined;
 }
 
@@ -167,7 +171,8 @@ function placeOnNode(node: string, cluster: TargetCluster, input: PlacementInput
     .filter(({ active, type }) => active && importTypes.has(type))
     .toSorted(
       (a, b) =>
-        Number(isStagingOnly(b)) - Number(isStagingOnly(a)) || (b.available ?? 0) - (a.available ?? 0),
+        Number(isMeantForStaging(b)) - Number(isMeantForStaging(a)) ||
+        (b.available ?? 0) - (a.available ?? 0),
     );
   const candidates = files.filter(({ name }) => name === (source.importStorage ?? name));
   const imports = candidates.find(({ content }) => content.includes('import'));
@@ -206,9 +211,12 @@ const advice: Partial<Record<ReasonCode, string>> = {
 };
 
 /** Returns whether a storage holds only staging files, so that Datastore.Allocate on it endangers no disk or backup. */
-export function isStagingOnly({ name, content }: Pick<ObservedStorage, 'name' | 'content'>): boolean {
-  const allowed = name === stagingStorage ? ['import', 'iso', 'images'] : ['import', 'iso'];
-  return content.every((type) => allowed.includes(type));
+export function isStagingOnly({ content }: Pick<ObservedStorage, 'content'>): boolean {
+  return content.every((type) => type === 'import' || type === 'iso');
+}
+
+function isMeantForStaging(storage: ObservedStorage): boolean {
+  return storage.name === stagingStorage || isStagingOnly(storage);
 }
 
 function describeMissingContent(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { placeBuild } from '../../../../src/features/builds/plan/placement.ts';
+import { isStagingOnly, placeBuild } from '../../../../src/features/builds/plan/placement.ts';
 import { imageSourceSchema } from '../../../../src/features/families/index.ts';
 import { defaultPolicy } from '../../../../src/features/placements/index.ts';
 import { unknownFacts, type ClusterFacts } from '../../../../src/inventory/cluster-facts.ts';
@@ -138,4 +138,19 @@ test.each<[string, object, object]>([
   expect(
     placeBuild({ source, policy: defaultPolicy, observation: cluster, facts: unknownFacts }),
   ).toMatchObject(expected);
+});
+
+test('a staging storage that allows disks still gets the image, but is not safe to grant deletion on', () => {
+  const source = imageSourceSchema.parse({ cluster: 'lab', image: 'debian-13' });
+  const larger = on(three, 'files', { content: ['import', 'iso', 'backup'], available: 2 ** 43 });
+  const cluster = {
+    nodes: three.map((name) => node(name)),
+    storages: [...staging('images'), ...larger, ...thin],
+  };
+  expect(
+    placeBuild({ source, policy: defaultPolicy, observation: cluster, facts: unknownFacts }),
+  ).toMatchObject({
+    placement: { imports: { name: 'template-hub' } },
+  });
+  expect(staging('images').some(isStagingOnly)).toBe(false);
 });
