@@ -1,5 +1,5 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 // The CLI imports these on demand, and the manual clock would not wait for the files to load.
 import '../../../src/app/main.ts';
 import '../../../src/cli/api/local.ts';
@@ -59,13 +59,13 @@ export interface CliEnvironmentOptions {
   readonly tls?: boolean;
 }
 
-/** Opens `test/field/worlds/<name>.yaml`. */
+/** Opens `test/field/worlds/<name>.yaml`, or another world if `name` is its absolute path without the extension. */
 export async function openCliEnvironment(
   name: string,
   options: CliEnvironmentOptions = {},
 ): Promise<CliEnvironment> {
   const { change = (cluster) => cluster, beside, policy, families, links } = options;
-  const read = await readWorld(join(import.meta.dirname, '..', 'worlds', `${name}.yaml`));
+  const read = await readWorld(resolve(import.meta.dirname, '..', 'worlds', `${name}.yaml`));
   const changed = read.clusters.map((item) => change(adaptForTests(item)));
   const world: World = { clusters: [...changed, ...(beside ? changed.map(beside) : [])] };
   const ticking = options.tls ? startIdleClock() : undefined;

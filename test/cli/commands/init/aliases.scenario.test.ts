@@ -10,7 +10,7 @@ import { runHubInProcess } from '../../support.ts';
 import { token } from './open-cluster.ts';
 
 async function openWorld(world: string) {
-  const lab = await openScenario(world, {
+  const lab = await openScenario(join(import.meta.dirname, 'worlds', world), {
     tls: true,
     // A link needs the same storage on both sides.
     change: (cluster) => ({
