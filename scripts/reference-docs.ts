@@ -27,6 +27,7 @@ const settings: Record<keyof Settings, string> = {
   TLS_CERT_FILE: 'PEM certificate for HTTPS.',
   TLS_KEY_FILE: 'PEM private key for HTTPS.',
   PUBLIC_URL: 'URL at which users reach the server, such as `https://example.org/hub`.',
+  CORS_ORIGINS: 'Origins whose pages may call the API with a token. Requires authentication.',
   TRUST_PROXY: 'Proxy addresses and networks whose `X-Forwarded-*` headers are trusted.',
   DATABASE_URL: '`file:<path>` for SQLite, or a `postgresql://` URL.',
   SECRET_KEY: 'Encryption key, at least 32 random characters. SQLite defaults to a key file.',

@@ -11,6 +11,7 @@ import { createAddressRule } from '../lib/address-rule.ts';
 import { systemClock, type Clock, type Random } from '../lib/clock.ts';
 import { redactUrl } from '../lib/url-redaction.ts';
 import { createProxmoxMetrics } from '../proxmox/metrics.ts';
+import { corsNeedsAuthMessage } from '../server/auth/authenticator.ts';
 import { createHubServer, isAuthUnconfigured, type HubServer } from '../server/server.ts';
 import { createHistoryPruner } from '../store/history-pruner.ts';
 import { openStore, type OpenStoreOptions, type Store } from '../store/store.ts';
@@ -107,8 +108,10 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
     start: async () => {
       const { url } = await server.listen();
       publicUrl ??= `${url}/`;
-      if (await isAuthUnconfigured(config, store))
+      if (await isAuthUnconfigured(config, store)) {
         logger.warn(isBehindProxy(config) ? proxyWarning : openWarning);
+        if (config.corsOrigins?.length) logger.warn(corsNeedsAuthMessage);
+      }
       sender.start();
       pruner.start();
       await clusters.start();

@@ -103,6 +103,8 @@ export interface Config {
   readonly publicUrl?: string;
   /** Proxy addresses and networks whose forwarding headers are trusted. */
   readonly trustProxy: readonly string[];
+  /** Origins whose pages may call the API with a token. Default none. */
+  readonly corsOrigins?: readonly string[];
   /** Private addresses, networks and host names that are allowed as webhook targets. */
   readonly webhookAllowedHosts: readonly string[];
   /** Paths of files that contain secrets but are readable by every local user. */

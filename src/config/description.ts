@@ -49,6 +49,7 @@ const settingReaders: { readonly [Name in keyof Settings]: (config: Config) => S
   MAX_CONNECTIONS: ({ connections }) => connections,
   REQUESTS_PER_MINUTE: ({ perMinute }) => perMinute?.requests,
   MUTATIONS_PER_MINUTE: ({ perMinute }) => perMinute?.mutations,
+  CORS_ORIGINS: ({ corsOrigins }) => corsOrigins,
   TRUST_PROXY: ({ trustProxy }) => trustProxy,
   WEBHOOK_ALLOWED_HOSTS: ({ webhookAllowedHosts }) => webhookAllowedHosts,
   OIDC_ISSUER: ({ oidc }) => oidc?.issuer,

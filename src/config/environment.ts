@@ -48,6 +48,7 @@ const environmentSchema = z.object({
   REQUESTS_PER_MINUTE: countField(defaultLimits.perMinute.requests, 0),
   MUTATIONS_PER_MINUTE: countField(defaultLimits.perMinute.mutations, 0),
   TRUST_PROXY: listField(isNetwork, 'a proxy address or network (10.1.0.0/16)'),
+  CORS_ORIGINS: originsField(),
   WEBHOOK_ALLOWED_HOSTS: listField(isAllowEntry, 'an address, a network (10.1.0.0/16) or a host name'),
   ...oidcFields,
 });
@@ -119,6 +120,14 @@ function publicUrlField(): z.ZodType<string | undefined> {
     context.addIssue({ code: 'custom', message });
     return z.NEVER;
   });
+}
+
+/** Parses a list of origins into the form that browsers send in the `Origin` header. */
+function originsField(): z.ZodType<readonly string[]> {
+  return listField(
+    (entry) => /^https?:\/\/[\w.:[\]-]+\/$/.test(URL.parse(entry)?.href ?? ''),
+    'an origin without a path or wildcard, such as https://portal.example.org or http://localhost:5173',
+  ).transform((entries) => entries.map((entry) => new URL(entry).origin));
 }
 
 /** Parses the address to listen on, removing the brackets from an IPv6 address. */

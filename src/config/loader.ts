@@ -105,6 +105,7 @@ function buildConfig(settings: Settings, clusters: ClusterConfig[], warnings: st
     introspection: settings.INTROSPECTION,
     webhookAllowedHosts: settings.WEBHOOK_ALLOWED_HOSTS,
     trustProxy: settings.TRUST_PROXY,
+    corsOrigins: settings.CORS_ORIGINS,
     streams: { each: settings.MAX_STREAMS_PER_CLIENT, all: settings.MAX_STREAMS },
     connections: settings.MAX_CONNECTIONS,
     perMinute: { requests: settings.REQUESTS_PER_MINUTE, mutations: settings.MUTATIONS_PER_MINUTE },

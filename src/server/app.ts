@@ -14,6 +14,7 @@ import { createServerState } from '../graphql/server-state.ts';
 import { createMigrationCheck } from '../store/migrations.ts';
 import { createScopedStore } from '../store/scoped-store.ts';
 import type { Store } from '../store/store.ts';
+import { installCors } from './auth/cors.ts';
 import { installAuthentication } from './auth/hooks.ts';
 import { createStreamGuard } from './auth/stream-guard.ts';
 import { handleClientError, handleFrameworkError, installErrorHandlers } from './error-handlers.ts';
@@ -62,6 +63,7 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
   installErrorHandlers(app, logger);
   metrics.install(app);
   traceRequests(app);
+  installCors(app, options);
   const limits = settings.perMinute ?? defaultLimits.perMinute;
   const mutations = createRateLimiter(limits.mutations, clock);
   const requests = createRateLimiter(limits.requests, clock);

@@ -28,6 +28,8 @@ export interface ServerSettings {
   readonly perMinute?: RequestLimits;
   /** Addresses and networks of proxies whose forwarding headers are trusted. Default none. */
   readonly trustProxy?: readonly string[];
+  /** Origins whose pages may call the API with a token. Default none. */
+  readonly corsOrigins?: readonly string[];
   /** Whether to serve the dashboard, if it has been built. Default true. */
   readonly dashboard?: boolean;
   /** Whether GraphiQL is served. Default true. */

@@ -68,6 +68,7 @@ describe('loadConfig with an empty environment', () => {
       replicateAtStart: true,
       webhookAllowedHosts: [],
       trustProxy: [],
+      corsOrigins: [],
       streams: { each: 1000, all: 2000 },
       connections: 10_000,
       perMinute: { requests: 6000, mutations: 120 },

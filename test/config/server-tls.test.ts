@@ -112,3 +112,11 @@ it.each([
 ])('PUBLIC_URL=%s is rejected', (url) => {
   expect(findIssues({ PUBLIC_URL: url })).toEqual([expect.stringContaining('PUBLIC_URL')]);
 });
+
+it('CORS_ORIGINS accepts only origins, and writes them as browsers do', () => {
+  const { corsOrigins } = load({ CORS_ORIGINS: 'https://App.example:443/, http://[::1]:5173' });
+  expect(corsOrigins).toEqual(['https://app.example', 'http://[::1]:5173']);
+  const urls = ['*.example', 'a.example/app', 'a.example?b', 'me@a.example'].map((rest) => `https://${rest}`);
+  for (const entry of ['*', 'null', 'localhost:5173', 'ftp://a.example', ...urls])
+    expect(findIssues({ CORS_ORIGINS: entry })).toEqual([expect.stringContaining('CORS_ORIGINS')]);
+});

@@ -31,6 +31,8 @@ export interface AuthenticatorOptions {
   readonly isLocal: boolean;
   /** Whether a proxy is configured. Unauthenticated access is never allowed behind a proxy. */
   readonly isBehindProxy: boolean;
+  /** Origins that can read responses, and therefore never get unauthenticated access. */
+  readonly corsOrigins: readonly string[];
   readonly tokenCache: TokenCache;
   readonly clock: Clock;
   readonly sessions: SessionService;
@@ -68,6 +70,8 @@ export function createAuthenticator(options: AuthenticatorOptions): Authenticato
     request: AuthRequest,
   ): AuthResult => {
     if (isLocal && !requiresAuth && tokens.size === 0) {
+      if (options.corsOrigins.includes(request.headers.origin ?? ''))
+        return { denied: replyError(403, corsNeedsAuthMessage) };
       const denialReason = checkLocalRequest(request.headers, options.isBehindProxy);
       return denialReason === undefined ? { caller: localAdmin } : { denied: replyError(403, denialReason) };
     }
@@ -118,6 +122,8 @@ export function createAuthenticator(options: AuthenticatorOptions): Authenticato
 }
 
 const tokenRequiredMessage = 'Authentication required. Send the header "Authorization: Bearer <token>".';
+export const corsNeedsAuthMessage =
+  'Requests from CORS_ORIGINS are refused while authentication is disabled. Run "template-hub token create <name> --role admin" or set API_TOKEN.';
 const crossOriginMessage =
   'Session cookies are not accepted on cross-origin requests. Use an API token, or set PUBLIC_URL to the address of the dashboard.';
 

@@ -29,6 +29,7 @@ export function installAuthentication(
     apiToken,
     isLocal: isLoopback(settings.host),
     isBehindProxy: isBehindProxy(settings),
+    corsOrigins: settings.corsOrigins ?? [],
     tokenCache,
     clock,
     sessions,
