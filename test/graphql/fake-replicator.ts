@@ -107,7 +107,7 @@ export class FakeReplicator implements ReplicationService {
     return run;
   }
 
-  async finish(runId: number, outcome: 'SUCCEEDED' | 'CANCELLED') {
+  async finish(runId: number, outcome: 'SUCCEEDED' | 'BLOCKED' | 'CANCELLED') {
     const data = { status: 'FINISHED', outcome } as const;
     const run = await this.#prisma.replicationRun.update({ where: { id: runId }, data });
     this.events.emit('run', run);

@@ -28,7 +28,15 @@ export interface GraphiqlExample {
 
 /** Returns the example operations for GraphiQL's default tabs. */
 export function createGraphiqlTabs(example: GraphiqlExample): readonly string[] {
-  return [templatesTab, distributionTab(example), overviewTab, replicateTab, runsTab, progressTab];
+  return [
+    templatesTab,
+    distributionTab(example),
+    overviewTab,
+    replicateTab,
+    registerTab(example),
+    runsTab,
+    progressTab,
+  ];
 }
 
 const templatesTab = `# List original templates and their replicas.
@@ -107,6 +115,20 @@ mutation Replicate {
 }
 `;
 
+function registerTab({ vmid }: GraphiqlExample): string {
+  return `# Record a template (vmid) as a class's copy of an original (sourceVmid).
+# Enter your class and VMIDs, then set dryRun: false.
+mutation RegisterClassTemplate {
+  registerClassTemplate(
+    input: { classId: 1, vmid: 9500, sourceVmid: ${vmid}, dryRun: true }
+  ) {
+    template { name vmid node }
+    userErrors { code field message }
+  }
+}
+`;
+}
+
 const runsTab = `# List recent runs. Copy an ID to the next tab to follow its progress.
 query Runs {
   replicationRuns(first: 5) {
@@ -115,6 +137,7 @@ query Runs {
       clusterId
       status
       outcome
+      errorMessage
       percent
       stepsDone
       stepsTotal
@@ -125,10 +148,13 @@ query Runs {
 `;
 
 const progressTab = `# Follow the progress of a run over server-sent events.
+# Check the outcome: a BLOCKED run also ends at 100 percent.
 subscription Progress($id: ID! = "UmVwbGljYXRpb25SdW46MQ==") {
   replicationRun(id: $id) {
     status
     outcome
+    errorCode
+    errorMessage
     percent
     steps { name targetNode phase percent }
   }

@@ -1,0 +1,84 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createServer } from 'vite';
+import { expect, onTestFinished, test } from 'vitest';
+import { openBrowser } from '../browser/open-browser.ts';
+import { startHubWithRuns } from '../clients/start-hub-with-runs.ts';
+
+const apiToken = 'a-token-that-is-long-enough-for-this';
+
+/** Serves the example as its documented command does, and returns its origin. */
+async function serveExample(): Promise<string> {
+  const root = join(import.meta.dirname, '../../examples/front-end');
+  const cacheDir = mkdtempSync(join(tmpdir(), 'front-end-'));
+  const vite = await createServer({ root, cacheDir, server: { host: '127.0.0.1', port: 0, watch: null } });
+  onTestFinished(async () => {
+    await vite.close();
+    rmSync(cacheDir, { recursive: true });
+  });
+  await vite.listen();
+  return new URL(vite.resolvedUrls?.local[0] ?? '').origin;
+}
+
+test('the example front end works only from a listed origin and only with a token', async () => {
+  const listed = await serveExample();
+  const hub = await startHubWithRuns({ settings: { apiToken, corsOrigins: [listed] } });
+  onTestFinished(() => hub.close());
+  const browser = await openBrowser();
+  onTestFinished(() => browser.close());
+  const page = await browser.newPage();
+  const readStatus = () => page.getByRole('status').textContent();
+  async function connectFrom(origin: string): Promise<void> {
+    await page.goto(origin);
+    await page.getByLabel('API').fill(`${hub.url}/graphql`);
+    await page.getByLabel('Token').fill(apiToken);
+    await page.getByRole('button', { name: 'Connect' }).click();
+  }
+
+  await connectFrom(listed);
+  await page.getByRole('listitem').filter({ hasText: '(111)' }).getByRole('button').first().click();
+  await expect.poll(readStatus).toContain('QUEUED');
+  await hub.replicator.advance(1);
+  await expect.poll(readStatus).toMatch(/RUNNING \d+%/);
+  await hub.replicator.finish(1, 'BLOCKED');
+  await expect.poll(readStatus).toMatch(/BLOCKED[^%]*$/);
+
+  await connectFrom(listed.replace('127.0.0.1', 'localhost'));
+  await expect.poll(readStatus).toContain('CORS_ORIGINS');
+  expect(await page.getByRole('listitem').count()).toBe(0);
+
+  const call = (path: string, init: RequestInit = {}) =>
+    page.evaluate(
+      ([url, options]) =>
+        fetch(url, { credentials: 'include', ...options }).then(
+          ({ status }) => status,
+          () => 'blocked',
+        ),
+      [`${hub.url}${path}`, init] as const,
+    );
+  const mutation = {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({
+      query: 'mutation { replicate(input: { clusterId: "cluster1" }) { runs { id } } }',
+    }),
+  };
+  const callWithCookie = () =>
+    Promise.all([
+      call('/api/templates/stats'),
+      call('/graphql?query={__typename}'),
+      call('/graphql', mutation),
+    ]);
+  await page.goto(`${hub.url}/livez`);
+  await call('/auth/session', { method: 'POST', headers: { authorization: `Bearer ${apiToken}` } });
+  expect(await callWithCookie()).toEqual([200, 200, 200]);
+
+  // Another port is the same site, so SameSite does not hold the cookie back.
+  await page.goto(listed);
+  expect(await callWithCookie()).toEqual(['blocked', 'blocked', 'blocked']);
+  expect(await call('/graphql', { ...mutation, mode: 'no-cors' })).toBe('blocked');
+  // The browser has cached this response, but must not reuse it.
+  expect(await call('/api/templates/stats', { credentials: 'omit', cache: 'force-cache' })).toBe(401);
+  expect(await hub.store.prisma.replicationRun.count()).toBe(2);
+});
