@@ -3,7 +3,7 @@
  *
  * Compares prisma/models with the snapshot in prisma/migrated-models.txt, then updates the snapshot. Review
  * the SQL before you commit it: Prisma writes a rename as a drop, and a rebuilt `templates` table must keep
- * the exceptions that the comments in the initial migration describe.
+ * its generated column `proxmox_name` and the exceptions that the comments in the initial migration describe.
  */
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

@@ -68,6 +68,12 @@ interface RowKey<Query> {
   readonly query: Query;
 }
 
+interface NameKey {
+  readonly clusterId: string | null;
+  readonly vmid: number | null;
+  readonly name: string;
+}
+
 interface LineageKey {
   readonly template: Template;
   readonly query: TemplateQuery;
@@ -91,6 +97,8 @@ export interface Loaders {
   /** Loads the replicas and class templates of a template, sorted by ID. */
   readonly replicas: DataLoader<LineageKey, Template[]>;
   readonly templates: DataLoader<RowKey<TemplateQuery>, Template | null>;
+  /** Loads the name in Proxmox of a guest that a record knows by its regular name. */
+  readonly proxmoxName: DataLoader<NameKey, string>;
   readonly steps: DataLoader<RowKey<StepQuery>, ReplicationStep | null>;
   readonly templateList: ListLoader<Prisma.TemplateFindManyArgs, Template>;
   readonly stepList: ListLoader<Prisma.ReplicationStepFindManyArgs, ReplicationStep>;
@@ -151,6 +159,7 @@ export function createLoaders(options: LoaderOptions): Loaders {
       [],
     ),
     templates: createRowLoader(options, 'Template'),
+    proxmoxName: createLoader((keys) => loadProxmoxNames(store, keys), ''),
     steps: createRowLoader(options, 'ReplicationStep'),
     templateList: createListLoader(options, 'Template'),
     stepList: createListLoader(options, 'ReplicationStep'),
@@ -319,6 +328,18 @@ function createQueryLoader<Key extends { readonly query: object }, Value>(
     }
     return results;
   }, missing);
+}
+
+/** The regular name is part of the match, because another guest may have the VMID by now. */
+async function loadProxmoxNames({ prisma }: Store, keys: readonly NameKey[]) {
+  const vmid = { in: [...new Set(keys.flatMap((key) => key.vmid ?? []))] };
+  const renamed = await prisma.template.findMany({
+    where: { vmid, assignedName: { not: null }, state: { not: 'MISSING' } },
+    select: { clusterId: true, vmid: true, name: true, proxmoxName: true },
+  });
+  const identify = (guest: NameKey) => `${guest.clusterId} ${guest.vmid} ${guest.name}`;
+  const names = new Map(renamed.map((row) => [identify(row), row.proxmoxName]));
+  return new Map(keys.map((key) => [key, names.get(identify(key)) ?? key.name]));
 }
 
 async function loadSources(options: LoaderOptions, keys: readonly LineageKey[], query: TemplateQuery) {

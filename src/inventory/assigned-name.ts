@@ -28,6 +28,11 @@ export function readRegularName(vmid: number, config: NamedConfig): string | und
   return readNameNote(vmid, config) ?? config.name;
 }
 
+/** Returns the name that Proxmox shows, and that users must therefore see. `Template.proxmoxName` is its SQL form. */
+export function getProxmoxName(template: { name: string; assignedName?: string | null }): string {
+  return template.assignedName ?? template.name;
+}
+
 /** Returns a template under the name that Proxmox shows. */
 export function ignoreNameNote(template: ObservedTemplate): ObservedTemplate {
   const { details } = template;

@@ -19,6 +19,7 @@ export function whereCluster({ clusterId, clusterIp }: ClusterFilter): Prisma.Te
 const columns = {
   id: true,
   name: true,
+  proxmoxName: true,
   vmid: true,
   clusterIp: true,
   clusterId: true,
@@ -49,8 +50,9 @@ const attachedReplica: Prisma.TemplateWhereInput = {
 };
 
 /**
- * Lists the templates with an exact name and the replicas of originals with that name, sorted by ID. Class
- * templates do not count as replicas, and a published base never answers to the name of an original.
+ * Lists the templates that have a name in Proxmox or as their regular name, and the replicas of originals with that
+ * regular name, sorted by ID. Class templates do not count as replicas, and a published base never answers to the
+ * name of an original.
  */
 export async function findTemplatesByName(
   prisma: Database,
@@ -62,8 +64,10 @@ export async function findTemplatesByName(
     select: { vmid: true, clusterId: true, clusterIp: true },
   });
   const replicas = listCopyConditions(originals).map((copy) => ({ ...attachedReplica, ...copy }));
-  const named = originals.length > 0 ? { name, NOT: wherePublished } : { name };
-  return findServable(prisma, { ...inCluster, OR: [named, ...replicas] });
+  const named = [{ name }, { proxmoxName: name }].map((match) =>
+    originals.length > 0 ? { ...match, NOT: wherePublished } : match,
+  );
+  return findServable(prisma, { ...inCluster, OR: [...named, ...replicas] });
 }
 
 /** The locations of an original and its replicas. */

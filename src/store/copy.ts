@@ -124,10 +124,12 @@ const batchSize = 500;
 /** Reads a whole table in batches, ordered by primary key. */
 async function* readBatches(database: object, copied: Table): AsyncGenerator<Row[]> {
   const orderBy = copied.key.map((name) => ({ [name]: 'asc' }));
+  // A generated column cannot be written.
+  const omit = copied.model === 'Template' ? { proxmoxName: true } : undefined;
   let last: Row | undefined;
   do {
     const where = last && whereAfter(last, copied.key);
-    const rows = await getDelegate(database, copied).findMany({ where, orderBy, take: batchSize });
+    const rows = await getDelegate(database, copied).findMany({ where, orderBy, omit, take: batchSize });
     if (rows.length > 0) yield rows;
     last = rows[batchSize - 1];
   } while (last);

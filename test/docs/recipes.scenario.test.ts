@@ -1,18 +1,14 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { z } from 'zod';
+import { parseDrive, parseVolumeId } from '../../src/simulator/engine/drives.ts';
+import type { Simulator } from '../../src/simulator/simulator.ts';
 /**
  * Replays, after the quick start, the requests that the real tools sent for the recipes in
  * docs/guides/provisioning-tools.md. That page lists their versions.
  */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { z } from 'zod';
-import { parseDrive, parseVolumeId } from '../../src/simulator/engine/drives.ts';
-import { createSimulatedImage } from '../../src/simulator/images.ts';
-import { createSimulator, type Simulator } from '../../src/simulator/simulator.ts';
-import { worldSchema } from '../../src/simulator/world/schema.ts';
-import { openCliSession } from '../cli/session.ts';
-import { runHubInProcess } from '../cli/support.ts';
-import { startMirror } from '../features/builds/support/mirror.ts';
+import { runQuickStart } from '../cli/quick-start.ts';
 import { logIn } from '../support/pveum.ts';
 
 /** `scenario` is `<tool>/<world>/<step>`. In `path`, `{upid:…}` stands for the task that was started last. */
@@ -50,27 +46,6 @@ const worlds = {
     { id: 'nas', type: 'nfs', total: '8T', content: ['images', 'iso', 'backup'] },
   ],
 };
-const secret = '00000000-0000-4000-8000-000000000001';
-/** Bytes per second. High enough that copies finish almost immediately. */
-const bandwidth = 100 * 1024 ** 3;
-
-function createWorld(storages: readonly object[]) {
-  const cluster = {
-    id: 'lab',
-    name: 'lab',
-    version: '9.2.11',
-    nodes: ['pve1', 'pve2', 'pve3'].map((name) => ({ name, bandwidth })),
-    storages: [
-      { id: 'local', type: 'dir', path: '/var/lib/vz', content: ['iso', 'vztmpl', 'backup'] },
-      { id: 'template-hub', type: 'dir', path: '/var/lib/template-hub-staging', content: ['import', 'iso'] },
-      ...storages,
-    ].map((storage) => ({ ...storage, bandwidth })),
-    users: [{ id: 'root@pam', password: 'secret' }, { id: 'hub@pve' }],
-    tokens: [{ user: 'hub@pve', id: 'hub', secret, privsep: false }],
-    acl: [{ path: '/', id: 'hub@pve', role: 'Administrator' }],
-  };
-  return worldSchema.parse({ clusters: [cluster] });
-}
 
 /** Returns the template that the recipes select for pve2: the node's own copy, or else the shared one. */
 function findHolder(simulator: Simulator) {
@@ -139,27 +114,13 @@ const workingVm = { ...hardware, running: true, template: false, address: 'ip=dh
 
 describe.each(Object.entries(worlds))('after the quick start on %s', (world, storages) => {
   let simulator: Simulator;
-  let session: ReturnType<typeof openCliSession>;
   beforeAll(async () => {
-    session = openCliSession();
-    simulator = createSimulator({ world: createWorld(storages), clock: session.clock, random: Math.random });
-    const [server] = await simulator.listen({ host: '127.0.0.1', port: 0 });
-    const mirror = await startMirror();
-    await mirror.publish('debian-13', { image: createSimulatedImage({ name: 'debian' }), date: new Date() });
-    const connection = [`--address=${server?.url}`, `--fingerprint=${server?.fingerprint}`];
-    const login = [`--user=${templateLogin.user}`, `--ssh-key=${templateLogin.key}`];
-    const environment = { PVE_TOKEN: `hub@pve!hub=${secret}` };
-    const init = ['init', '--yes', '--image=debian-13', `--mirror=${mirror.url}`, ...connection, ...login];
-    const outcomes = [
-      await runHubInProcess(init, { ...session, environment }),
-      await runHubInProcess(['family', 'build', 'debian-13'], session),
-    ];
-    await mirror.close();
-    expect(outcomes.filter(({ code }) => code !== 0)).toEqual([]);
-  });
-  afterAll(async () => {
-    await simulator.close();
-    await session.close();
+    const lab = await runQuickStart(storages, [
+      `--user=${templateLogin.user}`,
+      `--ssh-key=${templateLogin.key}`,
+    ]);
+    simulator = lab.simulator;
+    return lab.close;
   });
 
   test("bpg starts a VM with the template's login", async () => {

@@ -203,6 +203,7 @@ const pageDocument = graphql(`
       nodes {
         databaseId
         name
+        versionedName
         vmid
         clusterId
         clusterIp
@@ -297,6 +298,7 @@ function describeTemplateDetails(template: TemplateView, now: number): Block[] {
   const formatTime = (time: string | null) =>
     time === null ? null : `${formatRelative(new Date(time), now)} (${time})`;
   const properties: readonly (readonly [string, string | null])[] = [
+    ['versioned name', template.versionedName === template.name ? null : template.versionedName],
     ['cluster', template.clusterId ?? template.clusterIp],
     ['node', template.node],
     ['role', formatRole(template)],

@@ -21,6 +21,7 @@ const searchDocument = graphql(`
     ) {
       nodes {
         name
+        versionedName
         vmid
         clusterId
       }
@@ -71,6 +72,7 @@ const classesDocument = graphql(`
 interface SearchResult {
   readonly path: string;
   readonly name: string;
+  readonly versionedName?: string;
   readonly detail?: string;
   /** The item's ID. A search term must match the whole ID. */
   readonly id?: string | number | null;
@@ -88,8 +90,8 @@ export function SearchDialog({ onClose }: { onClose: () => void }) {
   /** The previous search results, which stay visible while the next query loads. */
   const lastData = useRef(data);
   lastData.current = data ?? lastData.current;
-  const matchesText = ({ name }: { readonly name: string }) =>
-    name.toLowerCase().includes(text.toLowerCase());
+  const matchesText = ({ name, versionedName = '' }: SearchResult) =>
+    `${name} ${versionedName}`.toLowerCase().includes(text.toLowerCase());
   const candidates: SearchResult[] = [
     ...pages,
     ...(lastData.current && text ? toSearchResults(lastData.current) : []),
@@ -134,9 +136,10 @@ export function SearchDialog({ onClose }: { onClose: () => void }) {
 
 function toSearchResults({ templates, replicationRun }: ResultOf<typeof searchDocument>): SearchResult[] {
   return [
-    ...templates.nodes.map(({ name, vmid, clusterId }) => ({
+    ...templates.nodes.map(({ name, versionedName, vmid, clusterId }) => ({
       path: `/templates/${encodeURIComponent(clusterId ?? '')}/${vmid}`,
       name,
+      versionedName,
       id: vmid,
       detail: `template ${vmid}, ${clusterId}`,
     })),

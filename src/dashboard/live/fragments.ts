@@ -100,6 +100,7 @@ export const templateFields = graphql(`
     databaseId
     vmid
     name
+    versionedName
     clusterId
     node
     kind

@@ -44,7 +44,7 @@ export {
   type EvaluatedOriginal,
   type Evaluation,
 } from './evaluate.ts';
-export { avoidAliases, isAliasName, toShown, type DesiredName } from './names.ts';
+export { avoidAliases, isAliasName, listLostNames, toShown, type DesiredName } from './names.ts';
 export { findAliasObstacle, recordNamesakes, recordUsedAliases, suggestAlias } from './namesakes.ts';
 export {
   countPlacements,

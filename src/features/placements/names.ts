@@ -1,5 +1,6 @@
-/** Decides the names of templates in Proxmox, so that tools which select by name agree with the lookups. */
 import type { Template } from '../../../prisma/generated/sqlite/client.ts';
+/** Decides the names of templates in Proxmox, so that tools which select by name agree with the lookups. */
+import { getProxmoxName } from '../../inventory/assigned-name.ts';
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
 import { expandAlias } from './aliases.ts';
 import { formatReplicaName, type NameParts } from './policy/replica-name.ts';
@@ -72,6 +73,26 @@ export function isAliasName(assigned: string, vmid: number): boolean {
   return !assigned.endsWith(`-${vmid}`);
 }
 
+/** Lists the names that tools clone and that nodes lose with some replicas: aliases, and their originals' names. */
+export function listLostNames(
+  templates: readonly Pick<Template, 'vmid' | 'node' | 'name' | 'assignedName' | 'sourceVmid'>[],
+  removed: ReadonlySet<number>,
+): { name: string; nodes: string[] }[] {
+  const names = new Map(templates.map((row) => [row.vmid, getProxmoxName(row)]));
+  const kept = new Set(
+    templates.flatMap(({ vmid, node }) => (removed.has(vmid) ? [] : `${node} ${names.get(vmid)}`)),
+  );
+  const lost = templates
+    .filter(({ vmid, node }) => !kept.has(`${node} ${names.get(vmid)}`))
+    .filter(({ vmid, name, assignedName, sourceVmid }) =>
+      assignedName === null ? name === names.get(sourceVmid ?? 0) : isAliasName(assignedName, vmid),
+    );
+  return [...Map.groupBy(lost, getProxmoxName)].map(([name, rows]) => ({
+    name,
+    nodes: [...new Set(rows.flatMap(({ node }) => node ?? []))].sort(),
+  }));
+}
+
 interface NamePlan {
   readonly guest: NamedGuest;
   /** The word that tells why the template must not be cloned. */
@@ -114,7 +135,7 @@ function planNames(guests: readonly NamedGuest[], { reserved }: NameContext): Na
       const reason = findWithdrawalReason(guest, guests);
       const wanted = chooseName(guest, reason, { taken, reserved });
       if (wanted.role === 'alias') taken.add(toShown(wanted));
-      return { guest, reason, wanted, current: guest.assignedName ?? guest.name };
+      return { guest, reason, wanted, current: getProxmoxName(guest) };
     });
 }
 
@@ -165,7 +186,7 @@ function listNodeAliases({ creator, aliases, node }: NamedGuest): string[] {
 }
 
 function holdsAlias(guest: NamedGuest): boolean {
-  return listNodeAliases(guest).includes(guest.assignedName ?? guest.name);
+  return listNodeAliases(guest).includes(getProxmoxName(guest));
 }
 
 function chooseName(

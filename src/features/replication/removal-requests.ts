@@ -17,6 +17,7 @@ import {
 } from '../../jobs/index.ts';
 import { createToken } from '../../lib/token.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
+import { listLostNames } from '../placements/index.ts';
 import { readPolicy } from './effective-policy.ts';
 import { buildClusterModel } from './plan/cluster-model.ts';
 import { listExcludedReplicas } from './plan/placement-rules.ts';
@@ -61,7 +62,14 @@ export async function removeReplicas(
   const selection = parseSelection(request);
   const { remove: targets, keep: unverified } = await selectReplicas(engine, cluster, selection);
   const { remove, keep } = await checkRemovals(cluster, targets, dryRun);
-  const preview = describeRemovals({ remove, keep: [...keep, ...unverified] });
+  const templates = await engine.store.prisma.template.findMany({
+    where: { clusterId, state: { not: 'MISSING' } },
+  });
+  const warnings = listLostNames(templates, new Set(remove.map(({ vmid }) => vmid))).map(
+    ({ name, nodes }) =>
+      `This deletes the name ${name} on ${nodes.join(', ')}. Tools that clone this name there will fail.`,
+  );
+  const preview = { ...describeRemovals({ remove, keep: [...keep, ...unverified] }), warnings };
   if (dryRun) return preview;
   const unconfirmed = findConfirmationError({ count: targets.length, name: clusterId, confirm });
   if (unconfirmed !== undefined) throw new JobError('CONFIRMATION_NEEDED', unconfirmed);
@@ -200,6 +208,6 @@ function toRequestedRemoval(
       `Template ${vmid} is a base template of ${owner}, whose VMs depend on it. To remove the template, delete the class.`,
     ).suggest('template-hub class delete');
   }
-  const { node, name, kind, sourceVmid } = row;
+  const { node, proxmoxName: name, kind, sourceVmid } = row;
   return { vmid, node, name, sourceVmid, guestKind: fromRowKind(kind), cause: 'REQUESTED' };
 }

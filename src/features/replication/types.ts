@@ -132,6 +132,8 @@ export interface RemovalRequest extends ReplicaSelection {
 }
 
 export interface RemovalResult {
+  /** Consequences to show before the removal is confirmed. */
+  warnings: string[];
   /** The queued run, which also attempts the removals reported as blocked. Undefined for a dry run. */
   run?: RunRow;
   remove: ReplicaRemoval[];

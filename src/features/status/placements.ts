@@ -1,4 +1,5 @@
 /** Problems with the copies, removals and transfers that a cluster needs. */
+import { getProxmoxName } from '../../inventory/assigned-name.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import type {
   Blocker,
@@ -41,7 +42,7 @@ const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'ti
 
 function describeCopy(
   clusterId: string,
-  { vmid, name }: EvaluatedOriginal,
+  { vmid, name, assignedName }: EvaluatedOriginal,
   { node, nodeState, lack, isUsable }: NodePlacement,
 ): Problem | undefined {
   const problem = lack && statusProblems[lack.status];
@@ -66,7 +67,7 @@ function describeCopy(
       code,
       cause,
       subject: 'replicas',
-      message: `${name} (${vmid}): ${reason ?? problem.message}`,
+      message: `${getProxmoxName({ name, assignedName })} (${vmid}): ${reason ?? problem.message}`,
       remedy: {
         commands: [...grant, run],
         action: { label: retry ? 'Retry' : 'Replicate now', mutation: 'replicate', input },

@@ -1,3 +1,4 @@
+import { getProxmoxName } from '../../inventory/assigned-name.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
@@ -19,14 +20,11 @@ export interface Topic {
 }
 
 /** Formats a guest as `debian-12 (9000) on pve1`. */
-export function formatGuest({
-  name,
-  vmid,
-  node,
-}: {
+export function formatGuest(guest: {
   name: string;
+  assignedName?: string | null;
   vmid: number;
   node: string | null;
 }): string {
-  return `${name} (${vmid}) on ${node ?? 'an unknown node'}`;
+  return `${getProxmoxName(guest)} (${guest.vmid}) on ${guest.node ?? 'an unknown node'}`;
 }

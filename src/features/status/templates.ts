@@ -7,7 +7,7 @@ import { createRemedy, createRunRemedy } from './causes.ts';
 import { formatGuest, type ProblemSource, type Topic } from './problem.ts';
 
 const subject = 'templates';
-const guestColumns = { clusterId: true, node: true, vmid: true, name: true } as const;
+const guestColumns = { clusterId: true, node: true, vmid: true, name: true, assignedName: true } as const;
 const lineageColumns = { state: true, isReplica: true, sourceClusterId: true, sourceVmid: true } as const;
 
 const integrityProblems = {

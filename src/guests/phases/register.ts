@@ -142,6 +142,7 @@ async function saveTemplate(
     sourceClusterId: null,
     ...lineage,
     // Clear values left by an earlier guest with this VMID. The next scan fills them in.
+    assignedName: null,
     generation: null,
     versionId: null,
     ...freshCopyColumns,

@@ -178,7 +178,7 @@ function finish(context: StepContext, step: StepRow, hooks: RemovalHooks): Promi
     const { clusterId, runId } = step;
     const vmid = requireVmid(step);
     const rows = await database.template.findMany({ where: { clusterId, vmid } });
-    for (const { id, name, node } of rows) {
+    for (const { id, proxmoxName: name, node } of rows) {
       await database.template.delete({ where: { id } });
       await database.templateChange.create({
         data: { at: now, kind: 'REMOVED', clusterId, vmid, name, node, runId, detail },

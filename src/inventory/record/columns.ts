@@ -5,7 +5,10 @@ import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../o
 import { toRowKind, type TemplateRow } from '../template-rows.ts';
 
 /** The columns of a `Template` row that may be set from scan results. */
-export type ScannedColumns = Omit<TemplateRow, 'id' | 'vmid' | 'createdAt' | 'updatedAt' | 'lastVerifiedAt'>;
+export type ScannedColumns = Omit<
+  TemplateRow,
+  'id' | 'vmid' | 'proxmoxName' | 'createdAt' | 'updatedAt' | 'lastVerifiedAt'
+>;
 
 export interface RowContext {
   observation: ClusterObservation;

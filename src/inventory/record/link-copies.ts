@@ -136,7 +136,7 @@ export async function recordLinkCopies(
   if (changes.length === 0) return;
   await store.transaction(async ({ template, templateChange }) => {
     for (const { row, columns: data } of changes) {
-      const { id, vmid, name, node, state, integrity, comparedSettings, editDecision } = row;
+      const { id, vmid, proxmoxName: name, node, state, integrity, comparedSettings, editDecision } = row;
       // A scan or step that has changed the row since it was read knows better.
       const where = { id, state, integrity, comparedSettings, editDecision };
       const { count } = await template.updateMany({ where, data });

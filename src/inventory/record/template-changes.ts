@@ -1,4 +1,5 @@
 import type { ChangeKind } from '../../../prisma/generated/sqlite/enums.ts';
+import { getProxmoxName } from '../assigned-name.ts';
 import { toDriftColumns } from '../drift.ts';
 import { assessIntegrity } from '../integrity.ts';
 import { resolveBuildId } from '../lineage/builds.ts';
@@ -220,7 +221,13 @@ function createRow(
 ): void {
   const { vmid, name, node } = template;
   result.creates.push({ ...columns, vmid, name });
-  result.changes.push({ kind: 'DISCOVERED', rowId: undefined, vmid, name, node });
+  result.changes.push({
+    kind: 'DISCOVERED',
+    rowId: undefined,
+    vmid,
+    name: getProxmoxName({ ...columns, name }),
+    node,
+  });
 }
 
 function updateRow(row: TemplateRow, columns: Partial<ScannedColumns>, result: TemplateChanges): void {
@@ -262,12 +269,12 @@ function updateUnobservedRow(
 }
 
 function describeChanges(row: TemplateRow, columns: Partial<ScannedColumns>): RowChange[] {
-  const { name, node, generation, state } = { ...row, ...columns };
-  const base = { rowId: row.id, vmid: row.vmid, name, node };
+  const { name, assignedName, node, generation, state } = { ...row, ...columns };
+  const base = { rowId: row.id, vmid: row.vmid, name: getProxmoxName({ name, assignedName }), node };
   const changes: RowChange[] = [];
   if (row.state === 'MISSING') changes.push({ ...base, kind: 'REAPPEARED' });
   if (row.node !== null && row.node !== node) changes.push({ ...base, kind: 'MOVED', fromNode: row.node });
-  if (row.name !== name) changes.push({ ...base, kind: 'RENAMED', detail: `was ${row.name}` });
+  if (row.name !== name) changes.push({ ...base, kind: 'RENAMED', detail: `was ${getProxmoxName(row)}` });
   if (row.generation !== null && row.generation !== generation) {
     changes.push({
       ...base,
@@ -299,6 +306,6 @@ function markRowMissing(row: TemplateRow, { observation, result, isDuplicate }: 
     id: row.id,
     columns: { state: 'MISSING', missingSince, clusterId, reopenedAt },
   });
-  const { id, vmid, name, node } = row;
-  result.changes.push({ kind: 'MISSING', rowId: id, vmid, name, node, detail });
+  const { id, vmid, node } = row;
+  result.changes.push({ kind: 'MISSING', rowId: id, vmid, name: getProxmoxName(row), node, detail });
 }

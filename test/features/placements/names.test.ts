@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { computeNames, toShown, type NamedGuest } from '../../../src/features/placements/names.ts';
+import {
+  computeNames,
+  listLostNames,
+  toShown,
+  type NamedGuest,
+} from '../../../src/features/placements/names.ts';
 
 const replica: Omit<NamedGuest, 'vmid'> = {
   name: 'v1',
@@ -116,4 +121,19 @@ test.each<[string, Partial<NamedGuest>[], string[], boolean?]>([
   const context = { reserved: aliases, followed: aliases, isShared: () => false, isReplicating };
   const names = computeNames(guests, context);
   expect(guests.map(({ vmid }) => names.get(vmid)).map((name) => name && toShown(name))).toEqual(expected);
+});
+
+test.each([
+  ['an alias', [{ assignedName: 'os' }], ['os']],
+  ["its original's name", [{ name: 'v1' }], ['v1']],
+  ['a name of its own', [{}], []],
+  ['a withdrawn name', [{ name: 'v1', assignedName: 'v1-revoked-101' }], []],
+  ['an alias that another template on its node has', [{ assignedName: 'os' }, { assignedName: 'os' }], []],
+])('the names that are lost with a replica that has %s', (_title, replicas, expected) => {
+  const original = { vmid: 100, node: 'pve1', name: 'v1', assignedName: null, sourceVmid: null };
+  const copy = { node: 'pve2', name: 'v1-replica', assignedName: null, sourceVmid: 100 };
+  const copies = replicas.map((changes, index) => ({ ...copy, vmid: 101 + index, ...changes }));
+  expect(listLostNames([original, ...copies], new Set([101]))).toEqual(
+    expected.map((name) => ({ name, nodes: ['pve2'] })),
+  );
 });

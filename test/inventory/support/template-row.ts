@@ -45,6 +45,7 @@ export function templateRow(overrides: Partial<TemplateRow> = {}): TemplateRow {
     memoryBytes: null,
     osType: null,
     assignedName: null,
+    proxmoxName: overrides.assignedName ?? overrides.name ?? 't100',
     createdAt: at,
     updatedAt: at,
     lastVerifiedAt: null,

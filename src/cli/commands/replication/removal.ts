@@ -106,7 +106,10 @@ export function registerRemove(group: Command, context: CliContext): void {
 }
 
 const removeDocument = graphql(
-  mutation('removeReplicas', 'run { ...RunFields } remove { ...RemovalFields } keep { ...KeptFields }'),
+  mutation(
+    'removeReplicas',
+    'run { ...RunFields } remove { ...RemovalFields } keep { ...KeptFields } warnings',
+  ),
   [runFields, removalFields, deferredRemovalFields],
 );
 
@@ -117,10 +120,14 @@ async function removeReplicas(vmids: number[], options: RemoveOptions, context: 
     throw new UsageError('Specify exactly one of: replica VMIDs, --source, --excluded or --all.');
   await withApi(options, { ...context, runsJobs: !options.dryRun, needsClusters: true }, async (api) => {
     const { clusterId } = await selectCluster(api, options.cluster);
-    const { remove, keep } = await mutate(api, removeDocument, { clusterId, ...selection, dryRun: true });
-    if (!options.json) writeBlocks(context, describePreview({ remove, keep }, options));
+    const { remove, keep, warnings } = await mutate(api, removeDocument, {
+      clusterId,
+      ...selection,
+      dryRun: true,
+    });
+    if (!options.json) writeBlocks(context, describePreview({ remove, keep }, warnings, options));
     if (options.dryRun) {
-      if (options.json) writeJson(context.stdout, { remove, keep });
+      if (options.json) writeJson(context.stdout, { remove, keep, warnings });
       return;
     }
     if (remove.length === 0) {
@@ -149,8 +156,15 @@ async function removeReplicas(vmids: number[], options: RemoveOptions, context: 
   });
 }
 
-function describePreview(preview: Removals, { excluded, excludeSources }: RemoveOptions): Block[] {
-  const notes = describeRemovals(preview);
+function describePreview(
+  preview: Removals,
+  warnings: readonly string[],
+  { excluded, excludeSources }: RemoveOptions,
+): Block[] {
+  const notes = [
+    ...describeRemovals(preview),
+    ...warnings.map((text) => createNote(styled('yellow', '!'), text)),
+  ];
   if (notes.length === 0) return ['No matching replicas found.'];
   if (preview.remove.length === 0 || (excluded && !excludeSources)) return notes;
   const consequence = excludeSources

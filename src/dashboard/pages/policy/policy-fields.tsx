@@ -130,7 +130,7 @@ const namesDocument = graphql(`
       }
     ) {
       nodes {
-        name
+        versionedName
       }
     }
   }
@@ -150,7 +150,7 @@ const templateModeLabels = {
 function SelectionFields({ clusterId, form, change }: FormPartProps & { clusterId: string }) {
   const bind = bindForm(form, change, policyFieldTexts);
   const { data } = useQuery(namesDocument, { clusterId }, { kinds: [] });
-  const names = data?.templates.nodes.map(({ name }) => name) ?? [];
+  const names = data?.templates.nodes.map(({ versionedName }) => versionedName) ?? [];
   const renderSelector = (prefix: 'templates.include' | 'templates.exclude') => {
     const fields = [bind(`${prefix}.tags`), bind(`${prefix}.pools`), bind(`${prefix}.vmids`)];
     return (

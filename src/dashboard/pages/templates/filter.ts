@@ -34,7 +34,8 @@ const values: Readonly<Record<FilterName, (row: TemplateRow) => readonly (string
 /** Returns whether a template matches the search text (by name or VMID) and all selected filters. */
 export function matches(row: TemplateRow, filter: Filter): boolean {
   const text = filter.text?.toLowerCase() ?? '';
-  if (!row.name.toLowerCase().includes(text) && !String(row.vmid).startsWith(text)) return false;
+  if (!`${row.name} ${row.versionedName}`.toLowerCase().includes(text) && !String(row.vmid).startsWith(text))
+    return false;
   return filterNames.every((name) => {
     const chosen = filter[name];
     return chosen === undefined || values[name](row).includes(chosen);

@@ -59,7 +59,10 @@ export function ReplicateSheet({ templates, node, onClose }: ReplicateSheetProps
 }
 
 const removeDocument = graphql(
-  mutation('removeReplicas', 'run { databaseId } remove { vmid name node } keep { vmid name node reason }'),
+  mutation(
+    'removeReplicas',
+    'run { databaseId } remove { vmid name node } keep { vmid name node reason } warnings',
+  ),
 );
 
 /** Maximum number of replicas that a user can remove without typing the cluster ID to confirm. */
@@ -98,7 +101,7 @@ export function RemoveSheet({ clusterId, selection, onClose }: RemoveSheetProps)
       nameToConfirm={({ remove, keep }) =>
         remove.length + keep.length > confirmationThreshold ? clusterId : undefined
       }
-      describe={({ remove, keep }) => (
+      describe={({ remove, keep, warnings }) => (
         <>
           <p>
             {remove.length > 0
@@ -106,6 +109,11 @@ export function RemoveSheet({ clusterId, selection, onClose }: RemoveSheetProps)
               : 'There are no replicas that can be removed.'}
           </p>
           <Lines items={remove.map(formatGuest)} />
+          {warnings.map((text) => (
+            <p key={text}>
+              <strong>{text}</strong>
+            </p>
+          ))}
           {keep.length > 0 && <p>{pluralize(keep.length, 'template')} would be kept:</p>}
           <Lines items={keep.map(({ name, node, reason }) => formatReason(name, node, reason))} />
         </>

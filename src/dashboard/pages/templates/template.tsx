@@ -174,6 +174,7 @@ function Facts({ template }: { template: Template }) {
   const origin = template.sourceClusterId ?? clusterId ?? '';
   const support = template.linkedClones ? 'Supported' : 'Not supported (full clones only)';
   const facts: readonly (readonly [string, string | null])[] = [
+    ['Versioned name', template.versionedName === template.name ? null : template.versionedName],
     ['Channels', release?.channels.join(', ') ?? null],
     ['VMID', String(template.vmid)],
     ['Type', kindLabels[kind]],

@@ -196,6 +196,7 @@ async function recordRegistration(
     ...lineage,
     ...location,
     name: templateName,
+    assignedName: confirmed ? null : undefined,
     ...toObservedColumns(confirmed, existingRow, now),
   };
   const row = existingRow

@@ -1,6 +1,6 @@
 import type { AppliedTags } from '../../../../prisma/generated/sqlite/client.ts';
 import { findGuestConfig } from '../../../guests/index.ts';
-import { readNameNote, writeNameNote } from '../../../inventory/assigned-name.ts';
+import { getProxmoxName, readNameNote, writeNameNote } from '../../../inventory/assigned-name.ts';
 import { fingerprintGeneration } from '../../../inventory/lineage/generation.ts';
 import { fromRowKind } from '../../../inventory/template-rows.ts';
 import type { JobLogger } from '../../../jobs/index.ts';
@@ -147,8 +147,8 @@ async function reportFailure(
   guest: GuestTagState,
   { code, message: cause, retryAt }: TagFailure,
 ): Promise<void> {
-  const { vmid, name } = guest.row;
-  const message = `Failed to update the name or tags of ${name} (${vmid} in ${clusterId}); the update will be retried: ${cause}`;
+  const { vmid } = guest.row;
+  const message = `Failed to update the name or tags of ${getProxmoxName(guest.row)} (${vmid} in ${clusterId}); the update will be retried: ${cause}`;
   logger.warn({ clusterId, vmid, code }, message);
   const failures = (guest.note?.failures ?? 0) + 1;
   const failure = {

@@ -1,4 +1,5 @@
 import { createSpaceLedger, type PlannedUpdate } from '../../../guests/index.ts';
+import { getProxmoxName } from '../../../inventory/assigned-name.ts';
 import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
 import { isSuccessor } from '../../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
@@ -67,7 +68,7 @@ function planOriginal(
   const warnings = [...listRepairWarnings(compared), ...listPoolWarnings(input, copy)];
   const line = {
     sourceVmid: original.vmid,
-    sourceName: original.name,
+    sourceName: getProxmoxName(original),
     vmid: copy.vmid,
     node: copy.node ?? undefined,
     warnings,
@@ -95,8 +96,8 @@ function planNewCopy(
   blocker?: Reason<LinkCode>,
 ): OriginalPlan {
   const { input } = context;
-  const { vmid: sourceVmid, name: sourceName } = original;
-  const base = { sourceVmid, sourceName, warnings: [] };
+  const { vmid: sourceVmid } = original;
+  const base = { sourceVmid, sourceName: getProxmoxName(original), warnings: [] };
   const existing = copy && { vmid: copy.vmid, node: copy.node ?? undefined };
   if (input.running.has(sourceVmid)) return { line: { ...base, ...existing, status: 'IN_PROGRESS' } };
   const hasCopy = copy !== undefined && copy.integrity !== 'DISK_MISSING';

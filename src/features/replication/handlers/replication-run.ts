@@ -6,6 +6,7 @@ import {
   toNewStep,
   toRemoveStepSpec,
 } from '../../../guests/index.ts';
+import { getProxmoxName } from '../../../inventory/assigned-name.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { signProvenMarkers } from '../../../inventory/proof/verification.ts';
 import {
@@ -135,7 +136,7 @@ async function findBlockedCopies(engine: ReplicationRuntime, run: RunRow): Promi
       return isBlocked && isRequested(request, { source: original, node })
         ? {
             isWaiting: lack.reasonCode === 'NODE_OFFLINE',
-            text: `${original.name} on ${node}: ${lack.reason}`,
+            text: `${getProxmoxName(original)} on ${node}: ${lack.reason}`,
           }
         : [];
     }),

@@ -107,6 +107,7 @@ function joinTemplates(
       vmid,
       kind,
       name,
+      assignedName: details ? details.assignedName : row?.assignedName,
       node,
       lineage,
       row,
@@ -115,9 +116,17 @@ function joinTemplates(
     };
   });
   for (const row of chosen) {
-    const { vmid, name, node } = row;
+    const { vmid, name, assignedName, node } = row;
     if (!templatesByVmid.has(vmid))
-      items.push({ vmid, name, node, row, lineage: lineageOf(vmid), ...assessIntegrity(vmid, context) });
+      items.push({
+        vmid,
+        name,
+        assignedName,
+        node,
+        row,
+        lineage: lineageOf(vmid),
+        ...assessIntegrity(vmid, context),
+      });
   }
   return items.sort(byVmid);
 }
@@ -138,6 +147,7 @@ function byVmid(a: { vmid: number }, b: { vmid: number }): number {
 export interface PlanTemplate extends IntegrityResult {
   vmid: number;
   name: string;
+  assignedName?: string | null;
   node: string | null;
   /** The guest type, or undefined if the cluster does not list the template. */
   kind?: GuestKind;

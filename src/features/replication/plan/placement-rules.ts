@@ -1,4 +1,5 @@
 import { findBlocker, type PlannedUpdate, type ReasonCode, type WarningCode } from '../../../guests/index.ts';
+import { getProxmoxName } from '../../../inventory/assigned-name.ts';
 import { listStorageNames } from '../../../inventory/lineage/generation.ts';
 import type { Reason } from '../../../lib/reason.ts';
 import { splitNames } from '../../../proxmox/lenient-schemas.ts';
@@ -57,7 +58,7 @@ export function evaluatePlacement(
   const pair = { source, node: node.name };
   const { replicas: needed, exclusion } = findRequirement(...toRequirementInput(pair, { input, model }));
   const isComplete = current.length >= needed || exclusion !== undefined;
-  const common = { sourceVmid: source.vmid, sourceName: source.name, node: node.name };
+  const common = { sourceVmid: source.vmid, sourceName: getProxmoxName(source), node: node.name };
   if (present && isComplete) return { placement: { ...common, status: 'PRESENT', vmid: present.vmid } };
 
   const base = { ...common, ...(current.length > 0 && { isAdditional: true }) };

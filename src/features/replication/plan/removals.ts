@@ -1,4 +1,5 @@
 import { describeDependentCopies } from '../../../guests/index.ts';
+import { getProxmoxName } from '../../../inventory/assigned-name.ts';
 import type { Reason } from '../../../lib/reason.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import {
@@ -108,7 +109,7 @@ function decideLinkCopyRemoval(copy: PlanTemplate, context: PlanContext): Remova
 
 /** Describes the removal of a copy that has a marker, is on an online node and is requested as `requestedVmid`. */
 function describeCopyRemoval(
-  { observed, vmid, name }: PlanTemplate,
+  { observed, vmid, ...names }: PlanTemplate,
   requestedVmid: number,
   { input, model }: PlanContext,
 ) {
@@ -118,7 +119,15 @@ function describeCopyRemoval(
     return undefined;
   // Use the source that the marker names, because the resolved lineage may point to a newer source.
   const { source: sourceVmid, token: markerToken } = observed.details.marker;
-  return { kind: 'REMOVE', guestKind, vmid, node, name, sourceVmid, markerToken } as const;
+  return {
+    kind: 'REMOVE',
+    guestKind,
+    vmid,
+    node,
+    name: getProxmoxName(names),
+    sourceVmid,
+    markerToken,
+  } as const;
 }
 
 /**
@@ -181,7 +190,7 @@ export function planOriginalRemovals({ input, model }: PlanContext) {
       guestKind,
       vmid,
       node,
-      name: source.name,
+      name: getProxmoxName(source),
       sourceVmid: vmid,
       cause: 'RETIRED_ORIGINAL',
       original,

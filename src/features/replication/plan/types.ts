@@ -215,6 +215,7 @@ export interface Plan {
  */
 export interface PlanRow extends LineageRow, Omit<IntegrityRow, keyof CopyTimes>, CopyTimes {
   node: string | null;
+  assignedName?: string | null;
   buildId?: string | null;
   /** Tags from the last scan, separated by semicolons. */
   tags?: string;

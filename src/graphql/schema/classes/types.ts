@@ -228,7 +228,7 @@ builder.prismaObjectFields('Class', (t) => ({
 builder.prismaObjectFields('Class', (t) => ({
   sourceName: t.exposeString('sourceName', {
     nullable: true,
-    description: 'Name of the original template when the class was created.',
+    description: '`versionedName` of the original template when the class was created.',
   }),
   owner: t.exposeString('owner', {
     nullable: true,

@@ -217,7 +217,10 @@ const FamilyMemberRef = builder.objectRef<FamilyMember>('FamilyMember').implemen
   fields: (t) => ({
     clusterId: t.exposeString('clusterId', { description: 'Cluster ID.' }),
     vmid: t.exposeInt('vmid', { description: 'Proxmox VMID.' }),
-    name: t.exposeString('name', { description: 'Name of the original template.' }),
+    name: t.string({
+      description: 'Name in Proxmox.',
+      resolve: (member, _args, { loaders }) => loaders.proxmoxName.load(member),
+    }),
     version: t.exposeString('version', {
       nullable: true,
       description: 'Family version that the original belongs to. Null if the version cannot be determined.',

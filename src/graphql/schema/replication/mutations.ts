@@ -158,6 +158,10 @@ const RemoveReplicasPayload = definePayload<RemovalResult>('RemoveReplicasPayloa
         'Replicas whose removal is currently blocked. The run checks each replica again and keeps it if it is still blocked.',
       resolve: ({ result }) => result?.keep ?? [],
     }),
+    warnings: t.stringList({
+      description: 'One message for each name that tools clone and that the removal deletes from a node.',
+      resolve: ({ result }) => result?.warnings ?? [],
+    }),
   }),
 });
 

@@ -11,7 +11,10 @@ const PendingRemovalRef = builder.objectRef<PendingRemoval>('PendingRemoval').im
   fields: (t) => ({
     clusterId: t.exposeString('clusterId', { description: 'Cluster ID, as defined in the clusters file.' }),
     vmid: t.exposeInt('vmid', { description: 'Proxmox VMID.' }),
-    name: t.exposeString('name', { description: 'Name in Proxmox.' }),
+    name: t.string({
+      description: 'Name in Proxmox.',
+      resolve: (removal, _args, { loaders }) => loaders.proxmoxName.load(removal),
+    }),
     node: t.exposeString('node', { description: 'Node that hosts the template.' }),
     cause: t.field({
       type: RemovalCause,

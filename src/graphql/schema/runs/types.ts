@@ -126,7 +126,10 @@ builder.prismaNode('ReplicationStep', {
       description: 'Whether the guest is a VM or a container.',
     }),
     phase: t.expose('phase', { type: StepPhase, description: 'Current phase of the step.' }),
-    name: t.exposeString('name', { description: 'Name of the guest.' }),
+    name: t.string({
+      description: 'Name of the guest, or the alias that has since replaced it in Proxmox.',
+      resolve: (step, _args, { loaders }) => loaders.proxmoxName.load(step),
+    }),
     vmid: t.exposeInt('vmid', {
       nullable: true,
       description:

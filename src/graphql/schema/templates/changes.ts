@@ -23,7 +23,12 @@ export const TemplateChangeRef = builder.prismaNode('TemplateChange', {
       description: 'Cluster ID, as defined in the clusters file.',
     }),
     vmid: t.exposeInt('vmid', { description: 'VMID of the template.' }),
-    name: t.exposeString('name', { description: 'Name of the template after the change.' }),
+    name: t.string({
+      select: { clusterId: true, vmid: true, name: true },
+      description:
+        'Name of the template after the change, or the alias that has since replaced it in Proxmox.',
+      resolve: (change, _args, { loaders }) => loaders.proxmoxName.load(change),
+    }),
     node: t.exposeString('node', {
       nullable: true,
       description: 'Node that hosted the template after the change.',

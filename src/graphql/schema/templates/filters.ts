@@ -61,7 +61,12 @@ const ClassWhere = defineFilterInput(
 
 export const templateFilter: FilterFields = {
   databaseId: columnFilter('id', IntFilter, 'Database ID (`id` in the REST API).'),
-  name: columnFilter('name', StringFilter, 'Name in Proxmox.'),
+  name: {
+    description:
+      'Matches `name` or `versionedName`. `ne` and `notIn` exclude a template that has either name.',
+    type: () => StringFilter,
+    translate: translateName,
+  },
   vmid: columnFilter('vmid', IntFilter, 'VMID of the template.'),
   clusterIp: columnFilter('clusterIp', StringFilter, 'Recorded cluster address.'),
   clusterId: columnFilter('clusterId', StringFilter, 'Cluster ID, as defined in the clusters file.'),
@@ -127,6 +132,15 @@ export const templateFilter: FilterFields = {
   },
 };
 
+async function translateName(
+  { ne, notIn, ...others }: FilterOperators,
+  target: FilterTarget,
+): Promise<Condition> {
+  const translateBoth = (operators: FilterOperators) =>
+    Promise.all(['proxmoxName', 'name'].map((column) => translateOperators(operators, column, target)));
+  return all([any(await translateBoth(others)), ...(await translateBoth({ ne, notIn }))]);
+}
+
 /** Matches the replicas whose original matches a filter. There is no foreign key, so the originals are read first. */
 async function translateSource(where: Where, target: FilterTarget): Promise<Condition> {
   const originals = await target.store.prisma.template.findMany({
@@ -167,7 +181,7 @@ export const TemplateWhere: InputRef<Where> = defineFilterInput(
 
 const orderColumns = {
   DATABASE_ID: 'id',
-  NAME: 'name',
+  NAME: 'proxmoxName',
   VMID: 'vmid',
   NODE: 'node',
   CLUSTER_ID: 'clusterId',

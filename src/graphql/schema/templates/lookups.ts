@@ -13,7 +13,7 @@ builder.queryFields((t) => ({
   templatesByName: t.prismaField({
     type: ['Template'],
     args: {
-      name: t.arg.string({ required: true, description: 'Exact template name. Case-sensitive.' }),
+      name: t.arg.string({ required: true, description: 'Exact `name` or `versionedName`. Case-sensitive.' }),
       ...clusterArguments,
     },
     complexity: { field: 1, multiplier: 20 },
@@ -52,7 +52,7 @@ const NodeInstance = builder.objectRef<ServableTemplate>('NodeInstance').impleme
       description: 'Node name. Null only for records imported from the legacy database.',
     }),
     vmid: t.exposeInt('vmid', { description: 'VMID of the original or replica.' }),
-    name: t.exposeString('name', { description: 'Name of the original or replica.' }),
+    name: t.exposeString('proxmoxName', { description: 'Name in Proxmox.' }),
     isOriginal: t.boolean({
       description: 'Whether the template is the original rather than a replica.',
       resolve: ({ isReplica }) => !isReplica,
@@ -84,7 +84,7 @@ const NodeDistribution = builder.objectRef<Distribution>('NodeDistribution').imp
     }),
     templateName: t.string({
       description: 'Name of the original template.',
-      resolve: ({ original }) => original.name,
+      resolve: ({ original }) => original.proxmoxName,
     }),
     clusterIp: t.string({
       nullable: true,

@@ -12,7 +12,7 @@ import { TemplateRef } from './types.ts';
 /** The columns that the REST list returns. A whole row has almost four times as many. */
 const summaryColumns = {
   id: true,
-  name: true,
+  proxmoxName: true,
   vmid: true,
   clusterIp: true,
   node: true,
@@ -31,7 +31,8 @@ function selectsSummary({ fieldNodes }: GraphQLResolveInfo): boolean {
     (parent.selectionSet?.selections ?? []).every(
       (field) => field.kind === Kind.FIELD && test(field.name.value, field),
     );
-  const isSummary = (name: string) => name === 'databaseId' || Object.hasOwn(summaryColumns, name);
+  const isSummary = (name: string) =>
+    name === 'databaseId' || name === 'name' || Object.hasOwn(summaryColumns, name);
   return fieldNodes.every((connection) =>
     everyField(connection, (name, field) =>
       name === 'nodes' ? everyField(field, isSummary) : name !== 'edges',

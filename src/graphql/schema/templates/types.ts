@@ -14,7 +14,11 @@ export const TemplateRef = builder.prismaNode('Template', {
     databaseId: t.exposeInt('id', {
       description: 'Database ID (`id` in the REST API).',
     }),
-    name: t.exposeString('name', { description: 'Name in Proxmox.' }),
+    name: t.exposeString('proxmoxName', { description: 'Name in Proxmox.' }),
+    versionedName: t.exposeString('name', {
+      description:
+        'The name that policies and families match, such as `debian-13-20261227.1`. Equals `name` unless the template has an alias or was renamed because it must not be cloned.',
+    }),
     vmid: t.exposeInt('vmid', { description: 'VMID of the template.' }),
     clusterIp: t.exposeString('clusterIp', {
       nullable: true,
