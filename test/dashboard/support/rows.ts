@@ -107,6 +107,7 @@ export function createOriginal(
     id: `template-${overrides.vmid}`,
     databaseId: overrides.vmid,
     name: 'debian-12',
+    versionedName: 'debian-12',
     clusterId: 'lab',
     node: 'lab1',
     kind: 'QEMU',

@@ -40,7 +40,7 @@ beforeAll(async () => {
       templateRow({ id: 7, ...replica, vmid: 106, node: 'pve2' }),
       templateRow({ id: 8, ...replica, vmid: 107, node: 'pve3', sourceGeneration: 'old' }),
       templateRow({ id: 9, ...replica, vmid: 108, node: null }),
-    ],
+    ].map(({ proxmoxName: _generated, ...columns }) => columns),
   });
 });
 afterAll(() => remove());

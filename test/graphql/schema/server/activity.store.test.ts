@@ -92,7 +92,7 @@ test('the activity subscription emits one event for each database write', async 
 test('the activity subscription emits the affected templates when a step, replica or node changes', async () => {
   const { prisma } = hub.store;
   const original = await addOriginal(9100);
-  const { id: _id, ...columns } = original;
+  const { id: _id, proxmoxName: _generated, ...columns } = original;
   const created = { isReplica: true, sourceVmid: 9100, vmid: 9101, node: 'pve2' };
   const replica = await prisma.template.create({ data: { ...columns, ...created } });
   const stream = watchActivity();

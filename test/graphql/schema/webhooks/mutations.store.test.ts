@@ -286,8 +286,8 @@ test('the API loads the related records of webhook deliveries in batches', async
   const reads = statements.filter((sql) => /^\s*SELECT(?!.*(?:write_counts|api_tokens))/i.test(sql));
   const names = templates.map(({ name }) => ({ change: { name, template: { name } } }));
   expect(response[0].deliveries.nodes).toEqual(names.reverse());
-  // Webhooks, deliveries, changes, and two statements for the templates of the changes.
-  expect(reads).toHaveLength(5);
+  // Webhooks, deliveries, changes, their names, and two statements for the templates of the changes.
+  expect(reads).toHaveLength(6);
 });
 
 test('the API treats invalid webhook and delivery IDs as not found', async () => {
