@@ -81,12 +81,24 @@ export interface Distribution {
 
 type OriginalFilter = ClusterFilter & { readonly vmid: number };
 
-/** Locates an original and its replicas by VMID. Returns null if the original may not be served. */
+/**
+ * Locates an original and its replicas by the VMID of the original or, failing that, of a replica. Returns null if the
+ * original may not be served.
+ */
 export async function findDistribution(
   prisma: Database,
   filter: OriginalFilter,
 ): Promise<Distribution | null> {
-  return toDistribution(prisma, await findInstances(prisma, filter));
+  const found = await toDistribution(prisma, await findInstances(prisma, filter));
+  if (found) return found;
+  const where = { ...whereCluster(filter), ...attachedReplica, vmid: filter.vmid };
+  const [replica] = await findServable(prisma, where);
+  if (!replica || replica.sourceVmid === null) return null;
+  const rows = await findInstances(prisma, { ...filter, vmid: replica.sourceVmid });
+  return toDistribution(
+    prisma,
+    rows.filter((row) => isSameCluster(row, replica)),
+  );
 }
 
 /** Lists the originals with a VMID, which can exist in several clusters, and their replicas. */

@@ -148,7 +148,9 @@ async function showNodes(variables: Variables, execute: Execute): Promise<RestRe
   const { nodeDistribution: found } = nodesResult.parse(
     requireData(await execute(documents.nodes, variables)),
   );
-  if (!found) return jsonResponse(404, { error: 'Original template not found' });
+  // Unlike GraphQL, the legacy route does not accept the VMID of a replica.
+  if (!found || found.templateVmid !== variables['vmid'])
+    return jsonResponse(404, { error: 'Original template not found' });
   return jsonResponse(200, toNodesResponse(found), ambiguityWarning(found));
 }
 

@@ -132,7 +132,7 @@ async function printNodes(vmid: number, options: ListOptions, context: CliContex
     toDateCell(entry.lastVerifiedAt),
   ]);
   writeBlocks(context, [
-    `${distribution.templateName} (${vmid}) in ${where}`,
+    `${distribution.templateName} (${distribution.templateVmid}) in ${where}`,
     createTable(['node', 'vmid', 'name', 'role', 'seen'], rows),
   ]);
   const others = distribution.otherClusters.join(', ');

@@ -1,5 +1,5 @@
 import { execute, parse } from 'graphql';
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { getAccessScope, localAdmin, type Caller } from '../../../src/access/caller.ts';
 import { linkRulesSchema } from '../../../src/features/links/link.ts';
 import type { LinkService } from '../../../src/features/links/service.ts';
@@ -186,6 +186,29 @@ describe.each([localAdmin, restricted])('for the caller $name', (caller) => {
     });
   });
 
+  test('a replica leads to its original, and each copy to its own node', async () => {
+    const own = await openTemporaryStore();
+    onTestFinished(() => own.remove());
+    for (const clusterId of ['a', 'b']) await addCluster(own.store, clusterId, 2);
+    await own.store.prisma.node.updateMany({
+      where: { clusterId: 'b', name: 'pve2' },
+      data: { state: 'OFFLINE' },
+    });
+    const document = `{ nodeDistribution(vmid: 102, clusterId: "b") {
+      nodes { vmid cloneable template { clusterNode { templates { vmid } } } }
+    } }`;
+    const { data } = await run(document, own.store, caller);
+    const beside = (...vmids: number[]) => ({ clusterNode: { templates: vmids.map((vmid) => ({ vmid })) } });
+    const nodes = [
+      { vmid: 100, cloneable: true, template: beside(100, 101) },
+      { vmid: 101, cloneable: true, template: beside(100, 101) },
+      { vmid: 102, cloneable: false, template: beside(102) },
+    ];
+    expect(data).toEqual({ nodeDistribution: { nodes } });
+    const outsider = { ...restricted, clusters: ['a'] };
+    expect((await run(document, own.store, outsider)).data).toEqual({ nodeDistribution: null });
+  });
+
   test('batched fields give each family its own rows', async () => {
     expect((await run(`{ families { ${familyFields} } }`, large.store, caller)).data).toMatchObject({
       families: [
@@ -219,6 +242,8 @@ describe.each([localAdmin, restricted])('for the caller $name', (caller) => {
     '{ templates(where: { source: { vmid: { eq: 100 } }, nodeState: { eq: ONLINE } }) { nodes { name } } }',
     '{ templatesByName(name: "debian") { cluster { name } class { name } } }',
     '{ nodeDistribution(vmid: 100) { nodes { node template { tags cluster { name } } } } }',
+    '{ nodeDistribution(vmid: 102) { nodes { cloneable } } }',
+    '{ templates { nodes { clusterNode { state templates { cluster { name } } } } } }',
     '{ templateChanges { nodes { template { source { name } } } } }',
     // These lists share a loader. In one query, they would need one batch or two, depending on when their rows arrive.
     '{ clusters { templateCount nodes { memoryUsed } } }',

@@ -131,7 +131,7 @@ builder.prismaObjectFields('Cluster', (t) => ({
 
 builder.prismaNode('Node', {
   ...nodeOptions,
-  select: {},
+  select: { name: true, clusterId: true },
   name: 'ClusterNode',
   description: 'A node of a cluster.',
   fields: (t) => ({
@@ -154,7 +154,6 @@ builder.prismaNode('Node', {
     memoryUsed: t.field({
       type: 'BigInt',
       nullable: true,
-      select: { name: true, clusterId: true },
       description: 'Used memory, in bytes.',
       resolve: async (row, _args, context) => toBytes((await readMeasurement(row, context)).used),
     }),
@@ -162,7 +161,6 @@ builder.prismaNode('Node', {
     lastSeenAt: t.field({
       type: 'DateTime',
       nullable: true,
-      select: { name: true, clusterId: true },
       description: 'When a scan last reached the node.',
       resolve: async (row, _args, context) => toDate((await readMeasurement(row, context)).seenAt),
     }),
@@ -179,6 +177,20 @@ builder.prismaNode('Node', {
     }),
   }),
 });
+
+builder.prismaObjectField('Node', 'templates', (t) =>
+  t.prismaField({
+    type: ['Template'],
+    complexity: { field: 1, multiplier: 20 },
+    description:
+      'The templates on the node, sorted by VMID. Templates that no longer exist in Proxmox are excluded.',
+    resolve: (query, { clusterId, name: node }, _args, { loaders }) =>
+      loaders.templateList.load({
+        parent: { clusterId, node },
+        query: { ...query, where: { state: { not: 'MISSING' } }, orderBy: { vmid: 'asc' } },
+      }),
+  }),
+);
 
 builder.queryFields((t) => ({
   clusters: t.prismaField({

@@ -57,6 +57,15 @@ const NodeInstance = builder.objectRef<ServableTemplate>('NodeInstance').impleme
       description: 'Whether the template is the original rather than a replica.',
       resolve: ({ isReplica }) => !isReplica,
     }),
+    cloneable: t.boolean({
+      description:
+        'Whether the template can be cloned. False if its node was offline or unreachable at the last scan.',
+      resolve: async ({ clusterId, node: name }, _args, { loaders }) => {
+        if (clusterId === null || name === null) return false;
+        const query = { where: { state: 'ONLINE' } } as const;
+        return (await loaders.nodeList.load({ parent: { clusterId, name }, query })).length > 0;
+      },
+    }),
     lastVerifiedAt: t.expose('lastVerifiedAt', {
       type: 'DateTime',
       nullable: true,
@@ -127,7 +136,10 @@ builder.queryField('nodeDistribution', (t) =>
     type: NodeDistribution,
     nullable: true,
     args: {
-      vmid: t.arg.int({ required: true, description: 'VMID of the original template.' }),
+      vmid: t.arg.int({
+        required: true,
+        description: 'VMID of the original template or of a replica. An original takes precedence.',
+      }),
       ...clusterArguments,
     },
     description:

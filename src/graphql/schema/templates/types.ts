@@ -98,6 +98,15 @@ builder.prismaObjectFields('Template', (t) => ({
     description:
       'The cluster that hosts the template. Null if the template does not belong to a configured cluster.',
   }),
+  clusterNode: t.prismaField({
+    type: 'Node',
+    nullable: true,
+    description: 'The node that hosts the template. Null if the node is unknown.',
+    resolve: async (query, { clusterId, node: name }, _args, { loaders }) =>
+      clusterId === null || name === null
+        ? null
+        : (await loaders.nodeList.load({ parent: { clusterId, name }, query }))[0],
+  }),
   sourceCluster: t.relation('sourceCluster', {
     nullable: true,
     description: 'The cluster that the template was transferred from, if any.',

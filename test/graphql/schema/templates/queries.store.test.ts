@@ -89,7 +89,8 @@ test.each([
 test('nodeDistribution lists the copies of a template', async () => {
   const { data } = await hub.query(`{
     nodeDistribution(vmid: 111) { templateName clusterId otherClusters nodes { node vmid isOriginal } }
-    none: nodeDistribution(vmid: 201) { templateName }
+    ofReplica: nodeDistribution(vmid: 201) { templateVmid }
+    none: nodeDistribution(vmid: 4711) { templateName }
     here: nearestTemplate(vmid: 111, node: "pve2", clusterId: "cluster1") { vmid }
     nowhere: nearestTemplate(vmid: 4711, node: "pve2") { vmid }
   }`);
@@ -104,6 +105,7 @@ test('nodeDistribution lists the copies of a template', async () => {
         { node: 'pve3', vmid: 202, isOriginal: false },
       ],
     },
+    ofReplica: { templateVmid: 111 },
     none: null,
     here: { vmid: 201 },
     nowhere: null,
