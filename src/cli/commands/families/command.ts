@@ -12,7 +12,7 @@ import { formatEnum } from '../../output/format.ts';
 import { createTable, toDateCell } from '../../output/table.ts';
 import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
 import { readRulesFile } from '../../rules.ts';
-import { aliasFields, describeAlias } from './aliases.ts';
+import { describeLostAliases, aliasFields, describeAlias } from './aliases.ts';
 import {
   buildFields,
   describeBuilds,
@@ -125,9 +125,12 @@ async function saveFamily(file: string, options: SaveOptions, context: CliContex
 
 async function removeFamily(name: string, options: ApiOptions, context: CliContext): Promise<void> {
   const document = graphql(mutation('removeFamily', 'name'));
-  await withApi(options, { ...context, needsClusters: true }, (api) => mutate(api, document, { name }));
-  if (options.json) writeJson(context.stdout, { name });
-  else writeBlocks(context, [`Removed family ${name}. Its templates were kept.`]);
+  await withApi(options, { ...context, needsClusters: true }, async (api) => {
+    const warnings = await describeLostAliases(api, name);
+    await mutate(api, document, { name });
+    if (options.json) writeJson(context.stdout, { name });
+    else writeBlocks(context, [`Removed family ${name}. Its templates were kept.`, ...warnings]);
+  });
 }
 
 const familyFields = graphql(

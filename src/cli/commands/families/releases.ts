@@ -4,9 +4,9 @@ import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts
 import { graphql, mutation, type InputOf, type ResultOf } from '../../api/graphql.ts';
 import { confirmByName } from '../../confirmation.ts';
 import type { CliContext } from '../../context.ts';
-import { writeBlocks, writeJson } from '../../output/writer.ts';
+import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
 import { addWatchOptions, type WatchOptions } from '../replication/run-watcher.ts';
-import { describeAlias, fetchChannel, waitForChannel } from './aliases.ts';
+import { describeAlias, describeLostAliases, fetchChannel, waitForChannel } from './aliases.ts';
 
 interface MoveOptions extends ApiOptions, WatchOptions {
   readonly wait?: boolean;
@@ -55,7 +55,11 @@ export function registerReleaseCommands(group: Command, context: CliContext): vo
   addMoveOptions(remove).action((family: string, channel: string, options: MoveOptions) => {
     const input = { family, channel, reason: options.reason, dryRun: options.dryRun ?? false };
     const message = `Channel ${family}@${channel} ${options.dryRun ? 'would be' : 'was'} removed.`;
-    return applyChange((api) => mutate(api, removeChannelDocument, input), message, options, context);
+    const send = async (api: ApiClient) => ({
+      warnings: await describeLostAliases(api, family, channel),
+      ...(await mutate(api, removeChannelDocument, input)),
+    });
+    return applyChange(send, message, options, context);
   });
   const revoke = group
     .command('revoke')
@@ -166,12 +170,12 @@ const unrevokeDocument = graphql(mutation('unrevokeVersion', 'name'));
 const removeChannelDocument = graphql(mutation('removeChannel', 'name'));
 
 async function applyChange(
-  send: (api: ApiClient) => Promise<ResultOf<typeof unrevokeDocument>['payload']>,
+  send: (api: ApiClient) => Promise<ResultOf<typeof unrevokeDocument>['payload'] & { warnings?: Block[] }>,
   message: string,
   options: ApiOptions,
   context: CliContext,
 ): Promise<void> {
   const payload = await withApi(options, { ...context, needsClusters: true }, send);
   if (options.json) writeJson(context.stdout, { name: payload.name });
-  else writeBlocks(context, [message]);
+  else writeBlocks(context, [message, ...(payload.warnings ?? [])]);
 }

@@ -69,6 +69,13 @@ const hints = {
     'Lookups of this channel will fail, and retention rules can retire the version that the channel points to.',
 };
 
+/** Warns of the aliases that end with the given channels. Returns an empty string if they have none. */
+export function describeLostAliases(channels: Family['channels']): string {
+  return channels
+    .flatMap(({ alias }) => (alias ? `This deletes the name ${alias}. Tools that clone it will fail.` : []))
+    .join(' ');
+}
+
 /** Shows the dialog for changing a channel or a revocation. */
 export function FamilySheet({ family, action: { kind, subject }, onClose }: FamilySheetProps) {
   const [form, setForm] = useState<FamilyForm>({
@@ -89,6 +96,7 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
       delay: 0,
     },
   );
+  const removed = family.channels.filter(({ name }) => kind === 'removeChannel' && name === subject);
   const moves = rollback.plan ?? [];
   const channel = form.channel.trim();
   const createsChannel =
@@ -114,7 +122,7 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
       warning={
         kind === 'revoke' && affected.length > 0
           ? `These channels point to this version: ${affected.join(', ')}.`
-          : undefined
+          : describeLostAliases(removed) || undefined
       }
       isDestructive={kind === 'revoke' || kind === 'removeChannel'}
       action={submit}

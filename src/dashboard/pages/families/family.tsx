@@ -29,7 +29,7 @@ import {
   versionSourceLabels,
   type RulesForm,
 } from './family-form.ts';
-import { FamilySheet, type FamilyAction } from './family-sheet.tsx';
+import { describeLostAliases, FamilySheet, type FamilyAction } from './family-sheet.tsx';
 import { TemplateResolver } from './resolver.tsx';
 import { SourcePreview } from './source-editor.tsx';
 import { describeCoverage, VersionTable, VersionTag } from './versions.tsx';
@@ -71,7 +71,7 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
     );
   const actions = canEdit && (
     <>
-      <DeleteFamily name={name} />
+      <DeleteFamily family={family} />
       <button type="button" class="primary" onClick={() => change({ view: 'edit' })}>
         Edit family
       </button>
@@ -124,7 +124,7 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
   );
 }
 
-function DeleteFamily({ name }: { name: string }) {
+function DeleteFamily({ family: { name, channels } }: { family: Family }) {
   const { route } = useLocation();
   const [isOpen, setOpen] = useState(false);
   const remove = async () => {
@@ -140,7 +140,7 @@ function DeleteFamily({ name }: { name: string }) {
       {isOpen && (
         <FormSheet
           title={`Delete ${name}`}
-          warning={`The channels, history and revocations of ${name} will be deleted, and its lookups will fail. The templates are kept in Proxmox.`}
+          warning={`The channels, history and revocations of ${name} will be deleted, and its lookups will fail. The templates are kept in Proxmox. ${describeLostAliases(channels)}`}
           success={`Family ${name} deleted.`}
           start="Delete family"
           action={remove}
