@@ -1,7 +1,11 @@
 import DataLoader from 'dataloader';
 import type {
+  AppliedTags,
   ChannelMove,
   ClassMachine,
+  Family,
+  FamilyChannel,
+  FamilyVersion,
   HubEvent,
   LeftoverGuest,
   Node,
@@ -11,6 +15,7 @@ import type {
   Storage,
   Template,
   TemplateChange,
+  VersionClone,
 } from '../../prisma/generated/sqlite/client.ts';
 import {
   findIncompleteGuests,
@@ -20,13 +25,10 @@ import {
 } from '../features/classes/index.ts';
 import {
   listBuilds,
-  listVisibleChannelMoves,
-  listVisibleVersions,
   readSourceStatuses,
   type BuildView,
-  type FamilyView,
+  type FamilySpec,
   type SourceStatus,
-  type VersionView,
 } from '../features/families/index.ts';
 import {
   listAliasStatuses,
@@ -132,8 +134,13 @@ export interface Loaders {
   readonly machineRevision: DataLoader<number, number | null>;
   readonly classFailures: DataLoader<number, ClassFailure[]>;
   readonly incompleteGuests: DataLoader<number, IncompleteGuest[]>;
-  readonly familyVersions: DataLoader<FamilyView, VersionView[]>;
-  readonly familySource: DataLoader<FamilyView, SourceStatus | null>;
+  readonly families: DataLoader<RowKey<object>, Family | null>;
+  readonly versions: DataLoader<RowKey<object>, FamilyVersion | null>;
+  readonly versionList: ListLoader<Prisma.FamilyVersionFindManyArgs, FamilyVersion>;
+  readonly channelList: ListLoader<Prisma.FamilyChannelFindManyArgs, FamilyChannel>;
+  readonly cloneList: ListLoader<Prisma.VersionCloneFindManyArgs, VersionClone>;
+  readonly appliedTagsList: ListLoader<Prisma.AppliedTagsFindManyArgs, AppliedTags>;
+  readonly familySource: DataLoader<FamilySpec, SourceStatus | null>;
   /** Loads the recent channel moves of a family, by family ID. */
   readonly familyMoves: DataLoader<number, ChannelMove[]>;
   /** Loads the builds of a family, newest first, by family name. */
@@ -168,6 +175,12 @@ export function createLoaders(options: LoaderOptions): Loaders {
     machineList: createListLoader(options, 'ClassMachine'),
     nodeList: createListLoader(options, 'Node'),
     storageList: createListLoader(options, 'Storage'),
+    families: createRowLoader(options, 'Family'),
+    versions: createRowLoader(options, 'FamilyVersion'),
+    versionList: createListLoader(options, 'FamilyVersion'),
+    channelList: createListLoader(options, 'FamilyChannel'),
+    cloneList: createListLoader(options, 'VersionClone'),
+    appliedTagsList: createListLoader(options, 'AppliedTags'),
     problems: createLoader<string, Problem[]>(async (ids) => {
       const load = async (id: string) => [id, await listProblems(store, clock, id || undefined)] as const;
       return new Map(await Promise.all([...new Set(ids)].map(load)));
@@ -196,23 +209,33 @@ export function createLoaders(options: LoaderOptions): Loaders {
       async (ids) => Map.groupBy(await findIncompleteGuests(store.prisma, ...ids), ({ classId }) => classId),
       [],
     ),
-    familyVersions: createLoader<FamilyView, VersionView[]>(async (families) => {
-      const byId = Map.groupBy(await listVisibleVersions(store, ...families), ({ familyId }) => familyId);
-      return new Map(families.map((family) => [family, byId.get(family.id) ?? []]));
-    }, []),
-    familySource: createLoader<FamilyView, SourceStatus | null>(async (families) => {
-      const specs = families.map(({ spec }) => spec);
-      const byName = Map.groupBy(await readSourceStatuses(store, specs), ({ family }) => family);
-      return new Map(families.map((family) => [family, byName.get(family.spec.name)?.[0] ?? null]));
-    }, null),
-    familyMoves: createLoader<number, ChannelMove[]>((ids) => listVisibleChannelMoves(store, ids), []),
-    familyBuilds: createLoader<string, BuildView[]>(
-      async (names) => Map.groupBy(await listBuilds(store, ...new Set(names)), ({ family }) => family),
-      [],
-    ),
+    ...createFamilyLoaders(options),
     runWait: createLoader<number, RunWait | null>(
       async (ids) => services.replicator?.findRunWaits(ids) ?? readRunWaits({ store, clock }, ids),
       null,
+    ),
+  };
+}
+
+const maxMoves = 100;
+
+function createFamilyLoaders(options: LoaderOptions) {
+  const { store } = options;
+  return {
+    familySource: createLoader<FamilySpec, SourceStatus | null>(async (specs) => {
+      const byName = Map.groupBy(await readSourceStatuses(store, specs), ({ family }) => family);
+      return new Map(specs.map((spec) => [spec, byName.get(spec.name)?.[0] ?? null]));
+    }, null),
+    familyMoves: createLoader<number, ChannelMove[]>(async (ids) => {
+      const families = await store.prisma.family.findMany({
+        where: { id: { in: [...new Set(ids)] } },
+        select: { id: true, moves: { orderBy: { id: 'desc' }, take: maxMoves } },
+      });
+      return new Map(families.map(({ id, moves }) => [id, moves]));
+    }, []),
+    familyBuilds: createLoader<string, BuildView[]>(
+      async (names) => Map.groupBy(await listBuilds(store, ...new Set(names)), ({ family }) => family),
+      [],
     ),
   };
 }

@@ -17,10 +17,7 @@ export type TableScope = 'all' | 'none' | { readonly column: string; readonly va
 /** Webhooks are global resources. Their `clusterId` column filters events and does not control access. */
 const hubOwnedModel = 'Webhook';
 
-/**
- * The template family models, which are not filtered by cluster. Code that reads a family must hide it from
- * callers who cannot access any of the family's templates.
- */
+/** The models that span clusters, and that only `getRowCondition` restricts. */
 const crossClusterModels: ReadonlySet<string> = new Set([
   'Family',
   'FamilyVersion',
@@ -42,12 +39,30 @@ export function getTableScope(
 }
 
 /**
+ * Returns the condition that accessible rows meet in addition to their table scope, if any. A version is accessible if
+ * it has a template in an accessible cluster, and a family if it has such a version.
+ */
+export function getRowCondition(model: string, scope: AccessScope): object | undefined {
+  if (scope.ownerId !== undefined) return getTeacherCondition(model, scope);
+  if (scope.clusters === null) return undefined;
+  const version = { templates: { some: { clusterId: { in: [...scope.clusters] } } } };
+  const family = { versions: { some: version } };
+  const conditions: Partial<Record<string, object>> = {
+    Family: family,
+    FamilyVersion: version,
+    FamilyChannel: { family },
+    ChannelMove: { family },
+  };
+  return conditions[model];
+}
+
+/**
  * Returns the condition that a teacher's rows meet in addition to their table scope: they belong to the teacher's
  * classes, or can be the source of a class. The target of a required relation of such a row is always accessible.
  *
  * @returns Undefined if the caller is not a teacher, or if teachers cannot read the model.
  */
-export function getTeacherCondition(model: string, { ownerId, clusters }: AccessScope): object | undefined {
+function getTeacherCondition(model: string, { ownerId, clusters }: AccessScope): object | undefined {
   if (ownerId === undefined) return undefined;
   const owned = { class: { ownerId } };
   const source: Prisma.TemplateWhereInput = {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
-import { getTableScope, getTeacherCondition, type TableScope, type AccessScope } from './access-scope.ts';
+import { getTableScope, getRowCondition, type TableScope, type AccessScope } from './access-scope.ts';
 import type { Store } from './store.ts';
 import type { Relation, Tables } from './tables.ts';
 
@@ -42,7 +42,7 @@ function createScopedClient(prisma: PrismaClient, context: ScopeContext): Prisma
           if (clusters === null && ownerId === undefined) return query(applyRowFilter(args, filter));
           const nested = addCondition(
             scopeRelations(args, model, context),
-            getTeacherCondition(model, context.scope),
+            getRowCondition(model, context.scope),
           );
           // Prisma batches `findUnique` calls only if they filter by key alone, so check the row afterwards.
           // An inaccessible row falls through to the filtered query, which reports it as missing.
@@ -66,7 +66,7 @@ function createScopedClient(prisma: PrismaClient, context: ScopeContext): Prisma
  */
 export function getScopeCondition({ tables, scope }: Store, model: string): object[] {
   if (!scope) return [];
-  const conditions = [toCondition(getRowFilter(model, { tables, scope })), getTeacherCondition(model, scope)];
+  const conditions = [toCondition(getRowFilter(model, { tables, scope })), getRowCondition(model, scope)];
   return conditions.filter((condition) => condition !== undefined);
 }
 
@@ -122,7 +122,7 @@ function scopeRelation(
 ): SelectionArgs {
   const inner = addCondition(
     scopeRelations(requested === true ? {} : selectionSchema.parse(requested), model, context),
-    isList || nullable ? getTeacherCondition(model, context.scope) : undefined,
+    isList || nullable ? getRowCondition(model, context.scope) : undefined,
   );
   const filter = getRowFilter(model, context);
   if (isList) return applyRowFilter(inner, filter);

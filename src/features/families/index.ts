@@ -32,7 +32,7 @@ export { compareVersions, computeVersionState } from './plan/versions.ts';
 export { imagePresetNames, imagePresets, type ImagePreset, type ImagePresetName } from './presets.ts';
 export { createChangeDetector, createFamilyReconciler, reconcileFamilies } from './reconciler.ts';
 export type { ChannelMoveResult, RevocationResult } from './releases.ts';
-export { findFamily, loadFamilyLookup, readFamilies } from './repository.ts';
+export { findFamily, loadFamilyLookup, parseFamilyWarnings, readFamilies } from './repository.ts';
 export { createFamilyService, type FamilyService } from './service.ts';
 export {
   findImageFormat,
@@ -59,12 +59,3 @@ export {
   type FamilySpec,
 } from './spec.ts';
 export { createTagReconciler } from './tags/reconciler.ts';
-export {
-  listVisibleChannelMoves,
-  listVisibleFamilies,
-  listVisibleVersions,
-  type ChannelView,
-  type FamilyView,
-  type VersionView,
-  parseFamilyWarnings,
-} from './views.ts';

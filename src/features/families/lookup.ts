@@ -17,9 +17,9 @@ import {
   type ResolutionRequest,
   type VersionInstance,
 } from './plan/resolution.ts';
-import { computeVersionState } from './plan/versions.ts';
+import { compareVersions, computeVersionState } from './plan/versions.ts';
+import { readFamilies } from './repository.ts';
 import { readResolutionFacts } from './resolution-query.ts';
-import { listVisibleFamilies, listVisibleVersions } from './views.ts';
 
 /**
  * Finds the template to clone, within the caller's access scope. If the requested node has no template of its
@@ -99,8 +99,14 @@ async function explainUnavailable(
   request: ResolutionRequest,
   { pointer, clusterIds }: ResolutionFacts,
 ): Promise<string[]> {
-  const [family] = await listVisibleFamilies(store, { name: request.family });
-  const versions = family ? await listVisibleVersions(store, family) : [];
+  const [family] = await readFamilies(store.prisma, [request.family]);
+  if (!family) return [];
+  const withOriginal = new Set(
+    evaluation.clusters.flatMap(({ originals }) => originals.map(({ versionId }) => versionId)),
+  );
+  const versions = family.versions
+    .map((item) => ({ ...item, hasOriginal: withOriginal.has(item.id) }))
+    .sort((a, b) => compareVersions(family.spec.version.order, b.name, a.name));
   const requested = versions.find(({ name }) => name === pointer?.version);
   const version = requested ?? versions.find((item) => computeVersionState(item, now) === 'REPLICATING');
   if (!version) return [];

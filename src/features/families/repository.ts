@@ -1,3 +1,4 @@
+import { z } from 'zod';
 import type {
   Family,
   FamilyChannel,
@@ -32,6 +33,17 @@ export async function readFamilies(
     include: { versions: { orderBy: { id: 'asc' } }, channels: { orderBy: { name: 'asc' } } },
   });
   return rows.map(({ spec, ...row }) => ({ ...row, spec: parseStoredFamily(spec) }));
+}
+
+const warningSchema = z.union([
+  z.object({ about: z.string(), message: z.string() }),
+  // Earlier releases stored only the message.
+  z.string().transform((message) => ({ about: null, message })),
+]);
+
+/** Parses `Family.warnings`. */
+export function parseFamilyWarnings(json: string): z.output<typeof warningSchema>[] {
+  return z.array(warningSchema).parse(JSON.parse(json));
 }
 
 /** Loads an active family by name. Throws `FAMILY_NOT_FOUND` if there is none. */

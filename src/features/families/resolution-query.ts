@@ -14,17 +14,12 @@ export async function readResolutionFacts(
   const { prisma } = store;
   const named = { family: { name: request.family }, name: request.channel };
   const channel = await prisma.familyChannel.findFirst({ where: named, select: { id: true } });
-  // A caller with limited access sees only the families and versions that have a template in its clusters.
-  const clusters = store.scope?.clusters;
-  const visible = clusters ? { templates: { some: { clusterId: { in: [...clusters] } } } } : undefined;
   const version = await prisma.familyVersion.findFirst({
-    where: { ...(channel ? { channels: { some: channel } } : named), ...visible },
+    where: channel ? { channels: { some: channel } } : named,
     select: { id: true, name: true, revokedFrom: true, revokedReason: true },
   });
   const isFamilyVisible =
-    version !== null ||
-    (await prisma.family.count({ where: { name: request.family, versions: visible && { some: visible } } })) >
-      0;
+    version !== null || (await prisma.family.count({ where: { name: request.family } })) > 0;
   const clusterIds = await findClusterIds(prisma, request);
   if (!isFamilyVisible && request.channel === 'latest') return readTemplateFacts(prisma, request, clusterIds);
   const pointer = {

@@ -1,4 +1,5 @@
 /** Applies the rules of this folder to a snapshot. Everything here is pure. */
+import { inheritsVersion } from '../../inventory/lineage/relatives.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
@@ -228,8 +229,7 @@ function evaluateNames(
   const guests = templates.flatMap((row) => {
     const { node } = row;
     if (node === null || row.generation === null || row.integrity === 'UNVERIFIED') return [];
-    const isCopy = row.isReplica && !row.isClassTemplate && row.versionId === null && row.state === 'PRESENT';
-    const source = isCopy ? sources.get(row.sourceVmid ?? 0) : undefined;
+    const source = inheritsVersion(row) ? sources.get(row.sourceVmid ?? 0) : undefined;
     const versionId = (source ?? row).versionId;
     const guest: NamedGuest = {
       ...row,

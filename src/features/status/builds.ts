@@ -23,7 +23,8 @@ export async function readSourceHealth(
   clock: Pick<Clock, 'now'>,
 ): Promise<SourceHealth[]> {
   const { prisma } = store;
-  const rows = await prisma.family.findMany({
+  // A family without a version is outside every scope, but its failed build concerns the cluster's users.
+  const rows = await (store.unscoped ?? store).prisma.family.findMany({
     where: { dormant: false, spec: { contains: '"source":' } },
     select: { spec: true },
   });

@@ -19,9 +19,9 @@ const teacherFields: Readonly<Partial<Record<string, string>>> = {
   Cluster: `clusterId configured host id lastErrorCode lastErrorMessage lastScanAt name nodes paused pausedAt port
     quorate status statusSince templateCount version`,
   ClusterNode: 'cluster id name state',
-  Family: 'channels name versions',
+  Family: 'channels id name versions',
   FamilyChannel: 'alias movedAt name version',
-  FamilyVersion: 'name originals state',
+  FamilyVersion: 'family id name originals state',
   Server: 'graphiql mode nextRunAt now scanInterval version',
 };
 

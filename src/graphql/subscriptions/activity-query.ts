@@ -108,13 +108,8 @@ async function findFamilies(
 ): Promise<number[] | undefined> {
   if (ids.length === 0) return [];
   const where = { id: { in: [...ids] }, dormant: false };
-  if (clusters === null) return (await prisma.family.count({ where })) < ids.length ? undefined : [...ids];
-  const templates = { some: { clusterId: { in: [...clusters] } } };
-  const visible = await prisma.family.findMany({
-    where: { ...where, versions: { some: { templates } } },
-    select: { id: true },
-  });
-  return visible.map(({ id }) => id);
+  const visible = await prisma.family.findMany({ where, select: { id: true } });
+  return clusters === null && visible.length < ids.length ? undefined : visible.map(({ id }) => id);
 }
 
 function isVisible({ clusterId }: FeedEntry, caller: Caller): boolean {

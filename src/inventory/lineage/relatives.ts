@@ -26,6 +26,13 @@ export function isReplicaOf(replica: Relative, source: Relative): boolean {
   return replica.isReplica && isCopiedFrom(replica, source);
 }
 
+/** Returns whether a template belongs to the family version of its original, rather than to its own or to none. */
+export function inheritsVersion(
+  row: Pick<Template, 'isReplica' | 'isClassTemplate' | 'versionId' | 'state'>,
+): boolean {
+  return row.isReplica && !row.isClassTemplate && row.versionId === null && row.state === 'PRESENT';
+}
+
 function isCopiedFrom(copy: Relative, source: Relative): boolean {
   if (isPublished(copy)) return false;
   // An orphaned replica has lost its original, so a present template with that VMID is unrelated.

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { recordConfiguredFamilies } from '../../../src/features/families/definitions.ts';
+import { parseFamilyWarnings } from '../../../src/features/families/repository.ts';
 import { createFamilyService } from '../../../src/features/families/service.ts';
-import { listVisibleFamilies } from '../../../src/features/families/views.ts';
 import { createTestEnvironment } from '../../support/environment/environment.ts';
 import { approveAllRemovals } from '../removals/support.ts';
 import { buildWorld } from '../replication/support/small-world.ts';
@@ -46,10 +46,11 @@ test.each([
   await run();
   expect(await prisma.replicationStep.count({ where: { kind: 'REMOVE' } })).toBe(0);
   expect(await prisma.pendingOriginalRemoval.count()).toBe(0);
-  expect((await listVisibleFamilies(lab.store))[0]?.warnings[0]).toContain(reported);
+  const readWarnings = async () => parseFamilyWarnings((await prisma.family.findFirstOrThrow()).warnings);
+  expect((await readWarnings())[0]?.message).toContain(reported);
 
   await createFamilyService(lab).save({ family });
-  expect((await listVisibleFamilies(lab.store))[0]?.warnings).toEqual([]);
+  expect(await readWarnings()).toEqual([]);
 });
 
 test('a replica is kept if its retired original is renamed to an invalid version', async () => {

@@ -8,6 +8,9 @@ let hub: StartedHub;
 beforeAll(async () => {
   hub = await startHub();
   await addLargeClass(hub.store);
+  const spec = JSON.stringify({ name: 'os', originals: { names: ['os-*'] } });
+  const data = Array.from({ length: 300 }, (_, index) => ({ name: `${index}`, firstSeenAt: new Date(0) }));
+  await hub.store.prisma.family.create({ data: { name: 'os', spec, versions: { createMany: { data } } } });
 });
 afterAll(() => hub.close());
 
@@ -21,6 +24,14 @@ test.each([
 ])('the API rejects %s', async (_name, selection) => {
   const { data, errors } = await hub.query(ofRun(selection));
   expect(data).toBeUndefined();
+  expect(errors?.map(({ extensions }) => extensions['code'])).toEqual(['OPERATION_TOO_COMPLEX']);
+});
+
+test.each([
+  '{ family(name: "os") { versions { family { versions { name } } } } }',
+  '{ templates(first: 100) { nodes { clusterNode { templates { clusterNode { templates { clusterNode { templates { name } } } } } } } } }',
+])('the API rejects the cycle %s', async (document) => {
+  const { errors } = await hub.query(document);
   expect(errors?.map(({ extensions }) => extensions['code'])).toEqual(['OPERATION_TOO_COMPLEX']);
 });
 
@@ -39,6 +50,7 @@ test.each([
     id name vmid node kind state integrity tags diskBytes cluster { clusterId name }
     replicas { id name vmid node state integrity } placements { node status vmid cloneable reason }
   } } }`,
+  '{ templates(first: 100) { nodes { name versionedName clusterNode { state } family { id name } version { id name state } channels { name alias } } } }',
 ])('the API accepts the large table %#', async (document) => {
   expect((await hub.query(document)).errors).toBeUndefined();
 });

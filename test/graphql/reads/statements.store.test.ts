@@ -159,6 +159,26 @@ async function run(document: string, store: Store, caller: Caller) {
   }
 }
 
+test('neither an ID nor an edge leads to the families and versions of other clusters', async () => {
+  const { id, familyId } = await large.store.prisma.familyVersion.findFirstOrThrow({
+    where: { family: { name: 'image-b' } },
+  });
+  const [family, version] = [btoa(`Family:${familyId}`), btoa(`FamilyVersion:${id}`)];
+  const document = `{
+    family: node(id: "${family}") { id }
+    version: node(id: "${version}") { id }
+    template(vmid: 100) { version { family { versions { name } } } }
+  }`;
+  const read = async (cluster: string) =>
+    (await run(document, large.store, { ...restricted, clusters: [cluster] })).data;
+  expect(await read('b')).toMatchObject({ family: { id: family }, version: { id: version } });
+  expect(await read('a')).toEqual({
+    family: null,
+    version: null,
+    template: { version: { family: { versions: [{ name: 'a' }] } } },
+  });
+});
+
 describe.each([localAdmin, restricted])('for the caller $name', (caller) => {
   test('batched lists give each parent its own rows', async () => {
     const document = `{
@@ -209,6 +229,19 @@ describe.each([localAdmin, restricted])('for the caller $name', (caller) => {
     expect((await run(document, own.store, outsider)).data).toEqual({ nodeDistribution: null });
   });
 
+  test('an original and its replica lead to their family, version and channels', async () => {
+    const fields = '{ family { name } version { name } channels { name alias } }';
+    const document = `{ replica: template(clusterId: "b", vmid: 102) ${fields} built: template(clusterId: "b", vmid: 900) ${fields} }`;
+    expect((await run(document, large.store, caller)).data).toEqual({
+      replica: { family: { name: 'debian' }, version: { name: 'b' }, channels: [] },
+      built: {
+        family: { name: 'image-b' },
+        version: { name: '20270101.1' },
+        channels: [{ name: 'latest', alias: 'image-b' }],
+      },
+    });
+  });
+
   test('batched fields give each family its own rows', async () => {
     expect((await run(`{ families { ${familyFields} } }`, large.store, caller)).data).toMatchObject({
       families: [
@@ -254,6 +287,9 @@ describe.each([localAdmin, restricted])('for the caller $name', (caller) => {
     '{ families { channels { version } moves { actor } versions { state clones { vmid } } } }',
     '{ families { versions { blockers { reason } } moves { actor } } }',
     '{ families { channels { aliasPlacements { status } } } }',
+    '{ templates { nodes { family { id name } version { id name } channels { alias version } } } }',
+    '{ families { warnings versions { family { channels { alias } } } } }',
+    '{ replicationRuns { nodes { steps { name } } } }',
     '{ problems { key } }',
     '{ families { versions { provenance { clusterId } } } }',
     '{ families { builds { phase } source { publishedAt lastRun { cluster { name } } } } }',

@@ -7,7 +7,7 @@ import type { AccessFixtures } from './fixtures.ts';
 type RequestBuilder<Written> = (fixtures: AccessFixtures) => Written;
 
 const templateFields =
-  '{ name clusterId clusterIp node class { name cluster { clusterId } } replicas { name } source { name } placements { node } }';
+  '{ name versionedName clusterNode { name } family { name } version { name } channels { name } clusterId clusterIp node class { name cluster { clusterId } } replicas { name } source { name } placements { node } }';
 
 /** Fields that the planner leaves to the resolvers. */
 const placementFields = '{ name clusterId placements { node template { name } step { name } } }';
@@ -24,7 +24,8 @@ export const queries: Readonly<Record<string, RequestBuilder<string>>> = {
   classes: () => '{ classes { totalCount nodes { name cluster { clusterId } } } }',
   cluster: ({ clusterId }) =>
     `{ cluster(clusterId: "${clusterId}") { clusterId nodes { name } storages { name } } }`,
-  clusters: () => '{ clusters(includeRemoved: true) { clusterId nodes { name } storages { name } } }',
+  clusters: () =>
+    '{ clusters(includeRemoved: true) { clusterId nodes { name templates { name } } storages { name } } }',
   imagePresets: () => '{ imagePresets { name } }',
   families: () =>
     '{ families { name channels { name version } versions { name originals { name clusterId } clones { name clusterId } } } }',
@@ -36,7 +37,7 @@ export const queries: Readonly<Record<string, RequestBuilder<string>>> = {
   node: ({ templateId }) =>
     `{ node(id: "${globalId('Template', templateId)}") { ... on Template ${templateFields} } }`,
   nodeDistribution: ({ vmid }) =>
-    `{ nodeDistribution(vmid: ${vmid}) { clusterId nodes { node name } otherClusters original ${templateFields} } }`,
+    `{ nodeDistribution(vmid: ${vmid}) { clusterId nodes { node name cloneable } otherClusters original ${templateFields} } }`,
   pendingRemovals: () => '{ pendingRemovals { clusterId name node } }',
   problems: () => '{ problems { kind code clusterId nodes vmid message commands } }',
   storageUsage: () => '{ storageUsage { clusterId originalBytes replicaBytes classBytes plannedBytes } }',

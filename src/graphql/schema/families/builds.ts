@@ -14,7 +14,7 @@ import { StepPhase } from '../enums.ts';
 import { defineInput, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, MutationError, requireService } from '../payloads.ts';
 import { readJson } from './mutations.ts';
-import { FamilyRef, FamilyVersionRef } from './types.ts';
+import { readSpec } from './types.ts';
 
 const ImageVerification = defineEnum<stored.ImageVerification>('ImageVerification', {
   description:
@@ -153,14 +153,14 @@ const FamilySourceRef = builder.objectRef<SourceStatus>('FamilySource').implemen
 
 const maxListedBuilds = 20;
 
-builder.objectFields(FamilyRef, (t) => ({
+builder.prismaObjectFields('Family', (t) => ({
   source: t.field({
     type: FamilySourceRef,
     nullable: true,
     complexity: 4,
     description:
       "The family's cloud image. Null if the family has no source, or if the caller cannot access the cluster that builds it.",
-    resolve: (family, _args, { loaders }) => loaders.familySource.load(family),
+    resolve: (family, _args, context) => context.loaders.familySource.load(readSpec(family, context)),
   }),
   builds: t.field({
     type: [ImageBuildRef],
@@ -171,14 +171,15 @@ builder.objectFields(FamilyRef, (t) => ({
   }),
 }));
 
-builder.objectField(FamilyVersionRef, 'provenance', (t) =>
+builder.prismaObjectField('FamilyVersion', 'provenance', (t) =>
   t.field({
+    select: { family: true },
     type: ImageBuildRef,
     nullable: true,
     description:
       'The build that created the version. Null if Template Hub did not build the version, or if the caller cannot access the cluster that built it.',
     resolve: async ({ family, name }, _args, { loaders }) =>
-      (await loaders.familyBuilds.load(family)).find(
+      (await loaders.familyBuilds.load(family.name)).find(
         ({ version, state }) => version === name && state === 'SUCCEEDED',
       ),
   }),

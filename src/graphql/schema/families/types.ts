@@ -1,15 +1,42 @@
-import type { ChannelMove, VersionClone } from '../../../../prisma/generated/sqlite/client.ts';
+import type {
+  ChannelMove,
+  Family,
+  FamilyVersion,
+  Template,
+  VersionClone,
+} from '../../../../prisma/generated/sqlite/client.ts';
 import {
+  compareVersions,
   computeVersionState,
   formatFamily,
   hideCloudConfig,
-  listVisibleFamilies,
-  type ChannelView,
-  type FamilyView,
-  type VersionView,
+  parseFamilyWarnings,
+  parseStoredFamily,
+  type FamilySpec,
 } from '../../../features/families/index.ts';
 import type { AliasStatus, Gap } from '../../../features/placements/index.ts';
+import { inheritsVersion } from '../../../inventory/lineage/relatives.ts';
+import type { GraphqlContext } from '../../context.ts';
+import { measureValue } from '../../execution/budget.ts';
+import { parseRowId } from '../../ids.ts';
 import { builder, defineEnum } from '../builder.ts';
+import { nodeOptions } from '../fields.ts';
+
+/** Parses a family's definition. The work is charged, because a cycle in a query can repeat a family. */
+export function readSpec({ spec }: Family, { budget }: GraphqlContext): FamilySpec {
+  budget.spend(measureValue(spec, false));
+  return parseStoredFamily(spec);
+}
+
+/** A family that was removed from every clusters file is hidden. */
+const active = { dormant: false };
+const isOriginal = { isReplica: false, state: { not: 'MISSING' } } as const;
+
+async function readState(version: FamilyVersion, { loaders, clock }: GraphqlContext) {
+  const query = { where: isOriginal, select: { id: true } };
+  const originals = await loaders.templateList.load({ parent: { versionId: version.id }, query });
+  return computeVersionState({ ...version, hasOriginal: originals.length > 0 }, clock.now());
+}
 
 const FamilyVersionState = defineEnum('FamilyVersionState', {
   description: 'Lifecycle state of a version.',
@@ -49,25 +76,28 @@ const VersionBlockerRef = builder.objectRef<Gap>('VersionBlocker').implement({
   }),
 });
 
-export const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').implement({
+builder.prismaNode('FamilyVersion', {
+  ...nodeOptions,
+  findUnique: (id) => ({ id: parseRowId(id), family: active }),
   description:
     'A version of a template family, including the original templates of that version in all clusters.',
   fields: (t) => ({
     name: t.exposeString('name', {
       description: 'Name of the version, derived from the original templates that belong to the version.',
     }),
+    family: t.relation('family', { description: 'The family that the version belongs to.' }),
     state: t.field({
       type: FamilyVersionState,
       description: 'Lifecycle state of the version.',
-      resolve: (version, _args, context) => computeVersionState(version, context.clock.now()),
+      resolve: (version, _args, context) => readState(version, context),
     }),
     blockers: t.field({
       type: [VersionBlockerRef],
       complexity: { field: 2, multiplier: 4 },
       description:
         'What keeps the version from being READY: the nodes and linked clusters where a copy is pending or, if there are none, why no required node can clone it. The list is empty unless the state is REPLICATING.',
-      resolve: (version, _args, context) =>
-        computeVersionState(version, context.clock.now()) === 'REPLICATING'
+      resolve: async (version, _args, context) =>
+        (await readState(version, context)) === 'REPLICATING'
           ? context.loaders.versionBlockers.load(version.id)
           : [],
     }),
@@ -102,7 +132,11 @@ export const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').
       type: [VersionCloneRef],
       description:
         'Guests that were cloned from this version, according to their configuration. The list is empty unless the version is revoked. The server builds the list after the first scan that follows the revocation and refreshes it hourly.',
-      resolve: ({ clones }) => [...clones],
+      resolve: ({ id }, _args, { loaders }) =>
+        loaders.cloneList.load({
+          parent: { versionId: id },
+          query: { orderBy: [{ clusterId: 'asc' }, { vmid: 'asc' }] },
+        }),
     }),
     originals: t.prismaField({
       type: ['Template'],
@@ -112,7 +146,7 @@ export const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').
       resolve: (query, { id }, _args, { loaders }) =>
         loaders.templateList.load({
           parent: { versionId: id },
-          query: { ...query, where: { isReplica: false, state: { not: 'MISSING' } }, orderBy: { id: 'asc' } },
+          query: { ...query, where: isOriginal, orderBy: { id: 'asc' } },
         }),
     }),
   }),
@@ -153,28 +187,34 @@ const AliasPlacementRef = builder.objectRef<AliasStatus>('AliasPlacement').imple
   }),
 });
 
-const FamilyChannelRef = builder.objectRef<ChannelView>('FamilyChannel').implement({
+builder.prismaObject('FamilyChannel', {
   description: 'A named pointer to one version of a family, such as `latest`.',
   fields: (t) => ({
     name: t.exposeString('name', {
       description: 'Name of the channel. The `latest` channel automatically points to the newest version.',
     }),
-    version: t.exposeString('version', {
+    version: t.string({
       nullable: true,
+      select: { version: true },
       description: 'The version that the channel points to, if any.',
+      resolve: ({ version }) => version?.name,
     }),
-    alias: t.exposeString('alias', {
+    alias: t.string({
+      select: { family: true },
       nullable: true,
       description:
         "The template name to clone in Proxmox, from `aliases` in the family's rules. `<node>` stands for the name of the node. Null if the channel has no alias.",
+      resolve: ({ family, name }, _args, context) =>
+        new Map(Object.entries(readSpec(family, context).aliases)).get(name),
     }),
     aliasPlacements: t.field({
       type: [AliasPlacementRef],
       complexity: { field: 2, multiplier: 4 },
       description:
         'What the alias serves on each node that has it or should have it, in the clusters that the caller can access. A node keeps the previous version under the alias until it has the new one.',
-      resolve: ({ family, name, alias }, _args, { loaders }) =>
-        alias === null ? [] : loaders.aliasPlacements.load(`${family}@${name}`),
+      select: { family: true },
+      resolve: ({ family, name }, _args, { loaders }) =>
+        loaders.aliasPlacements.load(`${family.name}@${name}`),
     }),
     movedAt: t.expose('movedAt', {
       type: 'DateTime',
@@ -211,7 +251,12 @@ const ChannelMoveRef = builder.objectRef<ChannelMove>('ChannelMove').implement({
   }),
 });
 
-export const FamilyRef = builder.objectRef<FamilyView>('Family').implement({
+/** Further errors usually repeat the same problem. */
+const maxTagErrors = 20;
+
+builder.prismaNode('Family', {
+  ...nodeOptions,
+  findUnique: (id) => ({ id: parseRowId(id), ...active }),
   description:
     'A group of templates that are successive versions of the same image. Channels point to individual versions.',
   fields: (t) => ({
@@ -224,44 +269,101 @@ export const FamilyRef = builder.objectRef<FamilyView>('Family').implement({
         'The rules that determine which templates belong to the family and which versions are kept, as JSON in the format of the clusters file. The `originals` and `source` keys are omitted unless the caller has access to all clusters. `source.cloudConfig` is replaced by a placeholder, for which `saveFamily` keeps the stored value.',
       resolve: ({ spec }, _args, { store }) =>
         store.scope?.clusters
-          ? JSON.stringify({ ...spec, originals: undefined, source: undefined })
-          : formatFamily(hideCloudConfig(spec)),
+          ? JSON.stringify({ ...parseStoredFamily(spec), originals: undefined, source: undefined })
+          : formatFamily(hideCloudConfig(parseStoredFamily(spec))),
     }),
-    warnings: t.exposeStringList('warnings', {
+    warnings: t.stringList({
       description:
         "Problems found in the family's original templates or in the Proxmox tags that represent its channels. Reading this field requires access to all clusters.",
+      resolve: async ({ name, warnings }, _args, { store, loaders }) => {
+        if (store.scope?.clusters) return [];
+        const failures = await loaders.appliedTagsList.load({
+          parent: { family: name },
+          query: { where: { errorMessage: { not: null } }, orderBy: [{ clusterId: 'asc' }, { vmid: 'asc' }] },
+        });
+        return [
+          ...parseFamilyWarnings(warnings).map(({ message }) => message),
+          ...failures.slice(0, maxTagErrors).flatMap(({ errorMessage }) => errorMessage ?? []),
+        ];
+      },
     }),
-    channels: t.expose('channels', {
-      type: [FamilyChannelRef],
+    channels: t.prismaField({
+      type: ['FamilyChannel'],
       description: "The family's channels, sorted by name.",
+      resolve: (query, { id }, _args, { loaders }) =>
+        loaders.channelList.load({ parent: { familyId: id }, query: { ...query, orderBy: { name: 'asc' } } }),
     }),
-    versions: t.field({
-      type: [FamilyVersionRef],
+    versions: t.prismaField({
+      type: ['FamilyVersion'],
       complexity: { field: 2, multiplier: 20 },
       description: "The family's versions, newest first.",
-      resolve: (family, _args, { loaders }) => loaders.familyVersions.load(family),
+      resolve: async (query, family, _args, context) => {
+        const { order } = readSpec(family, context).version;
+        const versions = await context.loaders.versionList.load({ parent: { familyId: family.id }, query });
+        return versions.toSorted((a, b) => compareVersions(order, b.name, a.name));
+      },
     }),
     moves: t.field({
       type: [ChannelMoveRef],
       complexity: { field: 2, multiplier: 20 },
       description:
         "The last 100 changes to the versions that the family's channels point to, newest first. Reading this field requires access to all clusters.",
-      resolve: ({ id }, _args, { loaders }) => loaders.familyMoves.load(id),
+      resolve: ({ id }, _args, { store, loaders }) =>
+        store.scope?.clusters ? [] : loaders.familyMoves.load(id),
     }),
   }),
 });
 
-builder.queryFields((t) => ({
-  families: t.field({
-    type: [FamilyRef],
-    description: 'Lists template families, sorted by name.',
-    resolve: (_parent, _args, { store }) => listVisibleFamilies(store),
+async function loadVersion(template: Template, { loaders }: GraphqlContext, query: object = {}) {
+  // Every template waits for its source, so that the versions of originals and replicas are read together.
+  const source = await loaders.source.load({ template, query: {} });
+  const id = (inheritsVersion(template) ? source : template)?.versionId;
+  return id ? loaders.versions.load({ id, query }) : null;
+}
+
+builder.prismaObjectFields('Template', (t) => ({
+  version: t.prismaField({
+    type: 'FamilyVersion',
+    nullable: true,
+    description:
+      'The family version of an original or of its copies. Null for class templates and outside families.',
+    resolve: (query, template, _args, context) => loadVersion(template, context, query),
   }),
-  family: t.field({
-    type: FamilyRef,
+  family: t.prismaField({
+    type: 'Family',
+    nullable: true,
+    description: 'The family that `version` belongs to.',
+    resolve: async (query, template, _args, context) => {
+      const version = await loadVersion(template, context);
+      return version && context.loaders.families.load({ id: version.familyId, query });
+    },
+  }),
+  channels: t.prismaField({
+    type: ['FamilyChannel'],
+    complexity: { field: 1, multiplier: 2 },
+    description: 'The channels that point to `version`, sorted by name.',
+    resolve: async (query, template, _args, context) => {
+      const version = await loadVersion(template, context);
+      if (!version) return [];
+      const parent = { versionId: version.id };
+      return context.loaders.channelList.load({ parent, query: { ...query, orderBy: { name: 'asc' } } });
+    },
+  }),
+}));
+
+builder.queryFields((t) => ({
+  families: t.prismaField({
+    type: ['Family'],
+    description: 'Lists template families, sorted by name.',
+    resolve: (query, _parent, _args, { prisma }) =>
+      prisma.family.findMany({ ...query, where: active, orderBy: { name: 'asc' } }),
+  }),
+  family: t.prismaField({
+    type: 'Family',
     nullable: true,
     args: { name: t.arg.string({ required: true, description: 'Exact name of the family.' }) },
     description: 'Returns a family by name, or null if not found.',
-    resolve: async (_parent, { name }, { store }) => (await listVisibleFamilies(store, { name }))[0],
+    resolve: (query, _parent, { name }, { prisma }) =>
+      prisma.family.findFirst({ ...query, where: { name, ...active } }),
   }),
 }));

@@ -1,10 +1,8 @@
 import { encodeGlobalID } from '@pothos/plugin-relay';
-import { listVisibleFamilies } from '../../../features/families/index.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { hasActivity, type Activity } from '../../subscriptions/activity-query.ts';
 import { watch } from '../../subscriptions/watch.ts';
 import { builder } from '../builder.ts';
-import { FamilyRef } from '../families/types.ts';
 
 /** How often to check for activity if no change notification arrives, in milliseconds. */
 const pollIntervalMs = 60_000;
@@ -36,11 +34,11 @@ const ActivityRef = builder.objectRef<Activity>('Activity').implement({
       resolve: (query, { clusterIds }, _args, { prisma }) =>
         readByIds(clusterIds, (rows) => prisma.cluster.findMany({ ...query, ...rows })),
     }),
-    families: t.field({
-      type: [FamilyRef],
+    families: t.prismaField({
+      type: ['Family'],
       description: 'Template families whose rules, versions or release channels changed.',
-      resolve: ({ familyIds: ids }, _args, { store }) =>
-        ids.length === 0 ? [] : listVisibleFamilies(store, { ids }),
+      resolve: (query, { familyIds }, _args, { prisma }) =>
+        readByIds(familyIds, (rows) => prisma.family.findMany({ ...query, ...rows })),
     }),
     templates: t.prismaField({
       type: ['Template'],
