@@ -31,7 +31,10 @@ const valuesSchema = z.array(z.union([z.string(), z.number()])).catch([]);
  */
 export function describeAuditTarget(action: string, input: unknown): string | null {
   const fields = inputSchema.parse(input);
-  const named: Record<string, unknown> = { family: readFamilyName(fields['rules']), ...fields };
+  const named: Record<string, unknown> = {
+    family: inputSchema.parse(fields['definition'])['name'],
+    ...fields,
+  };
   // A database ID does not reveal its type, but the action does.
   const id = /Class|Student/.test(action) ? 'class' : action.endsWith('Run') ? 'run' : '';
   const parts = Object.entries({ ...labels, id }).flatMap(([key, label]) => {
@@ -49,16 +52,6 @@ function describeGlobalId(id: string): string | undefined {
   const [, type, key] =
     /^[A-Za-z]{0,30}([A-Z][a-z]+):(\d+)$/.exec(Buffer.from(id, 'base64').toString()) ?? [];
   return type && `${type.toLowerCase()} ${key}`;
-}
-
-/** Reads the name from the JSON definition that `saveFamily` receives. */
-function readFamilyName(rules: unknown): unknown {
-  try {
-    return typeof rules === 'string' ? inputSchema.parse(JSON.parse(rules))['name'] : undefined;
-  } catch {
-    // The mutation reports invalid JSON.
-    return undefined;
-  }
 }
 
 /** Returns whether an action only previews a change. */

@@ -3,7 +3,8 @@ import { z } from 'zod';
 const maxStringLength = 500;
 const maxInputLength = 4000;
 
-const secretKeyPattern = /secret|password|token|passphrase|authorization|cloud.?config/i;
+/** Includes `sshkeys`, because a rejected value may be a private key. */
+const secretKeyPattern = /secret|password|token|passphrase|authorization|cloud.?config|sshkeys/i;
 const recordSchema = z.record(z.string(), z.unknown());
 
 /** Serializes an input as JSON for the audit log, redacting secrets and truncating long values. */
@@ -28,10 +29,9 @@ function redact(value: unknown): unknown {
 
 function redactProperty(key: string, value: unknown): unknown {
   if (secretKeyPattern.test(key)) return '***';
-  // A family definition arrives as JSON in a string, and may be malformed.
-  if (typeof value === 'string' && /cloud.?config/i.test(value))
-    return redactText(value.replace(/(cloud.?config)[^]*/i, '$1 ***'));
-  return /url$/i.test(key) && typeof value === 'string' ? redactUrl(value) : redact(value);
+  return /(url|mirror|checksums|signature)$/i.test(key) && typeof value === 'string'
+    ? redactUrl(value)
+    : redact(value);
 }
 
 /** Reduces a URL to its origin, because the path or query of a webhook URL often holds a secret. */

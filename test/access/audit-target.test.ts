@@ -7,8 +7,8 @@ test.each([
   [{ vmids: [1, 2, 3, 4, 5, 6, 7], clusterId: 'lab' }, 'cluster lab, VMID 1, 2, 3, 4, 5 and 2 more'],
   [{ runId: btoa('ReplicationRun:7') }, 'run 7'],
   [{ id: btoa('Class:3'), numbers: [2] }, 'class 3, student 2'],
-  [{ rules: '{"name":"debian"}' }, 'family debian'],
-  [{ rules: '{' }, null],
+  [{ definition: { name: 'debian' } }, 'family debian'],
+  [{ definition: null }, null],
   [{ name: 'https://user:hunter2@example.org' }, 'https://***@example.org'],
 ])('the audit log describes the target of the input %j as %j', (input, target) => {
   expect(describeAuditTarget('replicate', input)).toBe(target);

@@ -69,6 +69,9 @@ test('creates a family from a preset and follows its builds', async () => {
   await expectAccessible('provenance');
   await press('Close');
 
+  // Saving an unchanged family must not cause a build.
+  await press('Edit family');
+  await press('Save family');
   await press('Check for a new image');
   await source.getByText('No new image').waitFor();
 

@@ -230,14 +230,19 @@ describe('a family that spans clusters', () => {
     await prisma.familyChannel.create({ data: { familyId, name: 'stable', versionId, movedAt: at } });
   });
 
-  test('shows its `originals` rule only to callers who can access all clusters', async () => {
-    const query = `{ family(name: "${name}") { rules } }`;
-    expect(await run(query, restricted)).toEqual({
-      data: { family: { rules: expect.not.stringContaining('originals') } },
-    });
-    expect(await run(query, unrestricted)).toEqual({
-      data: { family: { rules: expect.stringContaining('originals') } },
-    });
+  test.each([
+    ['source', 'cluster', { source: { cluster: 'cluster2', image: 'debian-13' } }],
+    ['originals', 'clusters', { originals: { vmids: [8003], clusters: ['cluster2'] } }],
+  ])('shows its `%s` only to callers who can access all clusters', async (key, field, settings) => {
+    const spec = JSON.stringify({ name, ...settings });
+    await hub.store.prisma.family.update({ where: { name }, data: { spec } });
+    const query = `{ family(name: "${name}") { definition { ${key} { ${field} } } } }`;
+    expect(await run(query, restricted)).toEqual({ data: { family: { definition: { [key]: null } } } });
+    for (const caller of callers) {
+      const isAllowed = caller.clusters === null && caller.role !== 'TEACHER';
+      const { data } = Object(await run(query, caller));
+      expect(JSON.stringify(data).includes('cluster2'), caller.name).toBe(isAllowed);
+    }
   });
 
   test.each([

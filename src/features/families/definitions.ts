@@ -12,8 +12,11 @@ import {
   buildableFamilySchema,
   familySchema,
   formatFamily,
+  hideCloudConfig,
   restoreCloudConfig,
+  restoreSpelling,
   validateVersionPattern,
+  withPlaceholder,
   type FamilySpec,
 } from './spec.ts';
 import { writeMembers } from './state-writer.ts';
@@ -61,7 +64,7 @@ export async function saveFamily(
     throw new FamilyError(
       'FAMILY_READ_ONLY',
       `Family ${name} is defined in the clusters file. Edit that file to change it.`,
-      ['family'],
+      ['definition'],
     );
   const specs = stored.map((candidate) => (candidate === before ? spec : candidate.spec));
   const originals = (await readOriginals(store.prisma)).filter(canJoinFamily);
@@ -113,12 +116,26 @@ export async function parseFamily(
   family: unknown,
 ): Promise<FamilySpec> {
   const stored = (await readFamilies(database)).map(({ spec }) => spec);
-  const spec = parseSpec(restoreCloudConfig(family, stored));
+  const spec = restoreSpelling(parseSpec(restoreCloudConfig(family, stored)), stored);
   await validateClusters(database, spec);
   const clash = findAliasClash(spec, stored);
   if (clash)
-    throw new FamilyError('INVALID_INPUT', `aliases: ${clash}. ${aliasClashAdvice}.`, ['family', 'aliases']);
+    throw new FamilyError('INVALID_INPUT', `aliases: ${clash}. ${aliasClashAdvice}.`, [
+      'definition',
+      'aliases',
+    ]);
   return spec;
+}
+
+/**
+ * Validates a definition as far as a client can. The placeholder of a cloud-config is left for the server to replace.
+ *
+ * @throws {FamilyError} `INVALID_INPUT`
+ */
+export function parseFamilyOffline(family: unknown): FamilySpec {
+  const hidden = withPlaceholder.safeParse(family).data;
+  if (!hidden) return parseSpec(family);
+  return hideCloudConfig(parseSpec({ ...hidden, source: { ...hidden.source, cloudConfig: {} } }));
 }
 
 function parseSpec(family: unknown): FamilySpec {
@@ -127,8 +144,9 @@ function parseSpec(family: unknown): FamilySpec {
   const [issue] = parsed.error.issues;
   const field = issue?.path.map(String) ?? [];
   throw new FamilyError('INVALID_INPUT', `${field.join('.') || 'Invalid family'}: ${issue?.message}`, [
-    'family',
-    ...field,
+    'definition',
+    // In the API, the aliases are a list and have no keys.
+    ...(field[0] === 'aliases' ? ['aliases'] : field),
   ]);
 }
 
@@ -138,15 +156,15 @@ async function validateClusters({ cluster }: Pick<Database, 'cluster'>, spec: Fa
   const unknown = spec.originals.clusters?.find((id) => !ids.includes(id));
   if (unknown !== undefined) {
     const message = `originals.clusters: ${describeUnknownCluster(unknown, ids)}`;
-    throw new FamilyError('INVALID_INPUT', message, ['family', 'originals', 'clusters']);
+    throw new FamilyError('INVALID_INPUT', message, ['definition', 'originals', 'clusters']);
   }
   if (spec.source && !ids.includes(spec.source.cluster)) {
     const message = `source.cluster: ${describeUnknownCluster(spec.source.cluster, ids)}`;
-    throw new FamilyError('INVALID_INPUT', message, ['family', 'source', 'cluster']);
+    throw new FamilyError('INVALID_INPUT', message, ['definition', 'source', 'cluster']);
   }
   const reason = findMissingTrust(spec, clusters);
   if (reason)
-    throw new FamilyError('INVALID_INPUT', `removeOriginals: ${reason}`, ['family', 'removeOriginals']);
+    throw new FamilyError('INVALID_INPUT', `removeOriginals: ${reason}`, ['definition', 'removeOriginals']);
 }
 
 function listMembers(

@@ -13,7 +13,13 @@ export {
   needsCustomization,
   usesGuestAgent,
 } from './customization.ts';
-export { parseFamily, recordConfiguredFamilies, type FamilyMember, type SavedFamily } from './definitions.ts';
+export {
+  parseFamily,
+  parseFamilyOffline,
+  recordConfiguredFamilies,
+  type FamilyMember,
+  type SavedFamily,
+} from './definitions.ts';
 export { FamilyError } from './errors.ts';
 export {
   auditOriginalFailure,
@@ -56,6 +62,7 @@ export {
   formatFamily,
   hideCloudConfig,
   parseStoredFamily,
+  toApiDefinition,
   type FamilySpec,
 } from './spec.ts';
 export { createTagReconciler } from './tags/reconciler.ts';

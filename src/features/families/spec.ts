@@ -211,7 +211,7 @@ export function hideCloudConfig(spec: FamilySpec): FamilySpec {
   return source?.cloudConfig ? { ...spec, source: { ...source, cloudConfig: hiddenCloudConfig } } : spec;
 }
 
-const withPlaceholder = z.looseObject({
+export const withPlaceholder = z.looseObject({
   name: z.string(),
   source: z.looseObject({ cloudConfig: z.strictObject({ redacted: z.literal(true) }) }),
 });
@@ -221,4 +221,30 @@ export function restoreCloudConfig(definition: unknown, stored: readonly FamilyS
   const family = withPlaceholder.safeParse(definition).data;
   const cloudConfig = stored.find(({ name }) => name === family?.name)?.source?.cloudConfig;
   return family && cloudConfig ? { ...family, source: { ...family.source, cloudConfig } } : definition;
+}
+
+/** Converts an option that has several spellings to the text that the API has for all of them. */
+function formatOption(value: boolean | string | string[] | undefined): string | undefined {
+  return value === undefined ? undefined : [value].flat().join('\n');
+}
+
+/** Converts a family to the format of GraphQL, which has neither maps nor unions of scalars. */
+export function toApiDefinition({ source, originals, version, aliases, ...rest }: FamilySpec) {
+  const common = { ...rest, aliases: Object.entries(aliases).map(([channel, name]) => ({ channel, name })) };
+  if (!source) return { ...common, originals, version };
+  const { agent, sshkeys } = source.options;
+  const options = { ...source.options, agent: formatOption(agent), sshkeys: formatOption(sshkeys) };
+  return { ...common, source: { ...source, options } };
+}
+
+/** Gives unchanged options their stored spelling, because another one could cause a new build. */
+export function restoreSpelling(spec: FamilySpec, stored: readonly FamilySpec[]): FamilySpec {
+  const { source } = spec;
+  const before = stored.find(({ name }) => name === spec.name)?.source?.options;
+  if (!source || !before) return spec;
+  const keep = (key: 'agent' | 'sshkeys') =>
+    key in before &&
+    formatOption(before[key]) === formatOption(source.options[key]) && { [key]: before[key] };
+  const options = { ...source.options, ...keep('agent'), ...keep('sshkeys') };
+  return { ...spec, source: { ...source, options } };
 }

@@ -107,5 +107,6 @@ function hideValues(message: string): string {
     .replace(/[,.;] found: [^]*$/i, '.')
     .replace(/\? found: [^]*$/i, '?')
     .replace(/(String cannot represent a non string value): [^]*$/, '$1.')
+    .replace(/(cannot represent [^:]*): ["[{][^]*$/, '$1.')
     .replace(/\b(found|Unexpected) (String|BlockString|Int|Float) "[^]*$/, '$1 $2.');
 }

@@ -9,6 +9,7 @@ import './classes/types.ts';
 import './clusters/mutations.ts';
 import './clusters/types.ts';
 import './families/builds.ts';
+import './families/definition.ts';
 import './families/mutations.ts';
 import './families/resolution.ts';
 import './families/types.ts';

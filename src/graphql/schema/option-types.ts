@@ -9,7 +9,10 @@ type Values = Readonly<Record<string, unknown>>;
 /** The part of an option's GraphQL definition that cannot be derived from its zod schema. */
 interface OptionField {
   /** The GraphQL types of the field. Required unless the option is a scalar or a list of scalars. */
-  readonly type?: { readonly output: OutputRef; readonly input: InputRef };
+  readonly type?: {
+    readonly output: OutputRef | 'JSON' | 'String';
+    readonly input: InputRef | 'JSON' | 'String';
+  };
   readonly description: string;
   /** Description of the input field, if it differs from `description`. */
   readonly inputDescription?: string;
@@ -119,6 +122,9 @@ function inspectOption(name: string, schema: unknown, field: OptionField) {
 }
 
 function toScalar(name: string, schema: unknown): 'Boolean' | 'Float' | 'Int' | 'String' {
+  // GraphQL accepts only the first of an option's spellings.
+  if (schema instanceof z.ZodUnion) return toScalar(name, schema.options[0]);
+  if (schema instanceof z.ZodPipe) return toScalar(name, schema.out);
   if (schema instanceof z.ZodString) return 'String';
   if (schema instanceof z.ZodBoolean) return 'Boolean';
   if (schema instanceof z.ZodNumber) return z.toJSONSchema(schema).type === 'integer' ? 'Int' : 'Float';

@@ -1,7 +1,14 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
-import { createFamilyService, parseStoredFamily } from '../../../src/features/families/index.ts';
+import { toDefinitionInput } from '../../../src/cli/commands/families/definitions.ts';
+import {
+  createFamilyService,
+  familySchema,
+  formatFamily,
+  parseStoredFamily,
+} from '../../../src/features/families/index.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
+import { selectDefinition } from '../../graphql/select-definition.ts';
 import { startHub, type StartedHub } from '../../server/start-hub.ts';
 
 let hub: StartedHub;
@@ -14,21 +21,26 @@ afterAll(() => hub.close());
 
 const source = { image: 'debian-13', cluster: 'cluster1' };
 
-async function save(rules: object) {
-  const document =
-    'mutation ($rules: String!) { saveFamily(input: { rules: $rules }) { userErrors { code field } } }';
-  const { data } = await hub.query(document, { rules: JSON.stringify(rules) });
+const saveDocument =
+  'mutation ($input: SaveFamilyInput!) { saveFamily(input: $input) { userErrors { code field } } }';
+
+async function read(name: string) {
+  const { data } = await hub.query(`{ family(name: "${name}") { definition ${selectDefinition()} } }`);
+  return z.object({ family: z.object({ definition: z.looseObject({}) }) }).parse(data).family.definition;
+}
+
+async function save(definition: object) {
+  const { data } = await hub.query(saveDocument, { input: { definition } });
   return z.object({ saveFamily: z.object({ userErrors: z.array(z.unknown()) }) }).parse(data).saveFamily
     .userErrors;
 }
 
-test('a cloud-config is hidden from the API and the audit log, and survives an edit of the returned rules', async () => {
-  const cloudConfig = { runcmd: ['register --token hunter2'] };
+test('a cloud-config is hidden from the API and the audit log, and survives an edit of the definition', async () => {
+  const cloudConfig = { runcmd: ['register --token hunter2', null], apt: null };
   expect(await save({ name: 'debian', source: { ...source, cloudConfig } })).toEqual([]);
-  const { data } = await hub.query('{ family(name: "debian") { rules } }');
-  const { rules } = z.object({ family: z.object({ rules: z.string() }) }).parse(data).family;
+  const definition = await read('debian');
 
-  expect(await save({ ...JSON.parse(rules), keep: { versions: 2 } })).toEqual([]);
+  expect(await save({ ...definition, keep: { versions: 2 } })).toEqual([]);
 
   const { prisma } = hub.store;
   const stored = parseStoredFamily(
@@ -37,7 +49,54 @@ test('a cloud-config is hidden from the API and the audit log, and survives an e
   expect(stored).toMatchObject({ source: { cloudConfig }, keep: { versions: 2 }, removeOriginals: true });
   const events = await prisma.auditEvent.findMany({ where: { action: 'saveFamily' } });
   expect(events).not.toEqual([]);
-  expect(rules + JSON.stringify(events)).not.toContain('hunter2');
+  expect(JSON.stringify([definition, events])).not.toContain('hunter2');
+});
+
+const key = `ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI${'A'.repeat(43)}`;
+
+test.each([
+  { source, aliases: {}, removeOriginals: false },
+  { source: { ...source, options: { agent: true, sshkeys: [key, key] }, cloudConfig: 'apt: null' } },
+  { source: { ...source, options: { agent: 'true', sshkeys: `${key}\n${key}`, memory: 'current=512' } } },
+  { source: { ...source, options: { agent: 0, sshkeys: [key], kvm: 'no', bios: 'ovmf' } } },
+  { source: { ...source, options: { agent: '1' }, vmidRange: { first: 100, last: 200 } } },
+  { originals: { tags: ['a'] }, version: { from: 'CREATED' }, channels: 'tags', aliases: { b: 'b', a: 'a' } },
+])('saving what was read, or the same file, changes nothing (case %#)', async (settings) => {
+  const where = { name: 'same' };
+  const file = { ...where, ...settings };
+  const spec = formatFamily(familySchema.parse(file));
+  const { family } = hub.store.prisma;
+  expect(await save({ ...where, source })).toEqual([]);
+  await family.update({ where, data: { spec } });
+  for (const definition of [await read('same'), toDefinitionInput(file)]) {
+    expect(await save(definition)).toEqual([]);
+    expect(await family.findFirst({ where })).toMatchObject({ spec });
+  }
+});
+
+test('the CLI passes on the placeholder of a cloud-config, and locates an invalid setting', () => {
+  const file = { name: 'a', source: { ...source, cloudConfig: { redacted: true } } };
+  expect(toDefinitionInput(file)).toMatchObject(file);
+  expect(() => toDefinitionInput({ ...file, keep: { days: 'x' } })).toThrow(
+    expect.objectContaining({ code: 'INVALID_INPUT', field: ['definition', 'keep', 'days'] }),
+  );
+});
+
+const secret = { cloudConfig: { password: 'hunter2' } };
+
+test.each([
+  secret,
+  { source: secret },
+  { source: [secret] },
+  { source: JSON.stringify(secret) },
+  { channels: secret },
+  ...['typo', 'node', 'diskGiB', 'bootTest'].map((field) => ({ source: { ...source, [field]: secret } })),
+  { source: { ...source, options: { sshkeys: 'PRIVATE KEY hunter2' } } },
+  { source: { ...source, mirror: 'https://mirror.test/?key=hunter2' } },
+])('neither the error nor the audit log repeats the secret in %j', async (settings) => {
+  const result = await hub.query(saveDocument, { input: { definition: { name: 'a', ...settings } } });
+  expect(JSON.stringify(result)).toMatch(/BAD_USER_INPUT|INVALID_INPUT/);
+  expect(JSON.stringify([result, await hub.store.prisma.auditEvent.findMany()])).not.toContain('hunter2');
 });
 
 test.each([
@@ -47,10 +106,11 @@ test.each([
     rules: { source: { ...source, cloudConfig: { redacted: true } } },
     field: ['source', 'cloudConfig', 'redacted'],
   },
+  { rules: { source, aliases: ['a', 'b'].map((name) => ({ channel: 'latest', name })) }, field: ['aliases'] },
   { rules: {}, field: ['originals'] },
 ])('saveFamily rejects an invalid $field', async ({ rules, field }) => {
   expect(await save({ name: 'other', ...rules })).toEqual([
-    { code: 'INVALID_INPUT', field: ['input', 'family', ...field] },
+    { code: 'INVALID_INPUT', field: ['input', 'definition', ...field] },
   ]);
 });
 

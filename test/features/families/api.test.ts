@@ -38,11 +38,11 @@ beforeAll(async () => {
 });
 afterAll(() => hub.close());
 
-const rules = JSON.stringify({
+const definition = {
   name: 'alpine',
   originals: { names: ['alpine-*'] },
   version: { pattern: 'alpine-(?<version>.+)' },
-});
+};
 const saveDocument =
   'mutation ($input: SaveFamilyInput!) { saveFamily(input: $input) { members { vmid version } userErrors { code field } } }';
 const members = [
@@ -56,27 +56,27 @@ async function get(path: string, headers: Record<string, string> = {}) {
 }
 
 test('a saveFamily dry run lists the matching templates without saving the family', async () => {
-  const { data } = await hub.query(saveDocument, { input: { rules, dryRun: true } });
+  const { data } = await hub.query(saveDocument, { input: { definition, dryRun: true } });
   expect(data).toEqual({ saveFamily: { members, userErrors: [] } });
   expect(await hub.query('{ families { name } }')).toEqual({ data: { families: [] } });
-  const wrong = await hub.query(saveDocument, { input: { rules: '{' } });
-  const userErrors = [{ code: 'INVALID_INPUT', field: ['input', 'rules'] }];
+  const wrong = await hub.query(saveDocument, { input: { definition: { ...definition, name: '{' } } });
+  const userErrors = [{ code: 'INVALID_INPUT', field: ['input', 'definition', 'name'] }];
   expect(wrong.data).toEqual({ saveFamily: { members: null, userErrors } });
 });
 
 test('the API reports the alias of a channel, and rejects it for another family', async () => {
-  const aliased = { ...JSON.parse(rules), aliases: { latest: 'base' } };
-  await hub.query(saveDocument, { input: { rules: JSON.stringify(aliased) } });
+  const aliased = { ...definition, aliases: [{ channel: 'latest', name: 'base' }] };
+  await hub.query(saveDocument, { input: { definition: aliased } });
   const { data } = await hub.query('{ families { channels { alias } } }');
   expect(data).toEqual({ families: [{ channels: [{ alias: 'base' }] }] });
   const other = await hub.query(saveDocument, {
-    input: { rules: JSON.stringify({ ...aliased, name: 'other' }) },
+    input: { definition: { ...aliased, name: 'other' } },
   });
   expect(other.data).toMatchObject({ saveFamily: { userErrors: [{ code: 'INVALID_INPUT' }] } });
 });
 
 test('the API reports the newest fully replicated version of a family as "latest"', async () => {
-  await hub.query(saveDocument, { input: { rules } });
+  await hub.query(saveDocument, { input: { definition } });
   const { data } = await hub.query(
     '{ family(name: "alpine") { managedByConfig warnings channels { name version } versions { name state originals { vmid } } moves { channel actor toVersion } } }',
   );

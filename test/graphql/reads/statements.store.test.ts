@@ -118,7 +118,7 @@ async function addBuiltFamily({ prisma }: Store, name: string, clusterId: string
 }
 
 const familyFields = `
-  name rules warnings channels { version } moves { actor } builds { version phase }
+  name definition { name } warnings channels { version } moves { actor } builds { version phase }
   source { publishedAt lastRun { family cluster { name } } }
   versions { state clones { vmid } provenance { clusterId } }`;
 

@@ -115,7 +115,7 @@ export const mutations: Readonly<Record<string, RequestBuilder<Record<string, un
   rotateToken: () => ({ id: '1' }),
   buildFamily: () => ({ family: 'debian' }),
   checkFamilySource: () => ({ family: 'debian' }),
-  saveFamily: () => ({ rules: '{}' }),
+  saveFamily: () => ({ definition: { name: 'debian' } }),
   scanCluster: ({ clusterId }) => ({ clusterId }),
   setClassPower: ({ classId }) => ({ classId, action: 'START' }),
   pauseLink: ({ clusterId }) => ({ fromClusterId: clusterId, toClusterId: clusterId }),

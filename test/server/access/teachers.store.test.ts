@@ -206,7 +206,7 @@ test.each([
   'clusters { nodes { guests } }',
   'clusters { storages { availableBytes } }',
   'families { versions { clones { name } } }',
-  'families { rules }',
+  'families { definition { name } }',
 ])('a teacher cannot read %s', async (selection) => {
   const { errors } = await ask(attacker, `{ ${selection} }`);
   expect(errors?.[0]?.extensions['code']).toBe('FORBIDDEN');

@@ -25,7 +25,7 @@ import {
   type WatchOptions,
 } from '../replication/run-watcher.ts';
 import { checkFields, describeCheck } from './build-view.ts';
-import { requestSave } from './definitions.ts';
+import { requestSave, toDefinitionInput } from './definitions.ts';
 
 interface SourceOptions {
   readonly cluster?: string;
@@ -136,7 +136,7 @@ function assertOneImage({ image, url }: SourceOptions): void {
   );
 }
 
-/** Converts options to the `source` of a family definition. The server validates the result. */
+/** Converts options to the `source` of a family definition. The result is not validated. */
 async function createSource(api: ApiClient, options: SourceOptions): Promise<SourceOptions> {
   return { ...pickSource(options), cluster: (await selectCluster(api, options.cluster)).clusterId };
 }
@@ -245,7 +245,8 @@ async function listCheckInputs(
     if (name !== undefined)
       throw new UsageError('Specify either a family or the options of a source, such as --image.');
     assertOneImage(options);
-    return [{ rules: JSON.stringify({ name: unsavedFamily, source: await createSource(api, options) }) }];
+    const source = await createSource(api, options);
+    return [{ definition: toDefinitionInput({ name: unsavedFamily, source }) }];
   }
   if (name !== undefined) return [{ family: name }];
   const sources = await listSources(api);

@@ -1,5 +1,5 @@
 import { runFields } from '../../live/fragments.ts';
-import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
+import { graphql, mutation, type ResultOf, type VariablesOf } from '../../live/graphql.ts';
 
 export const familyRefreshOptions = { kinds: ['families', 'templates'] } as const;
 
@@ -19,11 +19,100 @@ const imageFields = graphql(`
 
 export type CloudImage = ResultOf<typeof imageFields>;
 
+/** Selects every setting. A field missing from this fragment is lost when the form is saved. */
+export const definitionFields = graphql(`
+  fragment Definition on FamilyDefinition {
+    name
+    source {
+      cluster
+      image
+      mirror
+      url
+      digest
+      checksums
+      pattern
+      signature
+      key {
+        url
+        file
+        fingerprint
+      }
+      node
+      storage
+      importStorage
+      pool
+      vmidRange {
+        first
+        last
+      }
+      diskGiB
+      options {
+        cpu
+        cores
+        sockets
+        memory
+        balloon
+        numa
+        kvm
+        bios
+        machine
+        vga
+        agent
+        ostype
+        net0
+        tags
+        ciuser
+        sshkeys
+        ipconfig0
+        nameserver
+        searchdomain
+        ciupgrade
+      }
+      packages
+      cloudConfig
+      buildAddress
+      bootTest
+      timeoutMinutes
+      schedule
+      staleAfterDays
+    }
+    originals {
+      names
+      tags
+      pools
+      vmids
+      clusters
+    }
+    version {
+      from
+      pattern
+      order
+    }
+    latestAfterMinutes
+    channels
+    aliases {
+      channel
+      name
+    }
+    keep {
+      versions
+      days
+    }
+    removeOriginals
+    graceDays
+  }
+`);
+
 export const familiesDocument = graphql(`
   query Families {
     families {
       name
-      rules
+      definition {
+        keep {
+          versions
+          days
+        }
+      }
       source {
         image
         publishedAt
@@ -56,7 +145,9 @@ export const familyDocument = graphql(
       family(name: $name) {
         name
         warnings
-        rules
+        definition {
+          ...Definition
+        }
         managedByConfig
         source {
           image
@@ -138,7 +229,7 @@ export const familyDocument = graphql(
       }
     }
   `,
-  [runFields, imageFields],
+  [runFields, imageFields, definitionFields],
 );
 
 export type Family = NonNullable<ResultOf<typeof familyDocument>['family']>;
@@ -212,6 +303,7 @@ export const saveDocument = graphql(
   mutation('saveFamily', 'members { clusterId vmid name version claimedBy }'),
 );
 
+export type Definition = VariablesOf<typeof saveDocument>['input']['definition'];
 export type Member = NonNullable<ResultOf<typeof saveDocument>['payload']['members']>[number];
 
 export const removeFamilyDocument = graphql(mutation('removeFamily', '__typename'));

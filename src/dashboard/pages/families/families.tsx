@@ -11,7 +11,7 @@ import { withBasePath } from '../../live/urls.ts';
 import { ImageAge } from './builds.tsx';
 import { buildRefreshOptions, familiesDocument } from './documents.ts';
 import { canEditFamilies, FamilyEditor } from './family-editor.tsx';
-import { describeRetention, toRulesForm } from './family-form.ts';
+import { describeRetention } from './family-form.ts';
 import { VersionTag } from './versions.tsx';
 import './families.css';
 
@@ -136,7 +136,7 @@ const columns: readonly Column<FamilyRow>[] = [
   },
   {
     name: 'Retention',
-    value: ({ rules }) => describeRetention(toRulesForm(rules)),
+    value: ({ definition }) => describeRetention(definition.keep),
     isMinor: true,
   },
   { name: 'Versions', value: ({ versions }) => versions.length, isNumeric: true, isMinor: true },

@@ -8,12 +8,12 @@ import { mutate } from '../../live/client.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { pluralize } from '../../texts/format.ts';
-import { saveDocument, type Member } from './documents.ts';
+import { saveDocument, type Definition, type Member } from './documents.ts';
 import {
   orderLabels,
   ruleFieldTexts,
+  toDefinition,
   toRulesForm,
-  toRulesJson,
   versionSourceLabels,
   withOrigin,
   type RulesForm,
@@ -26,31 +26,31 @@ export function canEditFamilies(): boolean {
 }
 
 interface FamilyEditorProps {
-  /** The rules to edit, as JSON. Omitted for a new family. */
-  readonly rules?: string;
+  /** The definition to edit. Omitted for a new family. */
+  readonly stored?: Definition;
   /** Names that a new family must not use, because saving would replace that family. */
   readonly takenNames?: readonly string[];
   onSaved(name: string): void;
 }
 
 /** Renders the form for a family's rules, with a preview of the matching templates or of the cloud image. */
-export function FamilyEditor({ rules, takenNames = [], onSaved }: FamilyEditorProps) {
-  const [form, setForm] = useState(() => toRulesForm(rules));
+export function FamilyEditor({ stored, takenNames = [], onSaved }: FamilyEditorProps) {
+  const [form, setForm] = useState(() => toRulesForm(stored));
   const { isBusy, errors, run, clear } = useAction();
   const name = form.name.trim();
-  const request = async (json: string, dryRun: boolean) => {
+  const request = async (definition: Definition, dryRun: boolean) => {
     if (takenNames.includes(name)) {
       const message = `A family named ${name} already exists. Choose another name or edit that family.`;
       return { plan: null, errors: [{ field: ['name'], message }] };
     }
-    const { members, userErrors } = await mutate(saveDocument, { rules: json, dryRun });
+    const { members, userErrors } = await mutate(saveDocument, { definition, dryRun });
     return { plan: members, errors: userErrors };
   };
   const isBuilt = form.origin === 'image';
-  const definition = toRulesJson(form, rules);
+  const definition = toDefinition(form, stored);
   const isComplete = name !== '' && (!isBuilt || form['source.cluster'] !== '');
   const preview = usePreview(isComplete ? definition : undefined, {
-    load: (json) => request(json, true),
+    load: (input) => request(input, true),
     delay: 600,
   });
   const fieldErrors = errors.length > 0 ? errors : preview.errors;
@@ -63,18 +63,18 @@ export function FamilyEditor({ rules, takenNames = [], onSaved }: FamilyEditorPr
   return (
     <form class="beside" onInput={clear} onSubmit={(event) => void submit(event)}>
       <FieldErrorsContext.Provider value={fieldErrors}>
-        <RuleFields form={form} change={setForm} isNew={rules === undefined} />
+        <RuleFields form={form} change={setForm} isNew={stored === undefined} />
       </FieldErrorsContext.Provider>
       <aside class="card">
         <h2>Preview</h2>
         {isBuilt ? (
-          <SourcePreview definition={isComplete ? definition : undefined} />
+          <SourcePreview input={isComplete ? { definition } : undefined} />
         ) : (
           <MemberPreview preview={preview} />
         )}
         <UserErrors errors={fieldErrors} />
         <button class="primary" disabled={isBusy}>
-          {rules === undefined ? 'Create family' : 'Save family'}
+          {stored === undefined ? 'Create family' : 'Save family'}
         </button>
       </aside>
     </form>

@@ -1,61 +1,18 @@
 import { parseInteger, parseList } from '../../actions/input-parsers.ts';
 import { pluralize } from '../../texts/format.ts';
+import type { Definition } from './documents.ts';
 
-/** The keys of a `source` that the form reads. A stored source has more. */
-interface SourceRules {
-  readonly cluster?: string;
-  readonly image?: string;
-  readonly mirror?: string;
-  readonly packages?: readonly string[];
-  readonly options?: {
-    readonly ciuser?: string;
-    readonly sshkeys?: string | readonly string[];
-    readonly net0?: string;
-  };
-}
+type SourceRules = NonNullable<Definition['source']>;
 
-/**
- * The JSON in `Family.rules`. `source` replaces `originals` and `version`. Callers who cannot access all
- * clusters get neither `source` nor `originals`.
- */
-interface FamilyRules {
-  readonly name: string;
-  readonly source?: SourceRules;
-  readonly originals?: Partial<
-    Record<'names' | 'tags' | 'pools' | 'vmids' | 'clusters', (string | number)[]>
-  >;
-  readonly version?: { from: 'NAME' | 'TAG' | 'CREATED'; pattern?: string; order: string };
-  readonly latestAfterMinutes: number;
-  readonly channels: 'none' | 'tags';
-  readonly aliases?: Readonly<Record<string, string>>;
-  readonly keep: { versions?: number; days?: number };
-  readonly removeOriginals: boolean;
-  readonly graceDays: number;
-}
-
-const defaultVersion: NonNullable<FamilyRules['version']> = { from: 'NAME', order: 'SEMVER' };
-
-const defaultRules: FamilyRules = {
-  name: '',
-  latestAfterMinutes: 0,
-  channels: 'none',
-  keep: {},
-  removeOriginals: false,
-  graceDays: 30,
-};
-
-function parseRules(json: string | undefined): FamilyRules {
-  return json === undefined ? defaultRules : JSON.parse(json);
-}
+const newFamily: Definition = { name: '', latestAfterMinutes: 0, graceDays: 30 };
 
 /** Form values, keyed by their path in the rules. */
 export type RulesForm = ReturnType<typeof toRulesForm>;
 
-/** Converts `Family.rules` to form values. Without rules, returns the form for a new family. */
-export function toRulesForm(json?: string) {
-  const rules = parseRules(json);
-  const { name, source, originals = {}, version = defaultVersion, keep, removeOriginals } = rules;
-  const list = (key: keyof typeof originals) => originals[key]?.join(', ') ?? '';
+/** Converts a definition to form values. Without one, returns the form for a new family. */
+export function toRulesForm(rules = newFamily) {
+  const { name, source, originals, version, keep, removeOriginals } = rules;
+  const list = (key: keyof NonNullable<typeof originals>) => originals?.[key]?.join(', ') ?? '';
   return {
     name,
     origin: source ? ('image' as const) : ('templates' as const),
@@ -69,14 +26,14 @@ export function toRulesForm(json?: string) {
     'originals.pools': list('pools'),
     'originals.vmids': list('vmids'),
     'originals.clusters': list('clusters'),
-    'version.from': version.from,
-    'version.pattern': version.pattern ?? '',
-    'version.order': version.order,
+    'version.from': version?.from ?? 'NAME',
+    'version.pattern': version?.pattern ?? '',
+    'version.order': version?.order ?? 'SEMVER',
     latestAfterMinutes: String(rules.latestAfterMinutes),
-    channels: rules.channels === 'tags',
-    'keep.versions': String(keep.versions ?? ''),
-    'keep.days': String(keep.days ?? ''),
-    removeOriginals,
+    channels: rules.channels === 'TAGS',
+    'keep.versions': String(keep?.versions ?? ''),
+    'keep.days': String(keep?.days ?? ''),
+    removeOriginals: removeOriginals ?? false,
     graceDays: String(rules.graceDays),
   };
 }
@@ -84,11 +41,11 @@ export function toRulesForm(json?: string) {
 const bridgeProperty = /(?<=^|,)bridge=([^,]*)/;
 
 /** The field for `net0` holds only the bridge. */
-function toLoginForm({ ciuser = '', sshkeys = '', net0 = '' }: SourceRules['options'] = {}) {
+function toLoginForm(options: SourceRules['options']) {
   return {
-    'source.options.ciuser': ciuser,
-    'source.options.sshkeys': [sshkeys].flat().join('\n'),
-    'source.options.net0': bridgeProperty.exec(net0)?.[1] ?? '',
+    'source.options.ciuser': options?.ciuser ?? '',
+    'source.options.sshkeys': options?.sshkeys ?? '',
+    'source.options.net0': bridgeProperty.exec(options?.net0 ?? '')?.[1] ?? '',
   };
 }
 
@@ -100,24 +57,24 @@ export function withOrigin(form: RulesForm, origin: RulesForm['origin']): RulesF
 }
 
 /**
- * Converts form values to the JSON for `saveFamily`. Empty fields are omitted.
+ * Converts form values to the definition for `saveFamily`. Empty fields are omitted.
  *
- * @param stored - The family's current `rules`. The aliases and `source` keys that the form does not show are kept.
+ * @param stored - The family's current definition. The aliases and `source` keys that the form does not show are kept.
  */
-export function toRulesJson(form: RulesForm, stored?: string): string {
-  return JSON.stringify({
+export function toDefinition(form: RulesForm, stored?: Definition): Definition {
+  return {
     name: form.name.trim(),
-    ...(form.origin === 'image' ? { source: toSource(form, parseRules(stored).source) } : toSelection(form)),
+    ...(form.origin === 'image' ? { source: toSource(form, stored?.source) } : toSelection(form)),
     latestAfterMinutes: parseOptional(form.latestAfterMinutes),
-    channels: form.channels ? 'tags' : 'none',
-    aliases: parseRules(stored).aliases,
+    channels: form.channels ? 'TAGS' : 'NONE',
+    aliases: stored?.aliases,
     keep: { versions: parseOptional(form['keep.versions']), days: parseOptional(form['keep.days']) },
     removeOriginals: form.removeOriginals,
     graceDays: parseOptional(form.graceDays),
-  });
+  };
 }
 
-function toSource(form: RulesForm, stored: SourceRules | undefined): SourceRules {
+function toSource(form: RulesForm, stored: Definition['source']): SourceRules {
   return {
     ...stored,
     cluster: form['source.cluster'],
@@ -129,18 +86,18 @@ function toSource(form: RulesForm, stored: SourceRules | undefined): SourceRules
 }
 
 /** Unchanged fields keep their stored spelling, because another one could cause a new build. */
-function toOptions(form: RulesForm, stored: SourceRules['options'] = {}): SourceRules['options'] {
+function toOptions(form: RulesForm, stored: SourceRules['options']): SourceRules['options'] {
   const shown = toLoginForm(stored);
-  const read = (key: keyof typeof stored, convert = (text: string) => text) => {
+  const read = (key: 'ciuser' | 'sshkeys' | 'net0', convert = (text: string) => text) => {
     const text = form[`source.options.${key}`].trim();
     return text === shown[`source.options.${key}`] ? {} : { [key]: convert(text) || undefined };
   };
-  const others = (stored.net0 ?? 'virtio').split(',').filter((property) => !bridgeProperty.test(property));
+  const others = (stored?.net0 ?? 'virtio').split(',').filter((property) => !bridgeProperty.test(property));
   const toDevice = (bridge: string) => [...others, `bridge=${bridge || 'vmbr0'}`].join(',');
   return { ...stored, ...read('ciuser'), ...read('sshkeys'), ...read('net0', toDevice) };
 }
 
-function toSelection(form: RulesForm) {
+function toSelection(form: RulesForm): Pick<Definition, 'originals' | 'version'> {
   const clusters = parseList(form['originals.clusters']);
   return {
     originals: {
@@ -161,15 +118,16 @@ function toSelection(form: RulesForm) {
   };
 }
 
-/** Parses a whole number. Other text is returned unchanged, so that the server rejects it. */
-function parseOptional(text: string): number | string | undefined {
-  return /^\s*\d+\s*$/.test(text) ? Number(text) : text.trim() || undefined;
+/** Parses a whole number. Other text becomes -1, which the server rejects even where 0 is valid. */
+function parseOptional(text: string): number | undefined {
+  if (text.trim() === '') return undefined;
+  return /^\s*\d{1,9}\s*$/.test(text) ? Number(text) : -1;
 }
 
-export const describeRetention = ({ 'keep.versions': versions, 'keep.days': days }: RulesForm) => {
+export const describeRetention = ({ versions, days }: NonNullable<Definition['keep']>) => {
   const limits = [
-    versions && `the newest ${pluralize(Number(versions), 'version')}`,
-    days && `versions from the last ${pluralize(Number(days), 'day')}`,
+    versions && `the newest ${pluralize(versions, 'version')}`,
+    days && `versions from the last ${pluralize(days, 'day')}`,
   ];
   return `Keep ${limits.filter(Boolean).join(' and ') || 'all versions'}`;
 };

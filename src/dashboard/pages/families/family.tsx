@@ -53,7 +53,7 @@ export function FamilyPage() {
 }
 
 function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Promise<void> }) {
-  const { name, rules, source, builds, channels, moves, warnings } = family;
+  const { name, definition, source, builds, channels, moves, warnings } = family;
   const [query, change] = useSearchParams();
   const [action, setAction] = useState<FamilyAction>();
   const canEdit = canEditFamilies() && !family.managedByConfig;
@@ -66,7 +66,10 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
     return (
       <>
         <PageHeader title="Edit family" breadcrumbs={[...breadcrumbs, { name, href: `/families/${name}` }]} />
-        <FamilyEditor rules={rules} onSaved={() => void refetch().then(() => change({ view: undefined }))} />
+        <FamilyEditor
+          stored={definition}
+          onSaved={() => void refetch().then(() => change({ view: undefined }))}
+        />
       </>
     );
   const actions = canEdit && (
@@ -95,7 +98,7 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
       ))}
       <div class="grid">
         {source && (
-          <SourceCard family={name} source={source} check={<SourcePreview definition={name} isSaved />} />
+          <SourceCard family={name} source={source} check={<SourcePreview input={{ family: name }} />} />
         )}
         {channels.map((channel) => (
           <ChannelCard key={channel.name} family={family} channel={channel} start={setAction} />
@@ -233,8 +236,8 @@ const sourceFields = ['source.mirror', 'source.packages'] as const;
 const describeOriginalRemoval = ({ removeOriginals, graceDays }: RulesForm) =>
   removeOriginals ? `Deleted after ${pluralize(Number(graceDays), 'day')}` : 'Kept';
 
-function Rules({ family: { rules, source } }: { family: Family }) {
-  const form = toRulesForm(rules);
+function Rules({ family: { definition, source } }: { family: Family }) {
+  const form = toRulesForm(definition);
   const order = form['version.order'];
   return (
     <Card title="Rules">
@@ -252,7 +255,7 @@ function Rules({ family: { rules, source } }: { family: Family }) {
             <Fact name={ruleFieldTexts['version.order'][0]}>{orderLabels[order] ?? order}</Fact>
           </>
         )}
-        <Fact name="Retention">{describeRetention(form)}</Fact>
+        <Fact name="Retention">{describeRetention(definition.keep)}</Fact>
         <Fact name="Retired originals">{describeOriginalRemoval(form)}</Fact>
       </dl>
     </Card>

@@ -8,7 +8,7 @@ import { mutate } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
 import { useClusters } from '../../live/use-clusters.ts';
 import { ImageFacts } from './builds.tsx';
-import { checkSourceDocument, presetsDocument, type SourceCheck } from './documents.ts';
+import { checkSourceDocument, presetsDocument, type Definition, type SourceCheck } from './documents.ts';
 import { ruleFieldTexts, type RulesForm } from './family-form.ts';
 
 interface SourceFieldsProps {
@@ -74,18 +74,15 @@ function toLabels(value: string, options: readonly (readonly [string, string])[]
 }
 
 /**
- * Checks a definition on request, or the family of that name if `isSaved`. Unlike other previews, it does not load as the user types, because
+ * Checks a definition or a saved family on request. Unlike other previews, it does not load as the user types, because
  * a check contacts the publisher and scans the cluster.
  */
-export function SourcePreview({ definition, isSaved }: { definition: string | undefined; isSaved?: true }) {
-  const [request, setRequest] = useState<{ rules: string | undefined; attempt: number }>();
-  const isCurrent = definition !== undefined && request?.rules === definition;
-  const { plan, errors, isLoading } = usePreview(isCurrent ? { ...request, rules: definition } : undefined, {
-    load: async ({ rules }) => {
-      const { check, userErrors } = await mutate(
-        checkSourceDocument,
-        isSaved ? { family: rules } : { rules },
-      );
+export function SourcePreview({ input }: { input?: { family?: string; definition?: Definition } }) {
+  const [request, setRequest] = useState<{ input: NonNullable<typeof input>; attempt: number }>();
+  const isCurrent = JSON.stringify(request?.input) === JSON.stringify(input);
+  const { plan, errors, isLoading } = usePreview(isCurrent ? request : undefined, {
+    load: async (current) => {
+      const { check, userErrors } = await mutate(checkSourceDocument, current.input);
       return { plan: check, errors: userErrors };
     },
     delay: 0,
@@ -99,7 +96,7 @@ export function SourcePreview({ definition, isSaved }: { definition: string | un
           <p>
             {isLoading
               ? 'Checking the source…'
-              : isSaved
+              : input?.family
                 ? 'Check the source to see the commands that fix this.'
                 : 'Check the source to find and verify the newest image, and to see whether the cluster can build it. The check builds nothing.'}
           </p>
@@ -108,8 +105,8 @@ export function SourcePreview({ definition, isSaved }: { definition: string | un
       <UserErrors errors={errors} />
       <button
         type="button"
-        disabled={definition === undefined}
-        onClick={() => setRequest({ rules: definition, attempt: (request?.attempt ?? 0) + 1 })}
+        disabled={input === undefined}
+        onClick={() => setRequest(input && { input, attempt: (request?.attempt ?? 0) + 1 })}
       >
         Check source
       </button>

@@ -13,7 +13,7 @@ import { builder, defineEnum } from '../builder.ts';
 import { StepPhase } from '../enums.ts';
 import { defineInput, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, MutationError, requireService } from '../payloads.ts';
-import { readJson } from './mutations.ts';
+import { FamilyDefinition, toFamilyConfig } from './definition.ts';
 import { readSpec } from './types.ts';
 
 const ImageVerification = defineEnum<stored.ImageVerification>('ImageVerification', {
@@ -300,8 +300,9 @@ const CheckSourceInput = builder.inputType('CheckFamilySourceInput', {
   description: 'Input for `checkFamilySource`. Exactly one field is required.',
   fields: (t) => ({
     family: t.string({ description: 'Name of a stored family.' }),
-    rules: t.string({
-      description: 'A family definition as JSON, in the format of the clusters file. It is not saved.',
+    definition: t.field({
+      type: FamilyDefinition.input,
+      description: 'A family to check without saving it.',
     }),
   }),
 });
@@ -331,10 +332,10 @@ defineMutation('checkFamilySource', {
   args: inputArgument(CheckSourceInput, 'The source to check.'),
   description:
     'Finds and verifies the newest image of a source, and checks that the cluster can build it. Builds nothing.',
-  run: ({ input: { family, rules } }, context) => {
+  run: ({ input: { family, definition } }, context) => {
     const builds = requireService(context, 'builds');
-    if (family && !rules) return builds.check({ family });
-    if (rules && !family) return builds.check({ definition: readJson(rules) });
-    throw new MutationError('INVALID_INPUT', 'Specify either "family" or "rules".', ['input']);
+    if (family && !definition) return builds.check({ family });
+    if (definition && !family) return builds.check({ definition: toFamilyConfig(definition) });
+    throw new MutationError('INVALID_INPUT', 'Specify either "family" or "definition".', ['input']);
   },
 });

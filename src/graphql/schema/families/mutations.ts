@@ -6,11 +6,11 @@ import type {
   RevocationResult,
   SavedFamily,
 } from '../../../features/families/index.ts';
-import { parseJson } from '../../../lib/json.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
 import { defineInput, inputArgument, dropNulls } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, MutationError } from '../payloads.ts';
+import { FamilyDefinition, toFamilyConfig } from './definition.ts';
 
 function requireFamilies({ services }: GraphqlContext): FamilyService {
   if (services.families) return services.families;
@@ -194,11 +194,7 @@ function readMove(input: typeof RollbackInput.$inferInput, { caller }: GraphqlCo
 }
 
 const SaveFamilyInput = defineInput('saveFamily', (t) => ({
-  rules: t.string({
-    required: true,
-    description:
-      'The family definition as JSON, in the format of the clusters file. The definition must include the family name.',
-  }),
+  definition: t.field({ type: FamilyDefinition.input, required: true, description: 'The complete family.' }),
   dryRun: t.boolean({
     description:
       'If true, the family is not saved, and the mutation only returns the original templates that match its rules. Default false.',
@@ -254,7 +250,10 @@ defineMutation('saveFamily', {
   description:
     'Creates a family, or replaces an existing family with the same name. A dry run lists the templates that would belong to the family.',
   run: ({ input }, context) =>
-    requireFamilies(context).save({ family: readJson(input.rules), dryRun: input.dryRun ?? false }),
+    requireFamilies(context).save({
+      family: toFamilyConfig(input.definition),
+      dryRun: input.dryRun ?? false,
+    }),
 });
 
 defineMutation('removeFamily', {
@@ -266,11 +265,3 @@ defineMutation('removeFamily', {
   run: ({ input }, context) =>
     requireFamilies(context).remove({ name: input.name, dryRun: input.dryRun ?? false }),
 });
-
-/** Parses the `rules` input field. @throws {MutationError} `INVALID_INPUT` */
-export function readJson(text: string): unknown {
-  const rules = parseJson(text);
-  if (rules === undefined)
-    throw new MutationError('INVALID_INPUT', 'The rules are not valid JSON.', ['input', 'rules']);
-  return rules;
-}

@@ -8,8 +8,6 @@ import type {
 import {
   compareVersions,
   computeVersionState,
-  formatFamily,
-  hideCloudConfig,
   parseFamilyWarnings,
   parseStoredFamily,
   type FamilySpec,
@@ -263,14 +261,6 @@ builder.prismaNode('Family', {
     name: t.exposeString('name', { description: 'Name of the family.' }),
     managedByConfig: t.exposeBoolean('fromFile', {
       description: 'Whether the family is defined in the clusters file and can be edited only there.',
-    }),
-    rules: t.string({
-      description:
-        'The rules that determine which templates belong to the family and which versions are kept, as JSON in the format of the clusters file. The `originals` and `source` keys are omitted unless the caller has access to all clusters. `source.cloudConfig` is replaced by a placeholder, for which `saveFamily` keeps the stored value.',
-      resolve: ({ spec }, _args, { store }) =>
-        store.scope?.clusters
-          ? JSON.stringify({ ...parseStoredFamily(spec), originals: undefined, source: undefined })
-          : formatFamily(hideCloudConfig(parseStoredFamily(spec))),
     }),
     warnings: t.stringList({
       description:

@@ -75,21 +75,23 @@ const OrphanRule = defineOptionEnum<ReplicationPolicy['orphans']>('OrphanRule', 
   },
 });
 
+export const selectorFields = {
+  names: {
+    description:
+      'Template name patterns. `*` matches any sequence of characters and `?` matches a single character.',
+  },
+  tags: { description: 'Tag patterns.' },
+  pools: { description: 'Resource pool patterns.' },
+  vmids: { description: 'VMIDs.' },
+};
+
 const TemplateSelector = defineOptionTypes(
   'TemplateSelector',
   shape.templates.unwrap().shape.exclude.unwrap(),
   {
     description:
       'Criteria for selecting templates. A template is selected if it matches any listed name, tag, pool or VMID. An empty selector matches nothing.',
-    fields: {
-      names: {
-        description:
-          'Template name patterns. `*` matches any sequence of characters and `?` matches a single character.',
-      },
-      tags: { description: 'Tag patterns.' },
-      pools: { description: 'Resource pool patterns.' },
-      vmids: { description: 'VMIDs.' },
-    },
+    fields: selectorFields,
   },
 );
 
@@ -121,7 +123,7 @@ const NodeSelection = defineOptionTypes('NodeSelection', shape.nodes.unwrap(), {
   },
 });
 
-const ReplicaVmidRange = defineOptionTypes('ReplicaVmidRange', shape.vmidRange.unwrap(), {
+export const ReplicaVmidRange = defineOptionTypes('ReplicaVmidRange', shape.vmidRange.unwrap(), {
   description: 'A VMID range. The lowest free VMID is allocated first.',
   inputDescription: 'A range of VMIDs, 100 to 999999999.',
   fields: { first: { description: 'The lowest VMID.' }, last: { description: 'The highest VMID.' } },

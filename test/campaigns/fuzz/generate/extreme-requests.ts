@@ -14,8 +14,6 @@ import {
   type GraphQLNamedType,
   type GraphQLSchema,
 } from 'graphql';
-import { z } from 'zod';
-import { familySchema } from '../../../../src/features/families/index.ts';
 import { limits } from '../../../../src/graphql/execution/limits.ts';
 import type { InputValue } from './input-value.ts';
 
@@ -85,7 +83,7 @@ export function listDeepestQueries(schema: GraphQLSchema, { classId, runId }: Ta
     );
 }
 
-/** The first length almost fills a request body, and the second does so in nested JSON. The others are limits of inputs. */
+/** The first length almost fills a request body, and the second leaves room for other inputs. The others are limits of inputs. */
 const lengths = [96_000, 64_000, 10_000, 2000, 500, 200, 100, 63];
 
 /** Texts on which careless patterns and parsers take quadratic time. Each has at most `length` bytes as JSON. */
@@ -105,17 +103,28 @@ const fillers: Record<string, (length: number) => string> = {
 function findTexts(inputs: readonly Input[], path: readonly Input[] = []): Input[][] {
   return inputs.flatMap((input) => {
     const type = getNamedType(input.type);
-    if (!isInputObjectType(type)) return ['String', 'ID'].includes(type.name) ? [[...path, input]] : [];
+    if (!isInputObjectType(type))
+      return ['String', 'ID', 'JSON'].includes(type.name) ? [[...path, input]] : [];
     if (path.some((outer) => getNamedType(outer.type) === type)) return [];
     return findTexts(Object.values(type.getFields()), [...path, input]);
   });
+}
+
+/** Returns the optional inputs without which a family is rejected before the text at `path` is used. */
+function completeFamily(type: string, path: readonly Input[]): Record<string, InputValue> {
+  if (type === 'ImageSourceInput') return { image: 'debian-13' };
+  if (type === 'FamilyOriginalsInput') return { names: ['*'] };
+  const version = { pattern: '(?<version>.+)' };
+  if (type === 'VersionRuleInput') return version;
+  const isSelected = type === 'FamilyDefinitionInput' && !path.some(({ name }) => name === 'source');
+  return isSelected ? { originals: { names: ['*'] }, version } : {};
 }
 
 /** Gives plausible values to the required inputs, and `text` to the input at `path`. */
 function fill(
   inputs: readonly Input[],
   path: readonly Input[],
-  text: string,
+  text: InputValue,
   id: number,
 ): Record<string, InputValue> {
   const valueOf = (input: Input, wrapped: GraphQLInputType): InputValue => {
@@ -123,7 +132,10 @@ function fill(
     const isOnPath = input === path[0];
     if (isListType(type)) return [valueOf(input, type.ofType)];
     if (isInputObjectType(type))
-      return fill(Object.values(type.getFields()), isOnPath ? path.slice(1) : [], text, id);
+      return {
+        ...completeFamily(type.name, path),
+        ...fill(Object.values(type.getFields()), isOnPath ? path.slice(1) : [], text, id),
+      };
     if (isOnPath) return text;
     if (isEnumType(type)) return type.getValues()[0]?.name ?? null;
     if (input.name === 'toClusterId') return 'cluster2';
@@ -137,51 +149,14 @@ function fill(
 }
 
 /** A place for a text, and a function that builds the value around it. */
-type Slot = readonly [path: string, wrap: (text: string) => unknown];
+type Slot = readonly [path: string, wrap: (text: string) => InputValue];
 
-const families = {
-  built: { name: 'cluster1', source: { cluster: 'cluster1', image: 'debian-13' } },
-  selected: { name: 'cluster1', originals: { names: ['*'] }, version: { pattern: '(?<version>.+)' } },
-};
-
-/** Lists the texts and free keys in a JSON schema. The rest of each value comes from `base`. */
-function findSlots(schema: unknown, base: unknown, path: string): Slot[] {
-  if (typeof schema !== 'object' || schema === null) return [];
-  const {
-    type,
-    anyOf = [],
-    items,
-    properties = {},
-    additionalProperties,
-  }: z.core.JSONSchema.JSONSchema = Object(schema);
-  const nest = (key: string, inner: unknown) =>
-    findSlots(inner, Object(base)[key], `${path}.${key}`).map(([name, wrap]): Slot => [
-      name,
-      (text) => ({ ...Object(base), [key]: wrap(text) }),
-    ]);
-  const own: Slot[] = type === 'string' ? [[path, (text) => text]] : [];
-  if (additionalProperties) own.push([`${path} key`, (text) => ({ [text]: 'a' })]);
-  return [
-    ...own,
-    ...anyOf.flatMap((option) => findSlots(option, base, path)),
-    ...findSlots(items, undefined, path).map(([name, wrap]): Slot => [`${name}[]`, (text) => [wrap(text)]]),
-    ...Object.entries(properties).flatMap(([key, inner]) => nest(key, inner)),
-    ...nest('latest', additionalProperties),
-  ];
-}
-
-/** Lists the places for a text in an input: the input itself and, for a family definition, every text in its JSON. */
+/** Lists the places for a text in an input: the input itself and, in JSON, a key. */
 function listSlots(path: readonly Input[]): Slot[] {
   const name = path.map((input) => input.name).join('.');
   const whole: Slot = [name, (text) => text];
-  if (path.at(-1)?.name !== 'rules') return [whole];
-  const schema = z.toJSONSchema(familySchema, { io: 'input', unrepresentable: 'any' });
-  const isSource = ([slot]: Slot) => slot.startsWith(`${name}.source`);
-  return [
-    whole,
-    ...findSlots(schema, families.built, name).filter(isSource),
-    ...findSlots(schema, families.selected, name).filter((slot) => !isSource(slot)),
-  ];
+  if (getNamedType(path.at(-1)?.type)?.name !== 'JSON') return [whole];
+  return [whole, [`${name} key`, (text) => ({ [text]: 'a' })]];
 }
 
 /** Sends each filler to every text input of the queries and mutations. */
@@ -198,11 +173,10 @@ export function listLongestTexts(schema: GraphQLSchema, { classId }: Targets): E
           Object.entries(fillers).map(([filler, repeat]) => ({
             kind: `${filler} in ${name}.${slot}`,
             variants: () =>
-              lengths.map((length) => {
-                const value = wrap(repeat(length));
-                const text = typeof value === 'string' ? value : JSON.stringify(value);
-                return { query, variables: fill(args, path, text, classId) };
-              }),
+              lengths.map((length) => ({
+                query,
+                variables: fill(args, path, wrap(repeat(length)), classId),
+              })),
           })),
         ),
       );

@@ -1,13 +1,16 @@
+import { print } from 'graphql';
 import { describe, expect, it } from 'vitest';
+import { definitionFields } from '../../../../src/dashboard/pages/families/documents.ts';
 import {
   toRulesForm,
-  toRulesJson,
+  toDefinition,
   withOrigin,
 } from '../../../../src/dashboard/pages/families/family-form.ts';
 import { defineImageFamily } from '../../../../src/features/families/image-family.ts';
-import { familySchema, formatFamily, hideCloudConfig } from '../../../../src/features/families/spec.ts';
+import { familySchema, hideCloudConfig, toApiDefinition } from '../../../../src/features/families/spec.ts';
+import { selectDefinition } from '../../../graphql/select-definition.ts';
 
-const rules = familySchema.parse({
+const family = familySchema.parse({
   name: 'debian',
   originals: { names: ['a-*', 'b-*'], tags: ['gold'], pools: ['images'], vmids: [9000], clusters: ['lab'] },
   version: { from: 'TAG', pattern: 'v(?<version>.{1,10})', order: 'MM-DD-YYYY' },
@@ -18,11 +21,17 @@ const rules = familySchema.parse({
   removeOriginals: true,
   graceDays: 7,
 });
-const form = toRulesForm(JSON.stringify(rules));
+const rules = { ...toApiDefinition(family), channels: 'TAGS' as const };
+const form = toRulesForm(rules);
 
 describe('family form', () => {
+  it('reads every setting that it saves', () => {
+    const fields = print(definitionFields).replace(/^[^{]*/, '');
+    expect(fields.match(/\w+/g)?.toSorted()).toEqual(selectDefinition().match(/\w+/g)?.toSorted());
+  });
+
   it('preserves every rule of an unchanged family', () => {
-    expect(JSON.parse(toRulesJson(form, JSON.stringify(rules)))).toEqual(rules);
+    expect(toDefinition(form, rules)).toEqual(rules);
   });
 
   it.each([
@@ -36,16 +45,16 @@ describe('family form', () => {
       cloudConfig: { runcmd: [] },
     };
     const spec = familySchema.parse({ name: 'built', source: { cluster: 'lab', ...location, ...settings } });
-    const stored = formatFamily(hideCloudConfig(spec));
-    const saved = toRulesJson({ ...toRulesForm(stored), 'keep.versions': '2' }, stored);
-    expect(JSON.parse(saved)).toEqual({ ...JSON.parse(stored), keep: { versions: 2 } });
+    const stored = { ...toApiDefinition(hideCloudConfig(spec)), channels: 'NONE' as const };
+    const saved = toDefinition({ ...toRulesForm(stored), 'keep.versions': '2' }, stored);
+    expect(saved).toEqual({ ...stored, keep: { versions: 2 } });
   });
 
   it.each([
     { user: '', sshKeys: '', bridge: '' },
     { user: 'admin', sshKeys: 'ssh-rsa AAAA', bridge: 'vmbr1' },
   ])('creates the same family as the CLI from %j', (login) => {
-    const json = toRulesJson({
+    const saved = toDefinition({
       ...withOrigin(toRulesForm(), 'image'),
       name: 'a',
       'source.cluster': 'lab',
@@ -54,21 +63,23 @@ describe('family form', () => {
       'source.options.sshkeys': login.sshKeys,
       'source.options.net0': login.bridge,
     });
-    expect(familySchema.parse(JSON.parse(json))).toEqual(
+    expect(familySchema.parse({ ...saved, channels: saved.channels?.toLowerCase() })).toEqual(
       familySchema.parse(defineImageFamily('a', { cluster: 'lab', image: 'debian-13', ...login })),
     );
   });
 
   it('changes the bridge without losing the VLAN, and clears the user', () => {
     const options = { ciuser: 'admin', net0: 'virtio,bridge=vmbr1,tag=20' };
-    const stored = JSON.stringify({ name: 'a', source: { options }, keep: {} });
+    const stored = { name: 'a', source: { cluster: 'lab', options }, keep: {} };
     const changes = { 'source.options.ciuser': '', 'source.options.net0': 'vmbr2' };
-    const saved: unknown = JSON.parse(toRulesJson({ ...toRulesForm(stored), ...changes }, stored));
+    const saved = toDefinition({ ...toRulesForm(stored), ...changes }, stored);
     expect(saved).toHaveProperty('source.options', { net0: 'virtio,tag=20,bridge=vmbr2' });
   });
 
   it('does not drop a retention limit that is not a number', () => {
-    const { error } = familySchema.safeParse(JSON.parse(toRulesJson({ ...form, 'keep.days': 'ninety' })));
-    expect(error?.issues).toMatchObject([{ path: ['keep', 'days'] }]);
+    const { keep } = toDefinition({ ...form, 'keep.days': 'ninety' });
+    expect(familySchema.safeParse({ ...family, keep }).error?.issues).toMatchObject([
+      { path: ['keep', 'days'] },
+    ]);
   });
 });
