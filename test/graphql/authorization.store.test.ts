@@ -19,6 +19,8 @@ const requiredAccess: Readonly<Record<string, 'cluster' | 'hubAdmin'>> = {
   ClassMachine: 'cluster',
   Cluster: 'cluster',
   ClusterNode: 'cluster',
+  Family: 'cluster',
+  FamilyVersion: 'cluster',
   ReplicationRun: 'cluster',
   ReplicationStep: 'cluster',
   Template: 'cluster',
@@ -33,6 +35,8 @@ const teacherAccess: Readonly<Record<string, 'all' | 'own'>> = {
   ClassMachine: 'own',
   Cluster: 'all',
   ClusterNode: 'all',
+  Family: 'all',
+  FamilyVersion: 'all',
   ReplicationRun: 'own',
   ReplicationStep: 'own',
   Template: 'own',
@@ -73,6 +77,9 @@ beforeAll(async () => {
   await prisma.replicationStep.updateMany({ ...inCluster, data: remote });
   await prisma.class.update({ where: { id: classId }, data: { ownerId: 'oidc:owner' } });
   await prisma.replicationRun.update({ where: { id: runId }, data: { classId } });
+  // Teachers see a version through an original that can be the source of a class.
+  const version = await prisma.familyVersion.findFirstOrThrow();
+  await prisma.template.create({ data: { clusterId, name: 'source', vmid: 4713, versionId: version.id } });
   rows = {
     ApiToken: (await createTokenService({ store, clock }).create({ name: 'a', role: 'VIEWER', expiresAt }))
       .row,
@@ -83,6 +90,8 @@ beforeAll(async () => {
     ClassMachine: await prisma.classMachine.create({ data: { classId, clusterId, role: 'TEACHER' } }),
     Cluster: { id: clusterId },
     ClusterNode: await prisma.node.findFirstOrThrow(inCluster),
+    Family: { id: version.familyId },
+    FamilyVersion: version,
     ReplicationRun: { id: runId },
     ReplicationStep: await prisma.replicationStep.findFirstOrThrow(inCluster),
     Template: await prisma.template.update({ where: { id: templateId }, data: source }),

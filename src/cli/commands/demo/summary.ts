@@ -56,10 +56,11 @@ export async function describeBuilds({ store }: TemplateHub): Promise<string[]> 
 export async function describeTransfers({ store }: TemplateHub): Promise<string[]> {
   const transferred = await store.prisma.template.findMany({
     where: { sourceClusterId: { not: null }, state: { not: 'MISSING' } },
-    select: { name: true, clusterId: true, sourceClusterId: true },
+    select: { proxmoxName: true, clusterId: true, sourceClusterId: true },
     orderBy: { id: 'asc' },
   });
   return transferred.map(
-    ({ name, clusterId, sourceClusterId }) => `${name} transferred from ${sourceClusterId} to ${clusterId}`,
+    ({ proxmoxName: name, clusterId, sourceClusterId }) =>
+      `${name} transferred from ${sourceClusterId} to ${clusterId}`,
   );
 }
