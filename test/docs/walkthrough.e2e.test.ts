@@ -78,7 +78,7 @@ function openTerminal() {
     if (program === 'curl') {
       expect(command).toContain(documentedUrl);
       const { stdout } = await promisify(exec)(`${command.replace(documentedUrl, url)} -sS --fail`);
-      expect(stdout).toMatch(/debian-12|"originalTemplates":/);
+      expect(stdout).toMatch(/debian-12|"original(T|_t)emplates":/);
       return stdout;
     }
     expect(program).toBe('template-hub');
@@ -104,11 +104,19 @@ function openTerminal() {
     return stdout;
   }
 
-  /** Runs the shell blocks. A JSON block is the expected output of the preceding command. */
+  async function send(query: string): Promise<string> {
+    const headers = { 'content-type': 'application/json' };
+    return (
+      await fetch(`${url}/graphql`, { method: 'POST', headers, body: JSON.stringify({ query }) })
+    ).text();
+  }
+
+  /** Runs the shell and GraphQL blocks. A JSON block is the expected output of the preceding block. */
   async function follow(blocks: readonly CodeBlock[]): Promise<void> {
     let output = '';
     for (const { language, code } of blocks) {
       if (language === 'json') expect(JSON.parse(output)).toEqual(JSON.parse(code));
+      else if (language === 'graphql') output = await send(code);
       else for (const command of splitCommands(code)) output = await run(command);
     }
   }
@@ -131,7 +139,7 @@ test('the tutorial replicates templates, builds a cloud image and rolls it back'
   expect(rolledBack).toBe(first);
 });
 
-test("the README's demo replicates a simulated cluster", async () => {
+test("the README's demo replicates a simulated cluster, and answers the query and the curl command as shown", async () => {
   const terminal = openTerminal();
   await terminal.follow(readBlocks('README.md', 'Try it without Proxmox'));
   // The demo adds two more Debian versions and builds a cloud image.
