@@ -1,5 +1,6 @@
 import type { PrismaClient } from '../../../prisma/generated/sqlite/client.ts';
 import { canAccessCluster, getAccessScope, type Caller } from '../../access/caller.ts';
+import { getRowCondition } from '../../store/access-scope.ts';
 import type { FeedEntry, FeedEntryKind } from '../../store/change-feed.ts';
 import { createScopedStore } from '../../store/scoped-store.ts';
 import type { Store } from '../../store/store.ts';
@@ -107,7 +108,11 @@ async function findFamilies(
   ids: readonly number[],
 ): Promise<number[] | undefined> {
   if (ids.length === 0) return [];
-  const where = { id: { in: [...ids] }, dormant: false };
+  const where = {
+    id: { in: [...ids] },
+    dormant: false,
+    ...getRowCondition('Family', { clusters, hub: false }),
+  };
   const visible = await prisma.family.findMany({ where, select: { id: true } });
   return clusters === null && visible.length < ids.length ? undefined : visible.map(({ id }) => id);
 }
