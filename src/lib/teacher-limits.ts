@@ -8,7 +8,7 @@ export const teacherLimitsSchema = z.strictObject({
   pools: ids,
   /** If empty, teachers can use any storage. */
   storages: ids,
-  /** The number of student and teacher VMs in all classes of one teacher. */
+  /** The number of student VMs in all classes of one teacher. */
   maxVms: z.int().min(0).default(200),
 });
 

@@ -65,7 +65,7 @@ export const replicationPolicySchema = z.strictObject({
   namePattern: nonEmpty.default('<name>-replica'),
   /** Tags to maintain on replicas. By default, new replicas and link copies have no tags. */
   tags: replicaTagsSchema.optional(),
-  /** VMID range for replicas. Defaults to the cluster's range. */
+  /** VMID range for replicas. Defaults to 90000–99999. */
   vmidRange: vmidRangeSchema.optional(),
   /** Bandwidth limit per copy, in KiB/s. */
   bandwidthLimit: z.int('must be a whole number of KiB/s, such as 51200').positive().optional(),
@@ -97,7 +97,7 @@ export const replicationPolicySchema = z.strictObject({
   reservePercent: z.int().min(0).max(90).default(10),
   /**
    * The factor by which copies may exceed the free space of thin-provisioned storage. By default,
-   * overcommitting is not allowed.
+   * copies are accepted as long as their estimated data fits.
    */
   overcommit: z.number().min(1).max(1000).optional(),
   /**
