@@ -8,7 +8,7 @@ import {
   isSeq,
   parseDocument,
   visit,
-  YAMLSeq,
+  type YAMLSeq,
   type Tags,
   type YAMLMap,
 } from 'yaml';
@@ -40,32 +40,17 @@ const keyComments: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Appends clusters and families, with comments if the file is YAML. Creates a missing file. Sets mode 0600.
+ * Appends a cluster, with comments if the file is YAML. Creates a missing file. Sets mode 0600.
  *
  * @throws {ConfigError} If the existing file is not a valid clusters file.
  */
-export function appendEntries(
-  file: string,
-  entries: Record<'clusters' | 'families', readonly object[]>,
-): void {
+export function appendCluster(file: string, entry: object): void {
   const document = existsSync(file) ? readDocument(file) : createDocument();
   const list = findClusterList(document);
   if (!list || document.errors.length > 0)
     throw new ConfigError([
       { where: file, message: 'has no valid list of clusters; run: template-hub config check' },
     ]);
-  for (const entry of entries.clusters) appendEntry(document, list, entry);
-  if (entries.families.length > 0) {
-    // A file in the legacy format is only the list of clusters.
-    if (document.contents === list) document.contents = document.createNode({ clusters: list });
-    const families = findList(document, document.get('families')) ?? new YAMLSeq();
-    if (families.items.length === 0) document.set('families', families);
-    for (const entry of entries.families) appendEntry(document, families, entry);
-  }
-  saveDocument(file, document, privateFileMode);
-}
-
-function appendEntry(document: Document, list: YAMLSeq, entry: object): void {
   const node = document.createNode(entry);
   visit(node, {
     Pair: (_index, { key }) => {
@@ -75,6 +60,7 @@ function appendEntry(document: Document, list: YAMLSeq, entry: object): void {
   node.spaceBefore = list.items.length > 0;
   list.flow = false;
   list.add(node);
+  saveDocument(file, document, privateFileMode);
 }
 
 /**
@@ -140,10 +126,7 @@ function formatComment(lines: readonly string[] | undefined): string | null {
 }
 
 function findClusterList(document: Document): YAMLSeq | undefined {
-  return findList(document, isSeq(document.contents) ? document.contents : document.get('clusters'));
-}
-
-function findList(document: Document, node: unknown): YAMLSeq | undefined {
+  const node = isSeq(document.contents) ? document.contents : document.get('clusters');
   const list = isAlias(node) ? node.resolve(document) : node;
   return isSeq(list) ? list : undefined;
 }

@@ -30,10 +30,11 @@ export async function findNextRun(
   { excludeId }: { excludeId?: number } = {},
 ): Promise<RunRow | undefined> {
   const { prisma } = engine.store;
-  const runs = await prisma.replicationRun.findMany({
-    where: { clusterId, status: { in: ['QUEUED', 'RUNNING'] }, id: { not: excludeId } },
+  const unfinished = await prisma.replicationRun.findMany({
+    where: { clusterId, status: { in: ['QUEUED', 'RUNNING'] } },
     orderBy: { id: 'asc' },
   });
+  const runs = unfinished.filter((run) => run.id !== excludeId && !followsBuild(run, unfinished));
   const running = runs.find(({ status }) => status === 'RUNNING');
   if (running !== undefined || runs.length === 0) return running;
   const isYielding = await mustYield(engine, clusterId);
@@ -47,6 +48,15 @@ export async function findNextRun(
     }),
   );
   return runnable.find(({ kind }) => runPriorities[kind] === 'URGENT') ?? runnable[0];
+}
+
+/** A build lets other runs pass while its guest boots, but the next run of its family needs its result. */
+function followsBuild(
+  { id, family, startedAt, cancelRequestedAt }: RunRow,
+  unfinished: readonly RunRow[],
+): boolean {
+  if (family === null || startedAt !== null || cancelRequestedAt !== null) return false;
+  return unfinished.some((other) => other.family === family && other.id < id);
 }
 
 /**

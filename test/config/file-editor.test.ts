@@ -2,7 +2,7 @@ import { chownSync, lstatSync, readFileSync, statSync, symlinkSync, writeFileSyn
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { appendEntries, writeFingerprint, writeToken } from '../../src/config/file-editor.ts';
+import { appendCluster, writeFingerprint, writeToken } from '../../src/config/file-editor.ts';
 import { createTempFolder } from '../cli/support.ts';
 
 const temp = createTempFolder();
@@ -72,10 +72,10 @@ it.each([
   '# ours\nclusters:\n  - id: a\nlinks: [x]\n',
   '{clusters: [{id: a}], links: [x]} # ours\n',
   'all: &all [{id: a}] # ours\nclusters: *all\nlinks: [x]\n',
-])('appendEntries preserves the content and comments of %j', (text) => {
+])('appendCluster preserves the content and comments of %j', (text) => {
   writeFileSync(file, text);
   const entry = { id: '007', host: '[::1]:8006', replication: { templates: { include: { names: ['*'] } } } };
-  appendEntries(file, { clusters: [entry], families: [] });
+  appendCluster(file, entry);
   const written = readFileSync(file, 'utf8');
   expect(written).toContain('# ours');
   expect(parse(written)).toMatchObject({ clusters: [{ id: 'a' }, entry], links: ['x'] });
@@ -85,21 +85,8 @@ it('an edit keeps the spelling of values, on which their meaning to cloud-init d
   const families =
     'families:\n  - cloudConfig: [ 0755, 0o17, 1e3, 1.50, +1, 12345678901234567890, no, "no" ]\n';
   expect(pinIn(`# ours\nclusters:\n  - id: lab\n${families}`)).toContain(families);
-  appendEntries(file, { clusters: [{ id: 'new', port: 8006 }], families: [] });
+  appendCluster(file, { id: 'new', port: 8006 });
   expect(readFileSync(file, 'utf8')).toContain(`port: 8006\n${families}`);
-});
-
-it.each([
-  ['- id: a\n', []],
-  ['clusters: [{ id: a }]\nfamilies:\n', []],
-  ['clusters: [{ id: a }]\nfamilies: [{ name: old }]\n', [{ name: 'old' }]],
-])('appendEntries adds a family to %j', (text, before) => {
-  writeFileSync(file, text);
-  appendEntries(file, { clusters: [], families: [{ name: 'new' }] });
-  expect(parse(readFileSync(file, 'utf8'))).toEqual({
-    clusters: [{ id: 'a' }],
-    families: [...before, { name: 'new' }],
-  });
 });
 
 it.each([

@@ -33,7 +33,7 @@ test('creates a family from a preset and follows its builds', async () => {
   const first = await publish(120);
   const dashboard = await openDashboard({ world, speed: 200 });
   onTestFinished(() => dashboard.close());
-  const page = await dashboard.open('/families?new=yes', { reducedMotion: 'reduce' });
+  const page = await dashboard.open('/families', { reducedMotion: 'reduce' });
   await installAxe(page);
   const press = (name: string) => page.getByRole('button', { name, exact: true }).last().click();
   const source = page.getByRole('region', { name: 'Source' });
@@ -42,10 +42,9 @@ test('creates a family from a preset and follows its builds', async () => {
     expect.soft(await checkColorSchemes(page), name).toEqual([]);
   };
 
-  await page.getByLabel('Origin of the templates').selectOption('image');
+  await press('Add cloud image');
   await page.getByLabel('Mirror URL').fill(mirror.url);
   await page.getByLabel('Distribution').selectOption('debian-13');
-  await page.getByLabel('Cluster', { exact: true }).selectOption('lab');
   expect(await page.getByLabel('Versions to keep').inputValue()).toBe('3');
   await page.getByLabel('Login user').fill('admin');
   await page.getByLabel('SSH public keys').fill('-----BEGIN OPENSSH PRIVATE KEY-----');
@@ -75,6 +74,23 @@ test('creates a family from a preset and follows its builds', async () => {
   await press('Check for a new image');
   await source.getByText('No new image').waitFor();
 
+  await press('Roll back');
+  await page.getByRole('dialog').getByRole('alert').waitFor();
+  await page.keyboard.press('Escape');
+  await press('Edit family');
+  await page.getByLabel('Login user').fill('alice');
+  await press('Save family');
+  await page.locator('.channel-version').getByText(/\.2$/).waitFor();
+  await page.getByRole('button', { name: 'Revoke' }).first().click();
+  await page
+    .getByRole('dialog')
+    .getByText(/debian-13 .* \d{8}\.1/)
+    .waitFor();
+  await page.keyboard.press('Escape');
+  await press('Roll back');
+  await page.getByRole('button', { name: /^Roll back to \d{8}\.1$/ }).click();
+  await page.locator('.channel-version').getByText(/\.1$/).waitFor();
+
   mirror.files.set((await publish(1)).paths.image, 'tampered');
   await press('Check for a new image');
   const failed = builds.getByRole('row').filter({ has: page.getByText('Failed', { exact: true }) });
@@ -96,8 +112,7 @@ test('shows the commands that fix a blocked build as a code block', async () => 
   const clusters = world.clusters.map((cluster) => ({ ...cluster, storages: cluster.storages.slice(1) }));
   const dashboard = await openDashboard({ world: { ...world, clusters }, speed: 200 });
   onTestFinished(() => dashboard.close());
-  const page = await dashboard.open('/families?new=yes');
-  await page.getByLabel('Origin of the templates').selectOption('image');
+  const page = await dashboard.open('/families?new=image');
   await page.getByLabel('Mirror URL').fill(mirror.url);
   await page.getByLabel('Distribution').selectOption('debian-13');
   await page.getByLabel('Cluster', { exact: true }).selectOption('lab');

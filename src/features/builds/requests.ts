@@ -40,7 +40,8 @@ function findLastRun(
 }
 
 /**
- * Queues a BUILD run. If the family already has an unfinished run, returns that run instead.
+ * Queues a BUILD run. If the family already has an unfinished run, returns that run instead, unless it has started
+ * with other settings.
  *
  * @throws {JobError} `CLUSTER_NOT_FOUND`
  */
@@ -49,8 +50,10 @@ export async function queueBuild(engine: ReplicationRuntime, request: BuildReque
   const { id: clusterId } = getCluster(engine, source.cluster);
   const run = await engine.store.transaction(async (database) => {
     const last = await findLastRun(database, request);
-    const data = { request: JSON.stringify({ sourceHash: hashSettings(source), force, retry, isAdmin }) };
-    if (last === null || last.status === 'FINISHED' || last.cancelRequestedAt !== null) {
+    const sourceHash = hashSettings(source);
+    const data = { request: JSON.stringify({ sourceHash, force, retry, isAdmin }) };
+    const isOutdated = last?.startedAt && parseBuildRequest(last).sourceHash !== sourceHash;
+    if (last === null || last.status === 'FINISHED' || last.cancelRequestedAt !== null || isOutdated) {
       const createdAt = new Date(engine.clock.now());
       return database.replicationRun.create({
         data: { ...data, kind: 'BUILD', family, clusterId, trigger, createdAt },

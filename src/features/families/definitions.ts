@@ -63,21 +63,26 @@ export async function saveFamily(
   if (before?.fromFile)
     throw new FamilyError(
       'FAMILY_READ_ONLY',
-      `Family ${name} is defined in the clusters file. Edit that file to change it.`,
+      `Family ${name} is defined in the clusters file. Edit it there, or move it to the database: stop the server, move its entry from that file to family.yaml, and run: template-hub family save family.yaml`,
       ['definition'],
     );
   const specs = stored.map((candidate) => (candidate === before ? spec : candidate.spec));
   const originals = (await readOriginals(store.prisma)).filter(canJoinFamily);
   const members = listMembers(spec, before ? specs : [...specs, spec], originals);
-  if (dryRun) return { name, members };
-  await store.transaction(async (database) => {
+  if (!dryRun) await storeFamily(context, spec);
+  return { name, members };
+}
+
+/** Stores a validated family. Its clusters need not be in the database yet. */
+export async function storeFamily(context: FamilyContext, spec: FamilySpec): Promise<void> {
+  const { name } = spec;
+  await context.store.transaction(async (database) => {
     await lockFamilies(database);
     // A dormant family came from the clusters file. Once overwritten, it is managed through the API.
     const data = { spec: formatFamily(spec), priority: apiFamilyPriority, fromFile: false, dormant: false };
     await database.family.upsert({ where: { name }, create: { name, ...data }, update: data });
   });
   await reconcileFamilies(context);
-  return { name, members };
 }
 
 /** The sort position that places API-created families after families from the clusters file. */

@@ -35,3 +35,25 @@ export function defineImageFamily<Settings extends Login & SourceSettings>(
     keep: { versions },
   };
 }
+
+/** Adds keys and packages to a source, replaces the other settings that are given, and keeps the rest. */
+export function extendSource(
+  stored: ImageSource,
+  { user, sshKeys, bridge, packages = [], ...settings }: Login & SourceSettings & { packages?: string[] },
+) {
+  const { sshkeys = [], net0 = 'virtio' } = stored.options;
+  const keys = new Set([sshkeys, sshKeys ?? []].flat().flatMap((text) => text.split('\n')));
+  const device = net0.split(',').filter((property) => !property.startsWith('bridge='));
+  const isNewBridge = bridge && !net0.split(',').includes(`bridge=${bridge}`);
+  return {
+    ...stored,
+    ...Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined)),
+    packages: [...new Set([...stored.packages, ...packages])],
+    options: {
+      ...stored.options,
+      ...(user && { ciuser: user }),
+      ...(sshKeys && { sshkeys: [...keys].join('\n') }),
+      ...(isNewBridge && { net0: [...device, `bridge=${bridge}`].join(',') }),
+    },
+  };
+}

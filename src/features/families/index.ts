@@ -17,6 +17,7 @@ export {
   parseFamily,
   parseFamilyOffline,
   recordConfiguredFamilies,
+  storeFamily,
   type FamilyMember,
   type SavedFamily,
 } from './definitions.ts';
@@ -28,7 +29,7 @@ export {
   listOriginalRemovals,
 } from './handlers/original-removal.ts';
 export { createRevokedCloneTracker } from './handlers/revoked-clones.ts';
-export { defaultKeptVersions, defineImageFamily } from './image-family.ts';
+export { defaultKeptVersions, defineImageFamily, extendSource } from './image-family.ts';
 export { lookUpTemplate } from './lookup.ts';
 export type { Resolution } from './plan/resolution.ts';
 export { findPreviousVersion, latestChannel } from './plan/channels.ts';

@@ -12,7 +12,7 @@ import {
   validateChannelMove,
 } from './plan/channels.ts';
 import { fingerprintRules, formatUnpinnedMark } from './plan/retention.ts';
-import { applyRevocation, type Revocation } from './plan/revocation.ts';
+import { applyRevocation, findLatestAfterRevocation, type Revocation } from './plan/revocation.ts';
 import { computeVersionState, type VersionFacts } from './plan/versions.ts';
 import { reconcileFamilies } from './reconciler.ts';
 import { findFamily, findVersion, lockFamilies, type StoredFamily } from './repository.ts';
@@ -143,13 +143,13 @@ export async function removeChannel(
 /**
  * Moves a channel back to its previous usable version, skipping versions that were rebuilt since.
  *
- * @throws {FamilyError} `FAMILY_NOT_FOUND`, `CHANNEL_NOT_FOUND`, `CHANNEL_READ_ONLY` or
- * `NOTHING_TO_ROLL_BACK`
+ * @throws {FamilyError} `FAMILY_NOT_FOUND`, `CHANNEL_NOT_FOUND` or `NOTHING_TO_ROLL_BACK`
  */
 export async function rollbackChannel(
   { store, clock }: FamilyContext,
   rollback: ChannelRequest,
 ): Promise<ChannelMoveResult> {
+  if (rollback.channel === latestChannel) return rollbackLatest({ store, clock }, rollback);
   const databaseId = await readDatabaseId(store.unscoped ?? store);
   const now = clock.now();
   return store.transaction(async (database) => {
@@ -172,10 +172,27 @@ export async function rollbackChannel(
       const message = `Cannot roll back ${family.name}@${channel}: it has no usable previous version. Revoked, deleted and rebuilt versions are skipped. Promote a version instead.`;
       throw new FamilyError('NOTHING_TO_ROLL_BACK', message, ['channel']);
     }
-    const rejection = validateChannelMove({ channel, version: target, force: true, now });
-    if (rejection) throw new FamilyError(rejection.code, rejection.message, ['channel']);
     return moveChannel(database, family, rollback, { to: target, now, databaseId });
   });
+}
+
+/** `latest` follows the newest usable version, so only the revocation of its version moves it back. */
+async function rollbackLatest(context: FamilyContext, rollback: ChannelRequest): Promise<ChannelMoveResult> {
+  const { prisma } = context.store;
+  const family = await findFamily(prisma, rollback.family);
+  const current = findChannelVersion(family, latestChannel)?.name;
+  const versions = await readVersionFacts(prisma, family.versions);
+  const to = findLatestAfterRevocation({ family: family.spec, versions, current, now: context.clock.now() });
+  if (current === undefined || to === undefined) {
+    const reason = current
+      ? `no earlier version is ready. If ${current} must not be cloned even so, revoke it`
+      : 'it has no version';
+    const message = `Cannot roll back ${family.name}@${latestChannel}: ${reason}.`;
+    throw new FamilyError('NOTHING_TO_ROLL_BACK', message, ['channel']);
+  }
+  const reason = rollback.reason?.trim() || `Rolled back to ${to}`;
+  await revokeVersion(context, { ...rollback, version: current, reason });
+  return { family: family.name, channel: latestChannel, from: current, to };
 }
 
 /** Adds a `hasOriginal` flag to each version, ignoring original templates that are being removed. */

@@ -4,6 +4,7 @@ import type { Clock } from '../../lib/clock.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
 import { parseStoredFamily, readSourceStatuses } from '../families/index.ts';
+import { expandAlias, type ClusterEvaluation } from '../placements/index.ts';
 import { createRemedy } from './causes.ts';
 import { formatGuest, type ProblemSource, type Topic } from './problem.ts';
 
@@ -133,4 +134,35 @@ const readBuildLeftovers: ProblemSource = async ({ prisma }, clusterIds) => {
   });
 };
 
-export const buildTopic: Topic = { sources: [readSourceProblems, readBuildLeftovers] };
+/**
+ * Reports the aliases that built templates keep after their family was lost with the database. Builds are recognized
+ * by their version, because the key that proves them may be lost too.
+ */
+function listLostFamilies({ id: clusterId, nodes, names, aliases }: ClusterEvaluation): Problem[] {
+  const lost = [...names.values()]
+    .flatMap(({ role, regular, assigned }) =>
+      role === 'kept' && /-\d{8}\.\d/.test(regular) ? (assigned ?? []) : [],
+    )
+    .filter(
+      (alias) =>
+        !aliases.some(({ pattern }) => nodes.some(({ name }) => expandAlias(pattern, name) === alias)),
+    );
+  if (lost.length === 0) return [];
+  const problem = createProblem(
+    { clusterId },
+    {
+      kind: 'DEGRADED',
+      code: 'FAMILY_MISSING',
+      subject: 'families',
+      title: 'Cloud image no longer updated',
+      message: `The database has no family for the templates named ${[...new Set(lost)].sort().join(', ')}. They are kept, but get no updates. Restore a backup of the database, or add the cloud image again with its login and packages`,
+      remedy: { commands: ['template-hub init'] },
+    },
+  );
+  return [problem];
+}
+
+export const buildTopic: Topic = {
+  rules: [listLostFamilies],
+  sources: [readSourceProblems, readBuildLeftovers],
+};

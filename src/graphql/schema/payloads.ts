@@ -21,7 +21,7 @@ import { builder, defineEnum } from './builder.ts';
 /** User error codes and their schema descriptions. */
 const codes = {
   ADOPTION_NOT_POSSIBLE: 'The template cannot be adopted in the requested role (replica or original).',
-  CHANNEL_READ_ONLY: 'The `latest` channel cannot be moved manually.',
+  CHANNEL_READ_ONLY: 'The `latest` channel cannot be promoted to or removed.',
   CHANNEL_NOT_FOUND: 'The family has no such channel.',
   BELONGS_TO_ANOTHER_CLASS: 'The guest belongs to another class.',
   CLASS_BUSY: 'Another operation on the class is still in progress.',

@@ -117,12 +117,12 @@ export function formatImageAge({ publishedAt, isStale }: SourceView, now: number
   return `${pluralize(days, 'day')}${isStale ? ' (stale)' : ''}`;
 }
 
-/** Formats the time and result of the last check for a new image, such as `2h ago: up to date`. */
+/** Formats the time and result of the last check for a new image, such as `2h ago: no new image`. */
 export function formatLastCheck({ lastRun }: SourceView, now: number): string {
   if (lastRun === null) return 'never';
   const { status, outcome, stepsTotal, finishedAt } = lastRun;
   if (outcome === null || finishedAt === null) return stepsTotal > 0 ? 'building' : formatEnum(status);
-  const success = stepsTotal > 0 ? 'built' : 'up to date';
+  const success = stepsTotal > 0 ? 'built' : 'no new image';
   return `${formatRelative(new Date(finishedAt), now)}: ${outcome === 'SUCCEEDED' ? success : formatEnum(outcome)}`;
 }
 
@@ -188,6 +188,7 @@ export function describeCheck(title: string, check: CheckView): Block[] {
   const actions = {
     BUILD: 'build a new version',
     UP_TO_DATE: `none, because version ${version} is up to date`,
+    REVOKED: `none until the next image, because version ${version} was revoked`,
     BLOCKED: 'none, because the build is blocked',
   };
   const isPrecondition = preconditions.some(({ code }) => code === reasonCode);

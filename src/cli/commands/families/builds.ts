@@ -3,7 +3,9 @@ import type { Command } from 'commander';
 import {
   defaultKeptVersions,
   defineImageFamily,
+  extendSource,
   imagePresetNames,
+  parseFamilyOffline,
 } from '../../../features/families/index.ts';
 import { toSingleLine } from '../../../telemetry/printable.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
@@ -25,7 +27,7 @@ import {
   type WatchOptions,
 } from '../replication/run-watcher.ts';
 import { checkFields, describeCheck } from './build-view.ts';
-import { requestSave, toDefinitionInput } from './definitions.ts';
+import { fetchDefinition, requestSave, toDefinitionInput } from './definitions.ts';
 
 interface SourceOptions {
   readonly cluster?: string;
@@ -46,18 +48,20 @@ interface AddOptions extends BuildOptions, SourceOptions {
   readonly user?: string;
   readonly sshKey?: string[];
   readonly bridge?: string;
-  readonly keep: number;
+  readonly keep?: number;
   readonly package?: string[];
   readonly bootTest: boolean;
 }
 
 const addExamples = `
-For other settings, write a family definition and run:
-  template-hub family save <file>
+For an existing family, keys and packages are added, other options replace their
+setting, and everything else is kept. To remove or change anything else, edit
+the output of "family show --definition" and pass it to "family save".
 
 Examples:
   template-hub family add debian-13 --image debian-13 \\
     --ssh-key ~/.ssh/id_ed25519.pub
+  template-hub family add debian-13 --ssh-key colleague.pub
   template-hub family add ubuntu --image ubuntu-24.04 --package qemu-guest-agent
 `;
 
@@ -73,7 +77,7 @@ Examples:
 export function registerBuildCommands(group: Command, context: CliContext): void {
   const add = group
     .command('add')
-    .description('create a family from a cloud image and build its first version')
+    .description('create a family from a cloud image, or add keys, a user or packages to one, and build it')
     .argument('<family>', 'family name');
   addSourceOptions(add)
     .option('--user <name>', "login user of clones (default: the image's user)")
@@ -81,7 +85,11 @@ export function registerBuildCommands(group: Command, context: CliContext): void
     .option('--bridge <name>', 'network bridge of the build and of clones (default: vmbr0)')
     .option('--package <name>', 'install a package in the template (repeatable)', collect)
     .option('--no-boot-test', 'publish new versions without booting a clone first')
-    .option('--keep <number>', 'number of versions to keep', parsePositiveInt, defaultKeptVersions)
+    .option(
+      '--keep <number>',
+      `number of versions to keep (default: ${defaultKeptVersions})`,
+      parsePositiveInt,
+    )
     .addHelpText('after', addExamples);
   addBuildOptions(add).action((name: string, options: AddOptions) => addFamily(name, options, context));
   const build = group
@@ -129,10 +137,10 @@ function pickSource({ cluster, image, mirror, url, digest, node, storage }: Sour
   return { cluster, image, mirror, url, digest, node, storage };
 }
 
-function assertOneImage({ image, url }: SourceOptions): void {
+function assertOneImage({ image, url }: SourceOptions, preface = ''): void {
   if ((image === undefined) !== (url === undefined)) return;
   throw new UsageError(
-    `Specify either --image, or --url with --digest.\nPresets: ${imagePresetNames.join(', ')}`,
+    `${preface}Specify either --image, or --url with --digest.\nPresets: ${imagePresetNames.join(', ')}`,
   );
 }
 
@@ -144,6 +152,10 @@ async function createSource(api: ApiClient, options: SourceOptions): Promise<Sou
 const buildsDocument = graphql(`
   query ($name: String!) {
     family(name: $name) {
+      versions {
+        name
+        state
+      }
       builds {
         version
         state
@@ -152,18 +164,35 @@ const buildsDocument = graphql(`
   }
 `);
 
+/** Applies the options to the family of that name, or to a new one. */
+async function defineFamily(api: ApiClient, name: string, options: AddOptions, sshKeys: string) {
+  const { user, bridge, keep, package: packages } = options;
+  const settings = { user, sshKeys, bridge, packages, ...(!options.bootTest && { bootTest: false }) };
+  const definition = await fetchDefinition(api, name);
+  if (!definition) {
+    assertOneImage(options, `Family ${name} does not exist yet.\n`);
+    return defineImageFamily(name, { ...(await createSource(api, options)), ...settings }, keep);
+  }
+  const { source, keep: retention } = parseFamilyOffline(definition);
+  const { image = source?.image, cluster = source?.cluster, url } = options;
+  // The name to clone must not turn into another distribution, or leave its cluster, by accident.
+  if (!source || image !== source.image || cluster !== source.cluster || (url && !source.url))
+    throw new CommandFailed(
+      'FAMILY_EXISTS',
+      `Family ${name} already exists with another origin or cluster.\nChoose another name, or see: template-hub family show ${name} --definition`,
+    );
+  return {
+    ...definition,
+    source: extendSource(source, { ...pickSource(options), ...settings }),
+    keep: { ...retention, versions: keep ?? retention.versions },
+  };
+}
+
 async function addFamily(name: string, options: AddOptions, context: CliContext): Promise<void> {
-  assertOneImage(options);
-  const { user, sshKey = [], bridge, keep, package: packages, bootTest, wait } = options;
+  const { sshKey = [], wait } = options;
   const sshKeys = (await Promise.all(sshKey.map(readSshKeys))).join('\n');
   const runs = await withApi(options, { ...context, runsJobs: wait, needsClusters: true }, async (api) => {
-    if ((await api.request(buildsDocument, { name })).family)
-      throw new CommandFailed(
-        'FAMILY_EXISTS',
-        `Family ${name} already exists.\nTo build it, run: template-hub family build ${name}\nTo change it, run: template-hub family save <file>`,
-      );
-    const source = { ...(await createSource(api, options)), packages, bootTest, user, sshKeys, bridge };
-    await requestSave(api, defineImageFamily(name, source, keep));
+    await requestSave(api, await defineFamily(api, name, options, sshKeys));
     if (!options.json) writeBlocks(context, [`Saved family ${name}.`]);
     return buildFamily(api, name, { options, context });
   });
@@ -171,7 +200,7 @@ async function addFamily(name: string, options: AddOptions, context: CliContext)
   if (build?.outcome === 'FAILED' && build.stepsTotal === 0)
     throw new CommandFailed(
       'RUN_NOT_SUCCEEDED',
-      `${toSingleLine(build.errorMessage ?? '')}\nFamily ${name} was saved, but nothing was built.\nFix the problem, then run: template-hub family build ${name}\nTo start over, run: template-hub family remove ${name}`,
+      `${toSingleLine(build.errorMessage ?? '')}\nFamily ${name} was saved, but nothing was built.\nTo try again, run: template-hub family build ${name}`,
     );
   if (wait) assertRunsSucceeded(runs);
 }
@@ -193,13 +222,17 @@ async function buildFamily(
   else if (build?.outcome === 'SUCCEEDED') {
     const { family } = await api.request(buildsDocument, { name });
     const version = family?.builds.find(({ state }) => state === 'SUCCEEDED')?.version;
+    const isRevoked = family?.versions.some((item) => item.name === version && item.state === 'REVOKED');
+    const unchanged = isRevoked
+      ? [`The newest version, ${version}, was revoked. Waiting for the next image.`]
+      : [
+          `Family ${name} is up to date${version ? ` (version ${version})` : ''}. Nothing was built.`,
+          `To build anyway, run: template-hub family build ${name} --force`,
+        ];
     writeBlocks(
       context,
       isIdle(build)
-        ? [
-            `Family ${name} is up to date${version ? ` (version ${version})` : ''}. Nothing was built.`,
-            `To build anyway, run: template-hub family build ${name} --force`,
-          ]
+        ? unchanged
         : [...describeRuns(runs), `Built version ${version}. See: template-hub family show ${name}`],
     );
   }

@@ -1,7 +1,9 @@
 import { dirname, resolve } from 'node:path';
 import type { Command } from 'commander';
+import { stringify } from 'yaml';
 import { z } from 'zod';
 import { inlineCloudConfig } from '../../../config/families.ts';
+import { parseFamilyOffline, type FamilySpec } from '../../../features/families/index.ts';
 import { describeError } from '../../../lib/hub-error.ts';
 import { mutate } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
@@ -10,7 +12,7 @@ import type { CliContext } from '../../context.ts';
 import { CommandFailed } from '../../errors.ts';
 import { formatEnum } from '../../output/format.ts';
 import { createTable, toDateCell } from '../../output/table.ts';
-import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
+import { writeBlocks, writeJson, writeLine, type Block } from '../../output/writer.ts';
 import { readRulesFile } from '../../rules.ts';
 import { describeLostAliases, aliasFields, describeAlias } from './aliases.ts';
 import {
@@ -23,7 +25,7 @@ import {
   sourceFields,
 } from './build-view.ts';
 import { registerBuildCommands } from './builds.ts';
-import { requestSave } from './definitions.ts';
+import { fetchDefinition, requestSave } from './definitions.ts';
 import { registerReleaseCommands } from './releases.ts';
 
 interface SaveOptions extends ApiOptions {
@@ -37,13 +39,16 @@ export function registerFamily(group: Command, context: CliContext): void {
   const show = group
     .command('show')
     .description("show a family's versions, channels and builds")
-    .argument('<family>', 'family name');
-  addApiOptions(show).action((name: string, options: ApiOptions) => printFamily(name, options, context));
+    .argument('<family>', 'family name')
+    .option('--definition', 'print only the settings, as YAML that "family save" accepts');
+  addApiOptions(show).action((name: string, options: ApiOptions & { definition?: boolean }) =>
+    (options.definition ? printDefinition : printFamily)(name, options, context),
+  );
   registerBuildCommands(group, context);
   const save = group
     .command('save')
-    .description('create or update a family')
-    .argument('<file>', 'YAML or JSON family definition, as in the clusters file')
+    .description('create families, or replace all their settings')
+    .argument('<file>', 'YAML or JSON: one family, a list, or a "families" section')
     .option('--dry-run', 'show the matching templates without saving the family');
   addApiOptions(save).action((file: string, options: SaveOptions) => saveFamily(file, options, context));
   const remove = group
@@ -78,23 +83,37 @@ async function printFamilies(options: ApiOptions, context: CliContext): Promise<
 
 async function printFamily(name: string, options: ApiOptions, context: CliContext): Promise<void> {
   const { family } = await withApi(options, context, (api) => api.request(familyDocument, { name }));
-  if (!family)
-    throw new CommandFailed('FAMILY_NOT_FOUND', `Family ${name} not found. See: template-hub family list`);
+  if (!family) throw notFoundError(name);
   if (options.json) writeJson(context.stdout, family);
   else writeBlocks(context, describeFamily(family, context.clock.now()));
 }
 
-const removesOriginalsSchema = z.object({ removeOriginals: z.literal(true) });
-const hasSourceSchema = z.object({ name: z.string(), source: z.object({}) });
+async function printDefinition(name: string, options: ApiOptions, context: CliContext): Promise<void> {
+  const definition = await withApi(options, context, (api) => fetchDefinition(api, name));
+  if (!definition) throw notFoundError(name);
+  if (options.json) writeJson(context.stdout, definition);
+  else
+    for (const line of stringify(definition, { lineWidth: 0 }).trimEnd().split('\n'))
+      writeLine(context.stdout, line);
+}
+
+function notFoundError(name: string): CommandFailed {
+  return new CommandFailed('FAMILY_NOT_FOUND', `Family ${name} not found. See: template-hub family list`);
+}
+
+const sectionSchema = z.object({ families: z.array(z.unknown()).nullable() });
 const removalNote = [
   'Originals of retired versions will be removed after a grace period.',
   'See: template-hub replicate plan',
 ];
 
-async function readFamily(file: string, context: CliContext): Promise<unknown> {
-  const family = await readRulesFile(file, 'INVALID_INPUT', context);
+async function readFamilies(file: string, context: CliContext): Promise<unknown[]> {
+  const rules = await readRulesFile(file, 'INVALID_INPUT', context);
+  const section = sectionSchema.safeParse(rules).data;
+  const families = section ? (section.families ?? []) : [rules].flat();
+  if (families.length === 0) throw new CommandFailed('INVALID_INPUT', `${file} defines no family.`);
   try {
-    return inlineCloudConfig(family, dirname(resolve(context.folder, file)));
+    return families.map((family) => inlineCloudConfig(family, dirname(resolve(context.folder, file))));
   } catch (error) {
     const message = `source.cloudConfig.file: ${describeError(error)}`;
     throw new CommandFailed('FILE_UNREADABLE', message, { cause: error });
@@ -102,25 +121,40 @@ async function readFamily(file: string, context: CliContext): Promise<unknown> {
 }
 
 async function saveFamily(file: string, options: SaveOptions, context: CliContext): Promise<void> {
-  const rules = await readFamily(file, context);
-  const found = await withApi(options, { ...context, needsClusters: true }, (api) =>
-    requestSave(api, rules, options.dryRun),
-  );
-  if (options.json) return writeJson(context.stdout, found);
+  const families = await readFamilies(file, context);
+  await withApi(options, { ...context, needsClusters: true }, async (api) => {
+    // A mistake in a later family must not leave the file half applied.
+    for (const family of families.slice(1)) await requestSave(api, family, true);
+    const members = [];
+    for (const family of families) {
+      const found = await requestSave(api, family, options.dryRun);
+      members.push(...found);
+      if (!options.json) writeBlocks(context, describeSaved(parseFamilyOffline(family), found, options));
+    }
+    if (options.json) writeJson(context.stdout, members);
+  });
+}
+
+function describeSaved(
+  family: FamilySpec,
+  found: Awaited<ReturnType<typeof requestSave>>,
+  { dryRun }: SaveOptions,
+): Block[] {
   const rows = found.map(({ version, name, vmid, clusterId, claimedBy }) => [
     version ?? (claimedBy === null ? 'none' : `claimed by ${claimedBy}`),
     name,
     vmid,
     clusterId,
   ]);
-  const built = hasSourceSchema.safeParse(rules).data;
-  const none = built ? 'This family has no versions yet.' : 'No original templates match this family.';
-  writeBlocks(context, [
+  const none = family.source
+    ? 'This family has no versions yet.'
+    : 'No original templates match this family.';
+  return [
     found.length === 0 ? none : createTable(['version', 'name', 'vmid', 'cluster'], rows),
-    ...(built && !options.dryRun ? [`To build it now, run: template-hub family build ${built.name}`] : []),
-    ...(removesOriginalsSchema.safeParse(rules).success ? removalNote : []),
-    ...(options.dryRun ? ['Nothing was saved (--dry-run).'] : []),
-  ]);
+    ...(family.removeOriginals ? removalNote : []),
+    dryRun ? 'Nothing was saved (--dry-run).' : `Saved family ${family.name}.`,
+    ...(family.source && !dryRun ? [`To build it now, run: template-hub family build ${family.name}`] : []),
+  ];
 }
 
 async function removeFamily(name: string, options: ApiOptions, context: CliContext): Promise<void> {

@@ -1,9 +1,12 @@
 import type { Command } from 'commander';
+import { latestChannel } from '../../../features/families/index.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql, mutation, type InputOf, type ResultOf } from '../../api/graphql.ts';
 import { confirmByName } from '../../confirmation.ts';
 import type { CliContext } from '../../context.ts';
+import { CommandFailed } from '../../errors.ts';
+import { createNote, styled } from '../../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
 import { addWatchOptions, type WatchOptions } from '../replication/run-watcher.ts';
 import { describeAlias, describeLostAliases, fetchChannel, waitForChannel } from './aliases.ts';
@@ -40,12 +43,19 @@ export function registerReleaseCommands(group: Command, context: CliContext): vo
   });
   const rollback = group
     .command('rollback')
-    .description('point a release channel back to its previous template version')
+    .description(
+      'point a release channel back to its previous version; for latest, by revoking the current one',
+    )
     .argument('<family>', 'family name')
-    .argument('<channel>', 'channel name');
+    .argument('<channel>', 'channel name, such as latest')
+    .option('--yes', 'roll back latest without confirmation');
   addWaitOptions(rollback).action((family: string, channel: string, options: MoveOptions) => {
     const input = { family, channel, reason: options.reason, dryRun: options.dryRun ?? false };
-    return moveChannel((api) => mutate(api, rollbackDocument, input), options, context);
+    const send = async (api: ApiClient) => {
+      if (channel === latestChannel) await confirmRollback(api, family, options, context);
+      return mutate(api, rollbackDocument, input);
+    };
+    return moveChannel(send, options, context);
   });
   const remove = group
     .command('remove-channel')
@@ -120,6 +130,33 @@ async function confirmNewChannel(
   );
 }
 
+/** Asks the server what revoking the version of `latest` would do, and describes the effect on the name to clone. */
+async function previewRollback(api: ApiClient, family: string) {
+  const target = { family, channel: latestChannel };
+  const { moved } = await mutate(api, rollbackDocument, { ...target, dryRun: true });
+  const { alias } = await fetchChannel(api, target);
+  const subject = alias ? `The name ${alias}` : `${family}@${latestChannel}`;
+  return { version: moved?.fromVersion ?? '', effect: `${subject} returns to version ${moved?.toVersion}.` };
+}
+
+async function confirmRollback(api: ApiClient, family: string, options: MoveOptions, context: CliContext) {
+  const { version, effect } = await previewRollback(api, family);
+  const { revocation } = await mutate(api, revokeDocument, {
+    family,
+    version,
+    reason: 'preview',
+    dryRun: true,
+  });
+  if (!options.json)
+    writeBlocks(context, [
+      `Rolling back revokes version ${version}.`,
+      effect,
+      ...describeDependents(family, revocation),
+    ]);
+  if (!options.dryRun)
+    await confirmByName({ options, action: `revoke version ${version}`, names: [family] }, context);
+}
+
 async function moveChannel(
   send: (api: ApiClient) => Promise<ResultOf<typeof promoteDocument>['payload']>,
   options: MoveOptions,
@@ -143,27 +180,57 @@ async function moveChannel(
   });
 }
 
+const revokeDocument = graphql(mutation('revokeVersion', 'revocation { version from channels classIds }'));
+
 async function revokeVersion(
-  target: { family: string; version: string },
+  { family, version }: { family: string; version: string },
   options: MoveOptions,
   context: CliContext,
 ): Promise<void> {
-  const document = graphql(mutation('revokeVersion', 'revocation { version from channels classIds }'));
-  const input = { ...target, reason: options.reason ?? '', dryRun: options.dryRun ?? false };
-  const payload = await withApi(options, { ...context, needsClusters: true }, (api) =>
-    mutate(api, document, input),
-  );
-  if (options.json) return writeJson(context.stdout, payload.revocation);
-  const { channels = [], classIds = [] } = payload.revocation ?? {};
-  const { family, version } = target;
+  const input = { family, version, reason: options.reason ?? '', dryRun: options.dryRun ?? false };
+  const { revocation } = await withApi(options, { ...context, needsClusters: true }, async (api) => {
+    // An invalid request must fail before any effect is announced.
+    await mutate(api, revokeDocument, { ...input, dryRun: true });
+    if (!options.json) writeBlocks(context, await describeEffectOnLatest(api, family, version));
+    return mutate(api, revokeDocument, input);
+  });
+  if (options.json) return writeJson(context.stdout, revocation);
   writeBlocks(context, [
     `Version ${version} of ${family} ${options.dryRun ? 'would be' : 'is'} revoked.`,
+    ...describeDependents(family, revocation),
+  ]);
+}
+
+async function describeEffectOnLatest(api: ApiClient, family: string, version: string): Promise<Block[]> {
+  const latest = await fetchChannel(api, { family, channel: latestChannel });
+  try {
+    return latest.version === version ? [(await previewRollback(api, family)).effect] : [];
+  } catch (error) {
+    if (!(error instanceof CommandFailed && error.code === 'NOTHING_TO_ROLL_BACK')) throw error;
+    const name = latest.alias ?? `${family}@${latestChannel}`;
+    return [
+      createNote(
+        styled('yellow', '!'),
+        `No earlier version is ready, so tools that clone ${name} will fail.`,
+      ),
+    ];
+  }
+}
+
+function describeDependents(
+  family: string,
+  revocation: ResultOf<typeof revokeDocument>['payload']['revocation'],
+): Block[] {
+  const { channels = [], classIds = [] } = revocation ?? {};
+  return [
     ...channels.flatMap((channel) => [
-      `Channel ${channel} still points to this version.`,
+      `Channel ${channel} still points to version ${revocation?.version}.`,
       `Run: template-hub family rollback ${family} ${channel}`,
     ]),
-    ...(classIds.length === 0 ? [] : [`Classes created from this version: ${classIds.join(', ')}`]),
-  ]);
+    ...(classIds.length === 0
+      ? []
+      : [`Classes created from version ${revocation?.version}: ${classIds.join(', ')}`]),
+  ];
 }
 
 const unrevokeDocument = graphql(mutation('unrevokeVersion', 'name'));

@@ -21,7 +21,7 @@ export interface Naming {
   readonly tag: string | undefined;
 }
 
-/** Lists the families that were saved through the API. An entry in the clusters file would replace one of the same name. */
+/** Lists the families that are defined in the database. A new family would replace one of the same name. */
 export async function listSavedFamilies(readStore: StoreReader): Promise<FamilySpec[]> {
   const stored = await readStore(({ prisma }) => readFamilies(prisma));
   return (stored ?? []).flatMap(({ fromFile, spec }) => (fromFile ? [] : spec));

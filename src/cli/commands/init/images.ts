@@ -1,6 +1,7 @@
 /** The part of the setup that defines a family for each chosen distribution. */
 import { z } from 'zod';
 import type { ClusterConfig } from '../../../config/config.ts';
+import { loadDatabaseUrl } from '../../../config/loader.ts';
 import { checkPreconditions } from '../../../features/builds/index.ts';
 import { scanForDoctor } from '../../../features/doctor/index.ts';
 import {
@@ -8,6 +9,7 @@ import {
   familySchema,
   imagePresetNames,
   imagePresets,
+  storeFamily,
   type FamilySpec,
   type ImagePresetName,
 } from '../../../features/families/index.ts';
@@ -15,10 +17,12 @@ import type { ReplicationPolicy } from '../../../features/placements/index.ts';
 import { stagingStorage } from '../../../guests/index.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../../inventory/observation.ts';
 import { abortable } from '../../../lib/concurrency.ts';
+import { describeError, HubError } from '../../../lib/hub-error.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { listBridges } from '../../../proxmox/endpoints/nodes.ts';
 import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
-import { UsageError } from '../../errors.ts';
+import { openStore } from '../../../store/store.ts';
+import { CommandFailed, UsageError } from '../../errors.ts';
 import { writeBlocks } from '../../output/writer.ts';
 import { readSshKeys } from '../../ssh-keys.ts';
 import { printDiagnosis } from '../doctor.ts';
@@ -43,8 +47,8 @@ interface ImageInput {
   readonly existing: readonly FamilySpec[];
 }
 
-/** Returns the entries for `families` in the clusters file, omitting images that the cluster already builds. */
-export async function chooseFamilies(context: SetupContext, input: ImageInput): Promise<object[]> {
+/** Returns the new families, omitting images that the cluster already builds. */
+export async function chooseFamilies(context: SetupContext, input: ImageInput): Promise<FamilySpec[]> {
   const { client, existing } = input;
   const { options } = context;
   const cluster = client.clusterId;
@@ -67,7 +71,7 @@ export async function chooseFamilies(context: SetupContext, input: ImageInput): 
   const login = { user, sshKeys: await promptSshKeys(context), bridge: await promptBridge(context, input) };
   const storage = await chooseImageStorage(context, input.scan);
   const applyDefaults = await chooseVmDefaults(context, { images, nodes: input.scan.nodes, ...login });
-  const families: object[] = [];
+  const families: FamilySpec[] = [];
   for (const image of images) {
     const { name, aliases, tag } = await chooseNaming(context, image, input);
     const { source, ...rest } = defineImageFamily(name, {
@@ -86,9 +90,29 @@ export async function chooseFamilies(context: SetupContext, input: ImageInput): 
     };
     const issue = familySchema.safeParse(family).error?.issues[0];
     if (issue) throw new UsageError(`Cannot add family ${name}: ${issue.path.join('.')} ${issue.message}`);
-    families.push(family);
+    families.push(familySchema.parse(family));
   }
   return families;
+}
+
+/** Saves families in the database, where the dashboard and the CLI can change them and a running server finds them. */
+export async function saveFamilies(context: SetupContext, families: readonly FamilySpec[]): Promise<void> {
+  if (families.length === 0) return;
+  const { folder, clock, createPrisma } = context;
+  try {
+    const store = await openStore({ url: loadDatabaseUrl(context), folder, createPrisma });
+    try {
+      for (const family of families) {
+        await storeFamily({ store, clock }, family);
+        writeBlocks(context, [`Saved family ${family.name} in the database.`]);
+      }
+    } finally {
+      await store.close();
+    }
+  } catch (error) {
+    const message = `Cannot save the cloud images: ${describeError(error)}\nThe cluster is saved. After the fix, repeat this command to finish the setup.`;
+    throw new CommandFailed(error instanceof HubError ? error.code : 'UNEXPECTED', message, { cause: error });
+  }
 }
 
 async function promptSshKeys(context: SetupContext): Promise<string> {

@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { chooseClustersFile } from '../../../config/clusters-file.ts';
 import { readSingleCluster } from '../../../config/clusters.ts';
 import type { ClusterConfig, Config } from '../../../config/config.ts';
-import { appendEntries, writeToken } from '../../../config/file-editor.ts';
+import { appendCluster, writeToken } from '../../../config/file-editor.ts';
 import { loadDatabaseUrl } from '../../../config/loader.ts';
 import { clusterSecretVariables } from '../../../config/secret-sources.ts';
 import { planInitialRun, scanForDoctor, withDiagnosticClient } from '../../../features/doctor/index.ts';
@@ -32,7 +32,7 @@ import {
   type Connection,
   type ConnectionEntry,
 } from './connection.ts';
-import { checkFamilies, chooseFamilies } from './images.ts';
+import { checkFamilies, chooseFamilies, saveFamilies } from './images.ts';
 import {
   builtTemplates,
   chooseLookup,
@@ -51,16 +51,16 @@ import {
 } from './prompts.ts';
 import { findService, startService } from './service.ts';
 
-/** The user's choices. The entries are as they will be written in the clusters file. */
+/** The user's choices. */
 interface Choices {
-  /** Undefined if the file already has the cluster. */
+  /** The entry for the clusters file. Undefined if the file already has the cluster. */
   readonly entry?: { readonly replication: object; readonly [key: string]: unknown };
-  readonly families: readonly object[];
+  readonly families: readonly FamilySpec[];
   readonly policy: ReplicationPolicy;
   readonly trust: ClusterConfig['trust'];
 }
 
-/** Connects a cluster, reviews its first plan and adds the cluster and its families to the clusters file. */
+/** Connects a cluster, reviews its first plan, and adds it to the clusters file and its families to the database. */
 export async function runSetup(options: InitOptions, cli: CliContext): Promise<void> {
   const isInteractive = !options.yes && !options.paused && !options.printCommands;
   if (isInteractive && !(cli.stdin?.isTTY && cli.stdout.isTTY))
@@ -83,14 +83,16 @@ export async function runSetup(options: InitOptions, cli: CliContext): Promise<v
     collectChoices(context, client, { ...connection, existing: parseFamilies(existing.families) }),
   );
   context.signal.throwIfAborted();
-  const hasEntries = entry !== undefined || families.length > 0;
-  if (hasEntries) appendEntries(file, { clusters: entry ? [entry] : [], families });
-  const isChanged = saveToken(context, file, connection) || hasEntries;
+  if (entry) appendCluster(file, entry);
+  const isChanged = saveToken(context, file, connection) || entry !== undefined;
 
   writeBlocks(context, [
     '',
     isChanged ? `Saved cluster ${connection.cluster.id} in ${file}.` : 'The clusters file needs no change.',
-    ...describeNextSteps(connection, parseFamilies(families), policy),
+  ]);
+  await saveFamilies(context, families);
+  writeBlocks(context, [
+    ...describeNextSteps(connection, families, policy),
     // With systemd, the setup restarts the service itself.
     ...(isChanged && existing.clusters.length > 0 && !service?.systemctl ? [reloadHint] : []),
   ]);
@@ -182,7 +184,9 @@ async function collectChoices(
     const message =
       '--user, --ssh-key, --bridge, --storage, --package and --mirror apply only to new cloud images.';
     if (!goals.has('images')) throw new UsageError(`${message} Add --image, or omit them.`);
-    printWarnings(context, [`${message} To change a family, edit the clusters file.`]);
+    printWarnings(context, [
+      `${message} To change a family, pass them to "template-hub family add <family>", or edit it in the dashboard.`,
+    ]);
   }
   // The database keeps the stored policy of a cluster that was configured before with the same ID.
   const stored = (await readStoredPolicies(readStore)).get(cluster.id);
@@ -198,7 +202,7 @@ async function collectChoices(
   const exclude = await checkFamilies(context, client, {
     ...choices,
     canExclude,
-    families: parseFamilies(families),
+    families,
   });
   if (!choices.entry || exclude.length === 0) return { ...choices, families };
   const replication = { ...choices.entry.replication, nodes: { exclude } };

@@ -34,7 +34,7 @@ export async function chooseVmDefaults(
   const cores = limitCores(input.nodes);
   if (!input.sshKeys)
     printWarnings(context, [
-      'The template will have no login, because cloud images have no password. Set a password or key in the Cloud-Init settings of each clone, or add source.options.sshkeys to the family later.',
+      'The template will have no login, because cloud images have no password. Set a password or key in the Cloud-Init settings of each clone, or add a key later in the dashboard or with "template-hub family add <family> --ssh-key <key>".',
     ]);
   if (cores)
     printWarnings(context, [

@@ -133,8 +133,8 @@ export function describeRuns(runs: readonly RunView[]): Block[] {
 }
 
 function runRow(run: RunView): Cell[] {
-  const isUpToDate = run.family !== null && run.outcome === 'SUCCEEDED' && run.stepsTotal === 0;
-  const state = formatState(run.outcome ?? run.status, isUpToDate ? 'up to date' : undefined);
+  const foundNothing = run.family !== null && run.outcome === 'SUCCEEDED' && run.stepsTotal === 0;
+  const state = formatState(run.outcome ?? run.status, foundNothing ? 'no new image' : undefined);
   return [
     run.databaseId,
     run.clusterId,

@@ -21,15 +21,24 @@ export function FamiliesPage() {
   const [query, change] = useSearchParams();
   const result = useQuery(familiesDocument, {}, buildRefreshOptions);
   const isNew = Boolean(query['new']) && canEditFamilies();
+  const origin = query['new'] === 'image' ? 'image' : 'templates';
   const create = canEditFamilies() && (
-    <button type="button" class="primary" onClick={() => change({ new: 'yes' })}>
-      <Plus /> New family
-    </button>
+    <div class="actions">
+      <button type="button" onClick={() => change({ new: 'yes' })}>
+        New family
+      </button>
+      <button type="button" class="primary" onClick={() => change({ new: 'image' })}>
+        <Plus /> Add cloud image
+      </button>
+    </div>
   );
   return (
     <>
       {isNew ? (
-        <PageHeader title="New family" breadcrumbs={[{ name: 'Families', href: '/families' }]} />
+        <PageHeader
+          title={origin === 'image' ? 'Add cloud image' : 'New family'}
+          breadcrumbs={[{ name: 'Families', href: '/families' }]}
+        />
       ) : (
         <PageHeader
           title="Families"
@@ -41,6 +50,8 @@ export function FamiliesPage() {
         {({ families }) =>
           isNew ? (
             <FamilyEditor
+              key={origin}
+              origin={origin}
               takenNames={families.map(({ name }) => name)}
               onSaved={(name) => route(withBasePath(`/families/${name}`))}
             />

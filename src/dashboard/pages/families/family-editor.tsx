@@ -8,7 +8,7 @@ import { mutate } from '../../live/client.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { pluralize } from '../../texts/format.ts';
-import { saveDocument, type Definition, type Member } from './documents.ts';
+import { buildDocument, saveDocument, type Definition, type Member } from './documents.ts';
 import {
   orderLabels,
   ruleFieldTexts,
@@ -28,14 +28,16 @@ export function canEditFamilies(): boolean {
 interface FamilyEditorProps {
   /** The definition to edit. Omitted for a new family. */
   readonly stored?: Definition;
+  /** Where the templates of a new family come from. */
+  readonly origin?: RulesForm['origin'];
   /** Names that a new family must not use, because saving would replace that family. */
   readonly takenNames?: readonly string[];
   onSaved(name: string): void;
 }
 
 /** Renders the form for a family's rules, with a preview of the matching templates or of the cloud image. */
-export function FamilyEditor({ stored, takenNames = [], onSaved }: FamilyEditorProps) {
-  const [form, setForm] = useState(() => toRulesForm(stored));
+export function FamilyEditor({ stored, origin, takenNames = [], onSaved }: FamilyEditorProps) {
+  const [form, setForm] = useState(() => (origin ? withOrigin(toRulesForm(), origin) : toRulesForm(stored)));
   const { isBusy, errors, run, clear } = useAction();
   const name = form.name.trim();
   const request = async (definition: Definition, dryRun: boolean) => {
@@ -54,11 +56,19 @@ export function FamilyEditor({ stored, takenNames = [], onSaved }: FamilyEditorP
     delay: 600,
   });
   const fieldErrors = errors.length > 0 ? errors : preview.errors;
+  const needsBuild =
+    JSON.stringify(definition.source) !== JSON.stringify(toDefinition(toRulesForm(stored), stored).source);
+  const save = async () => {
+    const saved = await request(definition, false);
+    if (saved.errors.length > 0) return saved.errors;
+    // If this request is refused, the server's next check still finds the change.
+    const build = needsBuild ? (await mutate(buildDocument, { family: name })).run : null;
+    showToast(`Family ${name} saved.${build ? ' Build requested.' : ''}`, build?.databaseId);
+    return [];
+  };
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
-    if (!(await run(async () => (await request(definition, false)).errors))) return;
-    showToast(`Family ${name} saved.`);
-    onSaved(name);
+    if (await run(save)) onSaved(name);
   };
   return (
     <form class="beside" onInput={clear} onSubmit={(event) => void submit(event)}>
@@ -72,6 +82,7 @@ export function FamilyEditor({ stored, takenNames = [], onSaved }: FamilyEditorP
         ) : (
           <MemberPreview preview={preview} />
         )}
+        {stored && needsBuild && <p>Saving builds a new version. Existing VMs do not change.</p>}
         <UserErrors errors={fieldErrors} />
         <button class="primary" disabled={isBusy}>
           {stored === undefined ? 'Create family' : 'Save family'}
@@ -113,17 +124,13 @@ interface RuleFieldsProps {
 const formatVersion = (version: string | null) =>
   version === null ? 'No version found' : `Version ${version}`;
 
-const originLabels = { templates: 'Existing templates', image: 'Built from a cloud image' };
-
 function RuleFields({ form, isNew, change }: RuleFieldsProps) {
   const bind = bindForm(form, change, ruleFieldTexts);
   const order = form['version.order'];
   const isBuilt = form.origin === 'image';
-  const changeOrigin = (origin: RulesForm['origin']) => change(withOrigin(form, origin));
   return (
     <div class="family-rules">
       <Card title="Templates">
-        {isNew && <SelectField {...bind('origin')} change={changeOrigin} labels={originLabels} />}
         {isNew && <TextField {...bind('name')} isRequired />}
         {isBuilt ? (
           <SourceFields form={form} isNew={isNew} change={change} />

@@ -49,11 +49,9 @@ function toLoginForm(options: SourceRules['options']) {
   };
 }
 
-/** Changes the origin of a new family, and applies the defaults that `template-hub family add` has for a cloud image. */
+/** Sets the origin of a new family, with the defaults that `template-hub family add` has for a cloud image. */
 export function withOrigin(form: RulesForm, origin: RulesForm['origin']): RulesForm {
-  const [before, after] = origin === 'image' ? ['', '3'] : ['3', ''];
-  const versions = form['keep.versions'] === before ? after : form['keep.versions'];
-  return { ...form, origin, removeOriginals: origin === 'image', 'keep.versions': versions };
+  return origin === 'image' ? { ...form, origin, removeOriginals: true, 'keep.versions': '3' } : form;
 }
 
 /**

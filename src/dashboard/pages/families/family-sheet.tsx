@@ -86,25 +86,18 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
   });
   const bind = bindForm(form, setForm, fieldTexts);
   const isReady = family.versions.find(({ name }) => name === subject)?.state === 'READY';
-  const affected = family.channels.filter(({ version }) => version === subject).map(({ name }) => name);
-  // `latest` skips a revoked version by itself.
-  const channels = kind === 'revoke' ? affected.filter((name) => name !== 'latest') : [subject];
-  const rollback = usePreview(
-    kind === 'rollback' || kind === 'revoke' ? { family: family.name, channels } : undefined,
-    {
-      load: previewRollbacks,
-      delay: 0,
-    },
+  const { rollsBackLatest, revoked, pinned, target, fallback, moves, errors, latestName } = useRollbacks(
+    family,
+    { kind, subject },
   );
   const removed = family.channels.filter(({ name }) => kind === 'removeChannel' && name === subject);
-  const moves = rollback.plan ?? [];
   const channel = form.channel.trim();
   const createsChannel =
     kind === 'promote' && channel !== '' && !family.channels.some(({ name }) => name === channel);
   const start = createsChannel ? 'Create channel and promote' : startLabels[kind];
   const submit = async () => {
     const baseInput = { family: family.name, reason: form.reason.trim() };
-    const rollbacks = kind === 'revoke' && form.rollBack ? moves : [];
+    const rollbacks = form.rollBack ? moves : [];
     for (const step of [
       { kind, subject },
       ...rollbacks.map((move) => ({ kind: 'rollback' as const, subject: move.channel })),
@@ -117,18 +110,26 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
   return (
     <FormSheet
       title={titles[kind](subject)}
-      start={kind === 'rollback' && moves[0] ? `Roll back to ${moves[0].version}` : start}
+      start={target ? `Roll back to ${target}` : start}
+      isIncomplete={kind === 'rollback' && !target}
       success={successMessages[kind](subject)}
       warning={
-        kind === 'revoke' && affected.length > 0
-          ? `These channels point to this version: ${affected.join(', ')}.`
+        pinned.length > 0
+          ? `These channels point to this version: ${pinned.join(', ')}.`
           : describeLostAliases(removed) || undefined
       }
-      isDestructive={kind === 'revoke' || kind === 'removeChannel'}
+      isDestructive={Boolean(revoked) || kind === 'removeChannel'}
       action={submit}
       onClose={onClose}
     >
-      {kind !== 'promote' && <p>{hints[kind]}</p>}
+      {kind !== 'promote' && !rollsBackLatest && <p>{hints[kind]}</p>}
+      {rollsBackLatest && target && (
+        <p>{`Rolling back revokes version ${revoked}. Only an administrator can undo this.`}</p>
+      )}
+      {fallback?.version && <p class="notice">{`${latestName} returns to version ${fallback.version}.`}</p>}
+      {kind === 'revoke' && fallback && !fallback.version && (
+        <p class="notice warn">{`${latestName} has no earlier version to return to, so tools that clone it will fail.`}</p>
+      )}
       {kind === 'promote' && (
         <TextField
           {...bind('channel')}
@@ -139,8 +140,8 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
       {createsChannel && (
         <p class="notice warn">The channel “{channel}” does not exist yet and will be created.</p>
       )}
-      <UserErrors errors={rollback.errors} />
-      {kind === 'revoke' && moves.length > 0 && (
+      <UserErrors errors={errors} />
+      {moves.length > 0 && (
         <CheckField
           {...bind('rollBack')}
           hint={moves.map((move) => `${move.channel} will point to ${move.version}.`).join(' ')}
@@ -150,6 +151,36 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
       {kind === 'promote' && !isReady && <CheckField {...bind('force')} />}
     </FormSheet>
   );
+}
+
+/** Previews which version an action revokes, and where the channels that it affects return to. */
+function useRollbacks(family: Family, { kind, subject }: FamilyAction) {
+  const latest = family.channels.find(({ name }) => name === 'latest');
+  const rollsBackLatest = kind === 'rollback' && subject === 'latest';
+  const revoked = rollsBackLatest ? latest?.version : kind === 'revoke' && subject;
+  const affected = family.channels
+    .filter(({ version }) => revoked && version === revoked)
+    .map(({ name }) => name);
+  const pinned = affected.filter((name) => name !== 'latest');
+  const channels = revoked ? affected : [subject];
+  // `revoked` reloads the preview if `latest` moves while the dialog is open.
+  const input = { family: family.name, channels, revoked };
+  const rollback = usePreview(kind === 'rollback' || kind === 'revoke' ? input : undefined, {
+    load: previewRollbacks,
+    delay: 0,
+  });
+  const findTarget = (name: string) => rollback.plan?.find((move) => move.channel === name);
+  const target = kind === 'rollback' ? findTarget(subject)?.version : undefined;
+  const fallback = findTarget('latest');
+  // `latest` leaves a revoked version by itself.
+  const others = pinned.flatMap((name) => findTarget(name) ?? []);
+  const moves = others.filter(({ version }) => version);
+  const refusals = [...(kind === 'rollback' ? [findTarget(subject)] : []), ...others].flatMap(
+    (move) => move?.errors ?? [],
+  );
+  const latestName = latest?.alias ? `The name ${latest.alias}` : `${family.name}@latest`;
+  const errors = [...rollback.errors, ...refusals];
+  return { rollsBackLatest, revoked, pinned, target, fallback, moves, errors, latestName };
 }
 
 function request(
@@ -164,16 +195,13 @@ function request(
   return mutate(promoteDocument, { ...baseInput, version: subject, channel: channel.trim(), force });
 }
 
-/** Returns the version that each channel would return to, and an error for each channel that has none. */
+/** Returns the version that each channel would return to, or the errors that say why it has none. */
 async function previewRollbacks({ family, channels }: { family: string; channels: readonly string[] }) {
-  const results = await Promise.all(
-    channels.map(async (channel) => ({
-      channel,
-      ...(await mutate(rollbackDocument, { family, channel, dryRun: true })),
-    })),
+  const plan = await Promise.all(
+    channels.map(async (channel) => {
+      const { moved, userErrors } = await mutate(rollbackDocument, { family, channel, dryRun: true });
+      return { channel, version: moved?.toVersion, errors: userErrors };
+    }),
   );
-  return {
-    plan: results.flatMap(({ channel, moved }) => (moved ? [{ channel, version: moved.toVersion }] : [])),
-    errors: results.flatMap(({ userErrors }) => userErrors),
-  };
+  return { plan, errors: [] };
 }

@@ -87,7 +87,7 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
         breadcrumbs={breadcrumbs}
         description={
           family.managedByConfig &&
-          'This family is defined in the clusters file. Edit that file to change its rules.'
+          'This family is defined in the clusters file. To edit it here instead, stop the server, move its entry from that file to family.yaml, and run “template-hub family save family.yaml”.'
         }
         actions={actions}
       />
@@ -180,19 +180,20 @@ function ChannelCard({ family, channel, start }: ChannelCardProps) {
           </li>
         ))}
       </ul>
-      {subject === 'latest' ? (
+      {subject === 'latest' && (
         <small>This channel automatically points to the newest version that is ready.</small>
-      ) : (
-        canActEverywhereAs('OPERATOR') && (
-          <div class="actions">
-            <button type="button" onClick={() => start({ kind: 'rollback', subject })}>
-              Roll back
-            </button>
+      )}
+      {canActEverywhereAs('OPERATOR') && (
+        <div class="actions">
+          <button type="button" onClick={() => start({ kind: 'rollback', subject })}>
+            Roll back
+          </button>
+          {subject !== 'latest' && (
             <button type="button" class="danger" onClick={() => start({ kind: 'removeChannel', subject })}>
               Remove channel
             </button>
-          </div>
-        )
+          )}
+        </div>
       )}
     </Card>
   );

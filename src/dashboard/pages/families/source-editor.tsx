@@ -1,5 +1,5 @@
 /** The parts of the family editor for a family that is built from a cloud image. */
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { UserErrors } from '../../actions/action.tsx';
 import { bindForm, SelectField, TextField } from '../../actions/fields.tsx';
 import { usePreview } from '../../actions/use-preview.ts';
@@ -24,6 +24,10 @@ export function SourceFields({ form, isNew, change }: SourceFieldsProps) {
   const clusters = (useClusters()?.clusters ?? []).filter(
     ({ clusterId, configured }) => configured || clusterId === cluster,
   );
+  const onlyCluster = clusters.length === 1 ? clusters[0]?.clusterId : undefined;
+  useLayoutEffect(() => {
+    if (cluster === '' && onlyCluster) change({ ...form, 'source.cluster': onlyCluster });
+  }, [form, onlyCluster]);
   const hasPreset = isNew || image !== '';
   // The name of a new family follows the distribution until the user enters another name.
   const changeImage = (next: string) =>
@@ -63,7 +67,12 @@ export function SourceFields({ form, isNew, change }: SourceFieldsProps) {
       <TextField {...bind('source.options.sshkeys')} isMultiline />
       {hasPreset && <TextField {...bind('source.mirror')} type="url" />}
       <TextField {...bind('source.packages')} />
-      {!isNew && <small>Source settings that are not shown here are kept.</small>}
+      {!isNew && (
+        <small>
+          Other settings are kept. To see them, run{' '}
+          <code>template-hub family show {form.name} --definition</code>
+        </small>
+      )}
     </>
   );
 }
@@ -120,10 +129,10 @@ function CheckResult({ check }: { check: SourceCheck }) {
   return (
     <>
       {reason === null ? (
-        <p class="notice good">
-          {action === 'BUILD'
-            ? `A new version will be built on node ${node} and storage ${storage}.`
-            : `Version ${version} already has this image and these settings.`}
+        <p class={action === 'REVOKED' ? 'notice warn' : 'notice good'}>
+          {action === 'BUILD' && `A new version will be built on node ${node} and storage ${storage}.`}
+          {action === 'UP_TO_DATE' && `Version ${version} already has this image and these settings.`}
+          {action === 'REVOKED' && `The newest version, ${version}, was revoked. Waiting for the next image.`}
         </p>
       ) : (
         !isExplained && <ErrorNotice message={reason} />

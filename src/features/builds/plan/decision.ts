@@ -27,7 +27,7 @@ export interface DecisionInput {
 
 export type BuildDecision =
   | { readonly action: 'BUILD' }
-  | { readonly action: 'UP_TO_DATE'; readonly version: string }
+  | { readonly action: 'UP_TO_DATE' | 'REVOKED'; readonly version: string }
   | { readonly action: 'BLOCKED'; readonly code: string; readonly message: string };
 
 /** The failures that the image or the recipe causes. Other failures may clear up before the next check. */
@@ -57,8 +57,14 @@ export function decideBuild({
     build.digest === release.digest && build.recipeHash === recipeHash;
   const current = succeeded.at(-1);
   const unchanged = [valid.at(-1), current].find((build) => build && hasSameInput(build) && !build.isLost);
-  if (unchanged && !force) return { action: 'UP_TO_DATE', version: unchanged.version };
-  const revoked = succeeded.findLast(({ digest, revocation }) => revocation && digest === release.digest);
+  if (unchanged && !force)
+    return { action: valid.includes(unchanged) ? 'UP_TO_DATE' : 'REVOKED', version: unchanged.version };
+  // While the newest valid version has the same image, only the settings of a revoked version can have been at fault.
+  const isServed =
+    valid.findLast(({ revocation, isLost }) => !revocation && !isLost)?.digest === release.digest;
+  const revoked = succeeded.findLast(
+    (build) => build.revocation && (isServed ? hasSameInput(build) : build.digest === release.digest),
+  );
   if (revoked && !(force && isAdmin)) {
     const message = `The image at ${release.url} was used for version ${revoked.version}, which is revoked. Wait for the next image. If the image was not at fault, an administrator can run: template-hub family build ${revoked.family} --force`;
     return { action: 'BLOCKED', code: 'IMAGE_REVOKED', message };

@@ -15,7 +15,7 @@ export function findChannelVersion(
   return versions.find(({ id }) => id === versionId);
 }
 
-interface LatestSearch {
+export interface LatestSearch {
   readonly family: Pick<FamilySpec, 'version' | 'latestAfterMinutes'>;
   readonly versions: readonly VersionFacts[];
   /** The version that `latest` currently points to. */
@@ -44,6 +44,12 @@ export function findLatest({ family, versions, current, now }: LatestSearch): st
   return newest !== undefined && compareVersions(order, currentVersion.name, newest) < 0
     ? newest
     : currentVersion.name;
+}
+
+/** Like `findLatest`, but restores a retired version rather than leave `latest` empty. */
+export function chooseLatest(search: LatestSearch): string | undefined {
+  const versions = search.versions.map((version) => ({ ...version, retiredAt: null }));
+  return findLatest(search) ?? findLatest({ ...search, versions });
 }
 
 function isBefore(at: Date | null, time: number): boolean {
@@ -77,7 +83,7 @@ export function validateChannelMove({
 }: Move): Reason<MoveRejectionCode> | undefined {
   const { name } = version;
   if (channel.toLowerCase() === latestChannel) {
-    const message = `Channel ${latestChannel} follows the newest version automatically and cannot be moved. Use another channel.`;
+    const message = `Channel ${latestChannel} follows the newest version automatically. Roll it back to return to an earlier version, or promote to another channel.`;
     return { code: 'CHANNEL_READ_ONLY', message };
   }
   const state = computeVersionState(version, now);

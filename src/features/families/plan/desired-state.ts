@@ -4,7 +4,7 @@ import { computeReadiness, listGaps, type Evaluation, type Readiness } from '../
 import type { StoredFamily, StoredOriginal } from '../repository.ts';
 import { validateVersionPattern, type FamilySpec } from '../spec.ts';
 import { describeOriginal, type VersionDecision } from './builds.ts';
-import { findChannelVersion, findLatest, latestChannel } from './channels.ts';
+import { chooseLatest, findChannelVersion, latestChannel } from './channels.ts';
 import { parseVersionBuilds, type BuildClaim } from './claims.ts';
 import { findRetired, listRetirementWarnings } from './retention.ts';
 import { compareVersions, isValidVersion, type VersionFacts } from './versions.ts';
@@ -108,11 +108,7 @@ export function computeDesiredFamily(
       members.length > 0 &&
       members.every(({ original }) => coverage.orphaned.has(original.id)),
   );
-  const search = { family: spec, current: isOrphaned ? undefined : current, now };
-  // Restore a retired version rather than leave `latest` empty.
-  const latest =
-    findLatest({ ...search, versions }) ??
-    findLatest({ ...search, versions: versions.map((version) => ({ ...version, retiredAt: null })) });
+  const latest = chooseLatest({ family: spec, versions, current: isOrphaned ? undefined : current, now });
   const pinned = channels.flatMap(({ name }) =>
     name === latestChannel ? [] : (findChannelVersion(family, name)?.name ?? []),
   );

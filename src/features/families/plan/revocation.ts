@@ -1,5 +1,8 @@
 import type { FamilyVersion } from '../../../../prisma/generated/sqlite/client.ts';
 import { isRevoked } from '../../../inventory/revocations.ts';
+import type { FamilySpec } from '../spec.ts';
+import { chooseLatest, type LatestSearch } from './channels.ts';
+import { findRetired } from './retention.ts';
 
 export interface Revocation {
   /** The explanation shown to clients that request the revoked version. */
@@ -28,4 +31,15 @@ export function applyRevocation(
   if (isRevoked(stored, now.getTime()) || revokedFrom >= before) return undefined;
   // An administrator has not approved removals before the scheduled date.
   return { revokedFrom, revokedByAdmin: false };
+}
+
+/** Returns the version that `latest` settles on if its current version is revoked. */
+export function findLatestAfterRevocation(search: LatestSearch & { family: FamilySpec }): string | undefined {
+  const others = search.versions.filter(({ name }) => name !== search.current);
+  // A revoked version does not count towards the retention limit, so a retired one may take its place.
+  const retired = findRetired({ ...search, versions: others, pointedTo: new Set() });
+  const versions = others.map((version) =>
+    retired.has(version.name) ? version : { ...version, retiredAt: null },
+  );
+  return chooseLatest({ ...search, versions });
 }

@@ -222,6 +222,8 @@ const BuildAction = defineEnum('BuildAction', {
   values: {
     BUILD: 'A new version would be built.',
     UP_TO_DATE: 'The newest version already has this image and these settings.',
+    REVOKED:
+      'The version with this image and these settings was revoked. Nothing is built until the next image.',
     BLOCKED: 'The run would fail without building anything.',
   },
 });
@@ -241,7 +243,7 @@ const SourceCheckRef = builder.objectRef<SourceCheck>('FamilySourceCheck').imple
     }),
     version: t.string({
       nullable: true,
-      description: 'The version that is up to date. Null for other actions.',
+      description: 'The version that is up to date or revoked. Null for other actions.',
       resolve: ({ decision }) => ('version' in decision ? decision.version : null),
     }),
     reasonCode: t.string({

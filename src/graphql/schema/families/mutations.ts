@@ -168,7 +168,8 @@ defineMutation('rollbackChannel', {
   authScopes: { hubOperator: true },
   type: RollbackPayload,
   args: inputArgument(RollbackInput, 'The channel to roll back.'),
-  description: 'Points a channel to its previous version, skipping revoked versions.',
+  description:
+    'Points a channel to its previous version, skipping revoked versions. For `latest`, this revokes the current version.',
   run: ({ input }, context) => requireFamilies(context).rollback(readMove(input, context)),
 });
 

@@ -114,8 +114,6 @@ async function setUp(site: Site, original: ClusterShape): Promise<Installation> 
 
   const printed = /clone this name.*:\n +(\S+)/i.exec(setup)?.[1];
   if (printed === undefined) throw new Error(`The setup does not say which name to clone:\n${setup}`);
-  // Families reach the database when Template Hub first opens it with the clusters file.
-  await site.hub(['scan']);
   const families = await readJson(site, ['family', 'list'], familiesSchema);
   const family = families.find(({ source }) => source.clusterId === id)?.name;
   if (family === undefined) throw new Error(`The setup saved no family for ${id}`);

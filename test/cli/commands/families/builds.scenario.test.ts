@@ -100,7 +100,9 @@ test('`template-hub family add` builds and replicates a version, and only once',
   );
   expect((await hub('family', 'list')).stdout).toMatch(/debian-13 .*\(stale\)/);
   expect((await hub('replicate', 'status', '1')).stdout).not.toMatch(/SOURCE|copied/);
-  expect((await hub('family', 'add', 'debian', ...debian, '--json')).stderr).toContain('FAMILY_EXISTS');
+  expect((await hub('family', 'add', 'debian', '--image=rocky-9', '--json')).stderr).toContain(
+    'FAMILY_EXISTS',
+  );
   expect(await hub('family', 'build', 'debian')).toMatchObject({
     code: 0,
     stdout: expect.stringContaining('up to date'),

@@ -1,13 +1,12 @@
 /** The name that the setup tells people to clone, on separate hosts and beside a template that has it. */
-import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { parse } from 'yaml';
 import { createSimulatedImage } from '../../../../src/simulator/images.ts';
 import { startMirror } from '../../../features/builds/support/mirror.ts';
 import { openScenario } from '../../../field/support/scenario.ts';
 import { runHubInProcess } from '../../support.ts';
-import { token } from './open-cluster.ts';
+import { readDefinition, token } from './open-cluster.ts';
 
 async function openWorld(world: string) {
   const lab = await openScenario(join(import.meta.dirname, 'worlds', world), {
@@ -75,34 +74,35 @@ test('two hosts get the same name, and each keeps it for its own family beside a
   expect(listHolders()).toEqual(before);
 });
 
-test('a family that was saved through the API keeps its name when the second host gets its alias', async () => {
-  const { init, hub, file, folder } = await openWorld('two-hosts');
+test('the first family stays as it is when the second host gets its alias', async () => {
+  const { init, folder, clock } = await openWorld('two-hosts');
   await init(0, '--select-by=unique-name');
-  const { families, ...rest } = parse(readFileSync(file, 'utf8'));
-  writeFileSync(file, JSON.stringify(rest));
-  writeFileSync(join(folder, 'family.json'), JSON.stringify(families[0]));
-  expect(await hub('family', 'save', join(folder, 'family.json'))).toMatchObject({ code: 0 });
+  const first = await readDefinition({ folder, clock });
   expect(await init(1, '--select-by=unique-name')).toMatch(/^ {2}debian-13-<node>$/m);
-  expect(parse(readFileSync(file, 'utf8'))).toMatchObject({
-    families: [{ name: 'debian-13-office', aliases: { latest: 'debian-13-<node>' } }],
+  expect(await readDefinition({ folder, clock }, 'debian-13-office')).toMatchObject({
+    aliases: { latest: 'debian-13-<node>' },
   });
-  expect(await hub('family', 'save', join(folder, 'family.json'))).toMatchObject({ code: 0 });
+  expect(await readDefinition({ folder, clock })).toEqual(first);
 });
 
 test('the setup takes another alias beside a hand-made template, and the check names the setting', async () => {
-  const { init, hub, hubJson, listNamed, resolve, file } = await openWorld('name-taken');
+  const { init, hub, hubJson, listNamed, resolve, folder } = await openWorld('name-taken');
   const output = await init(0, '--select-by=name', '--use=templates');
   expect(output).toMatch(/9000\s+on\s+pve1/);
   expect(output).toMatch(/^ {2}debian-13-cloud$/m);
 
-  const saved = readFileSync(file, 'utf8');
-  writeFileSync(file, saved.replace('debian-13-cloud', 'debian-13'));
+  const { stdout: saved } = await hub('family', 'show', 'debian-13', '--definition');
+  const save = async (text: string) => {
+    writeFileSync(join(folder, 'family.yaml'), text);
+    expect(await hub('family', 'save', join(folder, 'family.yaml'))).toMatchObject({ code: 0 });
+  };
+  await save(saved.replace('debian-13-cloud', 'debian-13'));
   const message = expect.stringMatching(/9000.*aliases: \{ latest: debian-13-cloud \}/);
   expect(await hubJson('family', 'check', 'debian-13')).toMatchObject([
     { action: 'BUILD', preconditions: [{ code: 'ALIAS_TAKEN', message }] },
   ]);
 
-  writeFileSync(file, saved);
+  await save(saved);
   expect(await hub('family', 'build', 'debian-13')).toMatchObject({ code: 0 });
   const named = listNamed('debian-13-cloud');
   expect(named.map(({ node }) => node).sort()).toEqual(['pve1', 'pve2', 'pve3']);

@@ -32,3 +32,13 @@ export async function openCluster(version = '8.4.21') {
     });
   return { scenario, folder, clock, server, flags, init, file: join(folder, 'clusters.yaml') };
 }
+
+/** Returns the definition of a family that the setup has saved. */
+export async function readDefinition(
+  options: Parameters<typeof runHubInProcess>[1],
+  name = 'debian-13',
+): Promise<unknown> {
+  return JSON.parse(
+    (await runHubInProcess(['family', 'show', name, '--definition', '--json'], options)).stdout,
+  );
+}

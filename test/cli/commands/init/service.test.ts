@@ -9,7 +9,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
 import type { InitOptions, SetupContext } from '../../../../src/cli/commands/init/prompts.ts';
 import { findService, startService } from '../../../../src/cli/commands/init/service.ts';
-import { appendEntries, writeFingerprint } from '../../../../src/config/file-editor.ts';
+import { appendCluster, writeFingerprint } from '../../../../src/config/file-editor.ts';
 import { createKeyPair } from '../../../support/certificates.ts';
 import { createTempFolder } from '../../support.ts';
 
@@ -35,7 +35,7 @@ async function install({ tls = false, isEverReady = true, failing = '' } = {}) {
   if (pair) writeFileSync(pem, `${pair.cert}\n${pair.key}`);
   const tlsLines = pair ? `TLS_CERT_FILE=${pem}\nTLS_KEY_FILE=${pem}\n` : '';
   writeFileSync(environmentFile, `# Mine\nHOST=127.0.0.1\nPORT=${port}\n${tlsLines}`);
-  appendEntries(clustersFile, { clusters: [{ id: 'lab', host: '127.0.0.1' }], families: [] });
+  appendCluster(clustersFile, { id: 'lab', host: '127.0.0.1' });
 
   const stdout = new PassThrough({ encoding: 'utf8' });
   let now = 0;

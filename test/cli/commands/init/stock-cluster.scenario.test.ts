@@ -11,6 +11,7 @@ import { startIdleClock } from '../../../support/idle-clock.ts';
 import { logIn, pasteCommands } from '../../../support/pveum.ts';
 import { createTempFolder, runHubInProcess, serveInProcess } from '../../support.ts';
 import { startDialogInProcess } from '../../terminal.ts';
+import { readDefinition } from './open-cluster.ts';
 
 const [enter, down] = ['\r', '\u001B[B'];
 const nodes = ['pve1', 'pve2', 'pve3'];
@@ -113,7 +114,7 @@ test('an unattended setup for classes deploys and starts a class, even on nodes 
   });
   expect(outcome).toMatchObject({ code: 0, stderr: '' });
   expect(outcome.stdout).toMatch(/no login[^]*source\.options\.cores/);
-  expect(readFileSync(join(folder, 'clusters.yaml'), 'utf8')).not.toContain('packages');
+  expect(await readDefinition({ folder, clock })).toMatchObject({ source: { packages: [] } });
 
   const hub = await serve((node) => `debian-13-${node}`);
   for (const command of [
@@ -163,7 +164,13 @@ test('a second run adds cloud images and classes to an existing token with one p
   await paste(refused.stdout);
   expect(await init()).toMatchObject({ code: 0 });
   const saved = readFileSync(join(folder, 'clusters.yaml'), 'utf8');
-  expect(saved).toMatch(/image: debian-13[^]*qemu-guest-agent[^]*channels: tags/);
+  const family = await readDefinition({ folder, clock });
+  expect(family).toMatchObject({
+    source: { image: 'debian-13', packages: ['qemu-guest-agent'] },
+    channels: 'tags',
+  });
+  more.push('--user=ignored');
   expect(await init()).toMatchObject({ code: 0 });
+  expect(await readDefinition({ folder, clock })).toEqual(family);
   expect(readFileSync(join(folder, 'clusters.yaml'), 'utf8')).toBe(saved);
 });

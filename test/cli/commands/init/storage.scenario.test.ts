@@ -8,6 +8,7 @@ import { worldSchema } from '../../../../src/simulator/world/schema.ts';
 import { startIdleClock } from '../../../support/idle-clock.ts';
 import { createTempFolder, runHubInProcess } from '../../support.ts';
 import { startDialogInProcess } from '../../terminal.ts';
+import { readDefinition } from './open-cluster.ts';
 
 const [enter, down] = ['\r', '\u001B[B'];
 const secret = '00000000-0000-4000-8000-000000000001';
@@ -57,8 +58,8 @@ test('the setup lets the user choose the storage, and exclude a node that would 
   expect(await terminal.exitCode).toBe(0);
   expect(readFile()).toMatchObject({
     clusters: [{ replication: { nodes: { exclude: ['pve3'] } } }],
-    families: [{ source: { storage: 'local-lvm' } }],
   });
+  expect(await readDefinition(options)).toMatchObject({ source: { storage: 'local-lvm' } });
 });
 
 test("local replicas of a template on a NAS go to the storage of each node's guests", async () => {

@@ -34,7 +34,8 @@ const describeBuild = (id: number, image: number, revocation?: PastBuild['revoca
 });
 
 test.each([
-  ['a check', 9999, 'IN_EFFECT', {}, { action: 'UP_TO_DATE' }],
+  ['a check', 9999, 'IN_EFFECT', {}, { action: 'REVOKED', version: '20260101.2' }],
+  ['a check', 9999, 'SCHEDULED', {}, { action: 'UP_TO_DATE' }],
   ["an operator's force", 9999, 'IN_EFFECT', { force: true }, { code: 'IMAGE_REVOKED' }],
   ["an operator's force", 9999, 'SCHEDULED', { force: true }, { code: 'IMAGE_REVOKED' }],
   ['a new recipe', 9999, 'IN_EFFECT', { recipeHash: 'new' }, { code: 'IMAGE_REVOKED' }],
@@ -63,3 +64,12 @@ test.each([
     expect(decision).toMatchObject(expected);
   },
 );
+
+test.each([
+  ['corrected', { action: 'BUILD' }],
+  ['faulty', { code: 'IMAGE_REVOKED' }],
+])('%s settings after a rollback to a version of the same image', (recipeHash, expected) => {
+  const builds = [describeBuild(1, 41), { ...describeBuild(2, 41, 'IN_EFFECT'), recipeHash: 'faulty' }];
+  const release = { ...describeImage(41), format: 'qcow2' } as const;
+  expect(decideBuild({ release, recipeHash, clusterId: 'lab', builds, force: true })).toMatchObject(expected);
+});

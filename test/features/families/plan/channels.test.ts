@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findLatest, validateChannelMove } from '../../../../src/features/families/plan/channels.ts';
+import { findLatestAfterRevocation } from '../../../../src/features/families/plan/revocation.ts';
 import {
   compareVersions,
   computeVersionState,
@@ -63,4 +64,19 @@ describe('validateChannelMove', () => {
     expect(validate({ revokedFrom: new Date(today + 1) })).toBeUndefined();
     expect(validate({ hasOriginal: false }, { force: true })).toBe('VERSION_GONE');
   });
+});
+
+it.each<[Partial<VersionFacts>[], string | undefined]>([
+  [[], undefined],
+  [[{ readySince: null }], undefined],
+  [[{}, {}], '2'],
+  [[{}, { revokedFrom: new Date(0) }], '1'],
+  [[{}, { hasOriginal: false }], '1'],
+  [[{}, { retiredAt: new Date(0) }], '2'],
+])('with the earlier versions %j, a revocation returns latest to %s', (earlier, expected) => {
+  const known = [...earlier, {}].map((facts, index) => ({ ...ready, ...facts, name: String(index + 1) }));
+  const search = { versions: known, current: String(known.length), now: today };
+  expect(findLatestAfterRevocation({ ...search, family: { ...family, keep: { versions: 1 } } })).toBe(
+    expected,
+  );
 });
