@@ -10,7 +10,7 @@ type RevocationColumns = Pick<FamilyVersion, 'revokedFrom'> &
 /** Sets or clears the revocation of a version, of its builds, and of their restored backups that have no version. */
 export async function writeRevocation(
   database: Database,
-  version: Pick<FamilyVersion, 'id' | 'builds'>,
+  version: Pick<FamilyVersion, 'id' | 'name' | 'builds' | 'revokedFrom'>,
   { now, ...columns }: RevocationColumns & { now: number },
 ): Promise<void> {
   const { revokesLater } = changeRevocation(undefined, columns.revokedFrom, now);
@@ -33,6 +33,21 @@ export async function writeRevocation(
     const update = { ...times, machineId: machines.get(buildId) };
     await database.revokedBuild.upsert({ where: { buildId }, create: { buildId, ...update }, update });
   }
+  if (version.revokedFrom?.getTime() === columns.revokedFrom?.getTime()) return;
+  const { revokedFrom, revokedBy, revokedReason } = columns;
+  const kind = revokedFrom ? 'REVOKED' : 'UNREVOKED';
+  const detail = [
+    `version ${version.name}`,
+    revokedBy && `, by ${revokedBy}`,
+    revokesLater && `, with effect from ${revokedFrom?.toISOString()}`,
+    revokedReason && `: ${revokedReason}`,
+  ]
+    .filter(Boolean)
+    .join('');
+  for (const { id: templateId, clusterId, vmid, name, node } of originals)
+    await database.templateChange.create({
+      data: { at: new Date(now), kind, templateId, clusterId, vmid, name, node, detail },
+    });
 }
 
 /** Saves the revocations that versions got from their builds, or builds from their versions. */

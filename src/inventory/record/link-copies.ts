@@ -28,6 +28,7 @@ import {
 import type { LinkedOriginal, LinkedOriginals, ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import { findChangedColumns, type ScannedColumns } from './columns.ts';
+import { listStateChanges } from './state-changes.ts';
 
 /**
  * Returns `Template.comparedSettings` for a scanned template.
@@ -140,9 +141,10 @@ export async function recordLinkCopies(
       // A scan or step that has changed the row since it was read knows better.
       const where = { id, state, integrity, comparedSettings, editDecision };
       const { count } = await template.updateMany({ where, data });
-      if (count > 0 && data.state === 'OUTDATED')
+      if (count === 0) continue;
+      for (const change of listStateChanges(row, data))
         await templateChange.create({
-          data: { kind: 'OUTDATED', at, templateId: id, clusterId, vmid, name, node },
+          data: { ...change, at, templateId: id, clusterId, vmid, name, node },
         });
     }
   });

@@ -12,6 +12,7 @@ import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import { findChangedColumns, toTemplateColumns, type RowContext, type ScannedColumns } from './columns.ts';
 import { toComparedSettings } from './link-copies.ts';
+import { listStateChanges } from './state-changes.ts';
 
 /** A change history entry. `rowId` is undefined if the template's row does not exist yet. */
 export interface RowChange {
@@ -269,7 +270,7 @@ function updateUnobservedRow(
 }
 
 function describeChanges(row: TemplateRow, columns: Partial<ScannedColumns>): RowChange[] {
-  const { name, assignedName, node, generation, state } = { ...row, ...columns };
+  const { name, assignedName, node, generation } = { ...row, ...columns };
   const base = { rowId: row.id, vmid: row.vmid, name: getProxmoxName({ name, assignedName }), node };
   const changes: RowChange[] = [];
   if (row.state === 'MISSING') changes.push({ ...base, kind: 'REAPPEARED' });
@@ -282,9 +283,7 @@ function describeChanges(row: TemplateRow, columns: Partial<ScannedColumns>): Ro
       detail: `generation changed from ${row.generation} to ${generation}`,
     });
   }
-  if (state === 'OUTDATED' && row.state !== state) changes.push({ ...base, kind: 'OUTDATED' });
-  if (state === 'ORPHANED' && row.state !== state) changes.push({ ...base, kind: 'ORPHANED' });
-  return changes;
+  return [...changes, ...listStateChanges(row, columns).map((change) => ({ ...base, ...change }))];
 }
 
 interface MissingRowInput {
