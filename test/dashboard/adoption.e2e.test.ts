@@ -31,3 +31,29 @@ test('adopting an unverified template has no default role, and a copy needs a co
   const adopted = await dashboard.hub().store.prisma.template.findFirst({ where: { vmid: 151 } });
   expect(adopted).toMatchObject({ isReplica: true, sourceVmid: 9000 });
 });
+
+test('an edited replica is modified on every page, and its own page restores it', async () => {
+  const dashboard = await openDashboard({
+    world: worldSchema.parse(buildWorld({ storage: 'data', nodes: 2, shared: 0 })),
+    speed: 200,
+    config: { scanInterval: 1000 },
+  });
+  onTestFinished(() => dashboard.close());
+  await dashboard.hub().replicator?.settled();
+  const page = await dashboard.open('/templates');
+  const vmid = Number(await page.locator('.cell.state-PRESENT').first().innerText());
+  await dashboard.simulator.control({ do: 'set-guest', cluster: 'lab', vmid, config: { memory: '64' } });
+  await page.getByRole('button', { name: `Modified, VMID ${vmid}` }).waitFor();
+  await page.getByRole('link', { name: 'Activity' }).click();
+  const entry = page.getByRole('row').filter({ has: page.getByRole('cell', { name: /^Modified$/ }) });
+  await entry.getByRole('link').click();
+  const badge = page.locator('.page-header .tag');
+  await badge.getByText('Modified').waitFor();
+  await page.getByRole('button', { name: 'Restore from original' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Restore from original' }).click();
+  await badge.getByText('Synced').waitFor();
+  const changes = await dashboard
+    .hub()
+    .store.prisma.templateChange.findMany({ where: { vmid, kind: { in: ['MODIFIED', 'OUTDATED'] } } });
+  expect(changes).toMatchObject([{ kind: 'MODIFIED' }]);
+});

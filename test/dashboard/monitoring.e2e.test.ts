@@ -32,7 +32,8 @@ describe('template matrix', () => {
   });
 
   test('shows why a template cannot be copied to a node', async () => {
-    await cell('rocky-9 on beta3: Blocked').click();
+    await page.getByRole('columnheader', { name: 'beta3 Offline' }).waitFor();
+    await cell('rocky-9 on beta3: Offline').click();
     await expect.poll(() => page.getByRole('dialog').innerText()).toContain('beta3 is offline');
     await page.keyboard.press('Escape');
     await expect.poll(() => page.getByRole('dialog').count()).toBe(0);
@@ -46,11 +47,11 @@ describe('template matrix', () => {
       await page.keyboard.press('Tab');
     for (const key of ['ArrowRight', 'ArrowDown', 'End', 'Home', 'ArrowDown']) await page.keyboard.press(key);
     const focused = () => page.evaluate(() => document.activeElement?.getAttribute('aria-label'));
-    expect(await focused()).toBe('ubuntu-24.04 on alpha1: Synced');
+    expect(await focused()).toMatch(/^ubuntu-24.04 on alpha1: Synced, VMID \d+$/);
     await page.keyboard.press('Enter');
     await expect.poll(() => page.getByRole('dialog').innerText()).toContain('ubuntu-24.04 on alpha1');
     await page.keyboard.press('Escape');
-    await expect.poll(focused).toBe('ubuntu-24.04 on alpha1: Synced');
+    await expect.poll(focused).toMatch(/^ubuntu-24.04 on alpha1: Synced, VMID \d+$/);
   });
 
   test('causes no external requests, CSP violations or page errors', () => {

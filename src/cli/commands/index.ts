@@ -47,7 +47,7 @@ export const commands: readonly CommandEntry[] = [
   },
   {
     name: 'status',
-    description: 'list what is blocked, drifted, unverified or pending',
+    description: 'list what is blocked, outdated, unverified or pending',
     load: async () => (await import('./status.ts')).registerStatus,
   },
   {

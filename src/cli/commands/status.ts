@@ -74,7 +74,7 @@ export function describeStatus(problems: readonly ProblemView[], showKeys = fals
   );
 }
 
-/** Counts problems by kind, as in `2 blocked; 1 drifted`. */
+/** Counts problems by kind, as in `2 blocked; 1 outdated`. */
 export function summarizeProblems(problems: readonly ProblemView[]): string {
   const kinds = [...Map.groupBy(problems, ({ kind }) => kind)];
   return kinds.map(([kind, { length }]) => `${length} ${formatEnum(kind)}`).join('; ');

@@ -9,7 +9,8 @@ export function pluralize(amount: number, singular: string, plural = `${singular
 
 /** Formats an enum value for display: `ROLLING_BACK` becomes `rolling back`. */
 export function formatEnum(code: string): string {
-  return code.toLowerCase().replaceAll('_', ' ');
+  // To users, a copy is outdated whether the disks or the settings of its original have changed.
+  return code === 'DRIFTED' ? 'outdated' : code.toLowerCase().replaceAll('_', ' ');
 }
 
 const successStates = new Set(['SUCCEEDED', 'DONE', 'READY', 'ONLINE']);

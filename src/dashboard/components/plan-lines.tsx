@@ -69,7 +69,7 @@ export function PlanLines({ plan }: { plan: Plan }) {
           (line) => `${line.sourceName} → ${line.targetNode}, ${formatBytes(line.bytes ?? 0)}`,
         )}
       />
-      {blocked.length > 0 && <p>{pluralize(blocked.length, 'placement')} blocked or failed:</p>}
+      {blocked.length > 0 && <p>{pluralize(blocked.length, 'copy', 'copies')} blocked or failed:</p>}
       <Lines items={blocked.map((line) => formatReason(line.sourceName, line.targetNode, line.reason))} />
       {plan.remove.length > 0 && <p>{pluralize(plan.remove.length, 'template')} would be removed:</p>}
       <Lines items={plan.remove.map(describeRemoval)} />

@@ -1,8 +1,6 @@
-import type { PlacementStatus } from '../live/fragments.ts';
+import type { DisplayState } from '../texts/states.ts';
 
-/** The state shown for a template on a node: a placement status, or `ORIGINAL` on the source node. */
-export type DisplayState = PlacementStatus | 'ORIGINAL';
-
+const warning = 'M8 2.3 14.2 13H1.8zM8 6.3v3.2M8 11.2v.2';
 const circle = 'M8 2.5a5.5 5.5 0 1 0 0 11 5.5 5.5 0 1 0 0-11z';
 
 /** The SVG path of each state icon, drawn in a 16 × 16 view box. */
@@ -18,7 +16,13 @@ const outlines: Readonly<Record<DisplayState, string>> = {
   BLOCKED: `${circle}M4.1 4.1l7.8 7.8`,
   EXCLUDED: 'M4.5 8h7',
   UNKNOWN: 'M5.7 5.9a2.3 2.3 0 1 1 3.4 2c-.8.5-1.1 1-1.1 1.9M8 12.4v.2',
-  ORPHANED: 'M8 2.3 14.2 13H1.8zM8 6.3v3.2M8 11.2v.2',
+  ORPHANED: warning,
+  MODIFIED: 'M2.5 13.5l.8-3.3L11 2.5 13.5 5l-7.7 7.7z',
+  DISK_MISSING: warning,
+  UNVERIFIED: warning,
+  UNTRUSTED: warning,
+  UNUSABLE: 'M3.5 7.5h9v6h-9zM5.5 7.5V5a2.5 2.5 0 0 1 5 0v2.5',
+  OFFLINE: 'M8 2v5.5M4.7 4.7a5 5 0 1 0 6.6 0',
 };
 
 /** Renders a decorative state icon. The caller must provide a visible or accessible label. */

@@ -113,8 +113,20 @@ export const templateFields = graphql(`
     osType
     storages
     diskBytes
+    family {
+      name
+    }
+    version {
+      name
+      state
+    }
+    channels {
+      name
+    }
     placements {
       node
+      nodeState
+      integrity
       status
       cloneable
       required
@@ -135,7 +147,6 @@ export type RunRow = FragmentOf<typeof runFields>;
 export type ClusterRow = FragmentOf<typeof clusterFields>;
 export type TemplateRow = FragmentOf<typeof templateFields>;
 export type Placement = TemplateRow['placements'][number];
-export type PlacementStatus = Placement['status'];
 export type ChangeKind = ReturnType<typeof graphql.scalar<'ChangeKind'>>;
 
 export const changeFields = graphql(`

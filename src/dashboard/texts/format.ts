@@ -32,6 +32,8 @@ export function pluralize(count: number, singular: string, plural = `${singular}
 
 /** Formats an enum value in sentence case: `ROLLING_BACK` becomes "Rolling back". */
 export function formatEnum(value: string): string {
+  // To users, a copy is outdated whether the disks or the settings of its original have changed.
+  if (value === 'DRIFTED') return 'Outdated';
   return value.charAt(0) + value.slice(1).toLowerCase().replaceAll('_', ' ');
 }
 

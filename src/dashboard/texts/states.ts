@@ -1,7 +1,8 @@
-import type { ChangeKind, PlacementStatus, RunRow } from '../live/fragments.ts';
+import type { ChangeKind, RunRow } from '../live/fragments.ts';
 import { formatNumber, pluralize } from './format.ts';
 
-export const placementLabels: Readonly<Record<PlacementStatus | 'ORIGINAL', string>> = {
+/** The word for each state that is shown for a template on a node. */
+export const placementLabels = {
   ORIGINAL: 'Original',
   PRESENT: 'Synced',
   SHARED: 'On shared storage',
@@ -9,12 +10,20 @@ export const placementLabels: Readonly<Record<PlacementStatus | 'ORIGINAL', stri
   IN_PROGRESS: 'Copying',
   MISSING: 'Missing',
   OUTDATED: 'Outdated',
+  MODIFIED: 'Modified',
+  DISK_MISSING: 'Disk missing',
+  UNVERIFIED: 'Unverified',
+  UNTRUSTED: 'Untrusted',
+  UNUSABLE: 'Cannot be cloned',
+  OFFLINE: 'Offline',
   FAILED: 'Failed',
   BLOCKED: 'Blocked',
   EXCLUDED: 'Excluded',
   UNKNOWN: 'Unknown',
   ORPHANED: 'Orphaned',
 };
+
+export type DisplayState = keyof typeof placementLabels;
 
 /** The label of each copy method. If a method has no label, its code is displayed. */
 export const copyMethodLabels: Readonly<Record<string, string>> = {
@@ -66,6 +75,9 @@ export const changeLabels: Readonly<Record<ChangeKind, string>> = {
   MOVED: 'Moved',
   ORPHANED: 'Orphaned',
   OUTDATED: 'Outdated',
+  MODIFIED: 'Modified',
+  REVOKED: 'Revoked',
+  UNREVOKED: 'Revocation undone',
   REBUILT: 'Rebuilt',
   REGISTERED: 'Registered for a class',
   REMOVED: 'Removed',

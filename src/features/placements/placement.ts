@@ -31,6 +31,9 @@ interface Explained {
 /** The replication status of an original on one node. */
 export interface Placement extends Explained {
   readonly node: string;
+  readonly nodeState: SnapshotNode['state'];
+  /** The integrity of the original or replica on the node, if there is one. */
+  readonly integrity: Integrity | undefined;
   /** Whether the node is online and a lookup for it returns the template. */
   readonly cloneable: boolean;
   /** Whether the node should be able to clone the template. */
@@ -55,11 +58,8 @@ export interface Lack extends Explained {
 }
 
 export interface NodePlacement extends Placement {
-  readonly nodeState: SnapshotNode['state'];
   /** Whether the template could be cloned if the node were online and the build were not revoked. */
   readonly isUsable: boolean;
-  /** The integrity of the original or replica on the node, if there is one. */
-  readonly integrity: Integrity | undefined;
   readonly exclusion: Requirement['exclusion'];
   readonly lack: Lack | undefined;
 }
@@ -219,6 +219,7 @@ function describeNode({ name, state, lastErrorCode: code, lastErrorMessage }: Sn
 
 interface PlacedCluster {
   readonly id: string;
+  readonly nodes: readonly SnapshotNode[];
   readonly originals: readonly (SnapshotTemplate & { readonly placements: readonly Placement[] })[];
   readonly orphans: readonly SnapshotTemplate[];
 }
@@ -227,13 +228,21 @@ interface PlacedCluster {
  * Lists the placements of a cluster by template ID. An original has one for each node, sorted by node name. An orphaned
  * replica has one, on its own node. Other replicas have none.
  */
-export function listPlacements({ originals, orphans }: PlacedCluster): Map<number, readonly Placement[]> {
+export function listPlacements({
+  nodes,
+  originals,
+  orphans,
+}: PlacedCluster): Map<number, readonly Placement[]> {
   const unset = { original: false, cloneable: false, required: false, stepId: null, ...explain('ORPHANED') };
   return new Map([
     ...originals.map(({ id, placements }) => [id, placements] as const),
-    ...orphans.map(
-      ({ id, vmid, node }) => [id, node === null ? [] : [{ ...unset, node, vmid, templateId: id }]] as const,
-    ),
+    ...orphans.map(({ id, vmid, node, integrity }) => {
+      const nodeState = nodes.find(({ name }) => name === node)?.state ?? 'UNKNOWN';
+      return [
+        id,
+        node === null ? [] : [{ ...unset, node, nodeState, integrity, vmid, templateId: id }],
+      ] as const;
+    }),
   ]);
 }
 
@@ -248,10 +257,11 @@ export interface PlacementCount {
 }
 
 /** Counts a cluster's placements, with orphaned replicas and without class templates. Sorted by status. */
-export function countPlacements({ id, originals, orphans }: PlacedCluster): PlacementCount[] {
+export function countPlacements({ id, nodes, originals, orphans }: PlacedCluster): PlacementCount[] {
   const isCounted = ({ isClassTemplate }: SnapshotTemplate) => !isClassTemplate;
   const all = listPlacements({
     id,
+    nodes,
     originals: originals.filter(isCounted),
     orphans: orphans.filter(isCounted),
   });

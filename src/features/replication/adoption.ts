@@ -71,7 +71,7 @@ export async function restoreTemplate(
   const { row, template } = await scanTemplate(options, vmid);
   const refuse = (reason: string) =>
     new JobError('INVALID_RUN_REQUEST', `Cannot restore template ${vmid}. ${reason}`, { field: ['vmid'] });
-  if (row.integrity !== 'MODIFIED' || row.sourceVmid === null) throw refuse('It is not an edited copy.');
+  if (row.integrity !== 'MODIFIED' || row.sourceVmid === null) throw refuse('It is not a modified copy.');
   if (row.state !== 'PRESENT')
     throw refuse('Its original was deleted or rebuilt. Undo the edits in Proxmox, or remove the copy.');
   if (!template?.isRead || !template.details) throw refuse(`Check that node ${row.node} is online.`);

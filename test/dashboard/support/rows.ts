@@ -120,7 +120,12 @@ export function createOriginal(
     osType: 'l26',
     storages: [],
     diskBytes: 0,
+    family: null,
+    version: null,
+    channels: [],
     placements: placements.map((placement) => ({
+      nodeState: 'ONLINE',
+      integrity: 'VERIFIED',
       status: 'PRESENT',
       cloneable: true,
       required: true,

@@ -19,7 +19,6 @@ import { isTeacher } from '../../live/session.ts';
 import { withBasePath } from '../../live/urls.ts';
 import { useClusterNames, useClusters } from '../../live/use-clusters.ts';
 import { originalsQuery } from '../templates/originals.ts';
-import { useReleases } from '../templates/releases.ts';
 import { NoTemplates } from '../templates/template-list.tsx';
 import { classFieldTexts, emptyClass, toClassInput, type ClassForm, type ClassInput } from './class-form.ts';
 import { ClassPlanLines } from './class-sheet.tsx';
@@ -44,17 +43,15 @@ export function NewClass() {
 
 /** Returns the templates, followed by the channels, that a class can be created from. */
 function useSources(originals: readonly TemplateRow[]) {
-  const releases = useReleases();
   const clusterNames = useClusterNames();
   const toSource = ({ id, name, vmid, ...row }: TemplateRow, channel?: string) => {
     const clusterId = row.clusterId ?? '';
     const label = `${channel ?? name} (${channel ? name : vmid}, ${clusterNames[clusterId] ?? clusterId})`;
     return { id: channel ? `${channel} ${clusterId}` : id, label, clusterId, vmid, channel };
   };
-  const channels = originals.flatMap((row) => {
-    const release = releases.get(row.id);
-    return release?.channels.map((channel) => toSource(row, `${release.family}@${channel}`)) ?? [];
-  });
+  const channels = originals.flatMap((row) =>
+    row.channels.map(({ name }) => toSource(row, `${row.family?.name}@${name}`)),
+  );
   return [...originals.map((row) => toSource(row)), ...channels];
 }
 

@@ -1,21 +1,20 @@
 import { ClusterTags } from '../../components/cluster-tags.tsx';
-import { ProgressBar } from '../../components/progress.tsx';
+import { StateTag } from '../../components/state-tag.tsx';
 import { Age } from '../../components/time.tsx';
-import { sumCoverage, type PlacementCount } from '../../live/coverage.ts';
 import type { ClusterRow } from '../../live/fragments.ts';
 import { formatNumber, pluralize } from '../../texts/format.ts';
 
 interface ClusterCardProps {
   readonly cluster: ClusterRow;
-  readonly counts: readonly PlacementCount[];
   /** Seconds between scans, or null if periodic scans are disabled. */
   readonly scanInterval: number | null;
 }
 
-/** Renders a card that shows a cluster's status and coverage. */
-export function ClusterCard({ cluster, counts, scanInterval }: ClusterCardProps) {
+/** Renders a card that shows a cluster's status and nodes. */
+export function ClusterCard({ cluster, scanInterval }: ClusterCardProps) {
   const { clusterId, name, nodes, status, version, lastScanAt } = cluster;
   const online = nodes.filter(({ state }) => state === 'ONLINE').length;
+  const offline = nodes.flatMap((node) => (node.state === 'OFFLINE' ? node.name : []));
   const nodeSummary =
     status === 'UNREACHABLE'
       ? `${pluralize(nodes.length, 'node')} (state unknown)`
@@ -29,7 +28,11 @@ export function ClusterCard({ cluster, counts, scanInterval }: ClusterCardProps)
         </h3>
         <ClusterTags cluster={cluster} scanInterval={scanInterval} />
       </div>
-      <CoverageBar name={name} counts={counts} />
+      {offline.length > 0 && (
+        <p>
+          <StateTag state="OFFLINE" /> {offline.join(', ')}
+        </p>
+      )}
       <p>
         {facts.filter(Boolean).join(', ')}
         <br />
@@ -38,20 +41,5 @@ export function ClusterCard({ cluster, counts, scanInterval }: ClusterCardProps)
         </small>
       </p>
     </article>
-  );
-}
-
-function CoverageBar({ name, counts }: { name: string; counts: readonly PlacementCount[] }) {
-  const { cloneable, required, unknown } = sumCoverage(counts);
-  if (required === 0)
-    return <p class="figures">{unknown > 0 ? 'Coverage is unknown.' : 'No templates found yet.'}</p>;
-  return (
-    <>
-      <ProgressBar percent={(cloneable / required) * 100} label={`Coverage of ${name}`} />
-      <p class="figures">
-        {formatNumber(cloneable)} of {pluralize(required, 'placement')} can be cloned
-        {unknown > 0 && `, ${formatNumber(unknown)} unknown`}
-      </p>
-    </>
   );
 }

@@ -25,7 +25,6 @@ const overviewDocument = graphql(
         ...ClusterRow
       }
       placementCounts {
-        clusterId
         status
         cloneable
         required
@@ -80,7 +79,7 @@ function OverviewContent({ overview, history }: { overview: Overview; history?: 
     <>
       <Summary counts={placementCounts} problems={overview.problems} />
       <ProblemsCard clusters={clusters} problems={overview.problems} />
-      <Tiles clusters={clusters} counts={placementCounts} storage={storage.data} history={history} />
+      <Tiles clusters={clusters} storage={storage.data} history={history} />
       <div class="grid">
         <Card title="Storage">
           <QueryResult result={storage}>{(data) => <StorageBars data={data} />}</QueryResult>
@@ -91,12 +90,7 @@ function OverviewContent({ overview, history }: { overview: Overview; history?: 
         <h2 id="clusters">Clusters</h2>
         <div class="grid">
           {clusters.map((cluster) => (
-            <ClusterCard
-              key={cluster.id}
-              cluster={cluster}
-              counts={placementCounts.filter(({ clusterId }) => clusterId === cluster.clusterId)}
-              scanInterval={server.scanInterval}
-            />
+            <ClusterCard key={cluster.id} cluster={cluster} scanInterval={server.scanInterval} />
           ))}
         </div>
       </section>

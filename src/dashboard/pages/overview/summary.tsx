@@ -43,10 +43,10 @@ export function Summary({ counts, problems }: SummaryProps) {
           <h2>{verdicts[answer]}</h2>
           {required > 0 && (
             <a href="/templates">
-              {formatNumber(cloneable)} of {pluralize(required, 'placement')} can be cloned.
+              {formatNumber(cloneable)} of {pluralize(required, 'copy is', 'copies are')} ready to clone.
             </a>
           )}{' '}
-          {unknown > 0 && `The state of ${pluralize(unknown, 'placement')} is unknown. `}
+          {unknown > 0 && `The state of ${pluralize(unknown, 'copy', 'copies')} is unknown. `}
           {channels > 0 && `${pluralize(channels, 'channel')} cannot be resolved.`}
         </div>
       </section>
@@ -54,7 +54,7 @@ export function Summary({ counts, problems }: SummaryProps) {
   );
 }
 
-interface TilesProps extends Omit<SummaryProps, 'problems'> {
+interface TilesProps {
   readonly clusters: readonly ClusterRow[];
   readonly storage?: StorageData;
   /** The run history of the last 24 hours. */
@@ -62,22 +62,13 @@ interface TilesProps extends Omit<SummaryProps, 'problems'> {
 }
 
 /** Shows the key figures. A figure that has not loaded is shown as a dash. */
-export function Tiles({ clusters, counts, storage, history }: TilesProps) {
-  const { cloneable, required, unknown } = sumCoverage(counts);
+export function Tiles({ clusters, storage, history }: TilesProps) {
   const nodes = clusters.flatMap((cluster) => (cluster.status === 'UNREACHABLE' ? [] : cluster.nodes));
   const unreached = sum(clusters.map((cluster) => cluster.nodes.length)) - nodes.length;
   const online = nodes.filter(({ state }) => state === 'ONLINE').length;
   const failures = history && sum(history.map(({ failed }) => failed));
   const replicaSize = storage && formatBytes(sum(storage.storageUsage.map((usage) => usage.replicaBytes)));
-  const coverage =
-    required > 0 ? `${Math.floor((cloneable * 100) / required)} %` : unknown > 0 ? 'Unknown' : undefined;
   const tiles = [
-    {
-      name: 'Coverage',
-      href: '/templates',
-      value: coverage,
-      color: cloneable < required + unknown ? 'warn' : '',
-    },
     {
       name: nodes.length > 0 && unreached > 0 ? `Nodes online (${unreached} unknown)` : 'Nodes online',
       href: '/clusters',

@@ -175,7 +175,7 @@ function Difference({ difference }: { difference: PlanDifference }) {
     return <p>These changes do not affect the replication plan.</p>;
   return (
     <>
-      {placements.length > 0 && <p>{pluralize(placements.length, 'placement')} would change:</p>}
+      {placements.length > 0 && <p>{pluralize(placements.length, 'copy', 'copies')} would change:</p>}
       <Lines
         items={placements.map(({ line, before, after }) => {
           const from = before ? planStateLabels[before] : 'Not in plan';

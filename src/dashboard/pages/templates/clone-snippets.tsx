@@ -6,8 +6,8 @@ import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { curlCommand } from '../../live/session.ts';
 import { toAbsoluteUrl } from '../../live/urls.ts';
+import { listAliases, useAliases } from './aliases.ts';
 import { buildSnippets } from './clone-snippets.ts';
-import { useReleases } from './releases.ts';
 
 const nearestDocument = graphql(`
   query Nearest($clusterId: String!, $vmid: Int!, $node: String!) {
@@ -16,17 +16,6 @@ const nearestDocument = graphql(`
       node
       kind
       onSharedStorage
-    }
-    families {
-      name
-      channels {
-        aliasPlacements {
-          name
-          clusterId
-          node
-          version
-        }
-      }
     }
   }
 `);
@@ -45,7 +34,7 @@ export function CloneSnippets({ template }: { template: TemplateRow }) {
   const clusterId = template.clusterId ?? '';
   const variables = { clusterId, vmid: template.vmid, node };
   const result = useQuery(nearestDocument, variables, { kinds: ['templates', 'families'] });
-  const release = useReleases().get(template.id);
+  const aliases = listAliases(useAliases(), template);
   if (nodes.length === 0) return null;
   return (
     <section class="card">
@@ -59,12 +48,8 @@ export function CloneSnippets({ template }: { template: TemplateRow }) {
         </select>
       </label>
       <QueryResult result={result}>
-        {({ nearestTemplate: nearest, families }) => {
+        {({ nearestTemplate: nearest }) => {
           if (!nearest) return <p>No copy of this template is available to clone.</p>;
-          const aliases = families
-            .filter(({ name }) => name === release?.family)
-            .flatMap(({ channels }) => channels.flatMap(({ aliasPlacements }) => aliasPlacements))
-            .filter(({ version }) => version === release?.version);
           const server = { origin: toAbsoluteUrl('/').slice(0, -1), curl: curlCommand.value };
           const snippets = buildSnippets({ ...variables, ...server, nearest, aliases });
           return (

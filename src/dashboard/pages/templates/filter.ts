@@ -1,6 +1,6 @@
-import type { DisplayState } from '../../components/state-icon.tsx';
 import type { Placement, TemplateRow } from '../../live/fragments.ts';
 import { compareNames } from '../../texts/format.ts';
+import type { DisplayState } from '../../texts/states.ts';
 
 /** Template filter names, also used as URL parameters. */
 export const filterNames = ['cluster', 'state', 'node', 'tag', 'pool', 'os', 'storage'] as const;
@@ -9,9 +9,25 @@ export type FilterName = (typeof filterNames)[number];
 /** Criteria for filtering templates. A field that is not set matches every template. */
 export type Filter = Partial<Record<FilterName | 'text', string>>;
 
-/** Returns a template's status on a node, or `ORIGINAL` if the original template is on that node. */
-export function getDisplayState({ original, status }: Placement): DisplayState {
-  return original && status === 'PRESENT' ? 'ORIGINAL' : status;
+/** Returns the state to show for a template on a node. Only what can be cloned is shown as in order. */
+export function getDisplayState({
+  original,
+  status,
+  nodeState,
+  integrity,
+  cloneable,
+}: Placement): DisplayState {
+  if (nodeState === 'OFFLINE' && status !== 'EXCLUDED') return 'OFFLINE';
+  if (status !== 'PRESENT' && status !== 'SHARED' && status !== 'OUTDATED') return status;
+  if (integrity !== null && integrity !== 'VERIFIED') return integrity === 'DRIFTED' ? 'OUTDATED' : integrity;
+  if (status === 'OUTDATED') return status;
+  if (!cloneable) return 'UNUSABLE';
+  return original ? 'ORIGINAL' : status;
+}
+
+/** Returns the VMID of the original or replica on a node, but not one that is only reserved for a copy. */
+export function findVmid({ vmid, integrity }: Placement): number | null {
+  return integrity === null ? null : vmid;
 }
 
 /** Returns the VMID of a template's replica on a node, if the node has a replica. */
@@ -23,7 +39,7 @@ export function findReplica({ original, vmid, status }: Placement): number | und
 /** Maps each filter name to a function that returns a template's values for that filter. */
 const values: Readonly<Record<FilterName, (row: TemplateRow) => readonly (string | null)[]>> = {
   cluster: ({ clusterId }) => [clusterId],
-  state: ({ placements }) => placements.map(({ status }) => status),
+  state: ({ placements }) => placements.map(getDisplayState),
   node: ({ placements }) => placements.filter(({ cloneable }) => cloneable).map(({ node }) => node),
   tag: ({ tags }) => tags,
   pool: ({ pool }) => [pool],
@@ -34,8 +50,8 @@ const values: Readonly<Record<FilterName, (row: TemplateRow) => readonly (string
 /** Returns whether a template matches the search text (by name or VMID) and all selected filters. */
 export function matches(row: TemplateRow, filter: Filter): boolean {
   const text = filter.text?.toLowerCase() ?? '';
-  if (!`${row.name} ${row.versionedName}`.toLowerCase().includes(text) && !String(row.vmid).startsWith(text))
-    return false;
+  const hasVmid = [row, ...row.placements].some(({ vmid }) => String(vmid ?? '').startsWith(text));
+  if (!`${row.name} ${row.versionedName}`.toLowerCase().includes(text) && !hasVmid) return false;
   return filterNames.every((name) => {
     const chosen = filter[name];
     return chosen === undefined || values[name](row).includes(chosen);

@@ -9,6 +9,12 @@ export const lineageFields = graphql(`
     node
     state
     integrity
+    version {
+      state
+    }
+    clusterNode {
+      state
+    }
     isReplica
     isClassTemplate
     sourceVmid

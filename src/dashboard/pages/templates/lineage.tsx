@@ -43,7 +43,7 @@ export function Lineage({ template }: { template: LineageRow & { buildId: string
   const fetchPage = async (after: string | null) =>
     (await send(lineageDocument, { related, after })).templates;
   const { state, refetch } = useLiveQuery(
-    { kinds: ['changes'], fetch: () => collectPages(fetchPage, maxRows) },
+    { kinds: ['changes', 'clusters'], fetch: () => collectPages(fetchPage, maxRows) },
     [JSON.stringify(related), template.integrity],
   );
   const clusterNames = useClusterNames();
@@ -73,7 +73,7 @@ function renderBranch(branch: Branch, currentId: string, clusterNames: Readonly<
       aria-current={row.id === currentId ? 'page' : undefined}
     >
       {label} <small>{row.vmid}</small>
-      {(row.state !== 'PRESENT' || row.integrity !== 'VERIFIED') && <TemplateTag template={row} />}
+      <TemplateTag template={row} isQuiet />
     </a>
   );
   return (

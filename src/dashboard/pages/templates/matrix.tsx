@@ -13,10 +13,11 @@ import { canActAs } from '../../live/session.ts';
 import { useClusters } from '../../live/use-clusters.ts';
 import { formatBytes, pluralize } from '../../texts/format.ts';
 import { osLabels, placementLabels } from '../../texts/states.ts';
+import { listAliases, useAliases, type FamilyAliases } from './aliases.ts';
 import { getDisplayState } from './filter.ts';
 import { MatrixCell, PlacementList, PlacementSheet } from './placements.tsx';
-import { useReleases, type Release } from './releases.ts';
 import { RemoveSheet } from './replica-sheets.tsx';
+import { getTemplatePath, TemplateTag } from './template-tag.tsx';
 
 /** Node counts above which the matrix uses compact cells or collapses each row into a summary. */
 const nodeThresholds = { compact: 10, summary: 60, narrowSummary: 6 };
@@ -37,7 +38,7 @@ export function Matrix({ rows, ...rest }: MatrixProps) {
   const clusters = Map.groupBy(rows.slice(0, shown), ({ clusterId }) => clusterId ?? '');
   const first = new Set(rows.slice(0, initialRows).map(({ id }) => id));
   const clusterData = useClusters();
-  const releases = useReleases();
+  const aliases = useAliases();
   return (
     <div class="matrices">
       {[...clusters].map(([clusterId, group]) => (
@@ -59,7 +60,7 @@ export function Matrix({ rows, ...rest }: MatrixProps) {
               ))}
             {canActAs('ADMIN') && <RemovalMenu clusterId={clusterId} />}
           </div>
-          <ClusterMatrix clusterId={clusterId} rows={group} first={first} releases={releases} {...rest} />
+          <ClusterMatrix clusterId={clusterId} rows={group} first={first} aliases={aliases} {...rest} />
         </section>
       ))}
     </div>
@@ -84,13 +85,13 @@ function RemovalMenu({ clusterId }: { clusterId: string }) {
 }
 
 interface ClusterMatrixProps extends MatrixProps {
-  readonly releases: ReadonlyMap<string, Release>;
+  readonly aliases: FamilyAliases;
   readonly clusterId: string;
   /** IDs of the matrix rows included in the initial render. */
   readonly first: ReadonlySet<string>;
 }
 
-function ClusterMatrix({ clusterId, rows, first, releases, selected, select }: ClusterMatrixProps) {
+function ClusterMatrix({ clusterId, rows, first, aliases, selected, select }: ClusterMatrixProps) {
   const table = useRef<HTMLTableElement>(null);
   const [opened, setOpened] = useState<{ row: TemplateRow; node?: string }>();
   /** The cell that receives keyboard focus (roving tabindex). The arrow keys select another cell. */
@@ -148,8 +149,7 @@ function ClusterMatrix({ clusterId, rows, first, releases, selected, select }: C
                 activeColumn={active.row === index ? active.column : undefined}
                 isFirst={first.has(row.id)}
                 isSelected={selected.has(row.id)}
-                channels={releases.get(row.id)?.channels.join(', ')}
-                versionState={releases.get(row.id)?.state}
+                alias={[...new Set(listAliases(aliases, row).map(({ alias }) => alias))].join(', ')}
                 select={select}
                 open={openPlacement}
               />
@@ -171,6 +171,7 @@ const detailLabels = { size: 'Size', os: 'OS', channel: 'Channel' };
 
 function MatrixHead({ nodes, rows, selected, select }: MatrixProps & { nodes: readonly string[] }) {
   const isAllSelected = rows.every(({ id }) => selected.has(id));
+  const states = new Map(rows[0]?.placements.map(({ node, nodeState }) => [node, nodeState]));
   return (
     <thead>
       <tr>
@@ -192,7 +193,7 @@ function MatrixHead({ nodes, rows, selected, select }: MatrixProps & { nodes: re
         ))}
         {nodes.map((node) => (
           <th key={node} scope="col">
-            {node}
+            {node} {states.get(node) === 'OFFLINE' && <StateTag state="OFFLINE" />}
           </th>
         ))}
         <th scope="col" title="Number of target nodes that can clone the template">
@@ -216,7 +217,8 @@ interface Columns {
 function measureColumns(rows: readonly TemplateRow[], { nodes, isCompact, summarized }: Columns) {
   const longest = (labels: readonly string[]) => Math.max(0, ...labels.map(({ length }) => length));
   const name = Math.min(longest(rows.map((row) => row.name)) + 24, 48);
-  const node = isCompact ? 3.5 : Math.max(longest(nodes) + 1.5, 6);
+  const vmids = rows.map(({ placements }) => String(Math.max(...placements.map(({ vmid }) => vmid ?? 0))));
+  const node = isCompact ? 3.5 : Math.max(longest([...nodes, ...vmids]) + 1.5, 7);
   const toLength = (characters: number) => `${characters / 2}rem`;
   return { '--name': toLength(name), '--nodes': toLength(summarized ? 40 : nodes.length * node) };
 }
@@ -232,9 +234,8 @@ interface MatrixRowProps {
   /** Whether the row is included in the initial render. */
   readonly isFirst: boolean;
   readonly isSelected: boolean;
-  /** Comma-separated names of the channels that point to the template. */
-  readonly channels: string | undefined;
-  readonly versionState: Release['state'] | undefined;
+  /** Comma-separated aliases under which the template can be cloned. */
+  readonly alias: string;
   readonly select: MatrixProps['select'];
   /** Opens the details of a placement, or of the whole row if no placement is given. */
   open(row: TemplateRow, at: GridPosition, placement?: Placement): void;
@@ -245,9 +246,9 @@ interface MatrixRowProps {
  * receives keyboard focus.
  */
 const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
-  const { row, index, summarized, activeColumn, isFirst, isSelected, channels, versionState, select, open } =
-    props;
-  const { name, vmid, clusterId, osType, diskBytes, placements } = row;
+  const { row, index, summarized, activeColumn, isFirst, isSelected, alias, select, open } = props;
+  const { name, vmid, osType, diskBytes, placements } = row;
+  const channels = row.channels.map((channel) => channel.name).join(', ');
   const os = osType === null ? undefined : (osLabels[osType] ?? osType);
   const renderCached = useRenderCache();
   const rowRef = useRef<HTMLTableRowElement>(null);
@@ -264,11 +265,17 @@ const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
             aria-label={`Select ${name}`}
           />
         )}
-        <OriginalMark integrity={row.integrity} versionState={versionState} />
-        <a href={`/templates/${encodeURIComponent(clusterId ?? '')}/${vmid}`} title={name}>
+        {/* The tag precedes the name, which may be truncated. The columns show the state of the nodes. */}
+        <TemplateTag template={{ ...row, clusterNode: null }} isQuiet />
+        <a href={getTemplatePath(row)} title={name}>
           {name}
         </a>{' '}
         <small>{vmid}</small>
+        {alias && (
+          <small class="clone-name">
+            Name to clone: <code>{alias}</code>
+          </small>
+        )}
       </th>
       <td class="detail detail-size">{diskBytes !== null && formatBytes(diskBytes)}</td>
       <td class="detail detail-os" title={os}>
@@ -308,15 +315,6 @@ const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
     </tr>
   );
 });
-
-/** Marks an original that lookups do not return. The mark precedes the name, which may be truncated. */
-function OriginalMark({
-  integrity,
-  versionState,
-}: Pick<TemplateRow, 'integrity'> & Pick<MatrixRowProps, 'versionState'>) {
-  if (versionState === 'REVOKED' || versionState === 'RETIRED') return <StateTag state={versionState} />;
-  return integrity === 'VERIFIED' ? null : <StateTag state={integrity} color="warn" />;
-}
 
 interface StateCountsProps {
   readonly row: TemplateRow;

@@ -11,8 +11,9 @@ import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { formatEnum } from '../../texts/format.ts';
 import { copyMethodLabels, placementLabels } from '../../texts/states.ts';
-import { findReplica, getDisplayState } from './filter.ts';
-import { RemoveSheet, ReplicateSheet } from './replica-sheets.tsx';
+import { findReplica, findVmid, getDisplayState } from './filter.ts';
+import { RemoveSheet, ReplicateSheet, RestoreSheet } from './replica-sheets.tsx';
+import { getTemplatePath } from './template-tag.tsx';
 
 /** Lists the state of a template on each node. Clicking a node opens the placement details. */
 export function PlacementList({ row }: { row: TemplateRow }) {
@@ -27,10 +28,7 @@ export function PlacementList({ row }: { row: TemplateRow }) {
             <button type="button" class="plain" onClick={() => setOpened(item.node)}>
               {item.node}
             </button>{' '}
-            <small>
-              {describePlacement(item)}
-              {item.vmid !== null && ` · ${item.vmid}`}
-            </small>
+            <small>{describePlacement(item)}</small>
           </li>
         ))}
       </ul>
@@ -58,11 +56,11 @@ export function MatrixCell({ name, placement, at, isActive, open }: MatrixCellPr
     <td>
       <button
         type="button"
-        class={`cell state-${displayState} ${isUnusable(placement) ? 'not-cloneable' : ''}`}
+        class={`cell state-${displayState}`}
         data-cell={at}
         tabIndex={isActive ? 0 : -1}
         aria-label={`${name} on ${placement.node}: ${state}`}
-        title={placement.reason ?? state}
+        title={placement.reason === null ? state : `${state}: ${placement.reason}`}
         style={
           placement.status === 'IN_PROGRESS' && placement.step
             ? { backgroundSize: `${placement.step.percent}% 4px` }
@@ -72,22 +70,19 @@ export function MatrixCell({ name, placement, at, isActive, open }: MatrixCellPr
       >
         {/* A direct call saves a component instance in each of thousands of cells. */}
         {StateIcon({ state: displayState })}
+        {findVmid(placement)}
       </button>
     </td>
   );
 }
 
-/** Returns whether a copy is in place but cannot be cloned, as on an offline node or after a revocation. */
-function isUnusable({ status, cloneable }: Placement): boolean {
-  return !cloneable && (status === 'PRESENT' || status === 'SHARED');
-}
-
-/** Returns a placement's state label, or progress such as "Migrating, 62 percent" during a copy. */
+/** Returns a placement's state and VMID, or progress such as "Migrating, 62 %" during a copy. */
 export function describePlacement(placement: Placement): string {
   const { status, step } = placement;
   if (status === 'IN_PROGRESS' && step) return `${formatEnum(step.phase)}, ${Math.floor(step.percent)} %`;
   const label = placementLabels[getDisplayState(placement)];
-  return isUnusable(placement) ? `${label}, but cannot be cloned` : label;
+  const vmid = findVmid(placement);
+  return vmid === null ? label : `${label}, VMID ${vmid}`;
 }
 
 interface PlacementSheetProps {
@@ -98,8 +93,9 @@ interface PlacementSheetProps {
 
 /** Renders a side panel with the state, copy progress and available actions of a template on one node. */
 export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps) {
-  const [dialog, setDialog] = useState<'copy' | 'remove'>();
-  const { node, vmid, reason, step, status } = placement;
+  const [dialog, setDialog] = useState<'copy' | 'remove' | 'restore'>();
+  const { node, vmid, reason, step } = placement;
+  const state = getDisplayState(placement);
   const replica = findReplica(placement);
   if (dialog === 'copy') {
     return <ReplicateSheet templates={[row]} node={node} onClose={onClose} />;
@@ -107,12 +103,20 @@ export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps)
   if (dialog === 'remove' && replica !== undefined) {
     return <RemoveSheet clusterId={row.clusterId ?? ''} selection={{ vmids: [replica] }} onClose={onClose} />;
   }
-  const canCopy = ['MISSING', 'FAILED', 'OUTDATED', 'EXCLUDED', 'BLOCKED'].includes(status);
+  if (dialog === 'restore' && vmid !== null) {
+    return <RestoreSheet clusterId={row.clusterId} vmid={vmid} onClose={onClose} />;
+  }
+  const canCopy = ['MISSING', 'FAILED', 'OUTDATED', 'EXCLUDED', 'BLOCKED', 'DISK_MISSING'].includes(state);
   const actions = canActAs('OPERATOR') && (
     <>
       {replica !== undefined && canActAs('ADMIN') && (
         <button type="button" class="danger" onClick={() => setDialog('remove')}>
           Remove this replica
+        </button>
+      )}
+      {state === 'MODIFIED' && canActAs('ADMIN') && (
+        <button type="button" class="primary" onClick={() => setDialog('restore')}>
+          Restore from original
         </button>
       )}
       {canCopy && (
@@ -126,13 +130,13 @@ export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps)
     <Sheet title={`${row.name} on ${node}`} isAside onClose={onClose} actions={actions}>
       <dl class="facts">
         <Fact name="State">
-          <StateIcon state={getDisplayState(placement)} /> {placementLabels[getDisplayState(placement)]}
+          <StateIcon state={state} /> {placementLabels[state]}
         </Fact>
         {vmid !== null && <Fact name="VMID">{vmid}</Fact>}
         {reason !== null && <Fact name="Reason">{reason}</Fact>}
       </dl>
       {step && <StepDetails id={step.id} />}
-      <a href={`/templates/${encodeURIComponent(row.clusterId ?? '')}/${row.vmid}`}>Template details</a>
+      <a href={getTemplatePath(row)}>Template details</a>
     </Sheet>
   );
 }

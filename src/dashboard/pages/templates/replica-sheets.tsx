@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import { CheckField } from '../../actions/fields.tsx';
-import { ActionSheet, type ActionRequest, type ActionResult } from '../../actions/sheets.tsx';
+import { ActionSheet, FormSheet, type ActionRequest, type ActionResult } from '../../actions/sheets.tsx';
 import { formatGuest, formatReason, Lines, planFields, PlanLines } from '../../components/plan-lines.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
@@ -55,6 +55,34 @@ export function ReplicateSheet({ templates, node, onClose }: ReplicateSheetProps
       describe={(plans) => plans.map((plan) => <PlanLines key={plan.clusterId} plan={plan} />)}
       onClose={onClose}
     />
+  );
+}
+
+const restoreDocument = graphql(mutation('restoreTemplate', '__typename'));
+
+/** Renders a dialog that discards the edits to a modified copy. */
+export function RestoreSheet({
+  onClose,
+  ...input
+}: {
+  clusterId: string | null;
+  vmid: number;
+  onClose: () => void;
+}) {
+  return (
+    <FormSheet
+      title={`Restore template ${input.vmid}`}
+      start="Restore from original"
+      isDestructive
+      success="Restore started."
+      action={async () => (await mutate(restoreDocument, input)).userErrors}
+      onClose={onClose}
+    >
+      <p>
+        The edits to this copy will be lost. Its settings are reset to those of the original or, if that is
+        not possible, it is replaced with a new copy.
+      </p>
+    </FormSheet>
   );
 }
 

@@ -28,6 +28,12 @@ const listDocument = graphql(`
         node
         state
         integrity
+        version {
+          state
+        }
+        clusterNode {
+          state
+        }
         isReplica
         isClassTemplate
         sourceVmid

@@ -5,12 +5,15 @@ export function getTemplatePath({ clusterId, vmid }: Pick<LineageRow, 'clusterId
   return `/templates/${encodeURIComponent(clusterId ?? '')}/${vmid}`;
 }
 
-/** Renders a badge with a template's state, or with its integrity if a check has failed. */
-export function TemplateTag({
-  template: { state, integrity },
-}: {
-  template: Pick<LineageRow, 'state' | 'integrity'>;
-}) {
-  if (state !== 'MISSING' && integrity !== 'VERIFIED') return <StateTag state={integrity} color="warn" />;
-  return <StateTag state={state} />;
+type TaggedTemplate = Pick<LineageRow, 'state' | 'integrity' | 'isReplica' | 'version' | 'clusterNode'>;
+
+/** Renders a badge with a template's state, in the words of the matrix. `isQuiet` omits it if all is well. */
+export function TemplateTag({ template, isQuiet }: { template: TaggedTemplate; isQuiet?: boolean }) {
+  const { state, integrity, isReplica, version, clusterNode } = template;
+  if (state === 'MISSING') return <StateTag state={state} />;
+  if (version?.state === 'REVOKED' || version?.state === 'RETIRED') return <StateTag state={version.state} />;
+  if (clusterNode?.state === 'OFFLINE') return <StateTag state="OFFLINE" />;
+  if (integrity !== 'VERIFIED') return <StateTag state={integrity} color="warn" />;
+  if (state !== 'PRESENT') return <StateTag state={state} />;
+  return isQuiet ? null : <StateTag state={isReplica ? 'SYNCED' : state} />;
 }

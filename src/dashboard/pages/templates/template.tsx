@@ -17,8 +17,7 @@ import { CloneSnippets } from './clone-snippets.tsx';
 import { Lineage } from './lineage.tsx';
 import { sortPlacements } from './originals.ts';
 import { PlacementList } from './placements.tsx';
-import { useReleases } from './releases.ts';
-import { RemoveSheet, ReplicateSheet } from './replica-sheets.tsx';
+import { RemoveSheet, ReplicateSheet, RestoreSheet } from './replica-sheets.tsx';
 import { TemplateTag } from './template-tag.tsx';
 
 const templateDocument = graphql(
@@ -33,9 +32,8 @@ const templateDocument = graphql(
         linkedClones
         createdAt
         lastVerifiedAt
-        source {
-          id
-          buildId
+        clusterNode {
+          state
         }
         sourceVmid
         sourceClusterId
@@ -71,7 +69,9 @@ type Template = NonNullable<TemplateData['template']>;
 export function TemplatePage() {
   const { clusterId = '', vmid = '' } = useRoute().params;
   const variables = { clusterId, vmid: parseInteger(vmid) };
-  const result = useQuery(templateDocument, variables, { kinds: ['templates', 'changes', 'runs'] });
+  const result = useQuery(templateDocument, variables, {
+    kinds: ['templates', 'changes', 'runs', 'families'],
+  });
   return (
     <QueryResult result={result}>
       {(data) =>
@@ -96,7 +96,7 @@ interface TemplateDetailsProps {
 }
 
 function TemplateDetails({ template, changes, refetch }: TemplateDetailsProps) {
-  const [dialog, open] = useState<'replicate' | 'remove' | 'adopt'>();
+  const [dialog, open] = useState<'replicate' | 'remove' | 'adopt' | 'restore'>();
   const { name, vmid, clusterId, cluster, kind, isReplica, isClassTemplate, integrityDetail } = template;
   const close = () => {
     open(undefined);
@@ -122,6 +122,11 @@ function TemplateDetails({ template, changes, refetch }: TemplateDetailsProps) {
           {isReplica ? 'Remove replica' : 'Remove replicas'}
         </button>
       )}
+      {canActAs('ADMIN') && template.integrity === 'MODIFIED' && template.state === 'PRESENT' && (
+        <button type="button" class="primary" onClick={() => open('restore')}>
+          Restore from original
+        </button>
+      )}
       {canActAs('OPERATOR') && !isReplica && (
         <button type="button" class="primary" onClick={() => open('replicate')}>
           Replicate
@@ -144,13 +149,14 @@ function TemplateDetails({ template, changes, refetch }: TemplateDetailsProps) {
         <CloneSnippets template={sortPlacements(template)} />
         {template.placements.length > 0 && (
           <section class="card">
-            <h2>Placements</h2>
+            <h2>Nodes</h2>
             <PlacementList row={sortPlacements(template)} />
           </section>
         )}
         <History changes={changes} />
       </div>
       {dialog === 'replicate' && <ReplicateSheet templates={[template]} onClose={close} />}
+      {dialog === 'restore' && <RestoreSheet clusterId={clusterId} vmid={vmid} onClose={close} />}
       {dialog === 'adopt' && <AdoptSheet template={template} onClose={close} />}
       {dialog === 'remove' && (
         <RemoveSheet
@@ -167,15 +173,12 @@ const kindLabels = { QEMU: 'VM', LXC: 'Container' };
 
 function Facts({ template }: { template: Template }) {
   const { clusterId, node, kind, osType, cores, memoryBytes, diskBytes, storages, tags, pool } = template;
-  const { source } = template;
-  const release = useReleases().get(
-    template.isReplica && source?.buildId === template.buildId ? source.id : template.id,
-  );
+  const { family, version, channels } = template;
   const origin = template.sourceClusterId ?? clusterId ?? '';
   const support = template.linkedClones ? 'Supported' : 'Not supported (full clones only)';
   const facts: readonly (readonly [string, string | null])[] = [
     ['Versioned name', template.versionedName === template.name ? null : template.versionedName],
-    ['Channels', release?.channels.join(', ') ?? null],
+    ['Channels', channels.map(({ name }) => name).join(', ')],
     ['VMID', String(template.vmid)],
     ['Type', kindLabels[kind]],
     ['Integrity', formatEnum(template.integrity)],
@@ -206,10 +209,10 @@ function Facts({ template }: { template: Template }) {
             {template.sourceClusterId !== null && `in ${template.sourceClusterId}`}
           </Fact>
         )}
-        {release && (
+        {family && (
           <Fact name="Family">
-            <a href={`/families/${release.family}`}>
-              {release.family}, version {release.version}
+            <a href={`/families/${family.name}`}>
+              {family.name}, version {version?.name}
             </a>
           </Fact>
         )}

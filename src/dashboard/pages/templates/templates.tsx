@@ -4,7 +4,8 @@ import { useRenderCache } from '../../components/memo.tsx';
 import { Card, EmptyState, PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { FilterSelect } from '../../components/selectors.tsx';
-import { StateIcon, type DisplayState } from '../../components/state-icon.tsx';
+import { StateIcon } from '../../components/state-icon.tsx';
+import { StateTag } from '../../components/state-tag.tsx';
 import { formatCoverage, sumCoverage } from '../../live/coverage.ts';
 import type { TemplateRow } from '../../live/fragments.ts';
 import { useLiveQuery } from '../../live/queries.ts';
@@ -25,6 +26,7 @@ import { maxOriginals, originalsQuery, type Originals } from './originals.ts';
 import { describePlacement } from './placements.tsx';
 import { RemoveSheet, ReplicateSheet } from './replica-sheets.tsx';
 import { NoTemplates, TemplateList } from './template-list.tsx';
+import { getTemplatePath } from './template-tag.tsx';
 import './templates.css';
 
 const noFilter: Filter = Object.fromEntries(['text', ...filterNames].map((name) => [name, undefined]));
@@ -94,7 +96,7 @@ function Placements({ originals, view, filter, change }: PlacementsProps) {
       ) : (
         <ByNode rows={shown} />
       )}
-      <Legend />
+      <Legend rows={shown} />
       {chosen.length > 0 && (
         <div class="selection" role="region" aria-label={`${pluralize(chosen.length, 'template')} selected`}>
           {pluralize(chosen.length, 'template')} selected
@@ -199,14 +201,23 @@ function ByNode({ rows }: { rows: readonly TemplateRow[] }) {
   return (
     <div class="cards">
       {[...nodes].map(([name, group]) => (
-        <Card key={name} title={name} actions={<small>{describeCoverage(group)}</small>}>
+        <Card
+          key={name}
+          title={name}
+          actions={
+            group[0]?.placement.nodeState === 'OFFLINE' ? (
+              <StateTag state="OFFLINE" />
+            ) : (
+              <small>{describeCoverage(group)}</small>
+            )
+          }
+        >
           <ul class="lines node-templates">
             {group.map(({ row, placement }) =>
               renderCached(placement, row.name, () => (
                 <li key={row.id}>
                   <StateIcon state={getDisplayState(placement)} />{' '}
-                  <a href={`/templates/${encodeURIComponent(row.clusterId ?? '')}/${row.vmid}`}>{row.name}</a>{' '}
-                  <small>{describePlacement(placement)}</small>
+                  <a href={getTemplatePath(row)}>{row.name}</a> <small>{describePlacement(placement)}</small>
                 </li>
               )),
             )}
@@ -217,11 +228,11 @@ function ByNode({ rows }: { rows: readonly TemplateRow[] }) {
   );
 }
 
-const legendStates = Object.keys(placementLabels).filter(
-  (state): state is DisplayState => state !== 'ORPHANED',
-);
-
-function Legend() {
+/** Explains the symbols that the rows use. */
+function Legend({ rows }: { rows: readonly TemplateRow[] }) {
+  const order = Object.keys(placementLabels);
+  const used = new Set(rows.flatMap(({ placements }) => placements.map(getDisplayState)));
+  const legendStates = [...used].sort((a, b) => order.indexOf(a) - order.indexOf(b));
   return (
     <ul class="legend" aria-label="Legend">
       {legendStates.map((displayState) => (

@@ -6,6 +6,7 @@ import {
 } from '../../../features/placements/index.ts';
 import { builder, defineEnum } from '../builder.ts';
 import { requireCluster } from '../clusters/arguments.ts';
+import { Integrity, NodeState } from '../enums.ts';
 
 const PlacementStatus = defineEnum('PlacementStatus', {
   description:
@@ -19,7 +20,7 @@ const PlacementStatus = defineEnum('PlacementStatus', {
     MISSING:
       'The node needs a replica but does not have one yet. No known problem prevents the replica from being created.',
     OUTDATED:
-      'The replica on the node is outdated because the original template changed after it was copied.',
+      'The replica on the node no longer matches its original. `integrity` tells whether the replica itself was modified or lost a disk.',
     FAILED: 'The last attempt to create the replica failed.',
     BLOCKED: 'A required replica cannot be created, for example because the node is offline or out of space.',
     EXCLUDED: 'The replication policy excludes this combination of template and node.',
@@ -35,6 +36,12 @@ const PlacementRef = builder.objectRef<Placement>('Placement').implement({
     'The last recorded replication status of an original template on one node. To check the current status in Proxmox, call `replicate` with `dryRun`.',
   fields: (t) => ({
     node: t.exposeString('node', { description: 'Name of the node.' }),
+    nodeState: t.expose('nodeState', { type: NodeState, description: 'State of the node at the last scan.' }),
+    integrity: t.expose('integrity', {
+      type: Integrity,
+      nullable: true,
+      description: 'Integrity of the original or replica on the node. Null if the node has neither.',
+    }),
     status: t.expose('status', { type: PlacementStatus, description: 'Placement status.' }),
     cloneable: t.exposeBoolean('cloneable', {
       description:

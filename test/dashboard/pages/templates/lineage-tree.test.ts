@@ -10,6 +10,8 @@ function createRow(clusterId: string, vmid: number, overrides: Partial<LineageRo
     node: 'pve1',
     state: 'PRESENT',
     integrity: 'VERIFIED',
+    version: null,
+    clusterNode: null,
     isReplica: false,
     isClassTemplate: false,
     sourceVmid: null,

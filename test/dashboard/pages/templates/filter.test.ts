@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import type { Placement } from '../../../../src/dashboard/live/fragments.ts';
+import { findVmid, getDisplayState, matches } from '../../../../src/dashboard/pages/templates/filter.ts';
+import { createOriginal } from '../../support/rows.ts';
+
+const createRow = (placement: Partial<Placement>) =>
+  createOriginal({ vmid: 9000 }, [{ node: 'lab1', vmid: 123, cloneable: false, ...placement }]);
+
+test.each<[Partial<Placement>, string]>([
+  [{ cloneable: true }, 'PRESENT'],
+  [{ cloneable: true, original: true }, 'ORIGINAL'],
+  [{}, 'UNUSABLE'],
+  [{ status: 'SHARED', integrity: null }, 'UNUSABLE'],
+  [{ nodeState: 'OFFLINE', original: true }, 'OFFLINE'],
+  [{ nodeState: 'OFFLINE', status: 'BLOCKED' }, 'OFFLINE'],
+  [{ nodeState: 'OFFLINE', status: 'EXCLUDED' }, 'EXCLUDED'],
+  [{ status: 'OUTDATED' }, 'OUTDATED'],
+  [{ status: 'OUTDATED', integrity: 'DRIFTED' }, 'OUTDATED'],
+  [{ status: 'OUTDATED', integrity: 'MODIFIED' }, 'MODIFIED'],
+  [{ status: 'OUTDATED', integrity: 'DISK_MISSING' }, 'DISK_MISSING'],
+  [{ status: 'IN_PROGRESS', integrity: 'DRIFTED' }, 'IN_PROGRESS'],
+])('%o is shown and filtered as %s', (placement, state) => {
+  const row = createRow(placement);
+  expect(row.placements.map(getDisplayState)).toEqual([state]);
+  expect(matches(row, { state })).toBe(true);
+});
+
+test('a VMID is shown only if the copy exists', () => {
+  expect(createRow({}).placements.map(findVmid)).toEqual([123]);
+  expect(createRow({ status: 'FAILED', integrity: null }).placements.map(findVmid)).toEqual([null]);
+});
+
+test('the search finds a template by the VMID of a copy', () => {
+  expect(['123', '124'].map((text) => matches(createRow({}), { text }))).toEqual([true, false]);
+});
