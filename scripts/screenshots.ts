@@ -46,6 +46,7 @@ try {
     await page.emulateMedia({ colorScheme });
     await page.reload();
     await page.getByText('3 of 3').nth(3).waitFor();
+    await page.getByText('Name to clone').waitFor();
     await page.getByText('Live', { exact: true }).waitFor();
     await page.screenshot({ path: join(root, 'docs', `dashboard-${colorScheme}.png`) });
   }

@@ -326,7 +326,7 @@ export function compareSettings(
       integrity: 'DRIFTED',
       integrityDetail: `These settings were changed on the original template: ${keys}`,
     };
-  const cause = (settingsBaseline ?? noted) ? 'was edited' : 'has no record of its earlier settings';
+  const cause = (settingsBaseline ?? noted) ? 'was modified' : 'has no record of its earlier settings';
   return {
     integrity: 'MODIFIED',
     integrityDetail: `The copy ${cause} and differs from its original in: ${keys}`,
@@ -343,7 +343,7 @@ function checkBaseline(copy: TemplateDetails, row: DriftRow | undefined): Drift 
   // A restored database has an older baseline than the notes. Notes can be edited, so they cannot verify the copy.
   if (readBaselineNote(copy.description) === digestSettings(copy.settings))
     return { integrity: 'DRIFTED', integrityDetail: 'The copy has not been compared since its last update' };
-  return { integrity: 'MODIFIED', integrityDetail: 'The copy was edited after it was created' };
+  return { integrity: 'MODIFIED', integrityDetail: 'The copy was modified after it was created' };
 }
 
 /** Computes the columns that later scans compare with. An undefined value keeps the stored value. */

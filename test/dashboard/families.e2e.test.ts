@@ -97,7 +97,7 @@ describe('family page', () => {
     expect(await resolveChannel('stable')).toEqual({ status: 200, text: '9000' });
     await page.goto(`${dashboard.url}/templates`);
     await page.getByRole('rowheader', { name: 'rocky-9' }).getByText('Revoked').waitFor();
-    await page.locator('.cell.state-UNUSABLE').first().waitFor();
+    await page.locator('.cell.state-REVOKED').first().waitFor();
     await page.goto(`${dashboard.url}/changes?kind=REVOKED`);
     await page.getByRole('row', { name: 'rocky-9' }).getByText('does not boot').waitFor();
     await page.goto(`${dashboard.url}/changes?kind=UNREVOKED`);

@@ -19,12 +19,12 @@ const sentences = {
   REGISTERED: (location) => `was registered as a class base template${onNode(location)}`,
   REMOVED: (location) => `was removed${onNode(location)}`,
   RENAMED: (location) => `was renamed${onNode(location)}`,
-  REPLICATED: ({ node }) => `was copied to ${node ?? 'another node'}`,
+  REPLICATED: ({ node }) => `was replicated to ${node ?? 'another node'}`,
   REAPPEARED: (location) => `reappeared${onNode(location)}`,
   MISSING: (location) => `is missing${onNode(location)}`,
 } satisfies Record<ChangeRow['kind'], (location: ChangeLocation) => string>;
 
-/** Renders a change as a sentence, such as "debian-12 was copied to alpha3", followed by its details. */
+/** Renders a change as a sentence, such as "debian-12 was replicated to alpha3", followed by its details. */
 export function ChangeLine({ change }: { change: ChangeRow }) {
   const { name, vmid, clusterId, detail, runId, template } = change;
   const cluster = useClusterNames()[clusterId ?? ''] ?? clusterId;
@@ -33,10 +33,11 @@ export function ChangeLine({ change }: { change: ChangeRow }) {
     <>
       {path ? <a href={path}>{name}</a> : name} {sentences[change.kind](change)}{' '}
       <small>
-        · {[`VMID ${vmid}`, cluster, detail].filter(Boolean).join(', ')}
+        · {[`VMID ${vmid}`, cluster, detail].filter(Boolean).join(' · ')}
         {runId !== null && (
           <>
-            , <a href={`/runs/${runId}`}>run {runId}</a>
+            {' · '}
+            <a href={`/runs/${runId}`}>run {runId}</a>
           </>
         )}
       </small>

@@ -21,7 +21,8 @@ const outlines: Readonly<Record<DisplayState, string>> = {
   DISK_MISSING: warning,
   UNVERIFIED: warning,
   UNTRUSTED: warning,
-  UNUSABLE: 'M3.5 7.5h9v6h-9zM5.5 7.5V5a2.5 2.5 0 0 1 5 0v2.5',
+  UNUSABLE: warning,
+  REVOKED: 'M3.5 7.5h9v6h-9zM5.5 7.5V5a2.5 2.5 0 0 1 5 0v2.5',
   OFFLINE: 'M8 2v5.5M4.7 4.7a5 5 0 1 0 6.6 0',
 };
 

@@ -14,6 +14,7 @@ export const placementLabels = {
   DISK_MISSING: 'Disk missing',
   UNVERIFIED: 'Unverified',
   UNTRUSTED: 'Untrusted',
+  REVOKED: 'Revoked',
   UNUSABLE: 'Cannot be cloned',
   OFFLINE: 'Offline',
   FAILED: 'Failed',

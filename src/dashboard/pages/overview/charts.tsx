@@ -71,7 +71,7 @@ const periodLabels = { day: '24 h', week: '7 d', month: '30 d' };
 
 const figureLabels = {
   bytesCopied: 'Finished',
-  succeeded: 'Completed',
+  succeeded: 'Succeeded',
   blocked: 'Blocked',
   failed: 'Failed',
   cancelled: 'Cancelled',

@@ -47,7 +47,7 @@ export function Summary({ counts, problems }: SummaryProps) {
             </a>
           )}{' '}
           {unknown > 0 && `The state of ${pluralize(unknown, 'copy', 'copies')} is unknown. `}
-          {channels > 0 && `${pluralize(channels, 'channel')} cannot be resolved.`}
+          {channels > 0 && `${pluralize(channels, 'channel')} cannot be cloned.`}
         </div>
       </section>
     </>

@@ -10,18 +10,14 @@ export type FilterName = (typeof filterNames)[number];
 export type Filter = Partial<Record<FilterName | 'text', string>>;
 
 /** Returns the state to show for a template on a node. Only what can be cloned is shown as in order. */
-export function getDisplayState({
-  original,
-  status,
-  nodeState,
-  integrity,
-  cloneable,
-}: Placement): DisplayState {
+export function getDisplayState(placement: Placement): DisplayState {
+  const { original, status, nodeState, integrity, cloneable, required } = placement;
   if (nodeState === 'OFFLINE' && status !== 'EXCLUDED') return 'OFFLINE';
   if (status !== 'PRESENT' && status !== 'SHARED' && status !== 'OUTDATED') return status;
   if (integrity !== null && integrity !== 'VERIFIED') return integrity === 'DRIFTED' ? 'OUTDATED' : integrity;
   if (status === 'OUTDATED') return status;
-  if (!cloneable) return 'UNUSABLE';
+  // Only a revocation makes an intact copy on an online node both unusable and unwanted.
+  if (!cloneable) return status === 'PRESENT' && !required ? 'REVOKED' : 'UNUSABLE';
   return original ? 'ORIGINAL' : status;
 }
 

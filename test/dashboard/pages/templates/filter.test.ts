@@ -9,7 +9,7 @@ const createRow = (placement: Partial<Placement>) =>
 test.each<[Partial<Placement>, string]>([
   [{ cloneable: true }, 'PRESENT'],
   [{ cloneable: true, original: true }, 'ORIGINAL'],
-  [{}, 'UNUSABLE'],
+  [{ required: false }, 'REVOKED'],
   [{ status: 'SHARED', integrity: null }, 'UNUSABLE'],
   [{ nodeState: 'OFFLINE', original: true }, 'OFFLINE'],
   [{ nodeState: 'OFFLINE', status: 'BLOCKED' }, 'OFFLINE'],
