@@ -18,6 +18,7 @@ import {
   planPendingRemovals,
   reconcileUntrackedGuests,
   saveStudentIdentity,
+  syncScannedMachines,
 } from '../features/classes/index.ts';
 import { createReadinessMonitor } from '../features/doctor/index.ts';
 import {
@@ -128,6 +129,7 @@ function createPlanningHooks(options: JobServicesOptions, links: LinkContext): R
       (scan) => recordRecovery(scan, now()),
       (scan) => updateLeftoverReports(scan, now()),
       (scan) => reconcileUntrackedGuests(scan, now(), random),
+      syncScannedMachines,
       recordNamesakes,
       createRevokedCloneTracker({ clock }),
       createReadinessMonitor({

@@ -19,8 +19,10 @@ import type {
 } from '../../prisma/generated/sqlite/client.ts';
 import {
   findIncompleteGuests,
+  readDeployedStates,
   readRevisions,
   type ClassStatus,
+  type DeployedState,
   type IncompleteGuest,
 } from '../features/classes/index.ts';
 import {
@@ -132,6 +134,7 @@ export interface Loaders {
   readonly classStatus: DataLoader<number, ClassStatus | undefined>;
   /** Loads the revision of a class's VM, by row ID. */
   readonly machineRevision: DataLoader<number, number | null>;
+  readonly deployedClassState: DataLoader<number, DeployedState>;
   readonly classFailures: DataLoader<number, ClassFailure[]>;
   readonly incompleteGuests: DataLoader<number, IncompleteGuest[]>;
   readonly families: DataLoader<RowKey<object>, Family | null>;
@@ -204,6 +207,7 @@ export function createLoaders(options: LoaderOptions): Loaders {
       return new Map(await Promise.all([...new Set(ids)].map(load)));
     }, undefined),
     machineRevision: createLoader<number, number | null>((ids) => readRevisions(store.prisma, ids), null),
+    deployedClassState: createLoader((ids) => readDeployedStates(store.prisma, ids), 'DRAFT'),
     classFailures: createLoader<number, ClassFailure[]>((ids) => readClassFailures(store.prisma, ids), []),
     incompleteGuests: createLoader<number, IncompleteGuest[]>(
       async (ids) => Map.groupBy(await findIncompleteGuests(store.prisma, ...ids), ({ classId }) => classId),

@@ -9,10 +9,10 @@ import { createToken, signIn } from './support/tokens.ts';
 const students =
   'Anna Ben Cleo Dev Émile Farah Gus Hana Ivo Jin Kai Lena Mo Nia Omar Pia Quinn Rosa Sam Tara Uma Vik Wen Yara Zoë'
     .split(' ')
-    .map((first, index) => ({ first, name: `${first} Berg`, email: `s${index + 1}@example.edu` }));
+    .map((first, index) => ({ first, name: `${first} Berg`, login: `s${index + 1}` }));
 const moodleExport = [
   '\u{FEFF}"First name","Last name","Email address",Groups',
-  ...students.map(({ first, email }) => `${first},Berg,${email},A`),
+  ...students.map(({ first, login }) => `${first},Berg,${login}@example.edu,A`),
 ].join('\r\n');
 
 let dashboard: Dashboard;
@@ -20,11 +20,12 @@ let page: Page;
 let before: ReturnType<typeof readCluster>;
 
 beforeAll(async () => {
-  const logins = ['ada@pve', ...students.map(({ email }) => `${email}@pve`)].map((id) => ({ id }));
+  const logins = ['ada@pve', ...students.map(({ login }) => `${login}@pve`)].map((id) => ({ id }));
   const clusters = buildClassWorld({ nodes: 2 }).clusters.map((cluster) => ({
     ...cluster,
     users: [...(cluster.users ?? []), ...logins],
   }));
+  clusters[0]?.guests?.[0]?.disks?.push({ key: 'ide2', storage: 'data', size: '4M', cloudinit: true });
   dashboard = await openDashboard({
     world: worldSchema.parse({ clusters }),
     speed: 500,
@@ -85,15 +86,21 @@ test('creates a class from the export and starts the teacher VM', async () => {
   await page.getByLabel('Proxmox user column').selectOption({ label: 'Email address' });
   await page.getByLabel('Realm to append').fill('pve');
   await page.getByText('Anna Berg (s1@example.edu@pve)').waitFor();
+  await page.locator('.field-error').getByText('25 students').waitFor();
+  await page.getByLabel('Drop the email domain').check();
+  await page.getByText('Anna Berg (s1@pve)').waitFor();
   await page.getByText('guests would be created').waitFor();
+  await page.getByText('no cloud-init password').waitFor();
   await press('Create class');
 
   await press('Deploy teacher VM');
   await confirm('Deploy');
   await page.getByText('Waiting to be published').waitFor();
+  await page.locator('.page-header').getByText('Teacher only').waitFor();
   expect(readCluster().guests).toHaveLength(before.guests.length + 1);
   await press('Start all');
   await rows('Teacher VM').getByText('Running').waitFor();
+  await rows('Teacher VM').getByText('No guest agent').waitFor();
 });
 
 test('publishes two revisions without changing existing student VMs', async () => {
@@ -118,7 +125,7 @@ test('resets five students to the second revision', async () => {
   );
   await expect
     .poll(() => rows('Revision 2').getByRole('rowheader').allInnerTexts())
-    .toEqual(selected.map(({ name, email }) => `${name}\n${email}@pve`));
+    .toEqual(selected.map(({ name, login }) => `${name}\n${login}@pve`));
   expect(await rows('Revision 1, behind').count()).toBe(20);
   // The teacher has access to 26 VMs, and each student to one.
   expect(readCluster().acl).toHaveLength(before.acl.length + 26 + 25);

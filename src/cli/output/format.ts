@@ -14,7 +14,7 @@ export function formatEnum(code: string): string {
 }
 
 const successStates = new Set(['SUCCEEDED', 'DONE', 'READY', 'ONLINE']);
-const errorStates = new Set(['FAILED', 'MISSING', 'OFFLINE', 'DEGRADED']);
+const errorStates = new Set(['FAILED', 'MISSING', 'OFFLINE', 'NODE_OFFLINE', 'DEGRADED']);
 const warningStates = new Set([
   'PARTIAL',
   'CANCELLED',

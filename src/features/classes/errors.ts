@@ -50,7 +50,7 @@ export class ClassError extends HubError {
 
 /** The error thrown for a roster with invalid lines. */
 export class RosterError extends ClassError {
-  /** One message per invalid line, starting with its line number. */
+  /** A message about a single line starts with its line number. */
   readonly issues: readonly string[];
 
   constructor(issues: readonly string[], cause?: unknown) {

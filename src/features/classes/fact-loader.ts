@@ -4,7 +4,7 @@ import { findMeasurement } from '../../inventory/measurements.ts';
 import { readSizes } from '../../inventory/storage-sizes.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
-import { readTemplateNames } from '../families/index.ts';
+import { readFamilies, readTemplateNames } from '../families/index.ts';
 import { defaultPolicy } from '../placements/index.ts';
 import { findManagedBaseVmids, readBases } from './bases.ts';
 import { getRetryingClient, refreshInventory, type ClassContext, type DeployableClass } from './context.ts';
@@ -54,6 +54,7 @@ export async function loadClassFacts(
     policy,
     spec: toClassSpec(classRow),
     source,
+    build: await readBuild(prisma, classRow),
     nodes: nodes.map((entry) => ({
       ...entry,
       storages: storages.filter((item) => item.node === entry.name),
@@ -104,6 +105,13 @@ async function readClassSource(
     if (!isUnavailable || base === undefined) throw error;
     return readFallbackSource(client, base);
   }
+}
+
+/** A finished build does not keep its cloud-config, so that of its family takes its place. */
+async function readBuild(database: Database, { sourceBuildId: buildId }: DeployableClass) {
+  const build = buildId && (await database.imageBuild.findFirst({ where: { buildId } }));
+  const [family] = build ? await readFamilies(database, [build.family]) : [];
+  return family?.spec.source && { family: family.spec.name, cloudConfig: family.spec.source.cloudConfig };
 }
 
 function toClassSpec(classRow: DeployableClass): ClassSpec {

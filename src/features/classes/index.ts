@@ -20,6 +20,7 @@ export {
   type CreateClassInput,
 } from './input.ts';
 export type { ClassStatus } from './live-status.ts';
+export { syncScannedMachines } from './machines.ts';
 export { parseClassSettings } from './model.ts';
 export type { PowerResult } from './operations/power.ts';
 export { checkClassRetry, type ClassResult } from './operations/submission.ts';
@@ -33,6 +34,6 @@ export type {
 } from './plan/types.ts';
 export { formatRoster, previewRoster, type Roster } from './roster.ts';
 export { createClassService, type ClassService } from './service.ts';
-export { findIncompleteGuests } from './state.ts';
+export { findIncompleteGuests, readDeployedStates, type DeployedState } from './state.ts';
 export { reconcileUntrackedGuests } from './untracked-guests.ts';
 export { findOriginal } from './source.ts';

@@ -55,6 +55,7 @@ const rosterOptions = z.strictObject({
   /** `none` or the empty string selects no column. */
   userColumn: z.string().max(200).optional(),
   realm: z.string().max(64).optional(),
+  dropDomain: z.boolean().optional(),
   hasHeader: z.boolean().optional(),
 });
 const ownerId = z

@@ -8,13 +8,17 @@ import { listGuestInterfaces, type GuestInterface } from '../../proxmox/endpoint
 import { listGuests } from '../../proxmox/endpoints/guests.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
+import { requiredTo } from '../../proxmox/privileges.ts';
 import type { ClassServiceOptions } from './context.ts';
 import { isCreatedGuest, readMachines } from './machines.ts';
 import type { MachineRow } from './model.ts';
 
 interface MachineStatus {
   power: 'RUNNING' | 'STOPPED';
+  node: string;
   ipAddress?: string;
+  /** Why there is no IP address. */
+  noAddress?: { reason: string; remedy?: string };
   consoleUrl: string;
 }
 
@@ -30,6 +34,28 @@ export interface StatusReader {
   read(classId: number): Promise<ClassStatus>;
   invalidate(classId: number): void;
 }
+
+export const noAddress = {
+  stopped: { reason: 'VM is off' },
+  noAgent: {
+    reason: 'No guest agent',
+    remedy:
+      'A VM reports its IP address once qemu-guest-agent runs in it. Install that package in the template or the teacher VM, and enable Options > QEMU Guest Agent in Proxmox. For a cloud image, add it to the packages of the family.',
+  },
+  forbidden: {
+    reason: 'Privilege missing',
+    remedy: `To read IP addresses, Template Hub's Proxmox account needs ${requiredTo.readAddresses} (VM.Monitor before Proxmox VE 9).`,
+  },
+  noAnswer: {
+    reason: 'No answer',
+    remedy: 'If the IP address does not appear after the VM has booted, check that its guest agent runs.',
+  },
+  unassigned: {
+    reason: 'None assigned',
+    remedy:
+      'If the IP address does not appear after the VM has booted, check its network and the DHCP server.',
+  },
+} as const;
 
 const cacheMs = 2000;
 /** The timeout for status requests. It applies separately to the nodes and to the guest agents. */
@@ -75,16 +101,35 @@ async function readStatus(
     Promise.all(
       [...located].map(async ([id, { address, isRunning }]) => {
         const read = () => listGuestInterfaces(client, address, { signal });
-        const interfaces = isRunning ? await ifAvailable(limiter.run(read, signal), signal) : undefined;
         status.set(id, {
           power: isRunning ? 'RUNNING' : 'STOPPED',
-          ipAddress: chooseAddress(interfaces ?? []),
+          node: address.node,
+          ...(isRunning
+            ? await readAddress(address, limiter.run(read, signal), signal)
+            : { noAddress: noAddress.stopped }),
           consoleUrl: formatConsoleUrl(cluster, address),
         });
       }),
     ),
   );
   return status;
+}
+
+async function readAddress(
+  { kind }: GuestAddress,
+  request: Promise<GuestInterface[]>,
+  deadline: AbortSignal,
+): Promise<Pick<MachineStatus, 'ipAddress' | 'noAddress'>> {
+  try {
+    const ipAddress = chooseAddress(await request);
+    return ipAddress === undefined ? { noAddress: noAddress.unassigned } : { ipAddress };
+  } catch (error) {
+    if (deadline.aborted) return { noAddress: noAddress.noAnswer };
+    if (!isProxmoxError(error)) throw error;
+    if (error.code === 'FORBIDDEN') return { noAddress: noAddress.forbidden };
+    // Proxmox answers with 500 whether the agent is disabled or not running.
+    return { noAddress: kind === 'qemu' && error.status === 500 ? noAddress.noAgent : noAddress.noAnswer };
+  }
 }
 
 /**

@@ -2,9 +2,10 @@ import { readMarkedClass, isVmidFree, inspectProvenVmid, inspectVmid } from '../
 import { isMarkedFor } from '../../inventory/lineage/marker.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listClusterResources, type GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
-import { isProxmoxError } from '../../proxmox/errors.ts';
+import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
+import type { RecordedScan } from '../replication/index.ts';
 import { ClassError } from './errors.ts';
 import { matchesCreatedGuest } from './identity.ts';
 import { parseClassSettings, type ClassRow, type MachineRow } from './model.ts';
@@ -40,6 +41,25 @@ export async function syncMachines(
     if (change) await prisma.classMachine.updateMany({ where: { id, vmid, state }, data: change });
   }
   return { machines: await readMachines(prisma, classId), taken: new Set(byVmid.keys()) };
+}
+
+/** Updates the idle classes whose guests a scan did not find where they are recorded. */
+export async function syncScannedMachines({ store, client, observation }: RecordedScan): Promise<void> {
+  const nodes = new Map(observation.guests.map(({ vmid, node }) => [vmid, node]));
+  const rows = await store.prisma.classMachine.findMany({
+    where: {
+      clusterId: observation.clusterId,
+      // `reconcileUntrackedGuests` decides whether a managed guest has come back.
+      OR: [{ state: 'PRESENT' }, { state: 'MISSING', managed: false }],
+      class: { state: { not: 'DELETED' }, runs: { none: { status: { not: 'FINISHED' } } } },
+    },
+    select: { classId: true, vmid: true, node: true, state: true },
+  });
+  const changed = rows.filter(
+    ({ vmid, node, state }) => nodes.get(vmid ?? 0) !== (state === 'PRESENT' ? node : undefined),
+  );
+  for (const id of new Set(changed.map(({ classId }) => classId)))
+    await ignoreProxmoxError(syncMachines(store, client, id));
 }
 
 interface IdentityCheck extends Pick<Store, 'prisma'> {

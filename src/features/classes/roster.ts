@@ -52,7 +52,7 @@ const nonStudent =
 /**
  * Parses a roster: one student per line, with a name and optionally a Proxmox user.
  *
- * @throws {RosterError} With one issue per invalid line.
+ * @throws {RosterError} With one issue per invalid line, and one for all unknown users.
  */
 export function parseRoster(text: string, options: RosterOptions & RosterRules = {}): RosterEntry[] {
   const { students, issues } = interpret(text, options);
@@ -104,7 +104,7 @@ function interpret(text: string, { existing = [], users, ...options }: RosterOpt
       );
       continue;
     }
-    const proxmoxUser = login ? appendRealm(login, options.realm) : null;
+    const proxmoxUser = login ? toProxmoxUser(login, options) : null;
     const entry = { assignedTo, proxmoxUser, otherLogins, key: assignedTo.toLowerCase() };
     // Students of the same name can also be told apart by an ignored column, such as their email addresses.
     const others = entries.filter((other) =>
@@ -114,7 +114,7 @@ function interpret(text: string, { existing = [], users, ...options }: RosterOpt
     );
     const issue = cells.slice(maxCells).some(Boolean)
       ? 'The roster line has too many columns. Choose the columns to use, or put a name that contains a comma in double quotes.'
-      : validateStudent(entry, { existing: [...existing, ...others], users });
+      : validateStudent(entry, { existing: [...existing, ...others] });
     if (issue !== undefined) issues.push(`Line ${line}: ${issue}`);
     entries.push(entry);
   }
@@ -124,6 +124,9 @@ function interpret(text: string, { existing = [], users, ...options }: RosterOpt
     );
   if (entries.some(({ proxmoxUser }) => proxmoxUser?.includes('@') === false))
     warnings.push('Some logins have no realm. Specify a realm to append, or choose another user column.');
+  if (options.dropDomain && !options.realm?.trim())
+    issues.push('Specify the realm, such as pve, that replaces the domain of the email addresses.');
+  else issues.push(...describeUnknownUsers(entries, users));
   if (entries.length === 0) issues.push('The roster is empty. Enter one student per line.');
   const withoutUser = entries.filter(({ proxmoxUser, otherLogins }) => !proxmoxUser && otherLogins).length;
   if (withoutUser > 0)
@@ -154,9 +157,27 @@ function findSkipReason(
 }
 
 /** Appends the realm unless the login has one. A suffix with a dot is taken for the domain of an email address. */
-function appendRealm(login: string, realm = ''): string {
+function toProxmoxUser(login: string, { realm = '', dropDomain }: RosterOptions): string {
   const suffix = `@${realm.trim().replace(/^@/, '')}`;
-  return suffix === '@' || login.endsWith(suffix) || /@[^.@]+$/.test(login) ? login : login + suffix;
+  if (suffix === '@' || login.endsWith(suffix) || /@[^.@]+$/.test(login)) return login;
+  return (dropDomain ? login.replace(/@[^@]*$/, '') : login) + suffix;
+}
+
+/** Returns at most one issue for all users that Proxmox does not have, because they usually share a cause. */
+function describeUnknownUsers(entries: readonly RosterEntry[], users: RosterRules['users']): string[] {
+  const unknown = entries
+    .flatMap(({ proxmoxUser }) => proxmoxUserSchema.safeParse(proxmoxUser).data ?? [])
+    .filter((user) => users?.has(user) === false);
+  if (unknown.length === 0) return [];
+  const hasAddresses = unknown.some((user) => /@[^@.]*\./.test(user));
+  const listed = unknown.slice(0, hasAddresses ? 3 : 30);
+  const more = unknown.length > listed.length ? ` and ${unknown.length - listed.length} more` : '';
+  const remedy = hasAddresses
+    ? 'If a login is the part before the @, drop the email domain (--drop-domain) and append a realm. Otherwise, create'
+    : 'Correct the spelling or create';
+  const [subject, object] =
+    unknown.length === 1 ? ['1 student has', 'user'] : [`${unknown.length} students have`, 'users'];
+  return [`${subject} no Proxmox account: ${listed.join(', ')}${more}. ${remedy} the ${object} in Proxmox.`];
 }
 
 /** Returns the reason why a student cannot be in a class, or undefined if the student is valid. */
@@ -166,7 +187,10 @@ export function validateStudent(
 ): string | undefined {
   const nameIssue = studentNameSchema.nullable().safeParse(assignedTo).error?.issues[0];
   if (nameIssue) return `The name ${nameIssue.message}.`;
-  if (proxmoxUser !== null) return validateUser(proxmoxUser, { existing, users });
+  if (proxmoxUser !== null)
+    return (
+      validateUser(proxmoxUser, existing) ?? describeUnknownUsers([{ assignedTo, proxmoxUser }], users)[0]
+    );
   if (
     assignedTo !== null &&
     existing.some((other) => other.assignedTo?.toLowerCase() === assignedTo.toLowerCase())
@@ -175,13 +199,11 @@ export function validateStudent(
   return undefined;
 }
 
-function validateUser(user: string, { existing = [], users }: RosterRules): string | undefined {
+function validateUser(user: string, existing: readonly RosterEntry[]): string | undefined {
   if (!proxmoxUserSchema.safeParse(user).success)
     return `${JSON.stringify(user)} is not a Proxmox user. Use the form name@realm, for example anna@pve.`;
   if (existing.some(({ proxmoxUser }) => proxmoxUser === user))
     return `Proxmox user ${user} is already assigned to another student.`;
-  if (users?.has(user) === false)
-    return `Proxmox user ${user} does not exist. Create the user in Proxmox first.`;
   return undefined;
 }
 
@@ -243,7 +265,15 @@ export function formatRoster(
   ];
   const rows = students.map(({ id, number, assignedTo, proxmoxUser, name, vmid, node, revision }) => {
     const { power = 'UNKNOWN', ipAddress, consoleUrl } = status?.get(id) ?? {};
-    const vm = [name, vmid, node, power.toLowerCase(), ipAddress, consoleUrl, revision];
+    const vm = [
+      name,
+      vmid,
+      status?.get(id)?.node ?? node,
+      power.toLowerCase(),
+      ipAddress,
+      consoleUrl,
+      revision,
+    ];
     return [number, assignedTo, proxmoxUser, ...vm];
   });
   // A spreadsheet that splits at semicolons or tabs ignores the quotes, so a cell can also start within a value.

@@ -14,6 +14,7 @@ import { ClassError } from './errors.ts';
 import type { TemplateRow } from './model.ts';
 import { listStaticAddresses } from './plan/addresses.ts';
 import type { DriveUse, SourceDrive, SourceFacts } from './plan/facts.ts';
+import { findLogin } from './plan/login.ts';
 
 const mebibyte = 1024 ** 2;
 
@@ -201,6 +202,7 @@ export async function describeGuest(
     name: row.name,
     generation: fingerprintGeneration(kind, config, row.generation),
     drives: config.disks.flatMap(toDrive),
+    login: config.disks.some(({ cloudinit }) => cloudinit) ? findLogin(config.options) : undefined,
     staticAddresses: listStaticAddresses(config.options),
     guest: { needs: parseHostRequirements(kind, config.options), disks: config.disks },
     baseVolumes: copied.length > 0 && copied.every(({ base }) => base),

@@ -1,7 +1,7 @@
 import { readPendingRemovals } from '../../guests/index.ts';
 import type { Database } from '../../store/database.ts';
 import { findManagedBaseVmids, readBases } from './bases.ts';
-import { parseClassSettings, type ClassRow, type ClassState } from './model.ts';
+import { parseClassSettings, type ClassRow, type ClassState, type MachineRow } from './model.ts';
 import type { IncompleteGuest } from './plan/types.ts';
 
 /**
@@ -42,6 +42,38 @@ export async function computeDeploymentState(database: Database, classId: number
     where: { classId, state: { in: ['PLANNED', 'MISSING'] }, role: teacherOnly ? 'TEACHER' : undefined },
   });
   return missing + (await countLeftovers(database, classId)) === 0 ? 'READY' : 'DEGRADED';
+}
+
+/** What users see of a class whose last run left it READY. VMs and nodes change without a run, so it is never stored. */
+export type DeployedState = 'DRAFT' | 'TEACHER_ONLY' | 'READY' | 'NODE_OFFLINE' | 'DEGRADED';
+
+export function deriveDeployedState(
+  machines: readonly Pick<MachineRow, 'role' | 'state' | 'node'>[],
+  offlineNodes: readonly string[],
+): DeployedState {
+  const created = machines.filter(({ state }) => state !== 'PLANNED');
+  if (created.length === 0) return 'DRAFT';
+  if (created.some(({ state }) => state === 'MISSING')) return 'DEGRADED';
+  if (created.some(({ node }) => offlineNodes.includes(node ?? ''))) return 'NODE_OFFLINE';
+  return created.some(({ role }) => role === 'STUDENT') ? 'READY' : 'TEACHER_ONLY';
+}
+
+/** Applies `deriveDeployedState` to each class, by class ID. */
+export async function readDeployedStates(
+  database: Database,
+  ids: readonly number[],
+): Promise<Map<number, DeployedState>> {
+  const offline = await database.node.findMany({ where: { state: 'OFFLINE' } });
+  const classes = await database.class.findMany({
+    where: { id: { in: [...new Set(ids)] } },
+    select: { id: true, clusterId: true, machines: { select: { role: true, state: true, node: true } } },
+  });
+  return new Map(
+    classes.map(({ id, clusterId, machines }) => {
+      const nodes = offline.filter((node) => node.clusterId === clusterId).map(({ name }) => name);
+      return [id, deriveDeployedState(machines, nodes)];
+    }),
+  );
 }
 
 /** Counts the guests that are pending removal or were left incomplete by earlier runs. */

@@ -176,15 +176,26 @@ export const HubEventKind = defineEnum<stored.HubEventKind>('HubEventKind', {
   },
 });
 
-export const ClassState = defineEnum<stored.ClassState>('ClassState', {
-  description: 'Deployment state of a class.',
+const recordedClassStates = {
+  DRAFT: 'The class has no VMs yet.',
+  DEPLOYING: 'The class VMs are being created.',
+  READY: 'All class VMs exist.',
+  DEGRADED: 'Some VMs of the class are missing, or some of its guests are still waiting to be removed.',
+  DELETING: 'The class VMs are being removed.',
+  DELETED: 'The class VMs were removed.',
+};
+
+export const RecordedClassState = defineEnum<stored.ClassState>('RecordedClassState', {
+  description: 'The state in which the latest run left a class.',
+  values: recordedClassStates,
+});
+
+export const ClassState = defineEnum('ClassState', {
+  description: 'Current state of a class.',
   values: {
-    DRAFT: 'The class has no VMs yet.',
-    DEPLOYING: 'The class VMs are being created.',
-    READY: 'All class VMs exist.',
-    DEGRADED: 'Some VMs of the class are missing, or some of its guests are still waiting to be removed.',
-    DELETING: 'The class VMs are being removed.',
-    DELETED: 'The class VMs were removed.',
+    ...recordedClassStates,
+    TEACHER_ONLY: 'The teacher VM exists, but no student VM does.',
+    NODE_OFFLINE: 'Some VMs of the class are on an offline node.',
   },
 });
 

@@ -86,7 +86,7 @@ export const GuestKindFilter = defineEnumFilter(enums.GuestKind, 'Guest type');
 
 export const NodeStateFilter = defineEnumFilter(enums.NodeState, 'Node state');
 
-export const ClassStateFilter = defineEnumFilter(enums.ClassState, 'Class state');
+export const ClassStateFilter = defineEnumFilter(enums.RecordedClassState, 'Class state');
 
 /** Defines a filter input type with the given fields plus AND, OR and NOT. */
 export function defineFilterInput(name: string, description: string, fields: FilterFields): InputRef<Where> {

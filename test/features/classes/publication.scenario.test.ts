@@ -27,7 +27,7 @@ async function openClass(
   { type, key, storage, config }: Omit<(typeof sources)[number], 'storage'> & { storage: string } = vm,
   otherDisks: { key: string; storage: string; size: string; options: string }[] = [],
 ) {
-  const world = buildClassWorld({ nodes: 2 });
+  const world = buildClassWorld({ nodes: 2, version: '9.2.11' });
   const disks = [{ key, storage, size: '1G', data: '500M' }, ...otherDisks];
   world.clusters[0]?.storages?.push({ id: 'zfs', type: 'zfspool', content: ['images'], total: '1T' });
   world.clusters[0]?.guests?.push({
@@ -114,6 +114,18 @@ const hasSent = (action: string) => (points: readonly string[]) =>
   points.some((point) => point.startsWith('after POST') && point.endsWith(action));
 
 describe('publishing the teacher VM', () => {
+  it('passes on its cloud-init password, through a linked clone for the other node', async () => {
+    const room = await openClass();
+    await room.simulator.control({ do: 'set-guest', vmid: room.vmid, config: { cipassword: 'secret' } });
+    expect(await room.publish()).toBe('SUCCEEDED');
+    expect(room.guests().filter(({ config }) => 'cipassword' in config)).toHaveLength(1 + 2 + 3);
+    const steps = await room.store.prisma.replicationStep.findMany({
+      where: { kind: 'CLASS_BASE' },
+      orderBy: { id: 'asc' },
+    });
+    expect(steps.map(({ method }) => method)).toEqual(['FULL_CLONE', 'LINKED_MIGRATE']);
+  });
+
   it.each(sources)('gives each revision of a $type guest on $storage to the students', async (source) => {
     const room = await openClass(source);
     const { classes, request, simulator, vmid } = room;

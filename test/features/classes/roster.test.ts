@@ -28,6 +28,20 @@ const exports: [string, string, string[], string[]?, RosterOptions?][] = [
     [],
     { userColumn: 'Email address', realm: 'sso' },
   ],
+  [
+    'shortened email addresses',
+    file('moodle.csv'),
+    [one, two],
+    [],
+    { userColumn: 'Email address', realm: 'school', dropDomain: true },
+  ],
+  [
+    'a user among email addresses',
+    'A,a@pam\nB,b.c@x.org',
+    ['A|a@pam', 'B|b.c@pve'],
+    [],
+    { realm: 'pve', dropDomain: true },
+  ],
   ['UTF-16', file('utf-16.txt'), [one]],
   ['a semicolon in a cell', file('semicolon-in-cell.csv'), [one, two]],
   ['two user columns', file('two-user-columns.csv'), [one]],
@@ -136,6 +150,17 @@ test('a login that is repeated with and without its realm is refused', () => {
   expect(previewRoster('Name,Login\nA,a\nB,a@pve', { realm: 'pve' }).issues).toEqual([
     expect.stringMatching(/^Line 3/),
   ]);
+});
+
+test.each<[string, string, RosterOptions, RegExp]>([
+  ['unknown users', 'A,a\nB,b\nC,c', { realm: 'pve' }, /^2 .* b@pve, c@pve/],
+  ['email addresses', 'A,a@x.org\nB,b@x.org', { realm: 'pve' }, /--drop-domain/],
+  ['a dropped domain without a realm', 'A,a@x.org\nB,b@x.org', { dropDomain: true }, /realm/],
+  ['addresses with the same login', 'A,a@x.org\nB,a@y.org', { realm: 'pve', dropDomain: true }, /^Line 2/],
+])('there is one issue for %s', (...[, text, options, issue]) => {
+  expect(() => parseRoster(text, { ...options, users: new Set(['a@pve']) })).toThrow(
+    expect.objectContaining({ issues: [expect.stringMatching(issue)] }),
+  );
 });
 
 test.each(['0', '3', 'Login'])('the missing column %s is refused', (userColumn) => {

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { CreateClassInput, SetPowerInput } from '../../../src/features/classes/input.ts';
+import { noAddress } from '../../../src/features/classes/live-status.ts';
 import { readMachines } from '../../../src/features/classes/machines.ts';
 import { formatRoster } from '../../../src/features/classes/roster.ts';
 import { createFamilyReconciler } from '../../../src/features/families/index.ts';
@@ -111,6 +112,15 @@ describe('a roster', () => {
     expect(await users()).toEqual([]);
   });
 
+  it('cannot be previewed while VMs are being reset', async () => {
+    const { classId } = await deploy('Anna');
+    const reset = await room.drive(room.classes.resetStudent({ classId, trigger, numbers: [1] }));
+    const preview = () => room.drive(room.classes.addStudents({ classId, trigger, count: 1, dryRun: true }));
+    await expect(preview()).rejects.toMatchObject({ code: 'CLASS_BUSY' });
+    await room.finish(Promise.resolve(reset));
+    expect((await preview()).plan.create.flatMap(({ number }) => number ?? [])).toEqual([2]);
+  });
+
   it('is exported without spreadsheet formulas', async () => {
     const { id } = await create('=1+1\n"Ng;=2; ""+3;a"');
     expect(formatRoster(await students(id), undefined)).toMatch(/\n1,'=1\+1,.*\n2,"Ng;'=2;' ""\+3;a",/);
@@ -176,7 +186,7 @@ describe('power actions', () => {
         ipAddress: expect.stringMatching(/^10\./),
         consoleUrl: `https://lab.test:8006/?console=kvm&novnc=1&vmid=${first}&node=pve1`,
       },
-      { power: 'RUNNING', ipAddress: undefined },
+      { power: 'RUNNING', noAddress: noAddress.noAgent },
     ]);
     expect(await power({ classId, action: 'SHUTDOWN' })).toEqual(['DONE', 'DONE']);
     expect(await read()).toMatchObject([{ power: 'STOPPED' }, { power: 'STOPPED' }]);

@@ -61,7 +61,7 @@ export function registerClass(group: Command, context: CliContext): void {
     .requiredOption('--source <template>', 'VMID of an original template, or family@channel', parseSource);
   addRosterOptions(create)
     .option('--description <text>', 'description of the class')
-    .option('--teacher <name>', 'teacher name')
+    .option('--teacher <name>', 'teacher name to display; gives no access')
     .option(...teacherAccessOption)
     .option('--students <number>', 'number of students', parsePositiveInt)
     .option('--node <name...>', 'nodes for student VMs (default: all)')

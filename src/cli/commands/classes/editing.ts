@@ -44,7 +44,7 @@ const templateDocument = graphql(mutation('registerClassTemplate', 'template { v
 export function registerClassEditing(group: Command, context: CliContext): void {
   addClassCommand(group, 'edit', 'change the settings or the owner of a class')
     .option('--name <name>', 'class name')
-    .option('--teacher <name>', 'teacher name')
+    .option('--teacher <name>', 'teacher name to display; gives no access')
     .option(...teacherAccessOption)
     .option('--description <text>', 'description of the class')
     .option('--node <name...>', 'nodes for new student VMs')

@@ -17,6 +17,7 @@ export interface RosterFlags extends ApiOptions {
   readonly nameColumns?: string[];
   readonly userColumn?: string;
   readonly realm?: string;
+  readonly dropDomain?: boolean;
   readonly header?: boolean;
 }
 
@@ -28,6 +29,7 @@ export function addRosterOptions(command: Command): Command {
     )
     .option('--user-column <column>', 'roster column with the Proxmox users, or none')
     .option('--realm <realm>', 'Proxmox realm to append to the logins in the roster')
+    .option('--drop-domain', 'shorten email addresses to the part before the @')
     .option('--header', 'the roster has a heading row (default: detected)')
     .option('--no-header', 'the roster has no heading row');
 }
@@ -49,11 +51,11 @@ export async function withRoster<Payload>(
   { api, flags, context }: { api: ApiClient; flags: RosterFlags; context: CliContext },
   send: (input: Partial<VariablesOf<typeof previewDocument>>) => Promise<Payload>,
 ): Promise<Payload> {
-  const { roster: file, nameColumns, userColumn, realm, header: hasHeader } = flags;
-  const rosterOptions = { nameColumns, userColumn, realm, hasHeader };
+  const { roster: file, nameColumns, userColumn, realm, dropDomain, header: hasHeader } = flags;
+  const rosterOptions = { nameColumns, userColumn, realm, dropDomain, hasHeader };
   if (file === undefined) {
     if (Object.values(rosterOptions).every((value) => value === undefined)) return send({});
-    throw new UsageError('The column, header and realm options require --roster.');
+    throw new UsageError('The column, header, realm and domain options require --roster.');
   }
   const input = { roster: decodeText(await readRosterFile(file, context)), rosterOptions };
   const { columns, warnings, ...used } = (await api.request(previewDocument, input)).rosterPreview;
@@ -64,7 +66,7 @@ export async function withRoster<Payload>(
   const lines = [
     `${used.hasHeader ? '' : 'No heading row. '}Names: ${list(used.nameColumns)}. Proxmox users: ${list([used.userColumn])}.`,
     ...(ignored.length > 0 ? [`Ignored columns: ${ignored.join(', ')}.`] : []),
-    'Adjust with --name-columns, --user-column, --realm or --[no-]header.',
+    'Adjust with --name-columns, --user-column, --realm, --drop-domain or --[no-]header.',
   ];
   const notes = warnings.map((text) => createNote('warning:', text));
   if (!flags.json) writeBlocks(context, [...lines.map((text) => createNote('roster: ', text)), ...notes, '']);

@@ -5,7 +5,7 @@ import type { CliContext } from '../../context.ts';
 import { CommandFailed } from '../../errors.ts';
 import { formatBytes, formatState, pluralize } from '../../output/format.ts';
 import { createTable, toDateCell, type Cell } from '../../output/table.ts';
-import { createNote, styled, type Line } from '../../output/text.ts';
+import { createNote, styled } from '../../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
 
 /** GraphQL fragment that selects a class's partially created guests and its guests awaiting deletion. */
@@ -47,7 +47,7 @@ function leftoverRows({ pendingRemovals, incompleteGuests }: LeftoverGuests): Ce
 }
 
 /** Formats a warning for each guest that is partially created or is still awaiting deletion. */
-function leftoverWarnings({ pendingRemovals, incompleteGuests }: LeftoverGuests): Line[] {
+function leftoverWarnings({ pendingRemovals, incompleteGuests }: LeftoverGuests): Block[] {
   return [
     ...pendingRemovals.map(({ vmid, reasonCode, reason }) =>
       warningLine(
@@ -60,8 +60,8 @@ function leftoverWarnings({ pendingRemovals, incompleteGuests }: LeftoverGuests)
   ];
 }
 
-function warningLine(message: string): Line {
-  return [styled('yellow', '!'), ` ${message}`];
+function warningLine(message: string): Block {
+  return createNote(styled('yellow', '!'), message);
 }
 
 export const classFields = graphql(
@@ -177,7 +177,10 @@ const detailsDocument = graphql(
           databaseId
           power
           powerReason
+          node: currentNode
           ipAddress
+          ipAddressReason
+          ipAddressRemedy
           consoleUrl
         }
         failures {
@@ -270,6 +273,9 @@ export function describeClassDetails(classView: Awaited<ReturnType<typeof findCl
     machine.proxmoxUser,
     machine.ipAddress,
   ]);
+  const reasons = classView.machines.flatMap(({ powerReason, ipAddressReason, ipAddressRemedy }) =>
+    ipAddressRemedy ? `${ipAddressReason}: ${ipAddressRemedy}` : (powerReason ?? []),
+  );
   const missing = machines.length - countExisting(classView);
   const rows = [...bases, ...machines, ...leftoverRows(classView)];
   return [
@@ -286,7 +292,7 @@ export function describeClassDetails(classView: Awaited<ReturnType<typeof findCl
       : []),
     `${pluralize(countExisting(classView), 'VM')}, ${pluralize(bases.length, 'base')}${missing > 0 ? `, ${pluralize(missing, 'VM')} to deploy` : ''}`,
     ...describeNextStep(classView),
-    ...[...new Set(classView.machines.flatMap(({ powerReason }) => powerReason ?? []))].map(warningLine),
+    ...[...new Set(reasons)].map(warningLine),
     ...classView.failures.flatMap(({ runId, guests, message, remedy }) => [
       warningLine(
         `Run ${runId}${guests.length > 0 ? `, ${pluralize(guests.length, 'guest')}` : ''}: ${message}`,
@@ -314,7 +320,6 @@ function formatRevision(machine: Machine, classView: ClassView): Cell {
 function describeNextStep(classView: ClassView): Block[] {
   const { databaseId, state, revision, machines } = classView;
   const behind = machines.filter((machine) => isBehind(machine, classView)).length;
-  const created = machines.filter(({ vmid }) => vmid !== null).map(({ role }) => role);
   if (state === 'DRAFT')
     return [
       `To create all VMs, run: template-hub class deploy ${databaseId}`,
@@ -325,7 +330,7 @@ function describeNextStep(classView: ClassView): Block[] {
       `${pluralize(behind, 'VM is', 'VMs are')} behind revision ${revision}.`,
       `To update, run: template-hub class reset ${databaseId} <number...>`,
     ];
-  return state === 'READY' && revision === 0 && created.join() === 'TEACHER'
+  return state === 'TEACHER_ONLY' && revision === 0
     ? [
         'Waiting to be published.',
         `Prepare the teacher VM, then run: template-hub class publish ${databaseId}`,

@@ -92,7 +92,7 @@ export function parseStudents(text: string): { count: number | null; roster: str
 
 export const classFieldTexts: Readonly<Record<keyof ClassForm, readonly [string, string?]>> = {
   name: ['Name'],
-  teacher: ['Teacher'],
+  teacher: ['Teacher', 'A name for the list of classes. It gives no access.'],
   teacherAccess: [
     'Teacher’s Proxmox user or group',
     'For example ada@pve or tutors. Gets access to the teacher VM and all student VMs.',

@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import { CheckField } from '../../actions/fields.tsx';
 import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
 import { formatGuest, Lines } from '../../components/plan-lines.tsx';
@@ -81,6 +81,9 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
   });
   const students = classView.students.filter(({ number }) => number !== null && numbers.includes(number));
   const names = [...(action.teacher ? ['the teacher'] : []), ...students.map(nameAssignee)];
+  // A finished run makes the preview obsolete. An unanswered request must keep its idempotency key, however.
+  const preview = useRef<{ afterRun?: string; isSent?: boolean }>({}).current;
+  if (!preview.isSent) preview.afterRun = classView.runs.find(({ outcome }) => outcome !== null)?.id;
   const submit = async ({ dryRun, idempotencyKey, confirm }: ActionRequest) => {
     if (kind === 'add' && !options.students.trim()) return { plan: null, userErrors: [] };
     const input = {
@@ -90,7 +93,9 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
       confirm: kind === 'publish' || kind === 'reset' ? classView.name : confirm,
       idempotencyKey: dryRun ? null : idempotencyKey,
     };
+    preview.isSent = !dryRun;
     const { plan, run, userErrors } = await request(action, input, options);
+    if (!dryRun) preview.isSent = false;
     return { plan, userErrors, runNumber: run?.databaseId };
   };
   const renderOption = (name: 'refreshBase' | 'allowFullClones') => (
@@ -104,7 +109,7 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
   return (
     <ActionSheet<ClassPlan | null>
       {...classDialogTexts[kind](names, classView)}
-      inputs={[options]}
+      inputs={[options, preview.afterRun]}
       submit={submit}
       hasWork={(plan) => plan !== null}
       nameToConfirm={(plan) =>

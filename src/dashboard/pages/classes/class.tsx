@@ -70,7 +70,9 @@ function ClassDetails({ classView, refetch }: { classView: ClassView; refetch: (
             <RunProgress run={run} />
           </Card>
         ))}
-      {state !== 'DELETED' && <Students classView={classView} canManage={canManage} open={open} />}
+      {state !== 'DELETED' && (
+        <Students classView={classView} canManage={canManage} open={open} refetch={refetch} />
+      )}
       <div class="grid">
         <Facts classView={classView} />
         <OtherGuests classView={classView} />
@@ -98,12 +100,12 @@ function isPreparing({ hasTeacherMachine, revision, students }: ClassView): bool
 }
 
 function describeNextStep(classView: ClassView): string | undefined {
-  const { state, teacherMachine } = classView;
+  const { state } = classView;
   if (state === 'DRAFT')
     return classView.hasTeacherMachine
       ? 'Deploy the teacher VM to prepare it for the students, or deploy all VMs to give them the template as it is.'
       : 'The VMs of this class are created when you deploy it.';
-  return state === 'READY' && teacherMachine?.state === 'PRESENT' && isPreparing(classView)
+  return state === 'TEACHER_ONLY' && isPreparing(classView)
     ? 'Waiting to be published. Prepare the teacher VM, then publish it to create the student VMs.'
     : undefined;
 }

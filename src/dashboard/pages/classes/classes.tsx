@@ -49,7 +49,7 @@ const emptyTitles = { active: 'No classes yet', deleted: 'No deleted classes' };
 /** Renders the class list, or the form for creating a class if the URL has a `new` parameter. */
 export function ClassesPage() {
   const [query, change] = useSearchParams();
-  const result = useAllPages(classesDocument, ['classes']);
+  const result = useAllPages(classesDocument, ['classes', 'clusters']);
   if (query['new'] && canActAs('TEACHER')) return <NewClass />;
   const view = query['view'] === 'deleted' ? 'deleted' : 'active';
   const create = canActAs('TEACHER') && (

@@ -251,11 +251,15 @@ export const powerDocument = graphql(
 export const statusDocument = graphql(`
   query ClassStatus($id: ID!) {
     class(id: $id) {
+      state
       machines {
         id
+        node: currentNode
         power
         powerReason
         ipAddress
+        ipAddressReason
+        ipAddressRemedy
         consoleUrl
       }
     }

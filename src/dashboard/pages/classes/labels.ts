@@ -9,7 +9,9 @@ export const classStateLabels: Readonly<
 > = {
   DRAFT: ['Draft', ''],
   DEPLOYING: ['Deploying', 'busy'],
+  TEACHER_ONLY: ['Teacher only', ''],
   READY: ['Ready', 'good'],
+  NODE_OFFLINE: ['Node offline', 'warn'],
   DEGRADED: ['Degraded', 'warn'],
   DELETING: ['Deleting', 'busy'],
   DELETED: ['Deleted', ''],

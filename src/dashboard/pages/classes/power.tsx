@@ -24,13 +24,20 @@ const successMessages = {
  * Returns the live status of a class's VMs by machine ID, and a function that changes their power state. The
  * status has its own query, so that a slow cluster does not delay the page.
  */
-export function usePower({ id, databaseId: classId, runs }: ClassView) {
+export function usePower(
+  { id, databaseId: classId, runs, state }: ClassView,
+  refetchClass: () => Promise<void>,
+) {
   const { data, error, refetch } = useQuery(statusDocument, { id }, { kinds: [] });
   useEffect(() => {
     void refetch();
     const timer = setInterval(() => document.hidden || isSignedOut.peek() || void refetch(), pollIntervalMs);
     return () => clearInterval(timer);
   }, [refetch, runs[0]?.finishedAt]);
+  // Teachers get no event when a node goes offline or a VM is deleted.
+  useEffect(() => {
+    if (data?.class && data.class.state !== state) void refetchClass();
+  }, [data]);
 
   const setPower = async (
     action: keyof typeof successMessages,

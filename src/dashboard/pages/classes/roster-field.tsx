@@ -129,6 +129,13 @@ function RosterPreview({ value: { students, rosterOptions }, change }: RosterPro
           change={(realm) => choose({ realm })}
         />
       </div>
+      <CheckField
+        name="dropDomain"
+        label="Drop the email domain"
+        hint="With the realm pve, anna@school.example becomes anna@pve."
+        value={rosterOptions.dropDomain ?? false}
+        change={(dropDomain) => choose({ dropDomain })}
+      />
       {plan.warnings.map((warning) => (
         <p key={warning} class="notice warn">
           {warning}

@@ -12,7 +12,7 @@ import { csvDocument, type ClassView, type Machine, type MachineStatus } from '.
 import { formatVms, nameAssignee, wasCreated } from './labels.ts';
 import { isStudent, ShutdownSheet, usePower } from './power.tsx';
 
-interface Row extends Machine, Partial<Omit<MachineStatus, 'id'>> {
+interface Row extends Machine, Partial<Omit<MachineStatus, 'id' | 'node'>> {
   /** Whether the latest run failed for this VM. */
   readonly hasFailed: boolean;
   /** Whether a student's VM has an older revision than the latest publication. */
@@ -29,11 +29,12 @@ interface StudentsProps {
   readonly classView: ClassView;
   readonly canManage: boolean;
   open(dialog: ClassDialog): void;
+  readonly refetch: () => Promise<void>;
 }
 
 /** Lists the VMs of a class, with actions for one VM, the selected VMs or all VMs. */
-export function Students({ classView, canManage, open }: StudentsProps) {
-  const { statuses, error, setPower } = usePower(classView);
+export function Students({ classView, canManage, open, refetch }: StudentsProps) {
+  const { statuses, error, setPower } = usePower(classView, refetch);
   const { isBusy, errors, run } = useAction();
   const [keys, setKeys] = useState<ReadonlySet<string>>(new Set());
   const [stopping, shutDown] = useState<readonly Machine[]>();
@@ -93,10 +94,11 @@ export function Students({ classView, canManage, open }: StudentsProps) {
   );
 }
 
-/** Explains which VMs are behind the latest revision, and why a VM has no power state. */
+/** Explains which VMs are behind the latest revision, and why a VM has no power state or IP address. */
 function Notices({ rows, revision }: { rows: readonly Row[]; revision: number }) {
   const behind = rows.filter(({ isBehind }) => isBehind).length;
   const reasons = new Set(rows.flatMap(({ powerReason }) => powerReason ?? []));
+  const remedies = new Set(rows.flatMap(({ ipAddressRemedy }) => ipAddressRemedy ?? []));
   return (
     <>
       {behind > 0 && (
@@ -105,8 +107,8 @@ function Notices({ rows, revision }: { rows: readonly Row[]; revision: number })
           latest revision when it is reset.
         </p>
       )}
-      {[...reasons].map((reason) => (
-        <p key={reason} class="notice warn">
+      {[...reasons, ...remedies].map((reason) => (
+        <p key={reason} class={reasons.has(reason) ? 'notice warn' : 'notice'}>
           {reason}
         </p>
       ))}
@@ -145,7 +147,11 @@ const columns: readonly Column<Row>[] = [
   },
   { name: 'VMID', value: ({ vmid }) => vmid, isNumeric: true },
   { name: 'VM', value: ({ name, node }) => (name && node ? `${name} on ${node}` : name), isMinor: true },
-  { name: 'IP address', value: ({ ipAddress }) => ipAddress },
+  {
+    name: 'IP address',
+    value: ({ ipAddress }) => ipAddress,
+    render: ({ ipAddress, ipAddressReason }) => ipAddress ?? <small>{ipAddressReason}</small>,
+  },
 ];
 
 type VmState = Machine['state'] | MachineStatus['power'] | 'FAILED';

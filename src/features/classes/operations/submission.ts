@@ -62,7 +62,8 @@ export async function submitClassRequest(context: ClassContext, request: ClassRe
   const { classRow, kind, dryRun } = request;
   const repeated = await findRepeatedResult(context, request);
   if (repeated) return repeated;
-  const lastRunId = dryRun ? 0 : await findLastRun(context.store.prisma, classRow);
+  // A dry run is refused too, because it would plan again the guests that an active run is still creating.
+  const lastRunId = await findLastRun(context.store.prisma, classRow);
   const rollBack = await findIncompleteGuests(context.store.prisma, classRow.id);
   const plan = { ...(await request.createPlan()), rollBack };
   const limits = getLimits(context, classRow.clusterId);

@@ -3,6 +3,7 @@ import { requiredTo } from '../../../proxmox/privileges.ts';
 import { ClassError } from '../errors.ts';
 import { isCurrentBase, planBases, planCopy, type BaseChoice } from './bases.ts';
 import type { ClassFacts, NodeFacts } from './facts.ts';
+import { listLoginWarnings } from './login.ts';
 import { formatTeacherName, formatUniqueName } from './names.ts';
 import { checkClassNode, findUsableNodes, placeStudents } from './placement.ts';
 import { addAlternatives } from './sources.ts';
@@ -230,6 +231,7 @@ export function listWarnings(
 ): string[] {
   return [
     ...listDiskWarnings(facts),
+    ...listLoginWarnings(facts, create),
     ...listAddressWarnings(facts, create),
     ...listNodeWarnings(facts, create),
     ...listPrivilegeWarnings(facts, create),

@@ -46,6 +46,8 @@ export interface SourceFacts extends SourceTemplate {
   drives: readonly SourceDrive[];
   /** See `listStaticAddresses`. */
   staticAddresses?: readonly string[];
+  /** See `findLogin`. Undefined without a cloud-init drive. */
+  login?: 'PASSWORD' | 'SSH_KEY' | 'NONE';
   /** Host resources that the original and its clones require. */
   guest: Omit<GuestRequirements, 'disks'> & { disks: readonly Disk[] };
   /** Whether every disk of the template is a Proxmox base volume (a read-only template disk). */
@@ -122,6 +124,8 @@ export interface RosterStudent {
 export interface ClassFacts {
   spec: ClassSpec;
   source: SourceFacts;
+  /** Set if the class's original was built from a cloud image. */
+  build?: { family: string; cloudConfig?: unknown };
   nodes: readonly NodeFacts[];
   cluster: ClusterFacts;
   policy: SpacePolicy & { copyFrom?: 'any' | 'originals' };

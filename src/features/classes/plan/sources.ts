@@ -14,7 +14,7 @@ export function addAlternatives(
   capabilities: StorageCapabilities,
   planned: readonly PlannedGuest[],
 ): PlannedGuest[] {
-  if (facts.source.publication === 'NEW') return copyFromFirstBase(planned);
+  if (facts.source.publication === 'NEW') return copyFromFirstBase(facts, planned);
   const create = planned.map((guest) => {
     if (guest.role === 'STUDENT' || !canLinkFrom(facts, guest.copy ?? facts.source)) return guest;
     return { ...guest, viaLink: true, bytes: guest.transfer === 'MIGRATE' ? guest.bytes : 0 };
@@ -45,10 +45,11 @@ export function addAlternatives(
 }
 
 /** Copies the teacher VM only once, so that it is soon available again and all nodes get the same content. */
-function copyFromFirstBase([first, ...others]: readonly PlannedGuest[]): PlannedGuest[] {
+function copyFromFirstBase(facts: ClassFacts, [first, ...others]: readonly PlannedGuest[]): PlannedGuest[] {
   if (first === undefined) return [];
+  const viaLink = canLinkFrom(facts, { node: first.node });
   const redirect = (guest: PlannedGuest) =>
-    guest.role === 'BASE' ? { ...guest, copy: undefined, baseKey: first.key } : guest;
+    guest.role === 'BASE' ? { ...guest, copy: undefined, baseKey: first.key, viaLink } : guest;
   return [{ ...first, capture: true }, ...others.map(redirect)];
 }
 
@@ -61,6 +62,8 @@ function canLinkFrom(
   const movedTo = vmid === undefined ? spec.storage : replica?.storageNames;
   const disks = source.guest.disks.map((disk) => ({
     ...disk,
+    // A planned base will have base volumes, even if it is copied from the teacher VM.
+    base: disk.base || vmid === undefined,
     storage: disk.storage && (movedTo ?? disk.storage),
   }));
   const result = resolveCopySource(

@@ -9,6 +9,7 @@ const RosterOptionsInput = builder.inputType('RosterOptionsInput', {
     nameColumns: t.stringList({ description: 'Columns that are joined to a name. Detected by default.' }),
     userColumn: t.string({ description: 'Column of the Proxmox users, or `none`. Detected by default.' }),
     realm: t.string({ description: 'Proxmox realm to append to logins and email addresses.' }),
+    dropDomain: t.boolean({ description: 'Whether `realm` replaces the domain of an email address.' }),
     hasHeader: t.boolean({ description: 'Whether the roster has a heading row. Detected by default.' }),
   }),
 });

@@ -62,7 +62,10 @@ export const ClassMachineRef = builder.prismaNode('ClassMachine', {
       nullable: true,
       description: 'Proxmox VMID. Null if the VM is planned but has not been created yet.',
     }),
-    node: t.exposeString('node', { nullable: true, description: 'Node that hosts the VM.' }),
+    node: t.exposeString('node', {
+      nullable: true,
+      description: 'Node that hosts the VM, as of the last scan.',
+    }),
     name: t.exposeString('name', { nullable: true, description: 'Name in Proxmox.' }),
     assignedTo: t.exposeString('assignedTo', {
       nullable: true,
@@ -90,20 +93,6 @@ export const ClassMachineRef = builder.prismaNode('ClassMachine', {
           : `Node ${name} is unreachable, or the VM no longer exists.`;
       },
     }),
-    ipAddress: t.string({
-      nullable: true,
-      select: { id: true, classId: true },
-      description:
-        'IP address reported by the guest agent or container, preferably IPv4. Selecting this field queries Proxmox.',
-      resolve: async (machine, _args, context) => (await readStatus(machine, context))?.ipAddress,
-    }),
-    consoleUrl: t.string({
-      nullable: true,
-      select: { id: true, classId: true },
-      description:
-        'URL of the Proxmox console, which requires a Proxmox login. Selecting this field queries Proxmox.',
-      resolve: async (machine, _args, context) => (await readStatus(machine, context))?.consoleUrl,
-    }),
     revision: t.int({
       nullable: true,
       select: { id: true },
@@ -117,6 +106,43 @@ export const ClassMachineRef = builder.prismaNode('ClassMachine', {
   }),
 });
 
+builder.prismaObjectFields('ClassMachine', (t) => {
+  const liveField = (
+    description: string,
+    read: (status: Awaited<ReturnType<typeof readStatus>>) => string | undefined,
+  ) =>
+    t.string({
+      nullable: true,
+      select: { id: true, classId: true },
+      description: `${description} Selecting this field queries Proxmox.`,
+      resolve: async (machine, _args, context) => read(await readStatus(machine, context)),
+    });
+  return {
+    currentNode: t.string({
+      nullable: true,
+      select: { id: true, classId: true, node: true },
+      description: 'Like `node`, but follows a migration at once. Selecting this field queries Proxmox.',
+      resolve: async (machine, _args, context) => (await readStatus(machine, context))?.node ?? machine.node,
+    }),
+    ipAddress: liveField(
+      'IP address reported by the guest agent or container, preferably IPv4.',
+      (status) => status?.ipAddress,
+    ),
+    ipAddressReason: liveField(
+      'Why a reachable VM has no `ipAddress`, in a few words.',
+      (status) => status?.noAddress?.reason,
+    ),
+    ipAddressRemedy: liveField(
+      'What to do if a running VM has no `ipAddress`.',
+      (status) => status?.noAddress?.remedy,
+    ),
+    consoleUrl: liveField(
+      'URL of the Proxmox console, which requires a Proxmox login.',
+      (status) => status?.consoleUrl,
+    ),
+  };
+});
+
 export const ClassRef = builder.prismaNode('Class', {
   ...nodeOptions,
   select: { id: true },
@@ -128,7 +154,13 @@ export const ClassRef = builder.prismaNode('Class', {
     name: t.exposeString('name', { description: 'Name of the class.' }),
     teacher: t.exposeString('teacher', { nullable: true, description: 'Name of the teacher.' }),
     description: t.exposeString('description', { nullable: true, description: 'Description of the class.' }),
-    state: t.expose('state', { type: ClassState, description: 'Deployment state of the class.' }),
+    state: t.field({
+      type: ClassState,
+      select: { id: true, state: true },
+      description: 'State of the class, derived from its runs, and its VMs and nodes as of the last scan.',
+      resolve: ({ id, state }, _args, { loaders }) =>
+        state === 'READY' ? loaders.deployedClassState.load(id) : state,
+    }),
     sourceVmid: t.exposeInt('sourceVmid', {
       nullable: true,
       description: 'VMID of the original template that the class is created from.',

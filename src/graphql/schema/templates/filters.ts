@@ -50,7 +50,7 @@ const classFilter = {
   databaseId: columnFilter('id', IntFilter, 'Database ID of the class.'),
   name: columnFilter('name', StringFilter, 'Name of the class.'),
   teacher: columnFilter('teacher', StringFilter, 'Name of the teacher.'),
-  state: columnFilter('state', ClassStateFilter, 'Deployment state of the class.'),
+  state: columnFilter('state', ClassStateFilter, 'The state in which the latest run left the class.'),
 };
 
 const ClassWhere = defineFilterInput(

@@ -52,6 +52,18 @@ test.each<[string, Variant, string[]]>([
   expect(plan(variant)).toEqual(expected);
 });
 
+test.each<[Variant, string[]]>([
+  [{}, ['base-pve2']],
+  [{ storage: 'other' }, ['base-pve2']],
+  [{ version: '8.4.21' }, []],
+  [{ type: 'zfspool' }, []],
+])('a publication with %j copies %j through a linked clone of its first base', (variant, expected) => {
+  const { disks } = buildGuestConfig({ scsi0: 'local-lvm:vm-10050-disk-0,size=8G' });
+  const guest = { ...createClassFacts().source.guest, disks };
+  const source = { guest, substitute: { vmid: 10_050, node: 'pve1' }, publication: 'NEW' } as const;
+  expect(plan({ ...variant, source })).toEqual(expected);
+});
+
 test("linked clones need space on other nodes but not on the source's", () => {
   const noSpace = expect.objectContaining({ code: 'NO_SPACE' });
   expect(plan({ free: [gib, 500 * gib] })).toEqual(all);

@@ -220,7 +220,27 @@ test('createClass applies the roster options and reports how the roster was read
   });
 });
 
-// The first token turns on authentication, so this test must be the last one.
+test('a class follows a VM that was moved or deleted in Proxmox', async () => {
+  const { store, simulator, replicator } = environment;
+  const id = await create('Moved');
+  await finish((await query(deploy, { input: { id } }))['deployClass']);
+  const read = async () =>
+    (await query(`{ class(id: ${id}) { state csv students { node currentNode } } }`))['class'];
+  await store.prisma.classMachine.updateMany({ where: { classId: id }, data: { node: 'former' } });
+  expect(await read()).toMatchObject({
+    state: 'READY',
+    csv: expect.not.stringContaining('former'),
+    students: expect.arrayContaining([{ node: 'former', currentNode: 'pve2' }]),
+  });
+  const vmid = environment.guests().find(({ name }) => name === 'Moved-teacher')?.vmid ?? 0;
+  await simulator.control({ do: 'remove-guest', vmid });
+  await replicator.scan(clusterId);
+  expect(await read()).toMatchObject({
+    state: 'DEGRADED',
+    students: expect.arrayContaining([{ node: 'pve2', currentNode: 'pve2' }]),
+  });
+});
+
 test('gives the reason why the power state of a VM is unknown', async () => {
   const id = await create('Offline');
   const { deployClass } = await query(
@@ -241,6 +261,7 @@ test('gives the reason why the power state of a VM is unknown', async () => {
   });
 });
 
+// The first token turns on authentication, so this test must be the last one.
 test('an operator owns the class that they create, even after their token is rotated', async () => {
   const tokens = createTokenService(environment);
   const { row, text } = await tokens.create({

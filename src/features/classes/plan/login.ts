@@ -1,0 +1,43 @@
+import type { ClassFacts, SourceFacts } from './facts.ts';
+import type { PlannedGuest } from './types.ts';
+
+/** Returns the best login that cloud-init options give. Custom user data cannot be read, and may set a password. */
+export function findLogin({
+  cipassword,
+  cicustom = '',
+  sshkeys,
+}: Readonly<Record<string, string>>): SourceFacts['login'] {
+  if (cipassword !== undefined || /\b(user|vendor)=/.test(cicustom)) return 'PASSWORD';
+  return sshkeys ? 'SSH_KEY' : 'NONE';
+}
+
+const passwordSetting = /"(password|(hashed_|plain_text_)?passwd)":|chpasswd(?!":\{"expire":\w+\})/;
+
+/** Warns about a cloud-init source without a password, as long as setting one still reaches the students. */
+export function listLoginWarnings(
+  { source, bases, build }: ClassFacts,
+  create: readonly PlannedGuest[],
+): string[] {
+  const { name, vmid, login, publication } = source;
+  if (
+    login === undefined ||
+    login === 'PASSWORD' ||
+    passwordSetting.test(JSON.stringify(build?.cloudConfig ?? {}))
+  )
+    return [];
+  if (create.length === 0 || (bases.length > 0 && publication !== 'NEW')) return [];
+  const lack =
+    login === 'NONE'
+      ? 'or SSH key, so nobody can log in'
+      : 'but only SSH keys, so nobody can log in at the console';
+  const onTemplate = publication || build ? '' : `, or of template ${vmid} before you deploy`;
+  const warning = `${name} has no cloud-init password ${lack}, unless a login is set up on its disk. Set a password in Proxmox, on the Cloud-Init tab of the teacher VM before you publish it${onTemplate}.`;
+  if (publication || !build) return [warning];
+  const keys =
+    login === 'NONE'
+      ? `, or add an SSH key on the family's page or with "template-hub family add ${build.family} --ssh-key FILE"`
+      : '';
+  return [
+    `${warning} For later classes, an administrator can set cloudConfig.password in the source of family ${build.family}${keys}.`,
+  ];
+}

@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { planDeployment } from '../../../../src/features/classes/plan/deployment.ts';
+import type { ClassFacts } from '../../../../src/features/classes/plan/facts.ts';
+import { findLogin } from '../../../../src/features/classes/plan/login.ts';
+import { createClassFacts } from '../support/facts.ts';
+
+const built = (cloudConfig?: object) => ({ build: { family: 'trixie', cloudConfig } });
+const bases = [{ vmid: 10_000, node: 'pve1', name: 'base', removable: true }];
+
+test.each<[string, Record<string, string>, Partial<ClassFacts>, string[]]>([
+  ['no login', { ciuser: 'ada' }, {}, ['9000']],
+  ['only a key', { sshkeys: 'key' }, {}, ['console']],
+  ['a password', { cipassword: '**********' }, {}, []],
+  ['custom user data', { cicustom: 'user=local:snippets/a.yaml' }, {}, []],
+  ['custom network data', { cicustom: 'network=local:snippets/a.yaml' }, {}, ['9000']],
+  ['a cloud image', {}, built(), ['family add trixie']],
+  ['a built-in password', {}, built({ password: 'secret' }), []],
+  [
+    'other password settings',
+    {},
+    built({ chpasswd: { expire: false }, user: { lock_passwd: true } }),
+    ['trixie'],
+  ],
+  ['a deployed class', {}, { bases }, []],
+])('the login warning for %s', (...[, options, change, expected]) => {
+  const source = { ...createClassFacts().source, login: findLogin(options) };
+  const { warnings } = planDeployment(createClassFacts({ ...change, source }), {
+    students: 1,
+    teacher: true,
+  });
+  expect(warnings).toEqual(expected.map((text): unknown => expect.stringContaining(text)));
+});

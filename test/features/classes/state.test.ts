@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { deriveDeployedState } from '../../../src/features/classes/state.ts';
+
+test.each([
+  ['PLANNED', 'PLANNED', 'pve3', 'DRAFT'],
+  ['PRESENT', 'PLANNED', 'pve2', 'TEACHER_ONLY'],
+  ['PRESENT', 'PRESENT', 'pve3', 'READY'],
+  ['IMPORTED', 'IMPORTED', 'pve3', 'READY'],
+  ['PRESENT', 'PRESENT', 'pve2', 'NODE_OFFLINE'],
+  ['MISSING', 'PRESENT', 'pve2', 'DEGRADED'],
+] as const)(
+  'a %s teacher VM and a %s student VM with %s offline are %s',
+  (...[teacher, student, offline, expected]) => {
+    const machines = [
+      { role: 'TEACHER', state: teacher, node: 'pve1' },
+      { role: 'STUDENT', state: student, node: 'pve2' },
+    ] as const;
+    expect(deriveDeployedState(machines, [offline])).toBe(expected);
+  },
+);
