@@ -66,11 +66,11 @@ const readMachines = (role: 'TEACHER' | 'STUDENT') =>
 async function readStudentDisks() {
   const { volumes } = readCluster();
   const machines = await readMachines('STUDENT');
-  return machines.map(({ vmid }) => volumes.find((volume) => volume.vmid === vmid)?.image);
+  return machines.map(({ vmid }) => volumes.find((volume) => volume.vmid === vmid && volume.image)?.image);
 }
 
 async function editAndPublish(vmid: number, image: string): Promise<void> {
-  await dashboard.simulator.control({ do: 'write-data', vmid, image });
+  await dashboard.simulator.control({ do: 'write-data', vmid, disk: 'scsi0', image });
   await press('Publish to students');
   await sheet().getByText('machine ID').waitFor();
   await confirm('Shut down and publish');

@@ -40,7 +40,7 @@ export const noAddress = {
   noAgent: {
     reason: 'No guest agent',
     remedy:
-      'A VM reports its IP address once qemu-guest-agent runs in it. Install that package in the template or the teacher VM, and enable Options > QEMU Guest Agent in Proxmox. For a cloud image, add it to the packages of the family.',
+      'A VM reports its IP address once qemu-guest-agent runs in it. Install that package in the template or the teacher VM, and have an administrator enable its QEMU Guest Agent option in Proxmox. For a cloud image, add it to the packages of the family.',
   },
   forbidden: {
     reason: 'Privilege missing',

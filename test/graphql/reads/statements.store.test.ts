@@ -64,7 +64,7 @@ async function addCluster({ prisma }: Store, clusterId: string, size: number): P
     await prisma.node.create({ data: { clusterId, name: node, state: 'ONLINE' } });
     const storage = { name: 'local', type: 'dir', content: '', shared: false, active: true, enabled: true };
     await prisma.storage.create({ data: { clusterId, node, ...storage } });
-    const { id: classId } = await prisma.class.create({ data: { clusterId, name: node } });
+    const { id: classId } = await prisma.class.create({ data: { clusterId, name: node, state: 'READY' } });
     const roles = ['TEACHER', 'STUDENT'] as const;
     await prisma.classMachine.createMany({ data: roles.map((role) => ({ clusterId, classId, role })) });
     const replica = await prisma.template.create({
@@ -282,7 +282,7 @@ describe.each([localAdmin, restricted])('for the caller $name', (caller) => {
     '{ clusters { templateCount nodes { memoryUsed } } }',
     '{ clusters { storages { availableBytes } } }',
     '{ classes { nodes { machines { role } students { number } teacherMachine { vmid } runs { percent } } } }',
-    '{ classes { nodes { failures { code } incompleteGuests { vmid } } } }',
+    '{ classes { nodes { state failures { code } incompleteGuests { vmid } } } }',
     '{ families { versions { originals { cluster { name } } } } }',
     '{ families { channels { version } moves { actor } versions { state clones { vmid } } } }',
     '{ families { versions { blockers { reason } } moves { actor } } }',

@@ -35,7 +35,7 @@ export function listLoginWarnings(
   if (publication || !build) return [warning];
   const keys =
     login === 'NONE'
-      ? `, or add an SSH key on the family's page or with "template-hub family add ${build.family} --ssh-key FILE"`
+      ? `, or add an SSH key on the family's page or with "template-hub family add ${build.family} --user USER --ssh-key FILE"`
       : '';
   return [
     `${warning} For later classes, an administrator can set cloudConfig.password in the source of family ${build.family}${keys}.`,
