@@ -3,8 +3,8 @@ import { describeError, HubError } from '../lib/hub-error.ts';
 import { toSingleLine } from '../telemetry/printable.ts';
 import type { CliContext } from './context.ts';
 import { CommandFailed, signalExitCode, exitCodes, InterruptedError, UsageError } from './errors.ts';
-import { commandLine } from './output/text.ts';
-import { writeJson, writeLine, writeText } from './output/writer.ts';
+import { describeCommands } from './output/text.ts';
+import { writeError, writeJson, writeLine } from './output/writer.ts';
 
 /** Prints the error that ended a command to stderr, and returns the exit code. */
 export function reportFailure(error: unknown, asJson: boolean, context: CliContext): number {
@@ -59,8 +59,9 @@ const fileErrorHints = new Map([
 function printError(
   { code, message: reason, command, commands: fix = [], cause: error }: HubError,
   asJson: boolean,
-  { stderr, environment }: CliContext,
+  context: CliContext,
 ): void {
+  const { stderr, environment } = context;
   const cause = command ? `${reason.replace(/\.$/, '')}. See: ${command}` : reason;
   // Errors keep either the operating system's error or its text, which starts with the code.
   const systemCode = error instanceof Error && 'code' in error ? String(error.code) : '';
@@ -72,6 +73,6 @@ function printError(
   const message = [cause, ...advice].join('\n');
   const remedy = fix.length > 0 ? { commands: fix } : undefined;
   if (asJson) return writeJson(stderr, { error: { code, message, ...remedy } });
-  writeText(stderr, remedy ? `${cause}\nRun on a Proxmox node:` : message);
-  for (const line of fix) writeLine(stderr, commandLine(line));
+  writeError(context, message);
+  for (const line of describeCommands(fix, '')) writeLine(stderr, line);
 }

@@ -1,4 +1,4 @@
-import { Command, CommanderError } from 'commander';
+import { Command, CommanderError, Help } from 'commander';
 import manifest from '../../package.json' with { type: 'json' };
 import { commands } from './commands/index.ts';
 import type { CliContext } from './context.ts';
@@ -34,7 +34,8 @@ async function suggestGroup(args: readonly string[], context: CliContext): Promi
       .filter((command) => args.includes(command.name()))
       .map((command) => `${program.name()} ${group.name()} ${command.name()}`),
   );
-  if (found.length > 0) context.stderr.write(`Try: ${found.join(', ')}\n`);
+  const { writeError } = await import('./output/writer.ts');
+  if (found.length > 0) writeError(context, `Try: ${found.join(', ')}`);
 }
 
 /**
@@ -48,6 +49,7 @@ export async function createProgram(context: CliContext, args?: readonly string[
     .configureOutput({
       writeOut: (text) => context.stdout.write(text),
       writeErr: (text) => context.stderr.write(text),
+      outputError: (text, write) => write(new Help().boxWrap(text, context.stderr.columns || Infinity)),
       getOutHelpWidth: () => Math.min(80, context.stdout.columns ?? 80),
       getErrHelpWidth: () => Math.min(80, context.stderr.columns ?? 80),
     })

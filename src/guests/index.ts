@@ -97,6 +97,7 @@ export {
 } from './preconditions/source-disks.ts';
 export {
   createSpaceLedger,
+  formatBytes,
   getReserveBytes,
   type SpaceDemand,
   type SpaceLedger,

@@ -288,7 +288,7 @@ export function describePoolShortage(
   const state = `the thin pool has used ${Math.floor((100 * used) / size)}% of its ${part} space`;
   if (part === 'data' && reservePercent > 0 && size - used <= getReserveBytes(size, reservePercent))
     return `${state} and has reached the policy's ${reservePercent}% reserve (reservePercent)`;
-  const isTooFast = part === 'data' && size - used <= pendingBytes;
+  const isTooFast = part === 'data' && pendingBytes > 0 && size - used <= pendingBytes;
   const risk = isTooFast
     ? ', the copy could fill the rest before its data shows (a bandwidthLimit reduces this risk)'
     : '';

@@ -1,6 +1,7 @@
 import { chmodSync, existsSync, lchownSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { withAccessTo } from './data-owner.ts';
+import { quoteShell } from './shell.ts';
 
 export const privateFileMode = 0o600;
 export const privateDirectoryMode = 0o700;
@@ -32,7 +33,7 @@ export function isWorldReadable(file: string): boolean {
 }
 
 export function describeWorldReadable(file: string): string {
-  return `${file} contains secrets and is readable by all users. Run: chmod 600 ${file}`;
+  return `${file} contains secrets and is readable by all users. Run: chmod 600 ${quoteShell(file)}`;
 }
 
 /** Changes a world-readable file to mode 0600. Warns if that fails, for example because another user owns the file. */

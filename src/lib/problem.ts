@@ -7,8 +7,8 @@ const kinds = {
   FAILED: ['ERROR', 'Operation failed'],
   BLOCKED: ['WARNING', 'Operation blocked'],
   DAMAGED: ['ERROR', 'Disk missing'],
-  DRIFTED: ['WARNING', 'Original changed'],
-  MODIFIED: ['WARNING', 'Copy edited'],
+  DRIFTED: ['WARNING', 'Copy outdated'],
+  MODIFIED: ['WARNING', 'Copy modified'],
   UNVERIFIED: ['WARNING', 'Template not verified'],
   DUPLICATED: ['WARNING', 'Duplicate replica'],
   CONFLICT: ['WARNING', 'Conflicting templates'],
@@ -20,7 +20,7 @@ const kinds = {
 
 /** What resolves a problem or shows its details. */
 export interface Remedy {
-  /** Shell commands, to be run in order. Built from codes and fields, never from the text of a message. */
+  /** Shell commands, to be run in order where `groupByHost` says. Built from codes and fields, never from the text of a message. */
   readonly commands: readonly string[];
   /** A GraphQL mutation that can be executed as `mutation(input: …)`. */
   readonly action?: {

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { HubEvent, TemplateChange } from '../../prisma/generated/sqlite/client.ts';
 import type { ChangeKind, HubEventKind, WebhookFormat } from '../../prisma/generated/sqlite/enums.ts';
+import { groupByHost } from '../lib/shell.ts';
 import { toSingleLine } from '../telemetry/printable.ts';
 
 /** A human-readable description of a change or event. */
@@ -118,12 +119,13 @@ function describeProblem(event: HubEvent): Notification {
   ];
   const sentence = toSentence(summary.filter(Boolean).join(' '), message);
   if (kind === 'PROBLEM_RESOLVED') return { text: `Resolved: ${sentence}`, page: '' };
+  const script = groupByHost(commands).flatMap(({ heading, lines }) => [`# ${heading}`, ...lines]);
   // A truncated or altered command could do something else, so the commands are omitted instead.
   const fits = [sentence, ...commands].join('\n').length <= maxTextLength;
   const isIntact = commands.every((command) => !/[`\p{Cc}\p{Zl}\p{Zp}]/u.test(command));
   return {
     text: sentence,
-    commands: fits && isIntact ? commands : [],
+    commands: fits && isIntact ? script : [],
     page: '',
     isUrgent: severity === 'ERROR',
   };

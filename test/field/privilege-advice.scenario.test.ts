@@ -64,9 +64,11 @@ test.for<[string, (cluster: WorldCluster) => Partial<WorldCluster>]>([
   await lab.run('--cluster', 'lab');
   const { read, status, doctor } = await readAdvice(lab);
   const plans = await read('link', 'check');
-  expect(linksSchema.parse(plans)[0]?.endpoints[0]?.commands).toEqual(
-    doctor.filter((command) => command.startsWith('pveum')),
-  );
+  expect(
+    linksSchema
+      .parse(plans)[0]
+      ?.endpoints[0]?.commands.map((command) => `${command} # as root on any node of cluster edge`),
+  ).toEqual(doctor.filter((command) => command.startsWith('pveum')));
   expect(JSON.stringify(plans, (key, value: unknown) => (key === 'commands' ? [] : value))).not.toContain(
     'pveum',
   );

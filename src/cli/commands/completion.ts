@@ -1,6 +1,5 @@
 import { Argument, type Command } from 'commander';
 import type { CliContext } from '../context.ts';
-import { writeText } from '../output/writer.ts';
 
 export function registerCompletion(command: Command, { stdout }: CliContext): void {
   command
@@ -8,12 +7,8 @@ export function registerCompletion(command: Command, { stdout }: CliContext): vo
     .addHelpText('after', '\nExample, in ~/.bashrc:\n  eval "$(template-hub completion bash)"\n')
     .action((shell: string) => {
       const words = listCompletions(command.parent ?? command);
-      writeText(
-        stdout,
-        shell === 'zsh'
-          ? `autoload -U +X bashcompinit && bashcompinit\n${renderBashScript(words)}`
-          : renderBashScript(words),
-      );
+      const prelude = shell === 'zsh' ? 'autoload -U +X bashcompinit && bashcompinit\n' : '';
+      stdout.write(`${prelude}${renderBashScript(words)}\n`);
     });
 }
 

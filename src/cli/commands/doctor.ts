@@ -19,6 +19,7 @@ import { replicationPolicySchema, type ReplicationPolicy } from '../../features/
 import type { StoreReader } from '../../inventory/proof/verification.ts';
 import { describeWorldReadable } from '../../lib/file-permissions.ts';
 import type { Problem } from '../../lib/problem.ts';
+import { quoteShell } from '../../lib/shell.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { DatabaseError } from '../../store/errors.ts';
 import type { Store } from '../../store/store.ts';
@@ -27,7 +28,7 @@ import { graphql } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
 import { createTable } from '../output/table.ts';
-import { commandLine, styled } from '../output/text.ts';
+import { describeCommands, styled } from '../output/text.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 import { addStoreOptions, loadSettings, selectConfiguredClusters, type SettingOptions } from '../settings.ts';
 import { listSources } from './families/builds.ts';
@@ -146,10 +147,7 @@ export function printDiagnosis({ clusterId, checks }: Diagnosis, context: CliCon
   writeBlocks(context, [
     [styled('bold', clusterId)],
     createTable(['', 'check', 'finding'], rows),
-    // Commands are never truncated, so that users can copy them.
-    ...(commands.length > 0
-      ? ['Suggested fixes:', ...commands.map((command) => commandLine(command, 2))]
-      : []),
+    ...describeCommands(commands, ''),
   ]);
 }
 
@@ -240,5 +238,7 @@ export async function readStoredPolicies(
 /** Warns about world-readable files that contain secrets. */
 function checkFilePermissions(openFiles: readonly string[]): CheckResult[] {
   const { warn } = reportOn('files');
-  return openFiles.map((file) => warn('WORLD_READABLE', describeWorldReadable(file), [`chmod 600 ${file}`]));
+  return openFiles.map((file) =>
+    warn('WORLD_READABLE', describeWorldReadable(file), [`chmod 600 ${quoteShell(file)}`]),
+  );
 }

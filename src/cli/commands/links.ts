@@ -1,11 +1,12 @@
 import type { Command } from 'commander';
+import { inCluster } from '../../lib/shell.ts';
 import { mutate, type ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql, mutation, type ResultOf } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
 import { createTable } from '../output/table.ts';
-import { commandLine, createNote, styled } from '../output/text.ts';
+import { createNote, describeCommands, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 import { describeLinkPlan, formatLinkName, linkPlanFields, type LinkPlanView } from './link-plan.ts';
 
@@ -157,8 +158,8 @@ function describeEditedRules({
   return [
     createNote(styled('yellow', '!'), advice),
     ...editedRules.split('\n').map((line) => `    ${line}`),
-    'Then reload the server and run:',
-    commandLine(`template-hub link resume ${link.fromClusterId} ${link.toClusterId}`),
+    'Then reload the server and resume the link.',
+    ...describeCommands([`template-hub link resume ${link.fromClusterId} ${link.toClusterId}`], ''),
   ];
 }
 
@@ -173,8 +174,7 @@ function describeEndpoints(plan: LinkPlanView): Block[] {
         ? createNote(styled('green', '✓'), `${address} (${node ?? ''}) is accessible`)
         : createNote(styled('red', '✗'), `${address}: ${error}`),
     ),
-    ...(commands.length > 0 ? [`Run on a node of cluster ${plan.toClusterId}:`] : []),
-    ...commands.map((command) => commandLine(command)),
+    ...describeCommands(commands.map((command) => inCluster(plan.toClusterId, command))),
   ];
 }
 

@@ -5,7 +5,7 @@ import { graphql, type ResultOf } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
 import { formatEnum, pluralize } from '../output/format.ts';
-import { commandLine, createNote, styled } from '../output/text.ts';
+import { createNote, describeCommands, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 
 export function registerStatus(command: Command, context: CliContext): void {
@@ -90,7 +90,7 @@ export function describeProblems(problems: readonly ProblemView[], showKeys = fa
       `${title}${nodes.length > 0 ? ` (${nodes.join(', ')})` : ''}${acknowledged ? ', acknowledged' : ''}`,
     ),
     createNote(' ', message),
-    ...commands.map((command) => commandLine(command)),
-    ...(showKeys && severity !== 'INFO' ? [[styled('dim', `  Key: ${key}`)]] : []),
+    ...describeCommands(commands),
+    ...(showKeys && severity !== 'INFO' ? [['  ', styled('dim', `Key: ${key}`)]] : []),
   ]);
 }

@@ -15,7 +15,7 @@ import {
   pluralize,
   type TransferProgress,
 } from './format.ts';
-import { styled, renderLine, type Line } from './text.ts';
+import { styled, renderLine, wrap, type Line } from './text.ts';
 import { writeLine } from './writer.ts';
 
 /** Creates a view that draws progress bars on a terminal and prints plain lines otherwise. */
@@ -68,7 +68,7 @@ function createBarView(output: TextOutput, clock: Clock): ProgressView {
     else update(bars.map((line) => renderLine(line, output)).join('\n'));
   };
   const log = (line: Line) => {
-    update.persist(renderLine(line, output));
+    update.persist(wrap(renderLine(line, output), output.columns).join('\n'));
     showBars();
   };
   const steps = new Map<StepView['id'], StepView>();

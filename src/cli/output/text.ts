@@ -1,6 +1,7 @@
 import { styleText } from 'node:util';
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
+import { groupByHost } from '../../lib/shell.ts';
 import { toPrintable, toSingleLine } from '../../telemetry/printable.ts';
 import type { TextOutput } from '../context.ts';
 
@@ -22,11 +23,14 @@ export function styled(style: Style, text: string): Styled {
 }
 
 /**
- * Formats a command to paste. It is not wrapped. Messages cannot imitate it, because they lose their escape
- * sequences, line breaks and padding.
+ * Formats commands to paste, under headings that say where they run. They are not wrapped. Messages cannot imitate
+ * them, because messages lose their escape sequences, line breaks and padding.
  */
-export function commandLine(command: string, indent = 4): Line {
-  return [' '.repeat(indent), styled('cyan', command)];
+export function describeCommands(commands: readonly string[], indent = '  '): Line[] {
+  return groupByHost(commands).flatMap(({ heading, lines }) => [
+    indent + heading,
+    ...lines.map((line) => [`${indent}  `, styled('cyan', line)]),
+  ]);
 }
 
 /** Transforms text while preserving its style. */
@@ -69,10 +73,28 @@ export function renderNote(
 ): string[] {
   const indent = stringWidth(plainText(mark)) + 1;
   const maxWidth = width === undefined ? undefined : Math.max(minWrapWidth, width - indent);
-  const [first = '', ...rest] = wrap(toSingleLine(message), maxWidth);
+  const [first = '', ...rest] = wrap(toSingleLine(message), maxWidth, true);
   return [`${renderText(mark, output)} ${first}`, ...rest.map((line) => `${' '.repeat(indent)}${line}`)];
 }
 
-function wrap(text: string, maxWidth: number | undefined): string[] {
-  return maxWidth === undefined ? [text] : wrapAnsi(text, maxWidth, { hard: true }).split('\n');
+const program = '(?:template-hub|sudo|systemctl|chmod|ha-manager|qm|pct|pve(?:um|sm|sh)) ';
+/** A command in quotes or parentheses, or one that starts a line or follows a colon. */
+const commandPattern = new RegExp(
+  `"${program}[^"]*"|\\(${program}[^)]*\\)|(?<=^|[:,] )${program}.*?(?=[.,] |$)`,
+  'g',
+);
+
+/**
+ * Breaks a line between words and keeps its indentation. A command counts as one word, so that it can be pasted.
+ *
+ * @param hard - Whether to split a word that is wider than `width`, unless the line has a command.
+ */
+export function wrap(line: string, width: number | undefined, hard = false): string[] {
+  if (!width || stringWidth(line) <= width) return [line];
+  const text = line.trimStart();
+  const indent = line.slice(0, line.length - text.length);
+  const joined = text.replaceAll(commandPattern, (command) => command.replaceAll(' ', '\u00A0'));
+  return wrapAnsi(joined, width - indent.length, { hard: hard && joined === text })
+    .split('\n')
+    .map((part) => indent + part.replaceAll('\u00A0', ' '));
 }

@@ -1,23 +1,31 @@
 import type { CliContext, TextOutput } from '../context.ts';
 import { renderTable, type RenderOptions, type Table } from './table.ts';
-import { renderLine, renderNote, type Line, type Note } from './text.ts';
+import { renderLine, renderNote, wrap, type Line, type Note } from './text.ts';
 
 /** A unit of human-readable output. */
 export type Block = Line | Table | Note;
 
 export function writeLine(output: TextOutput, line: Line = ''): void {
-  output.write(`${renderLine(line, output)}\n`);
+  output.write(`${fitLine(line, output, output.columns).join('\n')}\n`);
 }
 
-/** Writes multiline text, sanitizing each line. */
-export function writeText(output: TextOutput, text: string): void {
-  for (const line of text.split('\n')) writeLine(output, line);
+/** Writes multiline text to stderr, sanitizing and wrapping each line. */
+export function writeError({ stderr, environment }: CliContext, text: string): void {
+  const width = findWidth(stderr, environment);
+  const lines = text.split('\n').flatMap((line) => wrap(renderLine(line, stderr), width));
+  stderr.write(`${lines.join('\n')}\n`);
 }
 
-/** Writes blocks to stdout. Tables and notes wrap to the terminal width; plain lines do not. */
+/** Indented lines are commands or YAML, which wrapping would break. */
+function fitLine(line: Line, output: TextOutput, width: number | undefined): string[] {
+  const text = renderLine(line, output);
+  return text.startsWith(' ') ? [text] : wrap(text, width);
+}
+
+/** Writes blocks to stdout, wrapped to the terminal width. */
 export function writeBlocks(context: CliContext, blocks: readonly Block[]): void {
   const { stdout, clock } = context;
-  const options = { output: stdout, width: findWidth(context), now: clock.now() };
+  const options = { output: stdout, width: findWidth(stdout, context.environment), now: clock.now() };
   for (const block of blocks) {
     for (const line of renderBlock(block, options)) stdout.write(`${line}\n`);
   }
@@ -26,18 +34,18 @@ export function writeBlocks(context: CliContext, blocks: readonly Block[]): void
 function renderBlock(block: Block, options: RenderOptions): string[] {
   if (typeof block === 'object' && 'headings' in block) return renderTable(block, options);
   if (typeof block === 'object' && 'mark' in block) return renderNote(block, options);
-  return [renderLine(block, options.output)];
+  return fitLine(block, options.output, options.width);
 }
 
 /** The width to assume if the terminal does not report one. */
 const defaultWidth = 80;
 
 /** Returns the output width from the terminal or the COLUMNS variable, or undefined for no limit. */
-function findWidth({ stdout, environment }: CliContext): number | undefined {
+function findWidth(output: TextOutput, environment: CliContext['environment']): number | undefined {
   const columns = Number(environment['COLUMNS']);
-  if (stdout.columns) return stdout.columns;
+  if (output.columns) return output.columns;
   if (columns > 0) return columns;
-  return stdout.isTTY ? defaultWidth : undefined;
+  return output.isTTY ? defaultWidth : undefined;
 }
 
 /** Control characters that `JSON.stringify` leaves unescaped but a terminal may interpret. */

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { Advice, Snippet } from '../components/snippet.tsx';
+import { Advice, Commands } from '../components/snippet.tsx';
 import { showToast } from '../components/toasts.tsx';
 import { RequestError, type FieldError } from '../live/client.ts';
 
@@ -78,8 +78,8 @@ export function UserErrors({ errors }: { errors: readonly FieldError[] }) {
       {errors.map(({ message, field, commands = [] }) => (
         <div key={`${field?.join('.')} ${message}`}>
           {message.includes('\n') ? <Advice message={message} /> : message}
-          {commands.length > 0 && <p>An administrator can run these commands on a Proxmox node:</p>}
-          {commands.length > 0 && <Snippet text={commands.join('\n')} label="commands for a Proxmox node" />}
+          {commands.length > 0 && <p>An administrator can fix this.</p>}
+          <Commands commands={commands} label="commands for a Proxmox node" />
         </div>
       ))}
     </div>

@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { groupByHost } from '../../lib/shell.ts';
 
 /** Renders preformatted text with a Copy button. */
 export function Snippet({ text, label }: { text: string; label?: string }) {
@@ -16,6 +17,16 @@ export function Snippet({ text, label }: { text: string; label?: string }) {
       </button>
     </div>
   );
+}
+
+/** Renders commands under headings that say where they run. */
+export function Commands({ commands, label }: { commands: readonly string[]; label: string }) {
+  return groupByHost(commands).map(({ heading, lines }) => (
+    <div key={`${heading} ${lines[0]}`}>
+      <small>{heading}</small>
+      <Snippet text={lines.join('\n')} label={label} />
+    </div>
+  ));
 }
 
 /** Copies text. Falls back to `execCommand` because the Clipboard API requires a secure context. */

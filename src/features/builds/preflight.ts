@@ -4,7 +4,7 @@ import { toRegularName } from '../../inventory/lineage/incomplete-name.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
 import { countGuests, readSizes } from '../../inventory/storage-sizes.ts';
 import type { Problem } from '../../lib/problem.ts';
-import { quoteShell } from '../../lib/shell.ts';
+import { onNode, quoteShell } from '../../lib/shell.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listPools, readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { getNodeVersion } from '../../proxmox/endpoints/nodes.ts';
@@ -28,7 +28,7 @@ import {
 
 const { note, warn, fail } = reportOn('builds');
 
-export interface PreflightInput {
+export interface PreflightInput extends Pick<PlacementInput, 'imageBytes'> {
   readonly client: ProxmoxClient;
   readonly family: string;
   readonly source: ImageSource;
@@ -68,7 +68,7 @@ export async function checkPreconditions(input: PreflightInput): Promise<Preflig
     ...input,
     observation: await countGuests(client, sized, signal),
     facts,
-    imageBytes: await readImageSize({ ...input, facts }),
+    imageBytes: input.imageBytes ?? (await readImageSize({ ...input, facts })),
   });
   const placement = 'placement' in result ? result.placement : undefined;
   const version = placement
@@ -166,7 +166,7 @@ async function checkStagingFiles(
   });
   if (files.length === 0) return [];
   const message = `Staging files of family ${family} remain on node ${node}. Unless a build is in progress, they can be deleted there`;
-  const commands = files.map(({ volume }) => `pvesm free ${quoteShell(volume)}`);
+  const commands = files.map(({ volume }) => onNode(node, `pvesm free ${quoteShell(volume)}`));
   return [note('STAGING_FILES_LEFT', message, commands)];
 }
 

@@ -153,20 +153,24 @@ async function diagnose({ engine }: BuildContext, clusterId: string): Promise<Ch
   const cluster = getCluster(engine, clusterId);
   const { observation } = await scanOnce({ engine, cluster });
   const policy = await readPolicy(engine, clusterId);
-  const { pass, fail } = reportOn('builds');
+  const { pass, warn, fail } = reportOn('builds');
   const results: CheckResult[] = [];
   for (const { family, source } of sources) {
     const report = (result: CheckResult) =>
       results.push({ ...result, message: `${family}: ${result.message}` });
     try {
-      const { checks, placement } = await checkPreconditions({
-        client: cluster.client,
-        family,
-        source,
-        policy,
-        observation,
-      });
-      if (placement)
+      const input = { client: cluster.client, family, source, policy, observation };
+      const typical = await checkPreconditions(input);
+      // The image's size is unknown here, so a lack of space is an error only if no image would fit.
+      const shortage = typical.checks.find(
+        ({ code, severity }) => code === 'NO_SPACE' && severity === 'ERROR',
+      );
+      const { checks, placement } = shortage
+        ? await checkPreconditions({ ...input, imageBytes: 1 })
+        : typical;
+      if (placement && shortage)
+        report(warn(shortage.code, shortage.message, [`template-hub family check ${family}`]));
+      else if (placement)
         report(pass(`can be built on node ${placement.node} and storage ${placement.disks.name}`));
       for (const item of checks) report(item);
     } catch (error) {

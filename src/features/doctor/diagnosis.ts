@@ -196,7 +196,11 @@ function checkMembers(result: RequestResult<ClusterStatus>): CheckResult[] {
     return [warn('FORBIDDEN', 'the Proxmox account is not allowed to read the cluster status')];
   const { members, quorate } = unwrap(result);
   const offline = members.filter((member) => !member.online).map((member) => member.name);
-  if (!quorate) return [fail('NO_QUORUM', 'the cluster has no quorum and cannot accept changes')];
+  const count = `${members.length - offline.length} of ${members.length} nodes online`;
+  if (!quorate)
+    return [
+      fail('NO_QUORUM', `the cluster has no quorum and cannot accept changes (${count})`, ['pvecm status']),
+    ];
   if (offline.length > 0)
     return [{ ...warn('NODE_OFFLINE', `offline: ${offline.join(', ')}`), nodes: offline }];
   return [pass(members.length === 1 ? 'the only node is online' : `all ${members.length} nodes are online`)];

@@ -52,6 +52,8 @@ export interface SnapshotFamily {
 }
 
 export interface SnapshotLink extends Pick<ReplicationPolicy, 'paused' | 'templates'> {
+  /** False if the clusters file pauses the link, or if resuming it would discard edited rules. */
+  readonly canResume?: boolean;
   readonly fromId: string;
   readonly toId: string;
 }
@@ -190,9 +192,15 @@ export async function readCatalog(prisma: Database, now: number, databaseId: str
         previous: previous.get(`${id} ${channel}`) ?? null,
       })),
     })),
-    links: links.map(({ fromId, toId, fileRules, pausedAt }) => {
+    links: links.map(({ fromId, toId, fileRules, editedRules, pausedAt }) => {
       const { paused, templates } = linkRules.parse(JSON.parse(fileRules ?? '{}'));
-      return { fromId, toId, templates, paused: paused || pausedAt !== null };
+      return {
+        fromId,
+        toId,
+        templates,
+        paused: paused || pausedAt !== null,
+        canResume: !paused && editedRules === null,
+      };
     }),
     revoked: new Set(revocations.flatMap((row) => (isRevoked(row, now) ? row.buildId : []))),
     built: new Set(builds.flatMap(({ buildId }) => buildId ?? [])),

@@ -19,7 +19,6 @@ export function listNamesakeProblems({ id: clusterId, aliases }: ClusterEvaluati
           subject: `family ${family.name}`,
           title: `The name ${name} is taken`,
           message: `Guest ${vmid} on ${node} is named ${name}, which is the alias of ${family.name}@${channel}. ${effect}. Rename the guest in Proxmox, or give the channel another alias`,
-          remedy: { commands: [`template-hub family show ${family.name}`] },
         },
       );
     }),
@@ -39,7 +38,6 @@ export function listRivalProblems({ id: clusterId, aliases }: ClusterEvaluation)
           discriminator: `@${channel}`,
           title: `Two families have the alias ${pattern}`,
           message: `In this cluster, ${pattern} belongs to family ${owner.name}, so the templates of ${family.name}@${channel} do not get that name. Give one of the families another alias, or keep ${family.name} out of this cluster`,
-          remedy: { commands: [`template-hub family show ${owner.name}`] },
         },
       ),
     ),
@@ -85,7 +83,7 @@ export function listAliasProblems({ id: clusterId, nodes, aliasPlacements }: Clu
         discriminator: channel,
         title: holder ? 'Previous version still served' : 'Name to clone missing',
         message: `${family}@${channel} ${wanted ? `is version ${wanted}` : 'does not exist'}. ${describeAliases(group).join('. ')}`,
-        remedy: { commands: [`template-hub family show ${family}`] },
+        remedy: isBlocked ? { commands: [`template-hub family show ${family}`] } : null,
       },
     );
   });

@@ -64,6 +64,16 @@ const readSourceProblems: ProblemSource = async (store, clusterIds, clock) =>
     ...describeStaleness(source),
   ]);
 
+/** Another build would fail in the same way. The messages of these failures say what to change or wait for. */
+const lastingFailures: ReadonlySet<string | null> = new Set([
+  'KVM_UNAVAILABLE',
+  'CPU_UNSUPPORTED',
+  'TOO_FEW_CPUS',
+  'VERSION_UNSUPPORTED',
+  'SOURCE_UNTRUSTED',
+  'IMAGE_REVOKED',
+]);
+
 function describeFailure({ family, clusterId, failedRun }: SourceHealth): Problem[] {
   if (failedRun === undefined) return [];
   const { id, stepsTotal, errorCode, errorMessage } = failedRun;
@@ -77,11 +87,13 @@ function describeFailure({ family, clusterId, failedRun }: SourceHealth): Proble
       title: 'Build failed',
       message: `Build run ${id} of family ${family} failed${errorMessage === null ? '' : `: ${errorMessage}`}`,
       // `template-hub family check` records no run, so it would not clear the problem.
-      remedy: createRemedy(`template-hub family build ${family}${force ? ' --force' : ''}`, {
-        label: 'Build again',
-        mutation: 'buildFamily',
-        input: { family, force },
-      }),
+      remedy: lastingFailures.has(errorCode)
+        ? null
+        : createRemedy(`template-hub family build ${family}${force ? ' --force' : ''}`, {
+            label: 'Build again',
+            mutation: 'buildFamily',
+            input: { family, force },
+          }),
     },
   );
   // The key omits the run's code, which the next check changes to PREVIOUSLY_FAILED.

@@ -1,5 +1,6 @@
-/** Turns what the sources report into one problem for each cause. */
 import type { Problem, Remedy } from '../../lib/problem.ts';
+/** Turns what the sources report into one problem for each cause. */
+import { addSentence } from './problem.ts';
 
 /** Causes that affect every template alike, either on one node or in the whole cluster. */
 const sharedCauses: Readonly<Record<string, readonly [scope: 'node' | 'cluster', title: string]>> = {
@@ -71,7 +72,7 @@ export function groupProblems(problems: readonly Problem[]): Problem[] {
     const input = action?.input['vmids'] === undefined ? { ...action?.input } : { ...action.input, vmids };
     return {
       ...first,
-      message: others === 0 ? first.message : `${first.message.replace(/\.$/, '')} (and ${others} more)`,
+      message: addSentence(first.message, others > 0 && `(${others} more like this)`),
       nodes: collect(({ nodes }) => [...nodes]).toSorted(),
       remedy: commands.length === 0 ? null : { commands, ...(action && { action: { ...action, input } }) },
     };
@@ -111,5 +112,18 @@ export function attributeToCauses(problems: readonly Problem[]): Problem[] {
   return problems.map((problem) => {
     const cause = causes.find((other) => explains(other, problem));
     return cause ? { ...cause, nodes: problem.nodes, severity: problem.severity } : problem;
+  });
+}
+
+/** Withholds the remedies that start a run in a cluster that is paused, unreachable or without quorum. */
+export function omitFutileRuns(problems: readonly Problem[]): Problem[] {
+  const halts = problems.filter(
+    ({ subject, code, severity }) => subject === 'cluster' && (code === 'PAUSED' || severity === 'ERROR'),
+  );
+  return problems.map((problem) => {
+    const { mutation, input } = problem.remedy?.action ?? {};
+    const isFutile =
+      mutation === 'replicate' && halts.some(({ clusterId }) => clusterId === input?.['clusterId']);
+    return isFutile ? { ...problem, remedy: null } : problem;
   });
 }

@@ -163,7 +163,7 @@ function isStuck({ versions }: Family, index: Index): boolean {
 const reasons = {
   REVOKED: 'was revoked',
   GONE: 'has lost its original',
-  UNAVAILABLE: 'has no usable template on some nodes',
+  UNAVAILABLE: 'has no usable template there',
 };
 
 function describeOutage(
@@ -177,6 +177,7 @@ function describeOutage(
 ): Problem {
   const action = { label: 'Roll back', mutation: 'rollbackChannel', input: { family, channel } };
   const reason = version ? `version ${version.name} ${reasons[cause]}` : 'no version is ready';
+  const where = cause === 'UNAVAILABLE' ? ` on ${location.nodes.join(', ')}` : '';
   return createProblem(location, {
     kind: 'UNAVAILABLE',
     code: `CHANNEL_${cause}`,
@@ -184,7 +185,7 @@ function describeOutage(
     subject: `family ${family}`,
     discriminator: channel,
     title: 'Channel cannot be cloned',
-    message: `${family}@${channel} cannot be cloned because ${reason}`,
+    message: `${family}@${channel} cannot be cloned${where} because ${reason}`,
     remedy: canRollBack
       ? { commands: [`template-hub family rollback ${family} ${channel}`], action }
       : { commands: [`template-hub family show ${family}`] },

@@ -2,13 +2,13 @@
 import type { Cluster, Node } from '../../../prisma/generated/sqlite/client.ts';
 import { findConfirmationError, formatLockRemedy, type LeftoverGuestRow } from '../../guests/index.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
-import { quoteShell } from '../../lib/shell.ts';
+import { onNode } from '../../lib/shell.ts';
 import { parseFamilyWarnings } from '../families/index.ts';
 import { readEvaluation } from '../placements/index.ts';
 import { createRemedy, createRunRemedy, identifyCause, listGrantCommands } from './causes.ts';
 import { readClassFailures } from './class-failures.ts';
 import { listCopyProblems } from './placements.ts';
-import { formatGuest, type ProblemSource, type Topic } from './problem.ts';
+import { addSentence, formatGuest, type ProblemSource, type Topic } from './problem.ts';
 
 /** Reports unavailable clusters and nodes. */
 const readClusterProblems: ProblemSource = async ({ prisma }, clusterIds) => {
@@ -28,13 +28,12 @@ function describeAvailability(cluster: Cluster & { nodes: Node[] }): Problem[] {
       { kind: 'UNAVAILABLE', code, subject: 'cluster', discriminator: details.nodes?.[0], ...details },
     );
   const action = { label: 'Scan now', mutation: 'scanCluster', input: { clusterId } };
-  const remedy = createRemedy('template-hub scan', action);
   if (status === 'NEVER_SCANNED')
     return [
       report(status, {
         title: 'Not scanned yet',
         message: `Cluster ${clusterId} has not been scanned yet`,
-        remedy,
+        remedy: createRemedy('template-hub scan', action),
       }),
     ];
   const scanError = {
@@ -43,23 +42,43 @@ function describeAvailability(cluster: Cluster & { nodes: Node[] }): Problem[] {
     remedy: createRemedy(`template-hub doctor --cluster ${clusterId}`, action),
   };
   if (status === 'UNREACHABLE') {
+    const isDown = lastErrorCode === 'UNREACHABLE';
     // One outage can show as several codes, such as a timeout and then a refused connection.
-    const problem = report(status, { ...scanError, title: 'Cluster unreachable', severity: 'ERROR' });
+    const problem = report(status, {
+      ...scanError,
+      title: 'Cluster unreachable',
+      severity: 'ERROR',
+      // These errors name their own command, and the doctor would only repeat them.
+      ...((isDown || lastErrorCode === 'TLS_UNTRUSTED') && { remedy: { commands: [], action } }),
+      message: addSentence(
+        scanError.message,
+        isDown &&
+          cluster.nodes.length > 1 &&
+          'For failover, "host" in the clusters file can list several nodes',
+      ),
+    });
     return [{ ...problem, code: lastErrorCode ?? status }];
   }
 
+  const online = cluster.nodes.filter(({ state }) => state === 'ONLINE').length;
+  const count = `${online} of ${cluster.nodes.length} nodes online`;
   const problems = cluster.nodes
     .filter(({ state }) => state !== 'ONLINE')
     .map(({ name, state }) =>
       report(`NODE_${state}`, {
         title: state === 'OFFLINE' ? 'Node offline' : 'Node state unknown',
-        message: `Node ${name} is ${state === 'OFFLINE' ? 'offline' : 'in an unknown state'}`,
+        message:
+          state === 'OFFLINE'
+            ? `Node ${name} is offline (${count}). Start it, unless it is off on purpose`
+            : `Node ${name} does not report its state (${count}). Check its network and services`,
         nodes: [name],
-        remedy,
+        remedy:
+          state === 'OFFLINE' ? null : { commands: [onNode(name, 'systemctl status pvestatd pveproxy')] },
       }),
     );
   if (cluster.quorate === false) {
-    const message = `Cluster ${clusterId} has no quorum and rejects all changes`;
+    const message = `Cluster ${clusterId} has no quorum and rejects all changes (${count}). Start the missing nodes or repair the network between them`;
+    const remedy = { commands: ['pvecm status'] };
     problems.push(report('NO_QUORUM', { title: 'No quorum', message, severity: 'ERROR', remedy }));
   }
   if (lastErrorCode !== null) problems.push(report(lastErrorCode, scanError));
@@ -183,6 +202,7 @@ const readFailedRuns: ProblemSource = async ({ prisma }, clusterIds) => {
     if (steps.length > 0 ? !failure : availabilityCodes.has(run.errorCode)) return [];
     const { id, clusterId } = run;
     const { errorMessage } = failure ?? run;
+    const count = failure ? ` (${steps.length} of ${run.stepsTotal} steps failed)` : '';
     return createProblem(
       { clusterId },
       {
@@ -191,7 +211,7 @@ const readFailedRuns: ProblemSource = async ({ prisma }, clusterIds) => {
         severity: 'WARNING',
         subject: 'runs',
         title: 'Run failed',
-        message: `Run ${id} did not complete its work${errorMessage === null ? '' : `: ${errorMessage}`}`,
+        message: `Run ${id} did not complete its work${count}${errorMessage === null ? '' : `: ${errorMessage}`}`,
         remedy: createRemedy(`template-hub replicate retry ${id}`, {
           label: 'Retry',
           mutation: 'retryReplicationRun',
@@ -212,7 +232,10 @@ const readClassProblems: ProblemSource = async ({ prisma }, clusterIds) => {
   );
   return classes.map(({ id, name, clusterId }) => {
     const failure = failures.get(id)?.[0];
-    const cause = failure ? `: ${failure.message}` : '';
+    const count = failure?.guests.length;
+    const cause = failure
+      ? `${count ? ` (${count} failed)` : ''}: ${addSentence(failure.message, failure.remedy)}`
+      : '';
     return createProblem(
       { clusterId },
       {
@@ -258,7 +281,7 @@ export const readLeftoverGuests: ProblemSource = async (store, clusterIds, clock
     const detail = reason === null ? 'in progress' : `${reasonCode ?? 'FAILED'}: ${reason}`;
     // A replication run removes the guest once its blocker has cleared.
     const retry = createRunRemedy(clusterId, 'Retry removal');
-    const release = `ha-manager remove ${guest.kind === 'QEMU' ? 'vm' : 'ct'}:${vmid} # as root on ${quoteShell(node)}`;
+    const release = onNode(node, `ha-manager remove ${guest.kind === 'QEMU' ? 'vm' : 'ct'}:${vmid}`);
     const remedy = reasonCode === 'HA_MANAGED' ? { ...retry, commands: [release, ...retry.commands] } : retry;
     return createProblem(guest, { ...common, message: `${label} is pending removal: ${detail}`, remedy });
   });

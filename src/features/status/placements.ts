@@ -1,16 +1,17 @@
 /** Problems with the copies, removals and transfers that a cluster needs. */
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
-import type {
-  Blocker,
-  ClusterEvaluation,
-  EvaluatedOriginal,
-  Evaluation,
-  NodePlacement,
-  PlacementStatus,
+import {
+  isDerivable,
+  type Blocker,
+  type ClusterEvaluation,
+  type EvaluatedOriginal,
+  type Evaluation,
+  type NodePlacement,
+  type PlacementStatus,
 } from '../placements/index.ts';
-import { createRunRemedy, identifyCause, isCauseOf, listGrantCommands } from './causes.ts';
-import type { Topic } from './problem.ts';
+import { createRemedy, createRunRemedy, identifyCause, isCauseOf, listGrantCommands } from './causes.ts';
+import { addSentence, type Topic } from './problem.ts';
 
 /**
  * Reports each online node where a required replica is missing or outdated. Unavailable nodes are reported
@@ -32,7 +33,7 @@ const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'ti
   BLOCKED: { kind: 'BLOCKED', title: 'Copy blocked', message: 'The replica cannot be created' },
   OUTDATED: {
     kind: 'DRIFTED',
-    title: 'Replica outdated',
+    title: 'Copy outdated',
     message: 'The replica is a copy of an earlier build',
   },
   MISSING: { kind: 'PENDING', title: 'Copy pending', message: 'The replica has not been created yet' },
@@ -59,6 +60,11 @@ function describeCopy(
   // Under ON_DEMAND, a run that names no template would copy all of them.
   const run = `template-hub replicate run --cluster ${clusterId}${retry ? ' --retry' : ''} --vmid ${vmid}`;
   const input = { clusterId, retry, vmids: [vmid] };
+  const message = `${getProxmoxName({ name, assignedName })} (${vmid}): ${reason ?? problem.message}`;
+  // A run neither speeds up a copy that is under way, nor makes one that the policy or its version rules out.
+  const isRuledOut = code !== 'ON_DEMAND' && isDerivable({ code, message });
+  const helps = status !== 'WAITING' && status !== 'IN_PROGRESS' && !isRuledOut;
+  const label = problem.kind === 'BLOCKED' || retry ? 'Retry' : 'Replicate now';
   return createProblem(
     { clusterId, node, vmid },
     {
@@ -67,11 +73,8 @@ function describeCopy(
       code,
       cause,
       subject: 'replicas',
-      message: `${getProxmoxName({ name, assignedName })} (${vmid}): ${reason ?? problem.message}`,
-      remedy: {
-        commands: [...grant, run],
-        action: { label: retry ? 'Retry' : 'Replicate now', mutation: 'replicate', input },
-      },
+      message: addSentence(message, helps && status === 'BLOCKED' && 'Retry once the cause is gone'),
+      remedy: helps ? { commands: [...grant, run], action: { label, mutation: 'replicate', input } } : null,
     },
   );
 }
@@ -91,9 +94,10 @@ const blockerTitles = {
 /** Reports the blocked removals of a cluster, and the warnings about its policy and its planned copies. */
 function listPlanProblems({ id, blockers, policyWarnings }: ClusterEvaluation): Problem[] {
   return [
-    ...policyWarnings.map((message) =>
-      describeBlocker(id, { kind: 'DEGRADED', code: 'POLICY_WARNING', message }),
-    ),
+    ...policyWarnings.map((message) => ({
+      ...describeBlocker(id, { kind: 'DEGRADED', code: 'POLICY_WARNING', message }),
+      remedy: { commands: [`template-hub replicate policy ${id}`] },
+    })),
     ...blockers.flatMap((blocker) => (blocker.subject === 'plan' ? describeBlocker(id, blocker) : [])),
   ];
 }
@@ -111,9 +115,23 @@ export function listLinkProblems(
   const visible = links.filter(
     ({ fromId, toId }) => fromId === id && clusters.some((other) => other.id === toId),
   );
-  const paused = visible.flatMap(({ toId: linkTo, paused: isPaused }) => {
-    const message = `The link to cluster ${linkTo} is paused`;
-    return isPaused ? describeBlocker(id, { kind: 'BLOCKED', code: 'PAUSED', message, linkTo }) : [];
+  const paused = visible.flatMap(({ toId: linkTo, paused: isPaused, canResume }) => {
+    if (!isPaused) return [];
+    const message = addSentence(
+      `The link to cluster ${linkTo} is paused`,
+      !canResume && 'Check its rules in the clusters file',
+    );
+    const action = {
+      label: 'Resume',
+      mutation: 'resumeLink',
+      input: { fromClusterId: id, toClusterId: linkTo },
+    };
+    const remedy = canResume ? createRemedy(`template-hub link resume ${id} ${linkTo}`, action) : null;
+    return {
+      ...describeBlocker(id, { kind: 'BLOCKED', code: 'PAUSED', message, linkTo }),
+      title: 'Link paused',
+      remedy,
+    };
   });
   const blocked = blockers.flatMap((blocker) => {
     const link = visible.find(({ toId }) => toId === blocker.linkTo);
@@ -142,7 +160,9 @@ function describeBlocker(
   const commands = [...check, command];
   // Transfers that wait for one cause become one problem, whose remedy then names all their templates.
   const isShared = linkTo !== undefined && blocker.vmid && discriminator !== blocker.vmid;
-  const run = isShared ? createRunRemedy(clusterId, 'Replicate now', blocker.vmid) : undefined;
+  const run = isShared ? createRunRemedy(clusterId, 'Retry', blocker.vmid) : undefined;
+  // The plan would only repeat the message about one guest.
+  const isComplete = linkTo === undefined && discriminator === blocker.vmid;
   return createProblem(
     { ...blocker, clusterId },
     {
@@ -150,7 +170,7 @@ function describeBlocker(
       subject,
       title,
       discriminator: [linkTo, discriminator].filter(Boolean).join('/') || null,
-      remedy: { ...run, commands: [...commands, ...(run?.commands ?? [])] },
+      remedy: isComplete ? null : { ...run, commands: [...commands, ...(run?.commands ?? [])] },
     },
   );
 }

@@ -28,3 +28,8 @@ export function formatGuest(guest: {
 }): string {
   return `${getProxmoxName(guest)} (${guest.vmid}) on ${guest.node ?? 'an unknown node'}`;
 }
+
+/** Appends a sentence to a message that may or may not end with a period. */
+export function addSentence(message: string, sentence: string | false | undefined): string {
+  return sentence ? `${message.replace(/\.$/, '')}. ${sentence}` : message;
+}

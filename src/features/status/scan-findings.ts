@@ -1,5 +1,7 @@
-/** The low storages and missing privileges that scans have found (see `doctor/monitor.ts`). */
 import { z } from 'zod';
+import { formatBytes } from '../../guests/index.ts';
+/** The low storages and missing privileges that scans have found (see `doctor/monitor.ts`). */
+import { findMeasurement } from '../../inventory/measurements.ts';
 import { createProblem } from '../../lib/problem.ts';
 import { causeSchema } from '../../lib/reason.ts';
 import type { ProblemSource } from './problem.ts';
@@ -26,10 +28,28 @@ export function parseScanFindings(json: string): ScanFinding[] {
 
 export const readScanFindings: ProblemSource = async ({ prisma }, clusterIds) => {
   const where = { id: { in: clusterIds } };
-  const clusters = await prisma.cluster.findMany({ where, select: { id: true, scanFindings: true } });
-  return clusters.flatMap(({ id: clusterId, scanFindings }) =>
+  const clusters = await prisma.cluster.findMany({
+    where,
+    select: { id: true, scanFindings: true, measures: true },
+  });
+  return clusters.flatMap(({ id: clusterId, scanFindings, measures }) =>
     parseScanFindings(scanFindings).map(({ commands = [], ...finding }) =>
-      createProblem({ ...finding, clusterId }, { ...finding, remedy: { commands } }),
+      createProblem(
+        { ...finding, clusterId },
+        { ...finding, message: addUsage(finding, measures), remedy: { commands } },
+      ),
     ),
   );
 };
+
+/** Starts the message about a storage with the figures of the last scan. */
+function addUsage({ cause, nodes = [], message }: ScanFinding, measures: unknown): string {
+  if (cause?.type !== 'storage') return message;
+  const groups = Map.groupBy(nodes, (node) => {
+    const { total, available } = findMeasurement(measures, { node, name: cause.storage });
+    if (!total || typeof available !== 'number') return 'little space';
+    return `${formatBytes(available)} of ${formatBytes(total)} (${Math.floor((100 * available) / total)}%)`;
+  });
+  const usage = [...groups].map(([space, names]) => `${space} free on ${names.join(', ')}`);
+  return `Storage ${cause.storage} has ${usage.join('; ')}. ${message}`;
+}

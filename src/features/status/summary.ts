@@ -6,7 +6,7 @@ import type { Store } from '../../store/store.ts';
 import { readEvaluation } from '../placements/index.ts';
 import { aliasTopic } from './aliases.ts';
 import { buildTopic } from './builds.ts';
-import { attributeToCauses, groupProblems } from './causes.ts';
+import { attributeToCauses, groupProblems, omitFutileRuns } from './causes.ts';
 import { addChannelProblems } from './channels.ts';
 import { readEditedRuleProblems } from './edited-link-rules.ts';
 import { readExpiryProblems } from './expiry.ts';
@@ -66,7 +66,7 @@ export async function listProblems(
     ...recorded.flat(),
   ]);
   const records = new Map((await store.prisma.problemRecord.findMany()).map((row) => [row.key, row]));
-  return groupProblems(attributeToCauses(all).sort(compareProblems)).map((problem) =>
+  return groupProblems(attributeToCauses(omitFutileRuns(all)).sort(compareProblems)).map((problem) =>
     addState(problem, records.get(problem.key), clock.now()),
   );
 }

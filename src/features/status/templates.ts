@@ -1,4 +1,5 @@
 /** Detects problems with existing templates. */
+import { formatBytes } from '../../guests/index.ts';
 import { stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { createProblem, type Problem, type Remedy } from '../../lib/problem.ts';
@@ -79,6 +80,8 @@ function suggestRemedy(
   const source = isReplica || code === 'UNVERIFIED' ? null : sourceClusterId;
   if (source && visible?.includes(source) === false) return { advice: 'Its source cluster must resend it' };
   if (source) return { remedy: createRunRemedy(source, 'Repair', sourceVmid) };
+  if (code === 'DISK_MISSING' && !isReplica)
+    return { advice: 'Restore it from a backup, or create it again' };
   if (code !== 'UNVERIFIED') return { remedy: createRunRemedy(clusterId, 'Repair') };
   // As an original, a template with a copy's name would compete with the real version in its family.
   if (takenNames.has(name) || stripReplicaSuffix(name) !== name)
@@ -198,9 +201,13 @@ const readDivergedOriginals: ProblemSource = async (store, clusterIds, clock) =>
       'OS type': group.map(({ osType }) => osType),
       'only some were rebuilt': group.map(({ changes }) => changes.length > 0),
     };
-    const differences = Object.entries(properties).flatMap(([label, values]) =>
-      new Set<unknown>(values).size > 1 ? label : [],
-    );
+    const differences = Object.entries(properties).flatMap(([label, values]) => {
+      if (new Set<unknown>(values).size === 1) return [];
+      const shown = values.map((value) =>
+        typeof value === 'bigint' ? formatBytes(Number(value)) : (value ?? 'unset'),
+      );
+      return typeof values[0] === 'boolean' ? label : `${label} ${shown.join(' / ')}`;
+    });
     if (differences.length === 0) return [];
     const message = `${group.map(formatGuest).join(', ')} are treated as one template (sameName: merge) but no longer match (${differences.join(', ')}); rebuild them, or keep only one`;
     return createProblem(

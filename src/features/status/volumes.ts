@@ -1,6 +1,6 @@
 import { readLeftVolumes } from '../../guests/index.ts';
 import { createProblem } from '../../lib/problem.ts';
-import { quoteShell } from '../../lib/shell.ts';
+import { onNode, quoteShell } from '../../lib/shell.ts';
 import type { ProblemSource } from './problem.ts';
 
 /** Reports each volume that a copy left behind. Its own subject keeps a full storage from replacing it. */
@@ -16,7 +16,7 @@ export const readVolumeProblems: ProblemSource = async ({ prisma }, clusterIds) 
         discriminator: `${node}/${volume}`,
         title: 'Volume left behind',
         message: `An interrupted copy left volume ${volume} on ${node}. No guest in this cluster uses it, and it takes space until it is deleted`,
-        remedy: { commands: [`pvesm free ${quoteShell(volume)} # as root on ${quoteShell(node)}`] },
+        remedy: { commands: [onNode(node, `pvesm free ${quoteShell(volume)}`)] },
       },
     ),
   );

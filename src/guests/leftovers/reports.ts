@@ -1,7 +1,7 @@
 /** Keeps the reported leftover guests up to date after each scan. */
 import { listOnlineNodes, type ObservedGuest } from '../../inventory/observation.ts';
 import { toRowKind } from '../../inventory/template-rows.ts';
-import { quoteShell } from '../../lib/shell.ts';
+import { onNode } from '../../lib/shell.ts';
 import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { inspectVmid, type PresentGuest } from '../inspection.ts';
@@ -161,5 +161,5 @@ export function formatLockRemedy({ kind, vmid, node, role, halfMade }: LeftoverG
   const command = halfMade
     ? formatRemoval({ kind: kind === 'QEMU' ? 'qemu' : 'lxc', vmid }, role === 'REPLICA' ? 'clone' : 'create')
     : `${kind === 'QEMU' ? 'qm' : 'pct'} unlock ${vmid}`;
-  return `${command} # as root on ${quoteShell(node)}`;
+  return onNode(node, command);
 }

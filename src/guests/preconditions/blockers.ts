@@ -1,4 +1,3 @@
-/** The rules that `checkNode` applies. Each one reports problems; `check.ts` decides what they mean for a purpose. */
 import {
   isEnforced,
   listClonePrivileges,
@@ -8,6 +7,8 @@ import {
 import type { ObservedNode } from '../../inventory/observation.ts';
 import { isOlderVersion } from '../../lib/compare.ts';
 import type { Reason } from '../../lib/reason.ts';
+/** The rules that `checkNode` applies. Each one reports problems; `check.ts` decides what they mean for a purpose. */
+import { lacksKvm } from '../../proxmox/endpoints/nodes.ts';
 import type { RequiredFile } from '../../proxmox/guests/host-requirements.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import type { ReasonCode } from './reasons.ts';
@@ -217,6 +218,12 @@ export const findMissingCpuFlags: Rule = ({ guest, node, facts }) => {
   if (missing.length === 0) return [];
   const message = `The CPU of node ${node} lacks ${missing.join(', ')} for CPU type ${cpu.type} (cpu)`;
   return [{ code: 'CPU_UNSUPPORTED', message }];
+};
+
+/** Only a VM that uses KVM requires CPU flags. For other VMs, the node's flags are not read. */
+export const findMissingKvm: Rule = ({ guest, node, facts }) => {
+  if (!guest?.needs.cpu?.flags.length || !lacksKvm(facts.cpuFlags.get(node))) return [];
+  return [{ code: 'KVM_UNAVAILABLE', message: `Node ${node} has no hardware virtualization (KVM)` }];
 };
 
 /** Proxmox refuses to start a VM that has more CPUs than its node has threads. */

@@ -8,6 +8,7 @@ import {
   findMissingBridges,
   findMissingCpuFlags,
   findMissingFiles,
+  findMissingKvm,
   findMissingMappings,
   findMissingPrivileges,
   findOldQemu,
@@ -49,6 +50,7 @@ const preconditions: readonly Precondition[] = [
   { find: findMissingMappings, copy: 'warn', transfer: 'warn', start: 'block', build: 'warn' },
   { find: findOldQemu, copy: 'warn', transfer: 'warn', start: 'block', build: 'warn' },
   { find: findMissingCpuFlags, copy: 'warn', transfer: 'warn', start: 'block', build: 'block' },
+  { find: findMissingKvm, copy: 'ignore', transfer: 'ignore', start: 'block', build: 'block' },
   { find: findTooFewCpus, copy: 'warn', transfer: 'warn', start: 'block', build: 'block' },
 ];
 

@@ -19,6 +19,7 @@ export type ReasonCode =
   | 'MACHINE_UNSUPPORTED'
   | 'CPU_UNSUPPORTED'
   | 'TOO_FEW_CPUS'
+  | 'KVM_UNAVAILABLE'
   // Source
   | 'SOURCE_UNAVAILABLE'
   | 'SOURCE_LOCKED'

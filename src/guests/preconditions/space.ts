@@ -209,6 +209,6 @@ function sum(numbers: readonly number[]): number {
   return numbers.reduce((total, entry) => total + entry, 0);
 }
 
-function formatBytes(bytes: number): string {
+export function formatBytes(bytes: number): string {
   return filesize(Math.max(0, bytes), { standard: 'iec', round: 1, pad: true });
 }

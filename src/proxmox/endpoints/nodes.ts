@@ -42,6 +42,12 @@ export function listCpuFlags(client: ProxmoxClient, node: string, options?: Call
   return client.call(get(buildPath('nodes', node, 'status'), cpuFlagsResponse, options));
 }
 
+/** Applies Proxmox's test for Intel VT or AMD-V to the flags of an x86-64 CPU, which always has SSE2. */
+export function lacksKvm(cpuFlags: Iterable<string> | undefined): boolean {
+  const flags = new Set(cpuFlags);
+  return flags.has('sse2') && !flags.has('vmx') && !flags.has('svm');
+}
+
 const bridgesResponse = sortedListOf(
   z.object({ iface: text }).transform(({ iface }) => iface),
   (name) => name,

@@ -63,7 +63,7 @@ function getStatus({ cluster, node: name }: ApiCall): object {
       mhz: '2400.000',
       hvm: node.kvm ? '1' : '',
       user_hz: 100,
-      flags: listCpuFlags()
+      flags: [...listCpuFlags(), ...(node.kvm ? ['vmx'] : [])]
         .filter((flag) => !node.missingCpuFlags.includes(flag))
         .join(' '),
     },

@@ -87,7 +87,11 @@ test('a build without KVM names the option with which it succeeds, even on a CPU
     { name: 'pve1', kvm: false },
     { name: 'pve2', kvm: false, missingCpuFlags: ['aes'] },
   ];
-  const lab = await openBuildLab({ clusters: [buildCluster({ nodes })], source: { packages: ['curl'] } });
+  const lab = await openBuildLab({
+    clusters: [buildCluster({ nodes })],
+    // With this CPU type, only the start of the VM reveals the lack.
+    source: { packages: ['curl'], options: { cpu: 'host' } },
+  });
   expect(await lab.build()).toMatchObject({
     outcome: 'FAILED',
     errorCode: 'KVM_UNAVAILABLE',

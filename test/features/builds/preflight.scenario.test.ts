@@ -33,6 +33,7 @@ test.each([
     command: '-role TemplateHubBuilds',
   },
   { code: 'PRIVILEGE_MISSING', cluster: withoutPrivilege('VM.PowerMgmt'), command: 'pveum acl modify / ' },
+  { code: 'KVM_UNAVAILABLE', cluster: { nodes: [{ name: 'pve1', kvm: false }] } },
   { code: 'POOL_NOT_FOUND', source: { pool: 'images' }, command: 'pveum pool add images' },
   { code: 'BRIDGE_MISSING', source: { options: { net0: 'virtio,bridge=vmbr7' } } },
 ])(
@@ -105,4 +106,14 @@ test('the guests of a build that was lost with the database are reported and kep
 
   expect(await lab.served()).toEqual(['first', 'first']);
   expect((await lab.check()).checks.map(({ code }) => code)).toEqual(['LEFTOVER_GUEST', 'LEFTOVER_GUEST']);
+});
+
+test('the doctor only warns if the space suffices for a small image', async () => {
+  const staging = { id: 'staging', type: 'dir' as const, content: ['import' as const, 'iso' as const] };
+  const lab = await openBuildLab({
+    clusters: [buildCluster({ nodes: [{ name: 'pve1' }], storages: [staging, { ...disks, total: '4G' }] })],
+  });
+  expect(await lab.drive(lab.builds().diagnose('lab'))).toMatchObject([
+    { code: 'NO_SPACE', severity: 'WARNING', remedy: { commands: ['template-hub family check linux'] } },
+  ]);
 });

@@ -265,7 +265,11 @@ test('a build succeeds and reports its staging files if the account cannot delet
   for (const command of commands) expect(build?.errorMessage).toContain(command);
   expect((await lab.check()).checks).toMatchObject([
     { severity: 'INFO', code: 'PRIVILEGE_MISSING' },
-    { severity: 'INFO', code: 'STAGING_FILES_LEFT', remedy: { commands: expect.arrayContaining(commands) } },
+    {
+      severity: 'INFO',
+      code: 'STAGING_FILES_LEFT',
+      remedy: { commands: expect.arrayContaining(commands.map((command) => `${command} # as root on pve1`)) },
+    },
   ]);
 });
 

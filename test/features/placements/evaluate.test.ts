@@ -217,6 +217,11 @@ describe('stored blockers', () => {
   ])('%s', (_title, world, problems) => {
     expect(reconcile(world).problems).toEqual(problems);
   });
+
+  test('a copy in progress needs no remedy', () => {
+    const { cluster } = evaluate({ ...base, step: { ...step, phase: 'CLONING' } });
+    expect(listCopyProblems(cluster)).toMatchObject([{ remedy: null }]);
+  });
 });
 
 describe('a node that cannot receive a version', () => {

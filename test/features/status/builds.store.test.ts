@@ -122,3 +122,8 @@ test('build problems appear only for the cluster that builds the family', async 
   expect(await listFor('edge')).toEqual([]);
   expect(await listProblems(store, clock, 'edge')).toEqual([]);
 });
+
+test('a build that would fail in the same way is not suggested', async () => {
+  await addRun({ outcome: 'FAILED', errorCode: 'KVM_UNAVAILABLE' });
+  expect(await listProblems(store, clock)).toMatchObject([{ code: 'KVM_UNAVAILABLE', remedy: null }]);
+});

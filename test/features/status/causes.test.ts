@@ -4,6 +4,7 @@ import {
   createRunRemedy,
   groupProblems,
   identifyCause,
+  omitFutileRuns,
 } from '../../../src/features/status/causes.ts';
 import { computeOverallState, createProblem } from '../../../src/lib/problem.ts';
 import type { Cause } from '../../../src/lib/reason.ts';
@@ -116,5 +117,21 @@ test.each([
 ] as const)('the overall state of %j is %s', (problems, state) => {
   expect(computeOverallState(problems.map(([severity, acknowledged]) => ({ severity, acknowledged })))).toBe(
     state,
+  );
+});
+
+test.each([
+  ['lab', 'PAUSED', 'WARNING', false],
+  ['lab', 'NO_QUORUM', 'ERROR', false],
+  ['lab', 'NODE_OFFLINE', 'WARNING', true],
+  ['edge', 'PAUSED', 'WARNING', true],
+] as const)('if %s has %s (%s), a run in lab is suggested: %s', (...[clusterId, code, severity, isKept]) => {
+  const remedy = createRunRemedy('lab', 'Run');
+  const other = createProblem(
+    { clusterId },
+    { kind: 'UNAVAILABLE', subject: 'cluster', code, severity, message: '' },
+  );
+  expect(omitFutileRuns([{ ...blocked('NO_SPACE', 1, 'a'), remedy }, other])[0]?.remedy).toBe(
+    isKept ? remedy : null,
   );
 });

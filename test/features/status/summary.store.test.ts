@@ -155,7 +155,9 @@ test('removals that need a typed confirmation have no action', async () => {
 test('the input of each action is valid for its mutation', async () => {
   const { prisma } = store;
   await awaitApproval([100]);
-  await prisma.cluster.updateMany({ data: { paused: true, quorate: false } });
+  await addLink();
+  await prisma.linkState.updateMany({ data: { pausedAt: new Date(0) } });
+  await prisma.cluster.update({ where: { id: 'edge' }, data: { paused: true, lastErrorCode: 'TIMEOUT' } });
   await prisma.replicationRun.create({
     data: { clusterId, trigger: 'TIMER', status: 'FINISHED', outcome: 'FAILED' },
   });
@@ -180,6 +182,7 @@ test('the input of each action is valid for its mutation', async () => {
     'removeReplicas',
     'replicate',
     'restoreTemplate',
+    'resumeLink',
     'resumeReplication',
     'retryReplicationRun',
     'scanCluster',

@@ -74,7 +74,7 @@ test('two servers announce the start and the end of a problem once, also across 
   expect(
     events.map((event) => createEventMessage({ id: 1, webhookId: 1, format: 'NTFY' }, event).body),
   ).toEqual([
-    expect.stringMatching(/\n\ntemplate-hub replicate resume lab$/),
+    expect.stringMatching(/\n\n# .*Template Hub host:\ntemplate-hub replicate resume lab$/),
     expect.stringMatching(/^Resolved: /),
   ]);
   expect(await store.prisma.problemRecord.count()).toBe(0);

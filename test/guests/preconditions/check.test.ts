@@ -39,7 +39,7 @@ const index = (key: string, ...values: string[]) => new Map([[key, new Set(value
 const net = { net0: 'virtio,bridge=vmbr1' };
 const gpu = { hostpci0: 'mapping=gpu' };
 const unmapped = { config: gpu, facts: { mappings: index('pci/gpu', 'pve1') } };
-const oldCpu = { cpuFlags: index('pve2', 'sse2', 'pni', 'popcnt', 'sse4_1', 'sse4_2', 'ssse3') };
+const oldCpu = { cpuFlags: index('pve2', 'svm', 'sse2', 'pni', 'popcnt', 'sse4_1', 'sse4_2', 'ssse3') };
 const customCpu = (version?: string) => ({
   config: { cpu: 'custom-lab,flags=+aes' },
   facts: { version, privileges: index('/mapping/cpu/lab') },
@@ -57,6 +57,12 @@ const table: [string, Situation, ReasonCode, string][] = [
     { facts: { maintenance: new Set(['pve2']) } },
     'NODE_IN_MAINTENANCE',
     'block block block block',
+  ],
+  [
+    'no KVM',
+    { config: { cpu: 'kvm64,flags=+aes' }, facts: { cpuFlags: index('pve2', 'sse2', 'aes') } },
+    'KVM_UNAVAILABLE',
+    '- - block block',
   ],
   ['unread templates', { node: { listed: false } }, 'NODE_NOT_LISTED', 'block block - -'],
   ['a serial port', { config: { serial0: '/dev/ttyS0' } }, 'SOURCE_USES_HOST_DEVICES', 'block block block -'],

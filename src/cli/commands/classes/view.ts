@@ -297,7 +297,7 @@ export function describeClassDetails(classView: Awaited<ReturnType<typeof findCl
       warningLine(
         `Run ${runId}${guests.length > 0 ? `, ${pluralize(guests.length, 'guest')}` : ''}: ${message}`,
       ),
-      `  ${remedy}`,
+      createNote(' ', remedy),
     ]),
     ...leftoverWarnings(classView),
   ];
@@ -345,12 +345,11 @@ export function describeClassPlan(plan: ClassPlanView): Block[] {
     return `  create  ${guest.role.toLowerCase()} ${guest.name ?? ''} on ${guest.node} (${cloneType})`;
   });
   const remove = plan.remove.map((guest) => `  remove  ${guest.vmid} ${guest.name ?? ''} on ${guest.node}`);
-  const keep = plan.keep.map(
-    ({ vmid, name, node, reason, message }) =>
-      `  keep    ${vmid} ${name ?? ''} on ${node}: ${reason}: ${message}`,
+  const keep = plan.keep.map(({ vmid, name, node, reason, message }) =>
+    createNote('  keep   ', `${vmid} ${name ?? ''} on ${node}: ${reason}: ${message}`),
   );
-  const rollBack = plan.rollBack.map(
-    ({ vmid, name, node, message }) => `  undo    ${vmid} ${name} on ${node}: ${message}`,
+  const rollBack = plan.rollBack.map(({ vmid, name, node, message }) =>
+    createNote('  undo   ', `${vmid} ${name} on ${node}: ${message}`),
   );
   const lines = [
     ...create,

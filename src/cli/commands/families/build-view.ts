@@ -2,7 +2,7 @@
 import { graphql, type ResultOf } from '../../api/graphql.ts';
 import { formatEnum, formatRelative, formatState, pluralize } from '../../output/format.ts';
 import { createTable, toDateCell } from '../../output/table.ts';
-import { commandLine, createNote, styled, type Text } from '../../output/text.ts';
+import { createNote, describeCommands, styled, type Text } from '../../output/text.ts';
 import type { Block } from '../../output/writer.ts';
 import { describeRunError } from '../replication/run-view.ts';
 
@@ -201,11 +201,8 @@ export function describeCheck(title: string, check: CheckView): Block[] {
     ...(node === null ? [] : [describeField('builds on', location)]),
     ...(reason === null || isPrecondition ? [] : [createNote(chooseMark(true), reason)]),
     ...preconditions.flatMap(({ isBlocking, message, commands }) => [
-      createNote(
-        chooseMark(isBlocking),
-        commands.length > 0 ? `${message}. Run on a Proxmox node:` : message,
-      ),
-      ...commands.map((command) => commandLine(command)),
+      createNote(chooseMark(isBlocking), message),
+      ...describeCommands(commands),
     ]),
   ];
 }

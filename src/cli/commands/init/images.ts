@@ -19,7 +19,7 @@ import { listOnlineNodes, type ClusterObservation } from '../../../inventory/obs
 import { abortable } from '../../../lib/concurrency.ts';
 import { describeError, HubError } from '../../../lib/hub-error.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
-import { listBridges } from '../../../proxmox/endpoints/nodes.ts';
+import { lacksKvm, listBridges, listCpuFlags } from '../../../proxmox/endpoints/nodes.ts';
 import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
 import { openStore } from '../../../store/store.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
@@ -70,7 +70,16 @@ export async function chooseFamilies(context: SetupContext, input: ImageInput): 
   });
   const login = { user, sshKeys: await promptSshKeys(context), bridge: await promptBridge(context, input) };
   const storage = await chooseImageStorage(context, input.scan);
-  const applyDefaults = await chooseVmDefaults(context, { images, nodes: input.scan.nodes, ...login });
+  const cpuFlags = await Promise.all(
+    listOnlineNodes(input.scan).map((node) => ignoreProxmoxError(listCpuFlags(input.client, node))),
+  );
+  const isEmulated = cpuFlags.length > 0 && cpuFlags.every(lacksKvm);
+  const applyDefaults = await chooseVmDefaults(context, {
+    images,
+    nodes: input.scan.nodes,
+    isEmulated,
+    ...login,
+  });
   const families: FamilySpec[] = [];
   for (const image of images) {
     const { name, aliases, tag } = await chooseNaming(context, image, input);

@@ -19,7 +19,12 @@ function lacksAgent(image: ImagePresetName): boolean {
 /** Asks about the guest agent and prints warnings. Returns a function that completes the `source` of a new family. */
 export async function chooseVmDefaults(
   context: SetupContext,
-  input: { images: readonly ImagePresetName[]; nodes: readonly NodeSize[]; sshKeys: string },
+  input: {
+    images: readonly ImagePresetName[];
+    nodes: readonly NodeSize[];
+    sshKeys: string;
+    isEmulated: boolean;
+  },
 ): Promise<(source: { image: ImagePresetName; options?: object }) => object> {
   const { package: provided } = context.options;
   // The agent makes the build depend on the VM's network, so an unattended setup installs only what it is told to.
@@ -40,9 +45,13 @@ export async function chooseVmDefaults(
     printWarnings(context, [
       `No node has ${defaultCores} CPUs, so source.options.cores is set to ${cores} instead.`,
     ]);
+  if (input.isEmulated)
+    printWarnings(context, [
+      'No node has hardware virtualization, so source.options.kvm is set to false. The template and its clones will run much more slowly.',
+    ]);
   return (source) => ({
     ...source,
-    options: { ...source.options, ...(cores && { cores }) },
+    options: { ...source.options, ...(cores && { cores }), ...(input.isEmulated && { kvm: false }) },
     packages: addsAgent && lacksAgent(source.image) ? ['qemu-guest-agent'] : provided,
   });
 }

@@ -182,14 +182,17 @@ function needsNoAction({ state }: PlanLine): boolean {
 }
 
 function summarizePlan(lines: readonly PlanLine[], { remove, keep }: PlanView): string {
-  const work = lines.filter((line) => needsCopy(line) && line.method !== 'UPDATE');
+  const work = lines.filter(
+    (line) => needsCopy(line) && line.method !== 'UPDATE' && line.state !== 'IN_PROGRESS',
+  );
   const updates = lines.filter(({ method }) => method === 'UPDATE');
   const bytes = work.reduce((sum, line) => sum + (line.bytes ?? 0n), 0n);
-  const [blocked, failed] = ['BLOCKED', 'FAILED'].map(
+  const [blocked, failed, running] = ['BLOCKED', 'FAILED', 'IN_PROGRESS'].map(
     (expected) => lines.filter(({ state }) => state === expected).length,
   );
   const parts = [
     ...(work.length > 0 ? [`${work.length} to copy, ${formatBytes(bytes)}`] : []),
+    ...(running ? [`${running} in progress`] : []),
     ...(updates.length > 0 ? [`${updates.length} to update`] : []),
     ...(remove.length > 0 ? [`${remove.length} to remove`] : []),
     ...(keep.length > 0 ? [`${keep.length} kept`] : []),

@@ -8,7 +8,7 @@ import type { CliContext } from '../../context.ts';
 import { CommandFailed, noClustersError } from '../../errors.ts';
 import { formatEnum, formatSeconds, pluralize } from '../../output/format.ts';
 import type { ProgressView } from '../../output/progress.ts';
-import { writeBlocks, writeJson } from '../../output/writer.ts';
+import { writeBlocks, writeError, writeJson } from '../../output/writer.ts';
 import { describeRuns, fetchRun, listRuns, runFields, type RunDetails, type RunView } from './run-view.ts';
 
 const requestDocument = graphql(mutation('replicate', 'runs { ...RunFields }'), [runFields]);
@@ -87,8 +87,9 @@ export async function followReplication(
     if (watched.every((run) => run.stepsDone === 0)) break;
   }
   for (const { databaseId, clusterId } of related.filter(isSuspended))
-    invocation.context.stderr.write(
-      `Run ${databaseId} on ${clusterId} has not finished. Unless a server is running, continue it\nlater with: template-hub replicate run --cluster ${clusterId}\n`,
+    writeError(
+      invocation.context,
+      `Run ${databaseId} on ${clusterId} has not finished. Unless a server is running, continue it later with: template-hub replicate run --cluster ${clusterId}`,
     );
   return [...requested, ...related.filter((run) => isFinished(run) && !isIdle(run))];
 }

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { ActionButton } from '../../actions/action.tsx';
 import { Card } from '../../components/page.tsx';
-import { Snippet } from '../../components/snippet.tsx';
+import { Commands } from '../../components/snippet.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
 import { pluralize } from '../../texts/format.ts';
@@ -59,9 +59,7 @@ function FindingNotice({ finding }: { finding: Finding }) {
         </strong>{' '}
         {message}
       </p>
-      {commands.map((command) => (
-        <Snippet key={command} text={command} label={subject} />
-      ))}
+      <Commands commands={commands} label={subject} />
     </div>
   );
 }

@@ -3,7 +3,7 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import { UserErrors } from '../../actions/action.tsx';
 import { bindForm, SelectField, TextField } from '../../actions/fields.tsx';
 import { usePreview } from '../../actions/use-preview.ts';
-import { ErrorNotice, Snippet } from '../../components/snippet.tsx';
+import { Commands, ErrorNotice } from '../../components/snippet.tsx';
 import { mutate } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
 import { useClusters } from '../../live/use-clusters.ts';
@@ -140,7 +140,7 @@ function CheckResult({ check }: { check: SourceCheck }) {
       {check.preconditions.map(({ isBlocking, message, commands }) => (
         <div key={message} class={isBlocking ? 'notice bad' : 'notice warn'}>
           <p>{message}</p>
-          {commands.length > 0 && <Snippet text={commands.join('\n')} label={commands.join('; ')} />}
+          <Commands commands={commands} label={commands.join('; ')} />
         </div>
       ))}
       {image && (

@@ -4,7 +4,7 @@ import { ActionButton } from '../../actions/action.tsx';
 import { TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { Card } from '../../components/page.tsx';
-import { Snippet } from '../../components/snippet.tsx';
+import { Commands } from '../../components/snippet.tsx';
 import { StateIcon } from '../../components/state-icon.tsx';
 import { Age } from '../../components/time.tsx';
 import { mutate } from '../../live/client.ts';
@@ -115,7 +115,7 @@ function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string |
         {commands.length > 0 && (
           <details open={!action && commands.length > 1}>
             <summary>Commands</summary>
-            <Snippet text={commands.join('\n')} label={title} />
+            <Commands commands={commands} label={title} />
           </details>
         )}
       </div>

@@ -1,4 +1,3 @@
-/** The stored state of a BUILD step, and the task handling that all of its phases share. */
 import { z } from 'zod';
 import type { ImageBuild } from '../../../../prisma/generated/sqlite/client.ts';
 import {
@@ -17,6 +16,8 @@ import {
 } from '../../../jobs/index.ts';
 import { listNodeTasks } from '../../../proxmox/endpoints/tasks.ts';
 import type { Database } from '../../../store/database.ts';
+/** The stored state of a BUILD step, and the task handling that all of its phases share. */
+import { kvmAdvice } from '../plan/placement.ts';
 import { recipeSchema } from '../plan/recipe.ts';
 
 const planSchema = z.object({
@@ -119,9 +120,6 @@ export async function runTask(
   await awaitSuccess(job, upid, onTransient);
 }
 
-const kvmAdvice =
-  'Set source.options.kvm: false to emulate the CPU, which is much slower, or set source.node to a node that has KVM.';
-
 /** Waits for a task whose UPID is already recorded. See `runTask`. */
 export async function awaitSuccess(
   job: BuildJob,
@@ -132,7 +130,7 @@ export async function awaitSuccess(
   if (isSuccess(result)) return;
   const reason = describeTaskFailure(result);
   if (reason.code === 'KVM_UNAVAILABLE')
-    throw new StepFailure('give-up', { ...reason, message: `${reason.message} ${kvmAdvice}` });
+    throw new StepFailure('give-up', { ...reason, message: `${reason.message} ${kvmAdvice}.` });
   // A task can fail after doing its work, which the next attempt detects. The engine gives up if the error recurs.
   const mayHaveWorked = reason.code === 'TASK_FAILED' && onTransient === 'retry';
   throw new StepFailure(isRetryableTask(result) || mayHaveWorked ? onTransient : 'give-up', reason);

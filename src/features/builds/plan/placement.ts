@@ -195,7 +195,12 @@ function placeOnNode(node: string, cluster: TargetCluster, input: PlacementInput
     .flatMap(({ name }) => checkNode(cluster, { node: name, purpose: 'copy', guest }).warnings)
     .filter(isCpuProblem);
   const checks = [
-    ...blockers.map(({ code, message }) => report.fail(code, message + (advice[code] ?? ''))),
+    ...blockers.map(({ code, message }) =>
+      (code === 'KVM_UNAVAILABLE' && !boots ? report.warn : report.fail)(
+        code,
+        message + (advice[code] ?? ''),
+      ),
+    ),
     ...[...warnings, ...olderCpus].map(({ code, message }) =>
       report.warn(code, message + (advice[code] ?? '')),
     ),
@@ -203,10 +208,14 @@ function placeOnNode(node: string, cluster: TargetCluster, input: PlacementInput
   return checkSpace(placement, input) ?? { placement, checks };
 }
 
+export const kvmAdvice =
+  'Set source.options.kvm: false to emulate the CPU, which is much slower, or set source.node to a node that has KVM';
+
 const advice: Partial<Record<ReasonCode, string>> = {
   BRIDGE_MISSING: `, or the account lacks ${requiredTo.useBridges} on it. Grant that privilege, or set source.options.net0 to "virtio,bridge=<name>"`,
   CPU_UNSUPPORTED:
     ', so the VM cannot start there. Set source.options.cpu to an older type if the image supports one',
+  KVM_UNAVAILABLE: `. ${kvmAdvice}`,
   TOO_FEW_CPUS: ', so the VM cannot start there. Lower source.options.cores',
 };
 
@@ -282,7 +291,8 @@ function checkSpace(
   // These are estimates of written data, so the policy's overcommit factor does not apply.
   const storages = observation.storages.map((storage) => ({ ...storage, type: 'thick' }));
   const result = createSpaceLedger(storages, policy).reserve({ permanent, temporary: [] });
-  return 'reason' in result ? fail(result.reason.code, result.reason.message) : undefined;
+  const basis = input.imageBytes === undefined ? '. This estimate assumes an image of 1 GiB' : '';
+  return 'reason' in result ? fail(result.reason.code, result.reason.message + basis) : undefined;
 }
 
 /** Returns whether a version can import disk images by URL, which Proxmox VE 8.4 introduced. */

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { onNode } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
 import { buildPath } from '../../../proxmox/http/call.ts';
@@ -30,8 +31,8 @@ function checkClock(node: string, time: NodeTime | undefined): CheckResult[] {
     return [pass(message)];
   }
   const direction = ahead > 0 ? 'ahead of' : 'behind';
-  const message = `${node} is ${seconds} s ${direction} this host`;
-  const commands = ['systemctl restart chrony   # on the host whose clock is wrong'];
+  const message = `${node} is ${seconds} s ${direction} this host; if this host's clock is right, synchronize the node's`;
+  const commands = [onNode(node, 'systemctl restart chrony')];
   return [(seconds > maxSkewSeconds ? fail : warn)('CLOCK_SKEW', message, commands)];
 }
 

@@ -1,4 +1,5 @@
 import type { Reason } from '../../../lib/reason.ts';
+import { inCluster } from '../../../lib/shell.ts';
 import { reportOn, type CheckResult } from '../results.ts';
 
 const { pass, warn, fail } = reportOn('link');
@@ -37,7 +38,13 @@ export function checkLinks(links: readonly LinkDiagnosis[]): CheckResult[] {
 function checkLink({ toClusterId, errorCode, errorMessage, endpoints, lines }: LinkDiagnosis): CheckResult[] {
   const to = `to ${toClusterId}:`;
   const endpointFailures = endpoints.flatMap(({ address, error, commands }) =>
-    error === null ? [] : fail('NO_ENDPOINT', `${to} ${address}: ${error}`, commands),
+    error === null
+      ? []
+      : fail(
+          'NO_ENDPOINT',
+          `${to} ${address}: ${error}`,
+          commands?.map((command) => inCluster(toClusterId, command)),
+        ),
   );
   if (errorMessage !== null)
     return [

@@ -1,7 +1,7 @@
 /** The rules that find what would make future work fail. They are applied to every scan. */
 import { getReserveBytes } from '../../../guests/index.ts';
 import type { ClusterObservation, ObservedStorage } from '../../../inventory/observation.ts';
-import { quoteShell } from '../../../lib/shell.ts';
+import { onNode, quoteShell } from '../../../lib/shell.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import { classPrivileges, requiredTo } from '../../../proxmox/privileges.ts';
 import { holdsDisks } from '../../../proxmox/storage-types.ts';
@@ -14,7 +14,7 @@ const margins = { warning: 5, thinPool: 5, recovery: 2 };
 
 /**
  * Reports each storage that holds templates or is a target in the policy, if it is near its reserve (a warning) or
- * at it (an error). The message has no usage figures, so that it stays the same from scan to scan.
+ * at it (an error). The status adds the usage figures, so that a finding stays the same from scan to scan.
  *
  * @param earlier - The previous findings, which end only after some more space has been freed.
  */
@@ -32,19 +32,18 @@ export function findLowStorages(
   return [...Map.groupBy(relevant, ({ name }) => name)].flatMap(([name, group]) => {
     const subject = `storage ${name}`;
     const before = earlier.find((finding) => finding.subject === subject);
-    const isBelow = (
-      percent: number,
-      wasBelow: boolean,
-      { node, type, total, available }: ObservedStorage,
-    ) => {
-      const reserve = Math.max(policy.reservePercent, type === 'lvmthin' ? margins.thinPool : 0);
+    const isThinPool = group[0]?.type === 'lvmthin';
+    const reserve = Math.max(policy.reservePercent, isThinPool ? margins.thinPool : 0);
+    const isBelow = (percent: number, wasBelow: boolean, { node, total, available }: ObservedStorage) => {
       const margin = percent + (wasBelow && before?.nodes?.includes(node) ? margins.recovery : 0);
       return !!total && available !== undefined && available <= getReserveBytes(total, reserve + margin);
     };
     const low = group.filter((storage) => isBelow(margins.warning, true, storage));
     if (low.length === 0) return [];
     const isFull = low.some((storage) => isBelow(0, before?.severity === 'ERROR', storage));
-    const risk = low[0]?.type === 'lvmthin' ? ', and a full thin pool damages the disks in it' : '';
+    const risk = isThinPool ? ', and a full thin pool damages the disks in it' : '';
+    const nodes = low.map(({ node }) => node).sort();
+    const list = `pvesm list ${quoteShell(name)}`;
     return {
       kind: 'DEGRADED',
       code: 'STORAGE_LOW',
@@ -52,9 +51,9 @@ export function findLowStorages(
       severity: isFull ? 'ERROR' : 'WARNING',
       subject,
       title: isFull ? 'Storage full' : 'Storage almost full',
-      message: `Storage ${name} needs more free space, because copies stop at its ${policy.reservePercent}% reserve${risk}`,
-      nodes: low.map(({ node }) => node).sort(),
-      commands: [`pvesm list ${quoteShell(name)}`],
+      message: `Copies stop at its ${reserve}% reserve${risk}. Extend it, or list its volumes to find guests to move or delete`,
+      nodes,
+      commands: (low[0]?.shared ? nodes.slice(0, 1) : nodes).map((node) => onNode(node, list)),
     };
   });
 }

@@ -113,10 +113,12 @@ export function checkVmids(range: VmidRange, taken: readonly number[]): CheckRes
   const used = taken.filter((vmid) => vmid >= range.first && vmid <= range.last).length;
   const size = range.last - range.first + 1;
   const label = `the range ${range.first}-${range.last}`;
+  const advice = "widen vmidRange in the clusters file, or the datacenter's next-id range";
   if (size < 1 || used >= size) {
-    const message = `all VMIDs in ${label} are in use: widen vmidRange in the clusters file, or the datacenter's next-id range`;
+    const message = `all VMIDs in ${label} are in use: ${advice}`;
     return fail('NO_FREE_VMID', message);
   }
-  if (size - used < 50) return warn('FEW_FREE_VMIDS', `only ${size - used} VMIDs in ${label} are free`);
+  if (size - used < 50)
+    return warn('FEW_FREE_VMIDS', `only ${size - used} VMIDs in ${label} are free: ${advice}`);
   return pass(`${size - used} VMIDs in ${label} are free`);
 }

@@ -64,7 +64,8 @@ export const ProblemRef = builder.objectRef<Problem>('Problem').implement({
     }),
     message: t.exposeString('message', { description: 'Human-readable explanation.' }),
     commands: t.stringList({
-      description: 'Commands that resolve the problem or show its details, to be run in order.',
+      description:
+        'Commands that resolve the problem or show its details, to be run in order. One that ends with `# as root on <node>` runs there, other Proxmox tools run on any node of the cluster, and the rest on the Template Hub host.',
       resolve: ({ remedy }) => remedy?.commands ?? [],
     }),
     action: t.field({

@@ -13,12 +13,12 @@ import { readDefinition } from './open-cluster.ts';
 const [enter, down] = ['\r', '\u001B[B'];
 const secret = '00000000-0000-4000-8000-000000000001';
 
-async function openCluster(storages: object[], guests: object[] = []) {
+async function openCluster(storages: object[], guests: object[] = [], kvm = true) {
   const cluster = {
     id: 'lab',
     name: 'lab',
     version: '9.2.11',
-    nodes: ['pve1', 'pve2', 'pve3'].map((name) => ({ name })),
+    nodes: ['pve1', 'pve2', 'pve3'].map((name) => ({ name, kvm })),
     storages: [
       { id: 'template-hub', type: 'dir', path: '/staging', content: ['import', 'iso'] },
       ...storages,
@@ -90,4 +90,12 @@ test('a node without guest storage does not stop an unattended setup, which name
   expect(code).toBe(0);
   expect(stdout).toMatch(/^pve3 +none$/m);
   expect(stdout).not.toContain('pvesm set template-hub');
+});
+
+test('the setup passes its checks on nodes without KVM by emulating the CPU', async () => {
+  const { flags, options } = await openCluster([{ id: 'local-lvm', type: 'lvmthin' }], [], false);
+  expect(await runHubInProcess([...flags, '--image=debian-13', '--yes'], options)).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining('source.options.kvm'),
+  });
 });

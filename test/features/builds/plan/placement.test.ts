@@ -13,7 +13,7 @@ const observation = {
 };
 const maintenance = new Set(['pve1']);
 const bridges = new Map([['pve1', new Set(['lan'])]]);
-const cpuFlags = new Map([['pve1', new Set(['sse2', 'pni', 'popcnt', 'sse4_1', 'sse4_2', 'ssse3'])]]);
+const cpuFlags = new Map([['pve1', new Set(['vmx', 'sse2', 'pni', 'popcnt', 'sse4_1', 'sse4_2', 'ssse3'])]]);
 const noAes = { code: 'CPU_UNSUPPORTED', message: expect.stringMatching(/pve1 lacks aes .*options\.cpu/) };
 
 test.each<[string, Partial<ClusterFacts>, string | undefined, object]>([

@@ -29,7 +29,7 @@ describe('checkClocks', () => {
       ['pve2', undefined],
     ]);
     expect(checkClocks(times).map((check) => check.message)).toEqual([
-      'pve1 is 90 s behind this host',
+      "pve1 is 90 s behind this host; if this host's clock is right, synchronize the node's",
       'cannot read the clock of node pve2',
     ]);
   });
@@ -115,7 +115,12 @@ describe('checkStorages', () => {
 describe('checkVmids', () => {
   it.each([
     [{ first: 100, last: 199 }, [100, 101, 500], 'OK', '98 VMIDs in the range 100-199 are free'],
-    [{ first: 100, last: 149 }, [100], 'WARNING', 'only 49 VMIDs in the range 100-149 are free'],
+    [
+      { first: 100, last: 149 },
+      [100],
+      'WARNING',
+      "only 49 VMIDs in the range 100-149 are free: widen vmidRange in the clusters file, or the datacenter's next-id range",
+    ],
     [{ first: 100, last: 101 }, [100, 101], 'ERROR', /^all VMIDs in the range 100-101 are in use/],
   ])(
     'checks the VMID range %j when VMIDs %j are in use (expected status: %s)',
