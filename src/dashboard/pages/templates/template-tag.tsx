@@ -12,7 +12,7 @@ export function TemplateTag({ template, isQuiet }: { template: TaggedTemplate; i
   const { state, integrity, isReplica, version, clusterNode } = template;
   if (state === 'MISSING') return <StateTag state={state} />;
   if (version?.state === 'REVOKED' || version?.state === 'RETIRED') return <StateTag state={version.state} />;
-  if (clusterNode?.state === 'OFFLINE') return <StateTag state="OFFLINE" />;
+  if (clusterNode && clusterNode.state !== 'ONLINE') return <StateTag state={clusterNode.state} />;
   if (integrity !== 'VERIFIED') return <StateTag state={integrity} color="warn" />;
   if (state !== 'PRESENT') return <StateTag state={state} />;
   return isQuiet ? null : <StateTag state={isReplica ? 'SYNCED' : state} />;
