@@ -3,6 +3,7 @@ import { createTokenService } from '../access/token-service.ts';
 import type { Config } from '../config/config.ts';
 import { describeConfigChanges, describeRestartRequired, describeSettings } from '../config/description.ts';
 import { isBehindProxy } from '../config/environment.ts';
+import { findDashboardUrl } from '../config/server-url.ts';
 import { createFamilyService } from '../features/families/index.ts';
 import type { Replicator } from '../features/replication/index.ts';
 import { createProblemService, readEditedRuleProblems } from '../features/status/index.ts';
@@ -19,7 +20,7 @@ import type { Logger } from '../telemetry/logger.ts';
 import { encryptWebhookSecretsAtStartup } from '../webhooks/secrets.ts';
 import { createWebhookSender, type WebhookSenderOptions } from '../webhooks/sender.ts';
 import { createWebhookService } from '../webhooks/service.ts';
-import { createWebhookTransport } from '../webhooks/transport.ts';
+import { createWebhookTransport, probeReceiver } from '../webhooks/transport.ts';
 import {
   createClusterServices,
   type ClusterServices,
@@ -74,8 +75,10 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
   const registry = new Registry();
   const observe = createProxmoxMetrics(registry);
   const healthLog = new HealthLog(logger, clock);
-  let { certificate, publicUrl } = config;
-  const { sender, webhooks } = createWebhooks(dependencies, config, () => publicUrl);
+  let { certificate, port } = config;
+  const { sender, webhooks } = createWebhooks(dependencies, config, () =>
+    findDashboardUrl({ ...config, certificate, port }),
+  );
   const pruner = createHistoryPruner({
     ...dependencies,
     historyMs: config.historyRetention,
@@ -106,8 +109,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
     services,
     server,
     start: async () => {
-      const { url } = await server.listen();
-      publicUrl ??= `${url}/`;
+      ({ port } = await server.listen());
       if (await isAuthUnconfigured(config, store)) {
         logger.warn(isBehindProxy(config) ? proxyWarning : openWarning);
         if (config.corsOrigins?.length) logger.warn(corsNeedsAuthMessage);
@@ -115,7 +117,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
       sender.start();
       pruner.start();
       await clusters.start();
-      return { url };
+      return { url: server.url };
     },
     reload: async (nextConfig) => {
       const isRenewed =
@@ -135,11 +137,12 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
 function createWebhooks(
   dependencies: Omit<WebhookSenderOptions, 'send'>,
   config: Config,
-  getUrl: () => string | undefined,
+  getDashboardUrl: () => string | undefined,
 ) {
-  const send = createWebhookTransport(createAddressRule(config.webhookAllowedHosts));
-  const options = { ...dependencies, send, getDashboardUrl: config.dashboard ? getUrl : undefined };
-  return { sender: createWebhookSender(options), webhooks: createWebhookService(options) };
+  const rule = createAddressRule(config.webhookAllowedHosts);
+  const options = { ...dependencies, send: createWebhookTransport(rule), getDashboardUrl };
+  const webhooks = createWebhookService({ ...options, probe: (url) => probeReceiver(rule, url) });
+  return { sender: createWebhookSender(options), webhooks };
 }
 
 /** Opens the configured database and encrypts any plaintext webhook secrets. */

@@ -101,6 +101,8 @@ export interface Config {
   readonly perMinute?: { readonly requests: number; readonly mutations: number };
   /** The URL at which users reach the server, ending with a slash. */
   readonly publicUrl?: string;
+  /** Whether this is the Debian package, whose server is reached at the machine's own address. */
+  readonly isPackaged?: boolean;
   /** Proxy addresses and networks whose forwarding headers are trusted. */
   readonly trustProxy: readonly string[];
   /** Origins whose pages may call the API with a token. Default none. */

@@ -80,6 +80,7 @@ export function loadConfig(options: LoadOptions): Config {
     links,
     openFiles,
     certificate,
+    ...(environment['SERVICE_ENVIRONMENT_FILE'] && { isPackaged: true }),
   };
 }
 

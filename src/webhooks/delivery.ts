@@ -1,4 +1,5 @@
 import { Webhook } from 'standardwebhooks';
+import type { WebhookFormat } from '../../prisma/generated/sqlite/enums.ts';
 import { computeBackoff, type Backoff } from '../lib/backoff.ts';
 import type { Clock, Random } from '../lib/clock.ts';
 import { describeError } from '../lib/hub-error.ts';
@@ -112,7 +113,7 @@ export interface DeliveryOutcome {
 
 export interface DeliveryAttempt {
   /** The target webhook. `secret` is the stored, encrypted value. */
-  readonly webhook: { readonly url: string; readonly secret: string };
+  readonly webhook: { readonly url: string; readonly secret: string; readonly format?: WebhookFormat };
   readonly vault: Pick<Vault, 'decrypt'>;
   readonly message: WebhookMessage;
   readonly send: WebhookTransport;
@@ -136,14 +137,19 @@ export async function attemptDelivery(attempt: DeliveryAttempt): Promise<Deliver
   try {
     const secret = vault.decrypt(webhook.secret);
     const signer = new Webhook(decodeStandardSecret(secret) ?? Buffer.from(secret), { format: 'raw' });
+    const url = new URL(webhook.url);
+    // In a header, the token stays out of the access logs of proxies.
+    const token = webhook.format === 'GOTIFY' && url.searchParams.get('token');
+    if (token) url.searchParams.delete('token');
     const headers = {
+      ...(token && { 'x-gotify-key': token }),
       ...message.headers,
       'webhook-id': message.id,
       'webhook-timestamp': String(Math.floor(now / 1000)),
       'webhook-signature': signer.sign(message.id, new Date(now), message.body),
       'x-template-hub-event': message.event,
     };
-    const { status } = await send({ url: webhook.url, headers, body: message.body, timeLimitMs, signal });
+    const { status } = await send({ url: url.href, headers, body: message.body, timeLimitMs, signal });
     const delivered = status >= 200 && status < 300;
     return { delivered, status, error: delivered ? null : describeStatus(status) };
   } catch (error) {

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { ChangeKind, HubEventKind, WebhookFormat } from '../../prisma/generated/sqlite/enums.ts';
 import { maxLength, parseInput } from '../lib/validation.ts';
+import { detectWebhookFormat } from '../lib/webhook-format.ts';
 import { WebhookError } from './errors.ts';
 
 const minSecretLength = 16;
@@ -66,9 +67,42 @@ export function parseWebhookInput<Schema extends z.ZodType>(
   return parseInput(schema, input, ({ message, field }) => new WebhookError('INVALID_INPUT', message, field));
 }
 
-/** Returns a webhook's URL for display. The path of a notification URL is a credential, so it is masked. */
-export function displayWebhookUrl(webhook: { readonly url: string; readonly format: WebhookFormat }): string {
-  return webhook.format === 'JSON' ? webhook.url : `${new URL(webhook.url).origin}/***`;
+interface Destination {
+  readonly url: string;
+  readonly format: WebhookFormat;
+}
+
+/** Returns a webhook's URL without what may be a credential: any query, and the path of a notification URL. */
+export function displayWebhookUrl(webhook: Destination): string {
+  const isNotification = webhook.format !== 'JSON' || detectWebhookFormat(webhook.url) !== undefined;
+  return isNotification ? `${new URL(webhook.url).origin}/***` : webhook.url.replace(/\?.+/, '?***');
+}
+
+/**
+ * Returns the URL and format after an update.
+ *
+ * @throws {WebhookError} `INVALID_INPUT` if the update would lose or reveal the masked part of the URL.
+ */
+export function changeDestination(current: Destination, changes: Partial<Destination>): Destination {
+  const shown = displayWebhookUrl(current);
+  // A client that submits the masked URL that it has read does not intend to change the URL.
+  const entered = changes.url === shown ? undefined : changes.url;
+  const next = {
+    url: entered ?? current.url,
+    format: changes.format ?? detectWebhookFormat(entered ?? '') ?? current.format,
+  };
+  const isRevealed = next.format === 'JSON' && displayWebhookUrl(next) !== shown;
+  if (entered === undefined ? !isRevealed : !entered.endsWith('***')) return next;
+  const message = 'Part of the URL is hidden. To make this change, enter the complete URL.';
+  throw new WebhookError('INVALID_INPUT', message, ['url']);
+}
+
+/** Returns why the receiver will not understand a webhook's messages, if its URL shows that. */
+export function findFormatIssue(webhook: Destination): string | undefined {
+  const expected = detectWebhookFormat(webhook.url);
+  if (expected === webhook.format) return undefined;
+  if (expected) return `This URL expects the format ${expected.toLowerCase()}. Change the format.`;
+  return webhook.format === 'GOTIFY' ? 'A Gotify URL must end with /message?token=<token>.' : undefined;
 }
 
 function findUrlIssue(text: string): string | undefined {

@@ -102,6 +102,7 @@ const problemSchema = z.looseObject({
   severity: z.string(),
   nodes: z.array(z.string()),
   commands: z.array(z.string()),
+  recovered: z.boolean().optional(),
 });
 
 /** Parses the `problem` column of a problem event. */
@@ -111,14 +112,19 @@ export function parseEventProblem({ problem }: HubEvent): z.output<typeof proble
 
 function describeProblem(event: HubEvent): Notification {
   const { kind, clusterId, message } = event;
-  const { title, severity, nodes, commands } = parseEventProblem(event);
+  const { title, severity, nodes, commands, recovered } = parseEventProblem(event);
   const summary = [
     title,
     nodes.length > 0 && `on ${nodes.join(', ')}`,
     clusterId && `in cluster ${clusterId}`,
-  ];
-  const sentence = toSentence(summary.filter(Boolean).join(' '), message);
-  if (kind === 'PROBLEM_RESOLVED') return { text: `Resolved: ${sentence}`, page: '' };
+  ]
+    .filter(Boolean)
+    .join(' ');
+  if (kind === 'PROBLEM_RESOLVED') {
+    const present = `${message?.replace(/\.$/, '')} (was: ${summary})`;
+    return { text: toSentence(recovered === false ? 'No longer reported' : 'Resolved', present), page: '' };
+  }
+  const sentence = toSentence(summary, message);
   const script = groupByHost(commands).flatMap(({ heading, lines }) => [`# ${heading}`, ...lines]);
   // A truncated or altered command could do something else, so the commands are omitted instead.
   const fits = [sentence, ...commands].join('\n').length <= maxTextLength;
@@ -150,6 +156,7 @@ function toSentence(summary: string, detail: string | null): string {
  * @see https://docs.slack.dev/messaging/formatting-message-text
  * @see https://discord.com/developers/docs/resources/webhook#execute-webhook
  * @see https://docs.ntfy.sh/publish/
+ * @see https://gotify.net/docs/msgextras
  */
 export function formatNotification(
   format: Exclude<WebhookFormat, 'JSON'>,
@@ -182,8 +189,17 @@ const formatters: Readonly<Record<Exclude<WebhookFormat, 'JSON'>, Formatter>> = 
       allowed_mentions: { parse: [] },
     }),
   }),
-  NTFY: ({ text, commands = [], isUrgent }, link) => ({
-    body: [text, ...(link ? [link] : []), ...(commands.length > 0 ? ['', ...commands] : [])].join('\n'),
+  GOTIFY: ({ isUrgent, ...content }, link) => ({
+    body: JSON.stringify({
+      title: 'Template Hub',
+      message: toPlainText(content, link),
+      // The Android app makes a sound from priority 4, and also pops up from 8.
+      priority: isUrgent ? 8 : 5,
+      ...(link && { extras: { 'client::notification': { click: { url: link } } } }),
+    }),
+  }),
+  NTFY: ({ isUrgent, ...content }, link) => ({
+    body: toPlainText(content, link),
     headers: {
       'content-type': 'text/plain; charset=utf-8',
       title: 'Template Hub',
@@ -192,6 +208,10 @@ const formatters: Readonly<Record<Exclude<WebhookFormat, 'JSON'>, Formatter>> = 
     },
   }),
 };
+
+function toPlainText({ text, commands = [] }: Notification, link: string | undefined): string {
+  return [text, ...(link ? [link] : []), ...(commands.length > 0 ? ['', ...commands] : [])].join('\n');
+}
 
 function toCodeBlock(commands: readonly string[] = []): string {
   return commands.length > 0 ? ['', '```', ...commands, '```'].join('\n') : '';

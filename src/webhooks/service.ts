@@ -1,4 +1,5 @@
 import type { Webhook } from '../../prisma/generated/sqlite/client.ts';
+import { detectWebhookFormat } from '../lib/webhook-format.ts';
 import { explainUnknownCluster } from '../store/clusters.ts';
 import type { Database } from '../store/database.ts';
 import {
@@ -11,8 +12,9 @@ import { attemptDelivery, type DeliveryContext, type DeliveryOutcome } from './d
 import { WebhookError, webhookNotFoundError } from './errors.ts';
 import { lockEventTables, readLatestCursors, serializeKinds } from './fan-out.ts';
 import {
+  changeDestination,
   createWebhookSchema,
-  displayWebhookUrl,
+  findFormatIssue,
   parseWebhookInput,
   updateWebhookSchema,
   type CreateWebhookInput,
@@ -21,7 +23,13 @@ import {
 import { createTestMessage } from './message.ts';
 import { deactivateWebhook, resetPendingDeliveries } from './outbox.ts';
 
-export type WebhookServiceOptions = Pick<DeliveryContext, 'store' | 'clock' | 'send' | 'getDashboardUrl'>;
+export interface WebhookServiceOptions extends Pick<
+  DeliveryContext,
+  'store' | 'clock' | 'send' | 'getDashboardUrl'
+> {
+  /** Returns why no connection to a URL can be made. */
+  readonly probe?: (url: string) => Promise<string | undefined>;
+}
 
 /** Manages webhooks. Methods throw `WebhookError` for invalid requests. */
 export interface WebhookService {
@@ -29,6 +37,8 @@ export interface WebhookService {
   create(request: CreateWebhookRequest): Promise<Webhook>;
   /** Updates a webhook. Reactivating a webhook does not deliver the events that it missed. */
   update(id: number, changes: UpdateWebhookInput): Promise<Webhook>;
+  /** Returns why an active webhook cannot receive messages, as far as that shows without sending one. */
+  check(webhook: Webhook): Promise<string | undefined>;
   /** Deletes a webhook and its deliveries. @throws {WebhookError} `WEBHOOK_NOT_FOUND` */
   remove(id: number): Promise<void>;
   /** Sends a signed test message and returns the result. @throws {WebhookError} `WEBHOOK_NOT_FOUND` */
@@ -36,10 +46,14 @@ export interface WebhookService {
 }
 
 export function createWebhookService(options: WebhookServiceOptions): WebhookService {
-  const { store } = options;
+  const { store, probe } = options;
   return {
     create: (request) => createWebhook(options, request),
     update: (id, changes) => updateWebhook(options, id, changes),
+    check: async (webhook) => {
+      const issue = webhook.active ? (findFormatIssue(webhook) ?? (await probe?.(webhook.url))) : undefined;
+      return issue && `Messages cannot be delivered: ${issue}`;
+    },
     remove: async (id) => {
       const { count } = await store.prisma.webhook.deleteMany({ where: { id } });
       if (count === 0) throw webhookNotFoundError(id);
@@ -58,6 +72,7 @@ async function createWebhook(
   request: CreateWebhookRequest,
 ): Promise<Webhook> {
   const { idempotencyKey, ...input } = request;
+  input.format ??= detectWebhookFormat(input.url);
   // People want to hear about problems, not about every replica.
   if ((input.format ?? 'JSON') !== 'JSON' && !input.kinds)
     input.events ??= ['PROBLEM_OPENED', 'PROBLEM_RESOLVED'];
@@ -117,9 +132,7 @@ async function updateWebhook(
     await requireCluster(database, others.clusterId);
     const isActivating = active === true && !webhook.active;
     if (active === false && webhook.active) await deactivateWebhook(database, id, new Date(clock.now()));
-    // A client that submits the masked URL that it has read does not intend to change the URL.
-    const url = others.url === displayWebhookUrl(webhook) ? webhook.url : (others.url ?? webhook.url);
-    const { format = webhook.format } = others;
+    const { url, format } = changeDestination(webhook, others);
     if (url !== webhook.url || format !== webhook.format || secret !== undefined)
       await resetPendingDeliveries(database, id);
     return database.webhook.update({
@@ -127,6 +140,7 @@ async function updateWebhook(
       data: {
         ...others,
         url,
+        format,
         secret: secret && store.vault.encrypt(secret),
         active,
         kinds: kinds && serializeKinds(kinds),

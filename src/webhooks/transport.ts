@@ -1,6 +1,8 @@
+import { once } from 'node:events';
 import { Agent as HttpAgent } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
-import { isIP, type LookupFunction } from 'node:net';
+import { connect, isIP, type LookupFunction } from 'node:net';
+import { connect as connectTls } from 'node:tls';
 import got, { RequestError } from 'got';
 import { createCheckedLookup, type AddressRule, type HostResolver } from '../lib/address-rule.ts';
 import { describeError, HubError } from '../lib/hub-error.ts';
@@ -28,7 +30,7 @@ class AddressNotAllowedError extends HubError {
     const subject = address === host ? address : `${host} resolves to ${address}, which`;
     super(
       'ADDRESS_NOT_ALLOWED',
-      `${subject} is a private, loopback, link-local or reserved address, so nothing was sent. To allow deliveries to this host, add it to WEBHOOK_ALLOWED_HOSTS.`,
+      `${subject} is a private, loopback, link-local or reserved address, so nothing is sent. To allow deliveries to this host, add it to WEBHOOK_ALLOWED_HOSTS.`,
     );
   }
 }
@@ -38,13 +40,39 @@ class AddressNotAllowedError extends HubError {
  * request opens a new connection to an address that has been checked against `rule`.
  */
 export function createWebhookTransport(rule: AddressRule, lookUp?: HostResolver): WebhookTransport {
-  const dnsLookup = createCheckedLookup((address, host) => checkAddress(rule, address, host), lookUp);
-  return async (request) => {
-    const host = new URL(request.url).hostname.replace(/^\[|\]$/g, '');
-    // IP literals bypass the DNS lookup, so check them here.
-    if (isIP(host) !== 0) checkAddress(rule, host, host);
-    return post(request, dnsLookup);
-  };
+  return async (request) => post(request, guardHost(rule, request.url, lookUp).lookup);
+}
+
+const probeTimeoutMs = 3000;
+
+/** Connects to a receiver as a delivery would, but sends no request. Returns why that failed, if it did. */
+export async function probeReceiver(rule: AddressRule, url: string): Promise<string | undefined> {
+  const { protocol, port, host: endpoint } = new URL(url);
+  const isSecure = protocol === 'https:';
+  const signal = AbortSignal.timeout(probeTimeoutMs);
+  try {
+    const options = { ...guardHost(rule, url), port: Number(port || (isSecure ? 443 : 80)) };
+    const servername = isIP(options.host) ? undefined : options.host;
+    const socket = isSecure ? connectTls({ ...options, servername }) : connect(options);
+    await once(socket, isSecure ? 'secureConnect' : 'connect', { signal }).finally(() => socket.destroy());
+    return undefined;
+  } catch (error) {
+    if (error instanceof AddressNotAllowedError) return error.message;
+    // A host with several addresses fails with one error for each.
+    const cause: unknown = error instanceof AggregateError ? error.errors[0] : error;
+    const reason = signal.aborted
+      ? `no answer within ${probeTimeoutMs / 1000} s`
+      : describeError(cause).trim();
+    return `The connection to ${endpoint} failed (${reason}). Check the URL and the receiver.`;
+  }
+}
+
+/** Returns the host of a URL, and a DNS lookup that enforces `rule`. */
+function guardHost(rule: AddressRule, url: string, lookUp?: HostResolver) {
+  const host = new URL(url).hostname.replace(/^\[|\]$/g, '');
+  // IP literals bypass the DNS lookup, so check them here.
+  if (isIP(host) !== 0) checkAddress(rule, host, host);
+  return { host, lookup: createCheckedLookup((address, name) => checkAddress(rule, address, name), lookUp) };
 }
 
 function checkAddress(rule: AddressRule, address: string, host: string): void {

@@ -180,6 +180,7 @@ test.each(failures)('$name: announced once, resolved by its remedy', async (fail
   expect(await lab.resolve(name, 'pve2')).not.toBeNull();
   expect(listKeys('PROBLEM_OPENED')).toEqual(keys);
   expect(listKeys('PROBLEM_RESOLVED')).toEqual(keys);
+  expect(received('PROBLEM_RESOLVED')).toMatchObject([{ problem: { recovered: true } }]);
 });
 
 test('a transfer into a full storage is no problem of its own', async () => {
@@ -200,7 +201,7 @@ const deliverySchema = z.object({
   data: z.object({
     code: z.string().nullable(),
     outcome: z.string().nullish(),
-    problem: z.object({ key: z.string() }).optional(),
+    problem: z.object({ key: z.string(), recovered: z.boolean().optional() }).optional(),
   }),
 });
 

@@ -28,7 +28,7 @@ describe('the webhook sender without WEBHOOK_ALLOWED_HOSTS', () => {
     async (host) => {
       const send = createWebhookTransport(createAddressRule([]));
       await expect(send({ ...request, url: `http://${host}:${port()}/` })).rejects.toThrow(
-        /is a private, loopback, link-local or reserved address, so nothing was sent.*WEBHOOK_ALLOWED_HOSTS/,
+        /is a private, loopback, link-local or reserved address, so nothing is sent.*WEBHOOK_ALLOWED_HOSTS/,
       );
       expect(receiver.requests).toHaveLength(0);
     },

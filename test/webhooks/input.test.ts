@@ -1,6 +1,12 @@
 import { expect, test } from 'vitest';
 import { WebhookError } from '../../src/webhooks/errors.ts';
-import { parseWebhookInput, createWebhookSchema } from '../../src/webhooks/input.ts';
+import {
+  changeDestination,
+  displayWebhookUrl,
+  findFormatIssue,
+  parseWebhookInput,
+  createWebhookSchema,
+} from '../../src/webhooks/input.ts';
 
 const secret = '0123456789abcdef';
 
@@ -50,3 +56,24 @@ test.each(['', 'short', '0123456789abcde', 'x'.repeat(201)])(
     if (bad) expect(error.message).not.toContain(bad);
   },
 );
+
+test.each([
+  ['https://hooks.slack.com/services/key', 'SLACK'],
+  ['https://discord.com/api/webhooks/1/key', 'DISCORD'],
+  ['https://ptb.discordapp.com/api/webhooks/1/key/slack', 'SLACK'],
+  ['https://ntfy.sh/key', 'NTFY'],
+  ['https://example.org/gotify/message?token=key', 'GOTIFY'],
+  ['https://notdiscord.com/hook?token=key', 'JSON'],
+] as const)('%s selects the format %s, and is masked in any format', (url, format) => {
+  expect(changeDestination({ url: 'https://example.org', format: 'JSON' }, { url })).toEqual({ url, format });
+  expect(displayWebhookUrl({ url, format: 'JSON' })).not.toContain('key');
+  expect(findFormatIssue({ url, format })).toBeUndefined();
+  expect(findFormatIssue({ url, format: format === 'JSON' ? 'GOTIFY' : 'JSON' })).toBeDefined();
+});
+
+test('an update neither reveals nor loses the masked part of a URL', () => {
+  const webhook = { url: 'https://example.org/key', format: 'SLACK' } as const;
+  expect(() => changeDestination(webhook, { format: 'JSON' })).toThrow(WebhookError);
+  expect(() => changeDestination(webhook, { url: 'https://example.com/***' })).toThrow(WebhookError);
+  expect(changeDestination(webhook, { ...webhook, format: 'JSON' }).format).toBe('JSON');
+});

@@ -1,6 +1,8 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { createAddressRule } from '../../src/lib/address-rule.ts';
 import { displayWebhookUrl, type CreateWebhookInput } from '../../src/webhooks/input.ts';
 import { describeEvent, formatNotification } from '../../src/webhooks/notification.ts';
+import { probeReceiver } from '../../src/webhooks/transport.ts';
 import { openOutbox, secret, type Outbox } from './support/outbox.ts';
 import { startReceiver, type Receiver } from './support/receiver.ts';
 
@@ -41,6 +43,33 @@ test.each([
     expect(await deliver()).toMatchObject({ body, headers });
   },
 );
+
+test('a Gotify URL selects its format, and its token is sent in a header', async () => {
+  const { id } = await outbox.service.create({ url: `${receiver.url}/message?token=key`, secret });
+  const problem = JSON.stringify({ title: 'Full', severity: 'ERROR', nodes: [], commands: [] });
+  await outbox.store.prisma.hubEvent.create({
+    data: { at: new Date(outbox.clock.now()), kind: 'PROBLEM_OPENED', problem },
+  });
+  expect(JSON.parse((await deliver())?.body ?? '')).toEqual({
+    title: 'Template Hub',
+    message: `Full.\n${dashboardUrl}`,
+    priority: 8,
+    extras: { 'client::notification': { click: { url: dashboardUrl } } },
+  });
+  await outbox.service.test(id);
+  const request = { path: '/hook/message', headers: { ...json, 'x-gotify-key': 'key' } };
+  expect(receiver.requests).toMatchObject([request, request]);
+});
+
+test('a probe finds a forbidden address and a failed connection without sending a message', async () => {
+  const rule = createAddressRule(['127.0.0.1']);
+  expect(await probeReceiver(rule, receiver.url)).toBeUndefined();
+  for (const url of [receiver.url, 'http://localhost:9'])
+    expect(await probeReceiver(createAddressRule([]), url)).toContain('WEBHOOK_ALLOWED_HOSTS');
+  expect(await probeReceiver(rule, 'http://127.0.0.1:9')).toContain('ECONNREFUSED');
+  expect(await probeReceiver(rule, receiver.url.replace('http', 'https'))).toContain('SSL');
+  expect(receiver.requests).toEqual([]);
+});
 
 test('a notification of a failed build names the family and the reason', async () => {
   await outbox.service.create({ url: receiver.url, secret, format: 'NTFY', events: ['RUN_FAILED'] });

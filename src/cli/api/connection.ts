@@ -3,7 +3,7 @@ import type { TemplateHub } from '../../app/main.ts';
 import { loadStoreConfig } from '../../config/loader.ts';
 import { requireSecrets } from '../../config/secret-sources.ts';
 import { Secret } from '../../config/secret.ts';
-import type { WebhookTransport } from '../../webhooks/transport.ts';
+import { createAddressRule } from '../../lib/address-rule.ts';
 import type { CliContext } from '../context.ts';
 import { addStoreOptions, loadSettings, overrideEnvironment, type SettingOptions } from '../settings.ts';
 import type { ApiClient } from './client.ts';
@@ -69,6 +69,8 @@ async function openApi(options: ApiOptions, context: CliContext & ApiRequirement
   return createLocalApi({ store, services, clock: context.clock, close: () => hub.stop() });
 }
 
+const loadTransport = () => import('../../webhooks/transport.ts');
+
 /** Creates an API client that uses only the database and needs no cluster credentials. */
 async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promise<ApiClient> {
   const environment = overrideEnvironment(context.environment, options);
@@ -89,13 +91,15 @@ async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promi
     secretKeys: secretKeys.map((key) => key.reveal()),
   });
   const { clock } = context;
-  const send: WebhookTransport = async (request) => {
-    const { createAddressRule } = await import('../../lib/address-rule.ts');
-    const { createWebhookTransport } = await import('../../webhooks/transport.ts');
-    return createWebhookTransport(createAddressRule(webhookAllowedHosts))(request);
-  };
+  const rule = createAddressRule(webhookAllowedHosts);
   const services = {
-    webhooks: createWebhookService({ store, clock, send, getDashboardUrl: () => publicUrl }),
+    webhooks: createWebhookService({
+      store,
+      clock,
+      send: async (request) => (await loadTransport()).createWebhookTransport(rule)(request),
+      probe: async (url) => (await loadTransport()).probeReceiver(rule, url),
+      getDashboardUrl: () => publicUrl,
+    }),
     problems: createProblemService({ store, clock }),
     tokens: createTokenService({ store, clock }),
   };

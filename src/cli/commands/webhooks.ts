@@ -12,18 +12,19 @@ import type { CliContext } from '../context.ts';
 import { CommandFailed, UsageError } from '../errors.ts';
 import { pluralize, formatState, formatEnum } from '../output/format.ts';
 import { createTable, toDateCell, type Cell } from '../output/table.ts';
-import { styled } from '../output/text.ts';
+import { createNote, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 
 const createHelp = `
 Messages are signed with the secret from --secret-file or WEBHOOK_SECRET. If
 neither is set, a secret is generated and shown only once. Without --kind
-or --event, a Slack, Discord or ntfy webhook reports problems and their end.
+or --event, every format except json reports problems and their end.
 
 Examples:
   template-hub webhook create https://portal.example.org/hub
   template-hub webhook create https://example.org --kind replicated missing
-  template-hub webhook create https://ntfy.sh/my-topic --format ntfy
+  template-hub webhook create https://ntfy.sh/my-topic
+  template-hub webhook create 'https://gotify.example.org/message?token=TOKEN'
 `;
 
 export function registerWebhook(group: Command, context: CliContext): void {
@@ -37,7 +38,7 @@ export function registerWebhook(group: Command, context: CliContext): void {
     .option('--limit <number>', 'number of deliveries to show, up to 100', parsePositiveInt, 20);
   addApiOptions(show).action((id: number, options: WebhookOptions) => printWebhook(id, options, context));
   const create = addWebhookOptions(group.command('create').description('create a webhook'))
-    .argument('<url>', 'HTTP or HTTPS URL, without credentials')
+    .argument('<url>', 'HTTP or HTTPS URL, without a user name or password')
     .addHelpText('after', createHelp);
   addApiOptions(create).action((url: string, options: WebhookOptions) =>
     createWebhook(url, options, context),
@@ -68,7 +69,7 @@ function addWebhookOptions(command: Command): Command {
   return command
     .option(
       '--format <format>',
-      'message format: json (default), or slack, discord or ntfy for a short text notification',
+      'json, or slack, discord, ntfy or gotify for a short notification (default: detected from the URL, otherwise json)',
       createEnumParser(Object.values(WebhookFormat)),
     )
     .option(
@@ -239,9 +240,13 @@ export interface WebhookOptions extends ApiOptions {
 
 const maxSecretBytes = 10_000;
 
-const createDocument = graphql(mutation('createWebhook', 'webhook { ...WebhookFields }'), [webhookFields]);
+const createDocument = graphql(mutation('createWebhook', 'warning webhook { ...WebhookFields }'), [
+  webhookFields,
+]);
 
-const updateDocument = graphql(mutation('updateWebhook', 'webhook { ...WebhookFields }'), [webhookFields]);
+const updateDocument = graphql(mutation('updateWebhook', 'warning webhook { ...WebhookFields }'), [
+  webhookFields,
+]);
 
 /** Creates a webhook, generating a secret if none is provided. */
 async function createWebhook(url: string, options: WebhookOptions, context: CliContext): Promise<void> {
@@ -255,11 +260,17 @@ async function createWebhook(url: string, options: WebhookOptions, context: CliC
     events: options.event,
     clusterId: options.cluster,
   };
-  const { webhook: created } = await withApi(options, context, (api) => mutate(api, createDocument, input));
+  const { webhook: created, warning } = await withApi(options, context, (api) =>
+    mutate(api, createDocument, input),
+  );
   if (options.json)
-    return writeJson(context.stdout, { ...created, ...(providedSecret === undefined && { secret }) });
+    return writeJson(context.stdout, {
+      ...created,
+      warning,
+      ...(providedSecret === undefined && { secret }),
+    });
   writeBlocks(context, [
-    ...describeWebhooks(created ? [created] : []).slice(0, 1),
+    ...describeSaved(created, warning),
     ...(providedSecret === undefined && created?.format === 'JSON'
       ? [`Secret (shown only once): ${secret}`]
       : []),
@@ -284,9 +295,16 @@ async function updateWebhook(webhookId: number, options: WebhookOptions, context
       'Specify at least one change: --url, --format, --kind, --event, --cluster, --secret-file, --enable or --disable.',
     );
   const input = { id: String(webhookId), ...changes };
-  const { webhook: changed } = await withApi(options, context, (api) => mutate(api, updateDocument, input));
-  if (options.json) writeJson(context.stdout, changed);
-  else writeBlocks(context, describeWebhooks(changed ? [changed] : []).slice(0, 1));
+  const { webhook: changed, warning } = await withApi(options, context, (api) =>
+    mutate(api, updateDocument, input),
+  );
+  if (options.json) writeJson(context.stdout, { ...changed, warning });
+  else writeBlocks(context, describeSaved(changed, warning));
+}
+
+function describeSaved(webhook: WebhookView | null, warning: string | null): Block[] {
+  const table = describeWebhooks(webhook ? [webhook] : []).slice(0, 1);
+  return warning ? [...table, createNote(styled('yellow', '!'), warning)] : table;
 }
 
 /** Reads the signing secret from a file or the environment, keeping it out of the process list. */

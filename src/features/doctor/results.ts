@@ -35,12 +35,14 @@ export function checkProblems(problems: readonly Problem[]): Problem[] {
   );
 }
 
-/** Turns the warnings that repeat an acknowledged problem into notes. Failed checks stay failed. */
+/** Turns the warnings that repeat an acknowledged problem, or an excluded node that is off, into notes. Failed checks stay failed. */
 export function applyAcknowledgements(
   checks: readonly CheckResult[],
   problems: readonly Problem[],
 ): CheckResult[] {
-  const known = problems.filter(({ acknowledged }) => acknowledged);
+  const known = problems.filter(
+    ({ acknowledged, kind, severity }) => acknowledged || (kind === 'UNAVAILABLE' && severity === 'INFO'),
+  );
   return checks.map((check) => {
     if (check.severity !== 'WARNING') return check;
     const sameCause = known.filter(({ code }) => code === check.code);
@@ -49,6 +51,10 @@ export function applyAcknowledgements(
       check.nodes.length > 0
         ? check.nodes.every((node) => nodes.has(node))
         : sameCause.some(({ vmid }) => vmid === check.vmid);
-    return isKnown ? { ...check, severity: 'INFO', message: `${check.message} (acknowledged)` } : check;
+    const reasons = new Set(
+      sameCause.map(({ acknowledged }) => (acknowledged ? 'acknowledged' : 'excluded')),
+    );
+    const message = `${check.message} (${[...reasons].join(' or ')})`;
+    return isKnown ? { ...check, severity: 'INFO', message } : check;
   });
 }

@@ -4,22 +4,25 @@ import { findConfirmationError, formatLockRemedy, type LeftoverGuestRow } from '
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import { onNode } from '../../lib/shell.ts';
 import { parseFamilyWarnings } from '../families/index.ts';
-import { readEvaluation } from '../placements/index.ts';
+import { findNodeExclusion, readEvaluation, type ReplicationPolicy } from '../placements/index.ts';
 import { createRemedy, createRunRemedy, identifyCause, listGrantCommands } from './causes.ts';
 import { readClassFailures } from './class-failures.ts';
 import { listCopyProblems } from './placements.ts';
 import { addSentence, formatGuest, type ProblemSource, type Topic } from './problem.ts';
 
 /** Reports unavailable clusters and nodes. */
-const readClusterProblems: ProblemSource = async ({ prisma }, clusterIds) => {
-  const clusters = await prisma.cluster.findMany({
+const readClusterProblems: ProblemSource = async (store, clusterIds, clock) => {
+  const policies = new Map(
+    (await readEvaluation({ store, clock })).clusters.map(({ id, policy }) => [id, policy]),
+  );
+  const clusters = await store.prisma.cluster.findMany({
     where: { id: { in: clusterIds } },
     include: { nodes: true },
   });
-  return clusters.flatMap(describeAvailability);
+  return clusters.flatMap((cluster) => describeAvailability(cluster, policies.get(cluster.id)));
 };
 
-function describeAvailability(cluster: Cluster & { nodes: Node[] }): Problem[] {
+function describeAvailability(cluster: Cluster & { nodes: Node[] }, policy?: ReplicationPolicy): Problem[] {
   const { id: clusterId, status, lastErrorCode, lastErrorMessage } = cluster;
   const report = (code: string, details: Pick<Problem, 'title' | 'message'> & Partial<Problem>) =>
     createProblem(
@@ -64,8 +67,10 @@ function describeAvailability(cluster: Cluster & { nodes: Node[] }): Problem[] {
   const count = `${online} of ${cluster.nodes.length} nodes online`;
   const problems = cluster.nodes
     .filter(({ state }) => state !== 'ONLINE')
-    .map(({ name, state }) =>
-      report(`NODE_${state}`, {
+    .map(({ name, state }) => ({
+      // One outage can show as both states, so they share a key.
+      ...report('NODE_OFFLINE', {
+        severity: policy && findNodeExclusion(policy, name) ? 'INFO' : 'WARNING',
         title: state === 'OFFLINE' ? 'Node offline' : 'Node state unknown',
         message:
           state === 'OFFLINE'
@@ -75,7 +80,8 @@ function describeAvailability(cluster: Cluster & { nodes: Node[] }): Problem[] {
         remedy:
           state === 'OFFLINE' ? null : { commands: [onNode(name, 'systemctl status pvestatd pveproxy')] },
       }),
-    );
+      code: `NODE_${state}`,
+    }));
   if (cluster.quorate === false) {
     const message = `Cluster ${clusterId} has no quorum and rejects all changes (${count}). Start the missing nodes or repair the network between them`;
     const remedy = { commands: ['pvecm status'] };

@@ -4,13 +4,17 @@ import type { ProblemRecord } from '../../../prisma/generated/sqlite/client.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { createWakeSignal } from '../../lib/concurrency.ts';
 import type { Log } from '../../lib/log.ts';
+import type { Problem } from '../../lib/problem.ts';
 import { isUnchanged, type TableVersions } from '../../store/revision.ts';
 import type { Store } from '../../store/store.ts';
 import { createChangeDetector } from '../families/index.ts';
+import { readEvaluation } from '../placements/index.ts';
+import { describeResolution, type Resolution } from './resolutions.ts';
 import { listProblems } from './summary.ts';
 import {
   createRecord,
   decideTransition,
+  isConsequence,
   listNodes,
   type Transition,
   type Uncertainty,
@@ -78,24 +82,35 @@ export async function trackProblems(store: Store, clock: Pick<Clock, 'now'>): Pr
   // The records are read first, so that a write based on an outdated list fails its condition.
   const stored = new Map((await store.prisma.problemRecord.findMany()).map((row) => [row.key, row]));
   const before = await readUncertainty(store);
-  const problems = new Map((await listProblems(store, clock)).map((problem) => [problem.key, problem]));
+  const listed = await listProblems(store, clock);
+  const problems = new Map(listed.map((problem) => [problem.key, problem]));
   // A run that started or finished in the meantime has left the list inconsistent.
   if (!isDeepStrictEqual(before, await readUncertainty(store))) return clock.now() + 1000;
   const now = clock.now();
-  const added = [...problems.values()].flatMap((problem) =>
+  const added = listed.flatMap((problem) =>
     stored.has(problem.key) ? [] : createRecord(problem, new Date(now)),
   );
   const transitions = [...stored.values(), ...added].map((record) => {
     const { isUnreachable = false, isBusy = false, offlineNodes = [] } = before.get(record.clusterId) ?? {};
-    // A run cannot hide that a cluster or node is unavailable.
-    const isRetried = isBusy && parseDetails(record).subject !== 'cluster';
-    const context = { now, isUnreachable, isBusy: isRetried, offlineNodes };
-    const next = decideTransition(record, problems.get(record.key), context);
+    const problem = problems.get(record.key);
+    const isAvailability = parseDetails(record).subject === 'cluster';
+    const next = decideTransition(record, problem, {
+      now,
+      isUnreachable,
+      // Neither a run nor an outage can hide that a cluster or node is unavailable.
+      isBusy: isBusy && !isAvailability,
+      offlineNodes: isAvailability ? [] : offlineNodes,
+      isCovered: problem && problem.severity !== 'INFO' && isConsequence(problem, listed),
+    });
     return { ...next, previous: stored.get(record.key) };
   });
-  for (const transition of transitions)
-    if (!isDeepStrictEqual(transition.record, transition.previous))
-      await write(store, transition, new Date(now));
+  for (const transition of transitions) {
+    const { record, previous, event } = transition;
+    if (isDeepStrictEqual(record, previous)) continue;
+    const ended = event === 'PROBLEM_RESOLVED' ? previous : undefined;
+    const resolution = ended && (await readResolution(store, clock, ended, listed));
+    await write(store, transition, new Date(now), resolution);
+  }
   return transitions
     .flatMap(({ record }) => [record?.announceAt, record?.acknowledgedUntil])
     .reduce((next, time) => (time && time.getTime() > now ? Math.min(next, time.getTime()) : next), Infinity);
@@ -124,11 +139,35 @@ async function readUncertainty({ prisma }: Store): Promise<Map<string | null, Un
   );
 }
 
+async function readResolution(
+  store: Store,
+  clock: Pick<Clock, 'now'>,
+  record: ProblemRecord,
+  problems: readonly Problem[],
+): Promise<Resolution> {
+  const ended = { ...record, ...parseDetails(record), nodes: listNodes(record) };
+  const clusterId = ended.clusterId ?? '';
+  const { clusters, families } = await readEvaluation({ store, clock });
+  const where = { clusterId, vmid: ended.vmid ?? 0, state: { not: 'MISSING' } } as const;
+  const configured = await store.prisma.cluster.findUnique({
+    where: { id: clusterId, configured: true },
+    select: { id: true, storages: true },
+  });
+  return describeResolution(ended, {
+    problems,
+    cluster: clusters.find(({ id }) => id === configured?.id),
+    storages: configured?.storages ?? [],
+    families: families.flatMap(({ name, dormant }) => (dormant ? [] : name)),
+    hasTemplate: (await store.prisma.template.count({ where })) > 0,
+  });
+}
+
 /** Applies a transition together with its event, unless another server or a user has changed the record. */
 async function write(
   store: Store,
   { previous, record, event }: Transition & { previous: ProblemRecord | undefined },
   at: Date,
+  resolution: Resolution | undefined,
 ): Promise<void> {
   await store.transaction(async ({ problemRecord, hubEvent }) => {
     if (previous === undefined) {
@@ -147,13 +186,19 @@ async function write(
     if (count === 0 || event === undefined) return;
     const subject = event === 'PROBLEM_OPENED' && record ? record : previous;
     const { key, clusterId, severity, since } = subject;
-    const { code, message, ...details } = parseDetails(subject);
+    const { code, message, ...details } = { ...parseDetails(subject), ...resolution };
     const problem = JSON.stringify({ key, severity, since, nodes: listNodes(subject), ...details });
     await hubEvent.create({ data: { at, kind: event, clusterId, code, message, problem } });
   });
 }
 
-const detailsSchema = z.looseObject({ code: z.string(), subject: z.string(), message: z.string() });
+const detailsSchema = z.looseObject({
+  kind: z.string().optional(),
+  code: z.string(),
+  subject: z.string(),
+  vmid: z.number().nullish(),
+  message: z.string(),
+});
 
 function parseDetails({ details }: ProblemRecord) {
   return detailsSchema.parse(JSON.parse(details));

@@ -5,12 +5,16 @@ import type { Problem } from '../../lib/problem.ts';
 /** How long a problem must last before it is announced. */
 export const announceDelayMs = 5 * 60_000;
 
+/** The delay for work that only waits for the next run, which by default starts within half an hour. */
+const pendingDelayMs = 60 * 60_000;
+
 export const severityRanks = { ERROR: 0, WARNING: 1, INFO: 2 };
 
 /** Creates the record of a problem that has been neither announced nor acknowledged. */
 export function createRecord(problem: Problem, since: Date): ProblemRecord {
-  const { key, clusterId, severity, nodes, code, subject, title, message, remedy } = problem;
-  const details = JSON.stringify({ code, subject, title, message, commands: remedy?.commands ?? [] });
+  const { key, clusterId, severity, nodes, kind, code, subject, vmid, title, message, remedy } = problem;
+  const commands = remedy?.commands ?? [];
+  const details = JSON.stringify({ kind, code, subject, vmid, title, message, commands });
   const state = { announced: false, announceAt: null, acknowledged: false, acknowledgedUntil: null };
   return { key, clusterId, since, severity, nodes: nodes.join(','), details, cleared: false, ...state };
 }
@@ -32,12 +36,38 @@ export function isAcknowledged(problem: Problem, record: ProblemRecord, now: num
   return record.acknowledged && now < until && !isWorse(problem, record);
 }
 
+/** Returns whether a problem is part of an incident that another problem reports, and so needs no message of its own. */
+export function isConsequence(
+  { clusterId, subject, code, nodes }: Problem,
+  problems: readonly Problem[],
+): boolean {
+  if (subject === 'cluster' || nodes.length === 0) return false;
+  const isAlias = code === 'ALIAS_BEHIND' || code === 'ALIAS_MISSING';
+  const explains = (cause: Problem, node: string) => {
+    const needsAction = cause.severity !== 'INFO' && !cause.acknowledged;
+    // The only problem of a cluster that names a node is that node's outage.
+    if (cause.subject === 'cluster' && cause.nodes.length > 0)
+      return cause.nodes.includes(node) || (code === 'SOURCE_UNAVAILABLE' && needsAction);
+    if (!isAlias || !needsAction || cause.severity !== 'ERROR' || !cause.nodes.includes(node)) return false;
+    return cause.kind !== 'PENDING' && /^(replicas|templates|storage|privileges)\b/.test(cause.subject);
+  };
+  return nodes.every((node) =>
+    problems.some((cause) => cause.clusterId === clusterId && explains(cause, node)),
+  );
+}
+
 /** The conditions in a cluster that can remove a problem from the list although its cause remains. */
 export interface Uncertainty {
   readonly isUnreachable: boolean;
   /** Whether a run is unfinished. It may be a retry that fails again. */
   readonly isBusy: boolean;
   readonly offlineNodes: readonly string[];
+}
+
+interface TransitionContext extends Uncertainty {
+  readonly now: number;
+  /** Whether the problem is a consequence of another. Its delay starts when that ends. */
+  readonly isCovered?: boolean;
 }
 
 export interface Transition {
@@ -57,7 +87,7 @@ export interface Transition {
 export function decideTransition(
   previous: ProblemRecord,
   problem: Problem | undefined,
-  { now, isUnreachable, isBusy, offlineNodes }: Uncertainty & { readonly now: number },
+  { now, isUnreachable, isBusy, offlineNodes, isCovered }: TransitionContext,
 ): Transition {
   const record =
     problem && previous.cleared ? { ...previous, cleared: false, since: new Date(now) } : previous;
@@ -83,7 +113,12 @@ export function decideTransition(
     const { severity } = isUncertain ? record : problem;
     return { record: { ...record, severity, nodes, announceAt: null } };
   }
-  const announceAt = record.announceAt ?? new Date(now + announceDelayMs);
+  return isCovered ? { record: { ...record, announceAt: null } } : announceWhenDue(record, problem, now);
+}
+
+function announceWhenDue(record: ProblemRecord, problem: Problem, now: number): Transition {
+  const delayMs = problem.kind === 'PENDING' ? pendingDelayMs : announceDelayMs;
+  const announceAt = record.announceAt ?? new Date(now + delayMs);
   if (now < announceAt.getTime()) return { record: { ...record, announceAt } };
   return { record: { ...createRecord(problem, record.since), announced: true }, event: 'PROBLEM_OPENED' };
 }

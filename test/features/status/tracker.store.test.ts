@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import {
   createProblemService,
   createProblemTracker,
@@ -8,6 +9,7 @@ import { trackProblems } from '../../../src/features/status/tracker.ts';
 import { announceDelayMs } from '../../../src/features/status/transitions.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { createEventMessage } from '../../../src/webhooks/message.ts';
+import { describeEvent, parseEventProblem } from '../../../src/webhooks/notification.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
 import { ManualClock } from '../../support/manual-clock.ts';
 import { waitUntil } from '../../support/time-limit.ts';
@@ -97,4 +99,28 @@ test('a problem can be acknowledged before it is recorded, until it recurs', asy
   await setPaused(true);
   expect(await listProblems(store, clock)).toMatchObject([{ acknowledged: false }]);
   expect(await readEvents()).toEqual([]);
+});
+
+const setNode = (state: 'ONLINE' | 'OFFLINE' | 'UNKNOWN') =>
+  store.prisma.node.updateMany({ data: { state } });
+const setCluster = (data: Prisma.ClusterUpdateManyMutationInput) => store.prisma.cluster.updateMany({ data });
+const exclude = () => setCluster({ filePolicy: JSON.stringify({ nodes: { exclude: ['pve3'] } }) });
+
+test.each<[string, () => Promise<unknown>, boolean[], string[]]>([
+  ['returns', () => setNode('ONLINE'), [true], []],
+  ['becomes unknown', () => setNode('UNKNOWN'), [], ['WARNING']],
+  ['is excluded', exclude, [false], ['INFO']],
+  ['is removed', () => store.prisma.node.deleteMany(), [false], []],
+  ['loses its cluster', () => setCluster({ configured: false }), [false], []],
+])('an offline node that %s', async (_, change, recoveries, severities) => {
+  await setPaused(false);
+  await store.prisma.node.create({ data: { clusterId: 'lab', name: 'pve3', state: 'OFFLINE' } });
+  await runServers(announceDelayMs);
+  await change();
+  await runServers(announceDelayMs);
+  const [opened, ...later] = await readEvents();
+  expect(later.map((event) => parseEventProblem(event).recovered)).toEqual(recoveries);
+  expect(later.map((event) => describeEvent(event).text.startsWith('Resolved'))).toEqual(recoveries);
+  expect(later.map(({ message }) => message)).not.toContain(opened?.message);
+  expect((await listProblems(store, clock)).map(({ severity }) => severity)).toEqual(severities);
 });

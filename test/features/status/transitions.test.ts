@@ -3,6 +3,7 @@ import {
   createRecord,
   decideTransition,
   isAcknowledged,
+  isConsequence,
   type Transition,
   type Uncertainty,
 } from '../../../src/features/status/transitions.ts';
@@ -15,11 +16,12 @@ const at = (severity: Problem['severity'], ...nodes: string[]) =>
     { kind: 'BLOCKED', code: 'NO_SPACE', subject: 'replicas', message: 'Full', severity },
   );
 const [a, ab, error, info] = [at('WARNING', 'a'), at('WARNING', 'a', 'b'), at('ERROR', 'a'), at('INFO', 'a')];
+const pending: Problem = { ...error, kind: 'PENDING' };
 const gone = undefined;
 const busy = { isBusy: true };
 
 /** The minute of an observation, the listed problem, and the state of its cluster. */
-type Observation = [number, Problem | undefined, Partial<Uncertainty>?];
+type Observation = [number, Problem | undefined, Partial<Uncertainty & { isCovered: boolean }>?];
 
 function listEvents(observations: Observation[], initial?: ReturnType<typeof createRecord>): string[] {
   let record = initial;
@@ -43,6 +45,8 @@ test.each<[string, Observation[], string[]]>([
   ['stops needing action', [[0, a], [5, a], [6, info], [7, info], [8, gone]], ['5 OPENED', '6 RESOLVED']],
   ['is retried before it is announced', [[0, a], [4, gone, busy], [6, gone, busy], [7, a]], ['7 OPENED']],
   ['spreads', [[0, a], [5, a], [6, ab], [11, ab], [20, ab]], ['5 OPENED', '11 OPENED']],
+  ['waits for a run', [[0, pending], [35, pending], [60, pending]], ['60 OPENED']],
+  ['outlasts its cause', [[0, a], [9, a, { isCovered: true }], [10, a], [15, a]], ['15 OPENED']],
   ['spreads briefly', [[0, a], [5, a], [6, ab], [7, a], [20, a]], ['5 OPENED']],
   ['ends while one of its nodes is offline', [[0, ab], [5, ab], [6, gone, { offlineNodes: ['b'] }]], ['5 OPENED', '6 RESOLVED']],
   ['is retried on one node', [[0, ab], [5, ab], [6, a, busy], [7, ab], [20, ab]], ['5 OPENED']],
@@ -111,5 +115,24 @@ test.each([
   'an acknowledgement covers only the same or a milder problem before its date (%#)',
   (problem, time, expected) => {
     expect(isAcknowledged(problem, acknowledged, time * minute)).toBe(expected);
+  },
+);
+
+const outage = { ...a, subject: 'cluster', code: 'NODE_OFFLINE' };
+const behind = { ...a, subject: 'family debian', code: 'ALIAS_BEHIND' };
+
+test.each([
+  [a, outage, true],
+  [ab, outage, false],
+  [outage, outage, false],
+  [a, { ...outage, clusterId: 'edge' }, false],
+  [{ ...ab, code: 'SOURCE_UNAVAILABLE' }, outage, true],
+  [behind, error, true],
+  [behind, { ...error, acknowledged: true }, false],
+  [a, error, false],
+])(
+  'a problem is a consequence only if others explain it on all its nodes (%#)',
+  (problem, cause, expected) => {
+    expect(isConsequence(problem, [problem, cause])).toBe(expected);
   },
 );

@@ -60,7 +60,7 @@ export function createStubServices(): Services {
       removeChannel: reach,
     },
     problems: { acknowledge: reach, unacknowledge: reach },
-    webhooks: { create: reach, update: reach, remove: reach, test: reach },
+    webhooks: { create: reach, check: reach, update: reach, remove: reach, test: reach },
     tokens: { create: reach, revoke: reach, rotate: reach },
   };
 }

@@ -4,15 +4,14 @@ import { randomBytes } from 'node:crypto';
 import { appendFileSync, chmodSync, existsSync, realpathSync } from 'node:fs';
 import { get as getHttp } from 'node:http';
 import { get as getHttps } from 'node:https';
-import { hostname, networkInterfaces } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { parseEnv, promisify } from 'node:util';
 import type { Config } from '../../../config/config.ts';
 import { isLoopback } from '../../../config/environment.ts';
 import { replaceFile } from '../../../config/file-editor.ts';
+import { formatServerUrl } from '../../../config/server-url.ts';
 import { readTextFile } from '../../../config/text-file.ts';
 import { withAccessTo } from '../../../lib/data-owner.ts';
-import { formatEndpoint } from '../../../lib/endpoint.ts';
 import { copyOwnership } from '../../../lib/file-permissions.ts';
 import { describeError } from '../../../lib/hub-error.ts';
 import { readyPath } from '../../../server/paths.ts';
@@ -94,7 +93,7 @@ export async function startService(context: SetupContext, service: Service): Pro
       'systemd is not running. Start the server with:',
       '  runuser -u template-hub -- template-hub serve',
     ]);
-  writeBlocks(context, ['', `Dashboard: ${config.publicUrl ?? formatUrl(config, findOwnAddress)}`]);
+  writeBlocks(context, ['', `Dashboard: ${config.publicUrl ?? formatServerUrl(config)}`]);
   if (!isLoopback(config.host) && !config.certificate && !config.publicUrl?.startsWith('https:'))
     printWarnings(context, [
       `This is unencrypted HTTP: others on the network can intercept tokens. For HTTPS, set TLS_CERT_FILE and TLS_KEY_FILE in ${environmentFile} and restart the service.`,
@@ -153,22 +152,11 @@ function isReady(config: Config): Promise<boolean> {
   };
   const options = { ...tls, agent: false, signal: AbortSignal.timeout(5000) };
   return new Promise((settle) => {
-    const url = formatUrl(config, () => '127.0.0.1') + readyPath;
+    const url = formatServerUrl(config, () => '127.0.0.1') + readyPath;
     get(url, options, (response) => settle(response.resume().statusCode === 200)).on('error', () =>
       settle(false),
     );
   });
-}
-
-/** Formats the server's URL. `chooseAddress` supplies the host if the server listens on every address. */
-function formatUrl({ host, port, certificate }: Config, chooseAddress: () => string): string {
-  const address = host === '0.0.0.0' || host === '::' ? chooseAddress() : host;
-  return `${certificate ? 'https' : 'http'}://${formatEndpoint({ host: address, port })}`;
-}
-
-function findOwnAddress(): string {
-  const addresses = Object.values(networkInterfaces()).flat();
-  return addresses.find((entry) => entry?.family === 'IPv4' && !entry.internal)?.address ?? hostname();
 }
 
 function readVariables(file: string): NodeJS.Dict<string> {

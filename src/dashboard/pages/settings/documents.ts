@@ -48,8 +48,8 @@ export const deliveriesDocument = graphql(`
   }
 `);
 
-export const createWebhookDocument = graphql(mutation('createWebhook', '__typename'));
-export const updateWebhookDocument = graphql(mutation('updateWebhook', '__typename'));
+export const createWebhookDocument = graphql(mutation('createWebhook', 'warning'));
+export const updateWebhookDocument = graphql(mutation('updateWebhook', 'warning'));
 export const deleteWebhookDocument = graphql(mutation('deleteWebhook', '__typename'));
 export const testWebhookDocument = graphql(mutation('testWebhook', 'test { delivered status error }'));
 

@@ -1,5 +1,6 @@
 import { Bell } from 'lucide-preact';
 import { useState } from 'preact/hooks';
+import { detectWebhookFormat } from '../../../lib/webhook-format.ts';
 import { ActionButton } from '../../actions/action.tsx';
 import { bindForm, ChecksField, SelectField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
@@ -38,16 +39,29 @@ interface OpenDialog {
 export function Webhooks({ isCreating, setCreating }: CreationProps) {
   const result = useQuery(webhooksDocument, {}, { kinds: [] });
   const [opened, setOpened] = useState<OpenDialog>();
+  const [warning, setWarning] = useState<string | null>(null);
   const close = () => {
     setOpened(undefined);
     setCreating(false);
     void result.refetch();
   };
-  const remove = async (id: string) => (await mutate(deleteWebhookDocument, { id })).userErrors;
+  const refresh = (next: string | null) => {
+    setWarning(next);
+    return result.refetch();
+  };
+  const remove = async (id: string) => {
+    setWarning(null);
+    return (await mutate(deleteWebhookDocument, { id })).userErrors;
+  };
   return (
     <QueryResult result={result}>
       {({ webhooks }) => (
         <>
+          {warning && (
+            <p class="notice warn" role="alert">
+              {warning}
+            </p>
+          )}
           {webhooks.length === 0 ? (
             <EmptyState
               icon={Bell}
@@ -62,13 +76,15 @@ export function Webhooks({ isCreating, setCreating }: CreationProps) {
               }
             >
               Send notifications about failed runs, unreachable clusters and new versions to Slack, Discord,
-              ntfy or your own service.
+              ntfy, Gotify or your own service.
             </EmptyState>
           ) : (
-            <WebhookTable webhooks={webhooks} open={setOpened} onDone={result.refetch} />
+            <WebhookTable webhooks={webhooks} open={setOpened} onDone={refresh} />
           )}
-          {isCreating && <WebhookSheet onClose={close} />}
-          {opened?.kind === 'edit' && <WebhookSheet webhook={opened.webhook} onClose={close} />}
+          {isCreating && <WebhookSheet onWarning={setWarning} onClose={close} />}
+          {opened?.kind === 'edit' && (
+            <WebhookSheet webhook={opened.webhook} onWarning={setWarning} onClose={close} />
+          )}
           {opened?.kind === 'deliveries' && (
             <Sheet title={`Deliveries: ${opened.webhook.url}`} onClose={close}>
               <Deliveries id={opened.webhook.id} />
@@ -93,7 +109,7 @@ export function Webhooks({ isCreating, setCreating }: CreationProps) {
 interface WebhookTableProps {
   readonly webhooks: readonly Webhook[];
   open(dialog: OpenDialog): void;
-  onDone(): Promise<void>;
+  onDone(warning: string | null): Promise<void>;
 }
 
 const formatLabels = {
@@ -101,6 +117,7 @@ const formatLabels = {
   SLACK: 'Slack-compatible',
   DISCORD: 'Discord',
   NTFY: 'ntfy',
+  GOTIFY: 'Gotify',
 } satisfies Record<Webhook['format'], string>;
 
 function WebhookTable({ webhooks, open, onDone }: WebhookTableProps) {
@@ -152,18 +169,19 @@ function WebhookTable({ webhooks, open, onDone }: WebhookTableProps) {
   );
 }
 
-function WebhookButtons({ webhook, onDone }: { webhook: Webhook; onDone: () => Promise<void> }) {
+function WebhookButtons({ webhook, onDone }: { webhook: Webhook } & Pick<WebhookTableProps, 'onDone'>) {
   const { id, active } = webhook;
   const test = async () => {
     const { test: result, userErrors } = await mutate(testWebhookDocument, { id });
     if (result?.delivered) showToast(`Delivered${result.status === null ? '' : ` (HTTP ${result.status})`}`);
+    await onDone(null);
     const hasFailed = result && !result.delivered;
     const message = result?.error ?? 'The test delivery failed. Check the URL and the receiver.';
     return hasFailed ? [{ message, field: null }] : userErrors;
   };
   const toggle = async () => {
-    const { userErrors } = await mutate(updateWebhookDocument, { id, active: !active });
-    await onDone();
+    const { userErrors, warning } = await mutate(updateWebhookDocument, { id, active: !active });
+    await onDone(warning);
     return userErrors;
   };
   return (
@@ -197,7 +215,7 @@ function describeSubscriptions({ events, kinds, clusterId }: Webhook): string {
 
 const fieldTexts = {
   url: ['URL', 'An HTTP or HTTPS URL. Private hosts must be listed in WEBHOOK_ALLOWED_HOSTS.'],
-  format: ['Format'],
+  format: ['Format', 'A Gotify URL ends with /message?token=<token>.'],
   secret: [
     'Secret',
     'This secret is used to sign webhook requests. Copy it now; it will not be shown again.',
@@ -207,11 +225,19 @@ const fieldTexts = {
   kinds: ['Template changes'],
 } satisfies Record<keyof WebhookForm, readonly [string, string?]>;
 
+interface WebhookSheetProps {
+  readonly webhook?: Webhook;
+  onWarning(warning: string | null): void;
+  onClose(): void;
+}
+
 /** Renders the form that edits `webhook`, or creates a webhook if none is given. */
-function WebhookSheet({ webhook, onClose }: { webhook?: Webhook; onClose: () => void }) {
+function WebhookSheet({ webhook, onWarning, onClose }: WebhookSheetProps) {
   const clusters = useClusterNames();
   const [form, setForm] = useState(() => toWebhookForm(webhook));
-  const change = (next: WebhookForm) => {
+  const change = (edited: WebhookForm) => {
+    const detected = edited.url === form.url ? undefined : detectWebhookFormat(edited.url);
+    const next = { ...edited, format: detected ?? edited.format };
     const becomesChat = !webhook && form.format === 'JSON' && next.format !== 'JSON';
     const needsDefault = becomesChat && next.events.length + next.kinds.length === 0;
     setForm(needsDefault ? { ...next, events: ['PROBLEM_OPENED', 'PROBLEM_RESOLVED'] } : next);
@@ -219,14 +245,11 @@ function WebhookSheet({ webhook, onClose }: { webhook?: Webhook; onClose: () => 
   const bind = bindForm(form, change, fieldTexts);
   const save = async () => {
     const input = { ...form, url: form.url.trim(), clusterId: form.clusterId || null };
-    if (!webhook) return (await mutate(createWebhookDocument, input)).userErrors;
-    const changes = {
-      ...input,
-      id: webhook.id,
-      url: input.url === webhook.url ? undefined : input.url,
-      secret: input.secret || undefined,
-    };
-    return (await mutate(updateWebhookDocument, changes)).userErrors;
+    const { userErrors, warning } = await (webhook
+      ? mutate(updateWebhookDocument, { ...input, id: webhook.id, secret: input.secret || undefined })
+      : mutate(createWebhookDocument, input));
+    onWarning(warning);
+    return userErrors;
   };
   return (
     <FormSheet

@@ -12,8 +12,9 @@ import { WebhookFormat, WebhookRef } from './types.ts';
 
 const webhookFields = {
   id: 'Global ID or database ID of the webhook.',
-  url: 'HTTP or HTTPS URL that receives the deliveries. The URL must not contain credentials or exceed 2000 characters.',
-  format: 'Format of the webhook messages. By default, a new webhook sends JSON.',
+  url: 'HTTP or HTTPS URL that receives the deliveries. The URL must not contain a user name or password, or exceed 2000 characters.',
+  format:
+    'Format of the webhook messages. By default, a Slack, Discord, ntfy.sh or Gotify URL selects its format, and any other new webhook sends JSON.',
   secret:
     'Signing secret of 16 to 200 characters, preferably in the Standard Webhooks format `whsec_<base64>`. The API never returns the secret.',
   kinds:
@@ -36,7 +37,7 @@ const CreateWebhookInput = defineInput('createWebhook', (t) => ({
   kinds: t.field({ type: [ChangeKind], description: webhookFields.kinds }),
   events: t.field({
     type: [HubEventKind],
-    description: `${webhookFields.events} If both are omitted, a Slack, Discord or ntfy webhook receives \`PROBLEM_OPENED\` and \`PROBLEM_RESOLVED\`.`,
+    description: `${webhookFields.events} If both are omitted, a webhook whose format is not JSON receives \`PROBLEM_OPENED\` and \`PROBLEM_RESOLVED\`.`,
   }),
   clusterId: t.string({ description: webhookFields.clusterId }),
   idempotencyKey: t.string({ description: idempotencyKeyDescription }),
@@ -62,7 +63,20 @@ const UpdateWebhookInput = builder.inputType('UpdateWebhookInput', {
 function defineWebhookPayload(name: string, description: string) {
   return definePayload<Webhook>(name, {
     description,
-    fields: exposeResult('webhook', WebhookRef, 'The webhook. Null on error.'),
+    fields: (t) => ({
+      webhook: t.field({
+        type: WebhookRef,
+        nullable: true,
+        description: 'The webhook. Null on error.',
+        resolve: ({ result }) => result,
+      }),
+      warning: t.string({
+        nullable: true,
+        description:
+          'Why messages cannot be delivered, although the webhook was saved. Selecting this field connects to the receiver without sending a message. Null if no obstacle was found or the webhook is disabled.',
+        resolve: ({ result }, _args, context) => result && requireWebhooks(context).check(result),
+      }),
+    }),
   });
 }
 

@@ -15,6 +15,7 @@ export const WebhookFormat = defineEnum<stored.WebhookFormat>('WebhookFormat', {
     SLACK: 'A short notification with a link, formatted for a Slack-compatible incoming webhook.',
     DISCORD: 'A short notification with a link, formatted for a Discord webhook.',
     NTFY: 'A short notification with a link, formatted for an ntfy topic.',
+    GOTIFY: 'A short notification with a link, for a Gotify URL that ends with `/message?token=<token>`.',
   },
 });
 
@@ -150,7 +151,8 @@ export const WebhookRef = builder.prismaNode('Webhook', {
     databaseId: t.exposeInt('id', { description: 'Database ID of the webhook.' }),
     url: t.string({
       select: { url: true, format: true },
-      description: 'Delivery URL. Unless the format is JSON, the path is a credential and is shown as `***`.',
+      description:
+        'Delivery URL. Any query, and the path of a notification URL, may be a credential and is shown as `***`.',
       resolve: (webhook) => displayWebhookUrl(webhook),
     }),
     format: t.expose('format', { type: WebhookFormat, description: 'Format of the webhook messages.' }),

@@ -146,6 +146,7 @@ describe('template-hub webhook', () => {
       expect(created.stdout).toMatch(
         /^Secret \(shown only once\): whsec_[A-Za-z\d+/]{32}\nTest it with: template-hub webhook test 1\n$/m,
       );
+      expect(created.stdout).toContain('WEBHOOK_ALLOWED_HOSTS');
       const rejected = await hub('webhook', 'test', '1');
       expect(rejected.stderr).toMatch(
         /Test delivery failed: 127\.0\.0\.1 is a private.*add it to WEBHOOK_ALLOWED_HOSTS\.$/m,
@@ -164,6 +165,7 @@ describe('template-hub webhook', () => {
         '--json',
       );
       expect(JSON.parse(updated.stdout)).toMatchObject({
+        warning: expect.stringContaining('WEBHOOK_ALLOWED_HOSTS'),
         kinds: ['REPLICATED'],
         events: ['CLUSTER_RECOVERED', 'RUN_FAILED'],
       });
@@ -181,8 +183,8 @@ describe('template-hub webhook', () => {
   });
 
   it('does not print the URL path of a new notification webhook', async () => {
-    const { stdout } = await hub('webhook', 'create', 'https://chat.invalid/T0/key', '--format', 'slack');
-    expect(stdout).toMatch(/chat\.invalid\/\*{3} +slack/);
+    const { stdout } = await hub('webhook', 'create', 'https://127.0.0.1/T0/key', '--format', 'slack');
+    expect(stdout).toMatch(/127\.0\.0\.1\/\*{3} +slack/);
     expect(stdout).not.toContain('whsec_');
   });
 

@@ -1,0 +1,122 @@
+/** Says what is true once an announced problem has ended. A problem can also end without a recovery. */
+import type { Storage } from '../../../prisma/generated/sqlite/client.ts';
+import type { Problem } from '../../lib/problem.ts';
+import { findNodeExclusion, type ClusterEvaluation } from '../placements/index.ts';
+
+/** A problem as it was announced. The records of earlier versions have no kind and no VMID. */
+export interface EndedProblem extends Pick<Problem, 'key' | 'clusterId' | 'code' | 'subject' | 'nodes'> {
+  readonly kind?: string;
+  readonly vmid?: number | null;
+}
+
+export interface PresentState {
+  readonly problems: readonly Problem[];
+  /** The problem's cluster, if it is configured. */
+  readonly cluster: Pick<ClusterEvaluation, 'policy' | 'nodes' | 'originals'> | undefined;
+  readonly storages: readonly Pick<Storage, 'node' | 'name' | 'active'>[];
+  /** The names of the families that are in use. */
+  readonly families: readonly string[];
+  /** Whether the cluster has a template with the problem's VMID. */
+  readonly hasTemplate: boolean;
+}
+
+export interface Resolution {
+  /** False if the problem only became unknown, irrelevant or another problem. */
+  readonly recovered: boolean;
+  readonly message: string;
+}
+
+export function describeResolution(ended: EndedProblem, state: PresentState): Resolution {
+  const reason = findOtherEnding(ended, state);
+  return { recovered: reason === undefined, message: reason ?? describeRecovery(ended, state) };
+}
+
+function findOtherEnding(ended: EndedProblem, state: PresentState): string | undefined {
+  const { clusterId, subject, nodes } = ended;
+  if (clusterId !== null && !state.cluster) return `Cluster ${clusterId} is no longer configured`;
+  if (subject.startsWith('family ') && !state.families.some((name) => subject === `family ${name}`))
+    return `The ${subject} is no longer defined`;
+  const doubts = nodes.flatMap((node) => findNodeDoubt(node, ended, state) ?? []);
+  if (doubts.length > 0) return doubts.join('. ');
+  return state.problems.find((problem) => continues(problem, ended))?.message;
+}
+
+/** Returns why the end of a problem does not show that one of its nodes has recovered. */
+function findNodeDoubt(name: string, { subject, vmid }: EndedProblem, { cluster, storages }: PresentState) {
+  // The nodes of a transfer may belong to the link's target.
+  if (!cluster || subject === 'link') return undefined;
+  const state = cluster.nodes.find((node) => node.name === name)?.state;
+  if (state === undefined) return `${name} is no longer in the cluster`;
+  if (state === 'ONLINE' && subject === 'cluster') return undefined;
+  const exclusion = findNodeExclusion(cluster.policy, name)?.message;
+  if (state !== 'ONLINE') return `${name} is not online. ${exclusion ?? 'It cannot be checked'}`;
+  if (exclusion) return exclusion;
+  const isActive = storages.some(
+    (row) => row.node === name && subject === `storage ${row.name}` && row.active,
+  );
+  if (subject.startsWith('storage ') && !isActive) return `The ${subject} is not active on ${name}`;
+  if (subject !== 'replicas' || !vmid) return undefined;
+  const original = cluster.originals.find((row) => row.vmid === vmid);
+  const placement = original?.placements.find(({ node }) => node === name);
+  if (!placement) return `${name} needs no copy, because template ${vmid} is gone`;
+  if (placement.cloneable) return undefined;
+  return `${name} cannot clone template ${vmid}: ${placement.reason ?? 'It has no usable copy'}`;
+}
+
+/** Returns whether a listed problem is the ended one with a lower severity or another code. */
+function continues(problem: Problem, { key, clusterId, subject, kind, vmid, nodes }: EndedProblem): boolean {
+  if (problem.key === key) return true;
+  if (problem.clusterId !== clusterId || problem.subject !== subject) return false;
+  if (vmid) return problem.vmid === vmid;
+  const isSamePlace =
+    nodes.length === 0 ? problem.nodes.length === 0 : nodes.some((node) => problem.nodes.includes(node));
+  // Warnings of this kind, such as an expiring token and an expiring certificate, are independent of each other.
+  return isSamePlace && problem.kind === kind && kind !== 'DEGRADED';
+}
+
+/** Chooses the most specific statement: by code, then by subject, then by kind. */
+function describeRecovery(ended: EndedProblem, { hasTemplate }: PresentState): string {
+  const { clusterId, code, subject, kind = '', vmid } = ended;
+  const nodes = ended.nodes.join(', ');
+  const template = vmid ? `Template ${vmid}` : 'The template';
+  if (subject === 'templates' && vmid && !hasTemplate) return `${template} has been removed or replaced`;
+  const online = nodes ? `${nodes} is online again` : `Cluster ${clusterId} can be scanned again`;
+  const specific: Partial<Record<string, string>> = {
+    NO_QUORUM: `Cluster ${clusterId} has quorum again`,
+    NEVER_SCANNED: `Cluster ${clusterId} has been scanned`,
+    PAUSED: `${subject === 'link' ? 'The link' : 'Replication'} is no longer paused`,
+    STORAGE_LOW: `Copies to ${nodes} are no longer short of space on ${subject}`,
+    CERTIFICATE_EXPIRING: 'No pinned certificate is about to expire',
+    TOKEN_EXPIRING: 'The API token in use is not about to expire',
+    PRIVILEGE_MISSING: 'The Proxmox account no longer lacks a privilege for this work',
+    ALIAS_BEHIND: `The alias of ${subject} no longer serves a previous version`,
+    ALIAS_MISSING: `The alias of ${subject} is no longer missing`,
+    ALIAS_TAKEN: `The alias of ${subject} no longer has this conflict`,
+    IMAGE_STALE: `The ${subject} no longer serves a stale image`,
+    replicas: `${template} can be cloned on ${nodes}`,
+    link: 'No transfer is held up by this any more',
+    tags: 'The tags no longer need an update',
+    leftovers: 'The guest no longer needs to be removed',
+    volumes: 'The volume no longer needs to be deleted',
+    classes: 'The class no longer has missing or leftover guests',
+    families: 'No promotion needs confirmation',
+    runs: 'A later run has finished without this error',
+  };
+  const general: Partial<Record<string, string>> = {
+    UNAVAILABLE:
+      subject === 'cluster' ? online : `The channel of ${subject} no longer points to an unusable version`,
+    FAILED: `The ${subject} no longer has this failure`,
+    BLOCKED: 'Nothing is blocked by this any more',
+    DAMAGED: `${template} has all its disks`,
+    DRIFTED: `${template} is up to date`,
+    MODIFIED: `${template} no longer counts as edited`,
+    UNVERIFIED: `${template} is verified`,
+    DUPLICATED: `${template} is no longer a surplus replica`,
+    CONFLICT: 'The templates no longer conflict',
+    ORPHANED: 'The replicas have an original again',
+    DEGRADED: 'The warning no longer applies',
+    PENDING_APPROVAL: 'No removal is waiting for this approval',
+    PENDING: 'The work is no longer pending',
+  } satisfies Record<Problem['kind'], string>;
+  return specific[code] ?? specific[subject] ?? general[kind] ?? 'The problem no longer occurs';
+}
