@@ -29,21 +29,25 @@ test('a template that the policy no longer excludes is pending, and does not tak
   expect((await lab.hub('status')).stdout).toMatch(/9002/);
 });
 
-test('a blocker ends with its cause, and freeing space raises no second alarm', async () => {
-  const lab = await openScenario('one');
+/** Returns a function that lets the problems last until they are announced, and lists the codes of all announcements. */
+async function createAnnouncer(lab: Awaited<ReturnType<typeof openScenario>>) {
   const store = await openStore({
     url: `file:${join(lab.folder, 'data', 'template-hub.db')}`,
     folder: lab.folder,
   });
   onTestFinished(() => store.close());
-  /** Lets the problems last until they are announced, and returns the codes of all announcements so far. */
-  const announce = async () => {
+  return async () => {
     await trackProblems(store, lab.clock);
     await lab.advance(announceDelayMs);
     await trackProblems(store, lab.clock);
     const events = await store.prisma.hubEvent.findMany({ where: { kind: 'PROBLEM_OPENED' } });
     return events.map(({ code }) => code ?? '').sort();
   };
+}
+
+test('a blocker ends with its cause, and freeing space raises no second alarm', async () => {
+  const lab = await openScenario('one');
+  const announce = await createAnnouncer(lab);
   const fault = { kind: 'storage-full', storage: 'local-lvm', node: 'pve2' } as const;
   await lab.apply({ do: 'fault-on', cluster: 'lab', fault });
   await lab.add(9001, 'gpu', { config: { hostpci0: '0000:01:00.0' } });
@@ -62,4 +66,34 @@ test('a blocker ends with its cause, and freeing space raises no second alarm', 
   expect(problems).toEqual(including({ kind: 'PENDING' }));
   for (const severity of ['WARNING', 'ERROR']) expect(problems).not.toEqual(including({ severity }));
   expect(await announce()).toEqual(announced);
+});
+
+test.each([
+  ['STORAGE_LOW', { kind: 'storage-full', storage: 'local-lvm', node: 'pve2' }],
+  ['NODE_OFFLINE', { kind: 'node-off', node: 'pve2' }],
+] as const)('only %s is announced if it keeps a new version from a node', async (code, fault) => {
+  const lab = await openScenario('one', {
+    families: [familyOf('debian', { aliases: { latest: 'base' } })],
+    // With a third node, the cluster keeps its quorum when one is offline.
+    change: (cluster) => ({
+      ...cluster,
+      nodes: cluster.nodes.flatMap((node) =>
+        node.name === 'pve2' ? [node, { ...node, name: 'pve3', ip: '10.0.0.13' }] : node,
+      ),
+    }),
+  });
+  const announce = await createAnnouncer(lab);
+  await lab.run();
+  await lab.run();
+  await lab.apply({ do: 'fault-on', cluster: 'lab', fault });
+  await lab.add(9001, 'debian-2.0.0');
+  await lab.run();
+  await lab.run();
+  expect(await lab.hubJson('status')).toEqual(including({ code: 'ALIAS_BEHIND' }));
+  expect(await announce()).toEqual([code]);
+
+  await lab.apply({ do: 'fault-off', cluster: 'lab' });
+  await lab.run('--vmid', '9000');
+  expect(await lab.hubJson('status')).toEqual(including({ code: 'REPLICA_MISSING' }));
+  expect(await announce()).toEqual([code]);
 });

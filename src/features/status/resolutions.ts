@@ -85,7 +85,7 @@ function describeRecovery(ended: EndedProblem, { hasTemplate }: PresentState): s
     NO_QUORUM: `Cluster ${clusterId} has quorum again`,
     NEVER_SCANNED: `Cluster ${clusterId} has been scanned`,
     PAUSED: `${subject === 'link' ? 'The link' : 'Replication'} is no longer paused`,
-    STORAGE_LOW: `Copies to ${nodes} are no longer short of space on ${subject}`,
+    STORAGE_LOW: `Space on ${subject} no longer limits copies to ${nodes}`,
     CERTIFICATE_EXPIRING: 'No pinned certificate is about to expire',
     TOKEN_EXPIRING: 'The API token in use is not about to expire',
     PRIVILEGE_MISSING: 'The Proxmox account no longer lacks a privilege for this work',
