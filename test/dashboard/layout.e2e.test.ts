@@ -78,11 +78,9 @@ describe('the dashboard layout', () => {
     await go('/settings?view=webhooks');
     await press('New webhook');
     await page.getByLabel('URL').fill('http://127.0.0.1:9/message?token=key');
-    await page.screenshot({ path: '/tmp/notify1.png' });
     await press('Save webhook');
     await page.getByRole('cell', { name: 'Gotify' }).waitFor();
     await page.getByRole('alert').filter({ hasText: 'ECONNREFUSED' }).waitFor();
-    await page.screenshot({ path: '/tmp/notify2.png' });
     await press('Edit');
     await page.getByLabel('Format').selectOption('Discord');
     await press('Save webhook');

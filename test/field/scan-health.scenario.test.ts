@@ -93,7 +93,9 @@ test.each([
   expect(await announce()).toEqual([code]);
 
   await lab.apply({ do: 'fault-off', cluster: 'lab' });
+  // This run updates the tags on the node, as a server would, and leaves the copy pending.
   await lab.run('--vmid', '9000');
+  await lab.hub('scan');
   expect(await lab.hubJson('status')).toEqual(including({ code: 'REPLICA_MISSING' }));
   expect(await announce()).toEqual([code]);
 });
