@@ -41,7 +41,8 @@ export async function runQuickStart(
   });
   const [server] = await simulator.listen({ host: '127.0.0.1', port: 0 });
   const mirror = await startMirror();
-  await mirror.publish('debian-13', { image: createSimulatedImage({ name: 'debian' }), date: new Date() });
+  const date = new Date(session.clock.now() - 7 * 86_400_000);
+  await mirror.publish('debian-13', { image: createSimulatedImage({ name: 'debian' }), date });
   const connection = [`--address=${server?.url}`, `--fingerprint=${server?.fingerprint}`];
   const environment = { PVE_TOKEN: `hub@pve!hub=${secret}` };
   const init = ['init', '--yes', '--image=debian-13', `--mirror=${mirror.url}`, ...connection, ...flags];
