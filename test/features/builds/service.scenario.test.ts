@@ -153,8 +153,8 @@ test('a name note counts on a build, also after a lost database, but not on a te
   await lab.settle();
 
   const where = { vmid: { in: [vmid, 666] } };
-  const changes = await lab.environment.store.prisma.templateChange.findMany({ where });
-  expect(new Set(changes.map((change) => `${change.vmid} ${change.name}`))).toEqual(
+  const rows = await lab.environment.store.prisma.template.findMany({ where });
+  expect(new Set(rows.map((row) => `${row.vmid} ${row.name}`))).toEqual(
     new Set([`${vmid} regular`, '666 linux']),
   );
 });

@@ -137,7 +137,7 @@ describe('registerClassTemplate', () => {
     await register(id, { writeMarker: true });
     const registered = await findBase();
     await environment.drive(environment.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
-    const data = { ...registered, classId: null };
+    const data = { ...registered, classId: null, proxmoxName: undefined };
     await environment.store.prisma.template.update({ where: { id: registered.id }, data });
     await scan();
     expect(await findBase()).toMatchObject({ isClassTemplate: true });
