@@ -38,10 +38,10 @@ export function isAcknowledged(problem: Problem, record: ProblemRecord, now: num
 
 /** Returns whether a problem is part of an incident that another problem reports, and so needs no message of its own. */
 export function isConsequence(
-  { clusterId, subject, code, nodes }: Problem,
+  { clusterId, subject, kind, code, nodes }: Problem,
   problems: readonly Problem[],
 ): boolean {
-  if (subject === 'cluster' || nodes.length === 0) return false;
+  if (subject === 'cluster' || kind === 'CONFLICT' || nodes.length === 0) return false;
   const isAlias = code === 'ALIAS_BEHIND' || code === 'ALIAS_MISSING';
   const explains = (cause: Problem, node: string) => {
     const needsAction = cause.severity !== 'INFO' && !cause.acknowledged;
@@ -49,7 +49,8 @@ export function isConsequence(
     if (cause.subject === 'cluster' && cause.nodes.length > 0)
       return cause.nodes.includes(node) || (code === 'SOURCE_UNAVAILABLE' && needsAction);
     if (!isAlias || !needsAction || cause.severity !== 'ERROR' || !cause.nodes.includes(node)) return false;
-    return cause.kind !== 'PENDING' && /^(replicas|templates|storage|privileges)\b/.test(cause.subject);
+    // A problem of one template may have nothing to do with the alias.
+    return /^(storage|privilege)/.test(cause.cause?.type ?? cause.subject);
   };
   return nodes.every((node) =>
     problems.some((cause) => cause.clusterId === clusterId && explains(cause, node)),
@@ -118,7 +119,7 @@ export function decideTransition(
 
 function announceWhenDue(record: ProblemRecord, problem: Problem, now: number): Transition {
   const delayMs = problem.kind === 'PENDING' ? pendingDelayMs : announceDelayMs;
-  const announceAt = record.announceAt ?? new Date(now + delayMs);
+  const announceAt = new Date(Math.min(record.announceAt?.getTime() ?? Infinity, now + delayMs));
   if (now < announceAt.getTime()) return { record: { ...record, announceAt } };
   return { record: { ...createRecord(problem, record.since), announced: true }, event: 'PROBLEM_OPENED' };
 }

@@ -46,6 +46,7 @@ test.each<[string, Observation[], string[]]>([
   ['is retried before it is announced', [[0, a], [4, gone, busy], [6, gone, busy], [7, a]], ['7 OPENED']],
   ['spreads', [[0, a], [5, a], [6, ab], [11, ab], [20, ab]], ['5 OPENED', '11 OPENED']],
   ['waits for a run', [[0, pending], [35, pending], [60, pending]], ['60 OPENED']],
+  ['gets blocked while it waits', [[0, pending], [10, error], [15, error]], ['15 OPENED']],
   ['outlasts its cause', [[0, a], [9, a, { isCovered: true }], [10, a], [15, a]], ['15 OPENED']],
   ['spreads briefly', [[0, a], [5, a], [6, ab], [7, a], [20, a]], ['5 OPENED']],
   ['ends while one of its nodes is offline', [[0, ab], [5, ab], [6, gone, { offlineNodes: ['b'] }]], ['5 OPENED', '6 RESOLVED']],
@@ -119,6 +120,7 @@ test.each([
 );
 
 const outage = { ...a, subject: 'cluster', code: 'NODE_OFFLINE' };
+const full = { ...error, subject: 'storage local-lvm' };
 const behind = { ...a, subject: 'family debian', code: 'ALIAS_BEHIND' };
 
 test.each([
@@ -127,8 +129,10 @@ test.each([
   [outage, outage, false],
   [a, { ...outage, clusterId: 'edge' }, false],
   [{ ...ab, code: 'SOURCE_UNAVAILABLE' }, outage, true],
-  [behind, error, true],
-  [behind, { ...error, acknowledged: true }, false],
+  [{ ...a, kind: 'CONFLICT' as const }, outage, false],
+  [behind, full, true],
+  [behind, { ...error, subject: 'templates' }, false],
+  [behind, { ...full, acknowledged: true }, false],
   [a, error, false],
 ])(
   'a problem is a consequence only if others explain it on all its nodes (%#)',
