@@ -5,6 +5,7 @@ import { loadDatabaseUrl } from '../../../config/loader.ts';
 import { checkPreconditions } from '../../../features/builds/index.ts';
 import { scanForDoctor } from '../../../features/doctor/index.ts';
 import {
+  readFamilies,
   defineImageFamily,
   familySchema,
   imagePresetNames,
@@ -111,6 +112,17 @@ export async function saveFamilies(context: SetupContext, families: readonly Fam
   try {
     const store = await openStore({ url: loadDatabaseUrl(context), folder, createPrisma });
     try {
+      // The database holds the only copy of a family's settings.
+      const stored = await readFamilies(
+        store.prisma,
+        families.map(({ name }) => name),
+      );
+      const taken = stored.find(({ fromFile }) => !fromFile);
+      if (taken)
+        throw new CommandFailed(
+          'FAMILY_EXISTS',
+          `Family ${taken.name} already exists and was not changed. To add the image under another name, use "template-hub family add".`,
+        );
       for (const family of families) {
         await storeFamily({ store, clock }, family);
         writeBlocks(context, [`Saved family ${family.name} in the database.`]);
