@@ -44,7 +44,7 @@ export async function writeRevocation(
   ]
     .filter(Boolean)
     .join('');
-  for (const { id: templateId, clusterId, vmid, name, node } of originals)
+  for (const { id: templateId, clusterId, vmid, proxmoxName: name, node } of originals)
     await database.templateChange.create({
       data: { at: new Date(now), kind, templateId, clusterId, vmid, name, node, detail },
     });

@@ -51,10 +51,10 @@ export function registerReleaseCommands(group: Command, context: CliContext): vo
     .option('--yes', 'roll back latest without confirmation');
   addWaitOptions(rollback).action((family: string, channel: string, options: MoveOptions) => {
     const input = { family, channel, reason: options.reason, dryRun: options.dryRun ?? false };
-    const send = async (api: ApiClient) => {
-      if (channel === latestChannel) await confirmRollback(api, family, options, context);
-      return mutate(api, rollbackDocument, input);
-    };
+    const send = (api: ApiClient) =>
+      channel === latestChannel
+        ? rollbackLatest(api, family, options, context)
+        : mutate(api, rollbackDocument, input);
     return moveChannel(send, options, context);
   });
   const remove = group
@@ -136,29 +136,29 @@ async function previewRollback(api: ApiClient, family: string) {
   const { moved } = await mutate(api, rollbackDocument, { ...target, dryRun: true });
   const { alias } = await fetchChannel(api, target);
   const subject = alias ? `The name ${alias}` : `${family}@${latestChannel}`;
-  return { version: moved?.fromVersion ?? '', effect: `${subject} returns to version ${moved?.toVersion}.` };
+  return { moved, effect: `${subject} returns to version ${moved?.toVersion}.` };
 }
 
-async function confirmRollback(api: ApiClient, family: string, options: MoveOptions, context: CliContext) {
-  const { version, effect } = await previewRollback(api, family);
-  const { revocation } = await mutate(api, revokeDocument, {
-    family,
-    version,
-    reason: 'preview',
-    dryRun: true,
-  });
+/** Revokes the version that the user saw, because `latest` may move while the prompt waits. */
+async function rollbackLatest(api: ApiClient, family: string, options: MoveOptions, context: CliContext) {
+  const { moved, effect } = await previewRollback(api, family);
+  const version = moved?.fromVersion ?? '';
+  const input = { family, version, reason: options.reason?.trim() || `Rolled back to ${moved?.toVersion}` };
+  const { revocation } = await mutate(api, revokeDocument, { ...input, dryRun: true });
   if (!options.json)
     writeBlocks(context, [
       `Rolling back revokes version ${version}.`,
       effect,
       ...describeDependents(family, revocation),
     ]);
-  if (!options.dryRun)
-    await confirmByName({ options, action: `revoke version ${version}`, names: [family] }, context);
+  if (options.dryRun) return { moved };
+  await confirmByName({ options, action: `revoke version ${version}`, names: [family] }, context);
+  await mutate(api, revokeDocument, input);
+  return { moved };
 }
 
 async function moveChannel(
-  send: (api: ApiClient) => Promise<ResultOf<typeof promoteDocument>['payload']>,
+  send: (api: ApiClient) => Promise<Pick<ResultOf<typeof promoteDocument>['payload'], 'moved'>>,
   options: MoveOptions,
   context: CliContext,
 ): Promise<void> {

@@ -82,7 +82,9 @@ export function FamilyEditor({ stored, origin, takenNames = [], onSaved }: Famil
         ) : (
           <MemberPreview preview={preview} />
         )}
-        {stored && needsBuild && <p>Saving builds a new version. Existing VMs do not change.</p>}
+        {stored && needsBuild && (
+          <p>Saving builds a new version, unless the newest image was revoked. Existing VMs do not change.</p>
+        )}
         <UserErrors errors={fieldErrors} />
         <button class="primary" disabled={isBusy}>
           {stored === undefined ? 'Create family' : 'Save family'}

@@ -96,10 +96,12 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
     kind === 'promote' && channel !== '' && !family.channels.some(({ name }) => name === channel);
   const start = createsChannel ? 'Create channel and promote' : startLabels[kind];
   const submit = async () => {
-    const baseInput = { family: family.name, reason: form.reason.trim() };
+    const reason = form.reason.trim() || (rollsBackLatest ? `Rolled back to ${target}` : '');
+    const baseInput = { family: family.name, reason };
     const rollbacks = form.rollBack ? moves : [];
     for (const step of [
-      { kind, subject },
+      // `latest` may have moved, so the version that the dialog names is revoked.
+      revoked ? { kind: 'revoke' as const, subject: revoked } : { kind, subject },
       ...rollbacks.map((move) => ({ kind: 'rollback' as const, subject: move.channel })),
     ]) {
       const { userErrors } = await request(step, form, baseInput);
