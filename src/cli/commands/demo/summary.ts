@@ -56,11 +56,10 @@ export async function describeBuilds({ store }: TemplateHub): Promise<string[]> 
 export async function describeTransfers({ store }: TemplateHub): Promise<string[]> {
   const transferred = await store.prisma.template.findMany({
     where: { sourceClusterId: { not: null }, state: { not: 'MISSING' } },
-    select: { proxmoxName: true, clusterId: true, sourceClusterId: true },
+    select: { name: true, clusterId: true, sourceClusterId: true },
     orderBy: { id: 'asc' },
   });
   return transferred.map(
-    ({ proxmoxName: name, clusterId, sourceClusterId }) =>
-      `${name} transferred from ${sourceClusterId} to ${clusterId}`,
+    ({ name, clusterId, sourceClusterId }) => `${name} transferred from ${sourceClusterId} to ${clusterId}`,
   );
 }

@@ -42,7 +42,7 @@ describe('template-hub demo --exit-when-settled', () => {
     expect(stdout).toMatch(/^cloning +\d+% {2}\S+ → \w+/m);
     expect(stdout.match(/^done +100% /gm)).toHaveLength(19);
     expect(stdout).toMatch(
-      /^All possible copies are complete \(19 clones created\):\n {2}10 originals and 16 replicas on 6 nodes in 2 clusters\n {2}cloud-debian \d{8}\.1 built .*\n {2}alpine-3\.20 transferred from alpha to beta\n {2}cloud-debian transferred from alpha to beta\n {2}4 placements blocked: .*beta3.*offline$/m,
+      /^All possible copies are complete \(19 clones created\):\n {2}10 originals and 16 replicas on 6 nodes in 2 clusters\n {2}cloud-debian \d{8}\.1 built .*\n {2}alpine-3\.20 transferred from alpha to beta\n {2}cloud-debian-\S+ transferred from alpha to beta\n {2}4 placements blocked: .*beta3.*offline$/m,
     );
     expect(stdout).toMatch(/Clones created after the restart: 0\.\n$/);
     expect(existsSync(join(session.folder, 'data'))).toBe(false);
