@@ -5,7 +5,7 @@ import type { TrustRule } from '../../lib/trust.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { ClusterResources, GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
-import { toRegularName } from '../lineage/incomplete-name.ts';
+import { isIncompleteName, toRegularName } from '../lineage/incomplete-name.ts';
 import type { ClusterObservation, ObservedGuest, ObservedNode, ObservedTemplate } from '../observation.ts';
 import type { TemplateCache } from './cache.ts';
 import { findConnectionFailure, listCluster, requestStatus, type ClusterLists } from './cluster-lists.ts';
@@ -39,8 +39,8 @@ export interface ObserveOptions {
 const defaultMaxAgeMs = 10 * 60_000;
 
 /**
- * Scans a cluster with three cluster-wide requests, plus one request for each template that is new, changed
- * or no longer listed, and one for each storage of those templates.
+ * Scans a cluster with three cluster-wide requests, plus one request for each incomplete copy, one for each template
+ * that is new, changed or no longer listed, and one for each storage of those templates.
  * Occasionally also requests each node's version. An unreachable cluster is reported in
  * the result; the promise rejects only if the scan is aborted.
  */
@@ -84,18 +84,21 @@ async function observeGuests(
   const guests = resources.guests.sort((a, b) => a.vmid - b.vmid);
   const known = new Set(options.known.map(({ vmid }) => vmid));
   pruneCache(cache, guests);
-  // A configuration that was cached before the conversion would make a new template look removed.
-  for (const { vmid, template } of guests)
-    if (template === false && known.has(vmid)) cache.guests.delete(vmid);
+  const isExpected = ({ vmid, template }: GuestResource) => template !== false || known.has(vmid);
+  // The list's name and template flag lag by about 10 s, so a copy that looks incomplete may be finished.
+  const candidates = guests.filter((row) => isExpected(row) || isIncompleteName(row.name));
+  // A configuration that was cached before the conversion would hide a new template.
+  for (const { vmid, template } of candidates) if (template === false) cache.guests.delete(vmid);
 
   const nodes = await readNodeVersions(observeNodes(resources, lists.status), { client, cache, signal });
   const online = new Set(nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name));
-  const candidates = guests.filter(({ vmid, template }) => template !== false || known.has(vmid));
   const readOptions = { client, cache, maxAgeMs, signal };
-  const read = await readGuests(
+  const results = await readGuests(
     candidates.filter(({ node }) => online.has(node)),
     readOptions,
   );
+  // A copy that really is incomplete may be moving to another node, so a failed read of it means nothing.
+  const read = results.filter((result) => isExpected(result.row) || result.read?.details);
   const readVmids = new Set(read.map(({ row }) => row.vmid));
   const markerSources = new Set(listMarkerSources(read));
   // A marker's source is not listed as a template if it was converted back or its VMID was reused.

@@ -75,6 +75,21 @@ describe('observeCluster', () => {
     expect(cluster.takeCalls()).toEqual(lists);
   });
 
+  it('finds an untracked copy that has become a template while the list shows it as incomplete', async () => {
+    const stale = { name: 't102-incomplete-102', template: 0 };
+    const copy = fakeTemplate(102, 'pve3', { name: stale.name, template: false, stale });
+    cluster.guests = [copy];
+    expect(await observe()).toMatchObject({ templates: [], gone: [] });
+    Object.assign(copy, { name: 't102', template: true });
+    expect((await observe()).templates).toMatchObject([{ vmid: 102, name: 't102', isRead: true }]);
+  });
+
+  it('is complete although an incomplete copy cannot be read, as during its migration', async () => {
+    cluster.guests = [{ vmid: 102, node: 'pve3', name: 't102-incomplete-102' }];
+    cluster.faults.set('/nodes/pve3/qemu/102', 'GUEST_NOT_FOUND');
+    expect(await observe()).toMatchObject({ complete: true, templates: [] });
+  });
+
   it('reads at most five configurations concurrently', async () => {
     cluster.guests = Array.from({ length: 60 }, (_, index) => fakeTemplate(100 + index, 'pve1'));
     const { clock } = cluster;
