@@ -45,6 +45,8 @@ export interface Problem extends Reason {
   readonly nodes: readonly string[];
   readonly vmid: number | null;
   readonly remedy: Remedy | null;
+  /** The obstacles that the problem only waits for, each with the node on which it is. */
+  readonly waitsFor?: readonly (Omit<Reason, 'message'> & { readonly node: string })[];
   /** When the problem was first recorded. Null if it has not been recorded. */
   readonly since: Date | null;
   readonly acknowledged: boolean;
@@ -61,18 +63,26 @@ export interface Problem extends Reason {
 export function createProblem(
   location: Partial<Pick<Problem, 'clusterId' | 'nodes' | 'vmid'>> & { readonly node?: string | null },
   details: Pick<Problem, 'kind' | 'code' | 'subject' | 'message'> &
-    Partial<Pick<Problem, 'severity' | 'title' | 'remedy' | 'cause'>> & {
+    Partial<Pick<Problem, 'severity' | 'title' | 'remedy' | 'cause' | 'waitsFor'>> & {
       readonly discriminator?: string | number | null;
     },
 ): Problem {
   const { clusterId = null, node, nodes = node ? [node] : [], vmid = null } = location;
-  const { kind, code, subject, message, cause, remedy = null, discriminator = vmid } = details;
+  const { kind, code, subject, message, cause, waitsFor, remedy = null, discriminator = vmid } = details;
   const { severity = kinds[kind][0], title = kinds[kind][1] } = details;
   const parts = [clusterId, subject, code, discriminator].filter((part) => part !== null);
   // A key is typed as a command argument.
   const key = parts.join('/').replaceAll(/\s+/g, '-');
-  const state = { since: null, acknowledged: false, ...(cause && { cause }) };
+  const state = { since: null, acknowledged: false, ...(cause && { cause }), ...(waitsFor && { waitsFor }) };
   return { key, kind, code, severity, subject, title, message, clusterId, nodes, vmid, remedy, ...state };
+}
+
+/** Returns the discriminator with which a problem was created, or an empty string if it has none. */
+export function getDiscriminator({ key, clusterId }: Pick<Problem, 'key' | 'clusterId'>): string {
+  return key
+    .split('/')
+    .slice(clusterId === null ? 2 : 3)
+    .join('/');
 }
 
 /** Returns the highest severity among the problems that need action, or `OK` if there are none. */

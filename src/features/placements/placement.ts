@@ -130,7 +130,7 @@ export function findObstacle({ lack, isUsable, integrity, original }: NodePlacem
       message: `Lookups do not return the template because its integrity status is ${integrity}`,
     };
   return lack?.isBlocked
-    ? { code: lack.reasonCode ?? lack.status, message: lack.reason ?? lack.status }
+    ? { code: lack.reasonCode ?? lack.status, message: lack.reason ?? lack.status, cause: lack.cause }
     : undefined;
 }
 

@@ -45,10 +45,7 @@ export function listRivalProblems({ id: clusterId, aliases }: ClusterEvaluation)
 }
 
 const offline = { code: 'NODE_OFFLINE', message: 'The node is offline' };
-
-function isStuck({ obstacle }: AliasPlacement): boolean {
-  return obstacle !== undefined && obstacle.code !== offline.code && obstacle.code !== 'NODE_IN_MAINTENANCE';
-}
+const temporaryCodes = new Set([offline.code, 'NODE_IN_MAINTENANCE']);
 
 /**
  * Reports, once for each channel, the nodes on which its alias serves another version, and those on which it is missing.
@@ -72,7 +69,10 @@ export function listAliasProblems({ id: clusterId, nodes, aliasPlacements }: Clu
     const [first] = group;
     if (!first) return [];
     const { family, channel, wanted, holder } = first;
-    const isBlocked = group.some(isStuck);
+    const waitsFor = group.flatMap(({ node, obstacle }) =>
+      obstacle && !temporaryCodes.has(obstacle.code) ? { ...obstacle, node } : [],
+    );
+    const isBlocked = waitsFor.length > 0;
     return createProblem(
       { clusterId, nodes: group.map(({ node }) => node) },
       {
@@ -83,6 +83,7 @@ export function listAliasProblems({ id: clusterId, nodes, aliasPlacements }: Clu
         discriminator: channel,
         title: holder ? 'Previous version still served' : 'Name to clone missing',
         message: `${family}@${channel} ${wanted ? `is version ${wanted}` : 'does not exist'}. ${describeAliases(group).join('. ')}`,
+        waitsFor,
         remedy: isBlocked ? { commands: [`template-hub family show ${family}`] } : null,
       },
     );

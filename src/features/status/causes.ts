@@ -82,10 +82,14 @@ export function groupProblems(problems: readonly Problem[]): Problem[] {
 /** The subjects under which scans report the privileges that copies and transfers need. */
 const copyPrivilegeSubjects = new Set(['privileges for replication', 'privileges for links']);
 
-/** Returns whether `finding`, which a scan made, reports the full storage or a privilege that `blocked` waits for. */
-export function isCauseOf(finding: Problem, { cause, clusterId }: Problem): boolean {
+/** Returns whether `finding` reports the full storage, the privilege or the modified copy that blocks something. */
+export function isCauseOf(
+  finding: Problem,
+  { code, cause, clusterId }: Pick<Problem, 'code' | 'cause' | 'clusterId'>,
+): boolean {
   const found = finding.cause;
   if (finding.clusterId !== (cause?.clusterId ?? clusterId)) return false;
+  if (finding.code === 'MODIFIED') return code === 'COPY_MODIFIED';
   if (cause?.type === 'privileges' && found?.type === 'privileges')
     // A scan reports only the privileges that the account has on no path.
     return (
@@ -103,7 +107,7 @@ function explains(cause: Problem, copy: Problem): boolean {
   const { clusterId, subject, code, nodes } = copy;
   if (subject !== 'replicas' || cause.clusterId !== clusterId || code === 'NO_SPACE_ON_SOURCE') return false;
   if (cause.code !== 'PRIVILEGE_MISSING' && !nodes.every((node) => cause.nodes.includes(node))) return false;
-  return cause.code === 'MODIFIED' ? code === 'COPY_MODIFIED' : isCauseOf(cause, copy);
+  return isCauseOf(cause, copy);
 }
 
 /** Replaces each copy whose cause is listed with that cause, so that grouping adds the copy's node and severity. */

@@ -43,7 +43,7 @@ const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'ti
 
 function describeCopy(
   clusterId: string,
-  { vmid, name, assignedName }: EvaluatedOriginal,
+  { vmid, name, assignedName, node: sourceNode }: EvaluatedOriginal,
   { node, nodeState, lack, isUsable }: NodePlacement,
 ): Problem | undefined {
   const problem = lack && statusProblems[lack.status];
@@ -72,11 +72,17 @@ function describeCopy(
       kind: problem.kind,
       code,
       cause,
+      ...waitForSource(code, sourceNode),
       subject: 'replicas',
       message: addSentence(message, helps && status === 'BLOCKED' && 'Retry once the cause is gone'),
       remedy: helps ? { commands: [...grant, run], action: { label, mutation: 'replicate', input } } : null,
     },
   );
+}
+
+/** A copy or transfer whose source cannot be read waits for the source's node. */
+function waitForSource(code: string, node: string | null | undefined): Pick<Problem, 'waitsFor'> {
+  return code === 'SOURCE_UNAVAILABLE' && node ? { waitsFor: [{ node, code: 'NODE_OFFLINE' }] } : {};
 }
 
 const noReason = { reasonCode: null, reason: null, cause: undefined };
@@ -108,7 +114,7 @@ function listPlanProblems({ id, blockers, policyWarnings }: ClusterEvaluation): 
  * @param findings - What scans have found in all clusters. One that is the reason for a blocker takes its place.
  */
 export function listLinkProblems(
-  { id, blockers }: ClusterEvaluation,
+  { id, blockers, originals }: ClusterEvaluation,
   { links, clusters }: Evaluation,
   findings: readonly Problem[],
 ): Problem[] {
@@ -138,7 +144,8 @@ export function listLinkProblems(
     if (!link) return [];
     const problem = describeBlocker(id, blocker);
     const found = findings.find((finding) => isCauseOf(finding, problem));
-    if (!found) return problem;
+    const source = originals.find((original) => original.id === blocker.templateId);
+    if (!found) return { ...problem, ...waitForSource(blocker.code, source?.node) };
     return problem.severity === 'ERROR' ? { ...found, severity: problem.severity } : found;
   });
   return [...paused, ...blocked];

@@ -1,6 +1,6 @@
 /** Says what is true once an announced problem has ended. A problem can also end without a recovery. */
 import type { Storage } from '../../../prisma/generated/sqlite/client.ts';
-import type { Problem } from '../../lib/problem.ts';
+import { getDiscriminator, type Problem } from '../../lib/problem.ts';
 import { findNodeExclusion, type ClusterEvaluation } from '../placements/index.ts';
 
 /** A problem as it was announced. The records of earlier versions have no kind and no VMID. */
@@ -64,10 +64,12 @@ function findNodeDoubt(name: string, { subject, vmid }: EndedProblem, { cluster,
 }
 
 /** Returns whether a listed problem is the ended one with a lower severity or another code. */
-function continues(problem: Problem, { key, clusterId, subject, kind, vmid, nodes }: EndedProblem): boolean {
+function continues(problem: Problem, ended: EndedProblem): boolean {
+  const { key, clusterId, subject, kind, vmid, nodes } = ended;
   if (problem.key === key) return true;
   if (problem.clusterId !== clusterId || problem.subject !== subject) return false;
   if (vmid) return problem.vmid === vmid;
+  if (getDiscriminator(problem) !== getDiscriminator(ended)) return false;
   const isSamePlace =
     nodes.length === 0 ? problem.nodes.length === 0 : nodes.some((node) => problem.nodes.includes(node));
   // Warnings of this kind, such as an expiring token and an expiring certificate, are independent of each other.

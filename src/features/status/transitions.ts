@@ -1,6 +1,7 @@
 /** Rules for when a problem counts as acknowledged, and when its start and end are announced. */
 import type { ProblemRecord } from '../../../prisma/generated/sqlite/client.ts';
 import type { Problem } from '../../lib/problem.ts';
+import { isCauseOf } from './causes.ts';
 
 /** How long a problem must last before it is announced. */
 export const announceDelayMs = 5 * 60_000;
@@ -36,24 +37,30 @@ export function isAcknowledged(problem: Problem, record: ProblemRecord, now: num
   return record.acknowledged && now < until && !isWorse(problem, record);
 }
 
-/** Returns whether a problem is part of an incident that another problem reports, and so needs no message of its own. */
+/**
+ * Returns whether a problem is part of an incident that another problem reports, and so needs no message of its own:
+ * either all its nodes are down, or each obstacle that it waits for is an error or warning that needs action.
+ */
 export function isConsequence(
-  { clusterId, subject, kind, code, nodes }: Problem,
+  { clusterId, subject, kind, nodes, waitsFor = [] }: Problem,
   problems: readonly Problem[],
 ): boolean {
-  if (subject === 'cluster' || kind === 'CONFLICT' || nodes.length === 0) return false;
-  const isAlias = code === 'ALIAS_BEHIND' || code === 'ALIAS_MISSING';
-  const explains = (cause: Problem, node: string) => {
-    const needsAction = cause.severity !== 'INFO' && !cause.acknowledged;
-    // The only problem of a cluster that names a node is that node's outage.
-    if (cause.subject === 'cluster' && cause.nodes.length > 0)
-      return cause.nodes.includes(node) || (code === 'SOURCE_UNAVAILABLE' && needsAction);
-    if (!isAlias || !needsAction || cause.severity !== 'ERROR' || !cause.nodes.includes(node)) return false;
-    // A problem of one template may have nothing to do with the alias.
-    return /^(storage|privilege)/.test(cause.cause?.type ?? cause.subject);
-  };
-  return nodes.every((node) =>
-    problems.some((cause) => cause.clusterId === clusterId && explains(cause, node)),
+  // A conflict concerns the whole cluster, wherever its guests are.
+  if (subject === 'cluster' || kind === 'CONFLICT') return false;
+  const listOnNode = (node: string) =>
+    problems.filter((other) => other.clusterId === clusterId && other.nodes.includes(node));
+  // The only problem of a cluster that names a node is that node's outage.
+  const isOutage = (other: Problem) => other.subject === 'cluster';
+  if (nodes.length > 0 && nodes.every((node) => listOnNode(node).some(isOutage))) return true;
+  return (
+    waitsFor.length > 0 &&
+    waitsFor.every(({ node, code, cause }) =>
+      listOnNode(node)
+        .filter(({ severity, acknowledged }) => severity !== 'INFO' && !acknowledged)
+        .some(
+          (other) => isOutage(other) || other.code === code || isCauseOf(other, { clusterId, code, cause }),
+        ),
+    )
   );
 }
 

@@ -9,6 +9,8 @@ import { listAliasProblems, listNamesakeProblems } from '../../../src/features/s
 import { groupProblems } from '../../../src/features/status/causes.ts';
 import { addChannelProblems } from '../../../src/features/status/channels.ts';
 import { listCopyProblems } from '../../../src/features/status/placements.ts';
+import { isConsequence } from '../../../src/features/status/transitions.ts';
+import { createProblem } from '../../../src/lib/problem.ts';
 import {
   clusterId,
   evaluate,
@@ -422,5 +424,43 @@ describe('a namesake', () => {
 
   test('is named in its problem', () => {
     expect(listNamesakeProblems(evaluate({ ...image, namesakes }).cluster)).toMatchObject([{ vmid: 950 }]);
+  });
+});
+
+describe('an incident has one message', () => {
+  test.each<[string, World, string[]]>([
+    [
+      'a blocked copy holds back the alias',
+      { ...partly, channels: { latest: 2 }, blockers: blocked(2, 'pve3', 'BRIDGE_MISSING') },
+      ['BRIDGE_MISSING'],
+    ],
+    [
+      'a copy waits for a source whose node is down',
+      {
+        templates: [original(2), replica(2, 2)],
+        blockers: blocked(2, 'pve3', 'SOURCE_UNAVAILABLE'),
+        nodes: { pve1: 'OFFLINE' },
+      },
+      ['NODE_OFFLINE'],
+    ],
+    [
+      'a source cannot be read, and another node is down',
+      {
+        templates: [original(2), replica(2, 2)],
+        blockers: blocked(2, 'pve3', 'SOURCE_UNAVAILABLE'),
+        nodes: { pve2: 'OFFLINE' },
+      },
+      ['NODE_OFFLINE', 'SOURCE_UNAVAILABLE'],
+    ],
+  ])('%s', (_title, world, expected) => {
+    const { cluster } = evaluate(settleNames(world));
+    const outage = { kind: 'UNAVAILABLE', code: 'NODE_OFFLINE', subject: 'cluster', message: '' } as const;
+    const problems = [
+      ...Object.keys(world.nodes ?? {}).map((node) => createProblem({ clusterId, node }, outage)),
+      ...listCopyProblems(cluster),
+      ...listAliasProblems(cluster),
+    ];
+    expect(problems).toHaveLength(2);
+    expect(problems.flatMap((item) => (isConsequence(item, problems) ? [] : item.code))).toEqual(expected);
   });
 });

@@ -120,23 +120,38 @@ test.each([
 );
 
 const outage = { ...a, subject: 'cluster', code: 'NODE_OFFLINE' };
-const full = { ...error, subject: 'storage local-lvm' };
-const behind = { ...a, subject: 'family debian', code: 'ALIAS_BEHIND' };
+const storage = { type: 'storage', storage: 'local-lvm', node: 'a' } as const;
+const full = { ...error, subject: 'storage local-lvm', code: 'STORAGE_LOW', cause: storage };
+const failed = { ...error, code: 'TASK_FAILED' };
+const behind = (code: string, cause?: Problem['cause']): Problem => ({
+  ...a,
+  subject: 'family debian',
+  code: 'ALIAS_BEHIND',
+  waitsFor: [{ node: 'a', code, cause }],
+});
+const sourceOn = (node: string): Problem => ({
+  ...at('WARNING', 'c'),
+  waitsFor: [{ node, code: 'NODE_OFFLINE' }],
+});
 
-test.each([
-  [a, outage, true],
-  [ab, outage, false],
-  [outage, outage, false],
-  [a, { ...outage, clusterId: 'edge' }, false],
-  [{ ...ab, code: 'SOURCE_UNAVAILABLE' }, outage, true],
-  [{ ...a, kind: 'CONFLICT' as const }, outage, false],
-  [behind, full, true],
-  [behind, { ...error, subject: 'templates' }, false],
-  [behind, { ...full, acknowledged: true }, false],
-  [a, error, false],
-])(
-  'a problem is a consequence only if others explain it on all its nodes (%#)',
-  (problem, cause, expected) => {
-    expect(isConsequence(problem, [problem, cause])).toBe(expected);
-  },
-);
+// prettier-ignore
+test.each<[string, boolean, Problem, Problem]>([
+  ['its node is off', true, a, outage],
+  ['its node is off on purpose', true, a, { ...outage, acknowledged: true }],
+  ['one of its nodes is off', false, ab, outage],
+  ['it is the outage', false, outage, outage],
+  ['a node of that name is off in another cluster', false, a, { ...outage, clusterId: 'edge' }],
+  ['it is a conflict on a node that is off', false, { ...a, kind: 'CONFLICT' }, outage],
+  ['the node of its source is off', true, sourceOn('a'), outage],
+  ['the node of its source is unknown', true, sourceOn('a'), { ...outage, code: 'NODE_UNKNOWN' }],
+  ['an unrelated node is off', false, sourceOn('b'), outage],
+  ['it waits for a full storage', true, behind('NO_SPACE', storage), full],
+  ['it waits for another storage', false, behind('NO_SPACE', { ...storage, storage: 'tank' }), full],
+  ['it waits for an acknowledged problem', false, behind('NO_SPACE', storage), { ...full, acknowledged: true }],
+  ['it waits for a failed copy', true, behind('TASK_FAILED'), failed],
+  ['it waits for a modified copy', true, behind('COPY_MODIFIED'), { ...a, subject: 'templates', code: 'MODIFIED' }],
+  ['its node has an unrelated error', false, behind('NOT_IN_CLUSTER'), failed],
+  ['it waits for nothing', false, a, error],
+])('a problem is a consequence if %s: %s', (_, expected, problem, cause) => {
+  expect(isConsequence(problem, [problem, cause])).toBe(expected);
+});
