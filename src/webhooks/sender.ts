@@ -13,7 +13,7 @@ export interface WebhookIntervals {
 }
 
 export interface WebhookSenderOptions extends Omit<DeliveryContext, 'retry' | 'timeLimitMs' | 'claimMs'> {
-  /** Retry policy for failed deliveries. Default: 12 attempts, 5 s to 1 h apart (about 3 h in all). */
+  /** Retry policy for failed deliveries. Default: 12 attempts, 5 s to 1 h apart (1 to 3 h in all). */
   readonly retry?: WebhookRetryPolicy;
   readonly intervals?: WebhookIntervals;
 }
