@@ -108,6 +108,22 @@ test('a failed migration is retried once if Proxmox gives no reason for the fail
   expect(counts(lab)).toEqual({ clones: 1, migrations: 2 });
 });
 
+test('a migration that failed because its target went down is retried when the node is back', async () => {
+  const { lab, server } = await open();
+  await lab.drive(server.replicator.start());
+  await lab.drive(new Promise(() => undefined), () => counts(lab).migrations > 0);
+  await lab.simulator.control({
+    do: 'fault-on',
+    cluster: clusterId,
+    fault: { kind: 'node-off', node: 'pve2' },
+  });
+  expect(await lab.drive(server.replicator.finished(1))).toMatchObject({ outcome: 'FAILED' });
+  await lab.simulator.control({ do: 'fault-off', cluster: clusterId });
+  await lab.clock.advance(60_000);
+  expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED' });
+  expect(await planLine(lab, server)).toBeUndefined();
+});
+
 test('a copy is retried after a transient storage lock timeout', async () => {
   const { lab, server } = await open();
   const fault = { kind: 'task-fails', type: 'qmclone', message: lockMessage, times: 3 } as const;

@@ -20,6 +20,7 @@ import { computeBackoff } from '../../../lib/backoff.ts';
 import { getPermissions } from '../../../proxmox/endpoints/access.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
 import { getGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
+import { getNodeVersion } from '../../../proxmox/endpoints/nodes.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { ReplicationPolicy } from '../../placements/index.ts';
 import {
@@ -36,8 +37,8 @@ const maxReadAttempts = 5;
 
 /**
  * Describes a copy that Proxmox rejected, including the inputs it was planned from. The rejection is not
- * recorded if Proxmox is unreachable, or if the inputs have changed since planning, because that change may
- * have caused the failure. Inputs that the account cannot read count as unchanged.
+ * recorded if Proxmox or one of the copy's nodes is unreachable, or if the inputs have changed since planning,
+ * because that may have caused the failure. Inputs that the account cannot read count as unchanged.
  */
 async function describeRejection(context: StepContext, step: StepRow): Promise<RejectionRecord> {
   const rejectedAt = new Date(context.clock.now());
@@ -53,18 +54,21 @@ async function readCurrentBasis(
   context: StepContext,
   step: StepRow,
 ): Promise<Partial<PlanBasis> | undefined> {
-  const { clock, random, settings, signal } = context;
+  const { client, clock, random, settings, signal } = context;
   for (let attempt = 1; attempt <= maxReadAttempts; attempt += 1) {
     try {
       const [template, storages, privileges] = await Promise.all([
         unlessForbidden(readTemplate(context, step)),
         unlessForbidden(readStorages(context, step)),
         unlessForbidden(readPrivileges(context, step)),
+        // Proxmox reports a target that is down as an SSH error, and lists it as online for some more seconds.
+        unlessForbidden(getNodeVersion(client, step.targetNode, { signal })),
       ]);
       return { template, storages, rights: privileges };
     } catch (error) {
       signal.throwIfAborted();
       if (!isProxmoxError(error)) throw error;
+      if (error.code === 'NODE_UNREACHABLE') return undefined;
       await clock.sleep(computeBackoff(attempt, settings.backOff, random), signal);
     }
   }
