@@ -4,6 +4,7 @@ import { isKeyedRecipeHash } from '../../inventory/proof/provenance.ts';
 import { isRevoked, readRevokedBuilds } from '../../inventory/revocations.ts';
 import { getCluster, type Lease } from '../../jobs/index.ts';
 import type { Problem } from '../../lib/problem.ts';
+import type { Vault } from '../../lib/vault.ts';
 import { reportOn } from '../doctor/index.ts';
 import {
   findFatalSettings,
@@ -20,6 +21,12 @@ import type { ImageRelease } from './discovery/release.ts';
 import { decideBuild, type BuildDecision, type DecisionInput, type PastBuild } from './plan/decision.ts';
 import { createRecipe, hashSettings } from './plan/recipe.ts';
 import { checkPreconditions, type Preflight } from './preflight.ts';
+
+/** Returns whether a build was made with the settings of `source`. A restored build has only their keyed hash. */
+export function isBuiltFrom(vault: Vault, build: { recipeHash: string }, source: ImageSource): boolean {
+  const recipeHash = hashSettings(createRecipe(source));
+  return build.recipeHash === recipeHash || isKeyedRecipeHash(vault, build.recipeHash, recipeHash);
+}
 
 export interface BuildContext {
   readonly engine: ReplicationRuntime;
@@ -74,7 +81,7 @@ export async function checkSource(context: BuildContext, request: CheckRequest):
 
   const recipeHash = hashSettings(createRecipe(source));
   const builds = (await readPastBuilds(engine, family, observation)).map((build) =>
-    isKeyedRecipeHash(engine.store.vault, build.recipeHash, recipeHash) ? { ...build, recipeHash } : build,
+    isBuiltFrom(engine.store.vault, build, source) ? { ...build, recipeHash } : build,
   );
   const decision = decideBuild({ ...request, release: found, recipeHash, clusterId: cluster.id, builds });
   const failures = checks.filter(({ severity }) => severity === 'ERROR');

@@ -5,7 +5,7 @@
  * original, so replication, links, channels and retention apply unchanged.
  */
 
-export type { SourceCheck } from './check.ts';
+export { isBuiltFrom, type SourceCheck } from './check.ts';
 export { createDownloader, type Downloader } from './discovery/download.ts';
 export type { ImageRelease } from './discovery/release.ts';
 export { buildStepHandler } from './handlers/build-step.ts';

@@ -4,6 +4,8 @@ import { findMeasurement } from '../../inventory/measurements.ts';
 import { readSizes } from '../../inventory/storage-sizes.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
+import type { Store } from '../../store/store.ts';
+import { isBuiltFrom } from '../builds/index.ts';
 import { readFamilies, readTemplateNames } from '../families/index.ts';
 import { defaultPolicy } from '../placements/index.ts';
 import { findManagedBaseVmids, readBases } from './bases.ts';
@@ -54,7 +56,7 @@ export async function loadClassFacts(
     policy,
     spec: toClassSpec(classRow),
     source,
-    build: await readBuild(prisma, classRow),
+    build: await readBuild(context.store, classRow),
     nodes: nodes.map((entry) => ({
       ...entry,
       storages: storages.filter((item) => item.node === entry.name),
@@ -107,11 +109,16 @@ async function readClassSource(
   }
 }
 
-/** A finished build does not keep its cloud-config, so that of its family takes its place. */
-async function readBuild(database: Database, { sourceBuildId: buildId }: DeployableClass) {
-  const build = buildId && (await database.imageBuild.findFirst({ where: { buildId } }));
-  const [family] = build ? await readFamilies(database, [build.family]) : [];
-  return family?.spec.source && { family: family.spec.name, cloudConfig: family.spec.source.cloudConfig };
+/** A finished build does not keep its cloud-config, so it is known only while the family's settings are unchanged. */
+async function readBuild({ prisma, vault }: Store, { sourceBuildId: buildId }: DeployableClass) {
+  const build = buildId ? await prisma.imageBuild.findFirst({ where: { buildId } }) : null;
+  const [family] = build ? await readFamilies(prisma, [build.family]) : [];
+  const source = family?.spec.source;
+  if (!build || !source) return undefined;
+  return {
+    family: build.family,
+    cloudConfig: isBuiltFrom(vault, build, source) ? source.cloudConfig : undefined,
+  };
 }
 
 function toClassSpec(classRow: DeployableClass): ClassSpec {

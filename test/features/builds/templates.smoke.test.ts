@@ -46,6 +46,11 @@ test('a class can be deployed from a built version', async () => {
   // The class's base templates inherit the notes of the build, but must not become versions of the family.
   expect(await server.store.prisma.familyVersion.count()).toBe(1);
   expect(await lab.served()).toEqual(['first', 'first']);
+
+  // A password in the family's settings is not in a version that was built before.
+  await lab.save({ cloudConfig: { password: 'secret' } });
+  const { warnings } = await lab.drive(classes.previewClass({ ...input, name: 'Later' }));
+  expect(warnings).toContainEqual(expect.stringContaining('cloudConfig.password'));
 });
 
 test("a version that an operator's forced build displaces is kept until a regular build displaces it", async () => {

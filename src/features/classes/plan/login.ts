@@ -15,7 +15,7 @@ const passwordSetting = /"(password|(hashed_|plain_text_)?passwd)":|chpasswd(?!"
 
 /** Warns about a cloud-init source without a password, as long as setting one still reaches the students. */
 export function listLoginWarnings(
-  { source, bases, build }: ClassFacts,
+  { source, bases, build, teacher }: ClassFacts,
   create: readonly PlannedGuest[],
 ): string[] {
   const { name, vmid, login, publication } = source;
@@ -30,8 +30,10 @@ export function listLoginWarnings(
     login === 'NONE'
       ? 'or SSH key, so nobody can log in'
       : 'but only SSH keys, so nobody can log in at the console';
+  const hasTeacherVm = teacher !== undefined || create.some(({ role }) => role === 'TEACHER');
+  const onVm = hasTeacherVm ? 'the teacher VM before you publish it' : 'each student VM';
   const onTemplate = publication || build ? '' : `, or of template ${vmid} before you deploy`;
-  const warning = `${name} has no cloud-init password ${lack}, unless a login is set up on its disk. Set a password in Proxmox, on the Cloud-Init tab of the teacher VM before you publish it${onTemplate}.`;
+  const warning = `${name} has no cloud-init password ${lack}, unless a login is set up on its disk. Set a password in Proxmox, on the Cloud-Init tab of ${onVm}${onTemplate}.`;
   if (publication || !build) return [warning];
   const keys =
     login === 'NONE'

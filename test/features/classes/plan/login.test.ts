@@ -30,3 +30,12 @@ test.each<[string, Record<string, string>, Partial<ClassFacts>, string[]]>([
   });
   expect(warnings).toEqual(expected.map((text): unknown => expect.stringContaining(text)));
 });
+
+test('the login warning of a class without a teacher VM names the student VMs', () => {
+  const source = { ...createClassFacts().source, login: findLogin({}) };
+  const { warnings } = planDeployment(createClassFacts({ ...built(), source }), {
+    students: 1,
+    teacher: false,
+  });
+  expect(warnings).toEqual([expect.stringContaining('each student VM')]);
+});
