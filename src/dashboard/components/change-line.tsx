@@ -8,7 +8,7 @@ const onNode = ({ node }: ChangeLocation): string => (node === null ? '' : ` on 
 /** The phrase displayed after the template name for each kind of change, such as "was renamed". */
 const sentences = {
   DISCOVERED: (location) => `was discovered${onNode(location)}`,
-  UNTRACKED_FOUND: (location) => `was found as an untracked replica${onNode(location)}`,
+  UNTRACKED_FOUND: (location) => `was found as an untracked guest${onNode(location)}`,
   MOVED: ({ fromNode, node }) => `moved from ${fromNode ?? 'another node'} to ${node ?? 'another node'}`,
   ORPHANED: (location) => `was orphaned${onNode(location)}`,
   OUTDATED: (location) => `is outdated${onNode(location)}`,

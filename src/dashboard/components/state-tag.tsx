@@ -2,7 +2,7 @@ import { formatEnum } from '../texts/format.ts';
 
 /** The color class of each state. Other states are neutral. */
 const colors: Readonly<Record<string, readonly string[]>> = {
-  good: ['DELIVERED', 'DONE', 'ONLINE', 'PRESENT', 'READY', 'SUCCEEDED', 'SYNCED'],
+  good: ['DELIVERED', 'DONE', 'ONLINE', 'ORIGINAL', 'PRESENT', 'READY', 'SUCCEEDED', 'SYNCED'],
   busy: ['BUILDING', 'REPLICATING', 'RUNNING', 'STARTED'],
   warn: ['BLOCKED', 'DEGRADED', 'GONE', 'MISSING', 'ORPHANED', 'OUTDATED', 'PARTIAL'],
   bad: ['DENIED', 'FAILED', 'OFFLINE', 'REVOKED', 'UNREACHABLE'],

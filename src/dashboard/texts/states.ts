@@ -72,7 +72,7 @@ export const triggerLabels: Readonly<Record<RunRow['trigger'], string>> = {
 
 export const changeLabels: Readonly<Record<ChangeKind, string>> = {
   DISCOVERED: 'Discovered',
-  UNTRACKED_FOUND: 'Untracked replica found',
+  UNTRACKED_FOUND: 'Untracked guest found',
   MOVED: 'Moved',
   ORPHANED: 'Orphaned',
   OUTDATED: 'Outdated',

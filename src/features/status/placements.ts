@@ -36,7 +36,7 @@ const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'ti
     title: 'Copy outdated',
     message: 'The replica is a copy of an earlier build',
   },
-  MISSING: { kind: 'PENDING', title: 'Copy pending', message: 'The replica has not been created yet' },
+  MISSING: { kind: 'PENDING', title: 'Copy missing', message: 'The node has no replica' },
   WAITING: { kind: 'PENDING', title: 'Copy queued', message: 'The copy is queued' },
   IN_PROGRESS: { kind: 'PENDING', title: 'Copy in progress', message: 'The copy is in progress' },
 };

@@ -202,7 +202,7 @@ describe('template-hub replicate cancel and retry', () => {
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     expect(stdout).toMatch(/^done +100% {2}databases-replica/m);
     expect((await hub('replicate', 'plan', '--vmid', '9001')).stdout).toMatch(
-      /^classroom: 1 pending\n– Copy pending \((\S+, ){2}\S+\)\n {2}networks /,
+      /^classroom: 1 pending\n– Copy missing \((\S+, ){2}\S+\)\n {2}networks /,
     );
   });
 });
