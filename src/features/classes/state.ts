@@ -1,3 +1,4 @@
+import type { Node } from '../../../prisma/generated/sqlite/client.ts';
 import { readPendingRemovals } from '../../guests/index.ts';
 import type { Database } from '../../store/database.ts';
 import { findManagedBaseVmids, readBases } from './bases.ts';
@@ -45,16 +46,18 @@ export async function computeDeploymentState(database: Database, classId: number
 }
 
 /** What users see of a class whose last run left it READY. VMs and nodes change without a run, so it is never stored. */
-export type DeployedState = 'DRAFT' | 'TEACHER_ONLY' | 'READY' | 'NODE_OFFLINE' | 'DEGRADED';
+export type DeployedState = 'DRAFT' | 'TEACHER_ONLY' | 'READY' | 'NODE_OFFLINE' | 'UNKNOWN' | 'DEGRADED';
 
 export function deriveDeployedState(
   machines: readonly Pick<MachineRow, 'role' | 'state' | 'node'>[],
-  offlineNodes: readonly string[],
+  nodes: readonly Pick<Node, 'name' | 'state'>[],
 ): DeployedState {
   const created = machines.filter(({ state }) => state !== 'PLANNED');
   if (created.length === 0) return 'DRAFT';
   if (created.some(({ state }) => state === 'MISSING')) return 'DEGRADED';
-  if (created.some(({ node }) => offlineNodes.includes(node ?? ''))) return 'NODE_OFFLINE';
+  const hosts = nodes.filter(({ name }) => created.some(({ node }) => node === name));
+  if (hosts.some(({ state }) => state === 'OFFLINE')) return 'NODE_OFFLINE';
+  if (hosts.some(({ state }) => state === 'UNKNOWN')) return 'UNKNOWN';
   return created.some(({ role }) => role === 'STUDENT') ? 'READY' : 'TEACHER_ONLY';
 }
 
@@ -63,14 +66,14 @@ export async function readDeployedStates(
   database: Database,
   ids: readonly number[],
 ): Promise<Map<number, DeployedState>> {
-  const offline = await database.node.findMany({ where: { state: 'OFFLINE' } });
+  const unavailable = await database.node.findMany({ where: { state: { not: 'ONLINE' } } });
   const classes = await database.class.findMany({
     where: { id: { in: [...new Set(ids)] } },
     select: { id: true, clusterId: true, machines: { select: { role: true, state: true, node: true } } },
   });
   return new Map(
     classes.map(({ id, clusterId, machines }) => {
-      const nodes = offline.filter((node) => node.clusterId === clusterId).map(({ name }) => name);
+      const nodes = unavailable.filter((node) => node.clusterId === clusterId);
       return [id, deriveDeployedState(machines, nodes)];
     }),
   );

@@ -18,6 +18,7 @@ import type { Database } from '../../store/database.ts';
 import type { RecordedScan } from '../replication/index.ts';
 import type { ClassRow, MachineRow } from './model.ts';
 import type { VmidRange } from './plan/vmid-range.ts';
+import { computeClassState } from './state.ts';
 
 /** A guest that carries a lineage marker. */
 interface MarkedGuest extends PresentGuest {
@@ -123,12 +124,16 @@ async function adopt(
   { clusterId, vmid, node }: LeftoverIdentity,
   { step, marker }: UntrackedGuest,
 ): Promise<boolean> {
-  const { classId, name, kind } = step ?? {};
+  const { name, kind } = step ?? {};
+  const classId = step?.classId ?? 0;
   const baseVmid = kind === 'CLASS_STUDENT' ? marker.source : null;
   const { count } = await database.classMachine.updateMany({
-    where: { classId: classId ?? 0, name, OR: [{ vmid: null }, { state: 'MISSING' }] },
+    where: { classId, name, OR: [{ vmid: null }, { state: 'MISSING' }] },
     data: { clusterId, vmid, node, state: 'PRESENT', managed: true, baseVmid },
   });
+  const state = await computeClassState(database, classId);
+  if (state === 'READY')
+    await database.class.updateMany({ where: { id: classId, state: 'DEGRADED' }, data: { state } });
   return count > 0;
 }
 

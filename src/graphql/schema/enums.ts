@@ -196,6 +196,7 @@ export const ClassState = defineEnum('ClassState', {
     ...recordedClassStates,
     TEACHER_ONLY: 'The teacher VM exists, but no student VM does.',
     NODE_OFFLINE: 'Some VMs of the class are on an offline node.',
+    UNKNOWN: 'The last scan did not reach a node that has VMs of the class.',
   },
 });
 

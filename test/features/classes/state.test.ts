@@ -15,6 +15,11 @@ test.each([
       { role: 'TEACHER', state: teacher, node: 'pve1' },
       { role: 'STUDENT', state: student, node: 'pve2' },
     ] as const;
-    expect(deriveDeployedState(machines, [offline])).toBe(expected);
+    expect(deriveDeployedState(machines, [{ name: offline, state: 'OFFLINE' }])).toBe(expected);
   },
 );
+
+test('a class is not ready while the state of its node is unknown', () => {
+  const machines = [{ role: 'STUDENT', state: 'PRESENT', node: 'pve2' }] as const;
+  expect(deriveDeployedState(machines, [{ name: 'pve2', state: 'UNKNOWN' }])).toBe('UNKNOWN');
+});

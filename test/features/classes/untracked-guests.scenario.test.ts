@@ -67,7 +67,9 @@ describe('a scan that finds an untracked guest with a lineage marker', () => {
       where: { classId, role: 'STUDENT' },
       data: { vmid: null, state: 'PLANNED' },
     });
+    await lab.store.prisma.class.update({ where: { id: classId }, data: { state: 'DEGRADED' } });
     await lab.drive(lab.replicator.scan(clusterId));
+    expect(await lab.store.prisma.class.findFirst()).toMatchObject({ state: 'READY' });
     const machine = await lab.store.prisma.classMachine.findFirstOrThrow({ where: { role: 'STUDENT' } });
     expect(machine).toMatchObject({ vmid, state: 'PRESENT', managed: true, baseVmid: expect.any(Number) });
     expect(await readLeftovers(lab)).toEqual([]);

@@ -12,6 +12,7 @@ export const classStateLabels: Readonly<
   TEACHER_ONLY: ['Teacher only', ''],
   READY: ['Ready', 'good'],
   NODE_OFFLINE: ['Node offline', 'warn'],
+  UNKNOWN: ['Unknown', 'warn'],
   DEGRADED: ['Degraded', 'warn'],
   DELETING: ['Deleting', 'busy'],
   DELETED: ['Deleted', ''],
