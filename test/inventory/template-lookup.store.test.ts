@@ -105,3 +105,14 @@ test("a published base with the original's name is no copy of it, also after its
   expect(await findDependentBlocker(prisma, { clusterId, vmid: 9000 })).toBeUndefined();
   await expect(findClassSource(100)).rejects.toMatchObject({ code: 'CLASS_TEMPLATE_AS_SOURCE' });
 });
+
+test.each([
+  ['a'.repeat(16), 'HAS_REPLICAS'],
+  [null, 'HAS_REPLICAS'],
+  ['b'.repeat(16), undefined],
+])('a replica of build %s holds back the removal of a link copy with %s', async (buildId, code) => {
+  const { prisma } = hub.store;
+  await prisma.template.updateMany({ where: { vmid: 100 }, data: { buildId } });
+  const linkCopy = { clusterId, vmid: 9000, buildId: 'a'.repeat(16) };
+  expect((await findDependentBlocker(prisma, linkCopy))?.code).toBe(code);
+});

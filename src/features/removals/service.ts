@@ -56,14 +56,20 @@ function describeUnrecorded(vmid: number): Reason<DeferralCode> {
   };
 }
 
-/** Checks whether replicas, classes or running copies depend on a retired link copy. */
+/**
+ * Checks whether replicas, classes or running copies depend on a retired link copy. It does not wait for the copies of
+ * an earlier build from the same source VMID, which may be kept for good as the last of that build.
+ */
 async function findDependent(
   { store: { prisma } }: RemovalContext,
   { cause, ...key }: Pick<PendingRemoval, 'clusterId' | 'vmid' | 'cause'>,
 ): Promise<Reason<DeferralCode> | undefined> {
   if (cause !== 'RETIRED') return undefined;
-  const linkCopies = await prisma.template.count({ where: { ...key, sourceClusterId: { not: null } } });
-  return linkCopies === 0 ? undefined : findDependentBlocker(prisma, key);
+  const linkCopy = await prisma.template.findFirst({
+    where: { ...key, sourceClusterId: { not: null } },
+    select: { buildId: true },
+  });
+  return linkCopy ? findDependentBlocker(prisma, { ...key, ...linkCopy }) : undefined;
 }
 
 type Decision = Omit<PendingRemoval, 'approvedBasis'>;

@@ -6,10 +6,14 @@ import type { Database } from '../../store/database.ts';
 /** A dependency recorded in the database that prevents the removal of an original. */
 export type DependentCode = 'HAS_REPLICAS' | 'USED_BY_CLASS' | 'BEING_COPIED';
 
-/** Checks the database for copies, classes and unfinished steps that depend on an original. */
+/**
+ * Checks the database for copies, classes and unfinished steps that depend on an original.
+ *
+ * @param original.buildId - If set, the copies of other builds do not count.
+ */
 export async function findDependentBlocker(
   database: Pick<Database, 'template' | 'class' | 'replicationStep'>,
-  { clusterId, vmid }: { clusterId: string; vmid: number },
+  { clusterId, vmid, buildId }: { clusterId: string; vmid: number; buildId?: string | null },
 ): Promise<Reason<DependentCode> | undefined> {
   const copies = await database.template.findMany({
     where: {
@@ -18,6 +22,7 @@ export async function findDependentBlocker(
       sourceVmid: vmid,
       state: { not: 'MISSING' },
       NOT: wherePublished,
+      ...(buildId && { OR: [{ buildId }, { buildId: null }] }),
     },
     select: { vmid: true },
     orderBy: { vmid: 'asc' },
