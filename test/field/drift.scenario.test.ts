@@ -175,6 +175,19 @@ describe('a replica', () => {
     expect(scenario.config(vmid, 'edge')).not.toMatchObject({ ciuser: 'edited' });
   });
 
+  test('is not restored on an excluded node, where no run would repair it', async () => {
+    const scenario = await openReplicated('one');
+    const vmid = (await scenario.served()) ?? 0;
+    await scenario.set(vmid, { ciuser: 'edited' });
+    expect(await scenario.hub('replicate', 'policy', 'set', 'lab', 'nodes.exclude=pve2')).toMatchObject({
+      code: 0,
+    });
+    expect(await scenario.hub('template', 'restore', String(vmid), '--cluster', 'lab')).toMatchObject({
+      code: 1,
+    });
+    expect((await scenario.hub('status', '--json')).stdout).toContain('"MODIFIED"');
+  });
+
   test('keeps its edits if the request to restore it is rejected', async () => {
     const scenario = await openReplicated('link', { links: [labToEdge] });
     await scenario.run();

@@ -98,6 +98,7 @@ export {
   findIntegrityExclusion,
   findRequirement,
   findSharedStorages,
+  findVersionExclusion,
   groupSameNames,
   isDerivable,
   outdatedKept,

@@ -90,7 +90,11 @@ function findClassExclusion({ vmid, isClassBase }: RequiredOriginal, node: strin
   };
 }
 
-function findVersionExclusion({ vmid, withdrawal }: RequiredOriginal): Requirement['exclusion'] {
+/** Returns the reason why a retired or revoked version is not copied. */
+export function findVersionExclusion({
+  vmid,
+  withdrawal,
+}: Pick<RequiredOriginal, 'vmid' | 'withdrawal'>): Requirement['exclusion'] {
   if (!withdrawal) return undefined;
   const message = `Template ${vmid} belongs to a ${withdrawal.toLowerCase()} version and is no longer replicated`;
   return { code: `VERSION_${withdrawal}`, message };

@@ -11,8 +11,9 @@ import { finalPhases, getCluster, JobError, type RunRow } from '../../jobs/index
 import { createToken } from '../../lib/token.ts';
 import { updateGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
-import { channelTagPrefix, isAliasName } from '../placements/index.ts';
+import { channelTagPrefix, isAliasName, readClusterEvaluation } from '../placements/index.ts';
 import { planAdoption, rejectAdoption, type Adoption } from './plan/adoption.ts';
+import { findRepairExclusion } from './plan/drift.ts';
 import { requestReplication } from './requests.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import { scanOnce, type ScanOptions } from './scan.ts';
@@ -75,6 +76,8 @@ export async function restoreTemplate(
   if (row.state !== 'PRESENT')
     throw refuse('Its original was deleted or rebuilt. Undo the edits in Proxmox, or remove the copy.');
   if (!template?.isRead || !template.details) throw refuse(`Check that node ${row.node} is online.`);
+  const exclusion = findRepairExclusion(row, await readClusterEvaluation(engine, clusterId));
+  if (exclusion) throw refuse(`${exclusion.message}. Undo the edits in Proxmox, or remove the copy.`);
   const source = row.isReplica ? clusterId : (row.sourceClusterId ?? clusterId);
   authorize?.(source);
   // A replaced disk shows only once edited settings no longer hide it.

@@ -56,5 +56,5 @@ export type {
   Replicator,
   Schedule,
 } from './types.ts';
-export { listRepairWarnings, needsRepair } from './plan/drift.ts';
+export { findRepairExclusion, listRepairWarnings, needsRepair } from './plan/drift.ts';
 export { removalRunHandler } from './removal-requests.ts';

@@ -3,7 +3,9 @@ import { formatBytes } from '../../guests/index.ts';
 import { stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { createProblem, type Problem, type Remedy } from '../../lib/problem.ts';
+import type { Reason } from '../../lib/reason.ts';
 import { readEvaluation, type ClusterEvaluation } from '../placements/index.ts';
+import { findRepairExclusion } from '../replication/index.ts';
 import { createRemedy, createRunRemedy } from './causes.ts';
 import { formatGuest, type ProblemSource, type Topic } from './problem.ts';
 
@@ -21,7 +23,9 @@ const integrityProblems = {
 } as const;
 
 /** Reports the templates that are not served because they failed an integrity check. */
-const readIntegrityProblems: ProblemSource = async ({ prisma, scope }, clusterIds) => {
+const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) => {
+  const { prisma, scope } = store;
+  const { clusters } = await readEvaluation({ store, clock });
   const rows = await prisma.template.findMany({
     where: { clusterId: { in: clusterIds }, state: { not: 'MISSING' }, integrity: { not: 'VERIFIED' } },
     select: {
@@ -41,10 +45,14 @@ const readIntegrityProblems: ProblemSource = async ({ prisma, scope }, clusterId
   const takenNames = new Set(known.map(({ name }) => stripReplicaSuffix(name)));
   return rows.flatMap(({ integrity: code, integrityCode, integrityDetail, ...guest }) => {
     if (code === 'VERIFIED') return [];
+    const exclusion = findRepairExclusion(
+      guest,
+      clusters.find(({ id }) => id === guest.clusterId),
+    );
     const { advice = '', remedy = null } =
       integrityCode === 'PUBLICATION_UNVERIFIED'
         ? { advice: 'If a class still uses it, adopt it as a copy; otherwise delete it' }
-        : suggestRemedy(code, guest, takenNames, scope?.clusters);
+        : suggestRemedy(code, guest, { takenNames, exclusion, visible: scope?.clusters });
     return createProblem(guest, {
       ...integrityProblems[code],
       code,
@@ -64,18 +72,23 @@ const readIntegrityProblems: ProblemSource = async ({ prisma, scope }, clusterId
 function suggestRemedy(
   code: keyof typeof integrityProblems,
   guest: Pick<TemplateRow, keyof typeof guestColumns | keyof typeof lineageColumns>,
-  takenNames: ReadonlySet<string>,
-  visible?: readonly string[] | null,
+  {
+    takenNames,
+    exclusion,
+    visible,
+  }: { takenNames: ReadonlySet<string>; exclusion?: Reason; visible?: readonly string[] | null },
 ): { remedy?: Remedy; advice?: string } {
   const { clusterId, vmid, name, state, isReplica, sourceClusterId, sourceVmid } = guest;
   if (code === 'UNTRUSTED') return {};
-  if (code === 'MODIFIED' && state === 'PRESENT') {
+  if (code === 'MODIFIED' && state === 'PRESENT' && !exclusion) {
     const input = { clusterId, vmid };
     const action = { label: 'Restore from original', mutation: 'restoreTemplate', input };
     return { remedy: createRemedy(`template-hub template restore ${vmid} --cluster ${clusterId}`, action) };
   }
   if (code === 'MODIFIED')
     return { advice: 'Undo the edits, remove the copy, or accept the edits by adopting it' };
+  if (exclusion && code !== 'UNVERIFIED')
+    return { advice: `${exclusion.message}, so no run repairs this copy` };
   // Only the source cluster repairs a link copy, and naming the original overrides the link's schedule.
   const source = isReplica || code === 'UNVERIFIED' ? null : sourceClusterId;
   if (source && visible?.includes(source) === false) return { advice: 'Its source cluster must resend it' };

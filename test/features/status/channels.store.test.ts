@@ -85,6 +85,23 @@ test('an edited replica of a channel is one error, which offers to restore it', 
   expect(await countCoverage()).toEqual([3, 4]);
 });
 
+test.each([
+  ['MODIFIED', 'its version is revoked', { isReplica: true }],
+  ['DRIFTED', 'its version is revoked', { isReplica: true }],
+  ['DRIFTED', 'its node is excluded', { isReplica: true }],
+  ['DRIFTED', 'its version is revoked', { isReplica: false, sourceClusterId: 'edge', sourceVmid: 9000 }],
+] as const)('a %s copy has no remedy if %s (%j)', async (integrity, cause, lineage) => {
+  const vmid = lineage.isReplica ? 201 : 200;
+  await store.prisma.cluster.create({ data: { id: 'edge', name: 'Edge', host: 'edge' } });
+  await change(vmid, { integrity, ...lineage });
+  const listRemedies = async () =>
+    (await listProblems(store, clock)).flatMap(({ code, remedy }) => (code === integrity ? [remedy] : []));
+  expect(await listRemedies()).toEqual([expect.anything()]);
+  if (cause === 'its node is excluded') await setPolicy({ nodes: { exclude: ['pve2'] } });
+  else await service.revoke({ ...stable, version: '200', reason: 'broken' });
+  expect(await listRemedies()).toEqual([null]);
+});
+
 test('a copy in progress is not an error', async () => {
   await change(201, { state: 'MISSING' });
   const { id: runId } = await store.prisma.replicationRun.create({ data: { clusterId, trigger: 'TIMER' } });

@@ -1,6 +1,8 @@
 import { planUpdate, type PlannedUpdate, type ReasonCode, type WarningCode } from '../../../guests/index.ts';
 import type { IntegrityResult } from '../../../inventory/integrity.ts';
+import type { TemplateRow } from '../../../inventory/template-rows.ts';
 import type { Reason } from '../../../lib/reason.ts';
+import { findVersionExclusion, type ClusterEvaluation } from '../../placements/index.ts';
 import type { PlanContext, PlanTemplate } from './cluster-model.ts';
 
 /** Returns whether a run must update or replace a copy. */
@@ -35,6 +37,21 @@ export function findRepeatedDiskLoss(replicas: readonly PlanTemplate[]): Reason<
 export function permitsUpdate(reason: Reason<ReasonCode> | undefined): boolean {
   const copyOnly: readonly ReasonCode[] = ['OUTDATED_KEPT', 'ON_DEMAND', 'SHARED_STORAGE'];
   return reason === undefined || copyOnly.includes(reason.code);
+}
+
+/** Returns the reason why no run repairs a replica or link copy, if its version or the policy rules that out. */
+export function findRepairExclusion(
+  copy: Pick<TemplateRow, 'vmid' | 'node' | 'state' | 'isReplica' | 'sourceVmid'>,
+  cluster: Pick<ClusterEvaluation, 'originals'> | undefined,
+): Reason<ReasonCode> | undefined {
+  const original = cluster?.originals.find(
+    ({ vmid }) => vmid === (copy.isReplica ? copy.sourceVmid : copy.vmid),
+  );
+  if (!original || copy.sourceVmid === null || copy.state === 'ORPHANED') return undefined;
+  // The policy of a link's target applies only to the link copy's replicas.
+  if (!copy.isReplica) return findVersionExclusion(original);
+  const exclusion = original.placements.find(({ node }) => node === copy.node)?.exclusion;
+  return permitsUpdate(exclusion) ? undefined : exclusion;
 }
 
 /**
