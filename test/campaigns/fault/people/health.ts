@@ -7,6 +7,7 @@ import {
   isChannelProblem,
   listVmids,
   namesChannel,
+  readMarker,
   type HealthView,
   type Lookup,
   type Problem,
@@ -82,7 +83,11 @@ function concerns(problem: Problem, lookup: Lookup, view: HealthView): boolean {
   const hasArrived = (image: string) =>
     guests.some(
       (guest) =>
-        guest.clusterId === 'edge' && guest.image === image && !view.model.beforeRestore.has(guest.id),
+        guest.clusterId === 'edge' &&
+        guest.image === image &&
+        // If people delete a link copy, its replicas remain, but the image must be transferred again.
+        readMarker(guest)?.kind !== 'replica' &&
+        !view.model.beforeRestore.has(guest.id),
     );
   if (lookup.clusterId === 'edge' && !lookup.images.every(hasArrived)) {
     if (code === 'RUN_FAILED') return clusterId === 'lab';

@@ -146,11 +146,16 @@ export async function listDefects(session: Session): Promise<string[]> {
   for (const [channel, build] of Object.entries({ latest: await findExpectedLatest(session), stable })) {
     if (!build || build.revoked) continue;
     const hasOriginal = originals.some((original) => original.build === build);
+    // A copy that people have adopted is an original with settings of its own. The channel may follow it on every node.
+    const { guest: served } = await oracle.resolve(channel, { clusterId: 'lab' });
+    const adopted =
+      served && model.adopted.has(served.id) && !model.foreign.has(served.id) ? served : undefined;
+    const expected = { ...build, user: adopted?.config['ciuser'] ?? build.user };
     for (const location of locations.filter((item) => isRequired({ model, guests }, [build.image], item))) {
       // Without an original, existing copies must be served, but no copy can be created or updated.
       if (!hasOriginal && !hasCopy({ model, guests }, build, location)) continue;
       const { guest, reason } = await oracle.resolve(channel, location);
-      if (!isCurrent(guest, build, location))
+      if (!isCurrent(guest, expected, location))
         defects.push(
           `${channel} on ${location.node} is not a current ${build.image}: ${guest ? describeGuest(guest) : reason}`,
         );
