@@ -113,6 +113,18 @@ test('pending removals require approval after the database is restored', async (
   expect(scenario.countOld()).toBe(0);
 });
 
+test('after a restore, replaced replicas need approval even if no family claims them', async () => {
+  const scenario = await open('one', { families: [] });
+  await scenario.run();
+  await scenario.hub('backup', 'backup.db');
+  await scenario.hub('restore', 'backup.db');
+  await scenario.run();
+  await scenario.delete(9000);
+  await scenario.add(9000, 'debian-1.0.0');
+  await scenario.runTwice();
+  expect(await scenario.reasons()).toEqual(['DATABASE_RECOVERED']);
+});
+
 test('a lost database neither removes the stable version nor revives a revoked cross-cluster copy', async () => {
   const rules = { channels: 'tags', removeOriginals: true, graceDays: 1 };
   const scenario = await open('link', { families: [familyOf('debian', rules)], links: [labToEdge] });

@@ -11,7 +11,6 @@ import {
   fingerprintRules,
   formatUnpinnedMark,
   latestChannel,
-  loadFamilyLookup,
   parseStoredFamily,
   parseVersionBuilds,
 } from '../families/index.ts';
@@ -51,7 +50,7 @@ export async function readCandidates<Selected extends SelectedTemplate>(
 async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
   const { prisma } = store;
   const exists = { state: { not: 'MISSING' }, isClassTemplate: false } as const;
-  const [rows, originals, families, evaluation, pending, recovery, findFamily] = await Promise.all([
+  const [rows, originals, families, evaluation, pending, recovery] = await Promise.all([
     prisma.template.findMany({ where: { clusterId, state: exists.state } }),
     prisma.template.findMany({
       where: { ...exists, isReplica: false, sourceClusterId: null, cluster: { configured: true } },
@@ -61,7 +60,6 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
     readClusterEvaluation({ store, clock }, clusterId),
     prisma.pendingRemoval.findMany({ where: { clusterId } }),
     readRecovery(store, clusterId),
-    loadFamilyLookup(prisma, clusterId),
   ]);
   const versions = families.flatMap((stored) => {
     const family = { ...stored, spec: parseStoredFamily(stored.spec) };
@@ -75,7 +73,6 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
   return {
     now: clock.now(),
     recovery,
-    findFamily,
     families,
     operatorBuilds: await listOperatorBuilds(prisma),
     versions: new Map(versions.map((version) => [version.id, version])),
@@ -109,7 +106,6 @@ function describeCandidate(
   const source = row.isReplica ? facts.templates.get(row.sourceVmid ?? 0) : undefined;
   const replacement = cause === 'REPLACED' ? source : undefined;
   const version = findVersion([row, ...copies, cause === 'RETIRED' ? source : undefined], facts);
-  const isOutsideFamilies = !version && !matchesFamily(source, facts);
   const basis = formatBasis({ cause, row, version }, facts);
   const buildTags = [...tags, ...copies.flatMap((copy) => splitNames(copy.tags))];
   return {
@@ -125,21 +121,13 @@ function describeCandidate(
     isLastCopy: !facts.originalBuilds.has(build) && source?.buildId !== build,
     ...listChannels(build, version, facts),
     unknownTags: listUnknownTags(buildTags, { version, replacement }, facts),
-    // Outside families, the database holds nothing that could protect a replaced replica.
-    isRecovered: facts.recovery.includes(build) && !(cause === 'REPLACED' && isOutsideFamilies),
+    isRecovered: facts.recovery.includes(build),
     previous: findPreviousDecision(facts.pending.get(vmid), basis),
   };
 }
 
 function findVersion(rows: readonly (TemplateRow | undefined)[], { versions }: Facts): Version | undefined {
   return rows.map((row) => versions.get(row?.versionId ?? 0)).find((version) => version !== undefined);
-}
-
-/** Applies the family rules directly, because a template has no version yet right after its first scan. */
-function matchesFamily(row: TemplateRow | undefined, { findFamily }: Facts): boolean {
-  if (!row) return false;
-  const { vmid, name, tags, pool } = row;
-  return findFamily({ vmid, name, tags: splitNames(tags), pool: pool ?? undefined }) !== undefined;
 }
 
 function formatBasis(

@@ -4,34 +4,42 @@ import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import { readDatabaseId } from '../../store/database-id.ts';
 import type { Store } from '../../store/store.ts';
 import { channelTagPrefix } from '../placements/index.ts';
-import type { RecordedScan } from '../replication/index.ts';
 
 /** The ID of a SQLite database that is not a copy of another one. */
 const initialSqliteId = '0';
+
+interface FirstScan {
+  readonly store: Store;
+  readonly observation: {
+    readonly clusterId: string;
+    readonly templates: readonly { readonly vmid: number; readonly details?: { readonly marker?: object } }[];
+  };
+}
 
 /**
  * Checks whether this is a cluster's first scan with an empty or restored database. If so, records the builds
  * that exist, discards approvals and restarts grace periods.
  */
-export async function recordRecovery({ store, observation }: RecordedScan, now: Date): Promise<void> {
+export async function recordRecovery({ store, observation }: FirstScan, now: Date): Promise<void> {
   const { clusterId } = observation;
   const databaseId = await readDatabaseId(store);
   const state = await store.prisma.recoveryState.findUnique({ where: { clusterId } });
   if (state?.databaseId === databaseId) return;
   const templates = await store.prisma.template.findMany({
     where: { clusterId },
-    select: { id: true, buildId: true, sourceVmid: true, assignedName: true, tags: true },
+    select: { id: true, vmid: true, buildId: true, sourceVmid: true, assignedName: true, tags: true },
   });
   const step = await store.prisma.replicationStep.findFirst({
     where: { OR: [{ clusterId }, { remoteClusterId: clusterId }] },
     select: { id: true },
   });
-  // Copies, aliases and channel tags without any recorded step come from another database.
+  const marked = new Set(observation.templates.flatMap(({ vmid, details }) => (details?.marker ? vmid : [])));
+  // Marked copies, aliases and channel tags without a recorded step come from another database. Legacy replicas do not.
   const wasEmpty =
     step === null &&
     templates.some(
-      ({ sourceVmid, assignedName, tags }) =>
-        sourceVmid !== null ||
+      ({ vmid, sourceVmid, assignedName, tags }) =>
+        (sourceVmid !== null && marked.has(vmid)) ||
         assignedName !== null ||
         splitNames(tags).some((tag) => tag.startsWith(channelTagPrefix)),
     );

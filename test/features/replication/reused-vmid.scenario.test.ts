@@ -99,7 +99,13 @@ test.each(['between two scans', 'after a scan found it free', 'after the databas
     for (let build = 0; build < 2; build += 1) {
       await rebuild(lab, 'windows');
       await run(lab);
-      expect(await listReplicas(lab)).toEqual(['debian-1-replica ORPHANED', 'windows-replica PRESENT']);
+      // The first build existed when the database was lost, so the removal of its replica needs approval.
+      const held = when === 'after the database was lost' && build > 0 ? ['windows-replica OUTDATED'] : [];
+      expect(await listReplicas(lab)).toEqual([
+        'debian-1-replica ORPHANED',
+        ...held,
+        'windows-replica PRESENT',
+      ]);
     }
   },
 );
