@@ -58,13 +58,15 @@ export async function recordRecovery({ store, observation }: FirstScan, now: Dat
 
 export interface Recovery {
   readonly databaseId: string;
-  /** Returns whether a build existed at the last recovery. True for every build until the scan after a restore. */
+  /** Returns whether a build existed in any cluster at the last recovery. Always true until the scan after a restore. */
   includes(build: string): boolean;
 }
 
 export async function readRecovery(store: Store, clusterId: string): Promise<Recovery> {
   const databaseId = await readDatabaseId(store);
-  const state = await store.prisma.recoveryState.findUnique({ where: { clusterId } });
-  const builds = new Set(z.array(z.string()).parse(JSON.parse(state?.builds ?? '[]')));
+  const states = await store.prisma.recoveryState.findMany();
+  const state = states.find((other) => other.clusterId === clusterId);
+  // A lost promotion concerns the build, also in a cluster that a link brings it to afterwards.
+  const builds = new Set(states.flatMap((other) => z.array(z.string()).parse(JSON.parse(other.builds))));
   return { databaseId, includes: (build) => state?.databaseId !== databaseId || builds.has(build) };
 }

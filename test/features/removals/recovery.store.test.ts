@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { readRecovery, recordRecovery } from '../../../src/features/removals/recovery.ts';
+import { readDatabaseId } from '../../../src/store/database-id.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
 
 test.each([
@@ -17,4 +18,16 @@ test.each([
     new Date(0),
   );
   expect((await readRecovery(store, clusterId)).includes('build')).toBe(expected);
+});
+
+test('a build that predates the recovery is also held in a cluster that receives it later', async () => {
+  const { store, remove } = await openTemporaryStore();
+  onTestFinished(remove);
+  const databaseId = await readDatabaseId(store);
+  for (const [clusterId, builds] of Object.entries({ lab: '["old"]', edge: '[]' })) {
+    await store.prisma.cluster.create({ data: { id: clusterId, name: clusterId, host: clusterId } });
+    await store.prisma.recoveryState.create({ data: { clusterId, databaseId, builds } });
+  }
+  const recovery = await readRecovery(store, 'edge');
+  expect(['old', 'new'].map((build) => recovery.includes(build))).toEqual([true, false]);
 });
