@@ -138,6 +138,7 @@ test('day two in a browser', async () => {
   const dialog = page.getByRole('dialog');
   const press = (name: string) => page.getByRole('button', { name, exact: true }).last().click();
   const follow = (name: string) => page.getByRole('link', { name, exact: true }).first().click();
+  const confirmed = Promise.withResolvers<undefined>();
   await spendDayTwo(lab, {
     addWebhook: async (url) => {
       await page.goto('/settings?view=webhooks');
@@ -154,7 +155,16 @@ test('day two in a browser', async () => {
       await page.getByLabel('SSH public keys').fill(key);
       await press('Save family');
     },
-    checkForImage: () => press('Check for a new image'),
+    checkForImage: async () => {
+      // The page lags behind the new version until the rollback is confirmed, as it can on a slow connection.
+      await page.route('**/graphql*', async (route) => {
+        const request = route.request();
+        if (/query[ +]Family\b/.test(request.postData() ?? decodeURIComponent(request.url())))
+          await confirmed.promise;
+        await route.continue();
+      });
+      await press('Check for a new image');
+    },
     rollBack: async () => {
       await page
         .getByRole('region', { name: 'debian-13@latest' })
@@ -163,6 +173,7 @@ test('day two in a browser', async () => {
       const confirm = dialog.getByRole('button', { name: /^Roll back to / });
       const preview = await confirm.innerText();
       await confirm.click();
+      confirmed.resolve(undefined);
       await dialog.waitFor({ state: 'hidden' });
       await follow('Overview');
       return preview;

@@ -295,7 +295,7 @@ export const resolveDocument = graphql(`
 `);
 
 export const promoteDocument = graphql(mutation('promoteVersion', '__typename'));
-export const rollbackDocument = graphql(mutation('rollbackChannel', 'moved { toVersion }'));
+export const rollbackDocument = graphql(mutation('rollbackChannel', 'moved { fromVersion toVersion }'));
 export const revokeDocument = graphql(mutation('revokeVersion', '__typename'));
 export const unrevokeDocument = graphql(mutation('unrevokeVersion', '__typename'));
 export const removeChannelDocument = graphql(mutation('removeChannel', '__typename'));

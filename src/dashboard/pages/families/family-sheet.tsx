@@ -159,19 +159,20 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
 function useRollbacks(family: Family, { kind, subject }: FamilyAction) {
   const latest = family.channels.find(({ name }) => name === 'latest');
   const rollsBackLatest = kind === 'rollback' && subject === 'latest';
-  const revoked = rollsBackLatest ? latest?.version : kind === 'revoke' && subject;
-  const affected = family.channels
-    .filter(({ version }) => revoked && version === revoked)
-    .map(({ name }) => name);
-  const pinned = affected.filter((name) => name !== 'latest');
-  const channels = revoked ? affected : [subject];
-  // `revoked` reloads the preview if `latest` moves while the dialog is open.
-  const input = { family: family.name, channels, revoked };
+  const listChannels = (version: string | null | undefined | false) =>
+    family.channels.flatMap((channel) => (version && channel.version === version ? channel.name : []));
+  const all = family.channels.map(({ name }) => name);
+  const channels = rollsBackLatest ? all : kind === 'revoke' ? listChannels(subject) : [subject];
+  // `shown` reloads the preview if `latest` moves while the dialog is open.
+  const input = { family: family.name, channels, shown: latest?.version };
   const rollback = usePreview(kind === 'rollback' || kind === 'revoke' ? input : undefined, {
     load: previewRollbacks,
     delay: 0,
   });
   const findTarget = (name: string) => rollback.plan?.find((move) => move.channel === name);
+  // The page can lag behind the server, so the version to revoke comes from the same answer as the target.
+  const revoked = rollsBackLatest ? findTarget('latest')?.from : kind === 'revoke' && subject;
+  const pinned = listChannels(revoked).filter((name) => name !== 'latest');
   const target = kind === 'rollback' ? findTarget(subject)?.version : undefined;
   const fallback = findTarget('latest');
   // `latest` leaves a revoked version by itself.
@@ -202,7 +203,7 @@ async function previewRollbacks({ family, channels }: { family: string; channels
   const plan = await Promise.all(
     channels.map(async (channel) => {
       const { moved, userErrors } = await mutate(rollbackDocument, { family, channel, dryRun: true });
-      return { channel, version: moved?.toVersion, errors: userErrors };
+      return { channel, from: moved?.fromVersion, version: moved?.toVersion, errors: userErrors };
     }),
   );
   return { plan, errors: [] };
