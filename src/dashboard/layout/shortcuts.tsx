@@ -46,9 +46,13 @@ const sequenceTimeoutMs = 1500;
 export function KeyboardShortcuts() {
   const { route } = useLocation();
   useEffect(() => listen(route), []);
-  const close = () => (overlay.value = undefined);
-  if (overlay.value === 'search') return <SearchDialog onClose={close} />;
-  return overlay.value === 'keys' ? <ShortcutHelp onClose={close} /> : null;
+  const shown = overlay.value;
+  // A dialog's `close` event is queued, so a shortcut may have opened the other dialog by then.
+  const close = () => {
+    if (overlay.value === shown) overlay.value = undefined;
+  };
+  if (shown === 'search') return <SearchDialog onClose={close} />;
+  return shown === 'keys' ? <ShortcutHelp onClose={close} /> : null;
 }
 
 type Navigate = (path: string) => void;
