@@ -23,6 +23,7 @@ export type { ClassStatus } from './live-status.ts';
 export { syncScannedMachines } from './machines.ts';
 export { parseClassSettings } from './model.ts';
 export type { PowerResult } from './operations/power.ts';
+export type { ClassTemplateRegistration, RegistrationResult } from './operations/registration.ts';
 export { checkClassRetry, type ClassResult } from './operations/submission.ts';
 export { assertNotRestored } from './pending-removals.ts';
 export type {

@@ -16,7 +16,7 @@ import type {
   UpdateStudentInput,
 } from './input.ts';
 import { createStatusReader, type ClassStatus } from './live-status.ts';
-import type { ClassRow, MachineRow, TemplateRow } from './model.ts';
+import type { ClassRow, MachineRow } from './model.ts';
 import { attachMachine } from './operations/attachment.ts';
 import { createClass, previewClass } from './operations/creation.ts';
 import { deleteClass, removeStudents } from './operations/deletion.ts';
@@ -24,7 +24,7 @@ import { addStudents, deployClass, resetStudent } from './operations/deployment.
 import { updateClass, updateStudent } from './operations/editing.ts';
 import { setPower, type PowerResult } from './operations/power.ts';
 import { publishClass } from './operations/publication.ts';
-import { registerClassTemplate } from './operations/registration.ts';
+import { registerClassTemplate, type RegistrationResult } from './operations/registration.ts';
 import type { ClassResult } from './operations/submission.ts';
 import type { ClassPlan } from './plan/types.ts';
 
@@ -49,9 +49,9 @@ export interface ClassService {
   deleteClass(input: DeleteClassInput): Promise<ClassResult>;
   /**
    * Registers an existing template as a class base, after verifying it in Proxmox unless the server is in
-   * offline mode. Deleting the class keeps the template. Returns null for a dry run.
+   * offline mode. Deleting the class keeps the template.
    */
-  registerClassTemplate(input: RegisterClassTemplateInput): Promise<TemplateRow | null>;
+  registerClassTemplate(input: RegisterClassTemplateInput): Promise<RegistrationResult>;
   /** Attaches an existing guest to a class. Deleting the class keeps the guest. */
   attachMachine(input: AttachMachineInput): Promise<MachineRow>;
   /** Changes the settings or the owner of a class. On existing guests, only the teacher's access changes. */

@@ -121,6 +121,31 @@ test('registerClassTemplate registers the base template of a class and is idempo
   });
 });
 
+test('a dry run of registerClassTemplate returns what the real run registers, and records nothing', async () => {
+  const document = `mutation ($dryRun: Boolean) {
+    registerClassTemplate(
+      input: { classId: 2, clusterId: "cluster1", vmid: 502, sourceVmid: 111, node: "pve2", dryRun: $dryRun }
+    ) {
+      registration { classId className clusterId vmid name node sourceVmid sourceName }
+    }
+  }`;
+  const row = {
+    classId: 2,
+    clusterId: 'cluster1',
+    vmid: 502,
+    name: 'Networks 201-basetemplate',
+    node: 'pve2',
+    sourceVmid: 111,
+  };
+  const registration = { ...row, className: 'Networks 201', sourceName: 'ubuntu-22.04-template' };
+  const expected = { data: { registerClassTemplate: { registration } } };
+  const readRows = () => hub.store.prisma.template.findMany({ where: { vmid: 502 } });
+  expect(await hub.query(document, { dryRun: true })).toEqual(expected);
+  expect(await readRows()).toEqual([]);
+  expect(await hub.query(document, { dryRun: false })).toEqual(expected);
+  expect(await readRows()).toMatchObject([row]);
+});
+
 test.each([
   [{ classId: 99 }, 'CLASS_NOT_FOUND', 'classId'],
   [{ node: null }, 'GUEST_NOT_FOUND', 'vmid'],

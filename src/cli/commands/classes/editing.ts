@@ -38,7 +38,7 @@ interface TemplateOptions extends ApiOptions {
 const classDocument = graphql(mutation('updateClass', '__typename'));
 const studentDocument = graphql(mutation('updateStudent', '__typename'));
 const attachDocument = graphql(mutation('attachClassMachine', '__typename'));
-const templateDocument = graphql(mutation('registerClassTemplate', 'template { vmid name node }'));
+const templateDocument = graphql(mutation('registerClassTemplate', 'registration { vmid name node }'));
 
 /** Registers `template-hub class edit` and `edit-student`. */
 export function registerClassEditing(group: Command, context: CliContext): void {
@@ -108,7 +108,7 @@ export function registerClassAttachments(group: Command, context: CliContext): v
         const { cluster: clusterId, node, source: sourceVmid, writeMarker, dryRun } = options;
         const input = { classId: id, vmid, clusterId, node, sourceVmid, writeMarker, dryRun };
         const payload = await mutate(api, templateDocument, input);
-        if (options.json) return writeJson(context.stdout, payload.template);
+        if (options.json) return writeJson(context.stdout, payload.registration);
         writeBlocks(context, [
           `Template ${vmid} ${dryRun ? 'can be' : 'is'} registered for class ${reference}.`,
         ]);

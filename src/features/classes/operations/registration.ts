@@ -39,14 +39,33 @@ interface RegistrationFacts {
   confirmed?: ConfirmedTemplate;
 }
 
+/** What a registration records. */
+export interface ClassTemplateRegistration {
+  readonly classId: number;
+  readonly className: string;
+  readonly clusterId: string;
+  readonly vmid: number;
+  readonly name: string;
+  readonly node: string;
+  readonly sourceVmid: number;
+  readonly sourceName: string;
+}
+
+export interface RegistrationResult {
+  readonly registration: ClassTemplateRegistration;
+  /** Null in a dry run. */
+  readonly template: TemplateRow | null;
+}
+
 /** Registers an existing template as a base template of a class. The operation is idempotent. */
 export async function registerClassTemplate(
   context: ClassServiceOptions,
   input: RegisterClassTemplateInput,
-): Promise<TemplateRow | null> {
+): Promise<RegistrationResult> {
   const facts = await validateRegistration(context, parseClassInput(registerClassTemplateSchema, input));
   const { registration, confirmed, original } = facts;
-  if (registration.dryRun) return null;
+  const described = describeRegistration(facts);
+  if (registration.dryRun) return { registration: described, template: null };
   if (registration.writeMarker && confirmed !== undefined) {
     const client = getRetryingClient(context, registration.clusterId);
     await markTemplate({ client, vault: context.store.vault }, confirmed, {
@@ -56,9 +75,27 @@ export async function registerClassTemplate(
     });
   }
   const now = new Date(context.clock.now());
-  return context.store.transaction((database) =>
-    recordRegistration(database, registration, { ...facts, now }),
+  const template = await context.store.transaction((database) =>
+    recordRegistration(database, described, { ...facts, now }),
   );
+  return { registration: described, template };
+}
+
+function describeRegistration(facts: RegistrationFacts): ClassTemplateRegistration {
+  const { registration, owner, original, existingRow, confirmed } = facts;
+  const { classId, clusterId, vmid, node, sourceVmid } = registration;
+  const name =
+    confirmed?.config.name ?? registration.name ?? existingRow?.name ?? `${owner.name}-basetemplate`;
+  return {
+    classId,
+    className: owner.name,
+    clusterId,
+    vmid,
+    name,
+    node,
+    sourceVmid,
+    sourceName: original.name,
+  };
 }
 
 async function validateRegistration(
@@ -176,8 +213,8 @@ async function rejectFamilyMember(database: Database, { clusterId, vmid }: Regis
 
 async function recordRegistration(
   database: Database,
-  registration: Registration,
-  { owner, original, existingRow, host, confirmed, now }: RegistrationFacts & { now: Date },
+  registration: ClassTemplateRegistration,
+  { original, existingRow, host, confirmed, now }: RegistrationFacts & { now: Date },
 ): Promise<TemplateRow> {
   const { clusterId, vmid, node, classId, sourceVmid, name } = registration;
   const lineage = {
@@ -191,11 +228,10 @@ async function recordRegistration(
     buildId: original.buildId,
   };
   const location = { node, clusterId, clusterIp: host };
-  const templateName = confirmed?.config.name ?? name ?? existingRow?.name ?? `${owner.name}-basetemplate`;
   const data = {
     ...lineage,
     ...location,
-    name: templateName,
+    name,
     assignedName: confirmed ? null : undefined,
     ...toObservedColumns(confirmed, existingRow, now),
   };
@@ -214,7 +250,7 @@ async function recordRegistration(
     templateId: row.id,
     clusterId,
     vmid,
-    name: templateName,
+    name,
     node,
   } as const;
   await database.templateChange.create({ data: { ...change, detail: `base of class ${classId}` } });

@@ -1,6 +1,11 @@
-import type { Class, ClassMachine, Template } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Class, ClassMachine } from '../../../../prisma/generated/sqlite/client.ts';
 import { getCallerId } from '../../../access/caller.ts';
-import type { ClassPlan, ClassResult } from '../../../features/classes/index.ts';
+import type {
+  ClassPlan,
+  ClassResult,
+  ClassTemplateRegistration,
+  RegistrationResult,
+} from '../../../features/classes/index.ts';
 import { builder } from '../builder.ts';
 import { MachineRole } from '../enums.ts';
 import { confirmDescription, dropNulls, defineInput, inputArgument } from '../inputs.ts';
@@ -323,13 +328,42 @@ const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput
     }),
     dryRun: t.boolean({
       defaultValue: false,
-      description: 'Whether to validate the input without registering the template.',
+      description: 'Whether to validate the input and return the `registration` without recording it.',
     }),
   }),
 });
 
-const RegisterClassTemplatePayload = definePayload<Template | null>('RegisterClassTemplatePayload', {
-  fields: exposeResult('template', TemplateRef, 'The registered template. Null in a dry run or on error.'),
+const ClassTemplateRegistrationRef = builder
+  .objectRef<ClassTemplateRegistration>('ClassTemplateRegistration')
+  .implement({
+    description: 'A base template with its class and its original, as `registerClassTemplate` records them.',
+    fields: (t) => ({
+      classId: t.exposeInt('classId', { description: 'Database ID of the class.' }),
+      className: t.exposeString('className', { description: 'Name of the class.' }),
+      clusterId: t.exposeString('clusterId', { description: 'Cluster of the base template.' }),
+      vmid: t.exposeInt('vmid', { description: 'VMID of the base template.' }),
+      name: t.exposeString('name', { description: 'Name of the base template.' }),
+      node: t.exposeString('node', { description: 'Node that hosts the base template.' }),
+      sourceVmid: t.exposeInt('sourceVmid', { description: 'VMID of the original.' }),
+      sourceName: t.exposeString('sourceName', { description: 'Name of the original.' }),
+    }),
+  });
+
+const RegisterClassTemplatePayload = definePayload<RegistrationResult>('RegisterClassTemplatePayload', {
+  fields: (t) => ({
+    registration: t.field({
+      type: ClassTemplateRegistrationRef,
+      nullable: true,
+      description: 'What was registered or, in a dry run, would be registered. Null on error.',
+      resolve: ({ result }) => result?.registration,
+    }),
+    template: t.field({
+      type: TemplateRef,
+      nullable: true,
+      description: 'The registered template. Null in a dry run or on error.',
+      resolve: ({ result }) => result?.template,
+    }),
+  }),
 });
 
 defineMutation('registerClassTemplate', {

@@ -24,9 +24,9 @@ async function open(): Promise<ClassRow> {
   );
 }
 
-function register(classId: number, change: object = {}) {
+async function register(classId: number, change: object = {}) {
   const input = { classId, clusterId, vmid: base, sourceVmid: original, node: 'pve1', ...change };
-  return environment.drive(environment.classes.registerClassTemplate(input));
+  return (await environment.drive(environment.classes.registerClassTemplate(input))).template;
 }
 
 const scan = () => environment.drive(environment.replicator.scan(clusterId));
@@ -212,7 +212,7 @@ describe('registerClassTemplate', () => {
       random: Math.random,
       logger: { info: () => undefined, warn: () => undefined },
     });
-    const row = await offline.registerClassTemplate({
+    const { template: row } = await offline.registerClassTemplate({
       classId: id,
       clusterId,
       vmid: 777,
