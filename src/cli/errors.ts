@@ -29,7 +29,11 @@ export class UsageError extends HubError {
 }
 
 /** Creates the "no clusters configured" error. The usual cause is a wrong working directory. */
-export function noClustersError(otherwise = ''): CommandFailed {
-  const message = `No clusters are configured.\nRun "template-hub init" to connect one, or set CLUSTERS_FILE${otherwise}`;
-  return new CommandFailed('NO_CLUSTERS', message);
+export function noClustersError(...alternatives: string[]): CommandFailed {
+  const lines = [
+    'No clusters are configured.',
+    'Run "template-hub init" to connect one, or set CLUSTERS_FILE.',
+    ...alternatives,
+  ];
+  return new CommandFailed('NO_CLUSTERS', lines.join('\n'));
 }

@@ -6,10 +6,16 @@ import { CommandFailed, signalExitCode, exitCodes, InterruptedError, UsageError 
 import { describeCommands } from './output/text.ts';
 import { writeError, writeJson, writeLine } from './output/writer.ts';
 
+interface Invocation {
+  readonly asJson: boolean;
+  /** Whether the command accepts `--server` and was run without it. */
+  readonly couldUseServer: boolean;
+}
+
 /** Prints the error that ended a command to stderr, and returns the exit code. */
-export function reportFailure(error: unknown, asJson: boolean, context: CliContext): number {
+export function reportFailure(error: unknown, invocation: Invocation, context: CliContext): number {
   const hubError = toHubError(error, context);
-  printError(hubError, asJson, context);
+  printError(hubError, invocation, context);
   // Ctrl-C in a prompt throws without aborting the signal.
   const reason: unknown = context.signal.reason ?? hubError;
   if (hubError.code === 'INTERRUPTED' && reason instanceof InterruptedError) return signalExitCode(reason);
@@ -58,7 +64,7 @@ const fileErrorHints = new Map([
 
 function printError(
   { code, message: reason, command, commands: fix = [], cause: error }: HubError,
-  asJson: boolean,
+  { asJson, couldUseServer }: Invocation,
   context: CliContext,
 ): void {
   const { stderr, environment } = context;
@@ -70,6 +76,8 @@ function printError(
   const advice = needsRoot ? ['Run the command as root or with sudo.'] : [];
   const owner = isDenied ? describeDataOwner() : undefined;
   if (owner) advice.push(owner);
+  if (couldUseServer && (code === 'DATABASE_MISSING' || code === 'NO_CLUSTERS'))
+    advice.push('To use a running server or demo, add: --server http://127.0.0.1:8080');
   const message = [cause, ...advice].join('\n');
   const remedy = fix.length > 0 ? { commands: fix } : undefined;
   if (asJson) return writeJson(stderr, { error: { code, message, ...remedy } });

@@ -1,6 +1,6 @@
 import { Command, CommanderError, Help } from 'commander';
 import manifest from '../../package.json' with { type: 'json' };
-import { commands } from './commands/index.ts';
+import { commandGroups } from './commands/index.ts';
 import type { CliContext } from './context.ts';
 import { exitCodes } from './errors.ts';
 import { flush } from './output/streams.ts';
@@ -8,9 +8,13 @@ import type { SettingOptions } from './settings.ts';
 
 /** Runs a command and returns its exit code. Errors are printed to stderr, as JSON if `--json` is set. */
 export async function runCli(args: readonly string[], context: CliContext): Promise<number> {
+  let couldUseServer = false;
   try {
     // The completion script lists the options of every command.
     const program = await createProgram(context, args.includes('completion') ? undefined : args);
+    program.hook('preAction', (_program, command) => {
+      couldUseServer = hasOption(command, '--server') && command.getOptionValue('server') === undefined;
+    });
     await program.parseAsync(args, { from: 'user' });
     return exitCodes.done;
   } catch (error) {
@@ -19,11 +23,15 @@ export async function runCli(args: readonly string[], context: CliContext): Prom
       return error.exitCode === 0 ? exitCodes.done : exitCodes.usage;
     }
     const { reportFailure } = await import('./failure.ts');
-    return reportFailure(error, args.includes('--json'), context);
+    return reportFailure(error, { asJson: args.includes('--json'), couldUseServer }, context);
   } finally {
     await flush(context.stdout);
     await flush(context.stderr);
   }
+}
+
+function hasOption(command: Command, flag: string): boolean {
+  return command.options.some(({ long }) => long === flag);
 }
 
 /** Suggests the full command if a subcommand was typed without its parent. */
@@ -58,20 +66,24 @@ export async function createProgram(context: CliContext, args?: readonly string[
     .exitOverride()
     .hook('preAction', async (_program, command) => {
       const options = command.opts<SettingOptions & { server?: string }>();
-      const usesDatabase =
-        command.name() === 'init' || command.options.some(({ long }) => long === '--database');
+      const usesDatabase = command.name() === 'init' || hasOption(command, '--database');
       if (!usesDatabase || options.server !== undefined) return;
       // Loaded first, because it must be able to report that the directory's owner cannot read the program.
       await import('./failure.ts');
       const { enterDataDirectory } = await import('./settings.ts');
       enterDataDirectory(context, options);
     });
-  for (const entry of commands) {
-    const command = program.command(entry.name).description(entry.description);
-    if (args && !args.includes(entry.name)) continue;
-    const register = await entry.load();
-    register(command, context);
+  for (const [heading, entries] of Object.entries(commandGroups)) {
+    program.commandsGroup(`${heading}:`);
+    for (const entry of entries) {
+      const command = program.command(entry.name).description(entry.description);
+      if (args && !args.includes(entry.name)) continue;
+      const register = await entry.load();
+      register(command, context);
+    }
   }
+  // Adds `help` to the last group.
+  program.helpCommand(true);
   // The list of commands must not depend on which are loaded.
   return program.configureHelp({ ...program.configureHelp(), subcommandTerm: (command) => command.name() });
 }

@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { createProcessContext } from '../../src/cli/context.ts';
 import { createProgram } from '../../src/cli/program.ts';
-import { runHubInProcess } from './support.ts';
+import { createTempFolder, runHubInProcess } from './support.ts';
 
 /** Lists the argument paths of a command and all its subcommands. */
 function listCommandPaths(command: Command, before: readonly string[] = []): string[][] {
@@ -17,6 +17,28 @@ const all = listCommandPaths(await createProgram(createProcessContext()));
 describe('the CLI', () => {
   it('has more than 40 commands', () => {
     expect(all.length).toBeGreaterThan(40);
+  });
+
+  it('lists its commands in short groups, with the everyday ones first', async () => {
+    const { stdout } = await runHubInProcess(['--help'], { folder: '/' });
+    const sections = stdout.split('\n\n').map((section) => section.match(/(?<=^ {2})[a-z]+/gm));
+    const groups = sections.filter((names) => names !== null);
+    expect(groups[0]).toEqual(expect.arrayContaining(['status', 'template', 'replicate']));
+    expect(groups.filter(({ length }) => length < 2 || length > 8)).toEqual([]);
+    expect(groups.flat()).toEqual([...all.filter(({ length }) => length === 1).flat(), 'help']);
+  });
+
+  it.each([
+    ['serve', ['template-hub demo']],
+    ['template list', ['--server']],
+    ['replicate plan', ['--server']],
+    ['backup copy.db', []],
+  ])('answers `%s` in an empty directory with the hints %j', async (command, hints) => {
+    const temp = createTempFolder();
+    onTestFinished(() => temp.remove());
+    const { code, stderr } = await runHubInProcess(command.split(' '), temp);
+    expect(code).toBe(1);
+    expect(stderr.match(/template-hub demo|--server/g) ?? []).toEqual(hints);
   });
 
   it.each(all.map((args) => [args.join(' '), args] as const))(

@@ -139,7 +139,7 @@ describe('without configured clusters', () => {
   afterAll(() => place.remove());
 
   it.each([
-    [['serve', '--port', '0'], /or serve stored data with: template-hub serve --offline/],
+    [['serve', '--port', '0'], /template-hub serve --offline/],
     [['replicate', 'plan'], /No clusters are configured\.\nRun "template-hub init"/],
     [['replicate', 'run'], /No clusters are configured/],
     [['scan'], /No clusters are configured/],

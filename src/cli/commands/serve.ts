@@ -26,7 +26,10 @@ export function registerServe(command: Command, context: CliContext): void {
 async function serve(options: SettingOptions, context: CliContext): Promise<void> {
   const config = loadSettings(context, options);
   if (config.clusters.length === 0 && !config.offline)
-    throw noClustersError('; or serve stored data with: template-hub serve --offline');
+    throw noClustersError(
+      'To try Template Hub without Proxmox, run: template-hub demo',
+      'To serve stored data, run: template-hub serve --offline',
+    );
   const format = options.json ? 'json' : config.log.format;
   const { clock, random, folder } = context;
   const explain = (error: unknown) => explainStoreError({ url: config.databaseUrl, folder }, error);
