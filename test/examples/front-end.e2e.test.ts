@@ -1,19 +1,23 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import got from 'got';
 import { createServer } from 'vite';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { openBrowser } from '../browser/open-browser.ts';
 import { startHubWithRuns } from '../clients/start-hub-with-runs.ts';
 
 const apiToken = 'a-token-that-is-long-enough-for-this';
+const stoppedHubUrl = 'http://127.0.0.1:1';
 
 /** Serves the example as its documented command does, and returns its origin. */
-async function serveExample(): Promise<string> {
+async function serveExample(hubUrl: string): Promise<string> {
+  vi.stubEnv('TEMPLATE_HUB_URL', hubUrl);
   const root = join(import.meta.dirname, '../../examples/front-end');
   const cacheDir = mkdtempSync(join(tmpdir(), 'front-end-'));
-  const vite = await createServer({ root, cacheDir, server: { host: '127.0.0.1', port: 0, watch: null } });
+  const vite = await createServer({ root, cacheDir, logLevel: 'silent', server: { port: 0, watch: null } });
   onTestFinished(async () => {
+    vi.unstubAllEnvs();
     await vite.close();
     rmSync(cacheDir, { recursive: true });
   });
@@ -21,8 +25,33 @@ async function serveExample(): Promise<string> {
   return new URL(vite.resolvedUrls?.local[0] ?? '').origin;
 }
 
-test('the example front end works only from a listed origin and only with a token', async () => {
-  const listed = await serveExample();
+test('the development proxy serves no other origin or host name, and no other file', async () => {
+  const hub = await startHubWithRuns();
+  onTestFinished(() => hub.close());
+  const origin = await serveExample(hub.url);
+  const json = { query: 'mutation { replicate(input: { clusterId: "cluster1" }) { runs { id } } }' };
+  const strangers = [
+    { origin: 'https://evil.example' },
+    { origin: 'http://localhost:3000' },
+    { origin: 'null' },
+    { origin: 'http://rebound.example', host: 'rebound.example' },
+  ];
+  for (const headers of strangers) {
+    for (const method of ['OPTIONS', 'POST'] as const) {
+      const response = await got(`${origin}/graphql`, { method, json, headers, throwHttpErrors: false });
+      expect(response.statusCode).toBeOneOf([403, 404]);
+      expect(response.headers).not.toHaveProperty('access-control-allow-origin');
+    }
+  }
+  expect(await hub.store.prisma.replicationRun.count()).toBe(0);
+  await got.post(`${origin}/graphql`, { json, headers: { origin } });
+  expect(await hub.store.prisma.replicationRun.count()).toBe(1);
+  const outside = join(import.meta.dirname, '../../schema.graphql');
+  expect((await fetch(`${origin}/@fs${outside}`)).status).toBe(403);
+});
+
+test('without the proxy, the example front end works only from a listed origin and only with a token', async () => {
+  const listed = await serveExample(stoppedHubUrl);
   const hub = await startHubWithRuns({ settings: { apiToken, corsOrigins: [listed] } });
   onTestFinished(() => hub.close());
   const browser = await openBrowser();
@@ -31,6 +60,7 @@ test('the example front end works only from a listed origin and only with a toke
   const readStatus = () => page.getByRole('status').textContent();
   async function connectFrom(origin: string): Promise<void> {
     await page.goto(origin);
+    await expect.poll(readStatus).toContain('npm run demo');
     await page.getByLabel('API').fill(`${hub.url}/graphql`);
     await page.getByLabel('Token').fill(apiToken);
     await page.getByRole('button', { name: 'Connect' }).click();

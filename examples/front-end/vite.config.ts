@@ -1,0 +1,25 @@
+/** Serves the example and passes its `/graphql` requests to Template Hub, so that the page needs no CORS. */
+import type { IncomingMessage } from 'node:http';
+import { defineConfig } from 'vite';
+
+/** Without tokens, Template Hub trusts local requests, and the proxy would make every request look local. */
+function isFromOwnPage({ headers: { origin, host }, socket }: IncomingMessage): boolean {
+  const isLocal = ['127.0.0.1', '::1', '::ffff:127.0.0.1'].includes(socket.remoteAddress ?? '');
+  return isLocal && (origin === undefined || origin === `http://${host}`);
+}
+
+export default defineConfig(() => ({
+  server: {
+    host: '127.0.0.1',
+    // By default, Vite lets pages on other local ports read its responses, and serves the whole repository.
+    cors: false,
+    fs: { allow: ['.', '../../node_modules'] },
+    proxy: {
+      '/graphql': {
+        target: process.env['TEMPLATE_HUB_URL'] ?? 'http://127.0.0.1:8080',
+        // Vite responds to false with 404.
+        bypass: (request) => (isFromOwnPage(request) ? undefined : false),
+      },
+    },
+  },
+}));
