@@ -13,6 +13,7 @@ import { systemClock, type Clock, type Random } from '../lib/clock.ts';
 import { redactUrl } from '../lib/url-redaction.ts';
 import { createProxmoxMetrics } from '../proxmox/metrics.ts';
 import { corsNeedsAuthMessage } from '../server/auth/authenticator.ts';
+import type { ServerSettings } from '../server/options.ts';
 import { createHubServer, isAuthUnconfigured, type HubServer } from '../server/server.ts';
 import { createHistoryPruner } from '../store/history-pruner.ts';
 import { openStore, type OpenStoreOptions, type Store } from '../store/store.ts';
@@ -30,7 +31,10 @@ import { recordConfigured } from './config-sync.ts';
 import { HealthLog } from './health-log.ts';
 
 export interface TemplateHubOptions
-  extends Pick<ClusterServicesOptions, 'createClient'>, Pick<OpenStoreOptions, 'createPrisma'> {
+  extends
+    Pick<ClusterServicesOptions, 'createClient'>,
+    Pick<OpenStoreOptions, 'createPrisma'>,
+    Pick<ServerSettings, 'demoExample'> {
   readonly config: Config;
   readonly logger: Logger;
   /** Base directory for a relative database path. Defaults to the working directory. */
@@ -99,6 +103,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
     ...config,
     apiToken: config.apiToken?.reveal(),
     displayedSettings: describeSettings(config),
+    demoExample: options.demoExample,
   };
   const server = createHubServer({ settings, store, services, logger, clock, registry });
   return {

@@ -107,7 +107,7 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
   void app.register(metricsRoute, { metrics });
   void app.register(openapiRoute);
   void app.register(authRoutes, { sessions, oidc, vault: store.vault, audit, mutations, clock, logger });
-  if (graphiql) void app.register(graphiqlRoute, { storeFor });
+  if (graphiql) void app.register(graphiqlRoute, { storeFor, demoExample: settings.demoExample });
   const dashboard = (settings.dashboard ?? true) ? findDashboard() : undefined;
   if (dashboard !== undefined) void app.register(dashboardRoute, { folder: dashboard });
   else app.get('/', (request, reply) => reply.redirect(toPublicPath(request, '/graphql')));

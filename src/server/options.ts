@@ -6,6 +6,7 @@ import type { Services } from '../graphql/services.ts';
 import type { Clock } from '../lib/clock.ts';
 import type { Store } from '../store/store.ts';
 import type { Logger } from '../telemetry/logger.ts';
+import type { GraphiqlExample } from './graphql/graphiql-examples.ts';
 import type { RequestLimits, StreamLimits } from './limits.ts';
 
 export interface ServerSettings {
@@ -34,6 +35,8 @@ export interface ServerSettings {
   readonly dashboard?: boolean;
   /** Whether GraphiQL is served. Default true. */
   readonly graphiql?: boolean;
+  /** Set only by the demo: the values for GraphiQL's tabs, which otherwise come from the database. */
+  readonly demoExample?: GraphiqlExample;
   /** Whether schema introspection is allowed. Default true. */
   readonly introspection?: boolean;
   /** Maximum size of the REST response cache, in bytes. A value of 0 disables the cache. Default: 24 MB. */

@@ -3,6 +3,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openBrowser } from '../browser/open-browser.ts';
 import { startHub } from '../server/start-hub.ts';
+import { executeTab } from './graphiql-page.ts';
 import { startHubWithRuns, type HubWithRuns } from './start-hub-with-runs.ts';
 
 let hub: HubWithRuns;
@@ -29,16 +30,6 @@ describe('GraphiQL in Chromium', () => {
   });
   afterAll(() => browser.close());
 
-  /** Executes the operation in the named tab. */
-  async function execute(tab: string): Promise<void> {
-    await page.locator('.graphiql-tab-button', { hasText: tab }).click();
-    const readDocument = () => page.locator('.graphiql-query-editor').innerText();
-    await expect.poll(readDocument).toContain(tab);
-    // GraphiQL debounces parsing the document.
-    await page.clock.runFor(2000);
-    await page.locator('.graphiql-execute-button').click();
-  }
-
   /** Waits until the result pane contains the text. */
   async function waitForResult(text: string): Promise<void> {
     // The editor renders spaces as non-breaking spaces.
@@ -48,15 +39,20 @@ describe('GraphiQL in Chromium', () => {
   }
 
   test('runs the query in the Templates tab', async () => {
-    await execute('Templates');
+    await executeTab(page, 'Templates');
     await waitForResult('"totalCount": 25');
+  });
+
+  test('opens a tab on the first click', async () => {
+    await executeTab(page, 'Stats');
+    await waitForResult('"totalTemplates"');
   });
 
   test('streams run progress in the Progress tab', async () => {
     // The tab subscribes to run 1.
     const { databaseId } = await hub.startRun();
     expect(databaseId).toBe(1);
-    await execute('Progress');
+    await executeTab(page, 'Progress');
     await waitForResult('"status": "QUEUED"');
     await hub.replicator.advance(databaseId);
     await waitForResult('"status": "RUNNING"');

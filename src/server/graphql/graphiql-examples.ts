@@ -24,15 +24,24 @@ export async function findGraphiqlExample({ prisma }: Store): Promise<GraphiqlEx
 export interface GraphiqlExample {
   readonly vmid: number;
   readonly node: string;
+  /** Inputs that the mutation tabs really apply. Only the demo has them; otherwise both tabs are dry runs. */
+  readonly demoInputs?: {
+    readonly replicate: { readonly clusterId: string; readonly vmids: readonly number[] };
+    readonly registerClassTemplate: {
+      readonly classId: number;
+      readonly vmid: number;
+      readonly sourceVmid: number;
+    };
+  };
 }
 
-/** Returns the example operations for GraphiQL's default tabs. */
+/** Returns the example operations for GraphiQL's default tabs, with the five core operations first. */
 export function createGraphiqlTabs(example: GraphiqlExample): readonly string[] {
   return [
     templatesTab,
     distributionTab(example),
-    overviewTab,
-    replicateTab,
+    statsTab,
+    replicateTab(example),
     registerTab(example),
     runsTab,
     progressTab,
@@ -64,7 +73,7 @@ query Templates {
 
 function distributionTab({ vmid, node }: GraphiqlExample): string {
   return `# Show which nodes have a template or one of its replicas.
-query Distribution {
+query NodeDistribution {
   nodeDistribution(vmid: ${vmid}) {
     templateName
     clusterId
@@ -79,8 +88,8 @@ query Distribution {
 `;
 }
 
-const overviewTab = `# Show template counts and cluster status.
-query Overview {
+const statsTab = `# Show template counts and cluster status.
+query Stats {
   stats {
     totalTemplates
     originalTemplates
@@ -102,7 +111,21 @@ query Overview {
 }
 `;
 
-const replicateTab = `# Preview replication. Set dryRun: false to run it in the background.
+function replicateTab({ demoInputs }: GraphiqlExample): string {
+  if (!demoInputs) return previewReplicationTab;
+  const { clusterId, vmids } = demoInputs.replicate;
+  return `# Copy a template to the simulated nodes that lack it.
+# The Runs tab shows the progress, and Stats counts the new replica.
+mutation Replicate {
+  replicate(input: { clusterId: ${JSON.stringify(clusterId)}, vmids: ${JSON.stringify(vmids)} }) {
+    runs { id clusterId status }
+    userErrors { code field message }
+  }
+}
+`;
+}
+
+const previewReplicationTab = `# Preview replication. Set dryRun: false to run it in the background.
 mutation Replicate {
   replicate(input: { dryRun: true }) {
     runs { id status }
@@ -115,14 +138,20 @@ mutation Replicate {
 }
 `;
 
-function registerTab({ vmid }: GraphiqlExample): string {
+function registerTab({ vmid: original, demoInputs }: GraphiqlExample): string {
+  const placeholders = { classId: 1, vmid: 9500, sourceVmid: original };
+  const { classId, vmid, sourceVmid } = demoInputs?.registerClassTemplate ?? placeholders;
+  const hint = demoInputs
+    ? 'Stats then counts it as a class template.'
+    : 'Enter your class and VMIDs, then set dryRun: false.';
   return `# Record a template (vmid) as a class's copy of an original (sourceVmid).
-# Enter your class and VMIDs, then set dryRun: false.
+# ${hint}
 mutation RegisterClassTemplate {
   registerClassTemplate(
-    input: { classId: 1, vmid: 9500, sourceVmid: ${vmid}, dryRun: true }
+    input: { classId: ${classId}, vmid: ${vmid}, sourceVmid: ${sourceVmid}, dryRun: ${!demoInputs} }
   ) {
-    template { name vmid node }
+    registration { name vmid node className sourceName }
+    template { id isClassTemplate }
     userErrors { code field message }
   }
 }

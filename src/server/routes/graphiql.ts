@@ -16,7 +16,7 @@ import { addReadOnlyRoute } from './methods.ts';
 /** Serves /graphiql as a self-contained page that cannot be embedded in an iframe. */
 export async function graphiqlRoute(
   app: FastifyInstance,
-  { storeFor }: { storeFor: (caller: Caller) => Store },
+  { storeFor, demoExample }: { storeFor: (caller: Caller) => Store; demoExample?: GraphiqlExample },
 ): Promise<void> {
   await app.register(helmet, {
     contentSecurityPolicy: false,
@@ -25,7 +25,7 @@ export async function graphiqlRoute(
   });
   const pages = new LRUCache<string, Promise<Page>>({ max: maxCachedPages });
   addReadOnlyRoute(app, '/graphiql', async (request): Promise<Reply> => {
-    const example = await findGraphiqlExample(storeFor(request.caller));
+    const example = demoExample ?? (await findGraphiqlExample(storeFor(request.caller)));
     const key = JSON.stringify(example);
     let page = pages.get(key);
     if (!page) pages.set(key, (page = renderPage(example, toPublicPath(request, '/graphql'))));
@@ -48,6 +48,18 @@ interface Page {
   readonly policy: string;
 }
 
+/** GraphiQL leaves a stale transform on its tabs, which makes them jump away from the first click. */
+const tabStyle = '<style>.graphiql-tab { transform: none !important }</style>';
+
+/**
+ * GraphiQL saves its tabs in localStorage and the open tab in the URL. A real server that later runs at the
+ * demo's address would restore the demo's mutations from there, and they are not dry runs.
+ */
+const demoScript = `<script>
+  Object.defineProperty(window, 'localStorage', { value: sessionStorage });
+  history.replaceState = () => {};
+</script>`;
+
 async function renderPage(example: GraphiqlExample, endpoint: string): Promise<Page> {
   // The module is 9 MB, so it is loaded on demand.
   const { renderGraphiQL } = await import('@graphql-yoga/render-graphiql');
@@ -57,7 +69,7 @@ async function renderPage(example: GraphiqlExample, endpoint: string): Promise<P
     subscriptionsProtocol: 'GRAPHQL_SSE',
     defaultTabs: createGraphiqlTabs(example).map((query) => ({ query })),
     shouldPersistHeaders: false,
-  });
+  }).replace('</head>', `${tabStyle}${example.demoInputs ? demoScript : ''}</head>`);
   return { body: Buffer.from(html), policy: buildContentSecurityPolicy(html) };
 }
 
