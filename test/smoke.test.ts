@@ -4,10 +4,11 @@ import { z } from 'zod';
 import { createTemplateHub } from '../src/app/main.ts';
 import { simulatedClusterConfigs } from '../src/cli/commands/demo/simulated-config.ts';
 import { startSimulator } from '../src/simulator/simulator.ts';
-import { findWorld, readWorld } from '../src/simulator/world/schema.ts';
+import { readWorld } from '../src/simulator/world/schema.ts';
 import { createSilentLogger } from '../src/telemetry/logger.ts';
 import { createTempFolder } from './cli/support.ts';
 import { createTestConfig } from './support/config.ts';
+import { mixedWorldFile } from './support/mixed-world.ts';
 import { createScaledClock } from './support/scaled-clock.ts';
 
 const templates = z.array(z.object({ node: z.string(), proxmox_vmid: z.number(), is_replica: z.boolean() }));
@@ -17,7 +18,7 @@ const query = '{ templates(first: 100) { nodes { node proxmox_vmid: vmid is_repl
 test('the server replicates templates at startup', async () => {
   const directory = createTempFolder();
   onTestFinished(() => directory.remove());
-  const world = await readWorld(findWorld('demo'));
+  const world = await readWorld(mixedWorldFile);
   // Only the simulator runs fast: the application keeps its real timeouts.
   const proxmox = await startSimulator({ world, clock: createScaledClock(40) });
   onTestFinished(() => proxmox.close());

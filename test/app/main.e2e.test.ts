@@ -7,10 +7,11 @@ import { createTemplateHub, type TemplateHub } from '../../src/app/main.ts';
 import type { ClusterConfig } from '../../src/config/config.ts';
 import { Secret } from '../../src/config/secret.ts';
 import { startSimulator, type StartedSimulator } from '../../src/simulator/simulator.ts';
-import { findWorld, readWorld } from '../../src/simulator/world/schema.ts';
+import { readWorld } from '../../src/simulator/world/schema.ts';
 import { createSilentLogger } from '../../src/telemetry/logger.ts';
 import { createTestConfig } from '../support/config.ts';
 import { startIdleClock } from '../support/idle-clock.ts';
+import { mixedWorldFile } from '../support/mixed-world.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
 import { reservePort } from '../support/reserve-port.ts';
 
@@ -28,7 +29,7 @@ afterAll(() => Promise.all([postgres.stop(), stopClock()]));
 
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'hub-main-'));
-  simulator = await startSimulator({ world: await readWorld(findWorld('demo')), clock });
+  simulator = await startSimulator({ world: await readWorld(mixedWorldFile), clock });
 });
 
 afterEach(async () => {

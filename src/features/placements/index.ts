@@ -60,6 +60,7 @@ export {
   replicationPolicySchema,
   type EffectivePolicy,
   type ReplicationPolicy,
+  type ReplicationPolicyInput,
 } from './policy/policy.ts';
 export { formatReplicaName, sanitizeGuestName } from './policy/replica-name.ts';
 export {

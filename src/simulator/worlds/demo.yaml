@@ -1,13 +1,13 @@
-# Two three-node clusters for `template-hub demo`, with templates on local and shared storage and one offline node.
-# Cluster alpha can send templates to beta using the token link@pve!alpha, and can build cloud images.
+# Two healthy clusters for `template-hub demo` and the tutorial. Cluster alpha can build cloud images.
+# They share an address, which REST filters by, so their node names and VMIDs differ.
 clusters:
   - id: alpha
     name: alpha
     version: 9.2.11
     nodes:
-      - { name: alpha1, ip: 10.10.0.11, cpus: 16, memory: 64G }
-      - { name: alpha2, ip: 10.10.0.12, cpus: 16, memory: 64G }
-      - { name: alpha3, ip: 10.10.0.13, cpus: 16, memory: 64G }
+      - { name: pve1, ip: 10.10.0.11, cpus: 16, memory: 64G }
+      - { name: pve2, ip: 10.10.0.12, cpus: 16, memory: 64G }
+      - { name: pve3, ip: 10.10.0.13, cpus: 16, memory: 64G }
     storages:
       - { id: local, type: dir, path: /var/lib/vz, content: [iso, vztmpl, backup], total: 100G, used: 12G }
       - {
@@ -32,7 +32,6 @@ clusters:
     users: &users
       - { id: root@pam, password: demo }
       - { id: hub@pve, password: hub-password, comment: Template Hub }
-      - { id: link@pve, comment: Templates from the other cluster }
       - { id: ada@pve, comment: Teacher }
       - { id: anna@pve, comment: Student }
       - { id: ben@pve, comment: Student }
@@ -45,22 +44,6 @@ clusters:
           comment: Template Hub,
         }
     roles: &roles
-      - id: TemplateLink
-        privileges:
-          - Sys.Audit
-          - Sys.Incoming
-          - VM.Allocate
-          - VM.Audit
-          - VM.Config.CDROM
-          - VM.Config.CPU
-          - VM.Config.Cloudinit
-          - VM.Config.Disk
-          - VM.Config.HWType
-          - VM.Config.Memory
-          - VM.Config.Network
-          - VM.Config.Options
-          - Datastore.AllocateSpace
-          - SDN.Use
       - { id: ImageDownload, privileges: [Sys.AccessNetwork, Sys.Audit] }
     acl: &acl
       - { path: /, id: hub@pve, role: PVEAuditor }
@@ -69,66 +52,59 @@ clusters:
       - { path: /storage/staging, id: hub@pve, role: PVEDatastoreAdmin }
       - { path: /nodes, id: hub@pve, role: ImageDownload }
       - { path: /sdn/zones, id: hub@pve, role: PVESDNUser }
-      - { path: /, id: link@pve, role: TemplateLink }
     guests:
-      - vmid: 9000
-        node: alpha1
-        name: debian-12
+      - vmid: 111
+        node: pve1
+        name: ubuntu-22.04-template
         template: true
         config:
-          {
-            ostype: l26,
-            cores: '2',
-            memory: '2048',
-            net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0',
-            tags: 'gold;linux',
-            description: Debian 12 with cloud-init,
-          }
-        disks:
-          - { key: scsi0, storage: local-lvm, size: 8G, data: 1G, options: iothread=1 }
+          ostype: l26
+          cores: '2'
+          memory: '2048'
+          agent: '1'
+          net0: virtio=BC:24:11:00:00:01,bridge=vmbr0
+          description: Ubuntu 22.04 with cloud-init
+        disks: &ubuntu
+          - { key: scsi0, storage: local-lvm, size: 4G, data: 1G, image: ubuntu-22.04 }
           - { key: ide2, storage: local-lvm, size: 4M, cloudinit: true }
-      - vmid: 9001
-        node: alpha2
-        name: ubuntu-24.04
+      - vmid: 112
+        node: pve3
+        name: linux-basics-lab
         template: true
         config:
-          {
-            ostype: l26,
-            cores: '2',
-            memory: '4096',
-            net0: 'virtio=BC:24:11:00:00:02,bridge=vmbr0',
-            tags: 'gold;linux',
-          }
-        disks:
-          - { key: scsi0, storage: tank, size: 12G, data: 2G }
-      - vmid: 9002
-        node: alpha3
+          ostype: l26
+          cores: '2'
+          memory: '2048'
+          agent: '1'
+          net0: virtio=BC:24:11:00:00:02,bridge=vmbr0
+          description: Full clone of 111 for the class Linux Basics
+        disks: *ubuntu
+      - vmid: 113
+        node: pve2
         name: alpine-3.20
         template: true
         config: { ostype: l26, memory: '512', net0: 'virtio=BC:24:11:00:00:03,bridge=vmbr0', tags: linux }
         disks:
-          - { key: scsi0, storage: local-lvm, size: 2G, data: 200M }
+          - { key: scsi0, storage: tank, size: 2G, data: 200M, image: alpine-3.20 }
       - vmid: 120
-        node: alpha1
+        node: pve1
         name: gitlab
         running: true
         config: { ostype: l26, cores: '4', memory: '8192', net0: 'virtio=BC:24:11:00:00:04,bridge=vmbr0' }
         disks:
           - { key: scsi0, storage: tank, size: 64G, data: 20G }
       - vmid: 121
-        node: alpha1
+        node: pve1
         name: student-example
         config: { ostype: l26, memory: '2048', net0: 'virtio=BC:24:11:00:00:05,bridge=vmbr0' }
         disks:
-          - { key: scsi0, storage: local-lvm, size: 8G, base: 9000 }
+          - { key: scsi0, storage: local-lvm, size: 4G, base: 111 }
   - id: beta
     name: beta
-    host: 127.0.0.2
     version: 9.2.11
     nodes:
-      - { name: beta1, ip: 10.20.0.11, cpus: 32, memory: 128G }
-      - { name: beta2, ip: 10.20.0.12, cpus: 32, memory: 128G }
-      - { name: beta3, ip: 10.20.0.13, cpus: 32, memory: 128G, online: false }
+      - { name: pve4, ip: 10.20.0.11, cpus: 32, memory: 128G }
+      - { name: pve5, ip: 10.20.0.12, cpus: 32, memory: 128G }
     storages:
       - { id: local, type: dir, path: /var/lib/vz, content: [iso, vztmpl, backup], total: 200G, used: 20G }
       - {
@@ -150,12 +126,11 @@ clusters:
     users: *users
     tokens:
       - *hub
-      - { user: link@pve, id: alpha, secret: 8a0c1d2e-0000-4000-8000-00000000link, privsep: false }
     roles: *roles
     acl: *acl
     guests:
-      - vmid: 8000
-        node: beta1
+      - vmid: 211
+        node: pve4
         name: rocky-9
         template: true
         config:
@@ -167,23 +142,9 @@ clusters:
             tags: 'gold;linux',
           }
         disks:
-          - { key: scsi0, storage: local-lvm, size: 10G, data: 1500M }
-      - vmid: 8001
-        node: beta2
-        name: windows-2022
-        template: true
-        config:
-          {
-            ostype: win11,
-            cores: '4',
-            memory: '8192',
-            net0: 'virtio=BC:24:11:00:01:02,bridge=vmbr0',
-            tags: windows,
-          }
-        disks:
-          - { key: scsi0, storage: ceph, size: 40G, data: 6G }
+          - { key: scsi0, storage: local-lvm, size: 4G, data: 1G, image: rocky-9 }
       - vmid: 300
-        node: beta2
+        node: pve5
         name: registry
         running: true
         config: { ostype: l26, cores: '2', memory: '4096', net0: 'virtio=BC:24:11:00:01:03,bridge=vmbr0' }

@@ -12,6 +12,7 @@ import { startSimulator, type StartedSimulator } from '../../../src/simulator/si
 import { findWorld, readWorld, type World } from '../../../src/simulator/world/schema.ts';
 import { createSilentLogger } from '../../../src/telemetry/logger.ts';
 import { openBrowser } from '../../browser/open-browser.ts';
+import { mixedWorldFile } from '../../support/mixed-world.ts';
 import { reusePrisma } from '../../support/reused-prisma.ts';
 
 /** A Template Hub server with simulated clusters and a browser. */
@@ -31,7 +32,7 @@ export interface Dashboard {
 }
 
 export interface DashboardOptions {
-  /** A simulator world or its name. Defaults to `demo`. */
+  /** A simulator world or its name. Defaults to `mixedWorldFile`. */
   readonly world?: World | string;
   readonly speed?: number;
   readonly config?: Partial<Config>;
@@ -40,7 +41,7 @@ export interface DashboardOptions {
 /** Starts the simulator, server and browser. By default, replication starts immediately. */
 export async function openDashboard(options: DashboardOptions = {}): Promise<Dashboard> {
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-dashboard-'));
-  const { world: worldOrName = 'demo' } = options;
+  const { world: worldOrName = await readWorld(mixedWorldFile) } = options;
   const world = typeof worldOrName === 'string' ? await readWorld(findWorld(worldOrName)) : worldOrName;
   const clock = createScaledClock(systemClock, options.speed ?? 50);
   const running = await startSimulator({ world, host: '127.0.0.1', port: 0, clock });

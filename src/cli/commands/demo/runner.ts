@@ -14,7 +14,14 @@ import { createExamples } from './examples.ts';
 import { startDemoMirror } from './mirror.ts';
 import { createScaledClock } from './scaled-clock.ts';
 import { openDemoDirectory, startDemoServer, type DemoDirectory, type DemoServer } from './server.ts';
-import { countDemo, groupBlocked, listReplicas, describeBuilds, describeTransfers } from './summary.ts';
+import {
+  countDemo,
+  groupBlocked,
+  listReplicas,
+  planRequiredCopies,
+  describeBuilds,
+  describeNextSteps,
+} from './summary.ts';
 
 export interface DemoOptions {
   /** Server port, or 0 for any free port. */
@@ -23,10 +30,12 @@ export interface DemoOptions {
   readonly json?: boolean;
   readonly forgetDatabase?: boolean;
   readonly dataDir?: string;
+  /** Called when the interactive demo has finished its work and waits for the user. */
+  readonly onSettled?: (server: DemoServer, running: StartedSimulator) => void;
 }
 
 /** Simulated clock speed, as a multiple of real time. */
-const speedFactors = { interactive: 4, unattended: 50, shutdown: 5000 };
+const speedFactors = { interactive: 10, unattended: 50, shutdown: 5000 };
 
 interface Demo {
   readonly options: DemoOptions;
@@ -47,6 +56,8 @@ export async function runDemo(options: DemoOptions, context: CliContext): Promis
     path: options.dataDir,
     temporary: isUnattended,
   });
+  if (directory.archive)
+    writeLine(context.stderr, `Moved the state of an older demo to ${directory.archive}`);
   const mirror = await startDemoMirror(new Date(context.clock.now()));
   try {
     const world = await directory.readWorld();
@@ -98,7 +109,9 @@ async function runInteractive(demo: Demo): Promise<void> {
     await deployExamples(started, demo.context);
     if (signal.aborted) return;
     demo.directory.saveWorld(demo.running.simulator.snapshot());
+    for (const line of ['', ...describeNextSteps(started.url), '']) writeLine(stdout, line);
     writeLine(stdout, 'Press Ctrl-C to stop. The demo keeps its state for the next start.');
+    demo.options.onSettled?.(started, demo.running);
     await waitForAbort(signal);
   } finally {
     await started.stop();
@@ -109,7 +122,7 @@ async function deployExamples(server: DemoServer, { stdout, clock, signal }: Cli
   const view = createProgressView(stdout, clock);
   try {
     if (!(await createExamples(server.hub))) return;
-    writeLine(stdout, 'Deploying an example class from debian@stable.');
+    writeLine(stdout, 'Deploying an example class from ubuntu-22.04-template.');
     await settle(server, view, signal);
   } catch (error) {
     // The user may already have changed the templates, for example by revoking a version.
@@ -199,8 +212,6 @@ function printIntroduction(demo: Demo, url: string): void {
     `Template Hub demo: open ${url} in a browser.`,
     'All clusters are simulated.',
     `  GraphiQL   ${url}/graphql`,
-    `  REST       curl '${url}/api/templates'`,
-    `             curl '${url}/api/templates/stats'`,
     `  state      ${demo.directory.folder} (log: demo.log)`,
     '',
   ];
@@ -210,17 +221,16 @@ function printIntroduction(demo: Demo, url: string): void {
 type Outcome = Awaited<ReturnType<typeof readOutcome>> & { readonly clones: number };
 
 async function readOutcome({ hub }: DemoServer) {
-  const plan = (await hub.replicator?.plan({})) ?? [];
+  const plan = await planRequiredCopies(hub);
   return {
     counts: await countDemo(hub, plan),
     blocked: groupBlocked(plan),
-    /** Describes the templates that were built or transferred. */
-    origins: [...(await describeBuilds(hub)), ...(await describeTransfers(hub))],
+    builds: await describeBuilds(hub),
   };
 }
 
 /** Summarizes how many replicas are synced, are missing or cannot be created. */
-function describeOutcome({ counts, blocked, origins, clones }: Outcome): string[] {
+function describeOutcome({ counts, blocked, builds, clones }: Outcome): string[] {
   const { originals, replicas, clusters, nodes, missing } = counts;
   const isComplete = missing === 0 && blocked.size === 0;
   const status = isComplete ? 'templates are synced' : 'possible copies are complete';
@@ -232,7 +242,7 @@ function describeOutcome({ counts, blocked, origins, clones }: Outcome): string[
   return [
     `${first} (${pluralize(clones, 'clone')} created):`,
     `  ${totals} on ${pluralize(nodes, 'node')} in ${pluralize(clusters, 'cluster')}`,
-    ...origins.map((origin) => `  ${origin}`),
+    ...builds.map((build) => `  ${build}`),
     ...reasons,
   ];
 }

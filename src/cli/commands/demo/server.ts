@@ -17,8 +17,8 @@ import type { SimulatorAddress } from '../../../simulator/simulator.ts';
 import { findWorld, readWorld, type World } from '../../../simulator/world/schema.ts';
 import { createLogger } from '../../../telemetry/logger.ts';
 import type { CliContext } from '../../context.ts';
-import { addExampleVersions, listExampleFamilies } from './examples.ts';
-import { simulatedClusterConfigs, simulatedLinkConfigs } from './simulated-config.ts';
+import { defineExampleFamily, examplePolicies } from './examples.ts';
+import { simulatedClusterConfigs } from './simulated-config.ts';
 
 export interface DemoServer {
   readonly hub: TemplateHub;
@@ -55,16 +55,16 @@ export async function startDemoServer(options: DemoServerOptions): Promise<DemoS
   };
 }
 
-const linkRules = { templates: { include: { names: ['alpine-*', 'cloud-debian-*'] } }, storage: 'ceph' };
-
 function buildConfig({ directory, world, addresses, mirrorUrl, port }: DemoServerOptions): Config {
   return {
     host: '127.0.0.1',
     port,
     databaseUrl: `file:${directory.databaseFile}`,
-    clusters: simulatedClusterConfigs(world, addresses),
-    links: simulatedLinkConfigs(world, addresses, linkRules),
-    families: listExampleFamilies(world, mirrorUrl),
+    clusters: simulatedClusterConfigs(world, addresses).map((cluster) => ({
+      ...cluster,
+      replication: examplePolicies[cluster.id],
+    })),
+    families: [defineExampleFamily(mirrorUrl)],
     offline: false,
     replicateAtStart: true,
     auditRetention: 0,
@@ -85,6 +85,8 @@ function buildConfig({ directory, world, addresses, mirrorUrl, port }: DemoServe
 /** The directory that contains the demo's database, log and saved simulator state. */
 export interface DemoDirectory {
   readonly folder: string;
+  /** Where the state of an older demo has just been moved, if there was any. */
+  readonly archive: string | undefined;
   readonly databaseFile: string;
   readonly logFile: string;
   readWorld(): Promise<World>;
@@ -93,6 +95,19 @@ export interface DemoDirectory {
   deleteDatabase(): void;
   /** Deletes the directory if it is temporary. */
   cleanUp(): void;
+}
+
+const databaseName = 'template-hub.db';
+const databaseNames = ['', '-wal', '-shm'].map((suffix) => databaseName + suffix);
+
+/** Moves the state of release 0.4 or older to a new subdirectory, because the examples do not fit its clusters. */
+function archiveFormerState(folder: string): string | undefined {
+  const formerWorld = 'simulated-clusters.json';
+  if (!existsSync(join(folder, formerWorld))) return undefined;
+  const archive = mkdtempSync(join(folder, 'previous-'));
+  for (const name of [...databaseNames, formerWorld])
+    if (existsSync(join(folder, name))) renameSync(join(folder, name), join(archive, name));
+  return archive;
 }
 
 /** Opens the demo directory. The default is `data/demo`, or a temp directory if `temporary` is set. */
@@ -106,20 +121,21 @@ export function openDemoDirectory(options: {
     ? mkdtempSync(join(tmpdir(), 'template-hub-demo-'))
     : resolve(options.folder, options.path ?? join('data', 'demo'));
   mkdirSync(folder, { recursive: true, mode: privateDirectoryMode });
-  const worldFile = join(folder, 'simulated-clusters.json');
-  const databaseFile = join(folder, 'template-hub.db');
+  const archive = archiveFormerState(folder);
+  const worldFile = join(folder, 'world.json');
+  const databaseFile = join(folder, databaseName);
   return {
     folder,
+    archive,
     databaseFile,
     logFile: join(folder, 'demo.log'),
-    readWorld: async () =>
-      existsSync(worldFile) ? readWorld(worldFile) : addExampleVersions(await readWorld(findWorld('demo'))),
+    readWorld: () => readWorld(existsSync(worldFile) ? worldFile : findWorld('demo')),
     saveWorld: (world) => {
       writeFileSync(`${worldFile}.new`, JSON.stringify(world), { mode: privateFileMode });
       renameSync(`${worldFile}.new`, worldFile);
     },
     deleteDatabase: () => {
-      for (const suffix of ['', '-wal', '-shm']) rmSync(databaseFile + suffix, { force: true });
+      for (const name of databaseNames) rmSync(join(folder, name), { force: true });
     },
     cleanUp: () => {
       if (isTemporary) rmSync(folder, { recursive: true, force: true });

@@ -1,4 +1,4 @@
-import type { ClusterConfig, LinkConfig } from '../../../config/config.ts';
+import type { ClusterConfig } from '../../../config/config.ts';
 import { Secret } from '../../../config/secret.ts';
 import type { SimulatorAddress } from '../../../simulator/simulator.ts';
 import type { World, WorldCluster } from '../../../simulator/world/schema.ts';
@@ -43,25 +43,4 @@ function chooseCredentials(cluster: WorldCluster): Pick<ClusterConfig, 'token' |
   if (token?.secret) return { token: new Secret(`${token.user}!${token.id}=${token.secret}`) };
   const user = cluster.users.find((candidate) => candidate.password !== undefined);
   return { user: user?.id, password: user?.password === undefined ? undefined : new Secret(user.password) };
-}
-
-/**
- * Builds the links between simulated clusters. If cluster B has a token named after cluster A, a link from A
- * to B is created. Every link uses `rules`.
- */
-export function simulatedLinkConfigs(
-  world: World,
-  addresses: readonly SimulatorAddress[],
-  rules: LinkConfig['rules'],
-): LinkConfig[] {
-  return world.clusters.flatMap((target) =>
-    target.tokens.flatMap(({ user, id, secret }) => {
-      const source = world.clusters.find((cluster) => cluster.id === id && cluster !== target);
-      const entry = addresses.find((address) => address.cluster === target.id);
-      if (!source || !entry || secret === undefined) return [];
-      const token = new Secret(`${user}!${id}=${secret}`);
-      const { host, port, fingerprint } = entry;
-      return [{ from: source.id, to: target.id, token, fingerprint, endpoints: [{ host, port }], rules }];
-    }),
-  );
 }

@@ -1,8 +1,17 @@
 import type { TemplateHub } from '../../../app/main.ts';
 import type { PlanPreview } from '../../../features/replication/index.ts';
+import { demoInputs } from './examples.ts';
 
 /** Placement states in which a required replica does not exist. */
 const missingStates = new Set(['PLANNED', 'IN_PROGRESS', 'FAILED', 'BLOCKED']);
+
+/** Plans the clusters that replicate automatically. A preview counts as a request, so it lists on-demand copies too. */
+export async function planRequiredCopies({ replicator }: TemplateHub): Promise<PlanPreview[]> {
+  if (!replicator) return [];
+  const plans = await replicator.plan({});
+  const policies = await replicator.readPolicies(plans.map(({ clusterId }) => clusterId));
+  return plans.filter(({ clusterId }) => policies.get(clusterId)?.policy.mode !== 'ON_DEMAND');
+}
 
 /** Counts the demo's clusters, nodes, originals, existing replicas and missing replicas. */
 export async function countDemo(hub: TemplateHub, plan: readonly PlanPreview[]) {
@@ -52,14 +61,20 @@ export async function describeBuilds({ store }: TemplateHub): Promise<string[]> 
   );
 }
 
-/** Describes each template that was transferred from another cluster. */
-export async function describeTransfers({ store }: TemplateHub): Promise<string[]> {
-  const transferred = await store.prisma.template.findMany({
-    where: { sourceClusterId: { not: null }, state: { not: 'MISSING' } },
-    select: { name: true, clusterId: true, sourceClusterId: true },
-    orderBy: { id: 'asc' },
-  });
-  return transferred.map(
-    ({ name, clusterId, sourceClusterId }) => `${name} transferred from ${sourceClusterId} to ${clusterId}`,
-  );
+/** Suggests what to try on the server at `url`, in lines of at most 80 columns. */
+export function describeNextSteps(url: string): string[] {
+  const { clusterId, vmids } = demoInputs.replicate;
+  const { classId, vmid, sourceVmid } = demoInputs.registerClassTemplate;
+  return [
+    'Try next:',
+    `  See which node has which template: ${url}/templates`,
+    '  Ask the REST API:',
+    `    curl '${url}/api/templates?cluster_ip=127.0.0.1&node=pve1'`,
+    `    curl '${url}/api/templates/by-name/ubuntu-22.04-template'`,
+    `    curl '${url}/api/templates/nodes?vmid=${sourceVmid}'`,
+    `    curl '${url}/api/templates/stats?cluster_ip=127.0.0.1'`,
+    `  Run the tabs in GraphiQL: ${url}/graphql`,
+    `    replicate copies rocky-9 (${vmids[0]}) in ${clusterId}, which copies only on demand.`,
+    `    registerClassTemplate adds ${vmid}, a clone of ${sourceVmid}, to class ${classId}.`,
+  ];
 }

@@ -3,14 +3,15 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
+import { mixedWorldFile } from '../../../support/mixed-world.ts';
 import { openCliSession } from '../../session.ts';
 import { runHubInProcess, type InProcessHub } from '../../support.ts';
 
 const session = openCliSession();
 
 beforeAll(async () => {
-  const args = '--world demo --speed 50 --write-clusters clusters.json --json'.split(' ');
-  const simulator = session.start(['simulator', ...args]);
+  const args = '--speed 50 --write-clusters clusters.json --json'.split(' ');
+  const simulator = session.start(['simulator', '--world', mixedWorldFile, ...args]);
   await simulator.waitFor(/^\{"addresses":\[\{"cluster":"alpha"/);
 });
 
@@ -180,6 +181,16 @@ describe('template-hub migrate', () => {
     expect((await hub('replicate', 'plan', '--cluster', 'alpha')).stdout).toBe(
       'alpha: everything is synced\n',
     );
+  });
+});
+
+describe('template-hub replicate run with an offline node', () => {
+  it('exits with 0 if the only copies that are left wait for that node', async () => {
+    const server = await session.serve();
+    expect(await runJson('replicate', 'run', '--server', server.url)).toContainEqual(
+      expect.objectContaining({ clusterId: 'beta', outcome: 'BLOCKED', errorCode: 'NODE_OFFLINE' }),
+    );
+    await server.stop();
   });
 });
 

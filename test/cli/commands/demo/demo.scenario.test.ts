@@ -1,6 +1,10 @@
-import { existsSync } from 'node:fs';
+import { existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { demoInputs } from '../../../../src/cli/commands/demo/examples.ts';
+import { readWorld } from '../../../../src/simulator/world/schema.ts';
+import { startDemo } from '../../../support/demo.ts';
+import { mixedWorldFile } from '../../../support/mixed-world.ts';
 import { openCliSession, type CliSession } from '../../session.ts';
 import { runHubInProcess } from '../../support.ts';
 
@@ -23,11 +27,11 @@ describe('template-hub demo --exit-when-settled', () => {
     const summary: unknown = JSON.parse(stdout);
     expect(summary).toEqual({
       clusters: 2,
-      nodes: 6,
-      originals: 10,
-      replicas: 16,
+      nodes: 5,
+      originals: 5,
+      replicas: 6,
       missing: 0,
-      clones: 19,
+      clones: 7,
       restarted: { clones: 0 },
     });
     expect(Object.keys(summary ?? {})).toEqual(
@@ -40,9 +44,9 @@ describe('template-hub demo --exit-when-settled', () => {
     const { code, stdout } = await demo('--exit-when-settled');
     expect(code).toBe(0);
     expect(stdout).toMatch(/^cloning +\d+% {2}\S+ → \w+/m);
-    expect(stdout.match(/^done +100% /gm)).toHaveLength(19);
+    expect(stdout.match(/^done +100% /gm)).toHaveLength(7);
     expect(stdout).toMatch(
-      /^All possible copies are complete \(19 clones created\):\n {2}10 originals and 16 replicas on 6 nodes in 2 clusters\n {2}cloud-debian \d{8}\.1 built .*\n {2}alpine-3\.20 transferred from alpha to beta\n {2}cloud-debian-\S+ transferred from alpha to beta\n {2}4 placements blocked: .*beta3.*offline$/m,
+      /^All templates are synced \(7 clones created\):\n {2}5 originals and 6 replicas on 5 nodes in 2 clusters\n {2}debian-13 \d{8}\.1 built /m,
     );
     expect(stdout).toMatch(/Clones created after the restart: 0\.\n$/);
     expect(existsSync(join(session.folder, 'data'))).toBe(false);
@@ -53,21 +57,14 @@ describe('template-hub demo', () => {
   it('reuses its state after a restart', async () => {
     const first = session.start(['demo', '--port', '0']);
     const [, url] = await first.waitFor(/GraphiQL +(http:\S+)\/graphql/);
-    expect(await first.waitFor(/All .* \((\d+) clones created\)/)).toMatchObject({ 1: '19' });
+    expect(await first.waitFor(/All .* \((\d+) clones created\)/)).toMatchObject({ 1: '7' });
     await first.waitFor(/Ctrl-C/);
     const query = async (...args: string[]) =>
       (await runHubInProcess([...args, '--server', url ?? ''], session)).stdout;
-    expect(await query('family', 'show', 'debian')).toMatch(/^13 .*latest.*\n12 .*stable.*\n11 /m);
-    expect(await query('family', 'show', 'cloud-debian')).toMatch(/^\d{8}\.1 +ready .*latest/m);
+    expect(await query('family', 'show', 'debian-13')).toMatch(/^\d{8}\.1 +ready .*latest.*stable/m);
     expect(await query('class', 'show', '1')).toMatch(/ready[^]*Amara Okafor/);
     const stats: unknown = await (await fetch(`${url}/api/templates/stats`)).json();
-    expect(stats).toMatchObject({ total_templates: 28, original_templates: 10, replica_templates: 16 });
-    // The only copies that are left wait for the offline node.
-    const run = await runHubInProcess(['replicate', 'run', '--json', '--server', url ?? ''], session);
-    expect(run.code).toBe(0);
-    expect(JSON.parse(run.stdout)).toContainEqual(
-      expect.objectContaining({ clusterId: 'beta', outcome: 'BLOCKED', errorCode: 'NODE_OFFLINE' }),
-    );
+    expect(stats).toMatchObject({ total_templates: 13, original_templates: 5, replica_templates: 6 });
     expect((await first.stop()).code).toBe(0);
     const second = session.start(['demo', '--port', '0']);
     expect(await second.waitFor(/All .* \((\d+) clones created\)/)).toMatchObject({ 1: '0' });
@@ -80,11 +77,76 @@ describe('template-hub demo', () => {
     expect(existsSync(join(session.folder, 'data', 'demo', 'template-hub.db'))).toBe(true);
   });
 
+  it('starts afresh and keeps the state of an older demo', async () => {
+    const world = JSON.stringify(await readWorld(mixedWorldFile));
+    writeFileSync(join(session.folder, 'simulated-clusters.json'), world);
+    writeFileSync(join(session.folder, 'template-hub.db'), 'old');
+    const { stdout } = await demo('--data-dir', '.', '--exit-when-settled', '--json');
+    expect(JSON.parse(stdout)).toMatchObject({ nodes: 5, replicas: 6, missing: 0 });
+    const kept = globSync(join(session.folder, 'previous-*', '*')).toSorted();
+    expect(kept.map((file) => readFileSync(file, 'utf8'))).toEqual([world, 'old']);
+  });
+
+  it('stays healthy, and everything that it suggests has a result', async () => {
+    const running = await startDemo();
+    onTestFinished(() => running.close());
+    const runCurlCommands = () =>
+      Promise.all(
+        [...running.output().matchAll(/curl '(.*)'/g)].map(async ([, url = '']) => (await fetch(url)).json()),
+      );
+    const listDisks = (image: string) =>
+      running.simulator
+        .snapshot()
+        .clusters.flatMap(({ volumes }) => volumes.filter((volume) => volume.image === image));
+    const expectHealthyAcrossTimers = async () => {
+      await running.settle();
+      expect(await running.listProblems()).toEqual([]);
+      await running.clock.sleep(400_000);
+      await running.settle();
+      expect(await running.listProblems()).toEqual([]);
+    };
+
+    await expectHealthyAcrossTimers();
+    const original = expect.objectContaining({
+      name: 'ubuntu-22.04-template',
+      proxmox_vmid: 111,
+      node: 'pve1',
+    });
+    expect(await runCurlCommands()).toMatchObject([
+      expect.arrayContaining([original]),
+      expect.arrayContaining([original]),
+      { nodes: { pve1: { vmid: 111 }, pve2: { name: 'ubuntu-22.04-template-replica' } } },
+      { original_templates: 5, replica_templates: 6, class_templates: 2 },
+    ]);
+    expect(listDisks('rocky-9')).toMatchObject([{ node: 'pve4' }]);
+    const ubuntuDisks = listDisks('ubuntu-22.04');
+    expect(ubuntuDisks.map(({ vmid }) => vmid)).toEqual(expect.arrayContaining([111, 112]));
+
+    const result = await running.query(
+      `mutation ($input: RegisterClassTemplateInput!) {
+        replicate(input: {}) { userErrors { message } }
+        registerClassTemplate(input: $input) { userErrors { message } }
+      }`,
+      { input: demoInputs.registerClassTemplate },
+    );
+    expect(result).toEqual({
+      data: { replicate: { userErrors: [] }, registerClassTemplate: { userErrors: [] } },
+    });
+    await expectHealthyAcrossTimers();
+    expect(listDisks('rocky-9')).toMatchObject([{ node: 'pve4' }, { node: 'pve5' }]);
+    expect(listDisks('ubuntu-22.04')).toEqual(ubuntuDisks);
+    expect((await runCurlCommands()).at(-1)).toMatchObject({
+      original_templates: 4,
+      replica_templates: 7,
+      class_templates: 3,
+    });
+  });
+
   it('finishes interrupted replication on the next start', async () => {
     const first = session.start(['demo', '--port', '0']);
     await first.waitFor(/^migrating /);
     expect((await first.stop()).code).toBe(0);
     const { stdout } = await demo('--data-dir', join('data', 'demo'), '--exit-when-settled', '--json');
-    expect(JSON.parse(stdout)).toMatchObject({ replicas: 16, missing: 0, restarted: { clones: 0 } });
+    expect(JSON.parse(stdout)).toMatchObject({ replicas: 6, missing: 0, restarted: { clones: 0 } });
   });
 });

@@ -1,0 +1,59 @@
+import { PassThrough } from 'node:stream';
+import { z } from 'zod';
+import { runDemo } from '../../src/cli/commands/demo/runner.ts';
+import type { DemoServer } from '../../src/cli/commands/demo/server.ts';
+import type { Clock } from '../../src/lib/clock.ts';
+import type { StartedSimulator } from '../../src/simulator/simulator.ts';
+import { createTempFolder, createTestContext } from '../cli/support.ts';
+import { startIdleClock } from './idle-clock.ts';
+
+const problemsResponse = z.strictObject({
+  data: z.object({ problems: z.array(z.looseObject({ severity: z.string() })) }),
+});
+
+/** Runs `template-hub demo` in this process on a free port, and waits until it has settled. Uses an idle clock by default. */
+export async function startDemo(options: { clock?: Clock } = {}) {
+  const temp = createTempFolder();
+  const { clock, stop } = options.clock ? { clock: options.clock, stop: undefined } : startIdleClock();
+  let output = '';
+  const stdout = new PassThrough({ encoding: 'utf8' }).on('data', (text: string) => (output += text));
+  const shutdown = new AbortController();
+  const settled = Promise.withResolvers<[DemoServer, StartedSimulator]>();
+  const ended = runDemo(
+    { port: 0, onSettled: (...parts) => settled.resolve(parts) },
+    { ...createTestContext({ folder: temp.folder, clock }), stdout, stderr: stdout, signal: shutdown.signal },
+  ).finally(async () => {
+    await stop?.();
+    temp.remove();
+  });
+  ended.catch(settled.reject);
+  const [{ url, hub }, { simulator }] = await settled.promise;
+  const query = async (document: string, variables?: object): Promise<unknown> => {
+    const response = await fetch(`${url}/graphql`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify({ query: document, variables }),
+    });
+    return response.json();
+  };
+  return {
+    url,
+    hub,
+    simulator,
+    clock,
+    /** Sends a GraphQL operation and returns the response body. */
+    query,
+    output: () => output,
+    /** Waits for all queued runs. */
+    settle: async () => hub.replicator?.settled(),
+    /** Lists the problems above INFO. */
+    async listProblems() {
+      const { data } = problemsResponse.parse(await query('{ problems { severity code message } }'));
+      return data.problems.filter(({ severity }) => severity !== 'INFO');
+    },
+    close() {
+      shutdown.abort();
+      return ended;
+    },
+  };
+}
