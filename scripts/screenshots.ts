@@ -23,7 +23,7 @@ try {
     'simulator --world demo --speed 50 --write-clusters clusters.json',
     /mirror +(\S+)/,
   );
-  // The world's second cluster has an offline node.
+  // The picture has room for one cluster.
   const clusters = z
     .array(z.unknown())
     .parse(JSON.parse(readFileSync(clustersFile, 'utf8')))
