@@ -40,7 +40,7 @@ function explainSystemError(error: unknown): CommandFailed | undefined {
   if (!(error instanceof Error) || !('code' in error) || typeof error.code !== 'string') return undefined;
   const { code, message } = error;
   const isPort = 'syscall' in error && error.syscall === 'listen';
-  const advice = (isPort ? listenErrorHints : fileErrorHints).get(code);
+  const advice = (isPort ? listenErrorHints : fileErrorHints).get(code) ?? addressErrorHints.get(code);
   if (advice === undefined) return undefined;
   return new CommandFailed(code, `${message}\n${advice}`, { cause: error });
 }
@@ -49,6 +49,12 @@ const listenErrorHints = new Map([
   ['EADDRINUSE', 'The port is in use. Stop the other process or choose another port with --port.'],
   ['EACCES', 'Permission denied for this port. Choose 1024 or higher with --port.'],
   ['EADDRNOTAVAIL', 'The address is not available on this host. Choose another with --host.'],
+]);
+
+const addressErrorHints = new Map([
+  ['ERR_SOCKET_BAD_PORT', 'The port is too high. Choose a lower one with --port.'],
+  ['ENOTFOUND', 'The host name is unknown. Check it or use an IP address.'],
+  ['EAI_AGAIN', 'The host name cannot be resolved. Check it or use an IP address.'],
 ]);
 
 const fileErrorHints = new Map([

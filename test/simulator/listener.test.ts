@@ -1,11 +1,10 @@
-import { readdirSync } from 'node:fs';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { Server } from 'node:net';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { startSimulator, type StartedSimulator } from '../../src/simulator/simulator.ts';
 import { findWorld, parseWorld, readWorld } from '../../src/simulator/world/schema.ts';
+import { reservePort } from '../support/reserve-port.ts';
 import { ServedLab } from './https-client.ts';
-
-const fieldFolder = new URL('../field/worlds/', import.meta.url);
-const fieldWorlds = readdirSync(fieldFolder);
+import { createCluster } from './support.ts';
 
 describe("the simulator's HTTPS server", () => {
   let lab: ServedLab;
@@ -46,19 +45,31 @@ describe('the simulator', () => {
   ])('serves the clusters defined in the built-in world "%s"', async (name, clusters) => {
     started = await startSimulator({ world: await readWorld(findWorld(name)) });
     expect(started.addresses.map((address) => address.cluster)).toEqual(clusters);
+    expect(new Set(started.addresses.map(({ host }) => host))).toEqual(new Set(['127.0.0.1']));
     expect(started.simulator.state().clusters.every((cluster) => cluster.guests.length > 0)).toBe(true);
   });
 
-  test.each(fieldWorlds)(
-    'gives each node a separate address when loading the world file %s',
-    async (file) => {
-      const world = await readWorld(new URL(file, fieldFolder));
-      started = await startSimulator({ world });
-      const hosts = started.addresses.flatMap(({ node, host }) => (node === undefined ? [] : [host]));
-      expect(hosts).toEqual(world.clusters[0]?.nodes.map((_node, index) => `127.0.0.${11 + index}`));
-      expect(started.simulator.state().clusters[0]?.guests.some((guest) => guest.template)).toBe(true);
-    },
-  );
+  test('releases the ports of earlier clusters if a later port is in use', async () => {
+    // The reservation occupies the next port.
+    const port = await reservePort();
+    const clusters = [createCluster(), createCluster({ id: 'second' })];
+    await expect(startSimulator({ world: { clusters }, port })).rejects.toMatchObject({ code: 'EADDRINUSE' });
+    started = await startSimulator({ world: { clusters: [createCluster()] }, port });
+    expect(started.addresses).toMatchObject([{ port }]);
+  });
+
+  test('blames the world for an address that this host does not have', async () => {
+    // Linux has every loopback address, so this imitates macOS.
+    const listen = vi.spyOn(Server.prototype, 'listen').mockImplementation(() => {
+      throw Object.assign(new Error('address not available'), { code: 'EADDRNOTAVAIL' });
+    });
+    onTestFinished(() => listen.mockRestore());
+    const world = { clusters: [createCluster({ host: '127.0.0.2' })] };
+    await expect(startSimulator({ world })).rejects.toMatchObject({
+      code: 'WORLD_HOST_UNAVAILABLE',
+      cause: { code: 'EADDRNOTAVAIL' },
+    });
+  });
 
   test('reports the location of errors in an invalid world file', () => {
     const text = 'clusters: [{ id: a, name: a, nodes: [{ name: pve1, memory: much }] }]';

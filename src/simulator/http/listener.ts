@@ -1,4 +1,5 @@
 import { formatEndpoint } from '../../lib/endpoint.ts';
+import { HubError } from '../../lib/hub-error.ts';
 import type { Cluster } from '../engine/cluster.ts';
 import { type Authority, createAuthority, createNodeCertificate } from './certificates.ts';
 import { openServer } from './connection.ts';
@@ -32,7 +33,11 @@ interface ListenTarget {
   readonly port: number;
 }
 
-/** Starts the HTTPS servers of all simulated clusters. */
+/**
+ * Starts the HTTPS servers of all simulated clusters, or none of them.
+ *
+ * @throws {HubError} `WORLD_HOST_UNAVAILABLE` if this machine lacks an address that the world names.
+ */
 export async function listenAll(
   simulator: SimulatorBackend,
   clusters: readonly Cluster[],
@@ -56,21 +61,36 @@ export async function listenAll(
     addresses.push(address);
     return address;
   };
-  for (const [index, cluster] of clusters.entries()) {
-    const authority = await createAuthority(cluster);
-    cluster.authority = authority.certificate;
-    const requested = port === 0 ? 0 : port + index;
-    const own = cluster.world.host ?? host;
-    const first = await open({ cluster, node: undefined, host: own, port: requested }, authority);
-    for (const node of cluster.nodes.values()) {
-      cluster.fingerprints.set(node.name, first.fingerprint);
-      if (node.host === undefined || node.host === own) continue;
-      const address = await open({ cluster, node: node.name, host: node.host, port: first.port }, authority);
-      cluster.fingerprints.set(node.name, address.fingerprint);
-    }
-  }
   const close = async (): Promise<void> => {
     await Promise.all(closers.map((closeServer) => closeServer()));
   };
+  try {
+    for (const [index, cluster] of clusters.entries()) {
+      const authority = await createAuthority(cluster);
+      cluster.authority = authority.certificate;
+      const requested = port === 0 ? 0 : port + index;
+      const own = cluster.world.host ?? host;
+      const first = await open({ cluster, node: undefined, host: own, port: requested }, authority);
+      for (const node of cluster.nodes.values()) {
+        cluster.fingerprints.set(node.name, first.fingerprint);
+        if (node.host === undefined || node.host === own) continue;
+        const address = await open(
+          { cluster, node: node.name, host: node.host, port: first.port },
+          authority,
+        );
+        cluster.fingerprints.set(node.name, address.fingerprint);
+      }
+    }
+  } catch (error) {
+    // An open server would keep the process alive.
+    await close();
+    throw explainListenError(error);
+  }
   return { addresses, close };
+}
+
+function explainListenError(error: unknown): unknown {
+  if (!(error instanceof Error && 'code' in error && error.code === 'EADDRNOTAVAIL')) return error;
+  const advice = 'Remove the "host" entries from the world file to listen on 127.0.0.1.';
+  return new HubError('WORLD_HOST_UNAVAILABLE', `${error.message}\n${advice}`, { cause: error });
 }

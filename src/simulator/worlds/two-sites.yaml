@@ -122,7 +122,6 @@ clusters:
           - { key: rootfs, storage: thin, size: 1G, data: 100M }
   - id: south
     name: south
-    host: 127.0.0.2
     version: 9.2.11
     nodes:
       - { name: south1, ip: 10.50.0.11, cpus: 32, memory: 128G, bridges: [lan, dmz] }
