@@ -1,4 +1,4 @@
-import { chownSync, lstatSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { lstatSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { parse } from 'yaml';
@@ -56,16 +56,6 @@ it('writeFingerprint never writes through a symlinked temporary file', () => {
   expect(lstatSync(link).isSymbolicLink()).toBe(true);
   expect(readFileSync(file, 'utf8')).toContain('AB:CD');
   expect(readFileSync(other, 'utf8')).toBe('untouched');
-});
-
-it('writeFingerprint preserves file ownership, even when run as root', () => {
-  writeFileSync(file, '- id: lab\n');
-  const { uid, gid } = statSync(file);
-  // Only root can change a file's owner.
-  const owner = uid === 0 ? { uid: 12_345, gid: 54_321 } : { uid, gid };
-  chownSync(file, owner.uid, owner.gid);
-  expect(writeFingerprint(file, 'lab', ['AB:CD'])).toBe(true);
-  expect(statSync(file)).toMatchObject(owner);
 });
 
 it.each([

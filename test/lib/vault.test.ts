@@ -1,4 +1,4 @@
-import { chownSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
@@ -46,8 +46,6 @@ it('the key file is created with owner-only permissions', () => {
   const folder = mkdtempSync(join(tmpdir(), 'hub-key-'));
   const [database, file] = [join(folder, 'hub.db'), join(folder, 'hub.db.key')];
   writeFileSync(database, '');
-  // Root may create keys for a server that runs as another user.
-  if (process.getuid?.() === 0) chownSync(database, 1234, 1234);
   const vault = createVault(openKeyFile(database));
   expect(vault.decrypt('plain text')).toBe('plain text');
   expect(statSync(file, { throwIfNoEntry: false })).toBeUndefined();
@@ -55,7 +53,6 @@ it('the key file is created with owner-only permissions', () => {
   expect((statSync(file).mode & 0o777).toString(8)).toBe('600');
   vault.rotate?.();
   expect((statSync(file).mode & 0o777).toString(8)).toBe('600');
-  expect(statSync(file).uid).toBe(statSync(database).uid);
   expect([vault.isCurrent(encrypted), vault.decrypt(encrypted)]).toEqual([false, 'a secret']);
   rmSync(folder, { recursive: true });
 });

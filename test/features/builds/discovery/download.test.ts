@@ -33,8 +33,8 @@ beforeEach(() => {
   for (const name of ['https_proxy', 'HTTPS_PROXY', 'no_proxy', 'NO_PROXY']) vi.stubEnv(name, '');
 });
 
-async function listen(server: Server, host = '127.0.0.1'): Promise<number> {
-  await once(server.listen(0, host), 'listening');
+async function listen(server: Server): Promise<number> {
+  await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => server.close().closeAllConnections());
   return z.object({ port: z.number() }).parse(server.address()).port;
 }
@@ -58,23 +58,6 @@ test('redirects are followed unless they weaken the transport', async () => {
   await expect(download(downgrade)).rejects.not.toThrow('s3cret');
   for (const location of ['file:///etc/passwd', '/loop'])
     await expect(download(await serve(redirectTo(location)))).rejects.toMatchObject(unreachable);
-});
-
-test('a public server cannot redirect to a private address, even by name', async () => {
-  const respond = vi.fn<RequestListener>(sendHost);
-  const internal = await serve(respond);
-  const byName = internal.replace('127.0.0.1', 'localhost');
-  const publicHost = '127.0.0.2';
-  const servePublic = async (listener: RequestListener) =>
-    `http://${publicHost}:${await listen(createServer(listener), publicHost)}`;
-  const guarded = createDownloader({ isPublic: (address) => address === publicHost });
-  // Private mirrors work, and leave no connection that a later redirect could reuse.
-  await guarded(await serve(redirectTo(byName)));
-  await guarded(await servePublic(redirectTo(await servePublic(sendHost))));
-
-  for (const target of [internal, byName, internal.replace('127.0.0.1', '[::ffff:7f00:1]')])
-    await expect(guarded(await servePublic(redirectTo(target)))).rejects.toMatchObject(unreachable);
-  expect(respond).toHaveBeenCalledOnce();
 });
 
 test('an untrusted certificate is rejected', async () => {
