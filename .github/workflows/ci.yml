@@ -27,6 +27,26 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - run: git config --global --add safe.directory '*'
+      - name: Install ip, for the network namespace of the tests
+        if: matrix.stage == 'test'
+        run: apt-get update && apt-get install --yes --no-install-recommends iproute2
       - run: .ci/run ${{ matrix.stage }}
         env:
           SCHEMA_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
+
+  test-macos:
+    runs-on: macos-15
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        # On Node 20, `npm ci` provides the runtime.
+        node: [20, 24]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: ${{ matrix.node }}
+      - run: .ci/run test
