@@ -1,5 +1,5 @@
 # Two healthy clusters for `template-hub demo` and the tutorial. Cluster alpha can build cloud images.
-# They share an address, which REST filters by, so their node names and VMIDs differ.
+# They share an address, which REST filters by, so their node names and the VMIDs below differ.
 clusters:
   - id: alpha
     name: alpha

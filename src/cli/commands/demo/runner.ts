@@ -210,7 +210,7 @@ function countClones({ simulator }: StartedSimulator): number {
 function printIntroduction(demo: Demo, url: string): void {
   const lines = [
     `Template Hub demo: open ${url} in a browser.`,
-    'All clusters are simulated.',
+    'All clusters are simulated. The examples are ready in about half a minute.',
     `  GraphiQL   ${url}/graphql`,
     `  state      ${demo.directory.folder} (log: demo.log)`,
     '',
