@@ -4,6 +4,7 @@ import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { readBlocks } from '../support/markdown.ts';
 import { findSample, legacyClusters, createTempFolder, runHubInProcess } from './support.ts';
 
 const root = join(import.meta.dirname, '..', '..');
@@ -21,10 +22,10 @@ beforeAll(async () => {
 afterAll(() => temp.remove());
 
 /** Runs an example in the test directory and returns its output. */
-function runExample(index: number): Promise<string> {
+function runExample(code = ''): Promise<string> {
   const entry = pathToFileURL(join(root, 'src', 'index.ts')).href;
-  const file = join(temp.folder, `example-${index}.ts`);
-  writeFileSync(file, (examples[index] ?? '').replaceAll("'template-hub'", `'${entry}'`));
+  const file = join(temp.folder, 'example.ts');
+  writeFileSync(file, code.replaceAll("'template-hub'", `'${entry}'`));
   const child = spawn(process.execPath, [file], { cwd: temp.folder, stdio: ['ignore', 'pipe', 'pipe'] });
   let printed = '';
   child.stdout.on('data', (text: Buffer) => (printed += text.toString()));
@@ -37,15 +38,20 @@ function runExample(index: number): Promise<string> {
 
 it('the query example in the library reference returns the expected row counts', async () => {
   // Templates on pve1; originals; replicas of 111 in cluster1 (including a class base); templates of class 1.
-  expect(await runExample(0)).toBe('12 25 3 2');
+  expect(await runExample(examples[0])).toBe('12 25 3 2');
 });
 
 it('the embedded server example in the library reference serves statistics', async () => {
-  expect(await runExample(1)).toMatch(/total_templates: 36/);
+  expect(await runExample(examples[1])).toMatch(/total_templates: 36/);
 });
 
 it('the import example in the library reference imports a legacy database', async () => {
-  expect(await runExample(2)).toBe('{ clusters: 1, templates: 36, classes: 2, machines: 3 }');
+  expect(await runExample(examples[2])).toBe('{ clusters: 1, templates: 36, classes: 2, machines: 3 }');
+});
+
+it('the example in the README prints the copies of a template', async () => {
+  const [example] = readBlocks('README.md', 'Library');
+  expect(await runExample(example?.code)).toContain('ubuntu-22.04-template-replica');
 });
 
 it('every example in the library reference has a test', () => {

@@ -7,7 +7,7 @@ import { existsIn, roles } from '../../src/proxmox/privileges.ts';
 const link = listRequiredPrivileges({ storages: ['local'], bridges: ['vmbr0'], cloudinit: true }, '9');
 
 it.each([
-  ['TemplateHub', 'README.md', roles.TemplateHub],
+  ['TemplateHub', 'docs/installation.md', roles.TemplateHub],
   ['TemplateHubBuilds', 'docs/guides/cloud-images.md', roles.TemplateHubBuilds],
   ['TemplateHubLink', 'docs/guides/cross-cluster-replication.md', link.map(({ privilege }) => privilege)],
   ['TemplateHubLink', 'docs/guides/cross-cluster-replication.md', roles.TemplateHubLink],

@@ -7,31 +7,14 @@ import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
 import { openCliSession } from '../cli/session.ts';
 import { runHubInProcess } from '../cli/support.ts';
+import { readBlocks, readPage, type CodeBlock } from '../support/markdown.ts';
 
 const documentedUrl = 'http://127.0.0.1:8080';
 const documentedMirror = 'http://127.0.0.1:8008';
 const serverUrl = /http:\/\/127\.0\.0\.1:\d+/;
 
-/** The test run already depends on the npm commands. `test/field/readme-role.scenario.test.ts` runs the `pveum` commands. */
-const prerequisites = /^(npm ci|npm test|alias template-hub='npm run -s hub --'|pveum .*)$/;
-
-interface CodeBlock {
-  readonly language: string;
-  readonly code: string;
-}
-
-function readPage(file: string): string {
-  return readFileSync(join(import.meta.dirname, '..', '..', file), 'utf8');
-}
-
-/** Returns the code blocks of a Markdown file, or of one of its level-2 sections. */
-function readBlocks(file: string, heading?: string): CodeBlock[] {
-  const text = readPage(file);
-  const section = heading ? text.split(/^## /m).find((part) => part.startsWith(heading)) : text;
-  const matches = [...(section ?? '').matchAll(/^```(\w+)\n(.*?)^```/gms)];
-  expect(matches).not.toHaveLength(0);
-  return matches.map(([, language = '', code = '']) => ({ language, code }));
-}
+/** The test run already depends on the npm commands. `test/field/documented-role.scenario.test.ts` runs the `pveum` commands. */
+const prerequisites = /^(npm ci|alias template-hub='npm run -s hub --'|pveum .*)$/;
 
 function splitCommands(script: string): string[] {
   return script
@@ -62,7 +45,6 @@ function openTerminal() {
       [, address = '', fingerprint = ''] = await server.waitFor(/^alpha +(\S+) +fingerprint (\S+)/);
       [, mirror = ''] = await server.waitFor(/mirror +(\S+)/);
     } else [url] = await server.waitFor(serverUrl);
-    if (args[0] === 'demo') await server.waitFor(/Ctrl-C/);
   }
 
   /** Runs a command, asserts that it succeeds, and returns its output. */
@@ -82,7 +64,7 @@ function openTerminal() {
       return stdout;
     }
     expect(program).toBe('template-hub');
-    if (/^template-hub (demo|serve|simulator)\b/.test(command)) {
+    if (/^template-hub (serve|simulator)\b/.test(command)) {
       await startServer(args);
       return '';
     }
@@ -104,19 +86,11 @@ function openTerminal() {
     return stdout;
   }
 
-  async function send(query: string): Promise<string> {
-    const headers = { 'content-type': 'application/json' };
-    return (
-      await fetch(`${url}/graphql`, { method: 'POST', headers, body: JSON.stringify({ query }) })
-    ).text();
-  }
-
-  /** Runs the shell and GraphQL blocks. A JSON block is the expected output of the preceding block. */
+  /** Runs the shell blocks. A JSON block is the expected output of the preceding block. */
   async function follow(blocks: readonly CodeBlock[]): Promise<void> {
     let output = '';
     for (const { language, code } of blocks) {
       if (language === 'json') expect(JSON.parse(output)).toEqual(JSON.parse(code));
-      else if (language === 'graphql') output = await send(code);
       else for (const command of splitCommands(code)) output = await run(command);
     }
   }
@@ -139,11 +113,11 @@ test('the tutorial replicates templates, builds a cloud image and rolls it back'
   expect(rolledBack).toBe(first);
 });
 
-test("the README's demo replicates a simulated cluster, and answers the query and the curl command as shown", async () => {
+test("the README's commands connect a cluster and replicate its templates", async () => {
   const terminal = openTerminal();
-  await terminal.follow(readBlocks('README.md', 'Try it without Proxmox'));
-  // The demo adds two more Debian versions and builds a cloud image.
-  expect(await terminal.readStats('alpha')).toMatchObject({ originalTemplates: 6, replicaTemplates: 12 });
+  await terminal.run('template-hub simulator --world demo --speed 50');
+  await terminal.follow(readBlocks('README.md', 'Connect a cluster'));
+  await expect.poll(() => terminal.readStats('alpha'), { interval: 500 }).toMatchObject(replicated);
 });
 
 test('the manual setup connects a new cluster and replicates its templates', async () => {

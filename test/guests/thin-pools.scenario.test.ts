@@ -8,14 +8,14 @@ import { createTestEnvironment, type TestEnvironment } from '../support/environm
 const gib = 1024 ** 3;
 const storage = 'thin';
 const filler = { storage, name: 'vm-8999-disk-0' };
-const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
-const privileges = /role add TemplateHub -privs "(.+)"/.exec(readme)?.[1]?.split(' ') ?? [];
+const guide = readFileSync(new URL('../../docs/installation.md', import.meta.url), 'utf8');
+const privileges = /role add TemplateHub -privs "(.+)"/.exec(guide)?.[1]?.split(' ') ?? [];
 let lab: TestEnvironment;
 
 afterEach(() => lab.close());
 
 /**
- * Opens two nodes with pools of 100 GiB, and grants only the README's role. The template on pve1 has 20 GiB of data on
+ * Opens two nodes with pools of 100 GiB, and grants only the documented role. The template on pve1 has 20 GiB of data on
  * a disk of `size` GiB.
  */
 async function open(size = 20): Promise<void> {

@@ -116,7 +116,7 @@ it('names the privileges that the student role has on the installed version', as
   );
 });
 
-it("has no warning for a healthy cluster with the README's role and no trust rule", async () => {
+it('has no warning for a healthy cluster with the documented role and no trust rule', async () => {
   const acl = [grant('/', 'TemplateHub'), grantToken('/', 'TemplateHub')];
   const checks = await diagnose(new Lab(buildCluster({ roles: [readmeRole], acl })));
   expect(checks.filter(({ severity }) => severity !== 'OK')).toEqual([]);

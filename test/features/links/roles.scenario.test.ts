@@ -45,7 +45,7 @@ async function buildWorld(
 
 test('the documented roles are sufficient for a cross-cluster transfer', async () => {
   const linkPrivileges = await readRole('docs/guides/cross-cluster-replication.md', 'TemplateHubLink');
-  const hubPrivileges = await readRole('README.md', 'TemplateHub');
+  const hubPrivileges = await readRole('docs/installation.md', 'TemplateHub');
   expect(linkPrivileges.length).toBeGreaterThan(10);
   environment = await openSites({ links, world: await buildWorld(linkPrivileges, hubPrivileges) });
   await environment.settle(environment.boot());

@@ -1,4 +1,4 @@
-/** The recipes that the dashboard shares with the README and docs/guides/provisioning-tools.md (`npm run docs`). */
+/** The recipes that the dashboard shares with docs/guides/provisioning-tools.md (`npm run docs`). */
 
 export interface Clone {
   readonly kind: 'QEMU' | 'LXC';

@@ -1,17 +1,17 @@
-/** Runs the `pveum` commands from the README and from `template-hub doctor` verbatim as root. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+/** Runs the `pveum` commands from the installation guide and from `template-hub doctor` verbatim as root. */
 import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { createScaledClock } from '../../src/cli/commands/demo/scaled-clock.ts';
 import { roles } from '../../src/proxmox/privileges.ts';
 import type { WorldCluster } from '../../src/simulator/world/schema.ts';
 import { runHubInProcess } from '../cli/support.ts';
+import { readBlocks } from '../support/markdown.ts';
 import { logIn, runShell } from '../support/pveum.ts';
 import { openCliEnvironment, type CliEnvironment } from './support/cli-environment.ts';
 
-const readme = readFileSync(join(import.meta.dirname, '..', '..', 'README.md'), 'utf8');
-const readmeCommands = readme.split('\n').filter((line) => line.startsWith('pveum '));
+const documentedCommands = readBlocks('docs/installation.md', 'API token').flatMap(({ code }) =>
+  code.split('\n'),
+);
 let scenario: CliEnvironment | undefined;
 
 afterEach(() => scenario?.close());
@@ -26,12 +26,12 @@ function withoutAccounts(cluster: WorldCluster): WorldCluster {
   return { ...cluster, roles: [], acl: [] };
 }
 
-describe("the README's commands", () => {
+describe('the documented commands', () => {
   it('create an account that can scan and replicate', async () => {
     const lab = await open('n', { change: withoutAccounts });
     const send = await logIn(lab);
     let printed = '';
-    for (const command of readmeCommands) {
+    for (const command of documentedCommands) {
       const { code, output } = await runShell(command, send);
       expect({ command, code }).toEqual({ command, code: 0 });
       printed = output || printed;
@@ -45,7 +45,7 @@ describe("the README's commands", () => {
   });
 
   it('define the same role that the "doctor" command suggests', () => {
-    const privileges = /-privs "([^"]*)"/.exec(readmeCommands[0] ?? '')?.[1]?.split(' ') ?? [];
+    const privileges = /-privs "([^"]*)"/.exec(documentedCommands[0] ?? '')?.[1]?.split(' ') ?? [];
     expect(privileges.toSorted()).toEqual(roles.TemplateHub.toSorted());
   });
 });

@@ -1,0 +1,93 @@
+/** Runs every GraphQL operation and curl command of a page, from top to bottom, against a new demo. */
+import { exec, spawn } from 'node:child_process';
+import { createInterface } from 'node:readline';
+import { promisify } from 'node:util';
+import { parse, print, separateOperations } from 'graphql';
+import { expect, onTestFinished, test } from 'vitest';
+import { startDemo } from '../support/demo.ts';
+import { readBlocks, type CodeBlock } from '../support/markdown.ts';
+
+const documentedUrl = 'http://127.0.0.1:8080';
+
+function listRequests({ language, code }: CodeBlock): string[] {
+  if (language === 'graphql') return Object.values(separateOperations(parse(code))).map(print);
+  return code.replaceAll('\\\n', ' ').match(/\bcurl .*/g) ?? [];
+}
+
+/** Runs a curl command in a shell. Returns the response body, or the first event of a stream. */
+async function runCurl(documented: string, url: string): Promise<unknown> {
+  expect(documented).toContain(documentedUrl);
+  const command = `exec ${documented.replace(documentedUrl, url)} -sS --fail`;
+  if (!command.includes('text/event-stream')) return JSON.parse((await promisify(exec)(command)).stdout);
+  const curl = spawn(command, { shell: true, stdio: ['ignore', 'pipe', 'inherit'] });
+  try {
+    for await (const line of createInterface(curl.stdout))
+      if (line.startsWith('data:')) return JSON.parse(line.slice('data:'.length));
+    throw new Error(`The stream ended without an event: ${documented}`);
+  } finally {
+    curl.kill();
+  }
+}
+
+/** Lists the paths of a response that hold errors or nothing. The rows of a list may have empty fields. */
+function listFlaws(value: unknown, path = 'response'): string[] {
+  if (Array.isArray(value)) return value.length > 0 === /errors$/i.test(path) ? [path] : [];
+  if (typeof value !== 'object') return value === 0 || value === '' ? [path] : [];
+  const fields = Object.entries(value ?? {});
+  return fields.length === 0 ? [path] : fields.flatMap(([key, field]) => listFlaws(field, `${path}.${key}`));
+}
+
+/** Parses JSON without what differs between two demos: row IDs, the digits of times, and the order of parallel copies. */
+function parseStable(json: string): unknown {
+  return JSON.parse(json, (key, value: unknown) => {
+    if (key === 'id') return typeof value;
+    if (key === 'last_verified_at') return String(value).replaceAll(/[\d.]+/g, '0');
+    if (!Array.isArray(value)) return value;
+    return value.toSorted((a, b) => JSON.stringify(a).localeCompare(JSON.stringify(b)));
+  });
+}
+
+test.each([
+  { file: 'README.md', requests: 7, mutates: true },
+  { file: 'docs/reference/graphql.md', requests: 7, mutates: true },
+  { file: 'docs/reference/rest.md', requests: 7, mutates: false },
+])('the examples of $file work in the demo', async ({ file, requests, mutates }) => {
+  const demo = await startDemo();
+  onTestFinished(() => demo.close());
+  const responses: string[] = [];
+
+  for (const block of readBlocks(file)) {
+    // A JSON block shows the response to the request before it.
+    if (block.language === 'json')
+      expect.soft(parseStable(responses.at(-1) ?? '')).toEqual(parseStable(block.code));
+    for (const request of listRequests(block)) {
+      const response = await (block.language === 'graphql'
+        ? demo.query(request)
+        : runCurl(request, demo.url));
+      responses.push(JSON.stringify(response));
+      expect.soft(listFlaws(response), `${request}\n${responses.at(-1)}`).toEqual([]);
+      await demo.settle();
+    }
+  }
+
+  expect(responses).toHaveLength(requests);
+  const effects = await demo.query(`{
+    copied: templates(where: { sourceVmid: { eq: 211 } }) { nodes { node } }
+    registered: template(vmid: 112) { isClassTemplate }
+  }`);
+  expect(effects).toEqual({
+    data: { copied: { nodes: mutates ? [{ node: 'pve5' }] : [] }, registered: { isClassTemplate: mutates } },
+  });
+  expect(await demo.listProblems()).toEqual([]);
+});
+
+test.each([
+  [[]],
+  [{ nodes: {} }],
+  [{ total_templates: 0 }],
+  [{ data: { nodeDistribution: null } }],
+  [{ errors: [{ message: 'Invalid' }] }],
+  [{ data: { replicate: { userErrors: [{ code: 'GUEST_NOT_FOUND' }] } } }],
+])('the check rejects the response %j', (response) => {
+  expect(listFlaws(response)).toHaveLength(1);
+});
