@@ -60,7 +60,7 @@ function openTerminal() {
     if (program === 'curl') {
       expect(command).toContain(documentedUrl);
       const { stdout } = await promisify(exec)(`${command.replace(documentedUrl, url)} -sS --fail`);
-      expect(stdout).toMatch(/debian-12|"original(T|_t)emplates":/);
+      expect(stdout).toMatch(/ubuntu-22\.04-template|"original(T|_t)emplates":/);
       return stdout;
     }
     expect(program).toBe('template-hub');
