@@ -24,7 +24,6 @@ describe('GraphiQL in Chromium', () => {
       if (/content security policy/i.test(message.text())) violations.push(message.text());
     });
     page.on('request', (request) => origins.add(new URL(request.url()).origin));
-    await page.clock.install();
     await page.goto(`${hub.url}/graphql`);
     await page.locator('.graphiql-execute-button').waitFor();
   });

@@ -6,6 +6,7 @@ import { createServer } from 'vite';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { openBrowser } from '../browser/open-browser.ts';
 import { startHubWithRuns } from '../clients/start-hub-with-runs.ts';
+import { startDemo } from '../support/demo.ts';
 
 const apiToken = 'a-token-that-is-long-enough-for-this';
 const stoppedHubUrl = 'http://127.0.0.1:1';
@@ -24,6 +25,22 @@ async function serveExample(hubUrl: string): Promise<string> {
   await vite.listen();
   return new URL(vite.resolvedUrls?.local[0] ?? '').origin;
 }
+
+test('the example front end lists and replicates the templates of the demo without a token', async () => {
+  const demo = await startDemo();
+  onTestFinished(() => demo.close());
+  const origin = await serveExample(demo.url);
+  const browser = await openBrowser();
+  onTestFinished(() => browser.close());
+  const page = await browser.newPage();
+  await page.goto(origin);
+  const copies = page.getByRole('listitem').filter({ hasText: 'rocky-9' });
+  await expect.poll(() => copies.count()).toBe(1);
+  await copies.getByRole('button').click();
+  // Only the subscription reports the outcome.
+  await expect.poll(() => page.getByRole('status').textContent()).toContain('SUCCEEDED');
+  await expect.poll(() => copies.count()).toBe(2);
+});
 
 test('the development proxy serves no other origin or host name, and no other file', async () => {
   const hub = await startHubWithRuns();

@@ -72,7 +72,8 @@ query Templates {
 `;
 
 function distributionTab({ vmid, node }: GraphiqlExample): string {
-  return `# Show which nodes have a template or one of its replicas.
+  return `# Show which nodes have a template
+# or one of its replicas.
 query NodeDistribution {
   nodeDistribution(vmid: ${vmid}) {
     templateName
@@ -114,10 +115,12 @@ query Stats {
 function replicateTab({ demoInputs }: GraphiqlExample): string {
   if (!demoInputs) return previewReplicationTab;
   const { clusterId, vmids } = demoInputs.replicate;
-  return `# Copy a template to the simulated nodes that lack it.
-# The Runs tab shows the progress, and Stats counts the new replica.
+  return `# Copy a template to the nodes that lack it.
+# The Runs tab shows the progress.
 mutation Replicate {
-  replicate(input: { clusterId: ${JSON.stringify(clusterId)}, vmids: ${JSON.stringify(vmids)} }) {
+  replicate(
+    input: { clusterId: ${JSON.stringify(clusterId)}, vmids: ${JSON.stringify(vmids)} }
+  ) {
     runs { id clusterId status }
     userErrors { code field message }
   }
@@ -125,7 +128,8 @@ mutation Replicate {
 `;
 }
 
-const previewReplicationTab = `# Preview replication. Set dryRun: false to run it in the background.
+const previewReplicationTab = `# Preview replication.
+# Set dryRun: false to run it in the background.
 mutation Replicate {
   replicate(input: { dryRun: true }) {
     runs { id status }
@@ -143,14 +147,22 @@ function registerTab({ vmid: original, demoInputs }: GraphiqlExample): string {
   const { classId, vmid, sourceVmid } = demoInputs?.registerClassTemplate ?? placeholders;
   const hint = demoInputs
     ? 'Stats then counts it as a class template.'
-    : 'Enter your class and VMIDs, then set dryRun: false.';
-  return `# Record a template (vmid) as a class's copy of an original (sourceVmid).
+    : 'Enter your own IDs, then set dryRun: false.';
+  return `# Record a template (vmid) as a class's copy
+# of an original (sourceVmid).
 # ${hint}
 mutation RegisterClassTemplate {
   registerClassTemplate(
-    input: { classId: ${classId}, vmid: ${vmid}, sourceVmid: ${sourceVmid}, dryRun: ${!demoInputs} }
+    input: {
+      classId: ${classId}
+      vmid: ${vmid}
+      sourceVmid: ${sourceVmid}
+      dryRun: ${!demoInputs}
+    }
   ) {
-    registration { name vmid node className sourceName }
+    registration {
+      name vmid node className sourceName
+    }
     template { id isClassTemplate }
     userErrors { code field message }
   }
@@ -158,7 +170,8 @@ mutation RegisterClassTemplate {
 `;
 }
 
-const runsTab = `# List recent runs. Copy an ID to the next tab to follow its progress.
+const runsTab = `# List recent runs. Copy an ID to the next tab
+# to follow its progress.
 query Runs {
   replicationRuns(first: 5) {
     nodes {
@@ -176,8 +189,9 @@ query Runs {
 }
 `;
 
-const progressTab = `# Follow the progress of a run over server-sent events.
-# Check the outcome: a BLOCKED run also ends at 100 percent.
+const progressTab = `# Follow a run over server-sent events.
+# Check the outcome: a BLOCKED run
+# also ends at 100 percent.
 subscription Progress($id: ID! = "UmVwbGljYXRpb25SdW46MQ==") {
   replicationRun(id: $id) {
     status

@@ -17,7 +17,7 @@ import type { SimulatorAddress } from '../../../simulator/simulator.ts';
 import { findWorld, readWorld, type World } from '../../../simulator/world/schema.ts';
 import { createLogger } from '../../../telemetry/logger.ts';
 import type { CliContext } from '../../context.ts';
-import { defineExampleFamily, examplePolicies } from './examples.ts';
+import { defineExampleFamily, demoInputs, examplePolicies } from './examples.ts';
 import { simulatedClusterConfigs } from './simulated-config.ts';
 
 export interface DemoServer {
@@ -42,7 +42,8 @@ export async function startDemoServer(options: DemoServerOptions): Promise<DemoS
   await once(output, 'open');
   const logger = createLogger({ level: 'debug', format: 'json', output });
   const { clock, random } = context;
-  const hub = await createTemplateHub({ config: buildConfig(options), logger, clock, random });
+  const demoExample = { vmid: demoInputs.registerClassTemplate.sourceVmid, node: 'pve2', demoInputs };
+  const hub = await createTemplateHub({ config: buildConfig(options), logger, clock, random, demoExample });
   const { url } = await hub.start();
   return {
     hub,
