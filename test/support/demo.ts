@@ -19,13 +19,23 @@ export async function startDemo(options: { clock?: Clock } = {}) {
   const stdout = new PassThrough({ encoding: 'utf8' }).on('data', (text: string) => (output += text));
   const shutdown = new AbortController();
   const settled = Promise.withResolvers<[DemoServer, StartedSimulator]>();
-  const ended = runDemo(
-    { port: 0, onSettled: (...parts) => settled.resolve(parts) },
-    { ...createTestContext({ folder: temp.folder, clock }), stdout, stderr: stdout, signal: shutdown.signal },
-  ).finally(async () => {
-    await stop?.();
-    temp.remove();
-  });
+  const run = async () => {
+    try {
+      await runDemo(
+        { port: 0, onSettled: (...parts) => settled.resolve(parts) },
+        {
+          ...createTestContext({ folder: temp.folder, clock }),
+          stdout,
+          stderr: stdout,
+          signal: shutdown.signal,
+        },
+      );
+    } finally {
+      await stop?.();
+      temp.remove();
+    }
+  };
+  const ended = run();
   ended.catch(settled.reject);
   const [{ url, hub }, { simulator }] = await settled.promise;
   const query = async (document: string, variables?: object): Promise<unknown> => {
