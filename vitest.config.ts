@@ -75,6 +75,8 @@ export default defineConfig({
     isolate: false,
     // The workers already use every core, so fewer garbage collections without helper threads cost less.
     execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc'],
+    // Prints only the failures and a summary.
+    reporters: ['minimal'],
     setupFiles: './test/support/setup.ts',
     // Speeds up the processes that tests start.
     env: { NODE_COMPILE_CACHE: join(tmpdir(), 'template-hub-compile-cache') },

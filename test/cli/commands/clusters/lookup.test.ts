@@ -9,7 +9,7 @@ const temp = createTempFolder();
 beforeAll(async () => {
   const lab = {
     id: 'lab',
-    host: '127.0.0.9',
+    host: '127.0.0.1',
     port: 9,
     token: 'hub@pve!demo=x',
     fingerprint: 'ab'.repeat(32),
