@@ -7,6 +7,7 @@ import { checkout } from './application.ts';
 import { run } from './programs.ts';
 
 const docs = 'usr/share/doc/template-hub';
+const units = ['template-hub.service', 'template-hub-backup.service', 'template-hub-backup.timer'];
 /** Listed by name, because users keep secrets next to the Compose example. */
 const documents = [
   'README.md',
@@ -29,7 +30,8 @@ export function buildDebianPackage(root: string, file: string): void {
   write(`${docs}/copyright`, `${read('copyright')}\n${readFileSync(join(checkout, 'LICENSE'), 'utf8')}`);
   write(`${docs}/changelog.gz`, gzipSync(readFileSync(join(checkout, 'CHANGELOG.md')), { level: 9 }));
   write('usr/bin/template-hub', read('launcher'), 0o755);
-  write('usr/lib/systemd/system/template-hub.service', read('template-hub.service'));
+  write('usr/lib/template-hub/daily-backup', read('daily-backup'), 0o755);
+  for (const unit of units) write(`usr/lib/systemd/system/${unit}`, read(unit));
   write('usr/share/lintian/overrides/template-hub', read('lintian-overrides'));
 
   const size = Number.parseInt(run('du', ['--summarize', '--block-size=1K', root]));

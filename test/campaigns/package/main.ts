@@ -1,7 +1,7 @@
 /**
- * `npm run -s package:check [-- <folder>]`: installs the Debian package into a fresh Debian root, runs, upgrades and
- * removes it, and starts the OCI image. Without a folder, it first builds both with fast compression. Prints
- * `PACKAGE ok` on success. It needs root and takes minutes, so it is part of `.ci/run` but not of `npm test`.
+ * `npm run -s package:check [-- <folder>]`: installs the Debian package into a fresh Debian root, runs, backs up,
+ * upgrades and removes it, and starts the OCI image. Without a folder, it first builds both with fast compression.
+ * Prints `PACKAGE ok` on success. It needs root and takes minutes, so it is part of `.ci/run` but not of `npm test`.
  */
 import assert from 'node:assert/strict';
 import {
@@ -11,6 +11,7 @@ import {
   existsSync,
   mkdirSync,
   mkdtempSync,
+  readdirSync,
   readFileSync,
   rmSync,
   statSync,
@@ -31,6 +32,9 @@ const maxPackageBytes = 60e6;
 const token = '3f9a1c7e5b2d8f4061a9c3e7b5d2f8a4';
 const clustersFile = '/etc/template-hub/clusters.yaml';
 const environmentFile = '/etc/template-hub/environment';
+const databaseFile = '/var/lib/template-hub/template-hub.db';
+const backupFolder = '/var/lib/template-hub/daily-backups';
+const timerLink = '/etc/systemd/system/timers.target.wants/template-hub-backup.timer';
 const statsSchema = z.object({ originalTemplates: z.int().positive(), replicaTemplates: z.int().positive() });
 const bundleSchema = z.object({
   process: z.object({
@@ -51,6 +55,9 @@ const debian = join(artifacts, `template-hub_${manifest.version}_amd64.deb`);
 const port = await findFreePort();
 const asRoot = (...args: string[]) => runInRoot({ root, args });
 const read = (path: string) => readFileSync(join(root, path), 'utf8');
+const backUp = (environment = {}) => runInRoot({ ...readUnit('template-hub-backup'), environment });
+const listBackups = () => readdirSync(join(root, backupFolder)).toSorted();
+const isTimerEnabled = () => asRoot('find', '/etc', '-path', timerLink) !== '';
 
 try {
   if (!process.argv[2])
@@ -71,6 +78,7 @@ try {
     async () => {
       await step('service', checkService);
       await step('compile cache', checkCompileCache);
+      await step('backup and restore', checkBackup);
       await step('upgrade', checkUpgrade);
       await step('image', checkImage);
     },
@@ -133,6 +141,10 @@ function checkInstallation(): void {
     asRoot('stat', '--format=%U:%G %a', '/etc/template-hub', '/var/lib/template-hub'),
     'root:template-hub 2750\ntemplate-hub:template-hub 700\n',
   );
+  assert.ok(isTimerEnabled());
+  // Before the setup, the backup must neither fail nor create a database.
+  backUp();
+  assert.equal(asRoot('find', '/var/lib/template-hub', '-type', 'f'), '');
   for (const path of ['clusters.schema.json', 'node/licenses/nodejs/LICENSE', 'dist/dashboard/licenses.md'])
     assert.notEqual(read(join(applicationPath, path)), '');
   const notices = read(join(applicationPath, 'dist/bundle/licenses.md'));
@@ -158,9 +170,9 @@ function checkCompileCache(): void {
   assert.equal(find('-writable', '-o', '!', '-readable', '-o', '!', '-user', 'root'), '');
 }
 
-/** The command of the installed unit, with its user and working directory. */
-function readUnit(): Command {
-  const unit = read('/usr/lib/systemd/system/template-hub.service');
+/** The command of an installed unit, with its user and working directory. */
+function readUnit(name = 'template-hub'): Command {
+  const unit = read(`/usr/lib/systemd/system/${name}.service`);
   const get = (key: string) => z.string().parse(new RegExp(`^${key}=(.*)$`, 'm').exec(unit)?.[1]);
   const user = { uid: Number(asRoot('id', '-u', get('User'))), gid: Number(asRoot('id', '-g', get('User'))) };
   return { root, user, args: get('ExecStart').split(' '), cwd: get('WorkingDirectory') };
@@ -203,6 +215,35 @@ async function checkService(): Promise<void> {
   assert.throws(() => runInRoot(asNobody), /with sudo/);
 }
 
+async function checkBackup(): Promise<void> {
+  const offline = { ...readUnit(), environment: { OFFLINE: 'true' } };
+  // All are dated after today, as if the clock had been set back.
+  const earlier = [1, 2, 3, 4, 5, 6, 7, 8].map((day) => `daily-2999-01-0${day}.db`);
+  const own = ['daily-2999-01-09.db.gz', 'daily-mine.db', 'template-hub.db'];
+  for (const name of [...earlier, ...own, 'daily-2999-01-09.db.42.part'])
+    writeFileSync(join(root, backupFolder, name), name);
+
+  backUp({ DATABASE_URL: 'postgresql://127.0.0.1/hub' });
+  assert.throws(() => backUp({ DATABASE_URL: 'file:missing.db' }), /DATABASE_MISSING/);
+  assert.deepEqual(listBackups(), [...earlier, ...own]);
+
+  await withServer(offline, expectReplicas, () => [backUp(), backUp()]);
+  const [newest, ...others] = listBackups();
+  const backup = `${backupFolder}/${newest}`;
+  assert.deepEqual(others, [...earlier.slice(2), ...own]);
+  assert.equal(
+    asRoot('stat', '--format=%U %a', backupFolder, backup),
+    'template-hub 700\ntemplate-hub 600\n',
+  );
+
+  const stats = readStats();
+  asRoot('sh', '-c', `rm -f ${databaseFile}-* && echo damaged >${databaseFile}`);
+  assert.throws(() => backUp(), /DATABASE_/);
+  asRoot('template-hub', 'restore', backup);
+  assert.deepEqual(readStats(), stats);
+  await withServer(offline, expectReplicas, checkPages);
+}
+
 /** Lists the owner, mode and checksum of everything that the administrator would lose. */
 function describeData(): string {
   const folders = ['/etc/template-hub', '/var/lib/template-hub', '/usr/bin/hub'];
@@ -215,7 +256,14 @@ async function checkUpgrade(): Promise<void> {
   run('sed', ['--in-place', 's/^Version: .*/&+next/', join(unpacked, 'DEBIAN', 'control')]);
   run('dpkg-deb', ['-Znone', '--build', unpacked, `${unpacked}.deb`]);
   const before = describeData();
+  // What `systemctl disable` does.
+  asRoot('rm', timerLink);
   install(`${unpacked}.deb`);
+  assert.ok(!isTimerEnabled());
+  // Version 0.4.0 had no timer, so the system has no record of one.
+  asRoot('find', '/var/lib/systemd', '-name', 'template-hub-backup.*', '-delete');
+  install(`${unpacked}.deb`);
+  assert.ok(isTimerEnabled());
   assert.match(asRoot('dpkg-query', '--show', 'template-hub'), /\+next$/m);
   assert.equal(describeData(), before);
   // Offline, the replicas can come only from the kept database.
@@ -251,7 +299,9 @@ function checkRemoval(): void {
       assert.ok(!existsSync(join(root, path)), `${path} remains after dpkg ${action}`);
     assert.equal(describeData(), before);
   }
+  assert.ok(!isTimerEnabled());
   install(debian);
+  assert.ok(isTimerEnabled());
   assert.deepEqual(readStats(), stats);
   assert.equal(read('/usr/bin/hub'), 'GitHub client');
 }
