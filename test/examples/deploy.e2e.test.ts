@@ -141,8 +141,8 @@ describe('Dockerfile', () => {
   });
 });
 
-describe('template-hub.service', () => {
-  const text = read('../../scripts/package/debian/template-hub.service');
+describe.each(['template-hub.service', 'template-hub-backup.service'])('%s', (name) => {
+  const text = read(`../../scripts/package/debian/${name}`);
 
   it('runs as a system user that can write only to its state directory', () => {
     for (const line of [
@@ -161,7 +161,7 @@ describe('template-hub.service', () => {
     expect(
       lines.filter((line) => !/^(?:\[(?:Unit|Service|Install)\]|[A-Z][A-Za-z]+=.*)$/.test(line)),
     ).toEqual([]);
-    const unit = join(folder, 'template-hub.service');
+    const unit = join(folder, name);
     writeFileSync(unit, text.replace(/^ExecStart=\S+/m, 'ExecStart=/bin/true'));
     const { error, status, stdout, stderr } = spawnSync('systemd-analyze', ['verify', '--man=no', unit], {
       encoding: 'utf8',
