@@ -5,7 +5,9 @@ import { createDoctor, createExpiryMonitor, type Doctor } from '../features/doct
 import {
   createAliasFollower,
   createFamilyReconciler,
+  createListingService,
   createTagReconciler,
+  type ListingService,
 } from '../features/families/index.ts';
 import {
   diagnoseLinks,
@@ -66,6 +68,7 @@ export interface ClusterServices {
   refreshFamilies(): Promise<void>;
   readonly links: LinkService | undefined;
   readonly builds: BuildService | undefined;
+  readonly listings: ListingService | undefined;
   start(): Promise<void>;
   /** Stops the services gracefully. Unfinished Proxmox operations resume on the next start. */
   stop(): Promise<void>;
@@ -127,6 +130,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
     reconcileFamilies: async () => (isStarted ? reconcile() : tags?.flush()),
     links: jobs?.links,
     builds: jobs?.builds,
+    listings: jobs && createListingService(dependencies, () => families.settled()),
     classes: createClassService({ ...dependencies, replicator, clusters: config.clusters }),
     doctor: jobs && createClusterDoctor(options, jobs, duplicates),
     start: async () => {

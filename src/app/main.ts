@@ -261,6 +261,9 @@ function createServices(
     get builds() {
       return current().builds;
     },
+    get listings() {
+      return current().listings;
+    },
     families: createFamilyService(
       dependencies,
       () => current().reconcileFamilies(),

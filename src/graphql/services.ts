@@ -12,7 +12,7 @@ import {
   type CreateClassInput,
 } from '../features/classes/index.ts';
 import type { Doctor } from '../features/doctor/index.ts';
-import type { FamilyService } from '../features/families/index.ts';
+import type { FamilyService, ListingService } from '../features/families/index.ts';
 import type { Link, LinkKey, LinkService } from '../features/links/index.ts';
 import type { Replicator } from '../features/replication/index.ts';
 import { requireProblem, type ProblemService } from '../features/status/index.ts';
@@ -55,6 +55,7 @@ export interface Services {
   readonly links?: LinkService;
   readonly families?: FamilyService;
   readonly builds?: BuildService;
+  readonly listings?: ListingService;
   readonly problems?: ProblemService;
   readonly webhooks?: WebhookService;
   readonly tokens?: TokenService;
@@ -104,9 +105,12 @@ export function guardServices(services: Services, access: Access & { clock: Cloc
         }
       );
     },
-    // Like the family mutations, the build mutations require access to all clusters.
+    // Like the family mutations, the build mutations and the listing query require access to all clusters.
     get builds() {
       return services.builds;
+    },
+    get listings() {
+      return services.listings;
     },
     problems: problems && {
       acknowledge: async (key, until) => problems.acknowledge(await requireKey(key), until),

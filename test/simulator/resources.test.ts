@@ -11,6 +11,16 @@ describe('the simulated Proxmox API', () => {
     expect(await row()).toContainEqual(expect.objectContaining({ vmid: 100, template: 1 }));
   });
 
+  test('lists new tags at once, but a new name only after the next broadcast', async () => {
+    const lab = new Lab();
+    await lab.call('PUT', '/nodes/pve1/qemu/9000/config?name=renamed&tags=gold');
+    const rows = async () => (await lab.call('GET', '/cluster/resources?type=vm')).data;
+    expect(await rows()).toContainEqual(expect.objectContaining({ vmid: 9000, tags: 'gold' }));
+    expect(await rows()).not.toContainEqual(expect.objectContaining({ name: 'renamed' }));
+    await lab.clock.advance(10_000);
+    expect(await rows()).toContainEqual(expect.objectContaining({ vmid: 9000, name: 'renamed' }));
+  });
+
   test('lists only the guests that the caller is allowed to see', async () => {
     const acl = [{ path: '/vms/100', id: 'low@pve', role: 'PVEAuditor' }];
     const lab = new Lab(createCluster({ acl }));

@@ -66,4 +66,5 @@ export {
   toApiDefinition,
   type FamilySpec,
 } from './spec.ts';
+export { createListingService, type ListingDelay, type ListingService } from './tags/listing.ts';
 export { createTagReconciler } from './tags/reconciler.ts';

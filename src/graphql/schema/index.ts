@@ -10,6 +10,7 @@ import './clusters/mutations.ts';
 import './clusters/types.ts';
 import './families/builds.ts';
 import './families/definition.ts';
+import './families/listing.ts';
 import './families/mutations.ts';
 import './families/resolution.ts';
 import './families/types.ts';

@@ -32,6 +32,7 @@ export const queries: Readonly<Record<string, RequestBuilder<string>>> = {
   family: ({ clusterId }) =>
     `{ family(name: "family-of-${clusterId}") { name versions { name originals { clusterId } } moves { channel } } }`,
   links: () => '{ links { fromClusterId copies { name } } clusters { clusterId } }',
+  listingDelays: () => '{ listingDelays(family: "debian", channel: "latest") { clusterId node reason } }',
   nearestTemplate: ({ clusterId, vmid }) =>
     `{ nearestTemplate(vmid: ${vmid}, node: "node-of-${clusterId}") ${templateFields} }`,
   node: ({ templateId }) =>

@@ -50,6 +50,7 @@ export function createStubServices(): Services {
     doctor: { diagnose: reach },
     links: { list: async () => [], plan: reach, setPaused: reach },
     builds: { build: reach, check: reach, diagnose: reach },
+    listings: { findDelays: async () => [{ clusterId: 'cluster1', node: 'pve1', reason: 'Not listed' }] },
     families: {
       promote: reach,
       remove: reach,

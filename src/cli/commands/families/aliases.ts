@@ -140,29 +140,80 @@ async function fetchDelays(api: ApiClient, target: Target): Promise<Delay[]> {
   );
 }
 
-/** Renaming takes a request per template. One that takes longer has failed or is paused, and is retried much later. */
-const maxRenameMs = 60_000;
-const pollIntervalMs = 500;
+const listingDocument = graphql(`
+  query ($family: String!, $channel: String!) {
+    listingDelays(family: $family, channel: $channel) {
+      clusterId
+      node
+      reason
+    }
+  }
+`);
+
+/** Lists the nodes on which tools do not see a rename or a moved tag yet. */
+async function fetchListingDelays(api: ApiClient, { family, channel }: Target): Promise<Delay[]> {
+  const { listingDelays } = await api.request(listingDocument, { family, channel });
+  return listingDelays.map(({ reason, ...place }) => ({ ...place, status: 'RENAMING', text: `${reason}.` }));
+}
 
 /**
- * Waits until every online node serves the version that a channel points to. Requests a run, regardless of the
- * policy's schedule, in each cluster that lacks a copy. The run also checks again whatever blocked that copy.
+ * Renaming takes a request per template, and Proxmox lists the result about 10 s later. A rename that takes longer
+ * has failed or is paused, and is retried much later.
+ */
+const maxRenameMs = 60_000;
+const pollIntervalMs = 1000;
+
+/**
+ * Waits until every online node serves the version that a channel points to, and Proxmox lists it that way.
+ * Requests a run, regardless of the policy's schedule, in each cluster that lacks a copy. The run also checks
+ * again whatever blocked that copy.
  *
  * @throws {CommandFailed} `VERSION_NOT_SERVED`, which names the nodes and reasons, `TIMEOUT` or `INTERRUPTED`.
  */
 export async function waitForChannel(api: ApiClient, target: Target, invocation: WatchInvocation) {
-  const { clock, signal } = invocation.context;
+  const { clock } = invocation.context;
   const deadline = clock.now() + (invocation.options.timeout ?? Infinity);
   const lacking = (await fetchDelays(api, target)).filter(({ status }) => status !== 'RENAMING');
   const clusterIds = [...new Set(lacking.map(({ clusterId }) => clusterId))];
   const runs = await Promise.all(clusterIds.map((clusterId) => requestRuns(api, { clusterId })));
   if (runs.length > 0) await followReplication(api, runs.flat(), invocation);
+  const fetchAll = async () => {
+    const delays = await fetchDelays(api, target);
+    return delays.length > 0 ? delays : fetchListingDelays(api, target);
+  };
+  await waitForRenames(fetchAll, target, { ...invocation.context, deadline });
+}
+
+/**
+ * Waits until Proxmox lists the alias and the tag of a channel on the right templates in some clusters. Does not
+ * wait for missing copies.
+ *
+ * @param context - `deadline` is in epoch milliseconds, or Infinity.
+ * @throws {CommandFailed} Like `waitForChannel`.
+ */
+export function waitForListing(
+  api: ApiClient,
+  { clusterIds, ...target }: Target & { readonly clusterIds: readonly string[] },
+  context: WaitContext,
+): Promise<void> {
+  const fetchOwn = async () =>
+    (await fetchListingDelays(api, target)).filter(({ clusterId }) => clusterIds.includes(clusterId));
+  return waitForRenames(fetchOwn, target, context);
+}
+
+type WaitContext = Pick<WatchInvocation['context'], 'clock' | 'signal'> & { readonly deadline: number };
+
+async function waitForRenames(
+  fetchCurrent: () => Promise<Delay[]>,
+  target: Target,
+  { clock, signal, deadline }: WaitContext,
+): Promise<void> {
   const end = Math.min(deadline, clock.now() + maxRenameMs);
-  let delays = await fetchDelays(api, target);
+  let delays = await fetchCurrent();
   while (delays.some(({ status }) => status === 'RENAMING') && clock.now() < end) {
     await sleepUnlessAborted(clock, pollIntervalMs, signal);
     if (signal.aborted) throw new CommandFailed('INTERRUPTED', 'Stopped waiting. The channel was moved.');
-    delays = await fetchDelays(api, target);
+    delays = await fetchCurrent();
   }
   if (delays.length === 0) return;
   const lines = [

@@ -5,6 +5,7 @@ import {
   defineImageFamily,
   extendSource,
   imagePresetNames,
+  latestChannel,
   parseFamilyOffline,
 } from '../../../features/families/index.ts';
 import { toSingleLine } from '../../../telemetry/printable.ts';
@@ -26,6 +27,7 @@ import {
   printRuns,
   type WatchOptions,
 } from '../replication/run-watcher.ts';
+import { waitForListing } from './aliases.ts';
 import { checkFields, describeCheck } from './build-view.ts';
 import { fetchDefinition, requestSave, toDefinitionInput } from './definitions.ts';
 
@@ -211,13 +213,17 @@ async function addFamily(name: string, options: AddOptions, context: CliContext)
 
 const buildDocument = graphql(mutation('buildFamily', 'run { ...RunFields }'), [runFields]);
 
-/** Queues a build, follows it and prints the result. Returns the build run, then the runs that replicated it. */
+/**
+ * Queues a build, follows it, prints the result and waits until tools can find it. Returns the build run, then the
+ * runs that replicated it.
+ */
 async function buildFamily(
   api: ApiClient,
   name: string,
   invocation: { options: BuildOptions; context: CliContext },
 ): Promise<readonly RunView[]> {
   const { options, context } = invocation;
+  const deadline = context.clock.now() + (options.timeout ?? Infinity);
   const { run } = await mutate(api, buildDocument, { family: name, force: options.force });
   const queued = run ? [run] : [];
   const runs = options.wait ? await followReplication(api, queued, invocation) : queued;
@@ -247,6 +253,10 @@ async function buildFamily(
     const message = `${toSingleLine(build.errorMessage ?? '')}\nFamily ${name} is saved but not built.\nAfter the fix, run: template-hub family build ${name}`;
     if (commands.length > 0)
       throw Object.assign(new CommandFailed('RUN_NOT_SUCCEEDED', message), { commands });
+  }
+  if (options.wait && build?.outcome === 'SUCCEEDED') {
+    const clusterIds = runs.map(({ clusterId }) => clusterId);
+    await waitForListing(api, { family: name, channel: latestChannel, clusterIds }, { ...context, deadline });
   }
   return runs;
 }

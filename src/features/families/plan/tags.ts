@@ -124,7 +124,8 @@ export interface ChannelTags {
   readonly byVersion: ReadonlyMap<number, readonly string[]>;
 }
 
-function toChannelTag(channel: string): string {
+/** Returns the Proxmox tag that represents a channel. */
+export function toChannelTag(channel: string): string {
   return normalizeTag(`${channelTagPrefix}${channel}`);
 }
 

@@ -64,14 +64,13 @@ export interface TagDrift {
 
 type TagTables = Pick<Database, 'template' | 'appliedTags' | 'replicationStep' | 'node' | 'revokedBuild'>;
 
-/** Returns the pending tag updates of a cluster. `now` is in epoch milliseconds. */
-export async function findTagDrift(
+/** Computes the name and the tags that each template of a cluster should have. */
+export async function planClusterTags(
   database: TagTables,
-  { evaluation: { id: clusterId, policy, names, newUsedAliases, unconfirmed }, findFamily }: TaggedCluster,
-  now: number,
-): Promise<TagDrift> {
+  { evaluation: { id: clusterId, policy, names, unconfirmed }, findFamily }: TaggedCluster,
+): Promise<{ plans: GuestTagPlan[]; gone: TagDrift['gone'] }> {
   const { gone, guests } = await readTagState(database, clusterId, findFamily);
-  const desired = guests.map((guest) => {
+  const plans = guests.map((guest) => {
     const { id, name: regular, assignedName: assigned } = guest.row;
     const name = names.get(id) ?? { regular, assigned, role: assigned === null ? 'regular' : 'kept' };
     // A replica that lost its original has no family, but its tag may be the last trace of a promotion.
@@ -81,10 +80,21 @@ export async function findTagDrift(
     const channels = freezeChannelTags(guest, frozen, name.role !== 'withdrawn' && !guest.release?.isRevoked);
     return planGuestTags({ ...guest, channels }, policy.tags, name);
   });
-  const unrecorded = desired.filter(
+  return { plans, gone };
+}
+
+/** Returns the pending tag updates of a cluster. `now` is in epoch milliseconds. */
+export async function findTagDrift(
+  database: TagTables,
+  cluster: TaggedCluster,
+  now: number,
+): Promise<TagDrift> {
+  const { id: clusterId, newUsedAliases } = cluster.evaluation;
+  const { plans, gone } = await planClusterTags(database, cluster);
+  const unrecorded = plans.filter(
     (plan) => plan.tagCountChange === undefined && !isRecorded(plan) && !hasUnknownAlias(plan),
   );
-  const others = desired.filter(({ tagCountChange }) => tagCountChange !== undefined);
+  const others = plans.filter(({ tagCountChange }) => tagCountChange !== undefined);
   const drifted = others.length > 0 ? await selectActionable(database, clusterId, { others, now }) : [];
   return { gone, unrecorded, drifted, newUsedAliases, isWaiting: others.length > drifted.length };
 }

@@ -157,10 +157,10 @@ async function readClusters(
 }
 
 /** Returns a function that finds a version's tags. */
-async function readChannelTags({
+export async function readChannelTags({
   store,
   clock,
-}: ReconcileContext): Promise<(versionId: number) => FamilyTags | undefined> {
+}: Pick<ReconcileContext, 'store' | 'clock'>): Promise<(versionId: number) => FamilyTags | undefined> {
   // Few families need tags. Filtering first avoids loading every version after each scan.
   const likely = await store.prisma.family.findMany({
     where: {

@@ -10,6 +10,7 @@ import { createSilentLogger } from '../../../../src/telemetry/logger.ts';
 import { startMirror } from '../../../features/builds/support/mirror.ts';
 import { createTestConfig } from '../../../support/config.ts';
 import { startIdleClock } from '../../../support/idle-clock.ts';
+import { listTemplates } from '../../../support/listed-templates.ts';
 import { createTempFolder, runHubInProcess } from '../../support.ts';
 
 const temp = createTempFolder();
@@ -37,6 +38,14 @@ const { clock, stop: stopClock } = startIdleClock();
 let mirror: Awaited<ReturnType<typeof startMirror>>;
 let simulator: Awaited<ReturnType<typeof startSimulator>>;
 let debian: string[];
+
+async function findListedNodes(alias: string): Promise<string[]> {
+  const templates = await listTemplates(
+    simulator.simulator,
+    `${user}!hub=00000000-0000-4000-8000-000000000001`,
+  );
+  return templates.flatMap(({ name, node }) => (name === alias ? node : [])).sort();
+}
 
 function writeClusters(folder: string, families: unknown[] = []): void {
   const clusters = simulatedClusterConfigs(world, simulator.addresses).map(({ id, host, port, token }) => ({
@@ -92,6 +101,7 @@ test('`template-hub family add` builds and replicates a version, and only once',
   writeFileSync(keyFile, `${key}\n`);
   const settings = ['--package', 'curl', '--package', 'git', '--user', 'admin', '--ssh-key', keyFile];
   expect(await hub('family', 'add', 'debian', ...debian, ...settings)).toMatchObject({ code: 0, stderr: '' });
+  expect(await findListedNodes('debian')).toEqual(['pve1', 'pve2']);
   const config = { ciuser: 'admin', sshkeys: encodeURIComponent(key) };
   expect(simulator.simulator.state().clusters[0]?.guests.at(-1)).toMatchObject({ config });
   expect(await hub('template', 'resolve', 'debian', '--node', 'pve2')).toMatchObject({ code: 0 });
@@ -137,6 +147,7 @@ test('`template-hub family add --server` builds the version on that server', asy
   const added = await hub('family', 'add', 'remote', ...debian, '--no-boot-test', '--server', url);
 
   expect(added).toMatchObject({ code: 0, stderr: '' });
+  expect(await findListedNodes('remote')).toEqual(['pve1', 'pve2']);
   expect(await hub('template', 'resolve', 'remote', '--node', 'pve2', '--server', url)).toMatchObject({
     code: 0,
   });
