@@ -49,7 +49,7 @@ export function createAllServices(options: {
     },
   ];
   writeFileSync(join(folder, 'clusters.json'), JSON.stringify({ clusters, links }), { mode: 0o600 });
-  const { replicator, doctor, builds, ...others } = createClusterServices({
+  const { replicator, doctor, builds, listings, ...others } = createClusterServices({
     config: loadConfig({ environment: {}, folder, linkRules: linkRulesSchema }),
     store,
     logger,
@@ -65,11 +65,13 @@ export function createAllServices(options: {
     healthLog: new HealthLog(logger, clock),
     onTemplate: () => undefined,
   });
-  if (!replicator || !doctor || !builds || !others.links) throw new Error('The services are offline');
+  if (!replicator || !doctor || !builds || !listings || !others.links)
+    throw new Error('The services are offline');
   return {
     replicator,
     doctor,
     builds,
+    listings,
     links: others.links,
     classes: others.classes,
     families: createFamilyService({ store, clock }),
