@@ -4,8 +4,14 @@ export default {
   // Worker threads, the default, reject the V8 options of the tests and cannot set a umask.
   vitest: { configFile: 'vitest.stryker.config.ts', pool: 'forks' },
   mutate: [
-    'src/{access,features/classes,inventory,proxmox}/**/*.ts',
-    'src/{features/*/plan,features/replication/policy,graphql/reads}/**/*.ts',
+    'src/{access,inventory,proxmox,features/*/plan,graphql/reads}/**/*.ts',
+    // The checks before anything in Proxmox is deleted, stopped or overwritten, and their wiring.
+    'src/guests/**/*.ts',
+    'src/features/{builds,classes,families,links,placements,removals,replication}/**/*.ts',
+    'src/app/job-services.ts',
+    'src/jobs/lease.ts',
+    // The guards of the GraphQL operations.
+    'src/graphql/services.ts',
   ],
   reporters: ['clear-text', 'progress'],
   dryRunTimeoutMinutes: 20,

@@ -99,3 +99,9 @@ test('reopenStep allows an explicit retry even if the guest is not visible to th
     active: false,
   });
 });
+
+test('reopenStep does not roll back a guest that belongs to someone else', () => {
+  const inspection = buildPresentGuest({}, { token: 'other' });
+  const { change } = reopenStep({ step: failed, inspection }, { runId: 2, plan: planWith('EXCLUDED') });
+  expect(change).toEqual({ vmid: null });
+});

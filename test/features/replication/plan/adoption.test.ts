@@ -55,6 +55,36 @@ test.each([
   expect(adopt(confirmed, replica).columns).toMatchObject({ isReplica: true, sourceVmid: 9000 });
 });
 
+test.each<[string, Partial<Marker> | undefined, Parameters<typeof adopt>[0]]>([
+  ['no marker', undefined, confirmed],
+  ['itself as its source', { source: 151 }, confirmed],
+  ['the marker of a student VM', { kind: 'student' }, confirmed],
+  ['the marker of a class replica', { classId: 1 }, confirmed],
+  ['published content, as an original,', { generation: 'published-1-7981490f' }, { asOriginal: true }],
+  ['published content and no chosen role', { kind: 'class-base', generation: 'published-1-7981490f' }, {}],
+  [
+    'the role of a class base',
+    { kind: 'class-base' },
+    {
+      asOriginal: true,
+      row: templateRow({
+        state: 'ORPHANED',
+        isReplica: true,
+        isClassTemplate: true,
+        sourceVmid: 9000,
+        buildId: 'b1',
+      }),
+    },
+  ],
+  ['nothing to accept', {}, { ...confirmed, row: templateRow({ vmid: 151 }) }],
+])('a template with %s is not adopted', (_name, change, choice) => {
+  const marker = change && { ...inherited, ...change };
+  const claim = { vmid: 151, name: 'clone', template: true, identity: 'i2', generation: 'g2', marker };
+  expect(() => adopt({ ...choice, claim }, gone)).toThrow(
+    expect.objectContaining({ code: 'ADOPTION_NOT_POSSIBLE' }),
+  );
+});
+
 const orphan = templateRow({
   name: 'debian-replica',
   state: 'ORPHANED',
@@ -78,6 +108,10 @@ test.each<[string, Partial<TemplateRow>, Partial<TemplateRow>]>([
   ['the replica is untrusted', { integrity: 'UNTRUSTED' }, {}],
   ['the replica has lost a disk', { integrity: 'DISK_MISSING' }, {}],
   ['the replica belongs to a class', { classId: 1 }, {}],
+  ['the replica still follows an original', { state: 'PRESENT' }, {}],
+  ['the template is a link copy', { isReplica: false }, {}],
+  ['the source is unknown', { sourceVmid: null }, {}],
+  ['the template was published', { sourceGeneration: 'published-1-7981490f' }, {}],
   ['the template is already an original', { isReplica: false, sourceVmid: null }, {}],
 ])('adoption as the original is rejected if %s', (_condition, change, original) => {
   expect(() => adoptAsOriginal(change, original)).toThrow(

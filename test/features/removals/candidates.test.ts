@@ -1,0 +1,389 @@
+/** Checks that each fact in the database reaches the gate, both in the plan and just before the deletion. */
+import { expect, onTestFinished, test } from 'vitest';
+import type { FamilyVersion, Template } from '../../../prisma/generated/sqlite/client.ts';
+import {
+  fingerprintRules,
+  formatUnpinnedMark,
+  parseStoredFamily,
+} from '../../../src/features/families/index.ts';
+import { recordRecovery } from '../../../src/features/removals/recovery.ts';
+import { approveRemovals, authorizeRemoval, gateRemovals } from '../../../src/features/removals/service.ts';
+import type { SelectedRemoval } from '../../../src/features/replication/index.ts';
+import { StepFailure, type StepContext } from '../../../src/jobs/index.ts';
+import { readDatabaseId } from '../../../src/store/database-id.ts';
+import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
+import { ManualClock } from '../../support/manual-clock.ts';
+import { buildPresentGuest } from '../replication/support/inspections.ts';
+import { buildRun, buildStep } from '../replication/support/rows.ts';
+
+const clusterId = 'lab';
+const clock = new ManualClock();
+const now = new Date(clock.now());
+const longAgo = new Date(0);
+const definition = {
+  name: 'debian',
+  originals: { names: ['debian-*'] },
+  version: { pattern: 'debian-(?<version>.+)' },
+  keep: { versions: 1 },
+};
+const spec = parseStoredFamily(JSON.stringify(definition));
+
+/** Stores retired version 1 (original 9000, replica 100) and version 2 (9001, 101), and selects replica 100. */
+async function openGate(...changes: Change[]): Promise<Gate> {
+  const { store, remove } = await openTemporaryStore();
+  onTestFinished(remove);
+  const { prisma } = store;
+  const nodes = { create: ['pve1', 'pve2'].map((name) => ({ name, state: 'ONLINE' as const })) };
+  await prisma.cluster.create({ data: { id: clusterId, name: clusterId, host: clusterId, nodes } });
+  await prisma.cluster.create({ data: { id: 'former', name: 'former', host: 'former', configured: false } });
+  await prisma.recoveryState.create({
+    data: { clusterId, databaseId: await readDatabaseId(store), builds: '[]' },
+  });
+  await prisma.family.create({ data: { id: 1, name: 'debian', spec: JSON.stringify(definition) } });
+  for (const id of [1, 2]) {
+    const buildId = `build-${id}`;
+    await prisma.familyVersion.create({
+      data: {
+        id,
+        familyId: 1,
+        name: String(id),
+        firstSeenAt: longAgo,
+        builds: JSON.stringify({ accepted: [buildId] }),
+        keptByRules: fingerprintRules(spec),
+        retiredAt: id === 1 ? longAgo : null,
+      },
+    });
+    const build = { clusterId, name: `debian-${id}`, buildId };
+    await prisma.template.createMany({
+      data: [
+        { ...build, vmid: 8999 + id, node: 'pve1', versionId: id },
+        { ...build, vmid: 99 + id, node: 'pve2', isReplica: true, sourceVmid: 8999 + id },
+      ],
+    });
+  }
+  const removal: SelectedRemoval = {
+    kind: 'REMOVE',
+    guestKind: 'qemu',
+    vmid: 100,
+    node: 'pve2',
+    name: 'debian-1',
+    sourceVmid: 9000,
+    cause: 'RETIRED',
+  };
+  const gate = { store, prisma, removal };
+  for (const change of changes) await change(gate);
+  return gate;
+}
+
+interface Gate {
+  store: StepContext['store'];
+  prisma: StepContext['store']['prisma'];
+  removal: SelectedRemoval;
+}
+type Change = (gate: Gate) => unknown;
+
+/** Saves the gate's decision, and returns the reason for which it holds template 100. */
+async function plan({ store, removal }: Gate, vmids = [100]) {
+  const decision = await gateRemovals(
+    { store, clock },
+    clusterId,
+    vmids.map((vmid) => ({ ...removal, vmid })),
+  );
+  await decision.save(store);
+  return decision.reasons.get(100)?.code;
+}
+
+async function isAuthorized({ store, removal: { cause } }: Gate, tags = '') {
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Only these members are read.
+  const context = { store, clock } as unknown as StepContext;
+  const step = buildStep({ parameters: JSON.stringify({ recipe: { cause } }) });
+  try {
+    await authorizeRemoval(context, step, buildPresentGuest({ tags }));
+    return true;
+  } catch (error) {
+    if (error instanceof StepFailure) return false;
+    throw error;
+  }
+}
+
+const template =
+  (vmid: number, data: Partial<Template>): Change =>
+  ({ prisma }) =>
+    prisma.template.updateMany({ where: { vmid }, data });
+const added =
+  (data: Partial<Template>): Change =>
+  ({ prisma }) =>
+    prisma.template.create({
+      data: { clusterId, vmid: 500, name: 'other', node: 'pve1', buildId: 'build-1', ...data },
+    });
+const version =
+  (id: number, data: Partial<FamilyVersion>): Change =>
+  ({ prisma }) =>
+    prisma.familyVersion.update({ where: { id }, data });
+const channel =
+  (name: string, versionId: number, familyId = 1): Change =>
+  ({ prisma }) =>
+    prisma.familyChannel.create({ data: { familyId, name, versionId, movedAt: now } });
+const because =
+  (cause: SelectedRemoval['cause']): Change =>
+  ({ removal }) =>
+    Object.assign(removal, { cause });
+
+/** Changes the family as if it had always had these rules. */
+const rules =
+  (change: object): Change =>
+  async ({ prisma }) => {
+    const json = JSON.stringify({ ...definition, ...change });
+    await prisma.family.updateMany({ data: { spec: json } });
+    await prisma.familyVersion.updateMany({
+      data: { keptByRules: fingerprintRules(parseStoredFamily(json)) },
+    });
+  };
+
+/** Adds family 2, whose version 3 has the given build. */
+const otherFamily =
+  (build: string, { dormant = false } = {}): Change =>
+  ({ prisma }) =>
+    prisma.family.create({
+      data: {
+        id: 2,
+        name: 'other',
+        dormant,
+        spec: JSON.stringify({ ...definition, name: 'other' }),
+        versions: {
+          create: { id: 3, name: '1', firstSeenAt: longAgo, builds: JSON.stringify({ accepted: [build] }) },
+        },
+      },
+    });
+
+const copying =
+  (columns: object): Change =>
+  async ({ prisma }) => {
+    await prisma.replicationRun.create({ data: buildRun() });
+    await prisma.replicationStep.create({ data: buildStep(columns) });
+  };
+const forcedBuild: Change = ({ prisma }) =>
+  prisma.imageBuild.create({
+    data: {
+      clusterId,
+      token: 't',
+      family: 'debian',
+      version: '2',
+      origin: '',
+      url: '',
+      digest: '',
+      verification: 'CHECKSUM',
+      recipeHash: '',
+      startedAt: now,
+      plan: '{"isForcedByOperator":true}',
+    },
+  });
+const recovered: Change = ({ prisma }) =>
+  prisma.recoveryState.updateMany({ data: { builds: '["build-1"]' } });
+const restored: Change = ({ prisma }) => prisma.recoveryState.updateMany({ data: { databaseId: 'earlier' } });
+const emptied: Change = ({ prisma }) => prisma.recoveryState.deleteMany();
+const scanned: Change = ({ store }) =>
+  recordRecovery({ store, observation: { clusterId, templates: [] } }, now);
+const approved: Change = async (gate) => {
+  await plan(gate);
+  await approveRemovals(gate.store, { clusterId, vmids: [100] });
+};
+const lostOriginal = [template(9000, { state: 'MISSING' }), template(100, { versionId: 1 })];
+const noSuccessor = template(101, { state: 'MISSING' });
+const linkCopy = template(100, { isReplica: false, sourceClusterId: 'former' });
+const revoked = version(1, { revokedFrom: longAgo });
+const tagged = template(100, { tags: 'channel-qa' });
+const orphan = [because('ORPHANED'), template(100, { buildId: 'orphan' })];
+
+test.each<[string, ...Change[]]>([
+  ['a routine removal'],
+  ['an orphan', ...orphan],
+  ['an unused link copy', linkCopy],
+  ['an approved removal', revoked, approved],
+  ['a replica that the same build replaces', because('REPLACED'), channel('stable', 1)],
+  ['a tag of a known channel', tagged, channel('qa', 2)],
+  ['the last copy after the grace period', ...lostOriginal, rules({ removeOriginals: true })],
+  ['a version that an administrator revoked', noSuccessor, revoked, version(1, { revokedByAdmin: true })],
+  ['a removal in a new installation', emptied, scanned],
+])('the gate passes %s', async (_name, ...changes) => {
+  const gate = await openGate(...changes);
+  expect([await isAuthorized(gate), await plan(gate)]).toEqual([true, undefined]);
+});
+
+test.each<[string, string, ...Change[]]>([
+  ['UNVERIFIED', 'an unrecorded template', template(100, { state: 'MISSING' })],
+  ['UNVERIFIED', 'an unverified template', template(100, { integrity: 'UNVERIFIED' })],
+  ['UNVERIFIED', 'an untrusted template', template(100, { integrity: 'UNTRUSTED' })],
+  ['UNVERIFIED', 'an edited template', template(100, { integrity: 'MODIFIED' })],
+  [
+    'STILL_WANTED',
+    'the holder of an alias', because('ORPHANED'), noSuccessor,
+    rules({ aliases: { latest: 'current' } }),
+    channel('latest', 2),
+    template(100, { assignedName: 'current' }),
+  ],
+  ['STILL_WANTED', 'the latest version', channel('latest', 1)],
+  ['STILL_WANTED', 'a build that another family promoted', otherFamily('build-1'), channel('stable', 3, 2)],
+  [
+    'STILL_WANTED',
+    'a promoted build that another build replaces',
+    because('REPLACED'),
+    template(9000, { buildId: 'new' }),
+    channel('stable', 1),
+  ],
+  [
+    'STILL_WANTED',
+    'a promoted link copy whose source VMID exists locally',
+    linkCopy,
+    because('REPLACED'),
+    channel('stable', 1),
+  ],
+  ['STILL_WANTED', 'a build whose promotion may be lost', rules({ channels: 'tags' }), recovered, tagged, channel('qa', 2)],
+  ['STILL_WANTED', 'a version that is not retired', version(1, { retiredAt: null })],
+  ['UNKNOWN_CHANNEL_TAG', 'a tagged template', tagged],
+  ['UNKNOWN_CHANNEL_TAG', 'a copy of a tagged original', template(9000, { tags: 'channel-qa' })],
+  ['UNKNOWN_CHANNEL_TAG', 'a tag of another family', tagged, otherFamily('other'), channel('qa', 3, 2)],
+  [
+    'UNKNOWN_CHANNEL_TAG',
+    'a tag of a former family',
+    ...orphan,
+    tagged,
+    otherFamily('other', { dormant: true }),
+    channel('qa', 3, 2),
+  ],
+  ['SUCCESSOR_NOT_READY', 'a node without the successor', noSuccessor],
+  ['SUCCESSOR_NOT_READY', 'a retired successor', noSuccessor, version(2, { retiredAt: now })],
+  ['SUCCESSOR_NOT_READY', 'an edited successor', template(101, { integrity: 'MODIFIED' })],
+  [
+    'SUCCESSOR_NOT_READY',
+    'an unverified original of the successor',
+    template(9001, { integrity: 'UNVERIFIED' }),
+  ],
+  ['SUCCESSOR_NOT_READY', 'a successor that belongs to a class', template(101, { isClassTemplate: true })],
+  ['SUCCESSOR_NOT_READY', 'a revoked successor', version(2, { revokedFrom: longAgo })],
+  ['SUCCESSOR_NOT_READY', 'too few successors', rules({ keep: { versions: 2 } })],
+  ['LAST_COPY', 'a copy without an original', ...lostOriginal],
+  [
+    'LAST_COPY',
+    'a copy in the grace period',
+    ...lostOriginal,
+    rules({ removeOriginals: true }),
+    version(1, { retiredAt: now }),
+  ],
+  ['LAST_COPY', 'a build that only a class also has', ...lostOriginal, added({ isClassTemplate: true })],
+  [
+    'LAST_COPY',
+    'a build that only a link copy also has',
+    ...lostOriginal,
+    added({ sourceClusterId: 'former' }),
+  ],
+  ['LAST_COPY', 'an original in a former cluster', ...lostOriginal, added({ clusterId: 'former' })],
+  ['DATABASE_RECOVERED', 'a restore before its first scan', restored],
+  ['DATABASE_RECOVERED', 'an approval from before a restore', revoked, approved, restored, scanned],
+  [
+    'DATABASE_RECOVERED',
+    'an empty database that finds an alias',
+    emptied,
+    template(101, { assignedName: 'current' }),
+    scanned,
+  ],
+  [
+    'DATABASE_RECOVERED',
+    'an empty database that finds a channel tag',
+    emptied,
+    template(101, { tags: 'channel-qa' }),
+    scanned,
+  ],
+  [
+    'RULES_CHANGED',
+    'a build that a former family promoted',
+    otherFamily('build-1', { dormant: true }),
+    channel('stable', 3, 2),
+  ],
+  ['RULES_CHANGED', 'a version that other rules kept', version(1, { keptByRules: 'other' })],
+  ['RETIRED_BY_OPERATOR', 'a moved channel', version(1, { keptByRules: formatUnpinnedMark(spec) })],
+  ['RETIRED_BY_OPERATOR', 'a forced build', forcedBuild],
+  ['REVOKED_BY_OPERATOR', 'an unconfirmed revocation', revoked],
+  [
+    'REVOKED_BY_OPERATOR',
+    'an approval of another generation',
+    revoked,
+    approved,
+    template(100, { generation: 'new' }),
+  ],
+  ['REVOKED_BY_OPERATOR', 'an approval of another template', revoked, approved, template(100, { id: 77 })],
+  ['REVOKED_BY_OPERATOR', 'an approval of another cause', revoked, approved, because('ORPHANED')],
+  [
+    'REVOKED_BY_OPERATOR',
+    'an approval of an earlier retirement',
+    revoked,
+    approved,
+    version(1, { retiredAt: now }),
+  ],
+  ['REVOKED_BY_OPERATOR', 'an approval under other rules', revoked, approved, rules({ graceDays: 99 })],
+  ['HAS_REPLICAS', 'a link copy with a replica', linkCopy, added({ isReplica: true, sourceVmid: 100 })],
+  [
+    'HAS_REPLICAS',
+    'a link copy with a replica of an unknown build',
+    linkCopy,
+    added({ isReplica: true, sourceVmid: 100, buildId: null }),
+  ],
+  [
+    'USED_BY_CLASS',
+    'a link copy with a class',
+    linkCopy,
+    ({ prisma }) => prisma.class.create({ data: { clusterId, name: 'Linux', sourceVmid: 100 } }),
+  ],
+  ['BEING_COPIED', 'a link copy that a step replicates', linkCopy, copying({ sourceVmid: 100 })],
+  ['BEING_COPIED', 'a link copy that a step clones', linkCopy, copying({ cloneSourceVmid: 100 })],
+])('the gate reports %s for %s', async (code, _name, ...changes) => {
+  const gate = await openGate(...changes);
+  expect([await isAuthorized(gate), await plan(gate)]).toEqual([false, code]);
+});
+
+test('a channel tag that was added after the last scan prevents the deletion', async () => {
+  expect(await isAuthorized(await openGate(), 'channel-qa')).toBe(false);
+});
+
+test('the gate keeps the reason for which the plan deferred a removal', async () => {
+  const gate = await openGate();
+  gate.removal.reason = { code: 'IN_GRACE_PERIOD', message: 'Not yet' };
+  expect(await plan(gate)).toBe('IN_GRACE_PERIOD');
+});
+
+test('a restore restarts the grace period of an original', async () => {
+  const gate = await openGate(restored);
+  const { pendingOriginalRemoval } = gate.prisma;
+  await pendingOriginalRemoval.create({ data: { templateId: 1, name: '', generation: '', since: longAgo } });
+  await scanned(gate);
+  expect(await pendingOriginalRemoval.findMany()).toMatchObject([{ since: now }]);
+});
+
+const others = [501, 502, 503, 504, 505];
+const sixOrphans = [...orphan, ...others.map((vmid) => added({ vmid, buildId: `build-${vmid}` }))];
+
+test.each<[string, ...Change[]]>([
+  ['was held for another reason', tagged, plan, template(100, { tags: '' })],
+  ['passed in other circumstances', plan, template(100, { generation: 'new' })],
+])('a template that %s counts towards a bulk removal', async (_name, ...changes) => {
+  expect(await plan(await openGate(...sixOrphans, ...changes), [100, ...others])).toBe('MANY_BUILDS');
+});
+
+test('only a confirmed approval of the template itself releases it from a bulk removal', async () => {
+  const gate = await openGate(...sixOrphans);
+  await plan(gate, [100, ...others]);
+  const approve = (request: object) => approveRemovals(gate.store, { clusterId, ...request });
+  await expect(approve({})).rejects.toMatchObject({ code: 'CONFIRMATION_NEEDED' });
+  await expect(approve({ vmids: [100], confirm: 'other' })).rejects.toMatchObject({
+    code: 'CONFIRMATION_NEEDED',
+  });
+  await approve({ confirm: clusterId, dryRun: true });
+  await approve({ vmids: [501] });
+  expect(await isAuthorized(gate)).toBe(false);
+  await approve({ confirm: clusterId });
+  expect(await isAuthorized(gate)).toBe(true);
+});
+
+test('a removal cannot be approved before it needs approval', async () => {
+  await expect(openGate(tagged, approved)).rejects.toMatchObject({ code: 'TEMPLATE_NOT_FOUND' });
+});

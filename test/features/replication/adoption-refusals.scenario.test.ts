@@ -1,0 +1,85 @@
+import { expect, onTestFinished, test } from 'vitest';
+import type { ControlStepInput } from '../../../src/simulator/control/schema.ts';
+import { createTestEnvironment } from '../../support/environment/environment.ts';
+import { buildWorld, clusterId } from './support/small-world.ts';
+
+const target = { clusterId, vmid: 100, trigger: 'COMMAND' } as const;
+const lost: ControlStepInput = { do: 'remove-guest', vmid: 9000 };
+const edited: ControlStepInput = { do: 'set-guest', vmid: 100, config: { cores: '8' } };
+const unreadable: ControlStepInput = { do: 'fault-on', fault: { kind: 'node-unreachable', node: 'pve2' } };
+const unreachable: ControlStepInput = { do: 'fault-on', fault: { kind: 'cut-connection', when: 'before' } };
+
+/** Creates replica 100, and lets a server that only queues runs scan after each change. */
+async function replicate(changes: ControlStepInput[], policy?: object) {
+  const beforeWrite: ControlStepInput[] = [];
+  const lab = await createTestEnvironment({
+    world: buildWorld({ nodes: 2, shared: 0, bytes: 2 ** 20 }),
+    injectFaults: (send) => async (request) => {
+      if (request.method === 'PUT') for (const step of beforeWrite) await lab.simulator.control(step);
+      return send(request);
+    },
+  });
+  onTestFinished(() => lab.close());
+  const first = lab.boot();
+  await lab.settle(first);
+  await lab.drive(first.replicator.stop());
+  await lab.store.prisma.cluster.updateMany({ data: { filePolicy: JSON.stringify(policy ?? {}) } });
+  const { replicator } = lab.boot({ policy });
+  for (const change of changes) {
+    await lab.simulator.control(change);
+    await lab.drive(replicator.scan(clusterId));
+  }
+  return {
+    lab,
+    replicator,
+    beforeWrite,
+    adopt: () => lab.drive(replicator.adoptTemplate({ ...target, asOriginal: true })),
+    restore: (authorize?: () => void) => lab.drive(replicator.restoreTemplate({ ...target, authorize })),
+    readRow: () => lab.store.prisma.template.findFirst({ where: { vmid: 100 } }),
+  };
+}
+
+test.each([
+  ['its original exists', [], 'ADOPTION_NOT_POSSIBLE'],
+  ['it was edited', [edited, lost], 'ADOPTION_NOT_POSSIBLE'],
+  ['it cannot be read', [lost, unreadable], 'ADOPTION_NOT_POSSIBLE'],
+  ['the cluster is unreachable', [lost, unreachable], 'CLUSTER_UNREACHABLE'],
+])('a replica is not adopted if %s', async (_name, changes, code) => {
+  await expect((await replicate(changes)).adopt()).rejects.toMatchObject({ code });
+});
+
+test('a replica is not adopted while its removal is queued', async () => {
+  const { lab, replicator, adopt } = await replicate([lost]);
+  await lab.drive(replicator.removeReplicas({ ...target, vmids: [100] }));
+  await expect(adopt()).rejects.toMatchObject({ code: 'ADOPTION_NOT_POSSIBLE' });
+});
+
+test('an adoption does not overwrite a concurrent edit', async () => {
+  const { beforeWrite, adopt } = await replicate([lost]);
+  beforeWrite.push(edited);
+  await expect(adopt()).rejects.toMatchObject({ code: 'PROXMOX_FAILURE' });
+});
+
+test.each<[string, ControlStepInput[], object?]>([
+  ['it was not edited', []],
+  ['its original is gone', [edited, lost]],
+  ['it cannot be read', [edited, unreadable]],
+  ['the policy excludes it', [edited], { nodes: { exclude: ['pve2'] } }],
+])('a copy is not restored if %s', async (...[_name, changes, policy]) => {
+  const { restore } = await replicate(changes, policy);
+  const authorize = () => expect.unreachable('The request must be refused first');
+  await expect(restore(authorize)).rejects.toMatchObject({ code: 'INVALID_RUN_REQUEST' });
+});
+
+test('edits are given up only if the caller may replicate the original', async () => {
+  const { restore, readRow } = await replicate([edited]);
+  const denial = new Error('denied');
+  await expect(
+    restore(() => {
+      throw denial;
+    }),
+  ).rejects.toBe(denial);
+  expect(await readRow()).toMatchObject({ integrity: 'MODIFIED' });
+  await restore();
+  expect(await readRow()).toMatchObject({ integrity: 'DRIFTED' });
+});

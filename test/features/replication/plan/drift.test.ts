@@ -1,0 +1,24 @@
+import assert from 'node:assert';
+import { expect, test } from 'vitest';
+import { buildClusterModel } from '../../../../src/features/replication/plan/cluster-model.ts';
+import { planReplicaUpdate } from '../../../../src/features/replication/plan/drift.ts';
+import { cluster, input, template } from './support/observed.ts';
+
+test.each([
+  ['DRIFTED', 'VERIFIED', ['cores']],
+  ['MODIFIED', 'VERIFIED', undefined],
+  ['DRIFTED', 'UNTRUSTED', undefined],
+] as const)('a %s replica of a %s original has %j overwritten', (ofReplica, ofSource, keys) => {
+  const given = input(
+    cluster(...[1, 2].map((n) => template({ vmid: 100 * n, node: `pve${n}`, config: { cores: String(n) } }))),
+  );
+  const model = buildClusterModel(given);
+  const [source, replica] = model.sources;
+  assert(source && replica);
+  const update = planReplicaUpdate(
+    { ...replica, integrity: ofReplica },
+    { ...source, integrity: ofSource },
+    { input: given, model },
+  );
+  expect(update?.recipe.keys).toEqual(keys);
+});

@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import { createUpdateStepHandler } from '../../src/guests/update-step.ts';
+import { fingerprintGeneration } from '../../src/inventory/lineage/generation.ts';
+import { digestSettings, readSettings } from '../../src/inventory/settings.ts';
+import { openStepLab, replaced, vmid, withConfig, type Change } from './support/step-lab.ts';
+
+/** Plans to give the copy the original's 4 cores, but not its memory. */
+async function planUpdate() {
+  const lab = await openStepLab();
+  await lab.set({ cores: '4', memory: '2048' }, 9000);
+  const { config } = await lab.inspect();
+  lab.step.sourceGeneration = fingerprintGeneration('qemu', (await lab.inspect(9000)).config);
+  Object.assign(lab.recipe, {
+    vmid,
+    node: 'pve2',
+    keys: ['cores'],
+    generation: fingerprintGeneration('qemu', config),
+    baseline: digestSettings(readSettings(config.options)),
+  });
+  const { phases } = createUpdateStepHandler({
+    getClient: () => lab.client,
+    withLinkClient: (_step, _signal, work) => work(lab.client),
+  });
+  return { lab, update: () => lab.run(phases.PREPARING) };
+}
+
+test('an update writes only the planned settings, once', async () => {
+  const { lab, update } = await planUpdate();
+  await update();
+  expect(await update()).toEqual({ writes: ['PUT qemu/100/config'] });
+  expect((await lab.inspect()).config.options).toMatchObject({ cores: '4', memory: '1024' });
+});
+
+test.each<[string, Change]>([
+  ['the original was rebuilt', (lab) => lab.set({ meta: 'ctime=1730000000' }, 9000)],
+  ['the copy is now a VM', withConfig({ template: null })],
+  ['another template has the VMID', replaced],
+  ['a user edited the copy', withConfig({ cores: '8' })],
+])('nothing is written if %s', async (_name, change) => {
+  const { lab, update } = await planUpdate();
+  await change(lab);
+  expect(await update()).toEqual({ code: 'SOURCE_CHANGED', writes: [] });
+});
+
+test('nothing is written after the lease was lost', async () => {
+  const { lab, update } = await planUpdate();
+  const lost = new Error('lost');
+  lab.context.lease.assertHeld = () => {
+    throw lost;
+  };
+  await expect(update()).rejects.toBe(lost);
+  expect(lab.writes).toEqual([]);
+});
+
+test('an update does not overwrite a concurrent edit', async () => {
+  const { lab, update } = await planUpdate();
+  lab.race.beforeWrite = () => lab.set({ cores: '8' });
+  await update();
+  expect((await lab.inspect()).config.options).toMatchObject({ cores: '8' });
+});
