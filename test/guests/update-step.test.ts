@@ -58,3 +58,15 @@ test('an update does not overwrite a concurrent edit', async () => {
   await update();
   expect((await lab.inspect()).config.options).toMatchObject({ cores: '8' });
 });
+
+test('an update keeps the notes and the MAC address of the copy', async () => {
+  const { lab, update } = await planUpdate();
+  await lab.set({ net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0,tag=5' }, 9000);
+  await lab.set({ net0: 'virtio=BC:24:11:00:00:02,bridge=vmbr0', description: 'Notes' });
+  const baseline = digestSettings(readSettings((await lab.inspect()).config.options));
+  Object.assign(lab.recipe, { keys: ['net0'], baseline });
+  await update();
+  const { options, description } = (await lab.inspect()).config;
+  expect(options['net0']).toBe('virtio=BC:24:11:00:00:02,bridge=vmbr0,tag=5');
+  expect(description).toContain('Notes');
+});

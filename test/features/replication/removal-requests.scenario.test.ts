@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { RemovalRequest } from '../../../src/features/replication/types.ts';
 import { createTestEnvironment } from '../../support/environment/environment.ts';
-import { buildWorld, clusterId } from './support/small-world.ts';
+import { buildWorld, clusterId, user } from './support/small-world.ts';
 
 /** Replicates the originals, and returns a server that only queues runs. */
 async function replicate(local = 1) {
@@ -75,5 +75,11 @@ test('an excluded replica is not selected if its original is damaged', async () 
 test('replicas are not selected from the records of an unreachable cluster', async () => {
   const { remove, simulator } = await replicate();
   await simulator.control({ do: 'fault-on', fault: { kind: 'cut-connection', when: 'before' } });
+  await expect(remove({ all: true })).rejects.toMatchObject({ code: 'CLUSTER_UNREACHABLE' });
+});
+
+test('replicas are not selected if the account sees no guests', async () => {
+  const { remove, simulator } = await replicate();
+  await simulator.control({ do: 'set-acl', acl: { path: '/vms', id: user, role: 'NoAccess' } });
   await expect(remove({ all: true })).rejects.toMatchObject({ code: 'CLUSTER_UNREACHABLE' });
 });

@@ -56,3 +56,15 @@ test('a step does not reuse an untracked clone that is unsuitable', () => {
   expect(surplus).toHaveLength(3);
   expect(rest).toEqual([]);
 });
+
+test.each<Partial<PlannedStep>>([
+  { sourceVmid: 9001 },
+  { sourceGeneration: 'ffffffffffffffff' },
+  { guestKind: 'lxc' },
+  { cloneSourceNode: 'pve3' },
+  { migrate: undefined },
+])('a step that differs in %o does not take over a clone', (difference) => {
+  expect(assignUntrackedClones([{ ...planned('pve2'), ...difference }], [untracked('pve1')]).adopted).toEqual(
+    [],
+  );
+});

@@ -105,3 +105,13 @@ test('reopenStep does not roll back a guest that belongs to someone else', () =>
   const { change } = reopenStep({ step: failed, inspection }, { runId: 2, plan: planWith('EXCLUDED') });
   expect(change).toEqual({ vmid: null });
 });
+
+test.each([{ sourceVmid: 9001 }, { node: 'pve3' }])(
+  'the finished placement %j does not cause the rollback of another',
+  (other) => {
+    const plan = planWith('BLOCKED');
+    const finished = planWith('PRESENT').placements.map((placement) => ({ ...placement, ...other }));
+    const order = { runId: 2, plan: { ...plan, placements: [...finished, ...plan.placements] } };
+    expect(reopenStep({ step: failed, inspection: buildPresentGuest() }, order).change).toEqual({});
+  },
+);

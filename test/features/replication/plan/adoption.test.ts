@@ -40,6 +40,7 @@ test.each([
     confirmed,
     { integrity: 'UNVERIFIED', sourceVmid: null, buildId: null },
   ],
+  ['ADOPTION_NOT_POSSIBLE', 'the replica has another build', confirmed, { buildId: 'b2' }],
   ['ADOPTION_NOT_POSSIBLE', 'no role is chosen', { confirm: '151' }, gone],
   ['ADOPTION_NOT_POSSIBLE', 'both roles are chosen', { ...confirmed, asOriginal: true }, gone],
   ['CONFIRMATION_NEEDED', 'the confirmation is missing', { asCopy: true }, gone],
@@ -76,7 +77,22 @@ test.each<[string, Partial<Marker> | undefined, Parameters<typeof adopt>[0]]>([
       }),
     },
   ],
-  ['nothing to accept', {}, { ...confirmed, row: templateRow({ vmid: 151 }) }],
+  ['the marker of an unpublished class base', { kind: 'class-base' }, confirmed],
+  [
+    'published content but no class base marker',
+    { kind: 'student', generation: 'published-1-7981490f' },
+    confirmed,
+  ],
+  [
+    'a registration and no chosen role',
+    { token: 'registered' },
+    { row: templateRow({ isClassTemplate: true }) },
+  ],
+  [
+    'a lost original and no chosen role',
+    {},
+    { row: templateRow({ state: 'ORPHANED', isReplica: true, sourceVmid: 9000, buildId: 'b1' }) },
+  ],
 ])('a template with %s is not adopted', (_name, change, choice) => {
   const marker = change && { ...inherited, ...change };
   const claim = { vmid: 151, name: 'clone', template: true, identity: 'i2', generation: 'g2', marker };
