@@ -161,8 +161,11 @@ export function findRunEvent({
   errorCode,
 }: Finished): HubEventKind | undefined {
   const isManual = trigger === 'MUTATION' || trigger === 'COMMAND';
-  // These runs only decline to repeat work whose failure or revocation has already been reported.
-  if (!isManual && (errorCode === 'PREVIOUSLY_FAILED' || errorCode === 'IMAGE_REVOKED')) return undefined;
+  // These runs only decline work, for a reason that has already been reported.
+  const isDeclined = ['PREVIOUSLY_FAILED', 'IMAGE_REVOKED', 'DEFINITION_UNCONFIRMED'].includes(
+    errorCode ?? '',
+  );
+  if (!isManual && isDeclined) return undefined;
   if (outcome === 'FAILED' || outcome === 'PARTIAL') return 'RUN_FAILED';
   return isManual || stepsTotal > 0 ? 'RUN_FINISHED' : undefined;
 }

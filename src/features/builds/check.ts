@@ -1,14 +1,18 @@
 /** Determines what a build of a family would do now. Both BUILD runs and `checkFamilySource` use this. */
 import type { ClusterObservation } from '../../inventory/observation.ts';
-import { isKeyedRecipeHash } from '../../inventory/proof/provenance.ts';
+import { listProvenance } from '../../inventory/proof/provenance.ts';
 import { isRevoked, readRevokedBuilds } from '../../inventory/revocations.ts';
 import { getCluster, type Lease } from '../../jobs/index.ts';
 import type { Problem } from '../../lib/problem.ts';
-import type { Vault } from '../../lib/vault.ts';
 import { reportOn } from '../doctor/index.ts';
 import {
+  createRecipe,
   findFatalSettings,
+  hashSettings,
+  isBuiltFrom,
   listSourceWarnings,
+  readUnconfirmedVersions,
+  sortBuilds,
   type FamilySpec,
   type ImageSource,
 } from '../families/index.ts';
@@ -19,14 +23,7 @@ import type { Downloader } from './discovery/download.ts';
 import { DiscoveryError } from './discovery/errors.ts';
 import type { ImageRelease } from './discovery/release.ts';
 import { decideBuild, type BuildDecision, type DecisionInput, type PastBuild } from './plan/decision.ts';
-import { createRecipe, hashSettings } from './plan/recipe.ts';
 import { checkPreconditions, type Preflight } from './preflight.ts';
-
-/** Returns whether a build was made with the settings of `source`. A restored build has only their keyed hash. */
-export function isBuiltFrom(vault: Vault, build: { recipeHash: string }, source: ImageSource): boolean {
-  const recipeHash = hashSettings(createRecipe(source));
-  return build.recipeHash === recipeHash || isKeyedRecipeHash(vault, build.recipeHash, recipeHash);
-}
 
 export interface BuildContext {
   readonly engine: ReplicationRuntime;
@@ -83,7 +80,18 @@ export async function checkSource(context: BuildContext, request: CheckRequest):
   const builds = (await readPastBuilds(engine, family, observation)).map((build) =>
     isBuiltFrom(engine.store.vault, build, source) ? { ...build, recipeHash } : build,
   );
-  const decision = decideBuild({ ...request, release: found, recipeHash, clusterId: cluster.id, builds });
+  const unconfirmed = await readUnconfirmedVersions(engine.store, [{ name: family, source }]);
+  const decision = decideBuild({
+    ...request,
+    release: found,
+    recipeHash,
+    clusterId: cluster.id,
+    builds,
+    unconfirmedVersion: unconfirmed.get(family),
+    unreadNode:
+      preflight.placement &&
+      (await findUnreadNode(engine, observation, { builds, pool: preflight.placement.pool })),
+  });
   const failures = checks.filter(({ severity }) => severity === 'ERROR');
   const [first] = failures;
   if (decision.action !== 'BUILD' || first === undefined) return { ...result, decision };
@@ -128,6 +136,30 @@ async function discover(
     if (error instanceof DiscoveryError) return error;
     throw error;
   }
+}
+
+/**
+ * Finds a node whose unreadable guests may include a build that the database lacks. If a template of the newest known
+ * build is readable, its successor would be, too. On shared storage, however, one node has all of them.
+ */
+async function findUnreadNode(
+  { store: { prisma, vault } }: ReplicationRuntime,
+  observation: ClusterObservation,
+  { builds, pool }: { builds: readonly PastBuild[]; pool: string | undefined },
+): Promise<string | undefined> {
+  const { clusterId, guests, nodes } = observation;
+  const newest = sortBuilds(builds).findLast(({ state, revocation }) => state === 'SUCCEEDED' && !revocation);
+  if (!newest || listProvenance(vault, observation).some(({ token }) => token === newest.token))
+    return undefined;
+  const known = await prisma.template.findMany({
+    where: { clusterId, state: { not: 'MISSING' }, buildId: { not: null } },
+    select: { vmid: true },
+  });
+  const candidates = guests.filter(
+    (guest) =>
+      guest.template !== false && guest.pool === pool && !known.some(({ vmid }) => vmid === guest.vmid),
+  );
+  return nodes.find(({ name, listed }) => !listed && candidates.some(({ node }) => node === name))?.name;
 }
 
 async function readPastBuilds(

@@ -5,13 +5,12 @@
  * original, so replication, links, channels and retention apply unchanged.
  */
 
-export { isBuiltFrom, type SourceCheck } from './check.ts';
+export type { SourceCheck } from './check.ts';
 export { createDownloader, type Downloader } from './discovery/download.ts';
 export type { ImageRelease } from './discovery/release.ts';
 export { buildStepHandler } from './handlers/build-step.ts';
 export { listOperatorBuilds } from './handlers/job.ts';
 export { listUnservedNodes, supportsImport, type BuildPlacement } from './plan/placement.ts';
-export { defaultCores } from './plan/recipe.ts';
 export { checkPreconditions } from './preflight.ts';
 export { publishRecipeHash } from '../../inventory/proof/provenance.ts';
 export { listSources } from './requests.ts';

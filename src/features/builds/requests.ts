@@ -2,10 +2,9 @@
 import { z } from 'zod';
 import { announceRuns, getCluster, type RunRow, type RunTrigger } from '../../jobs/index.ts';
 import type { Database } from '../../store/database.ts';
-import { readFamilies, type ImageSource } from '../families/index.ts';
+import { hashSettings, readFamilies, type ImageSource } from '../families/index.ts';
 import { findNextRunTime } from '../placements/index.ts';
 import { readPolicy, type ReplicationRuntime } from '../replication/index.ts';
-import { hashSettings } from './plan/recipe.ts';
 
 const requestSchema = z.object({
   /** The hash of the source when the run was queued. A changed source is checked again immediately. */

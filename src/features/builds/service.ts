@@ -11,6 +11,8 @@ import { isProxmoxError } from '../../proxmox/errors.ts';
 import { reportOn, type CheckResult } from '../doctor/index.ts';
 import {
   FamilyError,
+  confirmBuilds,
+  confirmMatchingBuilds,
   findFamily,
   parseFamily,
   readFamilies,
@@ -27,6 +29,7 @@ import { findNextCheck, listSources, queueBuild, type BuildRequest } from './req
 export interface BuildService {
   /**
    * Queues a run that builds the family's newest image, unless the image and the settings are unchanged.
+   * An administrator's request also confirms the definition after a restore.
    *
    * @throws {FamilyError} `FAMILY_NOT_FOUND`, `FAMILY_HAS_NO_SOURCE`
    * @throws {JobError} `CLUSTER_NOT_FOUND`
@@ -65,6 +68,8 @@ export function createBuildJobs(options: BuildOptions): BuildJobs {
   const { prisma } = engine.store;
   const readSource = async (family: string) => requireSource((await findFamily(prisma, family)).spec);
   const queue = async (request: BuildRequest) => {
+    // A run must not confirm anything itself, because it may have been queued before a backup was made.
+    if (request.isAdmin) await confirmBuilds(engine.store, { family: request.family });
     await queueCleanup(options, request.source.cluster, request.trigger);
     return queueBuild(engine, request);
   };
@@ -110,7 +115,9 @@ export async function restoreBuilds(
   dependencies: Pick<BuildContext['engine'], 'store' | 'clock'>,
   scan: RecordedScan,
 ): Promise<void> {
-  if (await recoverBuilds(scan)) await reconcileFamilies(dependencies);
+  if (!(await recoverBuilds(scan))) return;
+  await confirmMatchingBuilds(scan.store);
+  await reconcileFamilies(dependencies);
 }
 
 function requireSource({ name: family, source }: FamilySpec): Pick<BuildRequest, 'family' | 'source'> {

@@ -8,6 +8,13 @@
 
 export { createAliasFollower, readTemplateNames } from './alias-demands.ts';
 export {
+  confirmBuilds,
+  confirmMatchingBuilds,
+  describeUnconfirmed,
+  isBuiltFrom,
+  readUnconfirmedVersions,
+} from './confirmation.ts';
+export {
   findFatalSettings,
   listSourceWarnings,
   needsCustomization,
@@ -22,6 +29,7 @@ export {
   type SavedFamily,
 } from './definitions.ts';
 export { FamilyError } from './errors.ts';
+export { chooseDefaultUser, listCloneDefaults } from './first-boot.ts';
 export {
   auditOriginalFailure,
   auditOriginalRemoved,
@@ -37,6 +45,7 @@ export { parseVersionBuilds } from './plan/claims.ts';
 export { computeRemovalDate, fingerprintRules, formatUnpinnedMark } from './plan/retention.ts';
 export { compareVersions, computeVersionState } from './plan/versions.ts';
 export { imagePresetNames, imagePresets, type ImagePreset, type ImagePresetName } from './presets.ts';
+export { createRecipe, defaultCores, hashSettings, recipeSchema, type Recipe } from './recipe.ts';
 export { createChangeDetector, createFamilyReconciler, reconcileFamilies } from './reconciler.ts';
 export type { ChannelMoveResult, RevocationResult } from './releases.ts';
 export { findFamily, loadFamilyLookup, parseFamilyWarnings, readFamilies } from './repository.ts';

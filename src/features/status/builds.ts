@@ -3,7 +3,12 @@ import type { RunRow } from '../../jobs/index.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
-import { parseStoredFamily, readSourceStatuses } from '../families/index.ts';
+import {
+  describeUnconfirmed,
+  parseStoredFamily,
+  readSourceStatuses,
+  readUnconfirmedVersions,
+} from '../families/index.ts';
 import { expandAlias, type ClusterEvaluation } from '../placements/index.ts';
 import { createRemedy } from './causes.ts';
 import { formatGuest, type ProblemSource, type Topic } from './problem.ts';
@@ -13,6 +18,8 @@ export interface SourceHealth {
   readonly clusterId: string;
   /** The last check or build, if it failed. Unfinished and cancelled runs are ignored. */
   readonly failedRun: RunRow | undefined;
+  /** The newest version, if builds are on hold until the definition is confirmed. */
+  readonly unconfirmedVersion: string | undefined;
   /** The image of the version that `latest` points to. Undefined if there is no such version. */
   readonly image: { readonly ageMs: number; readonly isStale: boolean } | undefined;
 }
@@ -40,12 +47,14 @@ export async function readSourceHealth(
   const failed = await prisma.replicationRun.findMany({
     where: { id: { in: last.flatMap(({ _max }) => _max.id ?? []) }, outcome: { not: 'SUCCEEDED' } },
   });
+  const unconfirmed = await readUnconfirmedVersions(store, specs);
   return statuses
     .filter(({ clusterId }) => clusterIds.includes(clusterId))
     .map(({ family, clusterId, publishedAt, staleAt }) => ({
       family,
       clusterId,
       failedRun: failed.find((run) => run.family === family && run.clusterId === clusterId),
+      unconfirmedVersion: unconfirmed.get(family),
       image:
         publishedAt === null || staleAt === null
           ? undefined
@@ -57,12 +66,31 @@ export async function readSourceHealth(
     }));
 }
 
-/** Reports each family whose last check or build failed, or whose image is stale. */
+/** Reports each family whose builds are on hold or failed, or whose image is stale. */
 const readSourceProblems: ProblemSource = async (store, clusterIds, clock) =>
   (await readSourceHealth(store, clusterIds, clock)).flatMap((source) => [
+    ...describeHold(source),
     ...describeFailure(source),
     ...describeStaleness(source),
   ]);
+
+function describeHold({ family, clusterId, unconfirmedVersion }: SourceHealth): Problem[] {
+  if (unconfirmedVersion === undefined) return [];
+  const problem = createProblem(
+    { clusterId },
+    {
+      kind: 'BLOCKED',
+      code: 'DEFINITION_UNCONFIRMED',
+      subject: `family ${family}`,
+      title: 'Definition may be outdated',
+      message: describeUnconfirmed(family, unconfirmedVersion),
+      remedy: {
+        commands: [`template-hub family show ${family} --definition`, `template-hub family build ${family}`],
+      },
+    },
+  );
+  return [problem];
+}
 
 /** Another build would fail in the same way. The messages of these failures say what to change or wait for. */
 const lastingFailures: ReadonlySet<string | null> = new Set([
@@ -75,7 +103,7 @@ const lastingFailures: ReadonlySet<string | null> = new Set([
 ]);
 
 function describeFailure({ family, clusterId, failedRun }: SourceHealth): Problem[] {
-  if (failedRun === undefined) return [];
+  if (failedRun === undefined || failedRun.errorCode === 'DEFINITION_UNCONFIRMED') return [];
   const { id, stepsTotal, errorCode, errorMessage } = failedRun;
   const force = stepsTotal > 0 || errorCode === 'PREVIOUSLY_FAILED';
   const problem = createProblem(

@@ -78,7 +78,7 @@ export function readProvenance(vault: Vault, description = ''): Provenance | und
 }
 
 /** Lists the valid records in the notes of a cluster's templates. */
-function listProvenance(vault: Vault, { templates }: ClusterObservation): Provenance[] {
+export function listProvenance(vault: Vault, { templates }: ClusterObservation): Provenance[] {
   // Copies inherit the record, so each distinct record is verified only once.
   const lines = new Set(templates.map(({ details }) => recordLine.exec(details?.description ?? '')?.[0]));
   return [...lines].flatMap((line) => readProvenance(vault, line) ?? []);

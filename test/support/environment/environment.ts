@@ -83,6 +83,8 @@ export interface TestEnvironment {
   settle(server: TestServer): Promise<void>;
   /** Simulates database loss: kills all servers, and the next server gets an empty database. */
   forgetDatabase(): Promise<void>;
+  /** Copies the SQLite database, like a disk snapshot. The result kills all servers and rolls back to the copy. */
+  snapshotDatabase(): Promise<() => Promise<void>>;
   store: Store;
   close(): Promise<void>;
 }
@@ -169,6 +171,18 @@ export async function createTestEnvironment(options: EnvironmentOptions): Promis
       for (const lifetime of lifetimes) lifetime.kill();
       await environment.store.close();
       environment.store = await openFresh(folder, lifetimes.length + 2, options);
+    },
+    snapshotDatabase: async () => {
+      const file = join(folder, `snapshot-${clock.now()}.db`);
+      await environment.store.prisma.$executeRaw`VACUUM INTO ${file}`;
+      return async () => {
+        for (const lifetime of lifetimes) lifetime.kill();
+        await environment.store.close();
+        environment.store = await openTestStore({
+          url: `file:${file}`,
+          secretKeys: options.secretKeys ?? secretKeys,
+        });
+      };
     },
     close: async () => {
       for (const lifetime of lifetimes) lifetime.kill();

@@ -16,11 +16,16 @@ import {
 import { createToken } from '../../../lib/token.ts';
 import { isFileStorage } from '../../../proxmox/storage-types.ts';
 import type { Database } from '../../../store/database.ts';
-import { readFamilies, type ImageSource } from '../../families/index.ts';
+import {
+  confirmMatchingBuilds,
+  createRecipe,
+  hashSettings,
+  readFamilies,
+  type ImageSource,
+} from '../../families/index.ts';
 import { queueReplication, readPolicy } from '../../replication/index.ts';
 import { checkSource, type BuildContext, type SourceCheck } from '../check.ts';
 import { nameTemplate, nameVersion } from '../plan/decision.ts';
-import { createRecipe, hashSettings } from '../plan/recipe.ts';
 import { parseBuildRequest } from '../requests.ts';
 import { dropCloudConfig, type BuildPlan } from './job.ts';
 import { nameImageFile } from './staging.ts';
@@ -57,6 +62,7 @@ async function planBuild(
     const message = `Family ${family} no longer has a source in cluster ${run.clusterId}, so nothing was built.`;
     return { code: 'SOURCE_REMOVED', message, final: true };
   }
+  await confirmMatchingBuilds(engine.store);
   const check = await checkSource(context, { ...parseBuildRequest(run), family, source, lease, signal });
   const { decision } = check;
   if (decision.action === 'BLOCKED') {

@@ -16,9 +16,9 @@ import {
 } from '../../../jobs/index.ts';
 import { listNodeTasks } from '../../../proxmox/endpoints/tasks.ts';
 import type { Database } from '../../../store/database.ts';
+import { recipeSchema } from '../../families/index.ts';
 /** The stored state of a BUILD step, and the task handling that all of its phases share. */
 import { kvmAdvice } from '../plan/placement.ts';
-import { recipeSchema } from '../plan/recipe.ts';
 
 const planSchema = z.object({
   recipe: recipeSchema,

@@ -1,6 +1,6 @@
 /** Decides whether a discovered image must be built, and what its version is called. */
 import type { ImageBuild } from '../../../../prisma/generated/sqlite/client.ts';
-import { compareVersions, sortBuilds } from '../../families/index.ts';
+import { compareVersions, describeUnconfirmed, sortBuilds } from '../../families/index.ts';
 import { sanitizeGuestName } from '../../placements/index.ts';
 import { findDowngrade, type ImageRelease } from '../discovery/release.ts';
 
@@ -17,6 +17,10 @@ export interface DecisionInput {
   readonly recipeHash: string;
   readonly clusterId: string;
   readonly builds: readonly PastBuild[];
+  /** The newest version, if it may come from a later definition than the database has (see `readUnconfirmedVersions`). */
+  readonly unconfirmedVersion?: string;
+  /** A node that could not be read, and may have a build that `builds` lacks. */
+  readonly unreadNode?: string;
   /** Whether to build even if the input is unchanged or has failed before. An older image is never built. */
   readonly force?: boolean;
   /** Whether to build an input that has failed before. */
@@ -49,13 +53,17 @@ export function decideBuild({
     return { action: 'BLOCKED', code: 'BUILD_IN_PROGRESS', message };
   }
   const succeeded = builds.filter(({ state }) => state === 'SUCCEEDED');
+  const current = succeeded.at(-1);
+  if (current && input.unconfirmedVersion) {
+    const message = `${describeUnconfirmed(current.family, input.unconfirmedVersion)}: template-hub family build ${current.family}`;
+    return { action: 'BLOCKED', code: 'DEFINITION_UNCONFIRMED', message };
+  }
   const valid = succeeded.filter(({ revocation }) => revocation !== 'IN_EFFECT');
   const downgrade = findDowngrade(release, valid);
   if (downgrade) return { action: 'BLOCKED', ...downgrade };
 
   const hasSameInput = (build: PastBuild) =>
     build.digest === release.digest && build.recipeHash === recipeHash;
-  const current = succeeded.at(-1);
   const unchanged = [valid.at(-1), current].find((build) => build && hasSameInput(build) && !build.isLost);
   if (unchanged && !force)
     return { action: valid.includes(unchanged) ? 'UP_TO_DATE' : 'REVOKED', version: unchanged.version };
@@ -68,6 +76,10 @@ export function decideBuild({
   if (revoked && !(force && isAdmin)) {
     const message = `The image at ${release.url} was used for version ${revoked.version}, which is revoked. Wait for the next image. If the image was not at fault, an administrator can run: template-hub family build ${revoked.family} --force`;
     return { action: 'BLOCKED', code: 'IMAGE_REVOKED', message };
+  }
+  if (current && input.unreadNode && !isAdmin) {
+    const message = `Node ${input.unreadNode} cannot be read, and may have a newer version than ${current.version}. Bring it back, or build as an administrator: template-hub family build ${current.family}`;
+    return { action: 'BLOCKED', code: 'NODE_UNAVAILABLE', message };
   }
   if (force) return { action: 'BUILD' };
   const failed = builds

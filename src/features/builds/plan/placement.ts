@@ -20,10 +20,9 @@ import { isTrusted, type TrustRule } from '../../../lib/trust.ts';
 import { parseHostRequirements } from '../../../proxmox/guests/host-requirements.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import { reportOn, type PrivilegeRequirement } from '../../doctor/index.ts';
-import { needsCustomization, type ImageSource } from '../../families/index.ts';
+import { createRecipe, needsCustomization, type ImageSource } from '../../families/index.ts';
 import { findNodeExclusion, getTargetStorage, type ReplicationPolicy } from '../../placements/index.ts';
 import { compareReach, listReach, type NodeReach } from './reach.ts';
-import { createRecipe } from './recipe.ts';
 
 const report = reportOn('builds');
 

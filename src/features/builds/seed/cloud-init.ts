@@ -5,8 +5,7 @@ import { stringify } from 'yaml';
 import type { z } from 'zod';
 import { binarySchema } from '../../../lib/cloud-config.ts';
 import { quoteShell } from '../../../lib/shell.ts';
-import { mergedKeysSchema } from '../../families/index.ts';
-import { chooseDefaultUser, listCloneDefaults } from '../plan/first-boot.ts';
+import { chooseDefaultUser, listCloneDefaults, mergedKeysSchema } from '../../families/index.ts';
 import { createIso } from './iso.ts';
 
 /** Holds the instance ID of the last customization that ran to its end. */

@@ -184,8 +184,12 @@ function describeConflicts(
   const reason = winners.length > 0 ? `the version belongs to another build, ${list(winners)}` : absent;
   const isReplaceable = pin === 'promoted' && !winners.some(({ template }) => isSource(template));
   const alternative = isReplaceable ? ', or repeat the promotion with --force to accept the new build' : '';
+  const advice =
+    candidates.filter(({ template }) => template.builtAs).length > 1
+      ? 'A second installation may be building this family: stop it, and delete the unused build'
+      : 'Give each build its own version';
   return [
-    `Conflicting claim to version ${version}: ${list(losers)} will not be served or retired, because ${reason}. Give each build its own version${alternative}`,
+    `Conflicting claim to version ${version}: ${list(losers)} will not be served or retired, because ${reason}. ${advice}${alternative}`,
   ];
 }
 

@@ -73,3 +73,17 @@ test.each([
   const release = { ...describeImage(41), format: 'qcow2' } as const;
   expect(decideBuild({ release, recipeHash, clusterId: 'lab', builds, force: true })).toMatchObject(expected);
 });
+
+test.each([
+  [41, { unconfirmedVersion: '20260101.1' }, { code: 'DEFINITION_UNCONFIRMED' }],
+  [42, { unconfirmedVersion: '20260101.1', force: true, isAdmin: true }, { code: 'DEFINITION_UNCONFIRMED' }],
+  [41, { unreadNode: 'pve1' }, { action: 'UP_TO_DATE' }],
+  [42, { unreadNode: 'pve1', force: true }, { code: 'NODE_UNAVAILABLE' }],
+  [42, { unreadNode: 'pve1', isAdmin: true }, { action: 'BUILD' }],
+])('image %i with a database that may be outdated: %o', (image, request, expected) => {
+  const release = { ...describeImage(image), format: 'qcow2' } as const;
+  const builds = [describeBuild(1, 41)];
+  expect(decideBuild({ release, recipeHash: 'recipe', clusterId: 'lab', builds, ...request })).toMatchObject(
+    expected,
+  );
+});

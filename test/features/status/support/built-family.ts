@@ -25,6 +25,7 @@ export async function createBuiltFamily(
       digest: 'sha256:00',
       verification: 'CHECKSUM',
       recipeHash: '',
+      progress: JSON.stringify({ vm: { vmid: 100 } }),
       publishedAt,
       startedAt: publishedAt,
     },

@@ -1,9 +1,11 @@
 /** The settings that determine the content of a built template, apart from the image. */
 import { hash } from 'node:crypto';
 import { z } from 'zod';
-import { compareStrings } from '../../../lib/compare.ts';
-import { imagePresets, needsCustomization, usesGuestAgent, type ImageSource } from '../../families/index.ts';
+import { compareStrings } from '../../lib/compare.ts';
+import { needsCustomization, usesGuestAgent } from './customization.ts';
 import { listCloneDefaults } from './first-boot.ts';
+import { imagePresets } from './presets.ts';
+import type { ImageSource } from './source.ts';
 
 const optionValues = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]));
 
