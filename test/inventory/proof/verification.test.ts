@@ -2,7 +2,8 @@ import { assert, expect, it } from 'vitest';
 import { formatMarker } from '../../../src/inventory/lineage/marker.ts';
 import { listClaims } from '../../../src/inventory/proof/claims.ts';
 import { hashClaim } from '../../../src/inventory/proof/rules.ts';
-import { previewProof } from '../../../src/inventory/proof/verification.ts';
+import { previewProof, signProvenMarkers } from '../../../src/inventory/proof/verification.ts';
+import { createVault } from '../../../src/lib/vault.ts';
 import { cluster, template } from '../../features/replication/plan/support/observed.ts';
 
 it('previewProof keeps the generation under which the replicas know a UEFI template', async () => {
@@ -42,4 +43,35 @@ it('a name note does not hide that a template is named like a legacy replica', a
   const forged = withNameNote(template({ vmid: 501, node: 'pve2' }), 'mine', 'debian-replica-pve2');
   const { templates } = await previewProof(cluster(original, forged), {});
   expect(templates[1]).toMatchObject({ name: 'debian-replica-pve2', proof: { problem: expect.any(String) } });
+});
+
+it.each([
+  ['a proven marker, with the digest of the scan', {}, [{ parameters: { digest: 'scanned' } }]],
+  ['nothing over cached notes', { isRead: false }, []],
+  ['nothing for an unproven marker', { isProven: false }, []],
+  ['nothing to a locked template', { lock: 'backup' }, []],
+  ['nothing without a key', { canEncrypt: false }, []],
+])('signProvenMarkers writes %s', async (_title, change, expected) => {
+  const { isRead, isProven, lock, canEncrypt } = {
+    isRead: true,
+    isProven: true,
+    lock: undefined,
+    canEncrypt: true,
+    ...change,
+  };
+  const replica = template({ vmid: 201, node: 'pve2', marker: {} });
+  assert(replica.details);
+  const details = { ...replica.details, lock, digest: 'scanned' };
+  const proof = { basis: 'row', unsigned: isProven ? details.marker : undefined } as const;
+  const requests: unknown[] = [];
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Only these members are read.
+  const context = {
+    store: { vault: createVault(canEncrypt ? { read: () => ['a key'] } : undefined) },
+    client: { call: async (request: unknown) => requests.push(request) },
+    cache: { guests: new Map() },
+  } as unknown as Parameters<typeof signProvenMarkers>[0];
+
+  await signProvenMarkers(context, cluster({ ...replica, isRead, details, proof }));
+
+  expect(requests).toMatchObject(expected);
 });
