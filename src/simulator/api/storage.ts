@@ -11,7 +11,7 @@ import {
   requireActive,
 } from '../storage/access.ts';
 import { freeVolume } from '../storage/allocation.ts';
-import { findKind } from '../storage/kinds.ts';
+import { findKind, roundSize } from '../storage/kinds.ts';
 import { describeThinPool } from '../storage/thin-pool.ts';
 import { readFileFormat } from '../storage/volume-names.ts';
 import { isBaseInUse } from '../storage/volumes.ts';
@@ -156,11 +156,19 @@ function listContent(call: ApiCall): object[] {
   const [content, vmid] = [parameters.text('content'), parameters.integer('vmid')];
   return cluster.volumes
     .listOn(storage.id, node)
+    .flatMap((volume) => classifyContent(call, storage, volume) ?? [])
     .filter((volume) => content === undefined || volume.content === content)
     .filter((volume) => vmid === undefined || volume.vmid === vmid)
     .filter((volume) => isVisible(call, storage, volume))
     .toSorted((left, right) => (describeVolume(left) < describeVolume(right) ? -1 : 1))
     .map((volume) => describeContent(storage, volume));
+}
+
+/** A disk is `rootdir` only while a container has its VMID, and is listed only if the storage allows its type. */
+function classifyContent({ cluster }: ApiCall, storage: Storage, volume: Volume): Volume | undefined {
+  if (volume.content !== 'images' && volume.content !== 'rootdir') return volume;
+  const content = cluster.guests.get(volume.vmid ?? 0)?.type === 'lxc' ? 'rootdir' : 'images';
+  return storage.content.includes(content) ? { ...volume, content } : undefined;
 }
 
 function isVisible({ cluster, identity }: ApiCall, storage: Storage, volume: Volume): boolean {
@@ -179,7 +187,10 @@ function describeContent(storage: Storage, volume: Volume): object {
   const row = {
     volid: describeVolume(volume),
     format,
-    size,
+    // LVM knows only the size of the logical volume, which includes the qcow2 metadata.
+    ...(storage.type === 'lvm' && format === 'qcow2'
+      ? { 'approximate-size': roundSize('lvm', size + 1) }
+      : { size }),
     content,
     ...(!isPool && { ctime: storage.type.startsWith('lvm') ? String(ctime) : ctime }),
   };

@@ -91,6 +91,8 @@ export const controlStepSchema = z.discriminatedUnion('do', [
     name: z.string(),
     node: z.string().optional(),
   }),
+  /** Starts a backup job for all guests of a node. The response contains its UPID. */
+  z.object({ do: z.literal('start-backup'), cluster, node: z.string(), msPerGuest: z.number().positive() }),
   /** Adds a finished task to the cluster's task history. */
   z.object({ do: z.literal('add-task'), cluster, task: taskSchema }),
   /** Simulates SIGKILL: the task ends with `unexpected status` and does not clean up. */

@@ -7,6 +7,7 @@ import { applyChanges } from '../engine/property-string.ts';
 import { broadcast } from '../engine/statistics.ts';
 import type { Volume } from '../engine/volumes.ts';
 import { ControlError } from '../errors.ts';
+import { startBackup } from '../guests/backup.ts';
 import { forgetGuest, removeGuest } from '../guests/destroy.ts';
 import { setRunning } from '../guests/power.ts';
 import { recordSnapshot } from '../guests/snapshot.ts';
@@ -61,6 +62,9 @@ async function runClusterStep(
       await advanceUntilSettled(clock, task.ended);
       return {};
     }
+    case 'start-backup':
+      requireNode(cluster, step.node);
+      return { upid: startBackup(cluster, step).upid };
     case 'add-task':
       return { upid: addTask(cluster, step.task) };
     case 'fault-on':
