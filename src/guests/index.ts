@@ -50,6 +50,7 @@ export {
   hasFingerprint,
   type Ownership,
 } from './ownership.ts';
+export { inspectAfterBackup } from './locks.ts';
 export { readMarkedClass } from './marked-class.ts';
 export {
   allocatePhase,
@@ -172,6 +173,7 @@ export {
   findLeftoverVolumes,
   findUnreferencedVolumes,
   findPartialVolumes,
+  markProven,
   toUnusedDisks,
 } from './volumes.ts';
 export { chooseDefaultRange, listVmidsAfter, readDefaultRange, readLastVmid, recordVmid } from './vmids.ts';

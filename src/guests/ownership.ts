@@ -7,11 +7,11 @@ import { quoteShell } from '../lib/shell.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { updateGuestConfig, type GuestConfig } from '../proxmox/endpoints/guest-config.ts';
 import { getGuestStatus } from '../proxmox/endpoints/guests.ts';
-import { listNodeTasks } from '../proxmox/endpoints/tasks.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { hasOwnBase } from '../proxmox/guests/disks.ts';
 import { describeLineage } from './clone-source.ts';
 import { describeHidden, inspectVmid, type GuestInspection, type PresentGuest } from './inspection.ts';
+import { hasStaleLock } from './locks.ts';
 import { readClassKey } from './marked-class.ts';
 import { readCloneState, requireVmid } from './step-state.ts';
 import { earliestTask, hasRunningTask, readTaskHistory, type TaskFilter, type TaskHistory } from './tasks.ts';
@@ -247,17 +247,9 @@ export async function awaitUnlock(context: StepContext, step: StepRow, holders: 
   if (wasRunning || (await hasRunningTask(context, holders))) return;
   // The task may have finished and released the lock since the guest was inspected.
   const inspection = await inspectVmid(context.client, requireVmid(step), context.signal);
-  if (inspection.state !== 'present' || inspection.config.lock === undefined) return;
-  if (await isBusy(context, inspection)) return;
+  if (inspection.state !== 'present' || !(await hasStaleLock(context, inspection))) return;
   const volumes = inspection.stub ? await findUnreferencedVolumes(context, step) : [];
   throw staleLock(inspection, volumes);
-}
-
-/** Returns whether any task is running on the guest, including tasks unknown to the database. */
-async function isBusy({ client, signal }: StepContext, { address }: PresentGuest): Promise<boolean> {
-  const { node, vmid } = address;
-  const tasks = await listNodeTasks(client, node, { source: 'active', vmid, signal });
-  return tasks.some((task) => task.running && task.id === String(vmid));
 }
 
 /**

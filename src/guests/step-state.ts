@@ -182,9 +182,16 @@ const diskWriteSchema = z.object({
 
 export type DiskWrite = z.output<typeof diskWriteSchema>;
 
-/** The volumes that the step's tasks left without a guest. Each is an error until a scan finds that it is gone. */
+/** The volumes with the step's VMID that no guest uses. Each is an error until a scan finds that it is gone. */
 export const leftVolumesSchema = z.array(
-  z.object({ clusterId: z.string(), node: z.string(), volume: z.string(), vmid: z.int() }),
+  z.object({
+    clusterId: z.string(),
+    node: z.string(),
+    volume: z.string(),
+    vmid: z.int(),
+    /** Whether a task of the step provably created the volume. Otherwise, its origin is unknown. */
+    isProven: z.boolean().optional(),
+  }),
 );
 
 export type LeftVolume = z.output<typeof leftVolumesSchema>[number];

@@ -1,6 +1,6 @@
 import { finalPhases, isTransient, type Advice, type StepContext, type StepRow } from '../jobs/index.ts';
 import { quoteShell } from '../lib/shell.ts';
-import { listStorageContent } from '../proxmox/endpoints/storages.ts';
+import { listGuestDisks } from '../proxmox/endpoints/storages.ts';
 import { getTaskLog } from '../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../proxmox/errors.ts';
 import { parseUpid } from '../proxmox/tasks/upid.ts';
@@ -71,6 +71,16 @@ export async function findPartialVolumes(context: StepContext, step: StepRow): P
   return volumes.filter((volume) => wasCreatedBy(volume, task));
 }
 
+/** Sets `isProven` on the volumes that `findPartialVolumes` returned earlier and that have not been replaced since. */
+export function markProven(
+  volumes: readonly ListedVolume[],
+  proven: readonly Pick<ListedVolume, 'node' | 'volume' | 'ctime'>[] = [],
+): ListedVolume[] {
+  const isProven = ({ node, volume, ctime }: ListedVolume) =>
+    proven.some((other) => other.node === node && other.volume === volume && other.ctime === ctime);
+  return volumes.map((volume) => ({ ...volume, isProven: isProven(volume) }));
+}
+
 /**
  * Returns the options that add volumes to a VM as unused disks, so that Proxmox deletes them with the VM. Deleting a
  * volume directly needs `Datastore.Allocate`, which allows deleting every volume on the storage.
@@ -119,15 +129,15 @@ export async function findLeftoverVolumes(
   const referenced = new Set(disks.map(({ volume }) => volume));
   return emptyIfForbidden(async () => {
     const lists = await Promise.all(
-      [...storages].map((storage) => listStorageContent(client, { node, storage }, { vmid, signal })),
+      [...storages].map((storage) => listGuestDisks(client, { node, storage }, { vmid, signal })),
     );
-    const leftovers = lists.flat().filter((entry) => entry.vmid === vmid && !referenced.has(entry.volume));
+    const leftovers = lists.flat().filter((entry) => !referenced.has(entry.volume));
     return leftovers.map(({ volume }) => ({ clusterId: client.clusterId, node, volume, vmid }));
   });
 }
 
 /**
- * Records volumes that Template Hub's own tasks left, and warns about them. Only the status has the command that
+ * Records the unused volumes with a step's VMID, and warns about them. Only the status has the command that
  * deletes them: a step's message stays, and a later guest with the same VMID gets disks with the same names.
  */
 export function addLeftVolumes<State extends { advice?: Advice; leftVolumes?: LeftVolume[] }>(
@@ -137,7 +147,7 @@ export function addLeftVolumes<State extends { advice?: Advice; leftVolumes?: Le
   if (volumes.length === 0) return state;
   const leftVolumes = mergeVolumes(state.leftVolumes, volumes);
   const list = leftVolumes.map(({ node, volume }) => `${volume} on ${node}`).join(', ');
-  const text = `Proxmox left behind volumes that no guest in this cluster uses: ${list}. To delete them, see: template-hub status.`;
+  const text = `No guest in this cluster uses these volumes: ${list}. For details, see: template-hub status.`;
   return { ...state, advice: { ...state.advice, leftVolumes: text }, leftVolumes };
 }
 
@@ -155,7 +165,7 @@ export function addSkippedVolumes<State extends { advice?: Advice; skippedVolume
     ({ node, volume, vmid }) =>
       `run "pvesh get /cluster/nextid --vmid ${vmid} && pvesm free ${quoteShell(volume)}" on ${node}`,
   );
-  const text = `Proxmox left behind volumes that no guest in this cluster uses. To delete them, ${commands.join(', ')}.`;
+  const text = `No guest in this cluster uses some volumes of unknown origin. If nobody needs their data, ${commands.join(', ')}.`;
   return { ...state, advice: { ...state.advice, skippedVolumes: text }, skippedVolumes };
 }
 
@@ -227,14 +237,11 @@ async function listVolumes(
   step: StepRow,
   vmid: number,
 ): Promise<ListedVolume[]> {
-  const content = step.guestKind === 'LXC' ? 'rootdir' : 'images';
   const lists = await Promise.all(
     listLocations(step).map(async ({ node, storage, shared }) => {
-      const volumes = await listStorageContent(client, { node, storage }, { content, vmid, signal });
+      const volumes = await listGuestDisks(client, { node, storage }, { vmid, signal });
       const place = { clusterId: client.clusterId, node, storage, shared, vmid };
-      return volumes
-        .filter((entry) => entry.vmid === vmid)
-        .map(({ volume, ctime }) => ({ ...place, volume, ctime }));
+      return volumes.map(({ volume, ctime }) => ({ ...place, volume, ctime }));
     }),
   );
   return lists.flat();

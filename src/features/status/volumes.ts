@@ -3,9 +3,9 @@ import { createProblem } from '../../lib/problem.ts';
 import { onNode, quoteShell } from '../../lib/shell.ts';
 import type { ProblemSource } from './problem.ts';
 
-/** Reports each volume that a copy left behind. Its own subject keeps a full storage from replacing it. */
+/** Reports each unused volume that a step found. Its own subject keeps a full storage from replacing it. */
 export const readVolumeProblems: ProblemSource = async ({ prisma }, clusterIds) =>
-  (await readLeftVolumes(prisma, clusterIds)).map(({ clusterId, node, volume }) =>
+  (await readLeftVolumes(prisma, clusterIds)).map(({ clusterId, node, volume, isProven }) =>
     createProblem(
       { clusterId, node },
       {
@@ -14,8 +14,10 @@ export const readVolumeProblems: ProblemSource = async ({ prisma }, clusterIds) 
         severity: 'ERROR',
         subject: 'volumes',
         discriminator: `${node}/${volume}`,
-        title: 'Volume left behind',
-        message: `An interrupted copy left volume ${volume} on ${node}. No guest in this cluster uses it, and it takes space until it is deleted`,
+        title: isProven ? 'Volume left behind' : 'Volume of unknown origin',
+        message: isProven
+          ? `An interrupted copy left volume ${volume} on ${node}. No guest in this cluster uses it, and it takes space until it is deleted`
+          : `No guest in this cluster uses volume ${volume} on ${node}, and its origin is unknown. Delete it only if nobody needs its data`,
         remedy: { commands: [onNode(node, `pvesm free ${quoteShell(volume)}`)] },
       },
     ),

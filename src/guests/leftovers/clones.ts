@@ -6,11 +6,11 @@ import { finalPhases } from '../../jobs/index.ts';
 import type { Random } from '../../lib/clock.ts';
 import { createToken } from '../../lib/token.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { hasOwnBase } from '../../proxmox/guests/disks.ts';
 import type { Store } from '../../store/store.ts';
 import { inspectProvenVmid, type GuestInspection, type PresentGuest } from '../inspection.ts';
+import { hasStaleLock } from '../locks.ts';
 import { publishName, type Naming } from '../phases/convert.ts';
 import { toRemoveStepSpec, type RemoveStepSpec } from '../step-spec.ts';
 import { readTaskHistory } from '../tasks.ts';
@@ -34,8 +34,8 @@ interface TransferClone extends MarkedClone {
 }
 
 export interface LeftoverTransfer extends TransferClone {
-  /** Whether a Proxmox task is still running for the clone. */
-  busy: boolean;
+  /** Whether the clone has a lock that no running task will release. */
+  isStuck: boolean;
 }
 
 /**
@@ -64,7 +64,7 @@ export async function findLeftoverTransfers(
   return Promise.all(
     clones
       .filter(isTransferClone)
-      .map(async (guest) => ({ ...guest, busy: await hasRunningTask(scan, guest) })),
+      .map(async (guest) => ({ ...guest, isStuck: await hasStaleLock(scan, guest) })),
   );
 }
 
@@ -124,18 +124,6 @@ function isMarkedClone(guest: GuestInspection | undefined): guest is MarkedClone
 
 export function isTransferClone(guest: GuestInspection): guest is TransferClone {
   return isMarkedClone(guest) && guest.marker.transfer !== undefined;
-}
-
-/**
- * Returns whether a task is running for a transfer clone. Proxmox lists clone tasks under the source VMID.
- */
-export async function hasRunningTask(
-  { client, signal }: LeftoverScan,
-  { address, marker }: TransferClone,
-): Promise<boolean> {
-  const tasks = await listNodeTasks(client, address.node, { source: 'active', signal });
-  const ids = [address.vmid, marker.source].map(String);
-  return tasks.some(({ running, id }) => running && id !== undefined && ids.includes(id));
 }
 
 /**

@@ -5,10 +5,11 @@ import { onNode } from '../../lib/shell.ts';
 import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { inspectVmid, type PresentGuest } from '../inspection.ts';
+import { hasStaleLock } from '../locks.ts';
 import { formatUnlockCommand } from '../ownership.ts';
 import { readClaimedVmids } from '../phases/allocate.ts';
 import { cloneTypes } from '../tasks.ts';
-import { hasRunningTask, isTransferClone, type LeftoverScan } from './clones.ts';
+import { isTransferClone, type LeftoverScan } from './clones.ts';
 import { deleteLeftoverRecord, recordDiscovery, reportLeftover, type LeftoverGuestRow } from './records.ts';
 import { updateLeftVolumes } from './volumes.ts';
 
@@ -121,8 +122,7 @@ async function diagnoseClone(scan: LeftoverScan, guest: ObservedGuest): Promise<
     const reason = describeLeftover('A clone task', guest, inspection.config.lock);
     return (await isCloning(scan)) ? 'NONE' : { reason };
   }
-  if (!isTransferClone(inspection) || inspection.config.lock === undefined) return 'NONE';
-  if (await hasRunningTask(scan, inspection)) return 'NONE';
+  if (!isTransferClone(inspection) || !(await hasStaleLock(scan, inspection))) return 'NONE';
   const { vmid, node, kind } = guest;
   const command = `${kind === 'qemu' ? 'qm' : 'pct'} unlock ${vmid}`;
   const reason = `A transfer between clusters was interrupted and left guest ${vmid} on ${node} locked. Run "${command}" as root on ${node}; the next replication run will then recover the transfer.`;
@@ -131,7 +131,7 @@ async function diagnoseClone(scan: LeftoverScan, guest: ObservedGuest): Promise<
 
 /** Returns whether a guest is a locked clone that has no lineage marker yet. */
 function isUnmarkedClone({ marker, config, stub }: PresentGuest): boolean {
-  return marker === undefined && config.lock !== undefined && (stub || config.disks.length === 0);
+  return marker === undefined && copyLocks.has(config.lock) && (stub || config.disks.length === 0);
 }
 
 /**

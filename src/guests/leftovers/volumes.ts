@@ -1,7 +1,7 @@
 /** The volumes that steps have left behind (see `addLeftVolumes`). They are reported until a scan finds them gone. */
 import { canListVolumes } from '../../inventory/scan/volumes.ts';
 import { finalPhases } from '../../jobs/index.ts';
-import { listStorageContent } from '../../proxmox/endpoints/storages.ts';
+import { hasVolume, listGuestDisks } from '../../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import type { Database } from '../../store/database.ts';
 import { hasLeftVolumes } from '../../store/history-pruner.ts';
@@ -38,12 +38,11 @@ async function isResolved(scan: LeftoverScan, { node, volume, vmid }: LeftVolume
     (item) => item.node === node && volume.startsWith(`${item.name}:`),
   );
   if (!place?.active) return false;
-  const listed = await listStorageContent(
-    scan.client,
-    { node, storage: place.name },
-    { vmid, signal: scan.signal },
-  );
+  const address = { node, storage: place.name, volume };
+  const listed = await listGuestDisks(scan.client, address, { vmid, signal: scan.signal });
   if (listed.some((entry) => entry.volume === volume))
     return isUsed({ node, volume, shared: place.shared }, await inspectVmid(scan.client, vmid, scan.signal));
+  if (!place.content.includes('images'))
+    return !(await hasVolume(scan.client, address, { signal: scan.signal }));
   return canListVolumes(scan, { storage: place.name, vmid });
 }

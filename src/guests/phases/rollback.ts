@@ -16,8 +16,8 @@ import {
   hasRunningTask,
   cloneTaskFilter,
 } from '../tasks.ts';
-import { findUnreferencedVolumes, addLeftVolumes } from '../volumes.ts';
-import { isHolder, recordPartialVolumes, requestHolder } from './volume-holder.ts';
+import { findUnreferencedVolumes, addLeftVolumes, markProven } from '../volumes.ts';
+import { isHolder, recordPartialVolumes, reportContainerVolumes, requestHolder } from './volume-holder.ts';
 
 const lockingTaskTypes = ['qmigrate', 'vzmigrate', 'qmtemplate', 'vztemplate', 'qmdestroy', 'vzdestroy'];
 
@@ -43,11 +43,9 @@ export async function rollbackPhase(context: StepContext, step: StepRow): Promis
   }
   const holding = ownership === 'ABSENT' ? await requestHolder(context, step) : undefined;
   if (holding !== undefined) return holding;
-  return finishRollback(
-    context,
-    step,
-    addLeftVolumes(readCloneState(step), await findUnreferencedVolumes(context, step)),
-  );
+  const state = readCloneState(step);
+  const left = markProven(await findUnreferencedVolumes(context, step), state.partial?.volumes);
+  return finishRollback(context, step, addLeftVolumes(state, left));
 }
 
 /**
@@ -85,7 +83,8 @@ async function removeOwn(context: StepContext, step: StepRow, guest: PresentGues
   // Protection is inherited from the source until PREPARING clears it. After that, only a user can have set
   // it.
   const halfMade = !readCloneState(step).prepared;
-  return beginDeletion(context, await recordPartialVolumes(context, step), { guest, stop: true, halfMade });
+  const recorded = await reportContainerVolumes(context, await recordPartialVolumes(context, step));
+  return beginDeletion(context, recorded, { guest, stop: true, halfMade });
 }
 
 /** Waits for a running task to unlock the guest. Fails if no running task can release the lock. */

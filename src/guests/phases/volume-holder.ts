@@ -11,12 +11,19 @@ import { markDescription, unknownGeneration } from '../../inventory/lineage/mark
 import { signMarker } from '../../inventory/proof/signature.ts';
 import type { StepContext, StepRow } from '../../jobs/index.ts';
 import { createVm } from '../../proxmox/endpoints/guest-tasks.ts';
+import { listStorageDefinitions } from '../../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { describeLineage } from '../clone-source.ts';
 import type { GuestInspection } from '../inspection.ts';
 import { readClassKey } from '../marked-class.ts';
 import { formatCloneState, readCloneState, requireVmid } from '../step-state.ts';
-import { findPartialVolumes, findUnreferencedVolumes, toUnusedDisks } from '../volumes.ts';
+import {
+  addLeftVolumes,
+  findPartialVolumes,
+  findUnreferencedVolumes,
+  markProven,
+  toUnusedDisks,
+} from '../volumes.ts';
 
 /** Records the proven volumes before the step's guest is deleted, because the deletion replaces the step's UPID. */
 export async function recordPartialVolumes(context: StepContext, step: StepRow): Promise<StepRow> {
@@ -25,6 +32,21 @@ export async function recordPartialVolumes(context: StepContext, step: StepRow):
   const volumes = found.map(({ node, volume, ctime }) => ({ node, volume, ctime }));
   const parameters = formatCloneState({ ...readCloneState(step), partial: { volumes, isRequested: false } });
   return context.journal.writeStep(step, { parameters });
+}
+
+/**
+ * Reports a container's unused volumes on storages without the content type `images`. Once the container is deleted,
+ * Proxmox no longer lists them, and no VM can hold them.
+ */
+export async function reportContainerVolumes(context: StepContext, step: StepRow): Promise<StepRow> {
+  const found =
+    step.guestKind === 'LXC' ? await ignoreProxmoxError(findUnreferencedVolumes(context, step)) : [];
+  if (!found?.length) return step;
+  const storages = await listStorageDefinitions(context.client, { signal: context.signal });
+  const listing = storages.filter(({ content }) => content.includes('images')).map(({ storage }) => storage);
+  const state = readCloneState(step);
+  const left = markProven(found, state.partial?.volumes).filter(({ storage }) => !listing.includes(storage));
+  return context.journal.writeStep(step, { parameters: formatCloneState(addLeftVolumes(state, left)) });
 }
 
 /**
@@ -38,11 +60,8 @@ export async function requestHolder(context: StepContext, step: StepRow): Promis
   const state = readCloneState(step);
   const { partial } = state;
   if (partial === undefined || partial.isRequested) return undefined;
-  const volumes = (await findUnreferencedVolumes(context, step)).filter(({ node, volume, ctime }) =>
-    partial.volumes.some(
-      (proven) => proven.node === node && proven.volume === volume && proven.ctime === ctime,
-    ),
-  );
+  const found = await findUnreferencedVolumes(context, step);
+  const volumes = markProven(found, partial.volumes).filter(({ isProven }) => isProven);
   const [place] = volumes;
   if (place === undefined) return undefined;
   // With an unknown generation, the holder cannot pass for a copy even if the database is lost.

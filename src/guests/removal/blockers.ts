@@ -5,11 +5,11 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { listHaResources, listReplicationJobs } from '../../proxmox/endpoints/cluster.ts';
 import { getGuestStatus } from '../../proxmox/endpoints/guests.ts';
-import { listNodeTasks, type TaskStatus } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import type { PresentGuest } from '../inspection.ts';
+import { hasStaleLock } from '../locks.ts';
 import type { RetiredOriginal } from '../step-state.ts';
 import { findClonesOfOriginal, findLinkedClones } from './linked-clones.ts';
 
@@ -35,12 +35,12 @@ export async function checkRemoval(search: RemovalCheck): Promise<Reason<Deletio
 async function readFacts(search: RemovalCheck): Promise<RemovalFacts> {
   const { client, guest, stop, halfMade = false, ignoreClones = false, signal } = search;
   const { address, config } = guest;
-  const [{ status, haManaged }, haResources = [], jobs, clones, lock] = await Promise.all([
+  const [{ status, haManaged }, haResources = [], jobs, clones, isStale] = await Promise.all([
     getGuestStatus(client, address, { signal }),
     ignoreUnsupported(listHaResources(client, { signal })),
     listJobs(search),
     search.clones ?? (config.template && !ignoreClones ? findLinkedClones({ client, signal }, guest) : []),
-    readLock(search),
+    hasStaleLock(search, guest),
   ]);
   const running = status === 'running';
   const needed = [requiredTo.createGuests, ...(running && stop ? [requiredTo.startGuests] : [])];
@@ -54,7 +54,7 @@ async function readFacts(search: RemovalCheck): Promise<RemovalFacts> {
     running,
     stop,
     missingPrivileges: await findMissingPrivileges(search, [...needed, ...unprotect]),
-    lock,
+    lock: config.lock === undefined ? undefined : { name: config.lock, held: !isStale },
   };
 }
 
@@ -70,20 +70,6 @@ async function findMissingPrivileges(
 async function listJobs({ client, guest, signal }: RemovalCheck): Promise<string[]> {
   const jobs = (await ignoreUnsupported(listReplicationJobs(client, { signal }))) ?? [];
   return jobs.map(({ id }) => id).filter((id) => id.startsWith(`${guest.address.vmid}-`));
-}
-
-async function readLock({ client, guest, signal }: RemovalCheck): Promise<LockFacts | undefined> {
-  const { address, config } = guest;
-  if (config.lock === undefined) return undefined;
-  const tasks = await listNodeTasks(client, address.node, { source: 'active', signal });
-  const isHolder = ({ type, id }: TaskStatus) =>
-    id === String(address.vmid) || isMultiGuestBackup({ type, id });
-  return { name: config.lock, held: tasks.some((task) => task.running && isHolder(task)) };
-}
-
-/** Returns whether a task backs up several guests. Such a task has no VMID and locks each guest in turn. */
-function isMultiGuestBackup({ type, id }: Pick<TaskStatus, 'type' | 'id'>): boolean {
-  return type === 'vzdump' && id === undefined;
 }
 
 /** Awaits a request, and returns undefined if Proxmox denies or does not support it. */

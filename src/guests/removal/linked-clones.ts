@@ -28,6 +28,11 @@ const transparentStorageTypes: ReadonlySet<string | undefined> = new Set([
   'lvmthin',
 ]);
 
+/** Returns whether a clone could need a volume without naming it. Raw clones on btrfs are as independent as on LVM-thin. */
+function isOpaque(storageType: string | undefined, volume = ''): boolean {
+  return storageType === 'btrfs' ? !volume.endsWith('.raw') : !transparentStorageTypes.has(storageType);
+}
+
 /** A template whose linked clones are searched for. */
 export interface BaseTemplate {
   readonly vmid: number;
@@ -73,8 +78,9 @@ async function prepareSearch({ client, signal }: ClusterAccess, { address, confi
   const guests = resources.guests.filter(
     ({ vmid, node }) => vmid !== address.vmid && (!isLocal || node === address.node),
   );
+  const disks = config.disks.filter(({ storage = '', volume }) => isOpaque(find(storage)?.type, volume));
   return {
-    opaqueStorages: names.filter((name) => !transparentStorageTypes.has(find(name)?.type)),
+    opaqueStorages: listStorages({ disks }),
     search: async (template: BaseTemplate) => {
       const found = await Promise.all(
         guests.map(async ({ kind, node, vmid }) => {

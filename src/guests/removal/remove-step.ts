@@ -12,28 +12,18 @@ import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { parseUpid } from '../../proxmox/tasks/upid.ts';
 import type { Database } from '../../store/database.ts';
-import { describeHidden, inspectProvenVmid, inspectVmid, type PresentGuest } from '../inspection.ts';
+import { describeHidden, inspectProvenVmid, type PresentGuest } from '../inspection.ts';
+import { hasStaleLock } from '../locks.ts';
 import { readMarkedClass } from '../marked-class.ts';
 import { checkRepurposed, hasFingerprint } from '../ownership.ts';
 import { type ResultWriter, completeStep } from '../phases/register.ts';
 import { readRemoveOptions, readRemoveState, requireVmid, type RetiredOriginal } from '../step-state.ts';
-import { awaitTask, failWithoutEffect, hasRunningTask, isSuccess } from '../tasks.ts';
+import { awaitTask, failWithoutEffect, isSuccess } from '../tasks.ts';
 import { findLeftoverVolumes, addLeftVolumes } from '../volumes.ts';
 import { beginDeletion } from './deletion.ts';
 
-/** Maximum number of times to poll a guest that an unrelated task has locked. */
+/** Maximum number of times to poll a guest whose lock appears to be stale. */
 const maxLockPolls = 3;
-
-const lockingTaskTypes = [
-  'qmdestroy',
-  'vzdestroy',
-  'qmstop',
-  'vzstop',
-  'qmclone',
-  'vzclone',
-  'qmigrate',
-  'vzmigrate',
-];
 
 /** Callbacks through which feature modules add their own checks to a removal. */
 export interface RemovalHooks {
@@ -155,17 +145,13 @@ async function recordLeftoverVolumes(
 
 /**
  * Waits for a guest to be unlocked, and returns true if the caller should inspect the guest again. There is
- * no time limit if the lock is held by a type of task that Template Hub starts. Any other lock is polled
- * briefly, and the removal is then left to the next run.
+ * no time limit while a running task holds the lock. Any other lock is polled briefly, and the removal is then
+ * left to the next run.
  */
-async function awaitLock(context: StepContext, { address }: PresentGuest): Promise<boolean> {
-  const { client, clock, signal, settings } = context;
-  const { node, vmid } = address;
+async function awaitLock(context: StepContext, guest: PresentGuest): Promise<boolean> {
   for (let polls = 0; polls < maxLockPolls; polls += 1) {
-    await clock.sleep(settings.guestPollMs, signal);
-    if (await hasRunningTask(context, { types: lockingTaskTypes, nodes: [node], vmid })) return true;
-    const inspection = await inspectVmid(client, vmid, signal);
-    if (inspection.state !== 'present' || inspection.config.lock === undefined) return true;
+    await context.clock.sleep(context.settings.guestPollMs, context.signal);
+    if (!(await hasStaleLock(context, guest))) return true;
   }
   return false;
 }

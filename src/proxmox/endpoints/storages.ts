@@ -2,6 +2,7 @@ import { hash } from 'node:crypto';
 import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
 import { ignoreProxmoxError } from '../errors.ts';
+import { isProxmoxError } from '../errors.ts';
 import { buildPath, get, type CallOptions } from '../http/call.ts';
 import {
   integer,
@@ -40,6 +41,7 @@ export interface StorageAddress {
 export interface StorageVolume {
   volume: string;
   vmid?: number;
+  content?: string;
   /** Creation time in epoch seconds. Not every storage type reports it. */
   ctime?: number;
   /** Bytes of data. Only file storage reports it. */
@@ -67,7 +69,13 @@ const definition = z
 const definitionsResponse = sortedListOf(definition, ({ storage }) => storage);
 
 const volume = z
-  .object({ volid: text, vmid: maybe(integer), ctime: maybe(integer), used: maybe(number) })
+  .object({
+    volid: text,
+    content: maybe(text),
+    vmid: maybe(integer),
+    ctime: maybe(integer),
+    used: maybe(number),
+  })
   .transform(({ volid, ...rest }): StorageVolume => ({ volume: volid, ...rest }));
 
 /**
@@ -81,6 +89,32 @@ export function listStorageContent(
 ): Promise<StorageVolume[]> {
   const path = buildPath('nodes', node, 'storage', storage, 'content');
   return client.call(get(path, listOf(volume), { parameters: { content, vmid }, ...options }));
+}
+
+/**
+ * Lists the disks that are named after a VMID, without its backups. A disk counts as `rootdir` only while a container
+ * has its VMID, and otherwise as `images`. A storage omits the disks of a type that it does not allow.
+ */
+export async function listGuestDisks(
+  client: ProxmoxClient,
+  address: StorageAddress,
+  options: CallOptions & { vmid: number },
+): Promise<StorageVolume[]> {
+  return (await listStorageContent(client, address, options)).filter(
+    ({ vmid, content = 'images' }) => vmid === options.vmid && ['images', 'rootdir'].includes(content),
+  );
+}
+
+/** Returns whether a volume exists, even if its storage does not list it. @throws {ProxmoxError} If that is unknown. */
+export async function hasVolume(...request: Parameters<typeof getVolumeUsage>): Promise<boolean> {
+  try {
+    await getVolumeUsage(...request);
+    return true;
+  } catch (error) {
+    const absence = /volume_size_info on .* failed|failed to find logical volume|no such|does not exist/i;
+    if (isProxmoxError(error) && absence.test(error.message)) return false;
+    throw error;
+  }
 }
 
 /** Returns the bytes of data on a volume. ZFS reports them after compression, and LVM-thin reports 0. */

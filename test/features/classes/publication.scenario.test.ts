@@ -114,6 +114,18 @@ const hasSent = (action: string) => (points: readonly string[]) =>
   points.some((point) => point.startsWith('after POST') && point.endsWith(action));
 
 describe('publishing the teacher VM', () => {
+  it('waits for a backup that locks it after the request', async () => {
+    const room = await openClass();
+    const runId = await room.submit(room.classes.publishClass(room.request));
+    // The job skips locked guests, so it begins with the teacher VM.
+    const others = room.cluster()?.guests.filter(({ vmid }) => vmid !== room.vmid) ?? [];
+    const { control } = room.simulator;
+    for (const { vmid } of others) await control({ do: 'fault-on', fault: { kind: 'guest-locked', vmid } });
+    await control({ do: 'start-backup', node: room.teacher()?.node ?? '', msPerGuest: 900_000 });
+    await control({ do: 'fault-off' });
+    expect(await room.drive(room.replicator.finished(runId))).toMatchObject({ outcome: 'SUCCEEDED' });
+  });
+
   it('passes on its cloud-init password, through a linked clone for the other node', async () => {
     const room = await openClass();
     await room.simulator.control({ do: 'set-guest', vmid: room.vmid, config: { cipassword: 'secret' } });

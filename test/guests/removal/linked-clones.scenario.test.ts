@@ -76,15 +76,17 @@ test('an offline node prevents the search for linked clones only on shared stora
 });
 
 test.each([
-  ['qemu', 'scsi0'],
-  ['lxc', 'rootfs'],
+  ['qemu', 'lvmthin', 'scsi0'],
+  ['lxc', 'lvmthin', 'rootfs'],
+  ['qemu', 'btrfs', 'scsi0'],
+  ['lxc', 'btrfs', 'rootfs'],
 ] as const)(
-  'a linked clone does not keep a %s template on LVM-thin from being removed',
-  async (type, key) => {
+  'a linked clone does not keep a %s template on %s from being removed',
+  async (type, storageType, key) => {
     const world = buildWorld({ storage: 'data' });
     const [cluster] = world.clusters;
     const disks = [{ key, storage: 'thin', size: '1G' }];
-    cluster?.storages?.push({ id: 'thin', type: 'lvmthin', content: ['images', 'rootdir'] });
+    cluster?.storages?.push({ id: 'thin', type: storageType, content: ['images', 'rootdir'] });
     cluster?.guests?.push({ vmid: 9100, type, node: 'pve1', template: true, disks });
     const environment = await createTestEnvironment({ world });
     onTestFinished(() => environment.close());
@@ -99,3 +101,21 @@ test.each([
       expect(await environment.drive(find({ client }, guest))).toEqual([]);
   },
 );
+
+test('a clone keeps a template on btrfs that also has a qcow2 disk', async () => {
+  const world = buildWorld({ storage: 'data' });
+  const disk = { key: 'scsi0', storage: 'tree', size: '1G' };
+  const vm = {
+    node: 'pve1',
+    config: { meta },
+    disks: [disk, { ...disk, key: 'scsi1', format: 'qcow2' as const }],
+  };
+  world.clusters[0]?.storages?.push({ id: 'tree', type: 'btrfs' });
+  world.clusters[0]?.guests?.push({ ...vm, vmid: 9100, template: true }, { ...vm, vmid: 201 });
+  const environment = await createTestEnvironment({ world });
+  onTestFinished(() => environment.close());
+  const client = environment.boot().clients.get(clusterId);
+  const guest = client && (await environment.drive(inspectVmid(client, 9100)));
+  if (!client || guest?.state !== 'present') throw new Error('no template');
+  expect(await environment.drive(findClonesOfOriginal({ client }, guest))).toEqual([201]);
+});

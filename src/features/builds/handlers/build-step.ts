@@ -12,6 +12,7 @@ import {
   inspectVmid,
   isVmidFree,
   takeVmid,
+  markProven,
   readCloneState,
   readFailureCode,
   recordCreatedOriginal,
@@ -352,14 +353,15 @@ async function rollBack(job: BuildJob): Promise<StepRow> {
     guest !== undefined &&
     ((!hasFinished && hasProvenance(guest.config.description)) ||
       (await wasStartedManually(job, 'vm', guest)));
-  if (guest !== undefined && !isKept) await attachPartialVolumes(job, guest);
+  const proven = guest !== undefined && !isKept ? await attachPartialVolumes(job, guest) : [];
   if (!isKept) await removeBuildGuest(job, 'vm');
   const kept =
     isKept &&
     `VM ${guest.address.vmid} may be in use or contain user data, so it was kept. Delete it if it is not needed.`;
   const staging = await removeStagingFiles(job);
   await assertNoStaleClone(job);
-  const state = addLeftVolumes(readCloneState(job.step), await findUnreferencedVolumes(job, job.step));
+  const left = markProven(await findUnreferencedVolumes(job, job.step), proven);
+  const state = addLeftVolumes(readCloneState(job.step), left);
   const advice = {
     ...state.advice,
     ...(kept && { [`kept ${job.step.vmid}`]: kept }),

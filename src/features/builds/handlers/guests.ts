@@ -1,7 +1,7 @@
 import {
   beginDeletion,
   findPartialVolumes,
-  inspectVmid,
+  inspectAfterBackup,
   isSuccess,
   describeHidden,
   readTaskHistory,
@@ -46,7 +46,7 @@ export function describeUnfinished(job: BuildJob, vmid: number): string {
 export async function findBuildGuest(job: BuildJob, role: GuestRole): Promise<PresentGuest | undefined> {
   const record = job.state[role];
   if (record === undefined) return undefined;
-  const guest = await inspectVmid(job.client, record.vmid, job.signal);
+  const guest = await inspectAfterBackup(job, record.vmid);
   if (guest.state === 'hidden') throw new StepFailure('retry', describeHidden(record.vmid));
   if (guest.state === 'absent') return undefined;
   const identity = fingerprintIdentity(guest.config.options);
@@ -205,12 +205,13 @@ export function setBootOrder({ client, signal }: BuildJob, { address }: PresentG
   return updateGuestConfig(client, address, { set: { boot: `order=${systemDrive}` }, signal });
 }
 
-/** Lets the deletion of the VM include the volume of an interrupted import. If that fails, the volume is reported. */
-export async function attachPartialVolumes(job: BuildJob, { address, config }: PresentGuest): Promise<void> {
+/** Lets the deletion of the VM include the volumes of an interrupted import, and returns them in case that fails. */
+export async function attachPartialVolumes(job: BuildJob, { address, config }: PresentGuest) {
   const volumes = (await findPartialVolumes(job, job.step)).filter(({ node }) => node === address.node);
-  if (volumes.length === 0) return;
+  if (volumes.length === 0) return [];
   const change = { set: toUnusedDisks(volumes, config.options), digest: config.digest, signal: job.signal };
   await ignoreProxmoxError(updateGuestConfig(job.client, address, change));
+  return volumes;
 }
 
 /**

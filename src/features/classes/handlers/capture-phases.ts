@@ -9,7 +9,7 @@ import {
   failWithoutEffect,
   formatCloneState,
   hasRunningTask,
-  inspectVmid,
+  inspectAfterBackup,
   isSuccess,
   isVmidFree,
   readCloneState,
@@ -165,9 +165,9 @@ async function requireTeacher(context: StepContext, step: StepRow): Promise<Pres
  * been lost in a crash or a timeout.
  */
 async function findIdleTeacher(context: StepContext, step: StepRow): Promise<PresentGuest | undefined> {
-  const { client, clock, settings, signal, store } = context;
+  const { clock, settings, signal, store } = context;
   for (;;) {
-    const guest = await inspectVmid(client, step.cloneSourceVmid ?? 0, signal);
+    const guest = await inspectAfterBackup(context, step.cloneSourceVmid ?? 0);
     if (guest.state !== 'present' || !(await isOwnTeacher(store.prisma, step.classId ?? 0, guest)))
       return undefined;
     const { kind, node, vmid } = guest.address;

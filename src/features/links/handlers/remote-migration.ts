@@ -13,7 +13,7 @@ import {
   findOwnGuest,
   findRunningTasks,
   formatCloneState,
-  inspectVmid,
+  inspectAfterBackup,
   isRetryableTask,
   isSuccess,
   listTargetStorages,
@@ -114,7 +114,7 @@ async function adoptTask(context: StepContext, step: StepRow): Promise<StepRow |
  * it behind.
  */
 async function completeMigration(context: StepContext, step: StepRow): Promise<StepRow> {
-  const inspection = await inspectVmid(context.client, requireVmid(step), context.signal);
+  const inspection = await inspectAfterBackup(context, requireVmid(step));
   const hasSourceClone = ['OURS', 'LOCKED'].includes(classifyOwnership(inspection, step));
   // A locked clone cannot be removed. The next run reports it with instructions.
   if (hasSourceClone && inspection.state === 'present' && inspection.config.lock === undefined)

@@ -215,7 +215,7 @@ function toLinkStepSpecs({
   const remaining = plan.steps.filter((step) => !targetCopies.some((copy) => isCloneFor(copy, step)));
   const deferred = plan.lines.filter(({ reason }) => reason?.code === 'NOT_REQUESTED');
   const planned = sourceClones
-    .filter((guest) => !received.has(guest.marker.token) && (guest.busy || isUnlocked(guest)))
+    .filter((guest) => !received.has(guest.marker.token) && !guest.isStuck)
     .filter(({ marker }) => !deferred.some(({ sourceVmid }) => sourceVmid === marker.source))
     .map((guest): PlannedStepSpec => {
       const step = remaining.find((transfer) => isCloneFor(guest, transfer));

@@ -2,7 +2,7 @@ import {
   allocatePhase,
   classifyOwnership,
   formatCloneState,
-  inspectVmid,
+  inspectAfterBackup,
   isVmidFree,
   readCloneState,
   readDefaultRange,
@@ -54,7 +54,7 @@ export async function inspectTransferTarget({
   step,
   vmid,
 }: TransferTarget): Promise<{ inspection: GuestInspection; ownership: Ownership }> {
-  const inspection = await inspectVmid(context.client, vmid, context.signal);
+  const inspection = await inspectAfterBackup(context, vmid);
   return { inspection, ownership: classifyOwnership(inspection, step) };
 }
 

@@ -1,0 +1,49 @@
+/** Tells a guest's lock that a running task will release from a stale one. */
+import type { StepContext } from '../jobs/index.ts';
+import type { ProxmoxClient } from '../proxmox/client.ts';
+import { listNodeTasks, type TaskStatus } from '../proxmox/endpoints/tasks.ts';
+import { findGuestConfig, inspectVmid, type GuestInspection, type PresentGuest } from './inspection.ts';
+import { cloneTypes } from './tasks.ts';
+
+/** The backup of a running container also takes a snapshot. */
+const backupLocks: ReadonlySet<string | undefined> = new Set(['backup', 'snapshot', 'snapshot-delete']);
+
+/** Returns whether a running task on the guest's node may hold its lock. `source` is the VMID it was cloned from. */
+export function mayHoldLock(
+  { type, id }: Pick<TaskStatus, 'type' | 'id'>,
+  { vmid, lock, source }: { vmid: number; lock: string; source?: number },
+): boolean {
+  // A backup of several guests has no VMID, and locks each guest in turn.
+  if (id === undefined) return type === 'vzdump' && backupLocks.has(lock);
+  // An open console is a task, too, but takes no lock.
+  if (Number(id) === vmid) return !type.endsWith('proxy');
+  return Number(id) === source && cloneTypes.includes(type) && (lock === 'clone' || lock === 'create');
+}
+
+/**
+ * Returns whether a guest has a lock that no running task will release.
+ *
+ * @throws {ProxmoxError} If the node is unreachable.
+ */
+export async function hasStaleLock(
+  { client, signal }: { client: ProxmoxClient; signal?: AbortSignal },
+  { address, config: { lock }, marker }: PresentGuest,
+): Promise<boolean> {
+  if (lock === undefined) return false;
+  const tasks = await listNodeTasks(client, address.node, { source: 'active', limit: 10_000, signal });
+  const locked = { vmid: address.vmid, lock, source: marker?.source };
+  if (tasks.some((task) => task.running && mayHoldLock(task, locked))) return false;
+  // The task may have ended since the guest was inspected.
+  return (await findGuestConfig(client, address, signal))?.lock === lock;
+}
+
+/** Inspects a VMID like `inspectVmid`, but first waits for a running backup to release the guest. */
+export async function inspectAfterBackup(context: StepContext, vmid: number): Promise<GuestInspection> {
+  const { client, clock, settings, signal } = context;
+  for (;;) {
+    const guest = await inspectVmid(client, vmid, signal);
+    if (guest.state !== 'present' || !backupLocks.has(guest.config.lock)) return guest;
+    if (await hasStaleLock(context, guest)) return guest;
+    await clock.sleep(settings.guestPollMs, signal);
+  }
+}

@@ -1,0 +1,83 @@
+/** Tests runs that meet a backup job for all guests, whose task has no VMID. */
+import { expect, onTestFinished, test } from 'vitest';
+import { openBuildLab } from '../features/builds/support/build-lab.ts';
+import { listGuests, northToSouth, openSites, pick } from '../features/links/support/two-sites.ts';
+import { buildWorld, clusterId } from '../features/replication/support/small-world.ts';
+import { createTestEnvironment, type TestEnvironment } from '../support/environment/environment.ts';
+
+const backup = { do: 'start-backup', msPerGuest: 120_000 } as const;
+
+async function open() {
+  const world = buildWorld({ storage: 'data', nodes: 2, local: 1, shared: 0, foreign: [], bytes: 2 ** 28 });
+  const lab = await createTestEnvironment({ world });
+  onTestFinished(() => lab.close());
+  return lab;
+}
+
+const readSteps = ({ store }: TestEnvironment) =>
+  store.prisma.replicationStep.findMany({ orderBy: { id: 'asc' } });
+
+/** Starts a server, and returns as soon as a task of the type has succeeded. */
+async function runUntil(lab: TestEnvironment, taskType: string) {
+  const { replicator } = lab.boot();
+  const run = replicator.start().then(() => replicator.settled());
+  const tasks = () => lab.simulator.state().clusters[0]?.tasks ?? [];
+  await lab.drive(run, () =>
+    tasks().some(({ type, exitStatus }) => type === taskType && exitStatus === 'OK'),
+  );
+  return () => lab.drive(run);
+}
+
+test.each([
+  ['qmclone', 'pve1'],
+  ['qmigrate', 'pve2'],
+])('a copy waits for a backup that starts after %s', async (type, node) => {
+  const lab = await open();
+  const finish = await runUntil(lab, type);
+  await lab.simulator.control({ ...backup, node });
+  await finish();
+  expect(await readSteps(lab)).toMatchObject([{ phase: 'DONE', errorCode: null }]);
+});
+
+test('the lock of a killed backup is stale', async () => {
+  const lab = await open();
+  const finish = await runUntil(lab, 'qmclone');
+  const { upid = '' } = await lab.simulator.control({ ...backup, node: 'pve1' });
+  await lab.simulator.control({ do: 'kill-worker', upid });
+  await finish();
+  expect(await readSteps(lab)).toMatchObject([{ phase: 'FAILED', errorCode: 'STALE_LOCK' }]);
+});
+
+test('a removal waits for a backup', async () => {
+  const lab = await open();
+  const server = lab.boot();
+  await lab.settle(server);
+  await lab.simulator.control({ ...backup, node: 'pve2' });
+  await lab.drive(server.replicator.removeReplicas({ clusterId, vmids: [100], trigger: 'COMMAND' }));
+  await lab.drive(server.replicator.settled());
+  expect((await readSteps(lab))[1]).toMatchObject({ kind: 'REMOVE', phase: 'DONE' });
+});
+
+test('a transfer waits for a backup in the target cluster', async () => {
+  const lab = await openSites({ links: [northToSouth({ templates: pick('debian-12') })] });
+  onTestFinished(() => lab.close());
+  const finish = await runUntil(lab, 'qmigrate');
+  await lab.simulator.control({ ...backup, cluster: 'south', node: 'south1' });
+  await finish();
+  expect((await readSteps(lab))[0]).toMatchObject({ phase: 'DONE', errorCode: null });
+  expect(listGuests(lab, 'south')).toContainEqual(
+    expect.objectContaining({ name: 'debian-12', template: true }),
+  );
+});
+
+test('a cancelled build deletes its VM after the backup', async () => {
+  const lab = await openBuildLab({ source: { bootTest: false } });
+  const run = await lab.buildUntil(() =>
+    lab.state().tasks.some(({ type, exitStatus }) => type === 'qmconfig' && exitStatus === 'OK'),
+  );
+  const findVm = () => lab.state().guests.find(({ vmid }) => vmid === 100);
+  await lab.environment.simulator.control({ ...backup, node: findVm()?.node ?? '' });
+  await lab.server().replicator.cancel(run.id);
+  await lab.settle();
+  expect(findVm()).toBeUndefined();
+});
