@@ -123,7 +123,8 @@ describe('publishing the teacher VM', () => {
     for (const { vmid } of others) await control({ do: 'fault-on', fault: { kind: 'guest-locked', vmid } });
     await control({ do: 'start-backup', node: room.teacher()?.node ?? '', msPerGuest: 900_000 });
     await control({ do: 'fault-off' });
-    expect(await room.drive(room.replicator.finished(runId))).toMatchObject({ outcome: 'SUCCEEDED' });
+    const run = await room.drive(room.replicator.finished(runId));
+    expect(run).toMatchObject({ outcome: 'SUCCEEDED', errorMessage: null });
   });
 
   it('passes on its cloud-init password, through a linked clone for the other node', async () => {

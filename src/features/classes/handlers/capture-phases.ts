@@ -114,7 +114,9 @@ async function shutDownTeacher(context: StepContext, step: StepRow): Promise<Ste
     signal,
   });
   if (!(await readPower(context, step, guest)).isRunning) return saved;
-  if (isSuccess(result)) failWithoutEffect(result, { missing: `guest ${address.vmid} is still running` });
+  // A backup can lock the VM just before the shutdown. The next attempt waits for it.
+  if (isSuccess(result) || result.failure?.code === 'LOCKED')
+    failWithoutEffect(result, { missing: `guest ${address.vmid} is still running` });
   const { message: reason, detail } = describeTaskFailure(result);
   const message = `Teacher VM ${address.vmid} did not shut down, and is never stopped by force. Shut it down from its console. ${reason}`;
   throw new StepFailure('give-up', { code: 'SHUTDOWN_FAILED', message, detail });
