@@ -108,6 +108,19 @@ const ejected = all(withRecipe({ set: {} }), withState({ bootOrder: 'order=scsi0
 
 test.each<[Phase, string, Change, string?]>([
   ['CLONING', 'an unmarked guest before its request', unrecorded, 'VMID_TAKEN'],
+  ['CLONING', 'an unreadable guest', hidden, 'VMID_TAKEN'],
+  [
+    'CLONING',
+    'the placeholder of another clone',
+    all(unrecorded, withConfig({ lock: 'clone', scsi0: null })),
+    'VMID_TAKEN',
+  ],
+  [
+    'CLONING',
+    'an unmarked, locked guest',
+    all(unrecorded, withConfig({ lock: 'backup' }), afterTask('qmclone')),
+    'VMID_TAKEN',
+  ],
   [
     'CLONING',
     'an unmarked guest after a failed task',
@@ -159,4 +172,14 @@ test.each<[string, Change, string[]]>([
 test('a complete guest that cannot be started is not rolled back', async () => {
   const denied: Change = (lab) => lab.grant('VM.Audit');
   expect(await run('STARTING', denied)).toEqual({ writes: ['POST qemu/100/status/start'] });
+});
+
+test('CLONING records the identity by which a rollback recognizes a replaced clone', async () => {
+  const lab = await openClone(all(withState({ made: undefined, identity: undefined }), afterTask('qmclone')));
+  const outcome = await lab.run(async (context, step) => {
+    const cloned = await phases.CLONING(context, step);
+    await replaced(lab);
+    return phases.ROLLING_BACK(context, cloned);
+  });
+  expect(outcome).toEqual({ writes: [] });
 });
