@@ -169,7 +169,7 @@ async function hasForeignTask(
   { clusterId }: StepRow,
   { node, vmid }: GuestAddress,
 ): Promise<boolean> {
-  const tasks = await listNodeTasks(client, node, { source: 'all', vmid, limit: 5000, signal });
+  const tasks = await listNodeTasks(client, node, { source: 'all', vmid, signal });
   const row = await store.prisma.template.findFirst({ where: { clusterId, vmid, state: 'PRESENT' } });
   return includesForeignChange(tasks, {
     account: client.account ?? '',

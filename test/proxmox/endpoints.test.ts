@@ -80,7 +80,6 @@ const calls: Readonly<Record<string, (client: ProxmoxClient) => Promise<unknown>
       vmid: 100,
       typefilter: 'qmclone',
       since: 1,
-      limit: 5,
     }),
   getTaskStatus: (client) => tasks.getTaskStatus(client, upid),
   getTaskLog: (client) => tasks.getTaskLog(client, upid, { start: 0, limit: 0 }),

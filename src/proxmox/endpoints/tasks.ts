@@ -31,8 +31,10 @@ export interface TaskFilter {
   typefilter?: string;
   /** The earliest start time to include, in epoch seconds. */
   since?: number;
-  limit?: number;
 }
+
+/** Proxmox lists only 50 tasks by default, so console sessions could hide a start or a restore. */
+const taskLimit = 10_000;
 
 /** Fields common to task list and task status responses. Proxmox-compatible servers may omit some fields. */
 const common = {
@@ -81,9 +83,9 @@ const logResponse = z
 export function listNodeTasks(
   client: ProxmoxClient,
   node: string,
-  { source, vmid, typefilter, since, limit, ...options }: CallOptions & TaskFilter = {},
+  { source, vmid, typefilter, since, ...options }: CallOptions & TaskFilter = {},
 ): Promise<TaskStatus[]> {
-  const parameters = { source, vmid, typefilter, since, limit };
+  const parameters = { source, vmid, typefilter, since, limit: taskLimit };
   const path = buildPath('nodes', node, 'tasks');
   return client.call(get(path, listOf(row), { parameters, ...options }));
 }

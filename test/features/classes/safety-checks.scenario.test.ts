@@ -154,6 +154,8 @@ const changes = {
     // The database dates a step by the real time.
     await prisma.replicationStep.updateMany({ data: { createdAt: new Date(clock.now()) } });
     await addTask('qmrestore');
+    // Console sessions push the restore out of the 50 tasks that Proxmox lists by default.
+    for (let session = 0; session < 60; session++) await addTask('vncproxy');
   },
   'without its base': ({ control, base }) => control({ do: 'remove-guest', vmid: base }),
   'part of an active run': operations.reset,

@@ -99,13 +99,10 @@ export function nameTestClone({ step }: BuildJob): string {
   return `${step.name}-test`;
 }
 
-/** Proxmox lists 50 tasks by default, so a few consoles could hide an earlier task. */
-const taskLimit = 10_000;
-
 /** A replaced disk can have the same name and size, so that only its task reveals it. */
 async function describeForeignTask(job: BuildJob, role: GuestRole, { address, config }: PresentGuest) {
   const { client, signal } = job;
-  const filter = { source: 'all', vmid: address.vmid, since: config.createdAt, limit: taskLimit } as const;
+  const filter = { source: 'all', vmid: address.vmid, since: config.createdAt } as const;
   const all = await listNodeTasks(client, address.node, { ...filter, signal });
   // The tasks of an earlier guest with this VMID end with its deletion.
   const deletions = all.filter(
