@@ -11,9 +11,13 @@ import { restoreSqlite } from '../../src/store/sqlite/backup.ts';
 import { migrateSqlite } from '../../src/store/sqlite/migrations.ts';
 import { openStore } from '../../src/store/store.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
-import { executeSql, querySql, readReleaseDump, type Row } from './support/release-databases.ts';
-
-type Provider = 'sqlite' | 'postgresql';
+import {
+  executeSql,
+  querySql,
+  readSyntheticDump,
+  type Provider,
+  type Row,
+} from './support/release-databases.ts';
 
 /** The current names of tables, and of columns by their table's old name. */
 const renamed: Record<string, string> = {
@@ -91,7 +95,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-async function createDatabase(provider: Provider, name: string, sql = readReleaseDump(provider)) {
+async function createDatabase(provider: Provider, name: string, sql = readSyntheticDump(provider)) {
   const url = provider === 'sqlite' ? `file:${join(folder, name)}` : await server.createDatabase(name);
   await executeSql(url, sql);
   return url;

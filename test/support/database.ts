@@ -25,6 +25,14 @@ export async function createTestDatabase(file: string): Promise<string> {
   return getDatabaseUrl(server, name);
 }
 
+/** Like `createTestDatabase`, but the database has no tables. */
+export async function createBlankDatabase(file: string): Promise<string> {
+  if (server === undefined) return `file:${file}`;
+  const name = `hub_${process.pid}_${(count += 1)}`;
+  await createDatabase(server, { name, like: 'template1' });
+  return getDatabaseUrl(server, name);
+}
+
 /** Opens a store with a Prisma client that earlier tests have warmed up. */
 export function openTestStore(options: OpenStoreOptions): Promise<Store> {
   return openStore({ ...options, createPrisma: reusePrisma });

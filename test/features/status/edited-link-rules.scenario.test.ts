@@ -6,14 +6,17 @@ import { z } from 'zod';
 import { loadConfig } from '../../../src/config/loader.ts';
 import { linkRulesSchema } from '../../../src/features/links/index.ts';
 import { labToEdge, openScenario } from '../../field/support/scenario.ts';
-import { executeSql, querySql, readReleaseDump } from '../../store/support/release-databases.ts';
+import { executeSql, querySql, readSyntheticDump } from '../../store/support/release-databases.ts';
 
 /** Opens two clusters with a 0.3.0 database that holds only the stored link `name`, as the link from lab to edge. */
 async function openRelease(name: string) {
   const scenario = await openScenario('link', { links: [labToEdge] });
   const url = `file:${join(scenario.folder, 'data', 'template-hub.db')}`;
   scenario.loseDatabase();
-  await executeSql(url, readReleaseDump('sqlite').replaceAll(/^INSERT INTO (?!_prisma|link_states).*/gm, ''));
+  await executeSql(
+    url,
+    readSyntheticDump('sqlite').replaceAll(/^INSERT INTO (?!_prisma|link_states).*/gm, ''),
+  );
   await executeSql(url, `UPDATE link_states SET to_id = 'edge' WHERE to_id = '${name}'`);
   const [stored] = await querySql(url, "SELECT rules FROM link_states WHERE to_id = 'edge'");
   const readStatus = async () => (await scenario.hub('status', '--json')).stdout;

@@ -1,20 +1,32 @@
-/**
- * Databases of version 0.3.0 (commit 3e34a67f). That version's migration code created them, with its history and
- * triggers, and `sqlite3 .dump` and `pg_dump --inserts` stored them. The rows are synthetic: every column of every table
- * has a value, and the ID sequences are ahead of the rows.
- */
-import { readFileSync } from 'node:fs';
+/** The databases that released versions wrote. `test/upgrade/record.ts` records them. */
+import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import pg from 'pg';
 
 export type Row = Record<string, unknown>;
+export type Provider = 'sqlite' | 'postgresql';
 
-export function readReleaseDump(provider: 'sqlite' | 'postgresql'): string {
-  return readFileSync(
-    join(import.meta.dirname, '..', '..', 'data', 'release-0.3.0', `${provider}.sql`),
-    'utf8',
-  );
+const data = join(import.meta.dirname, '..', '..', 'data');
+
+/** The recorded versions. */
+export const releases = readdirSync(join(data, 'releases')).filter((name) => /^\d/.test(name));
+
+/** Reads a release's database dump (`.sql`) or the state of everything else (`.json`). */
+export function readReleaseFile(release: string, name: `${Provider}.${'sql' | 'json'}`): string {
+  return readFileSync(join(data, 'releases', release, name), 'utf8');
+}
+
+/**
+ * Returns the dump of 0.3.0 with synthetic rows instead of its own, for cases that the recording lacks. Every column of
+ * every table has a value, and the ID sequences are ahead of the rows. No server can run on these rows.
+ */
+export function readSyntheticDump(provider: Provider): string {
+  const dump = readReleaseFile('0.3.0', `${provider}.sql`);
+  const ownRows = /^INSERT INTO (?!(public\.)?(_prisma_migrations|write_counts|changed_rows))[^]*?\);$/gm;
+  const skipForeignKeys = provider === 'postgresql' ? 'SET session_replication_role = replica;' : '';
+  const rows = readFileSync(join(data, 'synthetic-0.3.0', `${provider}.sql`), 'utf8');
+  return [dump.replaceAll(ownRows, ''), skipForeignKeys, rows].join('\n');
 }
 
 /** Runs SQL statements without opening a store. */
