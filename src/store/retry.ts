@@ -6,10 +6,10 @@ const maxTransactionAttempts = 5;
 const reconnectDelayMs = 50;
 
 /**
- * Driver errors caused by a concurrent transaction: deadlocks, serialization failures and unique violations.
+ * Driver errors caused by a concurrent transaction: deadlocks, serialization failures and key violations.
  */
 const conflictCauseSchema = z.object({
-  kind: z.enum(['TransactionWriteConflict', 'UniqueConstraintViolation']),
+  kind: z.enum(['TransactionWriteConflict', 'UniqueConstraintViolation', 'ForeignKeyConstraintViolation']),
 });
 
 /** Matches transaction conflict errors. Prisma wraps these errors for statements, but not for commits. */

@@ -247,11 +247,20 @@ export function diffRemovalNotices(
  * period.
  */
 export async function writeRemovalNotices(
-  database: Pick<Database, 'pendingOriginalRemoval'>,
+  database: Pick<Database, 'pendingOriginalRemoval' | 'template'>,
   { added, removed }: RemovalNoticeChanges,
 ): Promise<void> {
   const changed = [...removed, ...added.map(({ templateId }) => templateId)];
   if (changed.length === 0) return;
   await database.pendingOriginalRemoval.deleteMany({ where: { templateId: { in: changed } } });
-  if (added.length > 0) await database.pendingOriginalRemoval.createMany({ data: [...added] });
+  if (added.length === 0) return;
+  // A removal step may have deleted a template since the changes were computed.
+  const templates = await database.template.findMany({
+    where: { id: { in: changed } },
+    select: { id: true },
+  });
+  const existing = new Set(templates.map(({ id }) => id));
+  await database.pendingOriginalRemoval.createMany({
+    data: added.filter(({ templateId }) => existing.has(templateId)),
+  });
 }
