@@ -72,6 +72,11 @@ export const controlStepSchema = z.discriminatedUnion('do', [
     vmid,
     task: z.boolean().default(false),
   }),
+  /**
+   * Restores a backup of the guest's current state, in place or under the free VMID `as`, and records the task.
+   * Like `qmrestore`, it keeps the UUID, the creation time and the MAC addresses, but writes a new `vmgenid`.
+   */
+  z.object({ do: z.literal('restore-guest'), cluster, vmid, as: vmid.optional() }),
   /** Takes a snapshot without validation. Does nothing if the name is already in use. */
   z.object({ do: z.literal('snapshot-guest'), cluster, vmid, name: z.string() }),
   z.object({

@@ -2,7 +2,7 @@ import type { Clock } from '../../lib/clock.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import type { Cluster, Node } from '../engine/cluster.ts';
 import { changeDrive, formatDrive, listConfigVolumes, parseDrive } from '../engine/drives.ts';
-import type { Guest } from '../engine/guests.ts';
+import { createGuest, type Guest } from '../engine/guests.ts';
 import { applyChanges } from '../engine/property-string.ts';
 import { broadcast } from '../engine/statistics.ts';
 import type { Volume } from '../engine/volumes.ts';
@@ -71,6 +71,8 @@ async function runClusterStep(
       return { fault: enableFault(cluster, step) };
     case 'remove-guest':
       return runRemoveGuest(cluster, step);
+    case 'restore-guest':
+      return restoreGuest(cluster, step);
     case 'set-token':
       return { secret: setToken(cluster, step.token) };
     default:
@@ -188,8 +190,34 @@ function runRemoveGuest(cluster: Cluster, step: StepByAction<'remove-guest'>): C
   removeGuest(cluster, guest);
   forgetGuest(cluster, guest.vmid);
   if (!step.task) return {};
+  return recordGuestTask(cluster, guest, 'destroy');
+}
+
+function restoreGuest(cluster: Cluster, { vmid, as = vmid }: StepByAction<'restore-guest'>): ControlReport {
+  const saved = requireGuest(cluster, vmid);
+  const guest = as === vmid ? saved : duplicateGuest(cluster, saved, as);
+  if (guest.config.has('vmgenid'))
+    cluster.guests.change(guest, ({ config }) => config.set('vmgenid', cluster.randomUuid()));
+  return recordGuestTask(cluster, guest, 'restore');
+}
+
+function duplicateGuest(cluster: Cluster, saved: Guest, vmid: number): Guest {
+  if (cluster.guests.get(vmid)) throw new ControlError(`Cluster '${cluster.id}' already has guest ${vmid}.`);
+  const guest = createGuest({ vmid, type: saved.type, node: saved.node }, [...saved.config]);
+  for (const drive of listConfigVolumes(saved.config)) {
+    const volume = cluster.volumes.findById(drive.volume, saved.node);
+    if (volume?.vmid !== saved.vmid) continue;
+    const name = volume.name.replaceAll(String(saved.vmid), String(vmid));
+    cluster.volumes.add({ ...volume, name, vmid, parent: undefined, createdAt: cluster.nowSeconds() });
+    guest.config.set(drive.key, formatDrive(changeDrive(drive, `${volume.storage}:${name}`, {})));
+  }
+  cluster.guests.add(guest);
+  return guest;
+}
+
+function recordGuestTask(cluster: Cluster, guest: Guest, action: 'destroy' | 'restore'): ControlReport {
   const now = cluster.nowSeconds();
-  const type = guest.type === 'qemu' ? 'qmdestroy' : 'vzdestroy';
+  const type = `${guest.type === 'qemu' ? 'qm' : 'vz'}${action}`;
   const task = {
     node: guest.node,
     type,
