@@ -3,6 +3,7 @@
  * Hub works with. The note names the VMID and the assigned name, so it applies neither to a clone nor after a manual
  * rename. Any owner can write such a note, so `proveObservation` discards it unless the guest's origin is proven.
  */
+import type { Template } from '../../prisma/generated/sqlite/client.ts';
 import type { Database } from '../store/database.ts';
 import type { ClusterObservation, ObservedTemplate } from './observation.ts';
 
@@ -31,6 +32,14 @@ export function readRegularName(vmid: number, config: NamedConfig): string | und
 /** Returns the name that Proxmox shows, and that users must therefore see. `Template.proxmoxName` is its SQL form. */
 export function getProxmoxName(template: { name: string; assignedName?: string | null }): string {
   return template.assignedName ?? template.name;
+}
+
+/** Returns whether a template's origin is too doubtful for Template Hub to change its name or tags. */
+export function hasUnknownOrigin({
+  integrity,
+  integrityCode,
+}: Pick<Template, 'integrity' | 'integrityCode'>): boolean {
+  return integrity === 'UNVERIFIED' && integrityCode !== 'RESTORED';
 }
 
 /** Returns a template under the name that Proxmox shows. */

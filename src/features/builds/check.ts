@@ -1,4 +1,5 @@
 /** Determines what a build of a family would do now. Both BUILD runs and `checkFamilySource` use this. */
+import { findCloneRefusal } from '../../inventory/cloneable.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { listProvenance } from '../../inventory/proof/provenance.ts';
 import { isRevoked, readRevokedBuilds } from '../../inventory/revocations.ts';
@@ -171,22 +172,21 @@ async function readPastBuilds(
     where: { family },
     omit: { plan: true, progress: true },
   });
-  const originals = await database.template.findMany({
-    where: {
-      clusterId,
-      isReplica: false,
-      sourceClusterId: null,
-      state: { not: 'MISSING' },
-      integrity: { notIn: ['UNTRUSTED', 'UNVERIFIED'] },
-    },
-    select: { buildId: true },
+  const rows = await database.template.findMany({
+    where: { clusterId, sourceClusterId: null, OR: [{ isReplica: false }, { state: 'ORPHANED' }] },
+    select: { buildId: true, state: true, integrity: true, isReplica: true },
   });
+  const hasLostOriginal = (buildId: string | null) => {
+    const known = rows.filter((row) => row.buildId === buildId);
+    // An original of which nothing is known may be on a node that could not be read.
+    return (complete || known.length > 0) && known.every((row) => row.isReplica || findCloneRefusal(row));
+  };
   const revoked = await readRevokedBuilds(database);
   return builds.map((build) => {
     const { revokedFrom = null } = revoked.get(build.buildId ?? '') ?? {};
     return {
       ...build,
-      isLost: complete && !revokedFrom && !originals.some(({ buildId }) => buildId === build.buildId),
+      isLost: !revokedFrom && hasLostOriginal(build.buildId),
       revocation: revokedFrom
         ? isRevoked({ revokedFrom }, clock.now())
           ? 'IN_EFFECT'

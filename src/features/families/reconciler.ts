@@ -204,6 +204,9 @@ async function computeDiff(
     families.flatMap(({ name, versions }) => versions.map((item) => [`${name} ${item.name}`, item.id])),
   );
   const assignments = new Map(assigned.map((item) => [item.original.id, item]));
+  const latest = new Map(
+    desired.filter(({ family }) => family.spec.source).map((item) => [item.family.name, item.latest]),
+  );
   const notices = await readRemovalNotices(database);
   const removals = desired.flatMap(({ family: { name, spec: family }, versions }) => {
     const retired = new Set(versions.flatMap((item) => (item.retiredAt === null ? [] : item.name)));
@@ -216,7 +219,7 @@ async function computeDiff(
       const isSame = (version === undefined ? null : idOf.get(`${family} ${version}`)) === original.versionId;
       return isSame ? [] : [{ original, family, version }];
     }),
-    replicas: assignDetachedReplicas(await readDetachedReplicas(database), families, decisions),
+    replicas: assignDetachedReplicas(await readDetachedReplicas(database), families, decisions, latest),
     removals: diffRemovalNotices(notices, new Map(removals)),
     kept: desired.flatMap(({ family, versions }) => {
       const names = findNewlyKept({ family, versions }, now);

@@ -1,4 +1,5 @@
 /** Applies the rules of this folder to a snapshot. Everything here is pure. */
+import { hasUnknownOrigin } from '../../inventory/assigned-name.ts';
 import { inheritsVersion } from '../../inventory/lineage/relatives.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
 import { compareStrings } from '../../lib/compare.ts';
@@ -228,7 +229,7 @@ function evaluateNames(
   const sources = new Map(originals.map((original) => [original.vmid, original]));
   const guests = templates.flatMap((row) => {
     const { node } = row;
-    if (node === null || row.generation === null || row.integrity === 'UNVERIFIED') return [];
+    if (node === null || row.generation === null || hasUnknownOrigin(row)) return [];
     const source = inheritsVersion(row) ? sources.get(row.sourceVmid ?? 0) : undefined;
     const versionId = (source ?? row).versionId;
     const guest: NamedGuest = {

@@ -50,9 +50,11 @@ export function findCreator(
     | 'sourceGeneration'
     | 'buildId'
     | 'integrity'
+    | 'integrityCode'
   >,
   built: ReadonlySet<string>,
 ): NamedGuest['creator'] {
+  if (row.integrityCode === 'RESTORED') return 'hub';
   if (row.isClassTemplate || row.classId !== null || row.integrity === 'UNVERIFIED') return 'other';
   if (row.isReplica) return row.sourceGeneration === null ? 'legacy' : 'hub';
   return row.sourceClusterId !== null || built.has(row.buildId ?? '') ? 'hub' : 'other';
@@ -220,6 +222,7 @@ function findWithdrawalReason(guest: NamedGuest, onNode: readonly NamedGuest[]):
   const keepsName = creator === 'legacy' && guest.assignedName === null && guest.aliases.length === 0;
   if (keepsName && refusal !== 'REVOKED') return undefined;
   if (refusal === 'DISK_MISSING') return 'damaged';
+  if (refusal === 'UNVERIFIED') return 'restored';
   if (refusal) return refusal === 'DRIFTED' ? 'outdated' : refusal.toLowerCase();
   if (state !== 'OUTDATED' || (isCarrier && guest.aliases.length > 0)) return undefined;
   // Without an alias a carrier keeps its name, like an outdated link copy, until a replacement needs that name.

@@ -78,6 +78,7 @@ const templateColumns = {
   kind: true,
   state: true,
   integrity: true,
+  integrityCode: true,
   integrityDetail: true,
   isReplica: true,
   isClassTemplate: true,

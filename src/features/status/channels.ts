@@ -10,6 +10,7 @@ import {
   type Evaluation,
   type SnapshotTemplate,
 } from '../placements/index.ts';
+import { createBuildRemedy } from './lost-builds.ts';
 
 type Family = Evaluation['families'][number];
 type Version = Family['versions'][number];
@@ -53,7 +54,13 @@ export function addChannelProblems(facts: ChannelFacts, problems: readonly Probl
             outage.cause !== 'UNAVAILABLE' &&
             channel !== latestChannel &&
             findPreviousVersion(history, isUsable) !== undefined;
-          return describeOutage(outage, { family: family.name, channel, version, canRollBack });
+          const problem = describeOutage(outage, { family: family.name, channel, version, canRollBack });
+          const isLost =
+            outage.cause === 'GONE' &&
+            history.length > 0 &&
+            (version !== undefined || !family.versions.some(({ isRevoked }) => isRevoked));
+          const canBuild = isLost && channel === latestChannel && family.buildCluster !== undefined;
+          return canBuild ? { ...problem, remedy: createBuildRemedy(family.name) } : problem;
         });
       }),
     );

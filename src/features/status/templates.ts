@@ -1,12 +1,15 @@
 /** Detects problems with existing templates. */
-import { formatBytes } from '../../guests/index.ts';
+import { formatBytes, maxUnconfirmedRemovals } from '../../guests/index.ts';
+import { findCloneRefusal } from '../../inventory/cloneable.ts';
 import { stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { createProblem, type Problem, type Remedy } from '../../lib/problem.ts';
 import type { Reason } from '../../lib/reason.ts';
-import { readEvaluation, type ClusterEvaluation } from '../placements/index.ts';
+import { onNode } from '../../lib/shell.ts';
+import { readEvaluation, type ClusterEvaluation, type Evaluation } from '../placements/index.ts';
 import { findRepairExclusion } from '../replication/index.ts';
 import { createRemedy, createRunRemedy } from './causes.ts';
+import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
 import { formatGuest, type ProblemSource, type Topic } from './problem.ts';
 
 const subject = 'templates';
@@ -25,12 +28,16 @@ const integrityProblems = {
 /** Reports the templates that are not served because they failed an integrity check. */
 const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) => {
   const { prisma, scope } = store;
-  const { clusters } = await readEvaluation({ store, clock });
+  const evaluation = await readEvaluation({ store, clock });
+  const { clusters } = evaluation;
   const rows = await prisma.template.findMany({
     where: { clusterId: { in: clusterIds }, state: { not: 'MISSING' }, integrity: { not: 'VERIFIED' } },
     select: {
       ...guestColumns,
       ...lineageColumns,
+      kind: true,
+      buildId: true,
+      builtAt: true,
       integrity: true,
       integrityCode: true,
       integrityDetail: true,
@@ -39,7 +46,7 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
   const known = rows.some(({ integrity }) => integrity === 'UNVERIFIED')
     ? await prisma.template.findMany({
         where: { clusterId: { in: clusterIds }, integrity: { not: 'UNVERIFIED' } },
-        select: { name: true },
+        select: { name: true, builtAt: true, state: true, integrity: true, isReplica: true },
       })
     : [];
   const takenNames = new Set(known.map(({ name }) => stripReplicaSuffix(name)));
@@ -49,10 +56,13 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
       guest,
       clusters.find(({ id }) => id === guest.clusterId),
     );
-    const { advice = '', remedy = null } =
-      integrityCode === 'PUBLICATION_UNVERIFIED'
+    const isLost = code === 'DISK_MISSING' && !guest.isReplica && guest.sourceClusterId === null;
+    const { advice = '', ...suggestion }: Suggestion =
+      (isLost ? suggestForDamagedBuild(guest, evaluation) : undefined) ??
+      (integrityCode === 'RESTORED' ? suggestForRestored(guest, known) : undefined) ??
+      (integrityCode === 'PUBLICATION_UNVERIFIED'
         ? { advice: 'If a class still uses it, adopt it as a copy; otherwise delete it' }
-        : suggestRemedy(code, guest, { takenNames, exclusion, visible: scope?.clusters });
+        : suggestRemedy(code, guest, { takenNames, exclusion, visible: scope?.clusters }));
     return createProblem(guest, {
       ...integrityProblems[code],
       code,
@@ -60,10 +70,38 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
       message: `${formatGuest(guest)} is excluded from lookups: ${integrityDetail ?? code}${advice && `. ${advice}`}`,
       // All copies drift when their original changes.
       discriminator: (code === 'DRIFTED' ? guest.sourceVmid : null) ?? guest.vmid,
-      remedy,
+      ...suggestion,
     });
   });
 };
+
+type Guest = Pick<TemplateRow, 'vmid' | 'node' | 'kind' | 'buildId' | 'builtAt'>;
+
+function createDeleteRemedy({ node, kind, vmid }: Guest): Remedy {
+  return { commands: [onNode(node ?? '', `${kind === 'LXC' ? 'pct' : 'qm'} destroy ${vmid}`)] };
+}
+
+function suggestForDamagedBuild(guest: Guest, evaluation: Evaluation): Suggestion | undefined {
+  if (!evaluation.built.has(guest.buildId ?? '')) return undefined;
+  const remedy = createDeleteRemedy(guest);
+  const advice = 'Promote another version, or delete this template so that a replica can take its place';
+  return suggestForLostBuild(guest.buildId, evaluation, remedy) ?? { advice, remedy };
+}
+
+/** Suggests deleting a restored template, unless it may be the last of its build. Copies share a creation time. */
+function suggestForRestored(
+  guest: Guest,
+  others: readonly Pick<TemplateRow, 'builtAt' | 'state' | 'integrity' | 'isReplica'>[],
+): Suggestion | undefined {
+  const isSpare = others.some(
+    (row) => row.builtAt && row.builtAt.getTime() === guest.builtAt?.getTime() && !findCloneRefusal(row),
+  );
+  if (!isSpare) return undefined;
+  return {
+    advice: 'An intact copy exists, so delete this one unless you want to adopt it',
+    remedy: createDeleteRemedy(guest),
+  };
+}
 
 /**
  * A remedy is run without knowledge of the disk's content, so it never makes a template pass for another one.
@@ -77,7 +115,7 @@ function suggestRemedy(
     exclusion,
     visible,
   }: { takenNames: ReadonlySet<string>; exclusion?: Reason; visible?: readonly string[] | null },
-): { remedy?: Remedy; advice?: string } {
+): Suggestion {
   const { clusterId, vmid, name, state, isReplica, sourceClusterId, sourceVmid } = guest;
   if (code === 'UNTRUSTED') return {};
   if (code === 'MODIFIED' && state === 'PRESENT' && !exclusion) {
@@ -105,6 +143,17 @@ function suggestRemedy(
   return { remedy: adoptAsOriginal({ clusterId, vmid }) };
 }
 
+function createRemoveRemedy(clusterId: string | null, vmids: readonly number[]): Remedy {
+  const command = `template-hub replicate remove ${vmids.join(' ')} --cluster ${clusterId}`;
+  // Only the command can ask for the confirmation.
+  if (vmids.length > maxUnconfirmedRemovals) return { commands: [command] };
+  return createRemedy(command, {
+    label: vmids.length === 1 ? 'Remove replica' : 'Remove replicas',
+    mutation: 'removeReplicas',
+    input: { clusterId, vmids },
+  });
+}
+
 function adoptAsOriginal({ clusterId, vmid }: Pick<TemplateRow, 'clusterId' | 'vmid'>): Remedy {
   return createRemedy(`template-hub template adopt ${vmid} --cluster ${clusterId} --as-original`, {
     label: 'Adopt as original',
@@ -124,11 +173,7 @@ function listDuplicates({ id: clusterId, duplicates }: ClusterEvaluation): Probl
           code: 'DUPLICATE_REPLICA',
           subject,
           message: `Node ${node} has ${replicas.length} replicas of template ${sourceVmid}, so replica ${vmid} is not needed`,
-          remedy: createRemedy(`template-hub replicate remove ${vmid} --cluster ${clusterId}`, {
-            label: 'Remove replica',
-            mutation: 'removeReplicas',
-            input: { clusterId, vmids: [vmid] },
-          }),
+          remedy: createRemoveRemedy(clusterId, [vmid]),
         },
       ),
     ),
@@ -136,19 +181,26 @@ function listDuplicates({ id: clusterId, duplicates }: ClusterEvaluation): Probl
 }
 
 /** Reports each build that has replicas but no original. This is an error if a channel points to the build. */
-const readLostOriginals: ProblemSource = async ({ prisma }, clusterIds) => {
+const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
+  const { prisma } = store;
   const orphans = await prisma.template.findMany({
     where: { clusterId: { in: clusterIds }, state: 'ORPHANED', isReplica: true, isClassTemplate: false },
     select: { ...guestColumns, sourceVmid: true, buildId: true, integrity: true },
     orderBy: { vmid: 'asc' },
   });
   if (orphans.length === 0) return [];
+  const evaluation = await readEvaluation({ store, clock });
   const released = await prisma.template.findMany({
     where: { buildId: { not: null }, version: { channels: { some: {} } } },
     select: { buildId: true },
   });
   const originals = await prisma.template.findMany({
-    where: { isReplica: false, isClassTemplate: false, buildId: { not: null } },
+    where: {
+      isReplica: false,
+      isClassTemplate: false,
+      buildId: { not: null },
+      integrity: { not: 'UNVERIFIED' },
+    },
     select: { ...guestColumns, state: true, buildId: true, sourceClusterId: true },
   });
   const present = originals.filter(({ state }) => state === 'PRESENT');
@@ -173,6 +225,16 @@ const readLostOriginals: ProblemSource = async ({ prisma }, clusterIds) => {
       : '';
     const successor =
       isLinked || namesake ? undefined : replicas.find(({ integrity }) => integrity === 'VERIFIED');
+    const rebuild = isLinked
+      ? undefined
+      : suggestForLostBuild(
+          first.buildId,
+          evaluation,
+          createRemoveRemedy(
+            first.clusterId,
+            replicas.map(({ vmid }) => vmid),
+          ),
+        );
     const nodes = [...new Set(replicas.flatMap(({ node }) => node ?? []))];
     return createProblem(
       { ...first, nodes },
@@ -182,8 +244,9 @@ const readLostOriginals: ProblemSource = async ({ prisma }, clusterIds) => {
         code: 'ORIGINAL_MISSING',
         severity: isReleased ? 'ERROR' : 'WARNING',
         subject,
-        message: `${original} no longer exists, so no more copies can be created; what remains is ${replicas.map(formatGuest).join(', ')}${advice}`,
+        message: `${original} no longer exists, so no more copies can be created; what remains is ${replicas.map(formatGuest).join(', ')}${rebuild ? `. ${rebuild.advice}` : advice}`,
         remedy: successor ? adoptAsOriginal(successor) : null,
+        ...rebuild,
       },
     );
   });

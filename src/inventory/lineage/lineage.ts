@@ -199,6 +199,7 @@ function isSourceReused(vmid: number, lineage: Lineage, index: LineageIndex): bo
   if (generation === undefined) return copyRow?.state === 'ORPHANED';
 
   // An untrusted template is never a successor, whatever its name.
+  if (source.proof?.problemCode === 'RESTORED') return true;
   if (lineage.sourceGeneration !== undefined && !isTrusted(index.trust, source)) return true;
 
   const current = identify(source.vmid, index);

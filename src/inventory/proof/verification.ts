@@ -18,6 +18,7 @@ import { readClusterAddress, whereInCluster } from '../template-rows.ts';
 import { listClaims, readClaim } from './claims.ts';
 import { readPins, unreadPin, updatePins, type Pins, type ProofContext } from './first-use.ts';
 import { readBuiltIds } from './provenance.ts';
+import { isAccepted, isRestored, readOwnMachines, restoredProof, type OwnTemplates } from './restores.ts';
 import {
   hashClaim,
   isCopy,
@@ -45,9 +46,19 @@ export async function proveObservation(
   const loaded = await loadEvidence(context.store, observation.clusterId, claims);
   const hasSignatures = loaded.some(({ claim, key }) => key && claim.marker?.guest !== undefined);
   const pins = await updatePins(context, { observation, claims, hasSignatures });
-  const built = await readBuiltIds(context.store, observation);
+  const own = await readOwnTemplates(context.store, observation, loaded);
   const originals = await readLinkedOriginals(context.store.prisma, observation.clusterId);
-  return applyEvidence({ ...observation, originals }, { loaded, pins, built });
+  return applyEvidence({ ...observation, originals }, { loaded, pins, own });
+}
+
+async function readOwnTemplates(
+  store: Store,
+  observation: ClusterObservation,
+  loaded: ClusterEvidence['loaded'],
+): Promise<OwnTemplates> {
+  const built = await readBuiltIds(store, observation);
+  if (loaded.every(({ claim, row }) => isAccepted(claim, row))) return { built, machines: new Set() };
+  return { built, machines: await readOwnMachines(store.prisma, observation.clusterId, built) };
 }
 
 async function keepGenerations(
@@ -79,33 +90,41 @@ export async function previewProof(
     (await readStore?.((store) => keepGenerations(store, scanned))) ??
     (await keepRecordedGenerations(undefined, scanned, () => false));
   const claims = listClaims(observation);
-  const stored = await readStore?.(async (store) => ({
-    loaded: await loadEvidence(store, clusterId, claims),
-    pins: await readPins(store.prisma, clusterId),
-    built: await readBuiltIds(store, observation),
-  }));
+  const stored = await readStore?.(async (store) => {
+    const loaded = await loadEvidence(store, clusterId, claims);
+    const own = await readOwnTemplates(store, observation, loaded);
+    return { loaded, own, pins: await readPins(store.prisma, clusterId) };
+  });
   const loaded = stored?.loaded ?? claims.map((claim) => ({ claim, steps: [] }));
-  return applyEvidence(observation, { loaded, pins: stored?.pins ?? trustedCopies, built: stored?.built });
+  return applyEvidence(observation, { loaded, pins: stored?.pins ?? trustedCopies, own: stored?.own });
 }
 
 interface ClusterEvidence {
   loaded: readonly (Evidence & { claim: Claim })[];
   pins: Pins;
-  /** See `readBuiltIds`. */
-  built: ReadonlySet<string> | undefined;
+  own: OwnTemplates | undefined;
 }
 
 function applyEvidence(
   scanned: ClusterObservation,
-  { loaded, pins, built }: ClusterEvidence,
+  { loaded, pins, own }: ClusterEvidence,
 ): ClusterObservation {
   const evidence = new Map(loaded.map((item) => [item.claim.vmid, { ...item, pin: pins[item.claim.vmid] }]));
+  const restored = new Set(
+    scanned.templates.flatMap(({ vmid, details }) => {
+      const found = evidence.get(vmid);
+      if (!own || !details || !found || !isRestored(details, found, own)) return [];
+      return proveTemplate(found.claim, found).basis === 'none' ? vmid : [];
+    }),
+  );
   const hasProvenOrigin = ({ vmid, details }: ObservedTemplate) => {
     const found = evidence.get(vmid);
     // The row's build ID lets a built template that was just modified still be renamed, to give up its alias.
     const ids = [details?.generation, ...(details?.equivalentGenerations ?? []), found?.row?.buildId];
     return (
-      ids.some((id) => id && built?.has(id)) || (found && proveTemplate(found.claim, found).basis !== 'none')
+      restored.has(vmid) ||
+      ids.some((id) => id && own?.built.has(id)) ||
+      (found && proveTemplate(found.claim, found).basis !== 'none')
     );
   };
   const named = scanned.templates.map((template) =>
@@ -126,6 +145,8 @@ function applyEvidence(
     const found = cases.get(vmid);
     if (!found || !details)
       return { ...template, proof: { basis: pins[vmid] === unreadPin ? 'name' : 'row' } };
+    if (restored.has(vmid))
+      return { ...template, proof: restoredProof, details: { ...details, marker: undefined } };
     const hasCopies = !found.claim.marker && sources.has(`${vmid}/${details.generation}`);
     const { marker, ...proof } = proveTemplate(found.claim, { ...found, hasCopies });
     return { ...template, proof, details: { ...details, marker } };

@@ -61,6 +61,7 @@ export function original(version: number, change: Change = {}): SnapshotTemplate
     kind: 'QEMU',
     state: 'PRESENT',
     integrity: 'VERIFIED',
+    integrityCode: null,
     integrityDetail: null,
     generation: `guest-${vmid}`,
     buildId: `build-${version}`,

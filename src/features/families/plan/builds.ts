@@ -222,12 +222,15 @@ export interface DetachedReplica extends Pick<BuildOriginal, 'id' | 'versionId' 
 /**
  * Returns the replicas whose version must change. A replica normally belongs to a version through its
  * original or link copy. If its cluster has neither, it is assigned to the version directly, provided that the build
- * is promoted or revoked, or that its original exists in another cluster.
+ * is promoted or revoked, that `latest` stays on it, or that its original exists in another cluster.
+ *
+ * @param latest - The version that `latest` is to point to in each cloud image family.
  */
 export function assignDetachedReplicas(
   replicas: readonly DetachedReplica[],
   families: readonly BuildFamily[],
   decisions: readonly VersionDecision<BuildOriginal>[],
+  latest: ReadonlyMap<string, string | undefined> = new Map(),
 ): { id: number; versionId: number | null }[] {
   if (replicas.length === 0) return [];
   const decided = new Map(decisions.map(({ family, version, builds }) => [`${family} ${version}`, builds]));
@@ -243,7 +246,8 @@ export function assignDetachedReplicas(
   return replicas.flatMap(({ id, clusterId, buildId, state, versionId: before }) => {
     const isDetached = ['ORPHANED', 'OUTDATED'].includes(state) && !present.has(`${clusterId} ${buildId}`);
     const version = isDetached ? byBuild.get(buildId) : undefined;
-    const versionId = version && (version.pin !== undefined || withOriginal.has(buildId)) ? version.id : null;
+    const isNeeded = version && (version.pin !== undefined || latest.get(version.family) === version.name);
+    const versionId = version && (isNeeded || withOriginal.has(buildId)) ? version.id : null;
     return versionId === before ? [] : { id, versionId };
   });
 }

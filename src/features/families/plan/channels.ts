@@ -20,16 +20,18 @@ export interface LatestSearch {
   readonly versions: readonly VersionFacts[];
   /** The version that `latest` currently points to. */
   readonly current: string | undefined;
+  /** Whether replicas can serve the current version without its original, until the image is built again. */
+  readonly isCarried?: boolean;
   /** The current time, in epoch milliseconds. */
   readonly now: number;
 }
 
 /**
  * Returns the version that `latest` should point to: the newest that has been READY for `latestAfterMinutes`.
- * The channel moves backwards or becomes empty only if its current version is revoked or gone. It never moves
+ * The channel moves backwards or becomes empty only if its current version is revoked, or gone and not carried. It never moves
  * to a version that cannot be parsed.
  */
-export function findLatest({ family, versions, current, now }: LatestSearch): string | undefined {
+export function findLatest({ family, versions, current, isCarried, now }: LatestSearch): string | undefined {
   const { order } = family.version;
   const since = now - family.latestAfterMinutes * 60_000;
   const newest = versions
@@ -39,8 +41,9 @@ export function findLatest({ family, versions, current, now }: LatestSearch): st
     .sort((a, b) => compareVersions(order, a, b))
     .at(-1);
   const currentVersion = versions.find(({ name }) => name === current);
-  if (currentVersion === undefined || ['REVOKED', 'GONE'].includes(computeVersionState(currentVersion, now)))
-    return newest;
+  if (currentVersion === undefined) return newest;
+  const state = computeVersionState(currentVersion, now);
+  if (state === 'REVOKED' || (state === 'GONE' && !isCarried)) return newest;
   return newest !== undefined && compareVersions(order, currentVersion.name, newest) < 0
     ? newest
     : currentVersion.name;

@@ -1,3 +1,4 @@
+import { findCloneRefusal } from '../../../inventory/cloneable.ts';
 import { findEarliest, getBuildKey, type RevocationTimes } from '../../../inventory/revocations.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import { computeReadiness, listGaps, type Evaluation, type Readiness } from '../../placements/index.ts';
@@ -39,6 +40,8 @@ export interface Coverage {
   readonly merged: ReadonlySet<number>;
   /** The builds that had an alias of `latest` before the database was lost or restored. */
   readonly formerLatest: ReadonlySet<string>;
+  /** The builds of cloud images that have lost their original, but still have an intact replica. */
+  readonly carried: ReadonlySet<string>;
 }
 
 export function computeCoverage(evaluation: Evaluation): Coverage {
@@ -66,6 +69,13 @@ export function computeCoverage(evaluation: Evaluation): Coverage {
     ]),
     merged: new Set(all.flatMap(({ id, isMerged }) => (isMerged ? id : []))),
     formerLatest: new Set(evaluation.clusters.flatMap(({ formerLatest }) => formerLatest)),
+    carried: new Set(
+      evaluation.clusters
+        .flatMap(({ orphans, carriers }) => [...orphans, ...carriers])
+        .flatMap((row) =>
+          row.isClassTemplate || findCloneRefusal({ ...row, isCarrier: true }) ? [] : getBuildKey(row),
+        ),
+    ).intersection(evaluation.built),
   };
 }
 
@@ -108,7 +118,17 @@ export function computeDesiredFamily(
       members.length > 0 &&
       members.every(({ original }) => coverage.orphaned.has(original.id)),
   );
-  const latest = chooseLatest({ family: spec, versions, current: isOrphaned ? undefined : current, now });
+  const isCarried = versions.some(
+    (version) =>
+      version.name === current && parseVersionBuilds(version).accepted.some((id) => coverage.carried.has(id)),
+  );
+  const latest = chooseLatest({
+    family: spec,
+    versions,
+    current: isOrphaned && !isCarried ? undefined : current,
+    isCarried,
+    now,
+  });
   const pinned = channels.flatMap(({ name }) =>
     name === latestChannel ? [] : (findChannelVersion(family, name)?.name ?? []),
   );

@@ -1,4 +1,5 @@
 import type { AppliedTags, Template } from '../../../../prisma/generated/sqlite/client.ts';
+import { hasUnknownOrigin } from '../../../inventory/assigned-name.ts';
 import {
   computeRevocationTags,
   getBuildKey,
@@ -10,6 +11,7 @@ import { finalPhases } from '../../../jobs/index.ts';
 import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../../store/database.ts';
 import {
+  channelTagPrefix,
   normalizeTag,
   type ClusterEvaluation,
   type DesiredName,
@@ -192,6 +194,7 @@ const columns = {
   builtAt: true,
   buildId: true,
   integrity: true,
+  integrityCode: true,
   tags: true,
   isReplica: true,
   isClassTemplate: true,
@@ -242,7 +245,7 @@ export async function readTagState(
     );
   const guests = rows.flatMap((row): GuestTagState[] => {
     const { node, generation } = row;
-    if (!exists(row) || node === null || generation === null || row.integrity === 'UNVERIFIED') return [];
+    if (!exists(row) || node === null || generation === null || hasUnknownOrigin(row)) return [];
     const original = findOriginal(row, byVmid);
     const family = original?.versionId ? findFamily(original.versionId) : undefined;
     const note = findRecord(row);
@@ -283,6 +286,8 @@ function computeReleaseTags(
   }: { listInherited: (row: Row) => string[]; revocations: ReadonlyMap<string, RevocationTimes> },
 ): TaggedGuest['channels'] {
   const guest = { ...row, tags: splitNames(row.tags) };
+  if (row.integrityCode === 'RESTORED')
+    return { wanted: [], own: guest.tags.filter((tag) => normalizeTag(tag).startsWith(channelTagPrefix)) };
   const revocation = computeRevocationTags(
     guest,
     row.isClassTemplate ? undefined : revocations.get(getBuildKey(row)),

@@ -1,0 +1,63 @@
+/**
+ * Recognizes the restored backups of the templates that Template Hub made. Their disks cannot be verified, but they
+ * bring back a name and tags that Template Hub gave out, so it takes those away.
+ */
+import type { Database } from '../../store/database.ts';
+import type { LineageProof, TemplateDetails } from '../observation.ts';
+import { hasProvenance } from './provenance.ts';
+import type { Claim, Evidence } from './rules.ts';
+
+export const restoredProof: LineageProof = {
+  basis: 'none',
+  problem: 'It was restored from a backup or its disks were changed, so its content cannot be verified',
+  problemCode: 'RESTORED',
+};
+
+/** What identifies the templates that Template Hub made. */
+export interface OwnTemplates {
+  /** See `readBuiltIds`. */
+  readonly built: ReadonlySet<string>;
+  /** The `fingerprintMachine` values of its builds, replicas and link copies, including deleted ones. */
+  readonly machines: ReadonlySet<string | undefined>;
+}
+
+/** Reads `OwnTemplates.machines`. Class templates and legacy replicas are omitted, because they keep their names. */
+export async function readOwnMachines(
+  database: Pick<Database, 'template'>,
+  clusterId: string,
+  built: ReadonlySet<string>,
+): Promise<Set<string>> {
+  const rows = await database.template.findMany({
+    where: { clusterId, isClassTemplate: false, classId: null },
+    select: { machineId: true, sourceGeneration: true, buildId: true, integrityCode: true },
+  });
+  const own = rows.filter(
+    // A restore in place overwrites the lineage in the row.
+    (row) =>
+      row.sourceGeneration !== null || built.has(row.buildId ?? '') || row.integrityCode === 'RESTORED',
+  );
+  return new Set(own.flatMap(({ machineId }) => machineId ?? []));
+}
+
+/** Returns whether an earlier scan or an adoption has accepted a template as it is now. */
+export function isAccepted({ generation }: Claim, row: Evidence['row']): boolean {
+  return row?.generation === generation && row.integrity !== 'UNVERIFIED';
+}
+
+/** Returns whether a template without proven lineage is a restored backup, under any VMID, of one that Template Hub made. */
+export function isRestored(
+  {
+    machineId,
+    assignedName,
+    description,
+  }: Pick<TemplateDetails, 'machineId' | 'assignedName' | 'description'>,
+  { claim, row, key }: Pick<Evidence, 'row' | 'key'> & { claim: Claim },
+  { built, machines }: OwnTemplates,
+): boolean {
+  const { generation, identity, marker, inherited } = claim;
+  const isSameGuest = built.has(generation) || (marker !== undefined && marker.guest === identity);
+  if (isAccepted(claim, row) || isSameGuest) return false;
+  // A signed marker shows that Template Hub named this VMID, even if the row is gone.
+  if (key !== undefined && assignedName !== undefined) return true;
+  return machines.has(machineId) && ((marker ?? inherited) !== undefined || hasProvenance(description));
+}
