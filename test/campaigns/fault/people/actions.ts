@@ -178,7 +178,6 @@ const hubActions = {
   scan: (session) => session.scan(),
   crash: async (session, choice) => {
     const { hub } = session;
-    session.model.events.add('copy disrupted');
     await hub.stop();
     await hub.start({ point: 100 + choice * 15 });
     await hub.mutate('replicate', {});
@@ -346,15 +345,13 @@ async function setRules(session: Session, rules: Rules): Promise<void> {
   session.log?.(`  restart with ${JSON.stringify(rules)}`);
   await hub.stop();
   hub.rules = rules;
-  model.isFamilyRenamed = rules.family !== intendedRules.family;
-  model.events.add('rules changed');
   await hub.start();
 }
 
 async function replaceDatabase(session: Session, replacement: 'backup' | 'empty'): Promise<void> {
   const { model, hub, clock } = session;
   model.recoveredStable = [...(model.recoveredStable ?? []), model.stable];
-  model.events.add('database replaced');
+  model.wasDatabaseReplaced = true;
   if (replacement === 'backup') model.recoveredStable.push(model.stableInBackup);
   model.stableInDatabase = replacement === 'backup' ? model.stableInBackup : undefined;
   for (const build of model.builds) {

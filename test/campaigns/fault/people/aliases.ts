@@ -1,15 +1,7 @@
 /** The rules for the alias, in terms of the simulator and of what people did. */
 import { tampered } from '../sources/disruption.ts';
 import { findBuild, isPeoples, isUnconfirmed, mayBeRevoked, type Build, type Model } from './model.ts';
-import {
-  hasAddress,
-  isChannelProblem,
-  namesChannel,
-  readMarker,
-  type HealthView,
-  type Lookup,
-  type Problem,
-} from './view.ts';
+import { isChannelProblem, namesChannel, type HealthView, type Lookup } from './view.ts';
 import { describeGuest, locations, type Guest } from './world.ts';
 
 /** A copy that people have adopted as an original did not get its name from them. */
@@ -121,43 +113,6 @@ function isReported(
         problem.nodes.includes(lookup.node) &&
         // An offline node has a warning of its own.
         (problem.severity !== 'INFO' || !isAfterRun || offlineNodes.includes(lookup.node)),
-  );
-}
-
-/** Checks that a problem with the alias is true of every node or guest that it names. */
-export function hasAliasCause(problem: Problem, view: HealthView): boolean {
-  const { model, guests } = view;
-  const { code, nodes } = problem;
-  if (code === 'ALIAS_TAKEN')
-    return listNamesakeGuests(model, guests).some((guest) => hasAddress(guest, problem));
-  const isTrue = (node: string) => {
-    const holders = listHolders(model, guests).filter((holder) => holder.node === node);
-    const lookup = findLookup(view, node);
-    // A holder that is unsafe only keeps the name because its node is offline.
-    if (code === 'ALIAS_MISSING') return holders.every((holder) => isUnsafe(model, holder));
-    const isCurrent = (holder: Guest) =>
-      lookup !== undefined &&
-      hasVersion(holder, lookup) &&
-      (lookup.served !== undefined || lookup.images.length === 1) &&
-      // A restored original is a new build for Template Hub, because nothing proves its content.
-      findBuild(model, holder.image)?.vmids.length === 1 &&
-      !predatesTransfer(holder, view) &&
-      holder.config['ciuser'] === findBuild(model, holder.image)?.user;
-    return code === 'ALIAS_BEHIND' && !holders.every(isCurrent);
-  };
-  return nodes.length > 0 && nodes.every(isTrue);
-}
-
-/** Returns whether a replica's image was transferred again, after people deleted or damaged its link copy. */
-function predatesTransfer(replica: Guest, { model, guests }: HealthView): boolean {
-  const order = [...model.templates];
-  return guests.some(
-    (guest) =>
-      guest.clusterId === replica.clusterId &&
-      guest.image === replica.image &&
-      readMarker(guest)?.kind === 'link-copy' &&
-      !model.foreign.has(guest.id) &&
-      order.indexOf(guest.id) > order.indexOf(replica.id),
   );
 }
 

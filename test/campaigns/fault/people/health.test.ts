@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { formatMarker, unknownGeneration } from '../../../../src/inventory/lineage/marker.ts';
 import { listAliasDefects, listAliasEvents } from './aliases.ts';
-import { listStaleProblems } from './causes.ts';
 import { listSilentLookups, listUnreported } from './health.ts';
 import { checkRemoval, createModel, type Build } from './model.ts';
+import { listLastingProblems, listRefutedProblems } from './stale-problems.ts';
 import type { HealthView, Lookup, Problem } from './view.ts';
 import { alias, intendedRules, type Guest } from './world.ts';
 
@@ -28,7 +28,6 @@ const failed: Lookup = {
   images: ['one'],
   served: undefined,
 };
-const served = { lookups: [{ ...failed, served: guest(200) }] };
 const build = { image: 'one', originalId: 'id-9000', user: 'admin', graceFrom: 0, discarded: false };
 
 function view(reported: Problem, overrides: Partial<HealthView> = {}): HealthView {
@@ -46,7 +45,6 @@ function view(reported: Problem, overrides: Partial<HealthView> = {}): HealthVie
     restrictedClusters: [],
     lookups: [failed],
     problems: [reported],
-    replicated: new Map(),
     isAfterRun: false,
     ...overrides,
   };
@@ -109,14 +107,6 @@ test.each<[string, Partial<Problem>, Partial<HealthView>, boolean]>([
 });
 
 const copy = (code: string, subject = 'templates') => ({ code, subject, vmid: 200 });
-const withCopy = (overrides: Partial<Guest>) => ({ guests: [guest(200, overrides)] });
-const withNamesake = (overrides: Partial<Guest>) => ({
-  guests: [guest(200), guest(201, { node: 'pve3', ...overrides })],
-});
-const unrevokedElsewhere: HealthView['model'] = {
-  ...createModel(),
-  builds: [{ ...build, names: ['debian-1.0.0'], vmids: [9000], revoked: false, unrevokedElsewhere: true }],
-};
 const marked = (set: 'edited' | 'foreign') => ({ model: { ...createModel(), [set]: new Set(['id-200']) } });
 const volid = 'thin:vm-200-disk-0';
 const leftVolume = {
@@ -131,7 +121,6 @@ const behind = { code: 'ALIAS_BEHIND', subject: 'family debian', vmid: null };
 const taken = { code: 'ALIAS_TAKEN', severity: 'ERROR', vmid: 200 };
 const holder = guest(200, { name: alias });
 const oldHolder = guest(201, { name: alias, image: 'old' });
-const container: Guest = { ...holder, type: 'lxc' };
 function withModel(changes: Partial<HealthView['model']>) {
   const { model } = view(problem({}));
   const builds = model.builds.flatMap((item): Build[] => [
@@ -140,72 +129,31 @@ function withModel(changes: Partial<HealthView['model']>) {
   ]);
   return { model: { ...model, builds, ...changes } };
 }
-function publishedAfter(name: string) {
-  const earlier: Build = { ...build, image: 'old', names: [name], vmids: [9001], revoked: false };
-  return withModel({ builds: [earlier, ...view(problem({})).model.builds] });
-}
-const rulesChanged = withModel({ events: new Set(['rules changed']) });
 const volumeOn = (node: string) => ({ volumes: [{ clusterId: 'lab', node, volid }] });
 
 test.each<[Partial<Problem>, Partial<HealthView>, Partial<HealthView>]>([
   [leftVolume, volumeOn('pve2'), volumeOn('pve1')],
   [leftVolume, volumeOn('pve2'), { ...volumeOn('pve2'), guests: [guest(200, { config: { scsi0: volid } })] }],
-  [channel, {}, served],
   [offline, { offlineNodes: ['pve2'] }, {}],
   [{ ...offline, nodes: ['pve2', 'pve3'] }, { offlineNodes: ['pve2', 'pve3'] }, { offlineNodes: ['pve2'] }],
   [{ code: 'STORAGE_LOW', subject: 'storage thin', vmid: null }, { fullNodes: ['pve2'] }, {}],
-  [run, {}, served],
-  [{ ...link, ...pending, code: 'TRANSFER_SCHEDULED' }, {}, { guests: [] }],
-  [{ ...link, ...pending, code: 'TRANSFER_SCHEDULED' }, restored, linked],
   [noSpace, { fullNodes: ['pve2'] }, { fullNodes: ['pve3'] }],
   [noSpace, { fullNodes: ['pve2'] }, { fullNodes: ['pve2'], storage: 'other' }],
   [{ ...noSpace, ...link }, { fullNodes: ['pve2'] }, {}],
   [device, { guests: [guest(9000, { config: { hostpci0: '01:00' } })] }, {}],
-  [{ ...pending, code: 'REPLICA_MISSING' }, {}, withModel({ policy: { alias, isSelective: true } })],
-  [{ kind: 'FAILED', code: 'TASK_FAILED' }, withModel({ events: new Set(['copy disrupted']) }), {}],
-  [behind, { guests: [oldHolder] }, { guests: [holder] }],
-  [{ ...behind, code: 'ALIAS_MISSING' }, {}, { guests: [holder] }],
-  [taken, { ...marked('foreign'), guests: [container] }, { guests: [holder] }],
-  [{ code: 'PROMOTIONS_UNCONFIRMED' }, withModel({ recoveredStable: ['one'] }), {}],
-  [copy('MODIFIED'), marked('edited'), {}],
-  [copy('MODIFIED'), marked('edited'), { ...marked('edited'), guests: [] }],
-  [copy('MODIFIED'), withCopy({ config: { scsi0: 'disk', ciuser: 'tampered' } }), {}],
+  [{ code: 'SOURCE_LOCKED' }, { guests: [guest(9000, { lock: 'backup' })] }, {}],
   [
     { code: 'PRIVILEGE_MISSING', subject: 'privileges for classes', vmid: null },
     { restrictedClusters: ['lab'] },
     { restrictedClusters: ['edge'] },
   ],
-  [copy('UNVERIFIED'), marked('foreign'), {}],
-  [copy('DISK_MISSING'), withCopy({ image: undefined }), {}],
-  [copy('DRIFTED'), withCopy({ config: { ciuser: 'old' } }), {}],
-  [copy('DUPLICATE_REPLICA'), { guests: [guest(200), guest(201)] }, {}],
-  [copy('SAME_NAME', 'plan'), withNamesake({}), withNamesake({ name: 'other' })],
-  [
-    copy('SAME_NAME', 'plan'),
-    withNamesake({ image: 'two' }),
-    withNamesake({ image: 'two', template: false }),
-  ],
-  [copy('LEFTOVER_GUEST', 'leftovers'), withCopy({ lock: 'clone' }), {}],
-  [copy('TAGS_NOT_APPLIED', 'tags'), { offlineNodes: ['pve2'] }, {}],
-  [copy('RULES_CHANGED', 'removals'), rulesChanged, { ...rulesChanged, ...served }],
-  [copy('RULES_CHANGED', 'removals'), rulesChanged, {}],
-  [copy('RULES_CHANGED', 'removals'), publishedAfter('debian-2.0.0'), publishedAfter('debian-0.9')],
-  [copy('RULES_CHANGED', 'removals'), publishedAfter('debian-2.0.0'), publishedAfter('debian-1.0.0')],
-  [copy('STILL_WANTED', 'removals'), { ...served, ...withCopy({}) }, served],
-  [copy('REVOKED_BY_OPERATOR', 'removals'), { model: unrevokedElsewhere }, {}],
 ])('accepts %j only while it has a cause', (reported, withCause, withoutCause) => {
-  expect(listStaleProblems(view(problem(reported), withCause))).toEqual([]);
-  expect(listStaleProblems(view(problem(reported), withoutCause))).toHaveLength(1);
-});
-
-test('a problem with a replica is stale once a node that it lists has the replica', () => {
-  const reported = problem({ ...pending, code: 'REPLICA_MISSING', nodes: ['pve2', 'pve3'] });
-  expect(listStaleProblems(view(reported))).toEqual([]);
-  expect(listStaleProblems(view(reported, { replicated: new Map([[reported, ['pve3']]]) }))).toHaveLength(1);
+  expect(listRefutedProblems(view(problem(reported), withCause))).toEqual([]);
+  expect(listRefutedProblems(view(problem(reported), withoutCause))).toHaveLength(1);
 });
 
 test.each([{}, pending])('a missing bridge is never the cause: %j', (reported) => {
-  expect(listStaleProblems(view(problem({ ...reported, code: 'BRIDGE_MISSING' })))).toHaveLength(1);
+  expect(listRefutedProblems(view(problem({ ...reported, code: 'BRIDGE_MISSING' })))).toHaveLength(1);
 });
 
 const taggedHolder = { ...holder, config: { tags: 'channel-stable' } };
@@ -263,8 +211,15 @@ test.each<[string, Guest[], Partial<Problem>, Partial<HealthView>, number]>([
   );
 });
 
-test('a problem of an unknown type is stale', () => {
-  expect(listStaleProblems(view(problem(copy('SURPRISE'))))).toHaveLength(1);
+test.each<[string, Partial<Problem>, Partial<HealthView>, number]>([
+  ["a user's guest", copy('UNVERIFIED'), marked('foreign'), 0],
+  ['the same VMID in another cluster', { ...copy('UNVERIFIED'), clusterId: 'edge' }, marked('foreign'), 1],
+  ['a replica', copy('SURPRISE'), {}, 1],
+  ['a stalled removal', { ...pending, code: 'IN_GRACE_PERIOD', subject: 'removals' }, {}, 1],
+  ['a guest that is gone', copy('UNVERIFIED'), { ...marked('foreign'), guests: [] }, 1],
+  ['no guest', run, marked('foreign'), 1],
+])('counts a final problem about %s', (_title, reported, state, count) => {
+  expect(listLastingProblems(view(problem(reported), state))).toHaveLength(count);
 });
 
 test.each([

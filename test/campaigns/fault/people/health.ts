@@ -1,9 +1,10 @@
+import { tampered } from '../sources/disruption.ts';
 /** Judges the `problems` list by the simulator's state and the public lookups. Uses none of the product's rules. */
 import { listNamesakeGuests } from './aliases.ts';
-import { guestCauses } from './causes.ts';
-import { isUnconfirmed } from './model.ts';
+import { findBuild, isUnconfirmed } from './model.ts';
 import {
   findImage,
+  findSource,
   isChannelProblem,
   listVmids,
   namesChannel,
@@ -12,7 +13,7 @@ import {
   type Lookup,
   type Problem,
 } from './view.ts';
-import { describeGuest, type Guest } from './world.ts';
+import { describeGuest, firstVmids, type Guest } from './world.ts';
 
 /** Returns whether a problem only says that a copy waits for the next run. */
 export function isWaiting({ kind, code, severity, subject }: Problem): boolean {
@@ -55,6 +56,21 @@ export function listUnreported({ guests, model, offlineNodes, problems }: Health
   ];
 }
 
+/** Tells which guests a problem without a VMID can stand for, by code. */
+const guestDefects: Partial<Record<string, (guest: Guest, view: HealthView) => boolean>> = {
+  // A clone inherits an edit that its source received just before the request.
+  MODIFIED: (guest, { model }) =>
+    model.edited.has(guest.id) || guest.config['ciuser'] === tampered || guest.config['scsi0'] === undefined,
+  DISK_MISSING: ({ image }) => image === undefined,
+  DRIFTED: (guest, { model }) => guest.config['ciuser'] !== findBuild(model, guest.image)?.user,
+  UNVERIFIED: ({ id }, { model }) => model.foreign.has(id) && !model.adopted.has(id),
+  UNTRUSTED: ({ id, vmid }, { model }) => model.foreign.has(id) && vmid < firstVmids.administrator,
+  ORIGINAL_MISSING: (guest, { guests, model }) => {
+    const source = findSource(guest, guests);
+    return !source?.image || source.image !== guest.image || model.foreign.has(source.id);
+  },
+};
+
 /** A problem concerns a lookup if it names the node, and either its outage, the channel or a template of the build. */
 function concerns(problem: Problem, lookup: Lookup, view: HealthView): boolean {
   const { kind, code, subject, clusterId, nodes, vmid } = problem;
@@ -66,7 +82,7 @@ function concerns(problem: Problem, lookup: Lookup, view: HealthView): boolean {
       guest.clusterId === clusterId &&
       holdsBuild(guest) &&
       (vmid === null
-        ? guest.node === lookup.node && guestCauses[code]?.(guest, view)
+        ? guest.node === lookup.node && guestDefects[code]?.(guest, view)
         : vmids.includes(guest.vmid)),
   );
   if (isChannelProblem(problem)) {

@@ -39,12 +39,10 @@ export interface Model {
   readonly policy: Policy;
   /** The clusters in which a copy has had the current alias. */
   readonly aliasedClusters: Set<string>;
-  /** The kinds of events that have happened, which problems may give as their cause. */
-  readonly events: Set<'database replaced' | 'rules changed' | 'copy disrupted'>;
+  /** Whether the database has ever been lost or restored. */
+  wasDatabaseReplaced?: boolean;
   /** IDs of finished copies whose disk people have removed. */
   readonly damaged: Set<string>;
-  /** IDs of all templates that have existed, in the order in which they appeared. */
-  readonly templates: Set<string>;
   /** IDs of guests that are neither originals nor created by Template Hub. */
   readonly foreign: Set<string>;
   /** IDs of copies that were edited by hand. */
@@ -53,6 +51,8 @@ export interface Model {
   readonly restored: Set<string>;
   /** IDs of the copies that existed when people replaced their original with its backup, which they may differ from. */
   readonly beforeRestore: Set<string>;
+  /** Images whose original or link copy people deleted, which leaves it to them what becomes of the other copies. */
+  readonly abandoned: Set<string>;
   /** IDs of guests that a printed remedy gave a new role. Users' guests remain in `foreign`. */
   readonly adopted: Set<string>;
   /** The image that `stable` was last promoted or rolled back to. */
@@ -67,8 +67,6 @@ export interface Model {
   recoveredStable?: (string | undefined)[];
   /** Whether removals were approved despite the warning that a restored database may lack the last promotion. */
   isPromotionWaived?: boolean;
-  /** Whether the family has a mistyped name, under which nobody has promoted anything. */
-  isFamilyRenamed?: boolean;
   /** Images that stricter rules would retire at once. The intended rules apply to them until an approval. */
   readonly awaitingApproval: Set<string>;
   /** Images that existed when the database was replaced. They stay until an approval or a promotion. */
@@ -82,14 +80,13 @@ export function createModel(): Model {
     builds: [],
     policy: { alias },
     aliasedClusters: new Set(),
-    events: new Set(),
     damaged: new Set(),
     stableHistory: [],
-    templates: new Set(),
     foreign: new Set(),
     edited: new Set(),
     restored: new Set(),
     beforeRestore: new Set(),
+    abandoned: new Set(),
     adopted: new Set(),
     awaitingApproval: new Set(),
     recovered: new Set(),
@@ -146,7 +143,7 @@ export function mayBeRevoked(model: Model, image: string | undefined): boolean {
   const build = findBuild(model, image);
   return (build ? [build, ...listNamesakes(model, build)] : []).some(
     ({ revoked, unrevokedElsewhere, wasRevoked }) =>
-      revoked || unrevokedElsewhere || (wasRevoked && model.events.has('database replaced')),
+      revoked || unrevokedElsewhere || (wasRevoked && model.wasDatabaseReplaced),
   );
 }
 
@@ -164,6 +161,18 @@ export function isTampered({ foreign, edited }: Model, { id }: Guest): boolean {
 /** Returns whether a guest belongs to people, so that Template Hub never renames it. */
 export function isPeoples({ foreign, adopted, builds }: Model, { id }: Guest): boolean {
   return foreign.has(id) || adopted.has(id) || builds.some(({ originalId }) => originalId === id);
+}
+
+/** Returns the ID of the one guest that a build's tags may select: its original, or a copy adopted in its place. */
+export function findTaggedId({ adopted, foreign }: Model, build: Build, guests: readonly Guest[]): string {
+  const successor = guests.find(
+    (guest) =>
+      adopted.has(guest.id) &&
+      !foreign.has(guest.id) &&
+      guest.image === build.image &&
+      hasTag(guest, build.image),
+  );
+  return successor?.id ?? build.originalId;
 }
 
 /** Returns whether the policy wants a copy of an original on a node. `edge` selects all that the link sends. */

@@ -4,11 +4,11 @@ import type { Simulator } from '../../../../src/simulator/simulator.ts';
 import type { StockStorage } from '../../../support/stock-storages.ts';
 import { tampered } from '../sources/disruption.ts';
 import { listAliasDefects, listAliasEvents, listHolders } from './aliases.ts';
-import { listStaleProblems } from './causes.ts';
 import { listSilentLookups, listUnreported } from './health.ts';
 import type { Hub } from './hub.ts';
 import {
   findBuild,
+  findTaggedId,
   isRequired,
   isSelected,
   isTampered,
@@ -21,7 +21,8 @@ import {
   type Model,
 } from './model.ts';
 import { checkFinished, checkTags, parseResources, readResources, selectByName } from './selectors.ts';
-import { hasAddress, problemSchema, type HealthView, type Lookup, type Problem } from './view.ts';
+import { listRefutedProblems } from './stale-problems.ts';
+import { hasAddress, problemSchema, type HealthView, type Lookup } from './view.ts';
 import {
   aliasedChannels,
   describeGuest,
@@ -191,7 +192,7 @@ export class Oracle {
     return stable !== undefined && isKnown && this.#hub.rules.family === intendedRules.family;
   }
 
-  /** Checks the lookups and aliases after a scan or run, and that the problems explain every failure and have a cause. */
+  /** Checks the lookups and aliases after a scan or run, and that the problems explain every failure and are true. */
   async checkHealth({ isAfterRun }: { isAfterRun: boolean }): Promise<HealthView> {
     let view = await this.#readView(isAfterRun);
     // Names may follow up to one statistics interval later.
@@ -202,8 +203,8 @@ export class Oracle {
     for (const { name, node } of listSilentLookups(view))
       this.report('silent', `${name} does not resolve on ${node}, and no problem concerns it`);
     for (const message of listUnreported(view)) this.report('silent', message);
-    for (const { code, subject, nodes, message } of listStaleProblems(view))
-      this.report('stale_problems', `${code} (${[subject, ...nodes].join(', ')}) has no cause: ${message}`);
+    for (const { code, subject, nodes, message } of listRefutedProblems(view))
+      this.report('stale_problems', `${code} (${[subject, ...nodes].join(', ')}) is not true: ${message}`);
     for (const defect of listAliasDefects(view)) this.report('selector_wrong', defect);
     if (isAfterRun) await this.#checkListedHolders(view);
     return view;
@@ -212,9 +213,6 @@ export class Oracle {
   async #readView(isAfterRun: boolean): Promise<HealthView> {
     const lookups = await this.checkLookups();
     const problems = await this.listProblems();
-    const replicated = new Map<Problem, string[]>();
-    for (const problem of problems.filter(({ subject }) => subject === 'replicas'))
-      replicated.set(problem, await this.#listReplicatedNodes(problem));
     const { clusters } = this.#simulator.state();
     return {
       guests: listGuests(this.#simulator),
@@ -231,21 +229,8 @@ export class Oracle {
         .map(({ id }) => id),
       lookups,
       problems,
-      replicated,
       isAfterRun,
     };
-  }
-
-  async #listReplicatedNodes({ clusterId, vmid: source, nodes }: Problem): Promise<string[]> {
-    const replicated: string[] = [];
-    for (const node of source === null ? [] : nodes) {
-      const result = await this.#hub.query(nearestQuery, { clusterId, vmid: source, node }, nearestSchema);
-      const guest = listGuests(this.#simulator).find(
-        (item) => result && hasAddress(item, { clusterId, ...result }),
-      );
-      if (guest?.node === node && guest.vmid !== source) replicated.push(node);
-    }
-    return replicated;
   }
 
   /** Records that people have changed a cluster, so that the change is not attributed to Template Hub. */
@@ -267,7 +252,6 @@ export class Oracle {
     ))
       this.report('selector_wrong', event);
     for (const holder of listHolders(model, all)) model.aliasedClusters.add(holder.clusterId);
-    for (const { id, template } of all) if (template) model.templates.add(id);
     this.#lastGuests = all;
     const guests = all.filter((guest) => guest.clusterId === clusterId);
     const view = { resources: parseResources(body), guests };
@@ -279,7 +263,9 @@ export class Oracle {
     const names = model.builds.flatMap((build) => build.names).flatMap((name) => [name, `${name}-replica`]);
     const defects = [
       ...checkFinished(copies, [model.policy.alias, ...names], model.damaged),
-      ...model.builds.flatMap(({ image, originalId }) => checkTags(view, listTags(image), originalId)),
+      ...model.builds.flatMap((build) =>
+        checkTags(view, listTags(build.image), findTaggedId(model, build, guests)),
+      ),
     ];
     for (const defect of defects) this.report('selector_wrong', `${defect} in ${clusterId}`);
   }

@@ -84,7 +84,6 @@ export const placementActions = {
       const alias = `debian${session.nextSerial()}`;
       if (namesake) await addNamesake(session, alias, namesake);
       await session.scanIfChanged();
-      session.model.events.add('rules changed');
       await session.setPolicy({ alias });
       await session.run();
     },

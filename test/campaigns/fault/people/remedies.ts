@@ -82,6 +82,11 @@ async function execute(session: Session, command: string) {
     ({ vmid, clusterId }) => command === `template-hub template restore ${vmid} --cluster ${clusterId}`,
   );
   if (restored) model.restored.add(restored.id);
+  const [, original, cluster] = /adopt (\d+) --cluster (\S+) --as-original/.exec(command) ?? [];
+  const adopted = guests.find(
+    ({ id, vmid, clusterId }) => vmid === Number(original) && clusterId === cluster && !model.adopted.has(id),
+  );
+  if (adopted) model.adopted.add(adopted.id);
   const outcome = await withServer(session, async (url) => {
     const run = (...flags: string[]) =>
       runHubInProcess([...command.split(' ').slice(1), '--server', url, ...flags], { folder: tmpdir() });
@@ -93,15 +98,14 @@ async function execute(session: Session, command: string) {
     const first = await run();
     return first.stderr.includes('--yes') ? run('--yes') : first;
   });
-  const [, original, cluster] = /adopt (\d+) --cluster (\S+) --as-original/.exec(command) ?? [];
-  for (const { id, vmid, clusterId, config, image } of session.guests) {
+  if (adopted && outcome.code !== 0) model.adopted.delete(adopted.id);
+  for (const { id, config, image } of session.guests) {
     // A copy whose settings the command reset in place is intact again.
     const build = id === restored?.id ? findBuild(model, image) : undefined;
     if (build && config['ciuser'] === build.user) {
       model.edited.delete(id);
       model.restored.delete(id);
     }
-    if (outcome.code === 0 && vmid === Number(original) && clusterId === cluster) model.adopted.add(id);
     const before = guests.find((guest) => guest.id === id) ?? { config };
     if (model.foreign.has(id) && before.config['description'] !== config['description'])
       model.adopted.add(id);

@@ -5,12 +5,14 @@ import { cleanupCommandPattern, runCommand } from '../support/administrator.ts';
 import { findOrphanedVolumes, isManaged } from '../support/audit.ts';
 import { actions, confirmRestoredStable, promote } from './actions.ts';
 import { listUnaliasedNodes } from './aliases.ts';
-import { createModel } from './model.ts';
+import { createModel, isPeoples } from './model.ts';
 import type { Violation } from './oracle.ts';
 import { repairBlockers } from './placement-actions.ts';
-import { confirmPromotions } from './remedies.ts';
+import { confirmPromotions, listRootCommands } from './remedies.ts';
 import { Session, type Log, type Snapshot } from './session.ts';
+import { listLastingProblems, namesGuest } from './stale-problems.ts';
 import { listDefects } from './status.ts';
+import type { Problem } from './view.ts';
 import { buildWorld, describeGuest, locations } from './world.ts';
 
 /** Actions in the form `name` or `name:choice`. A leading `zfs` selects ZFS instead of LVM-thin. */
@@ -44,6 +46,8 @@ const weights: Readonly<Record<string, number>> = {
 };
 
 const maxRounds = 4;
+/** Replicas, their link copy and its original are removed one after another, and each may need an approval first. */
+const maxCleanUpRounds = 6;
 const maxShrinkMs = 120_000;
 
 export function generateSequences({ runs, seed }: { runs: number; seed: number }): Sequence[] {
@@ -104,6 +108,7 @@ export async function executeSequence(sequence: Sequence, log?: Log): Promise<Se
       if (violations.length > 0) break;
     }
     const converged = violations.length === 0 && (await converge(session));
+    if (converged) await checkFinalProblems(session);
     if (log) await logState(session, log);
     return { violations, converged };
   } catch (error) {
@@ -176,6 +181,46 @@ async function converge(session: Session): Promise<boolean> {
   defects.push(...(await listLeftovers(session)));
   for (const defect of defects) oracle.report('not_converged', defect);
   return defects.length === 0;
+}
+
+/** Cleans up, approves removals and lets grace periods pass. Only problems about guests that people keep may be left. */
+async function checkFinalProblems(session: Session): Promise<void> {
+  const { oracle, model } = session;
+  const listLasting = async () =>
+    listLastingProblems({ problems: await oracle.listProblems(), model, guests: session.guests });
+  let lasting = await listLasting();
+  for (let round = 0; lasting.length > 0 && round < maxCleanUpRounds; round += 1) {
+    session.log?.(`clean up after ${lasting.map(({ code }) => code).join(', ')}`);
+    // Template Hub first gets the chance to clean up by itself.
+    if (round > 0) await cleanUp(session, lasting);
+    await actions.approve(session);
+    await actions.wait(session);
+    await session.run();
+    lasting = await listLasting();
+  }
+  for (const { code, message } of lasting)
+    oracle.report('stale_problems', `${code} outlasts all repairs: ${message}`);
+}
+
+/** Grants the privileges for classes, frees reported volumes, and deletes reported copies that people broke or orphaned. */
+async function cleanUp(session: Session, problems: readonly Problem[]): Promise<void> {
+  const { model, guests, simulator } = session;
+  for (const { clusterId: cluster, subject, commands } of problems) {
+    if (cluster === null) continue;
+    if (subject === 'privileges for classes')
+      await actions['grant-privileges'](session, Number(cluster === 'edge'));
+    for (const { command, node } of subject === 'volumes' ? listRootCommands(commands) : [])
+      await runCommand(
+        { cluster, state: () => simulator.state(), control: (step) => session.change(cluster, step) },
+        command,
+        node,
+      );
+  }
+  for (const guest of guests) {
+    const isLeftByPeople = model.damaged.has(guest.id) || model.abandoned.has(guest.image ?? '');
+    if (isLeftByPeople && !isPeoples(model, guest) && problems.some((problem) => namesGuest(problem, guest)))
+      await session.remove(guest);
+  }
 }
 
 /** Lists the temporary clones and unused volumes that Template Hub left behind without reporting them. */

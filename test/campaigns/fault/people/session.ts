@@ -8,9 +8,10 @@ import type { StockStorage } from '../../../support/stock-storages.ts';
 import { outageMs, SourceDisruptor, type Disruption } from '../sources/disruption.ts';
 import { isWaiting } from './health.ts';
 import { Hub, type DatabaseFiles } from './hub.ts';
-import { checkRemoval, type Model } from './model.ts';
+import { checkRemoval, isPeoples, type Model } from './model.ts';
 import { Oracle } from './oracle.ts';
 import { checkScannedStatus, checkStatus } from './status.ts';
+import { readMarker } from './view.ts';
 import {
   aliasedChannels,
   describeGuest,
@@ -210,6 +211,8 @@ export class Session {
 
   async remove(guest: Guest): Promise<void> {
     this.log?.(`  delete ${describeGuest(guest)}`);
+    const isSource = isPeoples(this.model, guest) || readMarker(guest)?.kind === 'link-copy';
+    if (isSource && guest.image) this.model.abandoned.add(guest.image);
     await this.change(guest.clusterId, { do: 'remove-guest', vmid: guest.vmid, task: true });
   }
 
@@ -257,7 +260,6 @@ export class Session {
   async runDisrupted(cluster: string, disruption: Disruption): Promise<void> {
     const { simulator, clock, model, hub } = this;
     const { change } = disruption;
-    model.events.add('copy disrupted');
     this.#disruptor = new SourceDisruptor({
       ...disruption,
       simulator,

@@ -44,7 +44,6 @@ export async function runWithFullPool(
 ): Promise<void> {
   const { simulator, storage } = session;
   await freePools(session);
-  session.model.events.add('copy disrupted');
   let filled: (typeof locations)[number][] = [];
   session.beforeRequest = async ({ method, path, body }) => {
     if (method !== 'POST' || !path.endsWith(`/${request}`) || filled.length > 0) return;

@@ -46,8 +46,6 @@ export interface HealthView {
   readonly volumes: readonly { clusterId: string; node?: string | null; volid: string }[];
   readonly lookups: readonly Lookup[];
   readonly problems: readonly Problem[];
-  /** For problems with the replicas of a template, the nodes on which `nearestTemplate` finds a replica. */
-  readonly replicated: ReadonlyMap<Problem, readonly string[]>;
   /** Whether a run has just finished, so that no copy is still waiting. */
   readonly isAfterRun: boolean;
 }
