@@ -43,6 +43,16 @@ const adoptDocument = graphql(`
   }
 `);
 
+const problemsDocument = graphql(`
+  query ($clusterId: String) {
+    problems(clusterId: $clusterId) {
+      code
+      vmid
+      message
+    }
+  }
+`);
+
 const restoreDocument = graphql(mutation('restoreTemplate', 'run { ...RunFields }'), [runFields]);
 
 /** Registers `template-hub template restore`. */
@@ -78,28 +88,29 @@ export function registerAdopt(group: Command, context: CliContext): void {
 }
 
 async function adoptTemplate(vmid: number, options: AdoptOptions, context: CliContext): Promise<void> {
-  const { template, userErrors } = await withApi(
-    options,
-    { ...context, needsClusters: true },
-    async (api) => {
-      const { clusterId } = await selectCluster(api, options.cluster);
-      const input = { clusterId, vmid, asOriginal: options.asOriginal, asCopy: options.asCopy };
-      const { adoptTemplate: result } = await api.request(adoptDocument, { input });
-      if (result.userErrors[0]?.code !== 'CONFIRMATION_NEEDED') return result;
+  await withApi(options, { ...context, needsClusters: true }, async (api) => {
+    const { clusterId } = await selectCluster(api, options.cluster);
+    const input = { clusterId, vmid, asOriginal: options.asOriginal, asCopy: options.asCopy };
+    let response = await api.request(adoptDocument, { input });
+    if (response.adoptTemplate.userErrors[0]?.code === 'CONFIRMATION_NEEDED') {
       const action = `serve template ${vmid} in place of its original, and delete it without approval when the original changes or is retired`;
       const confirm = String(vmid);
       await confirmByName({ options, action, names: [confirm] }, context);
-      return (await api.request(adoptDocument, { input: { ...input, confirm } })).adoptTemplate;
-    },
-  );
-  throwOnUserErrors(userErrors);
-  if (options.json || !template) return writeJson(context.stdout, template);
-  const { name, sourceVmid, integrityDetail } = template;
-  const role = sourceVmid === null ? 'an original' : `a copy of ${sourceVmid}`;
-  writeBlocks(context, [
-    `Adopted ${name} (${vmid}) as ${role}.`,
-    ...(integrityDetail === null
-      ? []
-      : [createNote(styled('yellow', '!'), `Lookups do not return the template yet. ${integrityDetail}`)]),
-  ]);
+      response = await api.request(adoptDocument, { input: { ...input, confirm } });
+    }
+    const { template, userErrors } = response.adoptTemplate;
+    throwOnUserErrors(userErrors);
+    if (options.json || !template) return writeJson(context.stdout, template);
+    const { name, sourceVmid, integrityDetail } = template;
+    const { problems } = await api.request(problemsDocument, { clusterId });
+    const warnings = problems
+      .filter((problem) => problem.code === 'ADOPTED_NOT_SELECTED' && problem.vmid === vmid)
+      .map(({ message }) => message);
+    if (integrityDetail !== null) warnings.push(`Lookups do not return the template yet. ${integrityDetail}`);
+    const role = sourceVmid === null ? 'an original' : `a copy of ${sourceVmid}`;
+    writeBlocks(context, [
+      `Adopted ${name} (${vmid}) as ${role}.`,
+      ...warnings.map((warning) => createNote(styled('yellow', '!'), warning)),
+    ]);
+  });
 }

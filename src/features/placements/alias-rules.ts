@@ -1,4 +1,5 @@
 /** Decides which aliases apply in a cluster, which replicas they need, and what they serve on each node. */
+import { isAdoptedOriginal } from '../../inventory/lineage/adoption.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
 import type { Reason } from '../../lib/reason.ts';
 import { expandAlias, isAtHome, type AliasDemand, type AliasPlacement } from './aliases.ts';
@@ -159,6 +160,7 @@ export function placeAlias(
   const isDue = placement !== undefined && !placement.exclusion && !isWithheld && wanted?.isRevoked === false;
   if (!holder && !successor && !isDue) return undefined;
   const version = family.versions.find(({ id }) => id === holder?.versionId)?.name;
+  const isCurrent = holder !== undefined && (holder === successor || isOriginalOf(holder.row, wanted));
   return {
     family: family.name,
     channel,
@@ -166,10 +168,15 @@ export function placeAlias(
     node,
     wanted: wanted?.name,
     holder: holder && { vmid: holder.row.vmid, versionId: holder.versionId, version },
-    isCurrent: holder !== undefined && holder === successor,
+    isCurrent,
     hasSuccessor: successor !== undefined,
-    obstacle: successor ? undefined : pointer ? explainAbsence(placement) : noChannel,
+    obstacle: successor || isCurrent ? undefined : pointer ? explainAbsence(placement) : noChannel,
   };
+}
+
+/** A user's original is never given an alias, but an adopted one may still hold the alias that it had as a replica. */
+function isOriginalOf(row: SnapshotTemplate, version: SnapshotVersion | undefined): boolean {
+  return isAdoptedOriginal(row) && row.integrity === 'VERIFIED' && row.versionId === version?.id;
 }
 
 /** An alias whose template still holds another alias is held up by whatever holds up that one. */

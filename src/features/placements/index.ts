@@ -67,6 +67,7 @@ export {
   channelTagPrefix,
   computeInitialTags,
   computeReplicaTags,
+  isOwnTag,
   normalizeTag,
   type ReplicaTags,
 } from './policy/replica-tags.ts';

@@ -139,7 +139,7 @@ async function scanUncached(options: ScanOptions): Promise<ClusterObservation> {
 async function updateGuest(
   { engine, cluster }: ScanOptions,
   template: ObservedTemplate,
-  { marker, columns }: Adoption,
+  { marker, columns, tags: wanted = [] }: Adoption,
 ): Promise<void> {
   if (marker === undefined) return;
   const { vmid, kind, details } = template;
@@ -153,19 +153,24 @@ async function updateGuest(
   const description = keepsAlias ? writeNameNote(marked, { vmid, regular, assigned }) : marked;
   const name = keepsAlias ? undefined : regular;
   // Other tools select templates by channel tag, so an independent original must not keep the inherited ones.
-  const tags = template.tags.filter((tag) => marker !== null || !tag.startsWith(channelTagPrefix));
+  const kept = template.tags.filter((tag) => marker !== null || !tag.startsWith(channelTagPrefix));
+  const added = wanted.filter((tag) => !kept.includes(tag));
+  const hasNewTags = kept.length < template.tags.length || added.length > 0;
   const set = {
     description,
     ...(name && { [kind === 'lxc' ? 'hostname' : 'name']: name }),
-    ...(tags.length < template.tags.length && { tags: tags.join(';') }),
+    ...(hasNewTags && { tags: [...kept, ...added].join(';') }),
   };
   try {
     await updateGuestConfig(cluster.client, template, { set, digest: details?.digest });
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
-    // Renaming a container requires VM.Config.Network, which the recommended role does not have.
+    // The recommended role can neither rename a container nor set a tag that the datacenter restricts.
+    const changes = [...(name ? [`the name ${name}`] : []), ...added.map((tag) => `the tag ${tag}`)].join(
+      ', ',
+    );
     const advice =
-      name && error.code === 'FORBIDDEN' ? `. Rename it to ${name} in Proxmox and try again.` : '';
+      changes && error.code === 'FORBIDDEN' ? `. Give it ${changes} in Proxmox and try again.` : '';
     throw new JobError('PROXMOX_FAILURE', `Cannot update template ${vmid}: ${error.message}${advice}`, {
       cause: error,
     });

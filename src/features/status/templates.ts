@@ -1,12 +1,18 @@
 /** Detects problems with existing templates. */
 import { formatBytes, maxUnconfirmedRemovals } from '../../guests/index.ts';
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
-import { stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
+import { isAdoptedOriginal, stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { createProblem, type Problem, type Remedy } from '../../lib/problem.ts';
 import type { Reason } from '../../lib/reason.ts';
 import { onNode } from '../../lib/shell.ts';
-import { readEvaluation, type ClusterEvaluation, type Evaluation } from '../placements/index.ts';
+import { splitNames } from '../../proxmox/lenient-schemas.ts';
+import {
+  findTemplateExclusion,
+  readEvaluation,
+  type ClusterEvaluation,
+  type Evaluation,
+} from '../placements/index.ts';
 import { findRepairExclusion } from '../replication/index.ts';
 import { createRemedy, createRunRemedy } from './causes.ts';
 import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
@@ -49,7 +55,10 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
         select: { name: true, builtAt: true, state: true, integrity: true, isReplica: true },
       })
     : [];
-  const takenNames = new Set(known.map(({ name }) => stripReplicaSuffix(name)));
+  const takenNames = new Set([
+    ...known.map(({ name }) => stripReplicaSuffix(name)),
+    ...clusters.flatMap(({ reservedNames }) => [...reservedNames]),
+  ]);
   return rows.flatMap(({ integrity: code, integrityCode, integrityDetail, ...guest }) => {
     if (code === 'VERIFIED') return [];
     const exclusion = findRepairExclusion(
@@ -137,7 +146,8 @@ function suggestRemedy(
   // As an original, a template with a copy's name would compete with the real version in its family.
   if (takenNames.has(name) || stripReplicaSuffix(name) !== name)
     return {
-      advice: 'If it was customized, rename it and adopt it as an original; otherwise delete it',
+      advice:
+        'Adopt it with --as-copy if it is the unchanged backup of a lost replica; otherwise delete it, or rename it and adopt it with --as-original',
       remedy: { commands: [`template-hub template show ${vmid} --cluster ${clusterId}`] },
     };
   return { remedy: adoptAsOriginal({ clusterId, vmid }) };
@@ -159,6 +169,26 @@ function adoptAsOriginal({ clusterId, vmid }: Pick<TemplateRow, 'clusterId' | 'v
     label: 'Adopt as original',
     mutation: 'adoptTemplate',
     input: { clusterId, vmid, asOriginal: true },
+  });
+}
+
+/**
+ * Reports each adopted original that the policy does not select. Adoption restores neither the VMID nor the pool of the
+ * lost original, and its tags only while they are recorded.
+ */
+function listUnselectedAdoptions({ id, policy, originals }: ClusterEvaluation): Problem[] {
+  return originals.filter(isAdoptedOriginal).flatMap((row) => {
+    const isUnwanted = row.withdrawal !== undefined || policy.templates.exclude.vmids.includes(row.vmid);
+    const template = { ...row, tags: splitNames(row.tags), pool: row.pool ?? undefined };
+    if (isUnwanted || !findTemplateExclusion(policy, template, true)) return [];
+    return createProblem(row, {
+      kind: 'DEGRADED',
+      code: 'ADOPTED_NOT_SELECTED',
+      subject,
+      title: 'Adopted original not replicated',
+      message: `${formatGuest(row)} replaces a lost original, but the policy does not select it. Change its tags, its pool or the policy so that they match, or add ${row.vmid} to templates.exclude.vmids if it needs no copies`,
+      remedy: { commands: [`template-hub replicate policy ${id}`] },
+    });
   });
 }
 
@@ -185,7 +215,7 @@ const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
   const { prisma } = store;
   const orphans = await prisma.template.findMany({
     where: { clusterId: { in: clusterIds }, state: 'ORPHANED', isReplica: true, isClassTemplate: false },
-    select: { ...guestColumns, sourceVmid: true, buildId: true, integrity: true },
+    select: { ...guestColumns, sourceVmid: true, buildId: true, builtAt: true, integrity: true },
     orderBy: { vmid: 'asc' },
   });
   if (orphans.length === 0) return [];
@@ -201,7 +231,14 @@ const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
       buildId: { not: null },
       integrity: { not: 'UNVERIFIED' },
     },
-    select: { ...guestColumns, state: true, buildId: true, sourceClusterId: true },
+    select: {
+      ...guestColumns,
+      state: true,
+      buildId: true,
+      builtAt: true,
+      machineId: true,
+      sourceClusterId: true,
+    },
   });
   const present = originals.filter(({ state }) => state === 'PRESENT');
   const builds = Map.groupBy(
@@ -219,7 +256,14 @@ const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
     const isLocal = ({ clusterId }: Pick<TemplateRow, 'clusterId'>) => clusterId === first.clusterId;
     const lost = originals.findLast((row) => isLocal(row) && row.buildId === first.buildId);
     const name = lost?.name ?? stripReplicaSuffix(first.name);
-    const namesake = isReleased ? undefined : present.find((row) => isLocal(row) && row.name === name);
+    // A restore keeps the machine ID. Without a record of that, it shows in the creation time, which replicas share.
+    const isRestored = (row: (typeof present)[number]) =>
+      lost?.machineId
+        ? row.machineId === lost.machineId
+        : row.name === name && row.builtAt !== null && row.builtAt.getTime() === first.builtAt?.getTime();
+    const namesake = present
+      .filter(isLocal)
+      .find((row) => isRestored(row) || (row.name === name && !isReleased));
     const advice = namesake
       ? `. If ${formatGuest(namesake)} replaces it, remove these copies once they are no longer needed`
       : '';
@@ -294,6 +338,6 @@ const readDivergedOriginals: ProblemSource = async (store, clusterIds, clock) =>
 };
 
 export const templateTopic: Topic = {
-  rules: [listDuplicates],
+  rules: [listDuplicates, listUnselectedAdoptions],
   sources: [readIntegrityProblems, readLostOriginals, readDivergedOriginals],
 };

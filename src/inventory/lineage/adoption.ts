@@ -4,6 +4,15 @@
  * including those on nodes that are offline.
  */
 import type { ObservedTemplate } from '../observation.ts';
+import type { TemplateRow } from '../template-rows.ts';
+
+/** Returns whether a template has replaced a lost original, which gives it the build ID of another guest. */
+export function isAdoptedOriginal(
+  row: Pick<TemplateRow, 'isReplica' | 'isClassTemplate' | 'sourceClusterId' | 'buildId' | 'generation'>,
+): boolean {
+  if (row.isReplica || row.isClassTemplate || row.sourceClusterId !== null) return false;
+  return row.buildId !== null && row.generation !== null && row.buildId !== row.generation;
+}
 
 /** Returns the token of an `original` marker. The marker no longer applies once the guest's disks change. */
 export function formatOriginalToken(generation: string): string {

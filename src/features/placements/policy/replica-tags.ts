@@ -63,6 +63,7 @@ export function computeInitialTags(
   return policy ? computeReplicaTags(policy, originalTags).filter(isOwnTag) : [];
 }
 
-function isOwnTag(name: string): boolean {
+/** Returns whether a tag is the user's own, rather than a channel or revocation tag. */
+export function isOwnTag(name: string): boolean {
   return ![channelTagPrefix, revocationTagPrefix].some((prefix) => normalizeTag(name).startsWith(prefix));
 }

@@ -5,6 +5,8 @@ import { isPublished } from '../../../inventory/lineage/publication.ts';
 import type { Claim } from '../../../inventory/proof/rules.ts';
 import { releasedBaseColumns, type TemplateRow } from '../../../inventory/template-rows.ts';
 import { JobError } from '../../../jobs/index.ts';
+import { splitNames } from '../../../proxmox/lenient-schemas.ts';
+import { isOwnTag } from '../../placements/index.ts';
 import type { AdoptionRequest } from '../types.ts';
 
 interface AdoptionInput extends Pick<AdoptionRequest, 'asOriginal' | 'asCopy' | 'confirm'> {
@@ -22,6 +24,8 @@ export interface Adoption {
   columns: Partial<TemplateRow>;
   /** The marker to write. Null removes all markers, and undefined leaves the guest unchanged. */
   marker?: Marker | null;
+  /** The tags to add to the guest. */
+  tags?: readonly string[];
 }
 
 const verified = { integrity: 'VERIFIED', integrityCode: null, integrityDetail: null } as const;
@@ -134,11 +138,13 @@ function replaceOriginal({ row, claim, rows }: AdoptionInput): Adoption {
       row,
       `Proxmox still lists the original template ${existing?.vmid ?? source}. Delete that template or, if its node is permanently lost, its configuration file in /etc/pve/nodes.`,
     );
-  // Families derive the version from the original's name.
-  const name = originals.at(-1)?.name ?? stripReplicaSuffix(row.name);
+  // Policies, links and families select an original by its name and tags, which a replica does not have.
+  const lost = originals.at(-1);
+  const name = lost?.name ?? stripReplicaSuffix(row.name);
   const lineage = { isReplica: false, sourceVmid: null, sourceNode: null, sourceGeneration: null };
   return {
     columns: { ...verified, ...lineage, name, state: 'PRESENT', reopenedAt: null },
+    tags: splitNames(lost?.tags ?? '').filter(isOwnTag),
     marker: {
       kind: 'original',
       vmid,

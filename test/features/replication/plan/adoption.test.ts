@@ -147,3 +147,11 @@ test('an unverified template that is adopted as an original loses the markers of
     marker: null,
   });
 });
+
+test("a replica that replaces its original gets the user's tags, but not those of former channels", () => {
+  expect(adoptAsOriginal({}, { tags: 'channel-stable;debian;gold' }).tags).toEqual(['debian', 'gold']);
+});
+
+test("a replica gets no tags from another template that has its original's VMID", () => {
+  expect(adoptAsOriginal({}, { tags: 'rocky', buildId: 'b2', state: 'PRESENT' }).tags).toEqual([]);
+});
