@@ -40,7 +40,7 @@ function listGuests({ simulator }: Site) {
   );
 }
 
-/** Checks that no error is logged or reported, and which image a tool gets on each node when it clones a channel by name. */
+/** Checks that no error is logged and status is green, and which image a tool gets on each node when it clones a channel by name. */
 async function expectServed(site: Site, images: { latest: number; stable: number }): Promise<void> {
   expect(site.errors).toEqual([]);
   for (const [channel, number] of Object.entries(images)) {
@@ -51,7 +51,7 @@ async function expectServed(site: Site, images: { latest: number; stable: number
       ['edge1', 'lab1', 'lab2'].map((node) => `${channel} ${node} image-${number}`),
     );
   }
-  expect((await site.listProblems()).filter(({ severity }) => severity === 'ERROR')).toEqual([]);
+  expect((await site.listProblems()).filter(({ severity }) => severity !== 'INFO')).toEqual([]);
 }
 
 test.each(releases)('a server continues the work of version %s', async (release) => {
@@ -62,6 +62,7 @@ test.each(releases)('a server continues the work of version %s', async (release)
   const older = listOlder();
   const interrupted = await prisma.replicationRun.findMany({ where: { status: 'RUNNING' } });
   const undelivered = { where: { deliveredAt: null } };
+  expect(await prisma.problemRecord.count({ where: { acknowledged: true } })).toBeGreaterThan(0);
   expect(interrupted).not.toEqual([]);
   expect(await prisma.webhookDelivery.count(undelivered)).toBeGreaterThan(0);
 
@@ -76,7 +77,6 @@ test.each(releases)('a server continues the work of version %s', async (release)
   expect(new Set(steps.map(({ phase }) => phase))).toEqual(new Set(['DONE']));
   expect(listGuests(site).filter(({ image }) => image === 'image-4')).toHaveLength(3);
   expect(older).toEqual(expect.arrayContaining(listOlder()));
-  expect(await site.listProblems()).toContainEqual(expect.objectContaining({ acknowledged: true }));
 
   await site.publish(5);
   await apply('buildFamily', { family });

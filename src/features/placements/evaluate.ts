@@ -19,7 +19,7 @@ import { avoidAliases, computeNames, findCreator, type DesiredName, type NamedGu
 import { computePlacement, type NodePlacement } from './placement.ts';
 import { findNodeExclusion } from './policy/selection.ts';
 import { findUnknownPolicyNames } from './policy/validation.ts';
-import { findRequirement, groupSameNames, type RequiredOriginal } from './requirements.ts';
+import { findRequirement, groupSameNames, isSuperseded, type RequiredOriginal } from './requirements.ts';
 import type { Catalog, ClusterSnapshot, SnapshotStep, SnapshotTemplate } from './snapshot.ts';
 import { listDisputedChannels, type DisputedChannel } from './unconfirmed.ts';
 
@@ -27,6 +27,8 @@ import { listDisputedChannels, type DisputedChannel } from './unconfirmed.ts';
 export interface EvaluatedOriginal extends SnapshotTemplate {
   readonly isRevoked: boolean;
   readonly withdrawal: RequiredOriginal['withdrawal'];
+  /** Whether no channel needs its version any more. */
+  readonly isSuperseded: boolean;
   /** Undefined if aliases have no bearing on the original's replicas. */
   readonly demand: AliasDemand | undefined;
   /** Whether `sameName: merge` treats the original and others as one template. */
@@ -51,6 +53,8 @@ export interface ClusterEvaluation extends Pick<ClusterSnapshot, 'id' | 'policy'
   readonly aliases: readonly ClusterAlias[];
   /** The names of those aliases on all nodes. */
   readonly reservedNames: ReadonlySet<string>;
+  /** The VMIDs of the templates that have one of those names, or are about to get it. */
+  readonly aliasHolders: ReadonlySet<number>;
   /** Sorted by alias, then by node. */
   readonly aliasPlacements: readonly AliasPlacement[];
   /** The value to store as the cluster's used aliases, if it has changed. */
@@ -105,7 +109,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     originals,
     orphans: templates.filter(({ state }) => state === 'ORPHANED'),
     carriers: templates.filter(({ isReplica, versionId }) => isReplica && versionId !== null),
-    duplicates: listDuplicates([...replicas.values()], originals),
+    duplicates: listDuplicates([...replicas.values()], originals, aliases),
     aliases,
     ...evaluateNames(cluster, catalog, { aliases, originals }),
     newUsedAliases: used.size > usedAliases.length ? [...used].sort() : undefined,
@@ -204,17 +208,35 @@ function evaluateOriginals(
     );
     const isMerged = policy.sameName === 'merge' && original.sameNames.length > 0;
     const failedSteps = ownSteps.filter(({ phase }) => phase === 'FAILED');
-    return { ...row, withdrawal, demand, isMerged, placements, failedSteps };
+    return {
+      ...row,
+      isSuperseded: release !== undefined && isSuperseded(release.version.id, release.family),
+      withdrawal,
+      demand,
+      isMerged,
+      placements,
+      failedSteps,
+    };
   });
 }
 
-function listDuplicates(groups: readonly SnapshotTemplate[][], originals: readonly EvaluatedOriginal[]) {
+/** Omits the replicas that Template Hub made for aliases, because runs remove those once they are spare. */
+function listDuplicates(
+  groups: readonly SnapshotTemplate[][],
+  originals: readonly EvaluatedOriginal[],
+  aliases: readonly ClusterAlias[],
+) {
   return groups
     .filter((group) => group.length > 1)
-    .map((group) => group.filter((row) => row.state === 'PRESENT' && row.integrity === 'VERIFIED'))
-    .filter(([first, ...others]) => {
-      const count = originals.find(({ vmid }) => vmid === first?.sourceVmid)?.demand?.count ?? 1;
-      return first?.isClassTemplate === false && others.length >= Math.max(1, count);
+    .flatMap((group) => {
+      const { demand, versionId } = originals.find(({ vmid }) => vmid === group[0]?.sourceVmid) ?? {};
+      const hasAliases =
+        demand !== undefined ||
+        aliases.some(({ family }) => family.versions.some(({ id }) => id === versionId));
+      const replicas = group
+        .filter((row) => row.state === 'PRESENT' && row.integrity === 'VERIFIED' && !row.isClassTemplate)
+        .filter((row) => !hasAliases || row.sourceGeneration === null);
+      return replicas.length > Math.max(1, demand?.count ?? 1) ? [replicas] : [];
     });
 }
 
@@ -222,7 +244,7 @@ function evaluateNames(
   { policy, nodes, templates, recorded, isReplicating }: ClusterSnapshot,
   { built, revoked }: Catalog,
   { aliases, originals }: { aliases: readonly ClusterAlias[]; originals: readonly EvaluatedOriginal[] },
-): Pick<ClusterEvaluation, 'names' | 'reservedNames' | 'aliasPlacements'> {
+): Pick<ClusterEvaluation, 'names' | 'reservedNames' | 'aliasHolders' | 'aliasPlacements'> {
   const expand = (some: readonly ClusterAlias[]) =>
     new Set(some.flatMap(({ pattern }) => nodes.map(({ name }) => expandAlias(pattern, name))));
   const reserved = expand(aliases);
@@ -277,6 +299,11 @@ function evaluateNames(
   return {
     names: new Map(named.map(({ row, desired }) => [row.id, desired])),
     reservedNames: reserved,
+    aliasHolders: new Set(
+      named.flatMap(({ row, desired }) =>
+        desired.role === 'alias' || reserved.has(row.assignedName ?? '') ? row.vmid : [],
+      ),
+    ),
     aliasPlacements: aliases
       .flatMap((alias) =>
         nodes.flatMap(

@@ -85,7 +85,12 @@ export {
   findQuietStart,
   inQuietHours,
 } from './policy/timing.ts';
-export { findUnknownPolicyNames, InvalidPolicyError, validatePolicy } from './policy/validation.ts';
+export {
+  builtTemplates,
+  findUnknownPolicyNames,
+  InvalidPolicyError,
+  validatePolicy,
+} from './policy/validation.ts';
 export {
   computeReadiness,
   describeGaps,

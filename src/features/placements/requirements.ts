@@ -2,9 +2,10 @@
 import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
 import type { ReasonCode } from '../../guests/index.ts';
 import type { Reason } from '../../lib/reason.ts';
-import type { AliasDemand } from './aliases.ts';
+import { latestChannel, type AliasDemand } from './aliases.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { findNodeExclusion, findTemplateExclusion, type SelectableTemplate } from './policy/selection.ts';
+import type { SnapshotFamily } from './snapshot.ts';
 
 interface Located {
   readonly vmid: number;
@@ -98,6 +99,15 @@ export function findVersionExclusion({
   if (!withdrawal) return undefined;
   const message = `Template ${vmid} belongs to a ${withdrawal.toLowerCase()} version and is no longer replicated`;
   return { code: `VERSION_${withdrawal}`, message };
+}
+
+/**
+ * Returns whether no channel needs a version: none points to it, and `latest` has moved on to one that was recorded
+ * later. It is still copied where possible, but a copy that cannot be made needs nobody's attention.
+ */
+export function isSuperseded(versionId: number, { channels, dormant }: SnapshotFamily): boolean {
+  const latest = channels.find(({ name }) => name === latestChannel)?.versionId ?? 0;
+  return !dormant && versionId < latest && channels.every((channel) => channel.versionId !== versionId);
 }
 
 /** Returns a reason to skip a node that can already reach the template on shared storage. */

@@ -363,11 +363,16 @@ export async function readVersionFacts(
   context: Pick<ReplicationRuntime, 'store' | 'clock'>,
   clusterId: string,
 ) {
-  const { originals = [], reservedNames } = (await readClusterEvaluation(context, clusterId)) ?? {};
+  const {
+    originals = [],
+    reservedNames,
+    aliasHolders,
+  } = (await readClusterEvaluation(context, clusterId)) ?? {};
   return {
     retired: new Set(originals.flatMap(({ vmid, withdrawal }) => (withdrawal === 'RETIRED' ? vmid : []))),
     revoked: new Set(originals.flatMap(({ vmid, isRevoked }) => (isRevoked ? vmid : []))),
     aliases: new Map(originals.flatMap(({ vmid, demand }) => (demand ? [[vmid, demand] as const] : []))),
     reservedNames,
+    aliasHolders,
   };
 }

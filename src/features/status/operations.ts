@@ -7,6 +7,7 @@ import { parseFamilyWarnings } from '../families/index.ts';
 import { findNodeExclusion, readEvaluation, type ReplicationPolicy } from '../placements/index.ts';
 import { createRemedy, createRunRemedy, identifyCause, listGrantCommands } from './causes.ts';
 import { readClassFailures } from './class-failures.ts';
+import { describeInUse, isInUse } from './in-use.ts';
 import { listCopyProblems } from './placements.ts';
 import { addSentence, formatGuest, type ProblemSource, type Topic } from './problem.ts';
 
@@ -127,7 +128,7 @@ const readFamilyProblems: ProblemSource = async ({ prisma, scope }) => {
 };
 
 /** Reasons for deferring a removal that are part of routine retention. */
-const routineDeferrals: ReadonlySet<string> = new Set(['IN_GRACE_PERIOD', 'HAS_REPLICAS', 'BEING_COPIED']);
+const routineDeferrals: ReadonlySet<string> = new Set(['IN_GRACE_PERIOD', 'BEING_COPIED']);
 
 /** Reports the automatic removals that the last plan deferred. */
 const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds) => {
@@ -135,6 +136,7 @@ const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds) => {
   const waiting = Map.groupBy(removals, ({ clusterId, needsApproval }) => needsApproval && clusterId);
   return removals.flatMap(({ reasonCode: code, reason, needsApproval, ...guest }) => {
     if (code === null) return [];
+    if (isInUse(code)) return describeInUse(guest);
     const { clusterId, vmid } = guest;
     const message = `${formatGuest(guest)} has not been removed yet: ${reason ?? code}`;
     const common = { code, subject: 'removals', message };
@@ -231,13 +233,20 @@ const readFailedRuns: ProblemSource = async ({ prisma }, clusterIds) => {
 const readClassProblems: ProblemSource = async ({ prisma }, clusterIds) => {
   const classes = await prisma.class.findMany({
     where: { clusterId: { in: clusterIds }, state: 'DEGRADED' },
+    include: {
+      leftoverGuests: { where: { state: 'PENDING_REMOVAL' }, select: { reasonCode: true } },
+      machines: { where: { state: 'MISSING' }, select: { id: true } },
+    },
   });
   const failures = await readClassFailures(
     prisma,
     classes.map(({ id }) => id),
   );
-  return classes.map(({ id, name, clusterId }) => {
-    const failure = failures.get(id)?.[0];
+  return classes.flatMap(({ id, name, clusterId, leftoverGuests, machines }) => {
+    const failure = failures.get(id)?.find(({ code }) => !isInUse(code));
+    const hasOnlyBasesInUse =
+      leftoverGuests.length > 0 && leftoverGuests.every(({ reasonCode }) => isInUse(reasonCode));
+    if (hasOnlyBasesInUse && !failure && machines.length === 0) return [];
     const count = failure?.guests.length;
     const cause = failure
       ? `${count ? ` (${count} failed)` : ''}: ${addSentence(failure.message, failure.remedy)}`
@@ -264,6 +273,7 @@ export const readLeftoverGuests: ProblemSource = async (store, clusterIds, clock
   const copies = hasLock ? (await readEvaluation({ store, clock })).clusters.flatMap(listCopyProblems) : [];
   return guests.flatMap((guest) => {
     const { clusterId, vmid, name, node, state, reason, reasonCode } = guest;
+    if (state === 'PENDING_REMOVAL' && isInUse(reasonCode)) return describeInUse(guest);
     // The problem of a failed copy already has the advice for its lock.
     if (
       copies.some(

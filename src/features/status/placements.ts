@@ -11,6 +11,7 @@ import {
   type PlacementStatus,
 } from '../placements/index.ts';
 import { createRemedy, createRunRemedy, identifyCause, isCauseOf, listGrantCommands } from './causes.ts';
+import { describeInUse, isInUse } from './in-use.ts';
 import { addSentence, type Topic } from './problem.ts';
 
 /**
@@ -43,7 +44,7 @@ const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'ti
 
 function describeCopy(
   clusterId: string,
-  { vmid, name, assignedName, node: sourceNode }: EvaluatedOriginal,
+  { vmid, name, assignedName, node: sourceNode, isSuperseded }: EvaluatedOriginal,
   { node, nodeState, lack, isUsable }: NodePlacement,
 ): Problem | undefined {
   const problem = lack && statusProblems[lack.status];
@@ -70,6 +71,7 @@ function describeCopy(
     {
       ...identifyCause(code, { node, vmid }, problem.title),
       kind: problem.kind,
+      ...(isSuperseded && { severity: 'INFO' }),
       code,
       cause,
       ...waitForSource(code, sourceNode),
@@ -104,7 +106,11 @@ function listPlanProblems({ id, blockers, policyWarnings }: ClusterEvaluation): 
       ...describeBlocker(id, { kind: 'DEGRADED', code: 'POLICY_WARNING', message }),
       remedy: { commands: [`template-hub replicate policy ${id}`] },
     })),
-    ...blockers.flatMap((blocker) => (blocker.subject === 'plan' ? describeBlocker(id, blocker) : [])),
+    ...blockers
+      .filter(({ subject }) => subject === 'plan')
+      .map((blocker) =>
+        isInUse(blocker.code) ? describeInUse({ ...blocker, clusterId: id }) : describeBlocker(id, blocker),
+      ),
   ];
 }
 
@@ -145,6 +151,7 @@ export function listLinkProblems(
     const problem = describeBlocker(id, blocker);
     const found = findings.find((finding) => isCauseOf(finding, problem));
     const source = originals.find((original) => original.id === blocker.templateId);
+    if (source?.isSuperseded) return { ...problem, severity: 'INFO' as const };
     if (!found) return { ...problem, ...waitForSource(blocker.code, source?.node) };
     return problem.severity === 'ERROR' ? { ...found, severity: problem.severity } : found;
   });

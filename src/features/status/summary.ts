@@ -10,6 +10,7 @@ import { attributeToCauses, groupProblems, omitFutileRuns } from './causes.ts';
 import { addChannelProblems } from './channels.ts';
 import { readEditedRuleProblems } from './edited-link-rules.ts';
 import { readExpiryProblems } from './expiry.ts';
+import { omitDriftInUse } from './in-use.ts';
 import { operationTopic } from './operations.ts';
 import { listLinkProblems, placementTopic } from './placements.ts';
 import type { Topic } from './problem.ts';
@@ -66,8 +67,8 @@ export async function listProblems(
     ...recorded.flat(),
   ]);
   const records = new Map((await store.prisma.problemRecord.findMany()).map((row) => [row.key, row]));
-  return groupProblems(attributeToCauses(omitFutileRuns(all)).sort(compareProblems)).map((problem) =>
-    addState(problem, records.get(problem.key), clock.now()),
+  return groupProblems(attributeToCauses(omitFutileRuns(omitDriftInUse(all))).sort(compareProblems)).map(
+    (problem) => addState(problem, records.get(problem.key), clock.now()),
   );
 }
 

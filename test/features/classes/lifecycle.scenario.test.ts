@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { ClassRow } from '../../../src/features/classes/model.ts';
+import { listProblems } from '../../../src/features/status/index.ts';
 import { cloneGuest } from '../../../src/proxmox/endpoints/guest-tasks.ts';
 import { waitForTask } from '../../../src/proxmox/tasks/polling.ts';
 import { openClassEnvironment, type ClassEnvironment } from './support/class-environment.ts';
@@ -262,6 +263,10 @@ describe('deleteClass', () => {
     const left = environment.guests().map(({ vmid }) => vmid);
     expect(left.toSorted((a, b) => a - b)).toEqual([unmanagedVmid, 300, original, base?.vmid]);
     expect(await readState(found)).toBe('DEGRADED');
+    const problems = await listProblems(environment.store, environment.clock);
+    expect(problems.filter(({ subject }) => subject !== 'replicas')).toMatchObject([
+      { code: 'TEMPLATES_IN_USE', severity: 'INFO', vmid: base?.vmid },
+    ]);
     await environment.simulator.control({ do: 'remove-guest', vmid: 300 });
     await environment.finish(remove(found));
     expect(await readState(found)).toBe('DELETED');

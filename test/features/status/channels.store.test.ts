@@ -310,8 +310,48 @@ test('a link copy carries one alias itself, and needs a replica for the second',
   ]);
 });
 
-test('a replica is a duplicate only if no alias needs it', async () => {
+test.each([
+  [100, 'INFO'],
+  [200, 'ERROR'],
+])('while the channels are at version 200, a blocked copy of %i is %s', async (vmid, severity) => {
+  await change(vmid + 1, { state: 'MISSING' });
+  const blocker = { subject: 'replicas', kind: 'BLOCKED', code: 'NO_STORAGE', message: 'None' } as const;
+  await savePlanBlockers(store.prisma, clusterId, [{ ...blocker, vmid, node: 'pve2' }], () => true);
+  expect(await summarizeProblems()).toEqual([`${severity} NO_STORAGE ${vmid} pve2`]);
+  await service.rollback(stable);
+  expect(await summarizeProblems()).toEqual([`ERROR NO_STORAGE ${vmid} pve2`]);
+});
+
+test.each(['HAS_REPLICAS', 'USED_BY_CLASS'])(
+  'templates with linked clones and an original that waits with %s are one entry',
+  async (reasonCode) => {
+    await retire('100');
+    await addReplica(202, 'pve2', { integrity: 'DRIFTED' });
+    const blocker = { subject: 'plan', kind: 'BLOCKED', code: 'HAS_LINKED_CLONES', message: 'Used' } as const;
+    await savePlanBlockers(
+      store.prisma,
+      clusterId,
+      [101, 202].map((vmid) => ({ ...blocker, vmid, node: 'pve2' })),
+      () => true,
+    );
+    const original = { clusterId, vmid: 100, name: 'deb-100', node: 'pve1', basis: '' };
+    await store.prisma.pendingRemoval.create({
+      data: { ...original, cause: 'RETIRED_ORIGINAL', passedGate: true, needsApproval: false, reasonCode },
+    });
+    expect(await summarizeProblems()).toEqual(['INFO TEMPLATES_IN_USE 100 pve1,pve2']);
+  },
+);
+
+test('a second replica is left to runs once its family has an alias', async () => {
   await addReplica(202, 'pve2');
+  expect(await summarizeProblems()).toEqual(['WARNING DUPLICATE_REPLICA 202 pve2']);
+  await saveAliases({ stable: 'debian' });
+  expect(await summarizeProblems()).toEqual([namePending]);
+});
+
+test('a legacy replica is a duplicate only if no alias needs it', async () => {
+  await addReplica(202, 'pve2');
+  for (const vmid of [201, 202]) await change(vmid, { sourceGeneration: null });
   await saveAliases({ stable: 'debian' });
   expect(await summarizeProblems()).toEqual(['WARNING DUPLICATE_REPLICA 202 pve2', namePending]);
   await saveAliases({ stable: 'debian', latest: 'debian-next' });

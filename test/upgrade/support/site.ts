@@ -119,10 +119,9 @@ export async function openSite(options: SiteOptions) {
     /** Returns the version that was built from `image-<number>`. */
     findVersion: async (number: number) =>
       (await prisma.imageBuild.findFirstOrThrow({ orderBy: { id: 'asc' }, skip: number - 1 })).version,
-    /** Lists the errors and warnings. */
     listProblems: async () => {
       const data = await drive(api.request(parse('{ problems { key severity message acknowledged } }'), {}));
-      return problemsSchema.parse(data).problems.filter(({ severity }) => severity !== 'INFO');
+      return problemsSchema.parse(data).problems;
     },
   };
 }

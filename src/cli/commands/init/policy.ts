@@ -1,6 +1,6 @@
 /** The second part of the setup: what to replicate, and the resulting plan. */
 import { z } from 'zod';
-import type { ReplicationPolicy } from '../../../features/placements/index.ts';
+import { builtTemplates, type ReplicationPolicy } from '../../../features/placements/index.ts';
 import { buildClusterModel, type Plan } from '../../../features/replication/index.ts';
 import { getStorageKey } from '../../../guests/index.ts';
 import type { ClusterObservation, ObservedTemplate } from '../../../inventory/observation.ts';
@@ -33,9 +33,6 @@ export interface PolicyEntry {
       readonly tags?: { readonly copy: true };
     };
 }
-
-/** Matches the templates of every cloud image family, which are named `<family>-YYYYMMDD.N`. */
-export const builtTemplates = '*-20??????.*';
 
 const lookupSettings = {
   vmid: {},

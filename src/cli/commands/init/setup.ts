@@ -9,7 +9,11 @@ import { loadDatabaseUrl } from '../../../config/loader.ts';
 import { clusterSecretVariables } from '../../../config/secret-sources.ts';
 import { planInitialRun, scanForDoctor, withDiagnosticClient } from '../../../features/doctor/index.ts';
 import { familySchema, type FamilySpec } from '../../../features/families/index.ts';
-import { validatePolicy, type ReplicationPolicy } from '../../../features/placements/index.ts';
+import {
+  builtTemplates,
+  validatePolicy,
+  type ReplicationPolicy,
+} from '../../../features/placements/index.ts';
 import { listOverrideWarnings } from '../../../features/replication/index.ts';
 import { readDefaultRange } from '../../../guests/index.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
@@ -34,7 +38,6 @@ import {
 } from './connection.ts';
 import { checkFamilies, chooseFamilies, saveFamilies } from './images.ts';
 import {
-  builtTemplates,
   chooseLookup,
   choosePolicy,
   chooseTrustedCopies,

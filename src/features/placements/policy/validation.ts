@@ -64,9 +64,12 @@ export function findUnknownPolicyNames(
   ];
 }
 
+/** Matches the templates of every cloud image family, which are named `<family>-YYYYMMDD.N`. */
+export const builtTemplates = '*-20??????.*';
+
 /**
  * Finds unknown templates in `templates.include`. Exclusions are not checked, because they may be meant for
- * another cluster.
+ * another cluster. Nor is the pattern of cloud images, which the setup adds before the first build.
  */
 function findUnknownTemplates(
   { templates: { include } }: ReplicationPolicy,
@@ -77,7 +80,7 @@ function findUnknownTemplates(
   const key = 'templates.include';
   return [
     ...include.names
-      .filter((pattern) => !names.some((name) => matchesGlob(pattern, name)))
+      .filter((pattern) => pattern !== builtTemplates && !names.some((name) => matchesGlob(pattern, name)))
       .map((pattern) => formatUnknownName(key, `template "${pattern}"`, didYouMean(pattern, names))),
     ...include.vmids
       .filter((vmid) => !templates.some((template) => template.vmid === vmid))

@@ -123,17 +123,22 @@ function findFailedRead(
 
 /**
  * Summarizes the requested copies and transfers that are blocked. The code is `NODE_OFFLINE` if all of them only
- * wait for a node, and otherwise `COPIES_BLOCKED`.
+ * wait for a node, and otherwise `COPIES_BLOCKED`. A superseded version counts only if the request names it.
  */
 async function findBlockedCopies(engine: ReplicationRuntime, run: RunRow): Promise<PlanFailure | undefined> {
   const request = readManualRequest(run);
   const { originals = [], blockers = [] } = (await readClusterEvaluation(engine, run.clusterId)) ?? {};
+  const unneeded = new Set(
+    originals.flatMap(({ vmid, isSuperseded }) =>
+      isSuperseded && !request?.vmids?.includes(vmid) ? vmid : [],
+    ),
+  );
   const reasons = originals.flatMap((original) =>
     original.placements.flatMap(({ node, lack }) => {
       // The policy asks for an outdated replica to be kept.
       const isBlocked =
         lack?.status === 'BLOCKED' || (lack?.isBlocked && lack.reasonCode !== 'OUTDATED_KEPT');
-      return isBlocked && isRequested(request, { source: original, node })
+      return isBlocked && !unneeded.has(original.vmid) && isRequested(request, { source: original, node })
         ? {
             isWaiting: lack.reasonCode === 'NODE_OFFLINE',
             text: `${getProxmoxName(original)} on ${node}: ${lack.reason}`,
@@ -142,8 +147,8 @@ async function findBlockedCopies(engine: ReplicationRuntime, run: RunRow): Promi
     }),
   );
   // The run's readers may have no access to the target cluster, so it is not named.
-  for (const { kind, linkTo, code } of coversCluster(request) ? blockers : [])
-    if (linkTo !== undefined && (kind === 'BLOCKED' || kind === 'FAILED'))
+  for (const { kind, linkTo, code, vmid = 0 } of coversCluster(request) ? blockers : [])
+    if (linkTo !== undefined && !unneeded.has(vmid) && (kind === 'BLOCKED' || kind === 'FAILED'))
       reasons.push({ isWaiting: code === 'NODE_OFFLINE', text: 'A transfer to another cluster is blocked' });
   const first = reasons.find(({ isWaiting }) => !isWaiting) ?? reasons[0];
   if (first === undefined) return undefined;
@@ -256,17 +261,12 @@ async function runPlanners(
   return Promise.all(hooks.planners.map((plan) => plan(plannerContext)));
 }
 
-/** Builds the removal steps. Blocked removals are logged and checked again by the next run. */
+/** Builds the removal steps. Blocked removals are left to status, and checked again by the next run. */
 async function planRemovalSteps(
   { engine, cluster, signal }: ReplicationRunContext,
   removals: readonly PlannedRemoval[],
 ): Promise<PlannerResult> {
   const { remove, keep } = await partitionPlannedRemovals({ client: cluster.client, signal }, removals);
-  for (const { vmid, cause, reason } of keep)
-    engine.logger.info(
-      { clusterId: cluster.id, vmid, cause, code: reason.code },
-      `${cause === 'RETIRED_ORIGINAL' ? 'original' : 'replica'} not removed: ${reason.message}`,
-    );
   return {
     steps: remove.map((removal) => toRemoveStepSpec(removal, createToken(engine.random))),
     findings: keep.map(toRemovalBlocker),

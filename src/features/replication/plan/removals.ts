@@ -73,7 +73,7 @@ function decideRemoval(
     return isBusy ? undefined : { removal: { ...removal, cause: 'RETIRED' }, when: 'NOW' };
   }
   if (lineage.renewed && isReferencedByMarker(vmid, model)) return undefined;
-  if (source && isSpareAliasHolder(replica, source, { input, model }))
+  if (source && isSpareReplica(replica, source, { input, model }))
     return { removal: { ...removal, cause: 'REPLACED' }, when: 'NOW' };
   if (source && policy.outdated === 'replace') {
     const when = decideOutdatedRemoval({ ...replica, observed }, { source, input, model, planned });
@@ -85,19 +85,21 @@ function decideRemoval(
   return { removal: { ...removal, cause: 'ORPHANED' }, when: 'NOW' };
 }
 
-/** Returns whether a replica is next to its intact original although no alias needs it there. */
-function isSpareAliasHolder(
-  replica: PlanTemplate,
-  source: PlanTemplate,
-  { input, model }: PlanContext,
-): boolean {
-  return (
-    input.aliases?.get(source.vmid)?.ownNode === 0 &&
-    source.observed?.node === replica.node &&
-    source.integrity === 'VERIFIED' &&
-    isCurrentReplica(replica, source) &&
-    !model.running.has(formatPlacementKey(source.vmid, replica.node))
+/**
+ * Returns whether a node has more replicas of an intact original than its aliases need, and this is one too many.
+ * A replica that holds an alias is never spare. Of the others, those that lookups prefer stay.
+ */
+function isSpareReplica(replica: PlanTemplate, source: PlanTemplate, { input, model }: PlanContext): boolean {
+  const demand = input.aliases?.get(source.vmid);
+  const pair = formatPlacementKey(source.vmid, replica.node);
+  if (!demand || !source.observed || source.integrity !== 'VERIFIED' || model.running.has(pair)) return false;
+  const needed = source.observed.node === replica.node ? demand.ownNode : Math.max(1, demand.count);
+  const usable = (model.replicas.get(pair) ?? []).filter(
+    (other) => other.integrity === 'VERIFIED' && isCurrentReplica(other, source),
   );
+  const unnamed = usable.filter(({ vmid }) => !input.aliasHolders?.has(vmid));
+  const holders = usable.length - unnamed.length;
+  return unnamed.slice(Math.max(0, needed - holders)).includes(replica);
 }
 
 /** Selects a link copy for removal if its version is retired. */

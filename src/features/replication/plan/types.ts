@@ -257,6 +257,8 @@ export interface PlanInput {
   revoked?: ReadonlySet<number>;
   /** Keyed by the VMID of the original. */
   aliases?: ReadonlyMap<number, AliasDemand>;
+  /** VMIDs of the templates that have an alias or are about to get one. */
+  aliasHolders?: ReadonlySet<number>;
   /** The names of aliases, which no replica gets as its regular name. */
   reservedNames?: ReadonlySet<string>;
   /** Original templates that are scheduled for removal, with any reasons why they cannot be removed yet. */

@@ -75,6 +75,7 @@ const removeOrphans = policy({ orphans: 'remove' });
 const orphaned = [removeOrphans, withoutSource, gone];
 const reused = [removeOrphans, lineage('replica', { sourceReused: true })];
 const spare = [aliases(0), besideSource];
+const holders = (...vmids: number[]) => given({ aliasHolders: new Set(vmids) });
 const origin = { clusterId: 'main', vmid: 9000, at: 0 };
 const asSource: Change = ({ model, replica }) =>
   Object.assign(model, { sources: [replica], replicas: new Map() });
@@ -91,6 +92,7 @@ test.each<[string, string, ...Change[]]>([
   ['a retired link copy', 'RETIRED', ...linkCopy, retiredCopy],
   ['an outdated replica', 'REPLACED', outdated],
   ['a spare alias holder', 'REPLACED', ...spare],
+  ['a second replica whose sibling has the only alias', 'REPLACED', aliases(0), holders(201)],
   ['an orphan', 'ORPHANED', ...orphaned],
   ['an orphan whose source VMID a VM has', 'ORPHANED', ...orphaned, sourceAsVm('other', 2)],
   ['an orphan whose source VMID a template has', 'ORPHANED', ...reused],
@@ -122,6 +124,10 @@ test.each<[string, ...Change[]]>([
     set('sibling', { integrity: 'MODIFIED' }),
   ],
   ['an alias holder that is needed', ...spare, aliases(1)],
+  ['a replica that has the alias in place of its original', ...spare, holders(200)],
+  ['a second replica that has not handed over its alias', aliases(0), holders(200, 201)],
+  ['a replica beside an edited holder', aliases(0), holders(201), set('sibling', { integrity: 'MODIFIED' })],
+  ['a second replica without aliases', holders(201)],
   ['an alias holder on another node', aliases(0)],
   ['an alias holder beside a damaged original', ...spare, set('source', { integrity: 'DISK_MISSING' })],
   ['an alias holder of an earlier build', ...spare, outdated, policy({ outdated: 'keep' })],

@@ -1,0 +1,43 @@
+/** An old template that something still uses is normal: all those of a cluster are one INFO entry. */
+import { createProblem, type Problem } from '../../lib/problem.ts';
+
+const code = 'TEMPLATES_IN_USE';
+
+const useCodes: ReadonlySet<string | null> = new Set([
+  'HAS_LINKED_CLONES',
+  'STILL_IN_USE',
+  'HAS_REPLICAS',
+  'USED_BY_CLASS',
+]);
+
+/** Returns whether a removal with this reason only waits for the clones, copies or classes that use the template. */
+export function isInUse(reasonCode: string | null): boolean {
+  return useCodes.has(reasonCode);
+}
+
+/** Describes one such template, under the key that it shares with the others. */
+export function describeInUse(template: {
+  clusterId: string;
+  vmid?: number;
+  node?: string;
+  classId?: number | null;
+}): Problem {
+  const { clusterId, vmid, node, classId } = template;
+  const details = classId ? `class show ${classId}` : `replicate plan --cluster ${clusterId}`;
+  return createProblem(template, {
+    kind: 'PENDING',
+    code,
+    subject: 'removals',
+    discriminator: null,
+    title: 'Old templates in use',
+    message: `Template ${vmid} on ${node} will be removed once no linked clone, copy or class uses it`,
+    remedy: { commands: [`template-hub ${details}`] },
+  });
+}
+
+/** Omits the drift of such templates, because they have been replaced and no run repairs them. */
+export function omitDriftInUse(problems: readonly Problem[]): Problem[] {
+  const identify = ({ clusterId, vmid }: Problem) => `${clusterId} ${vmid}`;
+  const inUse = new Set(problems.filter((problem) => problem.code === code).map(identify));
+  return problems.filter((problem) => problem.code !== 'DRIFTED' || !inUse.has(identify(problem)));
+}
