@@ -111,6 +111,7 @@ export {
   getStorageKey,
   isThinStorage,
   listDestinations,
+  stagingContent,
   stagingStorage,
   supportsLinkedClones,
   type StorageMap,

@@ -15,6 +15,8 @@ export const causeSchema = z.discriminatedUnion('type', [
   }),
   /** A guest with a lock that no task holds. */
   z.object({ type: z.literal('lock'), clusterId, vmid: z.number() }),
+  /** A template whose disks must be on ZFS to reach their target, so that no retry can help. */
+  z.object({ type: z.literal('needs-zfs'), clusterId }),
 ]);
 
 /** The thing in Proxmox that a reason is about. Code compares causes, never messages. */

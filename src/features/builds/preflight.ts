@@ -18,7 +18,7 @@ import { listStagingFiles } from './handlers/staging.ts';
 import { isNamedLikeBuild } from './plan/decision.ts';
 import {
   getBuildRequirements,
-  isStagingOnly,
+  isMeantForStaging,
   listBuildRequirements,
   placeBuild,
   supportsImport,
@@ -126,7 +126,7 @@ async function checkPrivileges(
     const storage = [placement.imports, placement.seeds].find(
       (item) => optionalPath === `/storage/${item?.name}`,
     );
-    if (storage && !isStagingOnly(storage)) {
+    if (storage && !isMeantForStaging(storage)) {
       const advice = `That privilege would also allow deleting everything else on ${storage.name}. Delete the files manually, or set source.importStorage to a storage that holds only "import" and "iso" content`;
       return note('PRIVILEGE_MISSING', `${message}. ${advice}`);
     }

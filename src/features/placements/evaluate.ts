@@ -27,6 +27,8 @@ import { listDisputedChannels, type DisputedChannel } from './unconfirmed.ts';
 export interface EvaluatedOriginal extends SnapshotTemplate {
   readonly isRevoked: boolean;
   readonly withdrawal: RequiredOriginal['withdrawal'];
+  /** The cloud image family that builds it in this cluster, if any. */
+  readonly builtBy: string | undefined;
   /** Whether no channel needs its version any more. */
   readonly isSuperseded: boolean;
   /** Undefined if aliases have no bearing on the original's replicas. */
@@ -40,6 +42,8 @@ export interface EvaluatedOriginal extends SnapshotTemplate {
 }
 
 export interface ClusterEvaluation extends Pick<ClusterSnapshot, 'id' | 'policy' | 'isAvailable' | 'nodes'> {
+  /** The names of the storages on any node, sorted. */
+  readonly storageNames: readonly string[];
   /** Sorted by VMID, like the other lists of templates. */
   readonly originals: readonly EvaluatedOriginal[];
   /** The replicas whose original is gone. */
@@ -101,8 +105,10 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     ...usedAliases,
     ...aliases.flatMap(({ pattern, isUsed }) => (isUsed ? pattern : [])),
   ]);
+  const storageNames = [...new Set(cluster.storages.map(({ name }) => name))].sort();
   return {
     id,
+    storageNames,
     policy,
     isAvailable: cluster.isAvailable,
     nodes,
@@ -121,7 +127,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     hasStoredBlockers: cluster.blockers.some(({ subject }) => subject !== 'link'),
     policyWarnings: findUnknownPolicyNames(policy, {
       nodes: nodes.map(({ name }) => name),
-      storages: [...new Set(cluster.storages.map(({ name }) => name))].sort(),
+      storages: storageNames,
       templates: originals,
     }),
   };
@@ -210,6 +216,7 @@ function evaluateOriginals(
     const failedSteps = ownSteps.filter(({ phase }) => phase === 'FAILED');
     return {
       ...row,
+      builtBy: release?.family.buildCluster === row.clusterId ? release.family.name : undefined,
       isSuperseded: release !== undefined && isSuperseded(release.version.id, release.family),
       withdrawal,
       demand,

@@ -8,8 +8,8 @@ export function listNamesakeProblems({ id: clusterId, aliases }: ClusterEvaluati
   return aliases.flatMap(({ family, channel, namesakes, isWithheld }) =>
     namesakes.map(({ vmid, node, name }) => {
       const effect = isWithheld
-        ? 'No version gets that name until the guest gives it up'
-        : 'Tools that clone by name may get that guest instead';
+        ? 'no version gets that name'
+        : 'tools that clone by name may get that guest instead';
       return createProblem(
         { clusterId, node, vmid },
         {
@@ -18,7 +18,7 @@ export function listNamesakeProblems({ id: clusterId, aliases }: ClusterEvaluati
           severity: 'ERROR',
           subject: `family ${family.name}`,
           title: `The name ${name} is taken`,
-          message: `Guest ${vmid} on ${node} is named ${name}, which is the alias of ${family.name}@${channel}. ${effect}. Rename the guest in Proxmox, or give the channel another alias`,
+          message: `Guest ${vmid} on ${node} is named ${name}, which is the alias of ${family.name}@${channel}, so ${effect}. Rename the guest in Proxmox, or give the channel another alias`,
         },
       );
     }),

@@ -72,7 +72,10 @@ export function groupProblems(problems: readonly Problem[]): Problem[] {
     const input = action?.input['vmids'] === undefined ? { ...action?.input } : { ...action.input, vmids };
     return {
       ...first,
-      message: addSentence(first.message, others > 0 && `(${others} more like this)`),
+      message: addSentence(
+        first.message,
+        others > 0 && `There ${others === 1 ? 'is' : 'are'} ${others} more like this`,
+      ),
       nodes: collect(({ nodes }) => [...nodes]).toSorted(),
       remedy: commands.length === 0 ? null : { commands, ...(action && { action: { ...action, input } }) },
     };

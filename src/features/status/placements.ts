@@ -1,4 +1,5 @@
 /** Problems with the copies, removals and transfers that a cluster needs. */
+import { stagingContent, stagingStorage } from '../../guests/index.ts';
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import {
@@ -18,15 +19,33 @@ import { addSentence, type Topic } from './problem.ts';
  * Reports each online node where a required replica is missing or outdated. Unavailable nodes are reported
  * separately.
  */
-export function listCopyProblems({ id, originals }: ClusterEvaluation): Problem[] {
+export function listCopyProblems({ id, originals, storageNames }: ClusterEvaluation): Problem[] {
   return originals
     .filter(
       ({ isClassTemplate, integrity }) =>
         !isClassTemplate && integrity !== 'UNVERIFIED' && integrity !== 'UNTRUSTED',
     )
     .flatMap((original) =>
-      original.placements.flatMap((placement) => describeCopy(id, original, placement) ?? []),
+      original.placements
+        .flatMap((placement) => describeCopy(id, original, placement) ?? [])
+        .map((problem) =>
+          problem.cause?.type === 'needs-zfs'
+            ? { ...problem, remedy: suggestRebuild(original, storageNames) }
+            : problem,
+        ),
     );
+}
+
+/** A build chooses a node with ZFS once the staging storage can convert its disk for the other nodes. */
+function suggestRebuild(
+  { builtBy, isSuperseded }: EvaluatedOriginal,
+  storageNames: readonly string[],
+): Problem['remedy'] {
+  if (builtBy === undefined || isSuperseded) return null;
+  const prepare = storageNames.includes(stagingStorage)
+    ? `pvesm set ${stagingStorage} --content ${stagingContent}`
+    : `template-hub family check ${builtBy}`;
+  return { commands: [prepare, `template-hub family build ${builtBy} --force`] };
 }
 
 const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'title' | 'message'>>> = {
@@ -76,7 +95,7 @@ function describeCopy(
       cause,
       ...waitForSource(code, sourceNode),
       subject: 'replicas',
-      message: addSentence(message, helps && status === 'BLOCKED' && 'Retry once the cause is gone'),
+      message,
       remedy: helps ? { commands: [...grant, run], action: { label, mutation: 'replicate', input } } : null,
     },
   );

@@ -13,7 +13,7 @@ import { readExpiryProblems } from './expiry.ts';
 import { omitDriftInUse } from './in-use.ts';
 import { operationTopic } from './operations.ts';
 import { listLinkProblems, placementTopic } from './placements.ts';
-import type { Topic } from './problem.ts';
+import { endSentence, type Topic } from './problem.ts';
 import { describeUnconfirmedPromotions } from './promotions.ts';
 import { readScanFindings } from './scan-findings.ts';
 import { templateTopic } from './templates.ts';
@@ -68,7 +68,8 @@ export async function listProblems(
   ]);
   const records = new Map((await store.prisma.problemRecord.findMany()).map((row) => [row.key, row]));
   return groupProblems(attributeToCauses(omitFutileRuns(omitDriftInUse(all))).sort(compareProblems)).map(
-    (problem) => addState(problem, records.get(problem.key), clock.now()),
+    (problem) =>
+      addState({ ...problem, message: endSentence(problem.message) }, records.get(problem.key), clock.now()),
   );
 }
 

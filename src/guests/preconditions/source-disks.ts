@@ -137,12 +137,12 @@ export function findConversion(
   const { name, type, node } = destination;
   const suitable = candidates.filter((via) => canMigrateVolume({ from: via.type, format: 'raw', to: type }));
   const via = suitable.find((candidate) => candidate.name === name) ?? suitable.sort(byFreeSpace)[0];
+  if (!via && type === 'zfspool') {
+    const message = `Proxmox copies to ZFS storage ${name} on ${node} only from ZFS, which ${source.node} does not have. Only rebuilding the template on a node with ZFS helps`;
+    return { reason: { code: 'FORMAT_NOT_CONVERTIBLE', message, cause: { type: 'needs-zfs' } } };
+  }
   if (!via) {
-    const advice =
-      type === 'zfspool'
-        ? 'Only a template on ZFS can be copied to ZFS. For a cloud image, "template-hub family check" shows what keeps it from being built there'
-        : `Allow disk images on a directory storage of node ${source.node}, so that they can be converted`;
-    const message = `Disks cannot be migrated from any storage on node ${source.node} to storage ${name} (${type}) on node ${node}. ${advice}`;
+    const message = `Disks cannot be migrated from any storage on node ${source.node} to storage ${name} (${type}) on node ${node}. Allow disk images on a directory storage of node ${source.node}, so that they can be converted`;
     return blockedBy('FORMAT_NOT_CONVERTIBLE', message);
   }
   // Block storage accepts only raw images, and a clone to file storage keeps the source format by default.

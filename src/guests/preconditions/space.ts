@@ -46,6 +46,8 @@ interface StorageBalance {
   /** The free space in bytes, excluding the storage reserve. */
   free: number;
   thin: boolean;
+  /** Whether less than a tenth of the storage is free, so that overcommitting it would endanger its disks. */
+  isLow: boolean;
   /**
    * The planned copies in bytes, grouped by source storage and target node: their virtual size, their known
    * data, and the virtual size of the disks whose data is unknown.
@@ -114,15 +116,19 @@ function checkSpace({ key, uses, code, balance, used, policy }: SpaceCheckInput)
   const total = (field: 'bytes' | 'data' | 'unknown') =>
     sum([...next.reserved.values()].map((entry) => entry[field]));
   const bytes = total('bytes');
-  const { free, thin } = balance;
+  const { free, thin, isLow } = balance;
   if (bytes <= free) return { warnings: [], balance: next };
   const reserve = reservePercent > 0 ? ` above the policy's ${reservePercent}% reserve (reservePercent)` : '';
   const isTooFull = thin && total('data') > free;
   const needs = `The copies planned for storage ${key} need ${formatBytes(isTooFull ? total('data') : bytes)}, but only ${formatBytes(free)} is free${reserve}`;
-  const block = (advice: string): SpaceCheckResult => ({
-    reason: { code, message: `${needs}. ${advice}`, cause: { type: 'storage', ...parseStorageKey(key) } },
-  });
-  if (!thin || isTooFull) return block('Free some space or choose another storage');
+  const block = (overcommitAdvice?: string): SpaceCheckResult => {
+    const advice =
+      overcommitAdvice && !isLow ? overcommitAdvice : 'Free some space or choose another storage';
+    return {
+      reason: { code, message: `${needs}. ${advice}`, cause: { type: 'storage', ...parseStorageKey(key) } },
+    };
+  };
+  if (!thin || isTooFull) return block();
   // Data that fits twice leaves room for the error of an estimate, and needs no warning.
   const accept = (message: string): SpaceCheckResult => ({
     warnings: 2 * (total('data') + total('unknown')) <= free ? [] : [{ code: 'OVERCOMMITTED', message }],
@@ -181,7 +187,7 @@ function createBalances(
     if (available === undefined) continue;
     const usable = Math.max(0, available - getReserveBytes(total, reservePercent));
     const free = Math.min(usable, balances.get(key)?.free ?? usable);
-    balances.set(key, { free, thin: isThinStorage(storage), reserved: new Map() });
+    balances.set(key, { free, thin: isThinStorage(storage), isLow: free <= total / 10, reserved: new Map() });
   }
   return balances;
 }

@@ -42,6 +42,9 @@ export function createStorageMap(storages: readonly ObservedStorage[]): StorageM
 /** The directory storage that the setup creates for downloads. If it allows disks, that is only for conversions. */
 export const stagingStorage = 'template-hub';
 
+/** Its content types. With `images`, a template on ZFS can be converted there for nodes with other storage. */
+export const stagingContent = 'import,iso,images';
+
 /** Lists the storages of a node that may receive a template: the one that is `named`, or all in order of preference. */
 export function listDestinations(
   map: StorageMap,

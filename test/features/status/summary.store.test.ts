@@ -194,7 +194,7 @@ test('`template-hub doctor` reports a failed tag update', async () => {
     data: { clusterId, vmid: 100, generation: '', errorMessage: 'Denied' },
   });
   expect(checkProblems(await listProblems(store, clock))).toMatchObject([
-    { severity: 'WARNING', subject: 'tags', message: 'Denied' },
+    { severity: 'WARNING', subject: 'tags', message: 'Denied.' },
   ]);
 });
 
@@ -209,10 +209,10 @@ test('a failed run is reported until a later run succeeds', async () => {
 test.each([
   [
     'PENDING_REMOVAL',
-    '200 Rust-1 on pve2 is pending removal: LOCKED: Locked',
+    '200 Rust-1 on pve2 is pending removal: LOCKED: Locked.',
     { commands: ['template-hub replicate run --cluster lab'] },
   ],
-  ['UNKNOWN', '200 Rust-1 on pve2: Locked', null],
+  ['UNKNOWN', '200 Rust-1 on pve2: Locked.', null],
 ] as const)(
   'the status summary explains why a leftover guest in the state %s still exists',
   async (state, message, remedy) => {

@@ -106,6 +106,21 @@ describe('a thin disk of 200 GiB', () => {
     });
   });
 
+  it.each([{}, { overcommit: 2 }])(
+    'gets no advice to overcommit a full pool with the policy %j',
+    (policy) => {
+      const pools = {
+        size: 200,
+        sourcePool: { total: 1000, used: 500 },
+        targetPool: { total: 100, used: 98 },
+      };
+      expect(plan(pools, policy).reason).toMatchObject({
+        code: 'NO_SPACE',
+        message: expect.not.stringContaining('overcommit'),
+      });
+    },
+  );
+
   it('requires 200 GiB of free space if its storage does not report usage', () => {
     const route = (bytes: number, from: string) => ({
       permanent: [{ key: 'pve1/thin', from, target: 'pve1', bytes }],

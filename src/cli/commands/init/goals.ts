@@ -8,7 +8,7 @@ import {
   type CheckResult,
 } from '../../../features/doctor/index.ts';
 import { validatePolicy } from '../../../features/placements/index.ts';
-import { stagingStorage } from '../../../guests/index.ts';
+import { stagingContent, stagingStorage } from '../../../guests/index.ts';
 import { parseToken } from '../../../lib/account.ts';
 import { quoteShell, wrapShell } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
@@ -58,7 +58,7 @@ export function formatSetupCommands(goals: ReadonlySet<Goal>, version: string): 
  */
 function buildStagingCommands(user: string): string[] {
   return [
-    `pvesm add dir ${stagingStorage} --path /var/lib/${stagingStorage}-staging --content import,iso`,
+    `pvesm add dir ${stagingStorage} --path /var/lib/${stagingStorage}-staging --content ${stagingContent}`,
     `pveum acl modify /storage/${stagingStorage} -user ${quoteShell(user)} -role PVEDatastoreAdmin`,
   ];
 }

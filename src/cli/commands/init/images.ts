@@ -214,7 +214,10 @@ export async function checkFamilies(
       );
     if (checks.length > 0) printDiagnosis({ clusterId: client.clusterId, checks }, context);
     if ((await chooseNextAction(context, checks)) !== 'continue') continue;
-    const excluded = await chooseExclusions(context, placements, input.canExclude);
+    const hasFix = checks.some(
+      ({ code, remedy }) => code === 'FORMAT_NOT_CONVERTIBLE' && remedy?.commands.length,
+    );
+    const excluded = await chooseExclusions(context, placements, { ...input, hasFix });
     if (excluded !== 'retry') return excluded;
   }
 }

@@ -101,14 +101,18 @@ export function describePlacement({ node, disks, reach }: BuildPlacement, skipsR
 export async function chooseExclusions(
   context: SetupContext,
   placements: readonly BuildPlacement[],
-  canExclude: boolean,
+  { canExclude, hasFix }: { canExclude: boolean; hasFix: boolean },
 ): Promise<string[] | 'retry'> {
   const nodes = [...new Set(placements.flatMap(listUnservedNodes))];
   if (nodes.length === 0) return [];
   const list = nodes.join(', ');
+  const proceed: [string[], string] = [[], 'Continue, and let the status report it until it is fixed'];
+  const retry = ['retry', 'Check again, after applying the fixes above'] as const;
+  // After the first build, the same fix would also need a rebuild.
+  const [first, second] = hasFix && context.isInteractive ? [retry, proceed] : [proceed, retry];
   return promptChoice<string[] | 'retry'>(context, `${list} will not get the template.`, [
-    [[], 'Continue, and let the status report it until it is fixed'],
-    ['retry', 'Check again, after applying the fixes above'],
+    first,
+    second,
     ...(canExclude ? [[nodes, `Exclude ${list} from all replication`] as const] : []),
   ]);
 }

@@ -8,6 +8,7 @@ import {
   isCpuProblem,
   isThinStorage,
   listDestinations,
+  stagingContent,
   stagingStorage,
   type ReasonCode,
   type TargetCluster,
@@ -85,8 +86,7 @@ export function placeBuild(input: PlacementInput): PlacementResult {
     const exclude = 'If it needs no templates, add it to nodes.exclude in the replication policy';
     if (reason.code !== 'FORMAT_NOT_CONVERTIBLE') return warn(`${reason.message}. ${exclude}`);
     const differs = `Proxmox cannot migrate disks from ${result.placement.disks.name} to its type of storage`;
-    if (commands)
-      return warn(`${differs}. ${exclude}. Otherwise, run this on any node before the next build`, commands);
+    if (commands) return warn(`${differs}. Run this on any node before the next build`, commands);
     const own = choosePlacement({ ...input, source: { ...input.source, node } });
     const cause = 'failure' in own ? own.failure : own.checks.find(({ severity }) => severity === 'ERROR');
     return warn(
@@ -223,7 +223,7 @@ export function isStagingOnly({ content }: Pick<ObservedStorage, 'content'>): bo
   return content.every((type) => type === 'import' || type === 'iso');
 }
 
-function isMeantForStaging(storage: ObservedStorage): boolean {
+export function isMeantForStaging(storage: ObservedStorage): boolean {
   return storage.name === stagingStorage || isStagingOnly(storage);
 }
 
@@ -236,7 +236,7 @@ function describeMissingContent(
   const name = importStorage ?? stagingStorage;
   const command = candidate
     ? `pvesm set ${quoteShell(candidate.name)} --content ${quoteShell([...candidate.content, type].join(','))}`
-    : `pvesm add dir ${name} --path /var/lib/${name}-staging --content import,iso`;
+    : `pvesm add dir ${name} --path /var/lib/${name}-staging --content ${name === stagingStorage ? stagingContent : 'import,iso'}`;
   const subject = importStorage ? `no active file-based storage named ${importStorage}` : 'no active storage';
   const purpose = type === 'import' ? 'the downloaded image' : 'the cloud-init seed';
   return fail(

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
+import { formatSetupCommands } from '../../../../src/cli/commands/init/goals.ts';
 import { createSimulator } from '../../../../src/simulator/simulator.ts';
 import { worldSchema } from '../../../../src/simulator/world/schema.ts';
 import { startIdleClock } from '../../../support/idle-clock.ts';
@@ -12,6 +13,8 @@ import { readDefinition } from './open-cluster.ts';
 
 const [enter, down] = ['\r', '\u001B[B'];
 const secret = '00000000-0000-4000-8000-000000000001';
+const setupCommands = formatSetupCommands(new Set(['images']), '9.2.11').join(' ');
+const stagingContent = /--content[\s\\]+(\S+)/.exec(setupCommands)?.[1]?.split(',');
 
 async function openCluster(storages: object[], guests: object[] = [], kvm = true) {
   const cluster = {
@@ -19,10 +22,7 @@ async function openCluster(storages: object[], guests: object[] = [], kvm = true
     name: 'lab',
     version: '9.2.11',
     nodes: ['pve1', 'pve2', 'pve3'].map((name) => ({ name, kvm })),
-    storages: [
-      { id: 'template-hub', type: 'dir', path: '/staging', content: ['import', 'iso'] },
-      ...storages,
-    ],
+    storages: [{ id: 'template-hub', type: 'dir', path: '/staging', content: stagingContent }, ...storages],
     guests,
     users: [{ id: 'root@pam', password: 'secret' }, { id: 'hub@pve' }],
     tokens: [{ user: 'hub@pve', id: 'hub', secret, privsep: false }],
@@ -98,4 +98,14 @@ test('the setup passes its checks on nodes without KVM by emulating the CPU', as
     code: 0,
     stdout: expect.stringContaining('source.options.kvm'),
   });
+});
+
+test('the default answers serve every node of a cluster with ZFS and LVM-thin', async () => {
+  const { flags, options } = await openCluster([
+    { id: 'local-lvm', type: 'lvmthin', nodes: ['pve1', 'pve2'] },
+    { id: 'local-zfs', type: 'zfspool', nodes: ['pve3'] },
+  ]);
+  const { code, stdout } = await runHubInProcess([...flags, '--image=debian-13', '--yes'], options);
+  expect(code).toBe(0);
+  expect(stdout).toMatch(/^pve1 +local-lvm\npve2 +local-lvm\npve3 +local-zfs$/m);
 });

@@ -47,7 +47,7 @@ export function buildCluster(overrides: Partial<ClusterInput> = {}): ClusterInpu
   };
 }
 
-interface BuildLabOptions extends Pick<EnvironmentOptions, 'links' | 'injectFaults'> {
+interface BuildLabOptions extends Pick<EnvironmentOptions, 'links' | 'injectFaults' | 'scanListeners'> {
   readonly layout?: Layout;
   readonly clusters?: ClusterInput[];
   /** Keys to add to the family's source. */

@@ -51,3 +51,7 @@ it.each<ReplicationPolicyInput>([
 ])('the valid policy %j produces no warning about unknown names', (raw) => {
   expect(find(raw)).toEqual([]);
 });
+
+it('accepts the pattern of cloud images before the first build', () => {
+  expect(find({ templates: { include: { names: ['*-20??????.*'] } } })).toEqual([]);
+});
