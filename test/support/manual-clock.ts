@@ -65,6 +65,11 @@ export class ManualClock implements SimulatorClock {
     await settle();
   }
 
+  /** Moves time forward as if the process were suspended. Overdue `sleep` calls resolve at the next advance. */
+  skip(ms: number): void {
+    this.#now += ms;
+  }
+
   /** Advances time until the next `sleep` call is due. Returns false if no call is pending. */
   async advanceToNext(): Promise<boolean> {
     const next = this.nextWake;

@@ -18,6 +18,7 @@ import { planSourceRuns } from './sources/run.ts';
 import { createFailedReport, sumReports, type RunReport } from './support/execute-run.ts';
 import { planRuns, planTwoServers, type PlannedRun, type RunPlan } from './support/plan-runs.ts';
 import { executeInPool } from './support/pool.ts';
+import { runYearCampaign } from './year/campaign.ts';
 
 const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] [--classes] [--two-servers] [--scenario NAME] [--only INDEX]
        npm run -s fault -- --publishing [--runs 30] [--seed 1] [--share 0.2]
@@ -26,6 +27,7 @@ const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] 
        npm run -s fault -- --links [--runs 300] [--seed 1] [--share 0.2]
        npm run -s fault -- --people [--runs 200] [--seed 1] [--shrink 3] [--replay ACTIONS]
        npm run -s fault -- --shapes [--runs 100] [--seed 1] [--replay SEED:INDEX]
+       npm run -s fault -- --year [--runs 3] [--seed 1] [--weeks 52] [--only INDEX]
        npm run -s fault -- --server [--kills 100] [--seed 1]
        npm run -s fault -- --servers 3 [--runs 100] [--seed 1]
 --server       kill servers while clients write, and check that acknowledged writes survive
@@ -36,6 +38,7 @@ const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] 
 --publishing   run only the third of --classes in which a teacher publishes and resets VMs
 --people       mix human actions with runs and crashes, and check what is served and deleted
 --shapes       run the quick start on generated clusters, and clone by name on every node
+--year         leave a server unattended with weekly images, and check the nodes and the status
 --shrink N     with --people, shrink the first N failing sequences; 0 skips shrinking
 --replay ACTIONS  with --people, repeat a sequence from a failure report and print each action
 --replay SEED:INDEX  with --shapes, repeat a run from a failure report and print each command
@@ -45,7 +48,7 @@ const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] 
 
 const { values } = parseArgs({
   options: {
-    runs: { type: 'string', default: '500' },
+    runs: { type: 'string' },
     seed: { type: 'string', default: '1' },
     share: { type: 'string', default: '0.2' },
     scenario: { type: 'string', default: 'replication' },
@@ -56,6 +59,8 @@ const { values } = parseArgs({
     links: { type: 'boolean', default: false },
     people: { type: 'boolean', default: false },
     shapes: { type: 'boolean', default: false },
+    year: { type: 'boolean', default: false },
+    weeks: { type: 'string', default: '52' },
     shrink: { type: 'string', default: '3' },
     replay: { type: 'string' },
     'two-servers': { type: 'boolean', default: false },
@@ -70,7 +75,8 @@ const { values } = parseArgs({
 
 const campaign = (['families', 'links', 'builds', 'publishing'] as const).find((name) => values[name]);
 const names = campaign ? [] : values.classes ? ['classes', 'classes-shared'] : [values.scenario];
-const [runs, seed, share, workers] = [values.runs, values.seed, values.share, values.workers].map(Number);
+const runs = Number(values.runs ?? (values.year ? 3 : 500));
+const [seed, share, workers] = [values.seed, values.share, values.workers].map(Number);
 if (
   !names.every((name) => name in scenarios) ||
   !(runs && runs > 0) ||
@@ -82,6 +88,7 @@ if (
 
 if (values.people) process.exit(await reportPeople(Number(values.shrink)));
 if (values.shapes) process.exit(await reportShapes());
+if (values.year) process.exit(await reportYear(Number(values.weeks)));
 if (values.server) process.exit(await reportServerKills(Number(values.kills)));
 if (values.servers !== undefined) process.exit(await reportMultiServer(Number(values.servers)));
 
@@ -101,7 +108,7 @@ const publishingRuns = await planPublishingRuns({
 });
 const otherRuns = runs - sourceRuns.length - publishingRuns.length;
 const plan: RunPlan = values.families
-  ? await planFamilyRuns({ runs: runs ?? 1, seed: seed ?? 1 })
+  ? await planFamilyRuns({ runs, seed: seed ?? 1 })
   : values.links
     ? await planLinks({ runs: otherRuns, seed: seed ?? 1, share: share ?? 0.2 })
     : values.builds
@@ -186,7 +193,7 @@ function report(run: PlannedRun, result: RunReport): void {
 async function reportPeople(shrink: number): Promise<number> {
   if (!(Number.isInteger(shrink) && shrink >= 0)) fail(usage);
   const passed = await (values.replay === undefined
-    ? runPeopleCampaign({ runs: runs ?? 1, seed: seed ?? 1, workers: workers ?? 1, shrink, log: printLine })
+    ? runPeopleCampaign({ runs, seed: seed ?? 1, workers: workers ?? 1, shrink, log: printLine })
     : replaySequence(values.replay, printLine));
   return passed ? 0 : 1;
 }
@@ -196,8 +203,20 @@ async function reportShapes(): Promise<number> {
   const run = values.replay === undefined ? undefined : (/^(\d+):(\d+)$/.exec(values.replay) ?? fail(usage));
   const passed = await (run
     ? replayShape(Number(run[1]), Number(run[2]), printLine)
-    : runShapesCampaign({ runs: runs ?? 1, seed: seed ?? 1, workers: workers ?? 1, log: printLine }));
+    : runShapesCampaign({ runs, seed: seed ?? 1, workers: workers ?? 1, log: printLine }));
   return passed ? 0 : 1;
+}
+
+/** Runs the campaign of unattended years and returns the exit code. */
+async function reportYear(weeks: number): Promise<number> {
+  const { only } = values;
+  const indexes = [...Array.from({ length: runs }).keys()].filter(
+    (index) => only === undefined || index === Number(only),
+  );
+  if (!(Number.isInteger(weeks) && weeks > 0) || indexes.length === 0) fail(usage);
+  const isVerbose = values.verbose || only !== undefined;
+  const years = indexes.map((index) => ({ seed: seed ?? 1, index, weeks, isVerbose }));
+  return (await runYearCampaign(years, { workers: workers ?? 1, log: printLine })) ? 0 : 1;
 }
 
 /** Runs the SIGKILL campaign and returns the exit code. */
@@ -219,7 +238,7 @@ async function reportServerKills(wanted: number): Promise<number> {
 async function reportMultiServer(servers: number): Promise<number> {
   if (!(Number.isInteger(servers) && servers > 1)) fail(usage);
   const [line, passed] = await runMultiServerCampaign({
-    runs: runs ?? 1,
+    runs,
     servers,
     seed: seed ?? 1,
     log: printLine,

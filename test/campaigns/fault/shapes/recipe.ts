@@ -43,16 +43,16 @@ export async function cloneByName(
 }
 
 /** Waits for the task that a request started, and returns the error of either. */
-async function findError(
-  { clock }: Site,
+export async function findError(
+  { clock, drive }: Site,
   send: SendAsRoot,
   { status, reason, data }: Awaited<ReturnType<SendAsRoot>>,
 ): Promise<string | undefined> {
   if (status !== 200) return reason;
   const upid = z.string().parse(data);
   const path = `/nodes/${upid.split(':')[1]}/tasks/${encodeURIComponent(upid)}/status`;
-  for (let minutes = 0; minutes < 60; minutes += 1) {
-    await clock.advance(60_000);
+  for (let seconds = 0; seconds < 3600; seconds += 5) {
+    await drive(clock.sleep(5000));
     const { exitstatus } = z
       .object({ exitstatus: z.string().optional() })
       .parse((await send('GET', path, {})).data);

@@ -70,7 +70,7 @@ function publish({ mirror, clock }: Site, { image }: Stage, daysAgo: number) {
 }
 
 /** Runs a command with `--json`. Its exit code does not matter, because `status` fails when it lists an error. */
-async function readJson<Result>(
+export async function readJson<Result>(
   site: Site,
   args: readonly string[],
   schema: z.ZodType<Result>,
@@ -84,7 +84,7 @@ async function readJson<Result>(
 const familiesSchema = z.array(z.object({ name: z.string(), source: z.object({ clusterId: z.string() }) }));
 
 /** Runs the unattended setup and pastes every command that it prints. Repeats a failed setup once, after its fixes. */
-async function setUp(site: Site, original: ClusterShape): Promise<Installation> {
+export async function setUp(site: Site, original: ClusterShape): Promise<Installation> {
   const { id, namesake } = original;
   const address = site.addresses.find((candidate) => candidate.cluster === id);
   const args = [

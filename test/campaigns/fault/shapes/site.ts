@@ -19,8 +19,11 @@ export type Site = Awaited<ReturnType<typeof openSite>>;
 
 const minSleepMs = 5000;
 
-/** @param log - Receives each command and its output, except for JSON. */
-export async function openSite(shape: Shape, log: Log) {
+/**
+ * @param log - Receives each command and its output, except for JSON.
+ * @param pauseMs - The time before each command. Nobody types faster than Proxmox updates its statistics.
+ */
+export async function openSite(shape: Shape, log: Log, pauseMs = 60_000) {
   const clock = new ManualClock();
   const mirror = await startMirror();
   const world = buildWorld(shape);
@@ -43,18 +46,18 @@ export async function openSite(shape: Shape, log: Log) {
     now: () => clock.now(),
     sleep: (ms, signal) => clock.sleep(Math.max(ms, minSleepMs), signal),
   };
+  const context = { folder, clock: patient, createClient };
   return {
+    /** What a command or a server needs to run at this site. */
+    context,
+    drive: <Result>(promise: Promise<Result>) => drive(clock, promise),
     clock,
     mirror,
     simulator,
     addresses,
     hub: async (args: readonly string[], environment?: Record<string, string>): Promise<Outcome> => {
-      // Nobody types faster than Proxmox updates its statistics.
-      await clock.advance(60_000);
-      const outcome = await drive(
-        clock,
-        runHubInProcess(args, { folder, clock: patient, createClient, environment }),
-      );
+      await drive(clock, clock.sleep(pauseMs));
+      const outcome = await drive(clock, runHubInProcess(args, { ...context, environment }));
       if (!args.includes('--json'))
         log(`$ template-hub ${args.join(' ')}\n${outcome.stdout}${outcome.stderr}`);
       return outcome;

@@ -8,22 +8,21 @@ interface PoolOptions<Run, Report> {
   readonly onReport: (run: Run, report: Report) => void;
   /** Creates the report for a run whose worker exited or timed out. */
   readonly fail: (error: string) => Report;
+  /** Time limit per run, in real time. Defaults to 5. */
+  readonly timeoutMinutes?: number;
 }
-
-/** Time limit per run, in real time. */
-const timeoutMinutes = 5;
 
 /** Executes runs in `workers` processes and reports each result as it arrives. */
 export async function executeInPool<Run extends object, Report extends { error?: string }>(
   runs: readonly Run[],
-  { program, workers, onReport, fail }: PoolOptions<Run, Report>,
+  { program, workers, onReport, fail, timeoutMinutes = 5 }: PoolOptions<Run, Report>,
 ): Promise<void> {
   const queue = [...runs];
   await Promise.all(
     Array.from({ length: Math.min(workers, runs.length) }, async () => {
       let worker = fork(program);
       for (let run = queue.shift(); run !== undefined; run = queue.shift()) {
-        const report = await execute(worker, run, fail);
+        const report = await execute(worker, run, { fail, timeoutMinutes });
         onReport(run, report);
         if (worker.connected && report.error === undefined) continue;
         worker.kill('SIGKILL');
@@ -38,7 +37,7 @@ export async function executeInPool<Run extends object, Report extends { error?:
 async function execute<Report>(
   worker: ChildProcess,
   run: object,
-  fail: (error: string) => Report,
+  { fail, timeoutMinutes }: { fail: (error: string) => Report; timeoutMinutes: number },
 ): Promise<Report> {
   const controller = new AbortController();
   const { signal } = controller;

@@ -1,0 +1,7 @@
+/** Worker process that executes years for `campaign.ts`. */
+import { executeYear, type YearRun } from './run.ts';
+
+process.on('message', (run: YearRun) => {
+  const print = (line: string) => void (run.isVerbose && process.stdout.write(`${line}\n`));
+  void executeYear(run, print).then((report) => process.send?.(report));
+});
