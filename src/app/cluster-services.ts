@@ -2,13 +2,7 @@ import { revealConnection, type ClusterConfig, type Config, type LinkConfig } fr
 import type { BuildService, Downloader } from '../features/builds/index.ts';
 import { createClassService, type ClassService } from '../features/classes/index.ts';
 import { createDoctor, createExpiryMonitor, type Doctor } from '../features/doctor/index.ts';
-import {
-  createAliasFollower,
-  createFamilyReconciler,
-  createListingService,
-  createTagReconciler,
-  type ListingService,
-} from '../features/families/index.ts';
+import { createListingService, type ListingService } from '../features/families/index.ts';
 import {
   diagnoseLinks,
   linkRulesSchema,
@@ -18,7 +12,6 @@ import {
 } from '../features/links/index.ts';
 import { replicationPolicySchema } from '../features/placements/index.ts';
 import { listOverrideWarnings, type Replicator } from '../features/replication/index.ts';
-import { createProblemTracker } from '../features/status/index.ts';
 import { createDatabaseIdentityStore, DuplicateClusterGuard } from '../inventory/duplicate-clusters.ts';
 import { createHostGuard } from '../inventory/host-identity.ts';
 import type { Clock, Random } from '../lib/clock.ts';
@@ -30,6 +23,7 @@ import type { Logger } from '../telemetry/logger.ts';
 import { listFamilyNames, runConfigSync } from './config-sync.ts';
 import type { HealthLog } from './health-log.ts';
 import { createJobServices } from './job-services.ts';
+import { createStages } from './stages.ts';
 
 /** Maximum number of concurrent requests across all clusters. */
 const maxInFlight = 20;
@@ -79,7 +73,6 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
   const { config, store, logger, clock, random, healthLog, onTemplate } = options;
   const { clients, duplicates } = connectClusters(options);
   const dependencies = { store, clients, clock, random, logger };
-  const families = createFamilyReconciler(dependencies);
   const jobs: ReturnType<typeof createJobServices> | undefined = config.offline
     ? undefined
     : createJobServices({
@@ -87,69 +80,42 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
         ...toJobSettings(options),
         createClient: options.createClient,
         download: options.download,
-        reconcileFamilies: async (mayRename) => {
-          families.trigger();
-          await families.settled();
-          if (mayRename) await tags?.flush();
-        },
+        reconcileFamilies: (mayRename) => stages.reconcile(mayRename ? 'names' : 'families'),
         scanListeners: [createExpiryMonitor(config.clusters)],
       });
   const replicator = jobs?.replicator;
   replicator?.events.on('template', onTemplate);
   if (replicator) healthLog.listen(replicator.events);
   if (replicator) replicateAfterTransfers(replicator, logger);
-  const tags = replicator && createTagReconciler({ ...dependencies, replicator });
-  const problems = createProblemTracker({ ...dependencies, settled: () => families.settled() });
-  let tracking = Promise.resolve();
-  let isStarted = false;
-  const followAliases = replicator && createAliasFollower(dependencies, replicator);
-  let following: Promise<unknown> = Promise.resolve();
-  let isReconciling = false;
-  const reconcile = () => {
-    isReconciling = true;
-    families.trigger();
-    problems.trigger();
-    if (tags) void families.settled().then(tags.trigger);
-    if (isStarted) following = following.then(families.settled).then(followAliases);
-  };
-  // Commands that only compute a plan also scan clusters, but must not modify Proxmox. Tags are therefore
-  // reconciled only after `start` is called.
-  replicator?.events.on('scan', () => (isStarted ? reconcile() : families.trigger()));
-  replicator?.events.on('assigned', reconcile);
-  replicator?.events.on('run', ({ status }) => {
-    if (status === 'FINISHED') reconcile();
-  });
+  const stages = createStages(dependencies, replicator);
+  if (replicator) stages.follow(replicator.events);
   const stopping = new AbortController();
   let configSync = Promise.resolve();
   return {
     replicator,
     refreshFamilies: async () => {
       await replicator?.scan();
-      await families.settled();
+      await stages.settled();
     },
-    reconcileFamilies: async () => (isStarted ? reconcile() : tags?.flush()),
+    reconcileFamilies: stages.afterChange,
     links: jobs?.links,
     builds: jobs?.builds,
-    listings: jobs && createListingService(dependencies, () => families.settled()),
+    listings: jobs && createListingService(dependencies, stages.settled),
     classes: createClassService({ ...dependencies, replicator, clusters: config.clusters }),
     doctor: jobs && createClusterDoctor(options, jobs, duplicates),
     start: async () => {
-      // Families may have changed since the last shutdown.
-      isStarted = true;
-      reconcile();
-      tracking = problems.run(stopping.signal);
+      stages.start();
       if (!replicator) return;
       await replicator.start({ shares: true });
-      configSync = runConfigSync(dependencies, config, { signal: stopping.signal, onChange: reconcile });
+      configSync = runConfigSync(dependencies, config, {
+        signal: stopping.signal,
+        onChange: () => void stages.afterChange(),
+      });
       await logOverriddenPolicies(options, replicator);
     },
     stop: async () => {
       stopping.abort();
-      // A command that ran a job leaves the names and tags in Proxmox up to date.
-      if (isReconciling && !isStarted) await families.settled().then(() => tags?.flush());
-      await Promise.all([configSync, replicator?.stop()]);
-      await Promise.all([families.settled(), following, tracking]);
-      await tags?.stop();
+      await Promise.all([configSync, stages.stop()]);
       duplicates.close();
       for (const client of clients.values()) client.close();
     },

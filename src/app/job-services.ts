@@ -114,8 +114,8 @@ export function createJobServices(options: JobServicesOptions): {
 }
 
 /**
- * Lists what the other features do while a replication run is planned, in order. Stages 1 to 4 repeat if the
- * plan must be confirmed, and a standalone scan ends after stage 2. The run then executes its steps.
+ * Lists what the other features do while a replication run is planned, in order. Items 1 to 4 repeat if the
+ * plan must be confirmed. A standalone scan plans only to refresh blockers. `stages.ts` lists what follows both.
  */
 function createPlanningHooks(options: JobServicesOptions, links: LinkContext): ReplicationHooks {
   const { store, clock, random, scanListeners = [] } = options;

@@ -100,3 +100,32 @@ export async function withDeadline<Result>(
     await timer;
   }
 }
+
+/** Runs one pass of a background loop. It may handle the pass's error, so that the loop continues. */
+export type Attempt = (work: () => Promise<void>) => Promise<void>;
+
+/**
+ * Runs `work` one call at a time. Any calls of `run` in the meantime cause a single further call. Both `run` and
+ * `settled` resolve when no call is left.
+ */
+export function coalesce(work: () => Promise<void>): Record<'run' | 'settled', () => Promise<void>> {
+  let isPending = false;
+  let running: Promise<void> | undefined;
+  const runLoop = async () => {
+    try {
+      while (isPending) {
+        isPending = false;
+        await work();
+      }
+    } finally {
+      running = undefined;
+    }
+  };
+  return {
+    run: () => {
+      isPending = true;
+      return (running ??= runLoop());
+    },
+    settled: async () => running,
+  };
+}

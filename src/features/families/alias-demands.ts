@@ -19,12 +19,12 @@ export async function readTemplateNames(
 
 /**
  * Returns a function that queues a run in each cluster whose aliases need other replicas than at the previous
- * call. Its first call queues nothing, and a policy with a schedule is left to that schedule. It never rejects.
+ * call. Its first call queues nothing, and a policy with a schedule is left to that schedule.
  */
 export function createAliasFollower(
-  { store, clock, clients, logger }: Pick<TagReconcilerOptions, 'store' | 'clock' | 'clients' | 'logger'>,
+  { store, clock, clients }: Pick<TagReconcilerOptions, 'store' | 'clock' | 'clients'>,
   replicator: Pick<Replicator, 'readPolicies' | 'request'>,
-): () => Promise<unknown> {
+): () => Promise<void> {
   const known = new Map<string, string[]>();
   const follow = async ({ id: clusterId, originals }: ClusterEvaluation) => {
     const needs = originals.flatMap(({ vmid, demand }) =>
@@ -40,10 +40,8 @@ export function createAliasFollower(
     if ((await store.prisma.cluster.count({ where: unscanned })) > 0) return;
     await requestUnlessScheduled(replicator, clusterId);
   };
-  const report = (err: unknown) => logger.error({ err }, 'Failed to queue replication for an alias');
-  const followAll = async () => {
+  return async () => {
     const { clusters } = await readEvaluation({ store, clock });
-    for (const cluster of clusters) if (clients.has(cluster.id)) await follow(cluster).catch(report);
+    for (const cluster of clusters) if (clients.has(cluster.id)) await follow(cluster);
   };
-  return () => followAll().catch(report);
 }

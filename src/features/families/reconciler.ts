@@ -32,46 +32,16 @@ import {
   type RemovalNoticeChanges,
 } from './state-writer.ts';
 
-/** Keeps the versions and channels of each family in sync with the scanned templates. */
-export interface FamilyReconciler {
-  /** Requests a reconciliation. If one is already running, another starts when it finishes. */
-  trigger(): void;
-  /** Resolves when the reconciler is idle. */
-  settled(): Promise<void>;
-}
-
-interface FamilyReconcilerOptions {
-  readonly store: Store;
-  readonly clock: Clock;
-  readonly logger: { error(fields: object, message: string): void };
-}
-
-/**
- * Creates an idle reconciler. Any triggers that arrive during a reconciliation cause a single follow-up
- * reconciliation.
- */
-export function createFamilyReconciler({ store, clock, logger }: FamilyReconcilerOptions): FamilyReconciler {
-  let isStale = createChangeDetector({ store, clock });
-  let isPending = false;
-  let running: Promise<void> | undefined;
-  const runLoop = async () => {
-    while (isPending) {
-      isPending = false;
-      try {
-        if (await isStale()) await reconcileFamilies({ store, clock });
-      } catch (error) {
-        isStale = createChangeDetector({ store, clock });
-        logger.error({ err: error }, 'Failed to update the template families; retrying after the next scan');
-      }
+/** Returns a function that calls `reconcileFamilies`, unless nothing has changed since it last succeeded. */
+export function createFamilyReconciler(context: { store: Store; clock: Clock }): () => Promise<void> {
+  let isStale = createChangeDetector(context);
+  return async () => {
+    try {
+      if (await isStale()) await reconcileFamilies(context);
+    } catch (error) {
+      isStale = createChangeDetector(context);
+      throw error;
     }
-    running = undefined;
-  };
-  return {
-    trigger: () => {
-      isPending = true;
-      running ??= runLoop();
-    },
-    settled: async () => running,
   };
 }
 

@@ -2,8 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import type { ProblemRecord } from '../../../prisma/generated/sqlite/client.ts';
 import type { Clock } from '../../lib/clock.ts';
-import { createWakeSignal } from '../../lib/concurrency.ts';
-import type { Log } from '../../lib/log.ts';
+import { createWakeSignal, type Attempt } from '../../lib/concurrency.ts';
 import type { Problem } from '../../lib/problem.ts';
 import { isUnchanged, type TableVersions } from '../../store/revision.ts';
 import type { Store } from '../../store/store.ts';
@@ -29,13 +28,15 @@ const busyModels = /^(Cluster|Template|Lease|Server|ApiToken|AuditEvent|HubEvent
 interface TrackerOptions {
   readonly store: Store;
   readonly clock: Clock;
-  readonly logger: Log<'warn'>;
   /** Resolves when the data that problems are derived from is consistent. */
   readonly settled: () => Promise<void>;
 }
 
 /** Calls `trackProblems` after each trigger and whenever a delay ends. While no data changes, a trigger costs only a few queries. */
-export function createProblemTracker({ store, clock, logger, settled }: TrackerOptions) {
+export function createProblemTracker(
+  { store, clock, settled }: TrackerOptions,
+  attempt: Attempt = (work) => work(),
+) {
   const wakeSignal = createWakeSignal(clock);
   const tables = [...store.tables.values()].flatMap(({ model, name }) =>
     busyModels.test(model) ? [] : name,
@@ -60,10 +61,12 @@ export function createProblemTracker({ store, clock, logger, settled }: TrackerO
     /** Tracks problems until `signal` aborts. */
     run: async (signal: AbortSignal): Promise<void> => {
       while (!signal.aborted) {
-        await update().catch((error: unknown) => {
-          logger.warn({ err: error }, 'Failed to update the state of problems; will retry');
-          [last, dueAt] = [undefined, clock.now() + maxIdleMs];
-        });
+        await attempt(() =>
+          update().catch((error: unknown) => {
+            [last, dueAt] = [undefined, clock.now() + maxIdleMs];
+            throw error;
+          }),
+        );
         await wakeSignal.wait(Math.max(0, dueAt - clock.now()), signal).catch((error: unknown) => {
           if (!signal.aborted) throw error;
         });

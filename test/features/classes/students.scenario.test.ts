@@ -3,12 +3,11 @@ import type { CreateClassInput, SetPowerInput } from '../../../src/features/clas
 import { noAddress } from '../../../src/features/classes/live-status.ts';
 import { readMachines } from '../../../src/features/classes/machines.ts';
 import { formatRoster } from '../../../src/features/classes/roster.ts';
-import { createFamilyReconciler } from '../../../src/features/families/index.ts';
+import { reconcileFamilies } from '../../../src/features/families/index.ts';
 import { readClassFailures } from '../../../src/features/status/class-failures.ts';
 import { guardServices } from '../../../src/graphql/services.ts';
 import { formatMarker, unknownGeneration } from '../../../src/inventory/lineage/marker.ts';
 import { listAcl } from '../../../src/proxmox/endpoints/access.ts';
-import { createLogger } from '../../../src/telemetry/logger.ts';
 import { openClassEnvironment, type ClassEnvironment } from './support/class-environment.ts';
 import { clusterId, createGuestInput, original, unmanagedVmid } from './support/class-world.ts';
 
@@ -158,12 +157,7 @@ it('a class can be created from the version that a channel points to', async () 
   });
   await prisma.family.create({ data: { name: 'debian', spec } });
   await room.drive(room.replicator.scan(clusterId));
-  const reconciler = createFamilyReconciler({
-    ...room,
-    logger: createLogger({ level: 'error', format: 'json' }),
-  });
-  reconciler.trigger();
-  await reconciler.settled();
+  await reconcileFamilies(room);
   const from = (source: string) => create('Anna', { source, sourceVmid: undefined });
   expect(await from('debian@latest')).toMatchObject({ sourceVmid: original, sourceName: 'debian-12' });
   await expect(from('debian@stabel')).rejects.toMatchObject({ code: 'SOURCE_NOT_FOUND' });

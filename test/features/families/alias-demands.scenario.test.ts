@@ -1,4 +1,3 @@
-import { pino } from 'pino';
 import { expect, onTestFinished, test } from 'vitest';
 import { createAliasFollower } from '../../../src/features/families/alias-demands.ts';
 import { lookUpTemplate } from '../../../src/features/families/lookup.ts';
@@ -23,12 +22,11 @@ test.each(['local-lvm', 'local-zfs'] as const)(
     const { store, clock } = environment;
     const server = environment.boot();
     await environment.settle(server);
-    const logger = pino({ level: 'silent' });
     const follow = createAliasFollower(
-      { store, clock, clients: new Map([['lab', undefined]]), logger },
+      { store, clock, clients: new Map([['lab', undefined]]) },
       server.replicator,
     );
-    const service = createFamilyService(environment, async () => void (await follow()));
+    const service = createFamilyService(environment, follow);
     const request = { family: 'template', channel: 'stable', actor: 'admin', isAdmin: true };
     /** Makes a change, and lists the originals that then have a replica on their own node. */
     const apply = async (change: Promise<unknown>) => {

@@ -33,8 +33,7 @@ const readEvents = () => store.prisma.hubEvent.findMany({ orderBy: { id: 'asc' }
 /** Runs two trackers on the same database, and advances the clock while both are idle. */
 async function runServers(...advances: number[]): Promise<void> {
   const stopping = new AbortController();
-  const logger = { warn: vi.fn<() => void>() };
-  const options = { store, clock, logger, settled: async () => undefined };
+  const options = { store, clock, settled: async () => undefined };
   const servers = [1, 2].map(() => createProblemTracker(options).run(stopping.signal));
   for (const ms of [...advances, 0]) {
     await waitUntil(() => clock.sleeping === 2);
@@ -42,7 +41,6 @@ async function runServers(...advances: number[]): Promise<void> {
   }
   stopping.abort();
   await Promise.all(servers);
-  expect(logger.warn).not.toHaveBeenCalled();
 }
 
 test('two servers announce the start and the end of a problem once, also across restarts', async () => {

@@ -1,17 +1,21 @@
 import { isRevoked } from '../../../inventory/revocations.ts';
-import { createWakeSignal } from '../../../lib/concurrency.ts';
+import { createWakeSignal, type Attempt } from '../../../lib/concurrency.ts';
 import { readDatabaseId } from '../../../store/database-id.ts';
 import type { Store } from '../../../store/store.ts';
 import { readEvaluation, type ClusterEvaluation } from '../../placements/index.ts';
 import type { Replicator } from '../../replication/index.ts';
 import { computeChannelTags } from '../plan/tags.ts';
-import { reconcileFamilies, type FamilyReconciler } from '../reconciler.ts';
+import { reconcileFamilies } from '../reconciler.ts';
 import { readFamilies } from '../repository.ts';
 import { findTagDrift, hasWork, type FamilyTags, type TaggedCluster } from './drift.ts';
 import { syncClusterTags, type TagSyncContext } from './sync.ts';
 
 /** Keeps the Proxmox names and tags of templates in sync with policies and family channels. */
-export interface TagReconciler extends FamilyReconciler {
+export interface TagReconciler {
+  /** Requests a reconciliation. If one is already running, another starts when it finishes. */
+  trigger(): void;
+  /** Resolves when the reconciler is idle. */
+  settled(): Promise<void>;
   /** Requests a reconciliation and waits for it, but no longer than 15 seconds. */
   flush(): Promise<void>;
   /** Stops the reconciler. A running reconciliation is aborted if it does not finish in a few seconds. */
@@ -23,7 +27,7 @@ export interface TagReconcilerOptions extends Pick<TagSyncContext, 'clock' | 'ra
   /** Proxmox clients, keyed by cluster ID. */
   readonly clients: ReadonlyMap<string, unknown>;
   readonly replicator: Pick<Replicator, 'readPolicies' | 'withLease'>;
-  readonly logger: TagSyncContext['logger'] & { error(fields: object, message: string): void };
+  readonly logger: TagSyncContext['logger'];
 }
 
 const stopTimeoutMs = 3000;
@@ -35,13 +39,14 @@ const flushTimeoutMs = 15_000;
  */
 const leaseRetryMs = 5000;
 
-const failureMessage = 'Failed to reconcile template tags; retrying after the next scan';
-
 /**
  * Creates an idle reconciler. Any triggers that arrive during a reconciliation cause a single follow-up
  * reconciliation.
  */
-export function createTagReconciler(options: TagReconcilerOptions): TagReconciler {
+export function createTagReconciler(
+  options: TagReconcilerOptions,
+  attempt: Attempt = (work) => work(),
+): TagReconciler {
   const stopping = new AbortController();
   const { signal } = stopping;
   const wakeSignal = createWakeSignal(options.clock);
@@ -52,13 +57,16 @@ export function createTagReconciler(options: TagReconcilerOptions): TagReconcile
   const runLoop = async () => {
     while (isPending && !signal.aborted) {
       isPending = false;
-      try {
-        if (await reconcileClusters({ ...options, signal, inSync })) continue;
-        await wakeSignal.wait(leaseRetryMs, signal);
-        isPending = !isStopping;
-      } catch (error) {
-        if (!signal.aborted) options.logger.error({ err: error }, failureMessage);
-      }
+      let results: PromiseSettledResult<boolean>[] = [];
+      await attempt(async () => {
+        results = await reconcileClusters({ ...options, signal, inSync });
+        const failed = results.find((result) => result.status === 'rejected');
+        if (failed && !signal.aborted) throw failed.reason;
+      });
+      if (results.every((result) => result.status === 'rejected' || result.value)) continue;
+      // The wait rejects only on shutdown.
+      await wakeSignal.wait(leaseRetryMs, signal).catch(() => undefined);
+      isPending = !isStopping;
     }
     running = undefined;
   };
@@ -96,16 +104,16 @@ interface ReconcileContext extends TagReconcilerOptions {
   readonly inSync: WeakSet<ClusterEvaluation>;
 }
 
-/** Reconciles the tags of all clusters. Returns false if another server holds any cluster's tag lease. */
-async function reconcileClusters(options: ReconcileContext): Promise<boolean> {
-  const { clients, logger, signal } = options;
-  const reconcile = (cluster: TaggedCluster) =>
-    reconcileCluster(options, cluster).catch((error: unknown) => {
-      if (!signal.aborted) logger.error({ err: error, clusterId: cluster.evaluation.id }, failureMessage);
-      return true;
-    });
-  const done = await Promise.all((await readClusters(options, [...clients.keys()])).map(reconcile));
-  return done.every(Boolean);
+/** Reconciles the tags of all clusters, each regardless of whether another fails. */
+async function reconcileClusters(options: ReconcileContext): Promise<PromiseSettledResult<boolean>[]> {
+  const clusters = await readClusters(options, [...options.clients.keys()]);
+  return Promise.allSettled(
+    clusters.map((cluster) =>
+      reconcileCluster(options, cluster).catch((cause: unknown) => {
+        throw new Error(`Failed to update the templates of cluster ${cluster.evaluation.id}`, { cause });
+      }),
+    ),
+  );
 }
 
 /** Corrects the template tags of one cluster. Returns false if another server holds the lease. */

@@ -1,5 +1,5 @@
+import type { Stages } from '../../../../src/app/stages.ts';
 import { createFamilyService, reconcileFamilies } from '../../../../src/features/families/index.ts';
-import type { FamilyReconciler } from '../../../../src/features/families/reconciler.ts';
 import { createSimulatedImage } from '../../../../src/simulator/images.ts';
 import { createMirror, type Mirror } from '../../../features/builds/support/mirror.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
@@ -69,7 +69,7 @@ interface Experiment {
   readonly oracle: BuildOracle;
   readonly mirror: Mirror;
   readonly result: FaultRunResult;
-  readonly reconcilers: Map<TestServer, FamilyReconciler>;
+  readonly reconcilers: Map<TestServer, Stages>;
   /** The tokens of the steps whose warning about staging files has been acted on. */
   readonly handled: Set<string>;
   /** The number of times that the current stage's last server has been asked to build. */
@@ -87,7 +87,7 @@ export async function runBuilds(
   const { seed, share } = run;
   const mirror = await createMirror();
   const violations = emptyViolations();
-  const reconcilers = new Map<TestServer, FamilyReconciler>();
+  const reconcilers = new Map<TestServer, Stages>();
   const environment = await createTestEnvironment({
     world: buildImageWorld(run.nodes),
     seed,

@@ -1,11 +1,9 @@
-import {
-  createFamilyReconciler,
-  type FamilyReconciler,
-} from '../../../../src/features/families/reconciler.ts';
+import { createStages, type Stages } from '../../../../src/app/stages.ts';
 import { cloneLinked, linkedVmid } from '../../../features/replication/support/clone-linked.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
 import {
   createTestEnvironment,
+  silentLogger,
   type TestEnvironment,
   type TestServer,
 } from '../../../support/environment/environment.ts';
@@ -48,7 +46,7 @@ export async function runFamilies({
 }: FamilyRun): Promise<FaultRunResult> {
   const random = createRandom(seed);
   const ledger = new Ledger();
-  const reconcilers = new Map<TestServer, FamilyReconciler>();
+  const reconcilers = new Map<TestServer, Stages>();
   const errors: string[] = [];
   let week = 0;
   let current: TestServer | undefined;
@@ -144,20 +142,17 @@ export async function runFamilies({
   }
 }
 
-/** Connects a family reconciler to the replicator, as the application does. */
+/** Runs the application's stages after each scan and run, without those that change Proxmox. */
 export function startFamilyReconciler(
-  { store, clock, replicator, lifetime }: TestServer,
+  { store, clock, clients, replicator, lifetime }: TestServer,
   errors: string[],
-): FamilyReconciler {
+): Stages {
   const error = ({ err }: { err?: unknown }) => {
     if (!lifetime.killed) errors.push(`family reconciliation failed: ${String(err)}`);
   };
-  const reconciler = createFamilyReconciler({ store, clock, logger: { error } });
-  replicator.events.on('scan', reconciler.trigger);
-  replicator.events.on('run', ({ status }) => {
-    if (status === 'FINISHED') reconciler.trigger();
-  });
-  return reconciler;
+  const stages = createStages({ store, clock, clients, random: () => 1, logger: { ...silentLogger, error } });
+  stages.follow(replicator.events);
+  return stages;
 }
 
 /** Creates a linked clone of a replica, which retention must then keep. */

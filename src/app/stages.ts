@@ -1,0 +1,105 @@
+/** The order of the work that follows a scan, a run or a change of settings, in the server and in commands. */
+import {
+  createAliasFollower,
+  createFamilyReconciler,
+  createTagReconciler,
+} from '../features/families/index.ts';
+import type { Replicator } from '../features/replication/index.ts';
+import { createProblemTracker } from '../features/status/index.ts';
+import type { JobEvents, JobLogger } from '../jobs/index.ts';
+import type { Clock, Random } from '../lib/clock.ts';
+import { coalesce } from '../lib/concurrency.ts';
+import type { Store } from '../store/store.ts';
+
+type Stage = 'families' | 'names' | 'runs' | 'problems';
+
+interface StageContext {
+  readonly store: Store;
+  /** Proxmox clients, keyed by cluster ID. */
+  readonly clients: ReadonlyMap<string, unknown>;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: JobLogger;
+}
+
+export interface Stages {
+  /** Runs the stages up to `last`. A stage that fails does not stop the later ones, so this never rejects. */
+  reconcile(last: Exclude<Stage, 'runs'>): Promise<void>;
+  /** Reconciles after a change. A server does so in the background, and a command waits for the names. */
+  afterChange(): Promise<void>;
+  /** Reconciles after each scan and run, and when this process takes over a cluster. */
+  follow(events: JobEvents): void;
+  /** Resolves when versions and channels are up to date. */
+  settled(): Promise<void>;
+  /** Makes this process a server, which runs all stages. */
+  start(): void;
+  /** Stops the replicator, and then the stages. */
+  stop(): Promise<void>;
+}
+
+/** Creates the idle stages. Without a replicator, they change only the database. */
+export function createStages(context: StageContext, replicator?: Replicator): Stages {
+  const attempt = (stage: Stage) => (work: () => Promise<void>) => attemptStage(context, stage, work);
+  const createStage = (stage: Stage, work: () => Promise<void>) => coalesce(() => attempt(stage)(work));
+  const families = createStage('families', createFamilyReconciler(context));
+  const names = replicator && createTagReconciler({ ...context, replicator }, attempt('names'));
+  const runs = replicator && createStage('runs', createAliasFollower(context, replicator));
+  const problems = createProblemTracker({ ...context, settled: families.settled }, attempt('problems'));
+
+  const reconcile: Stages['reconcile'] = async (last) => {
+    // 1. Versions and channels follow the inventory.
+    await families.run();
+    if (last === 'families') return;
+    // 2. Names and tags in Proxmox follow the channels. A slow cluster must not delay the later stages.
+    if (last === 'names') return names?.flush();
+    names?.trigger();
+    // 3. Work that should not wait for the timer gets a run.
+    await runs?.run();
+    // 4. Problems that have started or ended are recorded and announced.
+    problems.trigger();
+  };
+
+  /** A command that only scans or plans must not modify Proxmox. One that executes runs is a worker. */
+  let role: 'reader' | 'worker' | 'server' = 'reader';
+  const afterChange = async () => (role === 'server' ? void reconcile('problems') : reconcile('names'));
+  const afterWork = () => {
+    if (role === 'reader') role = 'worker';
+    void afterChange();
+  };
+  const stopping = new AbortController();
+  let tracking: Promise<void> | undefined;
+  return {
+    reconcile,
+    afterChange,
+    settled: families.settled,
+    follow: (events) => {
+      events.on('scan', () => void reconcile(role === 'server' ? 'problems' : 'families'));
+      events.on('assigned', afterWork);
+      events.on('run', ({ status }) => {
+        if (status === 'FINISHED') afterWork();
+      });
+    },
+    start: () => {
+      role = 'server';
+      // Families may have changed since the last shutdown.
+      void reconcile('problems');
+      tracking = problems.run(stopping.signal);
+    },
+    stop: async () => {
+      stopping.abort();
+      if (role === 'worker') await reconcile('names');
+      await replicator?.stop();
+      await families.settled();
+      await Promise.all([runs?.settled(), tracking]);
+      await names?.stop();
+    },
+  };
+}
+
+async function attemptStage({ logger }: StageContext, stage: Stage, work: () => Promise<void>) {
+  try {
+    await work();
+  } catch (error) {
+    logger.error({ err: error, stage }, 'A stage failed; retrying after the next scan');
+  }
+}
