@@ -4,14 +4,17 @@ import {
   createFamilyReconciler,
   createTagReconciler,
 } from '../features/families/index.ts';
-import type { Replicator } from '../features/replication/index.ts';
-import { createProblemTracker } from '../features/status/index.ts';
+import { createBlockerFollower, type Replicator } from '../features/replication/index.ts';
+import {
+  createProblemTracker,
+  recordStageFailure,
+  recordStageSuccess,
+  type Stage,
+} from '../features/status/index.ts';
 import type { JobEvents, JobLogger } from '../jobs/index.ts';
 import type { Clock, Random } from '../lib/clock.ts';
 import { coalesce } from '../lib/concurrency.ts';
 import type { Store } from '../store/store.ts';
-
-type Stage = 'families' | 'names' | 'runs' | 'problems';
 
 interface StageContext {
   readonly store: Store;
@@ -43,7 +46,7 @@ export function createStages(context: StageContext, replicator?: Replicator): St
   const createStage = (stage: Stage, work: () => Promise<void>) => coalesce(() => attempt(stage)(work));
   const families = createStage('families', createFamilyReconciler(context));
   const names = replicator && createTagReconciler({ ...context, replicator }, attempt('names'));
-  const runs = replicator && createStage('runs', createAliasFollower(context, replicator));
+  const runs = replicator && createStage('runs', createRunStarter(context, replicator));
   const problems = createProblemTracker({ ...context, settled: families.settled }, attempt('problems'));
 
   const reconcile: Stages['reconcile'] = async (last) => {
@@ -96,10 +99,22 @@ export function createStages(context: StageContext, replicator?: Replicator): St
   };
 }
 
-async function attemptStage({ logger }: StageContext, stage: Stage, work: () => Promise<void>) {
+function createRunStarter(context: StageContext, replicator: Replicator): () => Promise<void> {
+  const followAliases = createAliasFollower(context, replicator);
+  const followBlockers = createBlockerFollower(context, replicator);
+  return () => followAliases().then(followBlockers);
+}
+
+/** Runs a stage and stores its result, so that status reports a lasting failure in any process. */
+async function attemptStage({ store, logger }: StageContext, stage: Stage, work: () => Promise<void>) {
   try {
     await work();
+    await recordStageSuccess(store, stage);
   } catch (error) {
     logger.error({ err: error, stage }, 'A stage failed; retrying after the next scan');
+    // A database that cannot be written is a problem of its own.
+    await recordStageFailure(store, stage).catch((err: unknown) =>
+      logger.debug({ err, stage }, 'Failed to record the failure of a stage'),
+    );
   }
 }

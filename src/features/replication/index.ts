@@ -4,6 +4,7 @@
  * the Replicator, through which the API and other features request, inspect and cancel runs.
  */
 
+export { createBlockerFollower, readReplicatingClusters } from './cleared-blockers.ts';
 export { listOverrideWarnings, readPolicy } from './effective-policy.ts';
 export { listLastingWarnings } from './findings.ts';
 export { replicaStepHandler } from './handlers/replica-step.ts';

@@ -21,6 +21,8 @@ export interface ChannelFacts {
   readonly clusterIds: readonly string[];
   /** Whether the evaluation lacks clusters that the caller may not see. */
   readonly isRestricted: boolean;
+  /** The clusters with a queued or running replication run. Their missing copies count as under way. */
+  readonly replicating?: ReadonlySet<string>;
   /** The history of all channels, oldest first. */
   readonly moves: readonly Pick<ChannelMove, 'familyId' | 'channel' | 'toVersion'>[];
 }
@@ -74,7 +76,7 @@ function isOriginal({ isReplica }: SnapshotTemplate): boolean {
   return !isReplica;
 }
 
-function indexFacts({ evaluation, clusterIds }: ChannelFacts, problems: readonly Problem[]) {
+function indexFacts({ evaluation, clusterIds, replicating }: ChannelFacts, problems: readonly Problem[]) {
   const members = Map.groupBy(
     evaluation.clusters.flatMap(({ originals, carriers }) => [...originals, ...carriers]),
     ({ versionId }) => versionId,
@@ -85,6 +87,7 @@ function indexFacts({ evaluation, clusterIds }: ChannelFacts, problems: readonly
   );
   return {
     clusters: evaluation.clusters.filter(({ id }) => clusterIds.includes(id)),
+    replicating,
     untransferred: listLinkGaps(evaluation, ({ versionId }) => versionId !== null).filter(
       ({ kind }) => kind !== 'ORPHANED',
     ),
@@ -149,6 +152,7 @@ function findFailures({ id, originals }: ClusterEvaluation, version: Version, in
         const isAvailable = nodeState === 'ONLINE' && lack?.reasonCode !== 'NODE_IN_MAINTENANCE';
         if (cloneable || !required || !isAvailable || ['WAITING', 'IN_PROGRESS', 'UNKNOWN'].includes(status))
           return [];
+        if (status === 'MISSING' && index.replicating?.has(id)) return [];
         return { node, named: [original.vmid, vmid].flatMap((other) => index.listProblems(id, other, node)) };
       }),
     );

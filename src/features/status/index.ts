@@ -9,5 +9,6 @@ export { readClassFailures, type ClassFailure } from './class-failures.ts';
 export { readEditedRuleProblems } from './edited-link-rules.ts';
 export { parseScanFindings, type ScanFinding } from './scan-findings.ts';
 export { listProblems } from './summary.ts';
+export { recordStageFailure, recordStageSuccess, type Stage } from './stages.ts';
 export { createProblemTracker } from './tracker.ts';
 export { readRunHistory, readStorageUsage, type RunTotals, type StorageUsage } from './usage.ts';

@@ -4,6 +4,7 @@ import { compareStrings } from '../../lib/compare.ts';
 import type { Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
 import { readEvaluation } from '../placements/index.ts';
+import { readReplicatingClusters } from '../replication/index.ts';
 import { aliasTopic } from './aliases.ts';
 import { buildTopic } from './builds.ts';
 import { attributeToCauses, groupProblems, omitFutileRuns } from './causes.ts';
@@ -16,11 +17,13 @@ import { listLinkProblems, placementTopic } from './placements.ts';
 import { endSentence, type Topic } from './problem.ts';
 import { describeUnconfirmedPromotions } from './promotions.ts';
 import { readScanFindings } from './scan-findings.ts';
+import { readFailingStages } from './stages.ts';
 import { templateTopic } from './templates.ts';
 import { isAcknowledged, severityRanks } from './transitions.ts';
 import { readVolumeProblems } from './volumes.ts';
 
 const topics: readonly Topic[] = [
+  { sources: [readFailingStages] },
   placementTopic,
   aliasTopic,
   templateTopic,
@@ -57,7 +60,9 @@ export async function listProblems(
     ...sources.map((read) => read(store, clusterIds, clock)),
   ]);
   const clusters = evaluation.clusters.filter(({ id }) => clusterIds.includes(id));
-  const all = addChannelProblems({ evaluation, clusterIds, moves, isRestricted: Boolean(scope?.clusters) }, [
+  const replicating = await readReplicatingClusters(store, clusterIds);
+  const isRestricted = Boolean(scope?.clusters);
+  const all = addChannelProblems({ evaluation, clusterIds, moves, isRestricted, replicating }, [
     ...findings.filter((finding) => clusterIds.includes(finding.clusterId ?? '')),
     ...clusters.flatMap((cluster) => [
       ...rules.flatMap((list) => list(cluster)),

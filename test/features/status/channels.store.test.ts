@@ -161,6 +161,19 @@ test.each([
   },
 );
 
+test('a missing copy is no error while it only waits for a queued run', async () => {
+  await change(101, { state: 'MISSING' });
+  await retire('100');
+  await service.rollback(stable);
+  const { id: clusterId } = await store.prisma.cluster.findFirstOrThrow();
+  await store.prisma.replicationRun.create({
+    data: { clusterId, trigger: 'TIMER', request: '{}', createdAt: new Date(clock.now()) },
+  });
+  expect(await listErrors()).toEqual([]);
+  await store.prisma.cluster.updateMany({ data: { paused: true } });
+  expect(await listErrors()).toMatchObject([{ code: 'REPLICA_MISSING' }]);
+});
+
 test('a template does not inherit the exclusion of a retired version that had its VMID', async () => {
   await change(101, { state: 'MISSING' });
   await retire('100');
