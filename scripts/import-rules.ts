@@ -22,7 +22,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/families': ['features/replication', ...placed],
   'features/removals': ['features/builds', 'features/families', 'features/replication', ...placed],
   'features/links': ['features/doctor', 'features/replication', ...placed],
-  'features/status': ['features/families', 'features/replication', ...placed],
+  'features/status': ['features/families', 'features/replication', 'webhooks', ...placed],
   'features/doctor': ['features/status', 'features/replication', 'config', ...placed],
   'features/legacy-import': ['inventory', 'config', 'store', 'lib'],
   'features/replication': placed,

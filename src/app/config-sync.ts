@@ -28,6 +28,19 @@ export async function recordConfigured(
   await recordConfiguredFamilies({ store, clock }, { families, others: others.families });
 }
 
+/** Saves how often this server scans, so that commands can tell when it has stopped. */
+export async function recordScanInterval(
+  { store, clock }: Dependencies,
+  { clusters, offline, scanInterval }: Config,
+): Promise<void> {
+  // An offline server says nothing about the clusters that another server scans.
+  const scanned = offline ? (await readConfiguredNames(store.prisma, clock.now())).clusterIds : [];
+  await store.prisma.cluster.updateMany({
+    where: { id: { in: clusters.map(({ id }) => id), notIn: [...scanned] } },
+    data: { scanIntervalSeconds: offline ? 0 : Math.ceil(scanInterval / 1000) },
+  });
+}
+
 export function listFamilyNames({ families = [] }: Pick<Config, 'families'>): string[] {
   return families.map((family) => familySchema.parse(family).name);
 }

@@ -27,7 +27,7 @@ import {
   type ClusterServices,
   type ClusterServicesOptions,
 } from './cluster-services.ts';
-import { recordConfigured } from './config-sync.ts';
+import { recordConfigured, recordScanInterval } from './config-sync.ts';
 import { HealthLog } from './health-log.ts';
 
 export interface TemplateHubOptions
@@ -115,6 +115,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
     server,
     start: async () => {
       ({ port } = await server.listen());
+      await recordScanInterval(dependencies, config);
       if (await isAuthUnconfigured(config, store)) {
         logger.warn(isBehindProxy(config) ? proxyWarning : openWarning);
         if (config.corsOrigins?.length) logger.warn(corsNeedsAuthMessage);
@@ -128,7 +129,10 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
       const isRenewed =
         certificate && nextConfig.certificate && nextConfig.certificate.cert !== certificate.cert;
       if (isRenewed) server.useCertificate((certificate = nextConfig.certificate));
-      const changes = await clusters.replace(nextConfig, () => recordConfigured(dependencies, nextConfig));
+      const changes = await clusters.replace(nextConfig, async () => {
+        await recordConfigured(dependencies, nextConfig);
+        await recordScanInterval(dependencies, nextConfig);
+      });
       const restartRequired = describeRestartRequired(config, nextConfig);
       return [...(isRenewed ? ['server TLS certificate'] : []), ...changes, ...restartRequired];
     },

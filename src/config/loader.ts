@@ -158,6 +158,7 @@ export function loadStoreConfig(options: { environment: Environment; folder: str
   const environment = withSecrets({ ...options, issues, openFiles: [] });
   const variables = {
     DATABASE_URL: environment['DATABASE_URL'],
+    OFFLINE: environment['OFFLINE'],
     PUBLIC_URL: environment['PUBLIC_URL'],
     WEBHOOK_ALLOWED_HOSTS: environment['WEBHOOK_ALLOWED_HOSTS'],
     SECRET_KEY: environment['SECRET_KEY'],
@@ -170,8 +171,16 @@ export function loadStoreConfig(options: { environment: Environment; folder: str
     DATABASE_URL: databaseUrl,
     WEBHOOK_ALLOWED_HOSTS: webhookAllowedHosts,
     PUBLIC_URL: publicUrl,
+    OFFLINE: offline,
   } = settings;
-  return { databaseUrl, publicUrl, webhookAllowedHosts, secretKeys: listSecretKeys(settings), clusters };
+  return {
+    databaseUrl,
+    offline,
+    publicUrl,
+    webhookAllowedHosts,
+    secretKeys: listSecretKeys(settings),
+    clusters,
+  };
 }
 
 /** Loads the database URL without validating other settings. @throws {ConfigError} */

@@ -43,7 +43,12 @@ import {
   type Placement,
 } from '../features/placements/index.ts';
 import { readRunWaits, type RunWait } from '../features/replication/index.ts';
-import { listProblems, readClassFailures, type ClassFailure } from '../features/status/index.ts';
+import {
+  listProblems,
+  readClassFailures,
+  readOverdueScans,
+  type ClassFailure,
+} from '../features/status/index.ts';
 import {
   formatAddress,
   isReplicaOf,
@@ -111,6 +116,7 @@ export interface Loaders {
   readonly machineList: ListLoader<Prisma.ClassMachineFindManyArgs, ClassMachine>;
   readonly nodeList: ListLoader<Prisma.NodeFindManyArgs, Node>;
   readonly storageList: ListLoader<Prisma.StorageFindManyArgs, Storage>;
+  readonly scanOverdue: DataLoader<string, boolean>;
   /** Loads the problems of a cluster, or of all clusters for ''. A DataLoader refuses null keys. */
   readonly problems: DataLoader<string, Problem[]>;
   /** Loads the `measures` column of a cluster, which would otherwise be parsed once per node and storage. */
@@ -184,6 +190,10 @@ export function createLoaders(options: LoaderOptions): Loaders {
     channelList: createListLoader(options, 'FamilyChannel'),
     cloneList: createListLoader(options, 'VersionClone'),
     appliedTagsList: createListLoader(options, 'AppliedTags'),
+    scanOverdue: createLoader<string, boolean>(async (ids) => {
+      const overdue = await readOverdueScans(store, [...ids], clock);
+      return new Map(overdue.map(({ clusterId }) => [clusterId ?? '', true]));
+    }, false),
     problems: createLoader<string, Problem[]>(async (ids) => {
       const load = async (id: string) => [id, await listProblems(store, clock, id || undefined)] as const;
       return new Map(await Promise.all([...new Set(ids)].map(load)));

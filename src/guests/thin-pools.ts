@@ -159,7 +159,7 @@ export class PoolWatch {
     const { clock } = this.#context;
     if (write?.phase !== this.#phase || write.pools.length === 0) return;
     if (sent !== undefined) this.#samples.push({ at: clock.now(), sent });
-    if (clock.now() - (this.#last?.at ?? 0) < minPollIntervalMs) return;
+    if (Math.abs(clock.now() - (this.#last?.at ?? 0)) < minPollIntervalMs) return;
     const pendingBytes = sent === undefined ? 0 : estimatePendingBytes(this.#samples, write);
     try {
       await this.#check(write, await this.#readLoad(write, pendingBytes), this.#last);

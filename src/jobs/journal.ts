@@ -146,7 +146,7 @@ export function createProgressTracker({ journal, clock, logger }: ProgressTracke
   return {
     record: ({ id, runId }, progress) => {
       pending.set(id, { id, runId, ...progress });
-      const isDue = clock.now() - writtenAt >= writeEveryMs;
+      const isDue = Math.abs(clock.now() - writtenAt) >= writeEveryMs;
       if (isDue && writing === undefined && lost === undefined) writing = write();
     },
     close: async ({ id }) => {

@@ -1,4 +1,4 @@
-import type { Clock } from '../lib/clock.ts';
+import { isWaitingUntil, type Clock } from '../lib/clock.ts';
 import { HubError } from '../lib/hub-error.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { wrapClient } from '../proxmox/wrapper.ts';
@@ -97,6 +97,14 @@ export class Lease {
   }
 }
 
+/** The longest duration of a lease or a server's heartbeat. A later expiry comes from an incorrect clock. */
+export const maxLeaseMs = 300_000;
+
+/** Returns whether a stored lease is in force at `now` (epoch milliseconds). */
+export function isLeaseHeld({ owner, expiresAt }: { owner: string; expiresAt: Date }, now: number): boolean {
+  return isWaitingUntil(expiresAt, now, maxLeaseMs) && !isOwnerDead(owner);
+}
+
 /**
  * Acquires a lease that is new, expired or owned by a dead process. Returns undefined if the lease is still
  * held.
@@ -107,7 +115,7 @@ export async function acquireLease(options: LeaseOptions): Promise<Lease | undef
   const expiresAt = new Date(now + leaseMs);
   const current = await store.prisma.lease.findUnique({ where: { name } });
   if (current === null) return createLease(options, expiresAt);
-  if (current.expiresAt.getTime() > now && !isOwnerDead(current.owner)) return undefined;
+  if (isLeaseHeld(current, now)) return undefined;
   const fence = current.fence + 1;
   const { count } = await store.prisma.lease.updateMany({
     where: { name, fence: current.fence, owner: current.owner, expiresAt: current.expiresAt },

@@ -4,7 +4,7 @@ import { compareStrings } from '../lib/compare.ts';
 import { createWakeSignal } from '../lib/concurrency.ts';
 import type { Database } from '../store/database.ts';
 import { isOwnerDead } from './identifiers.ts';
-import { clusterLeaseName } from './lease.ts';
+import { clusterLeaseName, maxLeaseMs } from './lease.ts';
 import type { JobRuntime } from './runtime.ts';
 
 /** The notification sent when a server joins or leaves. */
@@ -140,12 +140,6 @@ export interface ServerInstance {
 
 const namesSchema = z.array(z.string());
 
-/**
- * How far in the future a heartbeat may expire. A later expiry must come from an incorrect clock and is
- * ignored.
- */
-const maxExpiryAheadMs = 300_000;
-
 /** Lists the servers alive at `now` (epoch milliseconds) with their clusters, oldest first. */
 export async function readServers(
   database: Pick<Database, 'server'>,
@@ -172,7 +166,7 @@ export async function readConfiguredNames(database: Pick<Database, 'server'>, no
 
 async function readLiveServers({ server }: Pick<Database, 'server'>, now: number) {
   const rows = await server.findMany({
-    where: { expiresAt: { gt: new Date(now), lt: new Date(now + maxExpiryAheadMs) } },
+    where: { expiresAt: { gt: new Date(now), lt: new Date(now + maxLeaseMs) } },
     orderBy: [{ startedAt: 'asc' }, { owner: 'asc' }],
   });
   return rows

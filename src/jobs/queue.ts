@@ -1,3 +1,4 @@
+import { isWaitingUntil } from '../lib/clock.ts';
 import type { Engine } from './handlers.ts';
 import { finalPhases, type RunKind, type RunRow, type StepRow } from './rows.ts';
 import type { EngineCluster } from './runtime.ts';
@@ -44,7 +45,7 @@ export async function findNextRun(
     isRunnable(run, {
       isYielding,
       hasActiveSteps: activeRunIds.has(run.id),
-      isDeferred: (deferredRuns.get(run.id) ?? 0) > now,
+      isDeferred: isWaitingUntil(deferredRuns.get(run.id), now, maxBackoffMs),
     }),
   );
   return runnable.find(({ kind }) => runPriorities[kind] === 'URGENT') ?? runnable[0];
@@ -101,7 +102,14 @@ export function isRunnable(
   return !isDeferred && (!isYielding || runPriorities[kind] !== 'BACKGROUND' || hasActiveSteps);
 }
 
+/** Upper bounds for how long a step waits before a retry, and for the end of quiet hours. */
+export const maxBackoffMs = 30 * 60_000;
+const maxQuietMs = 8 * 24 * 60 * 60_000;
+
 /** Returns whether the step's retry backoff has elapsed. */
-export function isDue({ notBefore }: Pick<StepRow, 'notBefore'>, now: number): boolean {
-  return notBefore === null || notBefore.getTime() <= now;
+export function isDue(
+  { notBefore, errorCode }: Pick<StepRow, 'notBefore'> & Partial<Pick<StepRow, 'errorCode'>>,
+  now: number,
+): boolean {
+  return !isWaitingUntil(notBefore, now, errorCode === 'QUIET_HOURS' ? maxQuietMs : maxBackoffMs);
 }

@@ -19,7 +19,7 @@ export interface EngineCluster {
   cache: TemplateCache;
   wakeSignal: WakeSignal;
   /** Maps each deferred run's ID to the time of its next attempt, in epoch milliseconds. */
-  deferredRuns: Map<number, number>;
+  deferredRuns: Map<number, Date>;
   /** Whether the cluster's replication policy has changed since a run was last planned. */
   hasNewPolicy: boolean;
   /** Returns whether the cluster is assigned to this server. Always true for a single server. */

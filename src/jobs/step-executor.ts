@@ -3,6 +3,7 @@ import { formatCause } from '../lib/reason.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { getRetryAfterMs, isProxmoxError, ProxmoxError } from '../proxmox/errors.ts';
 import type { RejectionRecord, StepContext, StepHandler } from './handlers.ts';
+import { isDue } from './queue.ts';
 import { isFinal, type StepRow } from './rows.ts';
 import { isRejection, isRepeatedFailure, StepFailure, toFailure } from './step-failure.ts';
 import { formatAdvice, type RollbackOutcome, updateRollbackState, readRollbackState } from './step-state.ts';
@@ -28,8 +29,8 @@ export async function runStep(run: StepRun): Promise<StepRow> {
   return current;
 }
 
-function isWaiting({ clock }: StepContext, { phase, notBefore }: StepRow): boolean {
-  return phase === 'PLANNED' || (notBefore?.getTime() ?? 0) > clock.now();
+function isWaiting({ clock }: StepContext, step: StepRow): boolean {
+  return step.phase === 'PLANNED' || !isDue(step, clock.now());
 }
 
 async function advance({ context, step, cancelled, handler }: StepRun): Promise<StepRow> {
@@ -78,9 +79,9 @@ function runPhase(context: StepContext, step: StepRow, { phases }: StepHandler):
   throw new StepFailure('leave', { code: 'INTERNAL', message });
 }
 
-async function awaitBackoff({ clock, signal }: StepContext, { notBefore }: StepRow): Promise<void> {
-  const delayMs = (notBefore?.getTime() ?? 0) - clock.now();
-  if (delayMs > 0) await clock.sleep(delayMs, signal);
+async function awaitBackoff({ clock, signal }: StepContext, step: StepRow): Promise<void> {
+  const now = clock.now();
+  if (!isDue(step, now)) await clock.sleep(Number(step.notBefore) - now, signal);
 }
 
 /**

@@ -8,7 +8,7 @@ import {
   type StepContext,
 } from './handlers.ts';
 import { guardClient } from './lease.ts';
-import { findNextRun, isDue, mustYield, runPriorities } from './queue.ts';
+import { maxBackoffMs, findNextRun, isDue, mustYield, runPriorities } from './queue.ts';
 import { isFinal, type RunRow, type StepRow } from './rows.ts';
 import { runStep } from './step-executor.ts';
 import { readPredecessors } from './step-state.ts';
@@ -47,13 +47,14 @@ export async function executeSteps(
       const remaining = await startReadySteps(execution);
       if (remaining.state === 'NONE' || remaining.state === 'YIELDING') return remaining.state === 'NONE';
       if (remaining.state === 'BACKING_OFF' && (await hasWaitingRun(context, run))) {
-        context.cluster.deferredRuns.set(run.id, remaining.nextRetryAt);
+        const until = Math.min(remaining.nextRetryAt, context.engine.clock.now() + maxBackoffMs);
+        context.cluster.deferredRuns.set(run.id, new Date(until));
         return false;
       }
       // A cancelled run ignores its deferral, so it would be resumed and suspended again in a tight loop.
       if (remaining.state === 'DETACHED' && !cancelled.aborted && (await hasWaitingRun(context, run))) {
         const { clock, intervals } = context.engine;
-        context.cluster.deferredRuns.set(run.id, clock.now() + intervals.pollMs);
+        context.cluster.deferredRuns.set(run.id, new Date(clock.now() + intervals.pollMs));
         return false;
       }
       await wakeSignal.wait(computeWaitMs(context, remaining.nextRetryAt), context.signal);
@@ -117,8 +118,8 @@ function classifyRemainingWork(
 }
 
 function findNextRetry(open: readonly StepRow[], now: number): number {
-  const retryTimes = open.flatMap(({ notBefore }) => notBefore?.getTime() ?? []);
-  return Math.min(Number.POSITIVE_INFINITY, ...retryTimes.filter((at) => at > now));
+  const retryTimes = open.filter((step) => !isDue(step, now)).map(({ notBefore }) => Number(notBefore));
+  return Math.min(Number.POSITIVE_INFINITY, ...retryTimes);
 }
 
 /** Returns the time until the next poll or the next retry, whichever comes first. */

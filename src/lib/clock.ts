@@ -31,3 +31,20 @@ export async function sleepUnlessAborted(clock: Clock, ms: number, signal?: Abor
     if (!signal?.aborted) throw error;
   }
 }
+
+/** The maximum tolerated clock difference between servers. */
+const maxClockSkewMs = 60_000;
+
+/**
+ * Returns whether the recorded time of a past event is in the future. It then comes from a clock that was ahead, and
+ * must not hold up any work. Times are in epoch milliseconds.
+ */
+export function isInFuture(time: number, now: number): boolean {
+  return time > now + maxClockSkewMs;
+}
+
+/** Returns whether a wait of at most `maxWaitMs` still lasts. One that would have begun in the future is over. */
+export function isWaitingUntil(end: Date | null | undefined, now: number, maxWaitMs: number): boolean {
+  const time = end?.getTime() ?? now;
+  return time > now && !isInFuture(time - maxWaitMs, now);
+}

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { formatToken, parseToken } from '../lib/account.ts';
 import { computeBackoff, type Backoff } from '../lib/backoff.ts';
-import type { Clock } from '../lib/clock.ts';
+import { isInFuture, type Clock } from '../lib/clock.ts';
 import { abortable } from '../lib/concurrency.ts';
 import { HubError } from '../lib/hub-error.ts';
 import { getCredentialsHint, isProxmoxError, ProxmoxError } from './errors.ts';
@@ -111,7 +111,9 @@ export class TicketSession implements Session {
   }
 
   #findYounger(ms: number): Ticket | undefined {
-    return this.#ticket && this.#options.clock.now() - this.#ticket.at < ms ? this.#ticket : undefined;
+    return this.#ticket && Math.abs(this.#options.clock.now() - this.#ticket.at) < ms
+      ? this.#ticket
+      : undefined;
   }
 
   async #renewOrLogin(old: Ticket | undefined): Promise<Ticket> {
@@ -169,8 +171,13 @@ export class AuthBackoff {
     this.#clusterId = clusterId;
   }
 
+  #isSuspended(): boolean {
+    const now = this.#clock.now();
+    return now < this.#until && !isInFuture(this.#since, now);
+  }
+
   recordFailure(reason: string): void {
-    if (this.#until > this.#clock.now()) return;
+    if (this.#isSuspended()) return;
     this.#since = this.#clock.now();
     this.#until = this.#since + computeBackoff(this.#failures + 1, authBackoff);
     this.#failures += 1;
@@ -184,7 +191,7 @@ export class AuthBackoff {
 
   /** Throws `UNAUTHENTICATED` while requests are suspended after an authentication failure. */
   check(method: HttpMethod, path: string): void {
-    if (this.#until <= this.#clock.now()) return;
+    if (!this.#isSuspended()) return;
     throw new ProxmoxError({
       failure: { code: 'UNAUTHENTICATED', retryable: 'never' },
       clusterId: this.#clusterId,

@@ -55,7 +55,6 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
     store,
     services,
     clock,
-    scanInterval: settings.scanInterval ?? 0,
     checkMigrations: createMigrationCheck(store),
   };
   installRawBodyParser(app);

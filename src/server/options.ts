@@ -43,8 +43,6 @@ export interface ServerSettings {
   readonly cacheBytes?: number;
   /** The configuration shown to administrators, with secrets redacted. */
   readonly displayedSettings?: readonly SettingView[];
-  /** Scan interval in milliseconds. Default 0, meaning no periodic scans. */
-  readonly scanInterval?: number;
 }
 
 export interface HubServerOptions {

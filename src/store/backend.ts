@@ -12,8 +12,8 @@ export interface StoreBackend {
   readonly notifications?: Notifications;
   /** Names of the migrations applied when the database was opened. */
   readonly appliedMigrations: readonly string[];
-  /** SQLite only: whether a write has failed because the file is unwritable. */
-  readonly writes?: { hasFailed: boolean };
+  /** Whether a write has failed in a way that may mean that the database is unwritable. */
+  readonly writes: { hasFailed: boolean };
 }
 
 /**

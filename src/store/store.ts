@@ -38,7 +38,7 @@ export interface Store {
    * awaiting it inside `work` blocks the store until the transaction times out.
    */
   transaction<T>(work: (database: Database) => Promise<T>): Promise<T>;
-  /** Returns whether the database is writable. Performs a test write only after an earlier write failed. */
+  /** Returns whether the database is writable. Performs a test write only after a failed write, or with `testWrites`. */
   canWrite(): Promise<boolean>;
   /** Encrypts and decrypts stored secrets. */
   readonly vault: Vault;
@@ -66,6 +66,8 @@ export interface OpenStoreOptions {
    * database when needed, and a PostgreSQL store cannot save secrets.
    */
   readonly secretKeys?: readonly string[];
+  /** Whether `canWrite` always performs a test write. A process that only reads has no other way to know. */
+  readonly testWrites?: boolean;
   /** Cancels the initial connection to PostgreSQL. */
   readonly signal?: AbortSignal;
   /** Receives warnings about the database's setup. */
@@ -110,7 +112,7 @@ export async function openStore(options: OpenStoreOptions): Promise<Store> {
       return result;
     },
     canWrite: async () => {
-      if (!writes?.hasFailed) return true;
+      if (!writes.hasFailed && !options.testWrites) return true;
       writes.hasFailed = !(await probeWrite(prisma));
       return !writes.hasFailed;
     },

@@ -61,7 +61,8 @@ async function deliver(
   const message = await readMessage(context, delivery);
   if (message === undefined) {
     const lastError = 'The delivery was not sent because its event has been deleted from the database.';
-    const data = { failedAt: new Date(clock.now()), lastError };
+    // Without attempts, the delivery is neither retried nor counted against the receiver.
+    const data = { failedAt: new Date(clock.now()), lastError, attempts: 0 };
     await store.prisma.webhookDelivery.updateMany({ where: { id, deliveredAt: null }, data });
     return;
   }
@@ -98,7 +99,8 @@ async function readMessage(
 function logDelivery(logger: Log<'debug' | 'warn'>, decision: DeliveryDecision, fields: object): void {
   if (decision === 'DELIVERED') logger.debug(fields, 'Webhook delivered');
   if (decision === 'RETRY') logger.debug(fields, 'Webhook delivery failed; will retry');
-  if (decision === 'FAILED') logger.warn(fields, 'Webhook delivery failed permanently');
+  if (decision === 'FAILED')
+    logger.warn(fields, 'Webhook delivery failed repeatedly; continuing with the next message');
   if (decision === 'GONE') logger.warn(fields, 'Webhook deactivated because the receiver returned 410 Gone');
 }
 
@@ -124,7 +126,7 @@ export interface DeliveryAttempt {
 }
 
 /** The HTTP status (410 Gone) that a receiver returns to unsubscribe. */
-const goneStatus = 410;
+export const goneStatus = 410;
 
 /**
  * Signs a message and makes one attempt to send it. Delivery failures are returned as an outcome; the promise
@@ -204,7 +206,8 @@ async function recordOutcome(
   }
   const next = scheduleRetry(context, delivery.attempts);
   await store.prisma.webhookDelivery.updateMany({ where, data: { ...lastResult, ...next } });
-  return next.failedAt === null ? 'RETRY' : 'FAILED';
+  // Further attempts come from `retryFailedDeliveries`, and would repeat the warning.
+  return delivery.attempts === context.retry.attempts ? 'FAILED' : 'RETRY';
 }
 
 function scheduleRetry({ clock, random, retry }: DeliveryContext, attempts: number) {

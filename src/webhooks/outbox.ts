@@ -1,8 +1,12 @@
 import type { Prisma, Webhook, WebhookDelivery } from '../../prisma/generated/sqlite/client.ts';
+import { isWaitingUntil } from '../lib/clock.ts';
 import type { Database } from '../store/database.ts';
 import type { Store } from '../store/store.ts';
 
 export type ClaimedDelivery = WebhookDelivery & { readonly webhook: Webhook };
+
+/** The longest time between two attempts, and so until a receiver's recovery is noticed. */
+export const maxRetryDelayMs = 10 * 60_000;
 
 const pendingDeliveries = { deliveredAt: null, failedAt: null, webhook: { active: true } };
 
@@ -15,12 +19,14 @@ export async function findDueWebhooks({ prisma }: Store, now: number): Promise<n
   });
   if (heads.length === 0) return [];
   const ids = heads.flatMap(({ _min: { id } }) => (id === null ? [] : [id]));
-  const due = await prisma.webhookDelivery.findMany({
-    where: { id: { in: ids }, OR: [{ notBefore: null }, { notBefore: { lte: new Date(now) } }] },
+  const deliveries = await prisma.webhookDelivery.findMany({
+    where: { id: { in: ids } },
     orderBy: { id: 'asc' },
-    select: { webhookId: true },
+    select: { webhookId: true, notBefore: true },
   });
-  return due.map(({ webhookId }) => webhookId);
+  return deliveries
+    .filter(({ notBefore }) => !isWaitingUntil(notBefore, now, maxRetryDelayMs))
+    .map(({ webhookId }) => webhookId);
 }
 
 export interface ClaimOptions {
@@ -46,7 +52,7 @@ export async function claimNextDelivery(
     orderBy: { id: 'asc' },
     include: { webhook: true },
   });
-  if (head === null || (head.notBefore !== null && head.notBefore.getTime() > now)) return undefined;
+  if (head === null || isWaitingUntil(head.notBefore, now, maxRetryDelayMs)) return undefined;
   const attempts = head.attempts + 1;
   const notBefore = new Date(now + claimMs);
   const { count } = await prisma.webhookDelivery.updateMany({
@@ -102,10 +108,10 @@ export async function pruneDeliveries({ prisma }: Store, now: number): Promise<v
   await prisma.webhookDelivery.deleteMany({
     where: { OR: [{ deliveredAt: before }, { failedAt: before }] },
   });
-  // After a long downtime, old events may still be waiting to be queued or delivered.
+  // After a long downtime, old events may still be waiting to be queued, delivered or retried.
   const queued = await prisma.webhook.aggregate({ where: { active: true }, _min: { eventCursor: true } });
   const pending = await prisma.webhookDelivery.aggregate({
-    where: { deliveredAt: null, failedAt: null, eventId: { gt: 0 } },
+    where: { deliveredAt: null, eventId: { gt: 0 } },
     _min: { eventId: true },
   });
   const id = { lte: queued._min.eventCursor ?? undefined, lt: pending._min.eventId ?? undefined };

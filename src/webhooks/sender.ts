@@ -1,7 +1,8 @@
 import { createWakeSignal } from '../lib/concurrency.ts';
 import { deliverInOrder, type DeliveryContext, type WebhookRetryPolicy } from './delivery.ts';
+import { retryFailedDeliveries } from './failures.ts';
 import { enqueueDeliveries } from './fan-out.ts';
-import { findDueWebhooks, pruneDeliveries } from './outbox.ts';
+import { findDueWebhooks, maxRetryDelayMs, pruneDeliveries } from './outbox.ts';
 
 export interface WebhookIntervals {
   /** The interval between database polls for new changes and pending deliveries. Defaults to 2 seconds. */
@@ -13,7 +14,7 @@ export interface WebhookIntervals {
 }
 
 export interface WebhookSenderOptions extends Omit<DeliveryContext, 'retry' | 'timeLimitMs' | 'claimMs'> {
-  /** Retry policy for failed deliveries. Default: 12 attempts, 5 s to 1 h apart (1 to 3 h in all). */
+  /** Retry policy for failed deliveries. Default: 24 attempts, 5 s to 10 min apart (1 to 3 h in all). */
   readonly retry?: WebhookRetryPolicy;
   readonly intervals?: WebhookIntervals;
 }
@@ -31,11 +32,9 @@ export interface WebhookSender {
   wake(): void;
 }
 
-const defaultRetry: WebhookRetryPolicy = { attempts: 12, firstMs: 5000, maxMs: 60 * 60 * 1000 };
+const defaultRetry: WebhookRetryPolicy = { attempts: 24, firstMs: 5000, maxMs: maxRetryDelayMs };
 
 const maxConcurrency = 8;
-
-const pruneIntervalMs = 60 * 60 * 1000;
 
 /** Creates a webhook sender. Call `start` to begin delivering. */
 export function createWebhookSender(options: WebhookSenderOptions): WebhookSender {
@@ -45,7 +44,7 @@ export function createWebhookSender(options: WebhookSenderOptions): WebhookSende
   const wakeSignal = createWakeSignal(clock);
   /** The promises of the send operations in progress, keyed by webhook ID. */
   const inFlight = new Map<number, Promise<void>>();
-  let nextPrune = 0;
+  let maintainedAt = -Infinity;
   let run: { readonly end: AbortController; readonly done: Promise<void> } | undefined;
   return {
     start: () => {
@@ -74,9 +73,10 @@ export function createWebhookSender(options: WebhookSenderOptions): WebhookSende
   /** Queues and dispatches deliveries. Failures are logged and retried at the next poll. */
   async function poll(signal: AbortSignal): Promise<void> {
     try {
-      if (clock.now() >= nextPrune) {
+      if (Math.abs(clock.now() - maintainedAt) >= maxRetryDelayMs) {
+        await retryFailedDeliveries(store);
         await pruneDeliveries(store, clock.now());
-        nextPrune = clock.now() + pruneIntervalMs;
+        maintainedAt = clock.now();
       }
       await enqueueDeliveries({ store, clock });
       for (const webhookId of await findDueWebhooks(store, clock.now())) {

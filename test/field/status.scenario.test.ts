@@ -59,7 +59,10 @@ describe('status reporting', () => {
     expect((await lab.run()).stdout).toMatch(
       /^removed +100% +debian-1.0.0-replica \(100\) from pve2: replaced$/m,
     );
-    expect(await lab.hub('status')).toMatchObject({ code: 0, stdout: 'No problems found.\n' });
+    expect(await lab.hub('status')).toMatchObject({
+      code: 0,
+      stdout: expect.stringMatching(/^No problems found\.\nNo server is scanning lab.*\n$/),
+    });
   });
 
   it.each(['8G', '2G'])(

@@ -40,6 +40,9 @@ it.each([
   expect(JSON.stringify(errors)).not.toMatch(/ at |prisma|node_modules/i);
   expect(await read('/readyz')).toEqual({ status: 200, text: '{"status":"degraded"}' });
   expect(await read('/health')).toMatchObject({ text: expect.stringContaining('not writable') });
+  expect(await hub.query('{ problems { code severity } }')).toMatchObject({
+    data: { problems: expect.arrayContaining([{ code: 'DATABASE_NOT_WRITABLE', severity: 'ERROR' }]) },
+  });
   expect(await read('/api/templates?limit=3')).toMatchObject({ status: 200 });
   await hub.store.prisma.$queryRawUnsafe(end);
   expect(await read('/readyz')).toEqual({ status: 200, text: '{"status":"ok"}' });

@@ -224,7 +224,7 @@ test('the webhook secret never appears in logs or stored error messages', async 
   await outbox.addChanges({}, {});
   outbox.startSender({ retry: { attempts: 1, firstMs: 1, maxMs: 1 } });
   await outbox.until(allFinished);
-  expect(outbox.log()).toContain('failed permanently');
+  expect(outbox.log()).toContain('failed repeatedly');
   expect(outbox.log() + JSON.stringify(await outbox.deliveries())).not.toContain(secret);
 });
 

@@ -87,6 +87,7 @@ async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promi
     url: databaseUrl,
     folder: context.folder,
     mustExist: true,
+    testWrites: true,
     createPrisma: context.createPrisma,
     secretKeys: secretKeys.map((key) => key.reveal()),
   });

@@ -60,7 +60,9 @@ async function runDoctor(options: DoctorOptions, context: CliContext): Promise<v
   const database = await checkDatabaseState(options, context);
   const readStore = createStoreReader(config, context.folder);
   const policies = await readStoredPolicies(readStore);
-  const links = config.links?.length ? await tryFetchLinkPlans(options, context) : [];
+  // The checks of links and builds open the application, which writes to the database.
+  const canWrite = database.views.every(({ code }) => code !== 'DATABASE_NOT_WRITABLE');
+  const links = canWrite && config.links?.length ? await tryFetchLinkPlans(options, context) : [];
   const general = await withDuplicateClusterGuard(config.clusters, context, (guard) =>
     Promise.all(
       clusters.map(async (cluster): Promise<Diagnosis> => {
@@ -83,10 +85,11 @@ async function runDoctor(options: DoctorOptions, context: CliContext): Promise<v
   const connected = general.filter(
     ({ checks }) => !checks.some(({ subject, severity }) => subject === 'connection' && severity === 'ERROR'),
   );
-  const builds = await diagnoseBuilds(
-    connected.map(({ clusterId }) => clusterId),
-    { config, options, context },
-  );
+  const builds = await diagnoseBuilds(canWrite ? connected.map(({ clusterId }) => clusterId) : [], {
+    config,
+    options,
+    context,
+  });
   const diagnoses = general.map(({ clusterId, checks }) => ({
     clusterId,
     checks: [...checks, ...(builds.get(clusterId) ?? [])],

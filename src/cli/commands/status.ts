@@ -1,12 +1,14 @@
 import type { Command } from 'commander';
+import { loadStoreConfig } from '../../config/loader.ts';
 import { computeOverallState } from '../../lib/problem.ts';
 import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
 import { graphql, type ResultOf } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
-import { formatEnum, pluralize } from '../output/format.ts';
+import { formatEnum, formatRelative, pluralize } from '../output/format.ts';
 import { createNote, describeCommands, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
+import { overrideEnvironment } from '../settings.ts';
 
 export function registerStatus(command: Command, context: CliContext): void {
   command.option('--cluster <id>', 'filter by cluster');
@@ -19,10 +21,38 @@ export function registerStatus(command: Command, context: CliContext): void {
       const isOk = computeOverallState(problems) === 'OK';
       writeBlocks(context, [...describeStatus(problems, true), ...(isOk ? [] : hint)]);
     }
+    if (!options.json && options.server === undefined)
+      writeBlocks(context, await describeDataAge(options, context));
     const errors = problems.filter(
       ({ severity, acknowledged }) => severity === 'ERROR' && !acknowledged,
     ).length;
     if (errors > 0) throw new CommandFailed('CHECKS_FAILED', `Found ${pluralize(errors, 'error')}`);
+  });
+}
+
+const scansDocument = graphql(`
+  {
+    servers {
+      clusters {
+        clusterId
+      }
+    }
+    clusters {
+      clusterId
+      lastScanAt
+    }
+  }
+`);
+
+/** Gives the age of the data of each cluster that no server keeps up to date. */
+async function describeDataAge(options: ClusterOptions, context: CliContext): Promise<Block[]> {
+  const { servers, clusters } = await withApi(options, context, (api) => api.request(scansDocument, {}));
+  const served = new Set(servers.flatMap((server) => server.clusters).map(({ clusterId }) => clusterId));
+  return clusters.flatMap(({ clusterId, lastScanAt }) => {
+    if (lastScanAt === null || served.has(clusterId) || clusterId !== (options.cluster ?? clusterId))
+      return [];
+    const age = formatRelative(new Date(lastScanAt), context.clock.now());
+    return `No server is scanning ${clusterId}. Last scan: ${age}.`;
   });
 }
 
@@ -56,7 +86,15 @@ export async function fetchProblems(options: ClusterOptions, context: CliContext
   const { problems } = await withApi(options, context, (api) =>
     api.request(problemsDocument, { clusterId: options.cluster }),
   );
-  return problems;
+  return problems.filter(({ code }) => code !== 'SCAN_OVERDUE' || !isOffline(options, context));
+}
+
+/** Returns whether a command expects no scans. Unlike a server, it does not record that in the database. */
+function isOffline(options: ClusterOptions, { environment, folder }: CliContext): boolean {
+  return (
+    options.server === undefined &&
+    loadStoreConfig({ environment: overrideEnvironment(environment, options), folder }).offline
+  );
 }
 
 /** Selects a cluster's problems, including those that are not specific to any cluster. */

@@ -80,6 +80,7 @@ export const clusterFields = graphql(`
     paused
     pausedAt
     lastScanAt
+    scanOverdue
     lastErrorMessage
     templateCount
     nodes {

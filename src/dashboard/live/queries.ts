@@ -37,6 +37,9 @@ export interface LiveQuery<Data> {
 /** How long to wait before refetching, so that a burst of changes causes only one request. */
 const refetchDelayMs = 1000;
 
+/** Stopped scans and an unwritable database cause no event, so queries about clusters are also polled. */
+const clusterPollMs = 5 * 60_000;
+
 interface ActiveQuery {
   onActivity(activity: Activity, kinds: ReadonlySet<ActivityKind>): void;
   refetch(): Promise<void>;
@@ -105,6 +108,7 @@ export function createLiveQuery<Data>(options: LiveQueryOptions<Data>): LiveQuer
       } else if (kinds.some((kind) => changedKinds.has(kind))) scheduleRefetch();
     },
   };
+  const poll = kinds.includes('clusters') ? setInterval(scheduleRefetch, clusterPollMs) : undefined;
   activeQueries.add(self);
   void refetch();
   return {
@@ -113,6 +117,7 @@ export function createLiveQuery<Data>(options: LiveQueryOptions<Data>): LiveQuer
     close: () => {
       activeQueries.delete(self);
       clearTimeout(timer);
+      clearInterval(poll);
     },
   };
 }

@@ -9,15 +9,12 @@ const allClustersDocument = graphql(
         ...ClusterRow
         configured
       }
-      server {
-        scanInterval
-      }
     }
   `,
   [clusterFields],
 );
 
-/** Returns all clusters and the scan interval, or undefined while loading. */
+/** Returns all clusters, or undefined while loading. */
 export function useClusters(): ResultOf<typeof allClustersDocument> | undefined {
   return useQuery(allClustersDocument, {}, { kinds: ['clusters'] }).data;
 }

@@ -67,20 +67,21 @@ const agentConcurrency = 3;
 
 /** Creates a reader that shares lookups between callers, so that polling clients cannot overload Proxmox. */
 export function createStatusReader(context: ClassServiceOptions): StatusReader {
-  const cache = new Map<number, { status: Promise<ClassStatus>; version: string; expiresAt: number }>();
+  const cache = new Map<number, { status: Promise<ClassStatus>; version: string; readAt?: number }>();
   return {
     invalidate: (classId) => void cache.delete(classId),
     read: async (classId) => {
       const machines = await readMachines(context.store.prisma, classId);
       // A run, possibly on another server, may have created or replaced guests since the last lookup.
       const version = JSON.stringify(machines);
-      for (const [id, { expiresAt }] of cache) if (expiresAt <= context.clock.now()) cache.delete(id);
+      const now = context.clock.now();
+      for (const [id, { readAt = now }] of cache) if (Math.abs(now - readAt) >= cacheMs) cache.delete(id);
       const cached = cache.get(classId);
       if (cached?.version === version) return cached.status;
-      const entry = { status: readStatus(context, machines), version, expiresAt: Infinity };
+      const entry = { status: readStatus(context, machines), version };
       cache.set(classId, entry);
       return entry.status.finally(() => {
-        entry.expiresAt = context.clock.now() + cacheMs;
+        if (cache.get(classId) === entry) cache.set(classId, { ...entry, readAt: context.clock.now() });
       });
     },
   };

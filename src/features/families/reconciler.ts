@@ -57,7 +57,7 @@ export function createChangeDetector({ store, clock }: { store: Store; clock: Cl
   let lastChangeAt = 0;
   return async () => {
     const evaluation = await readEvaluation({ store, clock });
-    if (evaluation === seen?.deref() && clock.now() - lastChangeAt < maxIdleMs) return false;
+    if (evaluation === seen?.deref() && Math.abs(clock.now() - lastChangeAt) < maxIdleMs) return false;
     [seen, lastChangeAt] = [new WeakRef(evaluation), clock.now()];
     return true;
   };

@@ -86,6 +86,8 @@ function describeRecovery(ended: EndedProblem, { hasTemplate }: PresentState): s
   const specific: Partial<Record<string, string>> = {
     NO_QUORUM: `Cluster ${clusterId} has quorum again`,
     NEVER_SCANNED: `Cluster ${clusterId} has been scanned`,
+    SCAN_OVERDUE: `The scan of cluster ${clusterId} is no longer overdue`,
+    WEBHOOK_FAILING: 'The webhook no longer fails',
     PAUSED: `${subject === 'link' ? 'The link' : 'Replication'} is no longer paused`,
     STORAGE_LOW: `Space on ${subject} no longer limits copies to ${nodes}`,
     CERTIFICATE_EXPIRING: 'No pinned certificate is about to expire',

@@ -39,7 +39,8 @@ export const readFailingStages: ProblemSource = async (store) => {
       createProblem(
         {},
         {
-          kind: 'FAILED',
+          kind: 'DEGRADED',
+          severity: 'ERROR',
           code: 'STAGE_FAILING',
           subject: 'stages',
           discriminator: stage,

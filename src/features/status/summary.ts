@@ -11,25 +11,24 @@ import { attributeToCauses, groupProblems, omitFutileRuns } from './causes.ts';
 import { addChannelProblems } from './channels.ts';
 import { readEditedRuleProblems } from './edited-link-rules.ts';
 import { readExpiryProblems } from './expiry.ts';
+import { readHubProblems } from './hub.ts';
 import { omitDriftInUse } from './in-use.ts';
 import { operationTopic } from './operations.ts';
 import { listLinkProblems, placementTopic } from './placements.ts';
 import { endSentence, type Topic } from './problem.ts';
 import { describeUnconfirmedPromotions } from './promotions.ts';
 import { readScanFindings } from './scan-findings.ts';
-import { readFailingStages } from './stages.ts';
 import { templateTopic } from './templates.ts';
 import { isAcknowledged, severityRanks } from './transitions.ts';
 import { readVolumeProblems } from './volumes.ts';
 
 const topics: readonly Topic[] = [
-  { sources: [readFailingStages] },
   placementTopic,
   aliasTopic,
   templateTopic,
   buildTopic,
   operationTopic,
-  { sources: [readExpiryProblems, readEditedRuleProblems, readVolumeProblems] },
+  { sources: [readHubProblems, readExpiryProblems, readEditedRuleProblems, readVolumeProblems] },
 ];
 const rules = topics.flatMap((topic) => topic.rules ?? []);
 const sources = topics.flatMap((topic) => topic.sources ?? []);
@@ -49,7 +48,7 @@ export async function listProblems(
     await prisma.cluster.findMany({ where: { configured: true }, select: { id: true } })
   ).map(({ id }) => id);
   const clusterIds = configured.filter((id) => id === (clusterId ?? id));
-  if (clusterIds.length === 0) return [];
+  if (clusterIds.length === 0) return addStates(store, await readHubProblems(store, [], clock), clock.now());
   const [evaluation, findings, moves, ...recorded] = await Promise.all([
     readEvaluation({ store, clock }),
     readScanFindings(store, configured, clock),
@@ -71,10 +70,14 @@ export async function listProblems(
     ...describeUnconfirmedPromotions(clusters.flatMap(({ unconfirmed }) => unconfirmed)),
     ...recorded.flat(),
   ]);
-  const records = new Map((await store.prisma.problemRecord.findMany()).map((row) => [row.key, row]));
-  return groupProblems(attributeToCauses(omitFutileRuns(omitDriftInUse(all))).sort(compareProblems)).map(
-    (problem) =>
-      addState({ ...problem, message: endSentence(problem.message) }, records.get(problem.key), clock.now()),
+  const causes = attributeToCauses(omitFutileRuns(omitDriftInUse(all)));
+  return addStates(store, groupProblems(causes.sort(compareProblems)), clock.now());
+}
+
+async function addStates({ prisma }: Store, problems: readonly Problem[], now: number): Promise<Problem[]> {
+  const records = new Map((await prisma.problemRecord.findMany()).map((row) => [row.key, row]));
+  return problems.map((problem) =>
+    addState({ ...problem, message: endSentence(problem.message) }, records.get(problem.key), now),
   );
 }
 

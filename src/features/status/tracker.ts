@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import type { ProblemRecord } from '../../../prisma/generated/sqlite/client.ts';
-import type { Clock } from '../../lib/clock.ts';
+import { isWaitingUntil, type Clock } from '../../lib/clock.ts';
 import { createWakeSignal, type Attempt } from '../../lib/concurrency.ts';
 import type { Problem } from '../../lib/problem.ts';
 import { isUnchanged, type TableVersions } from '../../store/revision.ts';
@@ -52,7 +52,8 @@ export function createProblemTracker(
     });
     const isSame =
       last && isUnchanged(tables, last.versions, versions) && isDeepStrictEqual(last.clusters, clusters);
-    if (!(await haveTemplatesChanged()) && isSame && clock.now() < dueAt) return;
+    if (!(await haveTemplatesChanged()) && isSame && isWaitingUntil(new Date(dueAt), clock.now(), maxIdleMs))
+      return;
     dueAt = Math.min(await trackProblems(store, clock), clock.now() + maxIdleMs);
     last = { versions, clusters };
   };

@@ -17,7 +17,7 @@ const teacherFields: Readonly<Partial<Record<string, string>>> = {
     resetStudent retryReplicationRun setClassPower updateClass updateStudent`,
   Subscription: 'activity replicationRun',
   Cluster: `clusterId configured host id lastErrorCode lastErrorMessage lastScanAt name nodes paused pausedAt port
-    quorate status statusSince templateCount version`,
+    quorate scanOverdue status statusSince templateCount version`,
   ClusterNode: 'cluster id name state',
   Family: 'channels id name versions',
   FamilyChannel: 'alias movedAt name version',

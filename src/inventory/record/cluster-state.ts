@@ -1,5 +1,6 @@
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import type { ClusterStatus, HubEventKind } from '../../../prisma/generated/sqlite/enums.ts';
+import { isInFuture } from '../../lib/clock.ts';
 import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
 import { formatMeasurementKey, type Measurement } from '../measurements.ts';
@@ -61,9 +62,6 @@ export async function recordCluster(
   return { event: kind && { at: new Date(now), kind, clusterId: id, code, message } };
 }
 
-/** A stored scan time more than this far in the future is assumed to come from an incorrect clock. */
-const maxClockSkewMs = 300_000;
-
 /**
  * Builds a filter that matches the cluster unless a newer scan is already recorded. If `lastScan` is
  * implausibly far in the future, it does not count as newer.
@@ -73,8 +71,8 @@ function whereLastScanIsOlder({
   now,
   lastScan,
 }: { at: number } & Pick<ClusterRecording, 'now' | 'lastScan'>) {
-  const isInFuture = lastScan && lastScan.getTime() > now + maxClockSkewMs;
-  const last = [null, { lte: new Date(at) }, ...(isInFuture ? [lastScan] : [])];
+  const isImplausible = lastScan && isInFuture(lastScan.getTime(), now);
+  const last = [null, { lte: new Date(at) }, ...(isImplausible ? [lastScan] : [])];
   return { OR: last.map((lastScanStartedAt) => ({ lastScanStartedAt })) };
 }
 

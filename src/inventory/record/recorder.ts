@@ -17,6 +17,7 @@ import {
   recordStorages,
   type RecordedCluster,
 } from './cluster-state.ts';
+import { rewindFutureTimes } from './future-times.ts';
 import { recordLinkCopies } from './link-copies.ts';
 import { reconcileTemplates, type TemplateChanges } from './template-changes.ts';
 
@@ -86,7 +87,7 @@ async function recordResources(
 ): Promise<RecordResult> {
   await recordNodes(database, observation);
   await recordStorages(database, observation);
-  const rows = await readTemplateRows(database, { id: observation.clusterId, host });
+  const rows = await readCorrectedRows(database, observation, { host, now });
   const classes = await database.class.findMany({ select: { id: true, state: true, markerKey: true } });
   const clusters = await database.cluster.findMany({ select: { id: true, host: true } });
   const links = await database.linkState.findMany({
@@ -124,6 +125,20 @@ async function recordResources(
     });
   const linkTargets = diff.updates.length + created.size === 0 ? [] : links.map(({ toId }) => toId);
   return { verified: diff.verified.length + created.size, changes, linkTargets };
+}
+
+/** Reads a cluster's templates, and saves the corrections of `rewindFutureTimes`. */
+async function readCorrectedRows(
+  database: Database,
+  { clusterId, at }: ClusterObservation,
+  { host, now }: Pick<RecordOptions, 'host' | 'now'>,
+) {
+  const rows = await readTemplateRows(database, { id: clusterId, host });
+  const updates = rows
+    .map((row) => ({ where: { id: row.id }, data: rewindFutureTimes(row, rows, { at, now }) }))
+    .filter(({ data }) => Object.keys(data).length > 0);
+  for (const update of updates) await database.template.update(update);
+  return updates.length === 0 ? rows : readTemplateRows(database, { id: clusterId, host });
 }
 
 /**

@@ -1,3 +1,4 @@
+import { isInFuture } from '../../lib/clock.ts';
 import type { Reason } from '../../lib/reason.ts';
 import { vmidSchema } from '../../lib/vmid.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
@@ -58,7 +59,9 @@ export async function readGuests(
 async function readGuestCached(row: GuestResource, options: GuestReadOptions): Promise<GuestReadResult> {
   const { client, cache, maxAgeMs, signal } = options;
   const cached = cache.guests.get(row.vmid);
-  if (cached && isFresh(cached, row, client.clock.now() - maxAgeMs)) return { row, read: cached };
+  const now = client.clock.now();
+  if (cached && !isInFuture(cached.readAt, now) && isFresh(cached, row, now - maxAgeMs))
+    return { row, read: cached };
   try {
     const read = await readGuest(client, row, signal);
     cache.guests.set(row.vmid, read);

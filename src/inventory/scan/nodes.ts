@@ -89,7 +89,7 @@ async function readNodeVersion(
 ): Promise<string | undefined> {
   const now = client.clock.now();
   const cached = versions.get(name);
-  if (state === 'ONLINE' && cached && now - cached.readAt < versionMaxAgeMs) return cached.version;
+  if (state === 'ONLINE' && cached && Math.abs(now - cached.readAt) < versionMaxAgeMs) return cached.version;
   versions.delete(name);
   if (state !== 'ONLINE') return undefined;
   try {

@@ -165,7 +165,7 @@ export class FailoverNode {
   }
 
   wasQuorumCheckedWithin(ms: number): boolean {
-    return this.#quorumCheckedAt !== undefined && this.#clock.now() - this.#quorumCheckedAt <= ms;
+    return this.#quorumCheckedAt !== undefined && Math.abs(this.#clock.now() - this.#quorumCheckedAt) <= ms;
   }
 
   /**
@@ -211,7 +211,7 @@ export class FailoverNode {
 
   /** Checks quorum at most once a minute, reusing the credentials of a GET request. */
   #recheck({ method, path, headers }: TransportRequest): void {
-    if (method !== 'GET' || this.#clock.now() - this.#checkedAt < recheckIntervalMs) return;
+    if (method !== 'GET' || Math.abs(this.#clock.now() - this.#checkedAt) < recheckIntervalMs) return;
     this.#checkedAt = this.#clock.now();
     this.checkQuorum({ method, path, headers }).catch(() => this.#setHealth('UNREACHABLE'));
   }

@@ -60,7 +60,7 @@ export class MemberDiscovery {
     transport: Transport,
   ): Promise<void> {
     const { clock, tls } = this.#options;
-    if (clock.now() - this.#refreshedAt < refreshIntervalMs) return;
+    if (Math.abs(clock.now() - this.#refreshedAt) < refreshIntervalMs) return;
     const listed = readMembers(response);
     if (listed.length === 0) return;
     const members = listed.filter(({ ip }) => !this.#reached.has(ip));

@@ -1,7 +1,9 @@
 import type { FastifyInstance } from 'fastify';
 import { canAccessCluster, type Caller } from '../../access/caller.ts';
+import { readHubProblems } from '../../features/status/index.ts';
 import type { Services } from '../../graphql/services.ts';
 import type { Clock } from '../../lib/clock.ts';
+import { computeOverallState, type Problem } from '../../lib/problem.ts';
 import type { MigrationMismatch } from '../../store/migrations.ts';
 import type { Store } from '../../store/store.ts';
 import { readClusterScanStates, type ClusterScanState } from '../metrics/store-statistics.ts';
@@ -12,7 +14,7 @@ import { addReadOnlyRoute } from './methods.ts';
 /** Reports overall health and the status of each cluster that the caller may access. */
 async function replyDetails(caller: Caller, options: HealthOptions): Promise<Reply> {
   const mode = options.services.replicator ? 'online' : 'offline';
-  const { status, clusters, reason } = await checkHealth(options);
+  const { status, clusters, reason, problems = [] } = await checkHealth(options);
   if (status === 'unavailable') return replyHealth(status, { mode, reason });
   const visible = clusters
     .filter(({ id }) => canAccessCluster(caller, id))
@@ -23,31 +25,32 @@ async function replyDetails(caller: Caller, options: HealthOptions): Promise<Rep
       lastScanAt,
       lastErrorCode,
     }));
-  return replyHealth(status, { mode, reason, clusters: visible });
+  const titles = problems
+    .filter(({ clusterId }) => clusterId === null || canAccessCluster(caller, clusterId))
+    .map(({ title }) => title);
+  const summary = [...new Set(titles)].join('; ') || undefined;
+  return replyHealth(status, { mode, reason: reason ?? summary, clusters: visible });
 }
 
 export interface HealthOptions {
   readonly store: Store;
   readonly services: Services;
   readonly clock: Clock;
-  /** Scan interval in milliseconds, or 0 if periodic scans are disabled. */
-  readonly scanInterval: number;
   /** Checks that the database's applied migrations match the migrations in this release. */
   checkMigrations(): Promise<MigrationMismatch | undefined>;
 }
 
 export interface HealthReport {
-  readonly status: ClusterHealth | 'unavailable';
+  readonly status: 'ok' | 'degraded' | 'unavailable';
   readonly clusters: readonly ClusterScanState[];
+  readonly problems?: readonly Problem[];
   /** Description of the database problem, if any. */
   readonly reason?: string;
 }
 
-const unwritableMessage = 'The database is not writable. See the server log for details.';
-
 /**
  * Registers /livez, /readyz and the /health routes, which add details. The server is ready if the database is
- * reachable and migrated. If scans have failed or are overdue, the server stays ready but is reported as degraded.
+ * reachable and migrated. If a scan has failed or Template Hub has a problem, it is ready but degraded.
  */
 export async function healthRoutes(app: FastifyInstance, options: HealthOptions): Promise<void> {
   for (const path of ['/health', '/health/ready'])
@@ -67,15 +70,22 @@ export async function healthRoutes(app: FastifyInstance, options: HealthOptions)
 
 /** Checks the database and the clusters. Cluster status is ignored in offline mode. */
 async function checkHealth(options: HealthOptions): Promise<HealthReport> {
-  const { store, services, clock, scanInterval } = options;
+  const { store, services, clock } = options;
   try {
     const mismatch = await options.checkMigrations();
     if (mismatch?.kind === 'wrong') return { status: 'unavailable', clusters: [], reason: mismatch.reason };
     const clusters = await readClusterScanStates(store.prisma);
-    const reason = mismatch?.reason ?? ((await store.canWrite()) ? undefined : unwritableMessage);
     const monitored = services.replicator ? clusters : [];
-    const status = computeClusterHealth(monitored, { now: clock.now(), scanInterval });
-    return { status: reason === undefined ? status : 'degraded', clusters, reason };
+    const problems = await readHubProblems(
+      store,
+      monitored.map(({ id }) => id),
+      clock,
+    );
+    const isOk =
+      !mismatch &&
+      computeOverallState(problems) === 'OK' &&
+      monitored.every(({ status }) => status === 'ONLINE');
+    return { status: isOk ? 'ok' : 'degraded', clusters, problems, reason: mismatch?.reason };
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     return { status: 'unavailable', clusters: [], reason: 'The database is unavailable.' };
@@ -84,20 +94,4 @@ async function checkHealth(options: HealthOptions): Promise<HealthReport> {
 
 function replyHealth(status: HealthReport['status'], details: object): Reply {
   return replyJson(status === 'unavailable' ? 503 : 200, { status, ...details }, noStore);
-}
-
-/** Overall health of the clusters. `degraded` means that some cluster data may be stale. */
-export type ClusterHealth = 'ok' | 'degraded';
-
-/** Number of scan intervals after which cluster data is considered stale. */
-const maxMissedScans = 3;
-
-/** Computes health from the result and age of each cluster's last scan. Times are in milliseconds. */
-export function computeClusterHealth(
-  clusters: readonly ClusterScanState[],
-  { now, scanInterval }: { now: number; scanInterval: number },
-): ClusterHealth {
-  const isStale = ({ lastScanAt }: ClusterScanState) =>
-    scanInterval > 0 && lastScanAt !== null && now - lastScanAt.getTime() > maxMissedScans * scanInterval;
-  return clusters.every((cluster) => cluster.status === 'ONLINE' && !isStale(cluster)) ? 'ok' : 'degraded';
 }

@@ -24,17 +24,23 @@ export async function openPostgresql(url: string, options: PostgresqlOptions): P
     : [];
   const listener = openNotifyListener(url, options.warn);
   const revision = createPostgresqlRevision(listener);
-  const prisma = createClient(new PrismaPg(createPoolConfig(url)), revision);
+  const writes = { hasFailed: false };
+  const prisma = createClient(new PrismaPg(createPoolConfig(url)), revision, writes);
   return {
     prisma,
     revision: { ...revision, close: listener.close },
     changes: createPostgresqlFeed(prisma),
     notifications: createPostgresqlNotifications(listener, prisma),
     appliedMigrations,
+    writes,
   };
 }
 
-function createClient(adapter: SqlDriverAdapterFactory, revision: Pick<Revision, 'bump'>): PrismaClient {
+function createClient(
+  adapter: SqlDriverAdapterFactory,
+  revision: Pick<Revision, 'bump'>,
+  writes: StoreBackend['writes'],
+): PrismaClient {
   const client: unknown = new PostgresqlClient({
     adapter,
     errorFormat: 'minimal',
@@ -42,7 +48,10 @@ function createClient(adapter: SqlDriverAdapterFactory, revision: Pick<Revision,
     query: {
       $allOperations: async ({ operation, args, query }) => {
         if (readOperations.test(operation)) return retryRead(() => query(args));
-        const result = await query(args);
+        const result = await query(args).catch((error: unknown) => {
+          writes.hasFailed = true;
+          throw error;
+        });
         revision.bump();
         return result;
       },

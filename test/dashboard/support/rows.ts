@@ -91,6 +91,7 @@ export function createCluster(
     paused: false,
     pausedAt: null,
     lastScanAt: moment,
+    scanOverdue: false,
     lastErrorMessage: null,
     templateCount: 1,
     nodes: Object.entries(nodes).map(([name, state]) => ({ id: name, name, state })),

@@ -372,7 +372,8 @@ describe('recordObservation, given an incomplete or stale scan', () => {
 
   it('does not overwrite a row that was verified after the scan started', async () => {
     await scan();
-    const later = new Date(cluster.clock.now() + 3_600_000);
+    // The next scan starts in a minute.
+    const later = new Date(cluster.clock.now() + 90_000);
     await store.prisma.template.updateMany({
       where: { vmid: 100 },
       data: { lastVerifiedAt: later, node: 'pve3' },

@@ -1,5 +1,7 @@
-import { afterEach, describe, expect, it } from 'vitest';
-import { computeClusterHealth } from '../../../src/server/routes/health.ts';
+import { afterEach, expect, it } from 'vitest';
+import { checkProblems } from '../../../src/features/doctor/index.ts';
+import { listProblems } from '../../../src/features/status/index.ts';
+import { systemClock } from '../../../src/lib/clock.ts';
 import { FakeReplicator } from '../../graphql/fake-replicator.ts';
 import { startHub, type StartedHub } from '../start-hub.ts';
 
@@ -73,31 +75,28 @@ it('/readyz reports a version mismatch between the database schema and the serve
   });
 });
 
-describe('computeClusterHealth', () => {
-  const cluster = {
-    id: 'lab',
-    lastScanStartedAt: null,
-    lastScanAt: new Date(0),
-    lastErrorCode: null,
-    status: 'ONLINE' as const,
-    statusSince: null,
-    paused: false,
-  };
-
-  it.each([
-    [{}, 900_000, 'ok'],
-    [{}, 900_001, 'degraded'],
-    [{ status: 'NEVER_SCANNED' as const, lastScanAt: null }, 0, 'degraded'],
-    [{ status: 'UNREACHABLE' as const }, 0, 'degraded'],
-    [{ status: 'DEGRADED' as const }, 0, 'degraded'],
-  ])(
-    'given a cluster with the properties %j at time %i ms, returns the status "%s"',
-    (facts, now, expected) => {
-      expect(computeClusterHealth([{ ...cluster, ...facts }], { now, scanInterval: 300_000 })).toBe(expected);
-    },
-  );
-
-  it('ignores the age of the last scan if scheduled scans are disabled', () => {
-    expect(computeClusterHealth([cluster], { now: 1e12, scanInterval: 0 })).toBe('ok');
+it.each([
+  [{}, 'ok', false],
+  [{ lastScanAt: new Date(0) }, 'degraded', true],
+  [{ status: 'NEVER_SCANNED', lastScanAt: null }, 'degraded', false],
+  [{ status: 'DEGRADED' }, 'degraded', false],
+] as const)('with clusters like %j, health is %s and the API agrees', async (facts, status, scanOverdue) => {
+  const hub = await startHub({ services: { replicator: new FakeReplicator() } });
+  hubs.push(hub);
+  const data = { status: 'ONLINE' as const, lastScanAt: new Date(), lastErrorAt: null, ...facts };
+  await hub.store.prisma.cluster.updateMany({ data });
+  expect(await get(hub, '/health')).toMatchObject({ status: 200, body: { status } });
+  expect(await hub.query('{ clusters { scanOverdue } }')).toMatchObject({
+    data: { clusters: [{ scanOverdue }, { scanOverdue }] },
   });
+});
+
+it('/health and the doctor report a failing stage', async () => {
+  const hub = await startHub({ empty: true });
+  hubs.push(hub);
+  await hub.store.prisma.stageFailure.create({ data: { stage: 'families', failures: 3 } });
+  expect(await get(hub, '/health')).toMatchObject({ body: { status: 'degraded' } });
+  expect(checkProblems(await listProblems(hub.store, systemClock))).toMatchObject([
+    { code: 'STAGE_FAILING', severity: 'ERROR' },
+  ]);
 });

@@ -30,7 +30,7 @@ export function ClusterPage() {
   const { view } = tabs;
   return (
     <QueryResult result={result}>
-      {({ cluster, server }) =>
+      {({ cluster }) =>
         cluster === null ? (
           <NotFound text="Cluster not found" />
         ) : (
@@ -38,7 +38,7 @@ export function ClusterPage() {
             <PageHeader
               title={cluster.name}
               breadcrumbs={[{ name: 'Clusters', href: '/clusters' }]}
-              badges={<ClusterTags cluster={cluster} scanInterval={server.scanInterval} />}
+              badges={<ClusterTags cluster={cluster} />}
               actions={
                 canActAs('OPERATOR') &&
                 cluster.configured && <ClusterActions cluster={cluster} onDone={result.refetch} />

@@ -23,9 +23,6 @@ const clustersDocument = graphql(
         cloneable
         required
       }
-      server {
-        scanInterval
-      }
     }
   `,
   [clusterFields],
@@ -39,7 +36,7 @@ export function ClustersPage() {
     sumCoverage(result.data?.placementCounts.filter(({ clusterId }) => clusterId === id) ?? []);
   return (
     <QueryResult result={result}>
-      {({ clusters, server }) =>
+      {({ clusters }) =>
         clusters.length === 0 ? (
           <FirstSteps />
         ) : (
@@ -65,7 +62,7 @@ export function ClustersPage() {
                   value: ({ status }) => status,
                   render: (cluster) => (
                     <div>
-                      <ClusterTags cluster={cluster} scanInterval={server.scanInterval} />
+                      <ClusterTags cluster={cluster} />
                       {cluster.status !== 'ONLINE' && <small>{cluster.lastErrorMessage}</small>}
                     </div>
                   ),

@@ -21,6 +21,7 @@ export const clusterDocument = graphql(
         pausedBy
         certificateExpiresAt
         lastScanAt
+        scanOverdue
         lastErrorMessage
         templateCount
         nodes {
@@ -55,9 +56,6 @@ export const clusterDocument = graphql(
         replicationPolicy {
           ...Policy
         }
-      }
-      server {
-        scanInterval
       }
     }
   `,

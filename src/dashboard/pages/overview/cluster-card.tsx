@@ -6,12 +6,10 @@ import { formatNumber, pluralize } from '../../texts/format.ts';
 
 interface ClusterCardProps {
   readonly cluster: ClusterRow;
-  /** Seconds between scans, or null if periodic scans are disabled. */
-  readonly scanInterval: number | null;
 }
 
 /** Renders a card that shows a cluster's status and nodes. */
-export function ClusterCard({ cluster, scanInterval }: ClusterCardProps) {
+export function ClusterCard({ cluster }: ClusterCardProps) {
   const { clusterId, name, nodes, status, version, lastScanAt } = cluster;
   const online = nodes.filter(({ state }) => state === 'ONLINE').length;
   const offline = nodes.flatMap((node) => (node.state === 'OFFLINE' ? node.name : []));
@@ -26,7 +24,7 @@ export function ClusterCard({ cluster, scanInterval }: ClusterCardProps) {
         <h3>
           <a href={`/clusters/${encodeURIComponent(clusterId)}`}>{name}</a>
         </h3>
-        <ClusterTags cluster={cluster} scanInterval={scanInterval} />
+        <ClusterTags cluster={cluster} />
       </div>
       {offline.length > 0 && (
         <p>

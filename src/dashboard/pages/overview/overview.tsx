@@ -33,7 +33,6 @@ const overviewDocument = graphql(
         ...ProblemRow
       }
       server {
-        scanInterval
         nextRunAt
       }
       templateChanges(first: 8) {
@@ -90,7 +89,7 @@ function OverviewContent({ overview, history }: { overview: Overview; history?: 
         <h2 id="clusters">Clusters</h2>
         <div class="grid">
           {clusters.map((cluster) => (
-            <ClusterCard key={cluster.id} cluster={cluster} scanInterval={server.scanInterval} />
+            <ClusterCard key={cluster.id} cluster={cluster} />
           ))}
         </div>
       </section>

@@ -52,11 +52,7 @@ export function Matrix({ rows, ...rest }: MatrixProps) {
             {clusterData?.clusters
               .filter((cluster) => cluster.clusterId === clusterId)
               .map((cluster) => (
-                <ClusterTags
-                  key={clusterId}
-                  cluster={cluster}
-                  scanInterval={clusterData.server.scanInterval}
-                />
+                <ClusterTags key={clusterId} cluster={cluster} />
               ))}
             {canActAs('ADMIN') && <RemovalMenu clusterId={clusterId} />}
           </div>

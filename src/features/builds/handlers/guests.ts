@@ -159,9 +159,12 @@ export async function bootWithSeed(job: BuildJob, { role, guest, seed, timeout }
   }
   // If a user started the guest first, the check below reports it.
   const { startedAt = clock.now() } = job.state[role] ?? {};
+  let waitingSince = startedAt;
   while ((await getGuestStatus(client, address, { signal })).status === 'running') {
     await job.watch.poll();
-    if (clock.now() > startedAt + plan.timeoutMinutes * 60_000) {
+    // A clock that is set back must not extend the time limit.
+    waitingSince = Math.min(waitingSince, clock.now());
+    if (clock.now() > waitingSince + plan.timeoutMinutes * 60_000) {
       await assertIntact(job, role);
       throw new StepFailure('give-up', timeout);
     }

@@ -32,7 +32,11 @@ export function createRevokedCloneTracker({
     const revokedKey = revoked.map(({ id }) => id).join();
     const last = lastScans.get(clusterId);
     const at = clock.now();
-    if (revoked.length === 0 || (last?.revokedKey === revokedKey && at - last.at < rescanIntervalMs)) return;
+    if (
+      revoked.length === 0 ||
+      (last?.revokedKey === revokedKey && Math.abs(at - last.at) < rescanIntervalMs)
+    )
+      return;
     await recordClones(scan, await readRevokedTemplates(prisma, clusterId));
     lastScans.set(clusterId, { revokedKey, at });
   };

@@ -1,5 +1,6 @@
 import { findCloneRefusal } from '../../../inventory/cloneable.ts';
 import { findEarliest, getBuildKey, type RevocationTimes } from '../../../inventory/revocations.ts';
+import { isInFuture } from '../../../lib/clock.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import { computeReadiness, listGaps, type Evaluation, type Readiness } from '../../placements/index.ts';
 import type { StoredFamily, StoredOriginal } from '../repository.ts';
@@ -178,7 +179,8 @@ function listVersions(
     const ids = decision?.members.map(({ original }) => original.id) ?? [];
     const before = stored.get(name);
     const readiness = coverage.findReadiness(ids);
-    const since = before?.readySince ?? (readiness === 'READY' ? new Date(now) : null);
+    const recorded = isInFuture(Number(before?.readySince), now) ? new Date(now) : before?.readySince;
+    const since = recorded ?? (readiness === 'READY' ? new Date(now) : null);
     const builds = decision ? JSON.stringify(decision.builds) : (before?.builds ?? '{}');
     const keys = [
       ...(decision?.builds ?? parseVersionBuilds({ builds })).accepted,

@@ -8,6 +8,7 @@ import {
   type RevocationTimes,
 } from '../../../inventory/revocations.ts';
 import { finalPhases } from '../../../jobs/index.ts';
+import { isWaitingUntil } from '../../../lib/clock.ts';
 import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../../store/database.ts';
 import {
@@ -136,10 +137,13 @@ async function selectActionable(
     .sort((a, b) => rank(b) - rank(a) || (b.tagCountChange ?? 0) - (a.tagCountChange ?? 0));
 }
 
+/** The delays between attempts to update a guest's tags. */
+export const tagBackoff = { firstMs: 60_000, maxMs: 3_600_000 };
+
 /** Returns whether a failed tag update must wait for its node to come online or for its retry time. */
 function isWaiting({ guest: { note }, isReachable }: DriftedGuest, now: number): boolean {
   if (!isReachable) return note?.errorCode === 'NODE_OFFLINE';
-  return (note?.retryAt?.getTime() ?? 0) > now;
+  return isWaitingUntil(note?.retryAt, now, tagBackoff.maxMs);
 }
 
 /** Returns whether a template holds the alias of a lost channel. It must get no record, which would release the alias. */

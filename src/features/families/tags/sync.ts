@@ -17,6 +17,7 @@ import type { Store } from '../../../store/store.ts';
 import { recordUsedAliases, toShown, type DesiredName } from '../../placements/index.ts';
 import { isSameTags, mergeTags } from '../plan/tags.ts';
 import {
+  tagBackoff,
   hasUnknownAlias,
   type DriftedGuest,
   type GuestTagPlan,
@@ -80,8 +81,6 @@ const clusterErrorCodes: readonly ProxmoxErrorCode[] = [
   'NO_QUORUM',
 ];
 
-const backOff = { firstMs: 60_000, maxMs: 3_600_000 };
-
 /**
  * Updates a template's tags or records the failure. After a concurrent modification, recomputes the plan and
  * retries once.
@@ -109,7 +108,7 @@ async function syncGuestTags(
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
     if (clusterErrorCodes.includes(error.code)) return false;
-    const delayMs = computeBackoff((note?.failures ?? 0) + 1, backOff, random);
+    const delayMs = computeBackoff((note?.failures ?? 0) + 1, tagBackoff, random);
     const retryAt = new Date(clock.now() + delayMs);
     await reportFailure(context, drifted.guest, { code: error.code, message: describeError(error), retryAt });
   }

@@ -1,3 +1,4 @@
+import { isInFuture } from '../../../lib/clock.ts';
 import { parseCron } from '../../../lib/cron.ts';
 import type { ReplicationPolicy } from './policy.ts';
 
@@ -18,14 +19,6 @@ export interface RunDueInput {
   lastStartedAt: number | undefined;
   now: number;
   intervalMs: number;
-}
-
-/** The maximum tolerated clock difference between servers. */
-const maxClockSkewMs = 60_000;
-
-/** Returns whether a recorded time is in the future, which means that the clock was set back. */
-function isInFuture(moment: number, now: number): boolean {
-  return moment > now + maxClockSkewMs;
 }
 
 export interface ScanDueInput {

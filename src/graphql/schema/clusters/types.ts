@@ -78,6 +78,11 @@ export const ClusterRef = builder.prismaNode('Cluster', {
       nullable: true,
       description: 'Completion time of the last scan that reached the cluster.',
     }),
+    scanOverdue: t.boolean({
+      description: 'Whether scans have stopped, so that the data may be out of date.',
+      select: { id: true },
+      resolve: ({ id }, _args, { loaders }) => loaders.scanOverdue.load(id),
+    }),
     lastErrorAt: t.expose('lastErrorAt', {
       type: 'DateTime',
       nullable: true,

@@ -17,7 +17,7 @@ const ProblemKind = defineEnum('ProblemKind', {
     CONFLICT: "Original templates conflict with each other or with their family's rules.",
     ORPHANED: 'Replicas remain of an original template that no longer exists.',
     DEGRADED:
-      'A class is incomplete, a cloud image is stale, or a plan has a warning, such as a missing bridge.',
+      'Template Hub itself is impaired, a class is incomplete, a cloud image is stale, or a plan has a warning, such as a missing bridge.',
     PENDING_APPROVAL: "A removal requires an administrator's approval.",
     PENDING: 'A copy operation or removal is pending and is expected to finish without intervention.',
   },
@@ -55,7 +55,7 @@ export const ProblemRef = builder.objectRef<Problem>('Problem').implement({
     clusterId: t.exposeString('clusterId', {
       nullable: true,
       description:
-        'ID of the affected cluster. If the problem affects a link, this is the source cluster. Null if the problem affects a template family rather than a cluster.',
+        'ID of the affected cluster. If the problem affects a link, this is the source cluster. Null if the problem affects a template family or Template Hub itself rather than a cluster.',
     }),
     nodes: t.exposeStringList('nodes', { description: 'Names of the affected nodes.' }),
     vmid: t.exposeInt('vmid', {
