@@ -90,6 +90,8 @@ export interface RunHandler {
   findBlocked?(run: RunRow): Promise<PlanFailure | undefined>;
   /** Called inside the transaction that marks the run as finished. Must be idempotent. */
   onFinished?(database: Database, run: RunRow): Promise<void>;
+  /** Returns whether a failed run will be repeated and needs no event yet. Called in the same transaction. */
+  isTolerated?(database: Database, run: RunRow): Promise<boolean>;
 }
 
 /** Supplies the per-cluster settings and timers that govern when work starts. */

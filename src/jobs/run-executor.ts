@@ -122,8 +122,9 @@ async function finish(context: RunContext, run: RunRow): Promise<RunRow> {
   const change = { status: 'FINISHED', outcome, finishedAt, ...sumSteps(steps), ...reason } as const;
   const finished = await journal.writeRun(run, change, async (database, row) => {
     await handler.onFinished?.(database, row);
+    const isTolerated = outcome === 'FAILED' && (await handler.isTolerated?.(database, row));
     // Write the event last: webhook queueing locks the change table before the event table.
-    await writeEvent(database, row, finishedAt);
+    await writeEvent(database, { ...row, isTolerated }, finishedAt);
   });
   const { id: runId, kind, clusterId, stepsDone, stepsTotal } = finished;
   // Clients may be waiting for this run on another server.
@@ -135,7 +136,7 @@ async function finish(context: RunContext, run: RunRow): Promise<RunRow> {
   return finished;
 }
 
-async function writeEvent(database: Database, run: RunRow, at: Date): Promise<void> {
+async function writeEvent(database: Database, run: RunRow & Finished, at: Date): Promise<void> {
   const kind = findRunEvent(run);
   if (kind === undefined) return;
   const { id: runId, clusterId, family, outcome, errorCode: code, errorMessage: message } = run;
@@ -151,7 +152,7 @@ export function computeOutcome(steps: readonly Pick<StepRow, 'phase'>[], cancell
   return done > 0 ? 'PARTIAL' : 'FAILED';
 }
 
-type Finished = Pick<RunRow, 'trigger' | 'outcome' | 'stepsTotal' | 'errorCode'>;
+type Finished = Pick<RunRow, 'trigger' | 'outcome' | 'stepsTotal' | 'errorCode'> & { isTolerated?: boolean };
 
 /** Returns the webhook event for a finished run. Automatic runs that had nothing to do produce no event. */
 export function findRunEvent({
@@ -159,13 +160,14 @@ export function findRunEvent({
   outcome,
   stepsTotal,
   errorCode,
+  isTolerated,
 }: Finished): HubEventKind | undefined {
   const isManual = trigger === 'MUTATION' || trigger === 'COMMAND';
   // These runs only decline work, for a reason that has already been reported.
   const isDeclined = ['PREVIOUSLY_FAILED', 'IMAGE_REVOKED', 'DEFINITION_UNCONFIRMED'].includes(
     errorCode ?? '',
   );
-  if (!isManual && isDeclined) return undefined;
+  if (!isManual && (isDeclined || isTolerated)) return undefined;
   if (outcome === 'FAILED' || outcome === 'PARTIAL') return 'RUN_FAILED';
   return isManual || stepsTotal > 0 ? 'RUN_FINISHED' : undefined;
 }

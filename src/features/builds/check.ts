@@ -24,6 +24,7 @@ import type { Downloader } from './discovery/download.ts';
 import { DiscoveryError } from './discovery/errors.ts';
 import type { ImageRelease } from './discovery/release.ts';
 import { decideBuild, type BuildDecision, type DecisionInput, type PastBuild } from './plan/decision.ts';
+import type { BuildPlacement } from './plan/placement.ts';
 import { checkPreconditions, type Preflight } from './preflight.ts';
 
 export interface BuildContext {
@@ -90,8 +91,7 @@ export async function checkSource(context: BuildContext, request: CheckRequest):
     builds,
     unconfirmedVersion: unconfirmed.get(family),
     unreadNode:
-      preflight.placement &&
-      (await findUnreadNode(engine, observation, { builds, pool: preflight.placement.pool })),
+      preflight.placement && (await findUnreadNode(engine, observation, { builds, ...preflight.placement })),
   });
   const failures = checks.filter(({ severity }) => severity === 'ERROR');
   const [first] = failures;
@@ -141,12 +141,13 @@ async function discover(
 
 /**
  * Finds a node whose unreadable guests may include a build that the database lacks. If a template of the newest known
- * build is readable, its successor would be, too. On shared storage, however, one node has all of them.
+ * build is readable, its successor would be, too. On shared storage, however, one node has all of them. Only an
+ * unknown guest in the pool and VMID range of builds counts, so that users' guests hold back no update.
  */
 async function findUnreadNode(
   { store: { prisma, vault } }: ReplicationRuntime,
   observation: ClusterObservation,
-  { builds, pool }: { builds: readonly PastBuild[]; pool: string | undefined },
+  { builds, pool, vmids }: BuildPlacement & { builds: readonly PastBuild[] },
 ): Promise<string | undefined> {
   const { clusterId, guests, nodes } = observation;
   const newest = sortBuilds(builds).findLast(({ state, revocation }) => state === 'SUCCEEDED' && !revocation);
@@ -158,7 +159,10 @@ async function findUnreadNode(
   });
   const candidates = guests.filter(
     (guest) =>
-      guest.template !== false && guest.pool === pool && !known.some(({ vmid }) => vmid === guest.vmid),
+      guest.template !== false &&
+      guest.pool === pool &&
+      (!vmids || (vmids.first <= guest.vmid && guest.vmid <= vmids.last)) &&
+      !known.some(({ vmid }) => vmid === guest.vmid),
   );
   return nodes.find(({ name, listed }) => !listed && candidates.some(({ node }) => node === name))?.name;
 }

@@ -2,7 +2,13 @@
 import { z } from 'zod';
 import { announceRuns, getCluster, type RunRow, type RunTrigger } from '../../jobs/index.ts';
 import type { Database } from '../../store/database.ts';
-import { hashSettings, readFamilies, type ImageSource } from '../families/index.ts';
+import {
+  assessFailures,
+  hashSettings,
+  readBuildFailures,
+  readFamilies,
+  type ImageSource,
+} from '../families/index.ts';
 import { findNextRunTime } from '../placements/index.ts';
 import { readPolicy, type ReplicationRuntime } from '../replication/index.ts';
 
@@ -103,5 +109,8 @@ export async function findNextCheck(
   const { timezone } = await readPolicy(engine, source.cluster);
   // Counting from the end keeps a slow or long-paused run from being followed by another immediately.
   const timing = { lastStartedAt: last.finishedAt?.getTime(), now, intervalMs: defaultIntervalMs };
-  return findNextRunTime({ schedule: source.schedule, timezone }, timing) ?? Infinity;
+  const scheduledAt = findNextRunTime({ schedule: source.schedule, timezone }, timing) ?? Infinity;
+  if (last.outcome === 'SUCCEEDED') return scheduledAt;
+  const { retryDelayMs } = assessFailures(await readBuildFailures(engine.store.prisma, last));
+  return Math.min(scheduledAt, (timing.lastStartedAt ?? now) + retryDelayMs);
 }

@@ -7,6 +7,7 @@
  */
 
 export { createAliasFollower, readTemplateNames } from './alias-demands.ts';
+export { assessFailures, readBuildFailures } from './build-failures.ts';
 export {
   confirmBuilds,
   confirmMatchingBuilds,

@@ -4,8 +4,10 @@ import type { Clock } from '../../lib/clock.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
 import {
+  assessFailures,
   describeUnconfirmed,
   parseStoredFamily,
+  readBuildFailures,
   readSourceStatuses,
   readUnconfirmedVersions,
 } from '../families/index.ts';
@@ -16,8 +18,8 @@ import { formatGuest, type ProblemSource, type Topic } from './problem.ts';
 export interface SourceHealth {
   readonly family: string;
   readonly clusterId: string;
-  /** The last check or build, if it failed. Unfinished and cancelled runs are ignored. */
-  readonly failedRun: RunRow | undefined;
+  /** The checks and builds that have failed since the last success, oldest first. */
+  readonly failedRuns: readonly RunRow[];
   /** The newest version, if builds are on hold until the definition is confirmed. */
   readonly unconfirmedVersion: string | undefined;
   /** The image of the version that `latest` points to. Undefined if there is no such version. */
@@ -30,7 +32,6 @@ export async function readSourceHealth(
   clusterIds: readonly string[],
   clock: Pick<Clock, 'now'>,
 ): Promise<SourceHealth[]> {
-  const { prisma } = store;
   // A family without a version is outside every scope, but its failed build concerns the cluster's users.
   const rows = await (store.unscoped ?? store).prisma.family.findMany({
     where: { dormant: false, spec: { contains: '"source":' } },
@@ -39,21 +40,17 @@ export async function readSourceHealth(
   const specs = rows.map(({ spec }) => parseStoredFamily(spec));
   const statuses = await readSourceStatuses(store, specs);
   if (statuses.length === 0) return [];
-  const last = await prisma.replicationRun.groupBy({
-    by: ['family', 'clusterId'],
-    where: { family: { not: null }, status: 'FINISHED', outcome: { not: 'CANCELLED' } },
-    _max: { id: true },
-  });
-  const failed = await prisma.replicationRun.findMany({
-    where: { id: { in: last.flatMap(({ _max }) => _max.id ?? []) }, outcome: { not: 'SUCCEEDED' } },
-  });
+  const failures = Map.groupBy(
+    await readBuildFailures(store.prisma),
+    (run) => `${run.clusterId} ${run.family}`,
+  );
   const unconfirmed = await readUnconfirmedVersions(store, specs);
   return statuses
     .filter(({ clusterId }) => clusterIds.includes(clusterId))
     .map(({ family, clusterId, publishedAt, staleAt }) => ({
       family,
       clusterId,
-      failedRun: failed.find((run) => run.family === family && run.clusterId === clusterId),
+      failedRuns: failures.get(`${clusterId} ${family}`) ?? [],
       unconfirmedVersion: unconfirmed.get(family),
       image:
         publishedAt === null || staleAt === null
@@ -102,17 +99,20 @@ const lastingFailures: ReadonlySet<string | null> = new Set([
   'IMAGE_REVOKED',
 ]);
 
-function describeFailure({ family, clusterId, failedRun }: SourceHealth): Problem[] {
+function describeFailure({ family, clusterId, failedRuns, image }: SourceHealth): Problem[] {
+  const failedRun = failedRuns.at(-1);
   if (failedRun === undefined || failedRun.errorCode === 'DEFINITION_UNCONFIRMED') return [];
   const { id, stepsTotal, errorCode, errorMessage } = failedRun;
   const force = stepsTotal > 0 || errorCode === 'PREVIOUSLY_FAILED';
+  // Without a version to clone, even a short delay matters.
+  const isTolerated = image !== undefined && assessFailures(failedRuns).isTolerated;
   const problem = createProblem(
     { clusterId },
     {
-      kind: 'FAILED',
+      kind: isTolerated ? 'PENDING' : 'FAILED',
       code: 'BUILD_FAILED',
       subject: `family ${family}`,
-      title: 'Build failed',
+      title: isTolerated ? 'Build will be retried' : 'Build failed',
       message: `Build run ${id} of family ${family} failed${errorMessage === null ? '' : `: ${errorMessage}`}`,
       // `template-hub family check` records no run, so it would not clear the problem.
       remedy: lastingFailures.has(errorCode)

@@ -201,7 +201,7 @@ const storeGauges: readonly StoreGauge[] = [
     name: 'family_build_failed',
     help: 'Whether the last check or build of the family failed (1) or not (0).',
     labels: ['cluster', 'family'],
-    read: perSource(({ failedRun }) => Number(failedRun !== undefined)),
+    read: perSource(({ failedRuns }) => Number(failedRuns.length > 0)),
   },
   {
     name: 'runs',

@@ -17,9 +17,11 @@ import { createToken } from '../../../lib/token.ts';
 import { isFileStorage } from '../../../proxmox/storage-types.ts';
 import type { Database } from '../../../store/database.ts';
 import {
+  assessFailures,
   confirmMatchingBuilds,
   createRecipe,
   hashSettings,
+  readBuildFailures,
   readFamilies,
   type ImageSource,
 } from '../../families/index.ts';
@@ -45,6 +47,8 @@ export function createBuildRunHandler(context: BuildContext, retry: RunHandler['
     },
     retry,
     onFinished: finishBuilds,
+    isTolerated: async (database, run) =>
+      run.family !== null && assessFailures(await readBuildFailures(database, run)).isTolerated,
   };
 }
 
