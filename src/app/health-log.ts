@@ -71,6 +71,7 @@ export class HealthLog {
     if (outcome === 'FAILED' && clusterErrorCodes.has(errorCode ?? '')) return;
     const code = outcome === 'FAILED' || outcome === 'PARTIAL' ? (errorCode ?? outcome) : undefined;
     if (kind === 'BUILD') {
+      if (code === 'IMAGE_REVOKED') return;
       // A successful check proves nothing about replication or other families, so each family is tracked separately.
       const subject =
         family === null ? 'The cleanup of failed builds' : `The check or build of family ${family}`;

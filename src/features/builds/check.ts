@@ -21,9 +21,15 @@ import { findAliasObstacle, suggestAlias } from '../placements/index.ts';
 import { readPolicy, scanOnce, type ReplicationRuntime } from '../replication/index.ts';
 import { discoverRelease } from './discovery/discover.ts';
 import type { Downloader } from './discovery/download.ts';
-import { DiscoveryError } from './discovery/errors.ts';
+import { DiscoveryError, isNotFound } from './discovery/errors.ts';
 import type { ImageRelease } from './discovery/release.ts';
-import { decideBuild, type BuildDecision, type DecisionInput, type PastBuild } from './plan/decision.ts';
+import {
+  decideBuild,
+  findFallbackRelease,
+  type BuildDecision,
+  type DecisionInput,
+  type PastBuild,
+} from './plan/decision.ts';
 import type { BuildPlacement } from './plan/placement.ts';
 import { checkPreconditions, type Preflight } from './preflight.ts';
 
@@ -41,7 +47,7 @@ export interface CheckRequest extends Pick<DecisionInput, 'force' | 'retry' | 'i
 
 export interface SourceCheck extends Preflight {
   readonly family: string;
-  /** The newest published image. Undefined if it could not be found or verified. */
+  /** The newest published image or, if that was rolled back, the one in use. Undefined if it could not be found or verified. */
   readonly release: ImageRelease | undefined;
   /** BLOCKED includes failures of discovery and, if a build is needed, of the preconditions. */
   readonly decision: BuildDecision;
@@ -83,7 +89,7 @@ export async function checkSource(context: BuildContext, request: CheckRequest):
     isBuiltFrom(engine.store.vault, build, source) ? { ...build, recipeHash } : build,
   );
   const unconfirmed = await readUnconfirmedVersions(engine.store, [{ name: family, source }]);
-  const decision = decideBuild({
+  const chosen = await chooseRelease(context, {
     ...request,
     release: found,
     recipeHash,
@@ -95,9 +101,25 @@ export async function checkSource(context: BuildContext, request: CheckRequest):
   });
   const failures = checks.filter(({ severity }) => severity === 'ERROR');
   const [first] = failures;
-  if (decision.action !== 'BUILD' || first === undefined) return { ...result, decision };
+  if (chosen.decision.action !== 'BUILD' || first === undefined) return { ...result, ...chosen };
   const message = failures.map((failure) => failure.message).join('\n');
-  return { ...result, decision: { action: 'BLOCKED', code: first.code, message } };
+  return { ...result, ...chosen, decision: { action: 'BLOCKED', code: first.code, message } };
+}
+
+/** Decides about the image in use after a rollback, if the publisher still has it, and otherwise about the newest. */
+async function chooseRelease(
+  { download }: BuildContext,
+  input: DecisionInput & Pick<CheckRequest, 'signal'>,
+): Promise<Pick<SourceCheck, 'release' | 'decision'>> {
+  const decide = (release: ImageRelease) => ({ release, decision: decideBuild({ ...input, release }) });
+  const release = findFallbackRelease(input);
+  if (release === undefined) return decide(input.release);
+  const fallback = decide(release);
+  if (fallback.decision.action !== 'BUILD') return fallback;
+  // Some mirrors reject HEAD requests. This download ends at the size limit, and only its status matters.
+  const isGone = await download(release.url, input.signal).then(() => false, isNotFound);
+  input.signal?.throwIfAborted();
+  return isGone ? decide(input.release) : fallback;
 }
 
 /** A family from the clusters file or from an earlier release can have settings that the API refuses. */

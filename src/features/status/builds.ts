@@ -99,21 +99,32 @@ const lastingFailures: ReadonlySet<string | null> = new Set([
   'IMAGE_REVOKED',
 ]);
 
-function describeFailure({ family, clusterId, failedRuns, image }: SourceHealth): Problem[] {
+/** Returns whether a family's last check or build failed in a way that needs an administrator. */
+export function isBuildFailing({ failedRuns, image }: SourceHealth): boolean {
+  const last = failedRuns.at(-1);
+  if (last === undefined) return false;
+  // Without a version to clone, even a short delay matters.
+  return (
+    image === undefined || !(last.errorCode === 'IMAGE_REVOKED' || assessFailures(failedRuns).isTolerated)
+  );
+}
+
+function describeFailure(source: SourceHealth): Problem[] {
+  const { family, clusterId, failedRuns } = source;
   const failedRun = failedRuns.at(-1);
   if (failedRun === undefined || failedRun.errorCode === 'DEFINITION_UNCONFIRMED') return [];
   const { id, stepsTotal, errorCode, errorMessage } = failedRun;
   const force = stepsTotal > 0 || errorCode === 'PREVIOUSLY_FAILED';
-  // Without a version to clone, even a short delay matters.
-  const isTolerated = image !== undefined && assessFailures(failedRuns).isTolerated;
+  const isFailing = isBuildFailing(source);
+  const outcome = errorCode === 'IMAGE_REVOKED' ? 'built nothing' : 'failed';
   const problem = createProblem(
     { clusterId },
     {
-      kind: isTolerated ? 'PENDING' : 'FAILED',
+      kind: isFailing ? 'FAILED' : 'PENDING',
       code: 'BUILD_FAILED',
       subject: `family ${family}`,
-      title: isTolerated ? 'Build will be retried' : 'Build failed',
-      message: `Build run ${id} of family ${family} failed${errorMessage === null ? '' : `: ${errorMessage}`}`,
+      title: isFailing ? 'Build failed' : 'Build will be retried',
+      message: `Build run ${id} of family ${family} ${outcome}${errorMessage === null ? '' : `: ${errorMessage}`}`,
       // `template-hub family check` records no run, so it would not clear the problem.
       remedy: lastingFailures.has(errorCode)
         ? null

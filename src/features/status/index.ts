@@ -4,7 +4,7 @@
  */
 
 export { createProblemService, requireProblem, type ProblemService } from './acknowledgements.ts';
-export { readSourceHealth, type SourceHealth } from './builds.ts';
+export { isBuildFailing, readSourceHealth, type SourceHealth } from './builds.ts';
 export { readClassFailures, type ClassFailure } from './class-failures.ts';
 export { readEditedRuleProblems } from './edited-link-rules.ts';
 export { readHubProblems, readOverdueScans } from './hub.ts';

@@ -1,6 +1,6 @@
 import { Gauge, type Registry } from 'prom-client';
 import type { ClusterStatus } from '../../../prisma/generated/sqlite/enums.ts';
-import { readSourceHealth, type SourceHealth } from '../../features/status/index.ts';
+import { isBuildFailing, readSourceHealth, type SourceHealth } from '../../features/status/index.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { Store } from '../../store/store.ts';
 import type { Logger } from '../../telemetry/logger.ts';
@@ -199,9 +199,9 @@ const storeGauges: readonly StoreGauge[] = [
   },
   {
     name: 'family_build_failed',
-    help: 'Whether the last check or build of the family failed (1) or not (0).',
+    help: 'Whether the last check or build of the family failed and needs attention (1) or not (0).',
     labels: ['cluster', 'family'],
-    read: perSource(({ failedRuns }) => Number(failedRuns.length > 0)),
+    read: perSource((source) => Number(isBuildFailing(source))),
   },
   {
     name: 'runs',

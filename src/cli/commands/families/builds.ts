@@ -199,14 +199,14 @@ async function addFamily(name: string, options: AddOptions, context: CliContext)
     return buildFamily(api, name, { options, context });
   });
   const [build] = runs;
-  const next =
-    build?.errorCode === 'IMAGE_REVOKED'
-      ? 'The change applies to the next image.'
-      : `To try again, run: template-hub family build ${name}`;
+  if (build?.errorCode === 'IMAGE_REVOKED') {
+    if (!options.json) writeBlocks(context, [toSingleLine(build.errorMessage ?? '')]);
+    return;
+  }
   if (build?.outcome === 'FAILED' && build.stepsTotal === 0)
     throw new CommandFailed(
       'RUN_NOT_SUCCEEDED',
-      `${toSingleLine(build.errorMessage ?? '')}\nFamily ${name} was saved, but nothing was built.\n${next}`,
+      `${toSingleLine(build.errorMessage ?? '')}\nFamily ${name} was saved, but nothing was built.\nTo try again, run: template-hub family build ${name}`,
     );
   if (wait) assertRunsSucceeded(runs);
 }

@@ -1,6 +1,6 @@
 /** Decides whether a discovered image must be built, and what its version is called. */
 import type { ImageBuild } from '../../../../prisma/generated/sqlite/client.ts';
-import { compareVersions, describeUnconfirmed, sortBuilds } from '../../families/index.ts';
+import { compareVersions, describeUnconfirmed, findImageFormat, sortBuilds } from '../../families/index.ts';
 import { sanitizeGuestName } from '../../placements/index.ts';
 import { findDowngrade, type ImageRelease } from '../discovery/release.ts';
 
@@ -74,7 +74,7 @@ export function decideBuild({
     (build) => build.revocation && (isServed ? hasSameInput(build) : build.digest === release.digest),
   );
   if (revoked && !(force && isAdmin)) {
-    const message = `The image at ${release.url} was used for version ${revoked.version}, which is revoked. Wait for the next image. If the image was not at fault, an administrator can run: template-hub family build ${revoked.family} --force`;
+    const message = `The image at ${release.url} was used for version ${revoked.version}, which is revoked. No earlier image is available, so changes apply to the next image.`;
     return { action: 'BLOCKED', code: 'IMAGE_REVOKED', message };
   }
   if (current && input.unreadNode && !isAdmin) {
@@ -88,6 +88,37 @@ export function decideBuild({
   if (failed === undefined || retry) return { action: 'BUILD' };
   const message = `Version ${failed.version} failed with the same image and settings: ${failed.errorMessage} To try again anyway, run: template-hub family build ${failed.family} --force`;
   return { action: 'BLOCKED', code: 'PREVIOUSLY_FAILED', message };
+}
+
+/**
+ * Returns the image in use if the published one was rolled back, so that new settings and a lost original need not
+ * wait for the next image.
+ */
+export function findFallbackRelease(input: DecisionInput): ImageRelease | undefined {
+  const decision = decideBuild(input);
+  const inUse = sortBuilds(input.builds).findLast(
+    ({ state, revocation }) => state === 'SUCCEEDED' && revocation !== 'IN_EFFECT',
+  );
+  const isNeeded =
+    decision.action === 'BLOCKED'
+      ? decision.code === 'IMAGE_REVOKED'
+      : decision.action === 'REVOKED' && inUse?.isLost;
+  // At an undated URL, the published image has replaced the one in use.
+  if (!isNeeded || inUse?.origin !== input.release.origin || inUse.url === input.release.url)
+    return undefined;
+  const { origin, url, digest, upstreamVersion, publishedAt, verification, keyFingerprint, signedAt } = inUse;
+  const format = findImageFormat(url) ?? input.release.format;
+  return {
+    origin,
+    url,
+    digest,
+    format,
+    upstreamVersion,
+    publishedAt,
+    verification,
+    keyFingerprint,
+    signedAt,
+  };
 }
 
 const versionFormat = /^(\d{8})\.(\d{1,6})$/;

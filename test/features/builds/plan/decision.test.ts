@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { decideBuild, type PastBuild } from '../../../../src/features/builds/plan/decision.ts';
+import {
+  decideBuild,
+  findFallbackRelease,
+  type PastBuild,
+} from '../../../../src/features/builds/plan/decision.ts';
 
 const describeImage = (number: number) =>
   ({
@@ -86,4 +90,18 @@ test.each([
   expect(decideBuild({ release, recipeHash: 'recipe', clusterId: 'lab', builds, ...request })).toMatchObject(
     expected,
   );
+});
+
+test.each([
+  ['new settings', { recipeHash: 'new' }, {}, 'sha256:41'],
+  ['a lost original', {}, { isLost: true }, 'sha256:41'],
+  ['no change', {}, {}, undefined],
+  ["an administrator's force", { force: true, isAdmin: true }, {}, undefined],
+  ['another distribution', { recipeHash: 'new' }, { origin: 'other' }, undefined],
+  ['an undated URL', { recipeHash: 'new' }, { url: 'base-42.qcow2' }, undefined],
+])('the fallback after a rollback with %s', (_name, request, inUse, digest) => {
+  const builds = [{ ...describeBuild(1, 41), ...inUse }, describeBuild(2, 42, 'IN_EFFECT')];
+  const release = { ...describeImage(42), format: 'qcow2' } as const;
+  const input = { release, recipeHash: 'recipe', clusterId: 'lab', builds, ...request };
+  expect(findFallbackRelease(input)?.digest).toBe(digest);
 });
