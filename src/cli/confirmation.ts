@@ -44,3 +44,18 @@ export async function confirmByName(
     terminal.close();
   }
 }
+
+/** Asks a yes-or-no question. The answer is no by default, with `--yes`, and if prompting is impossible. */
+export async function offer(
+  question: string,
+  { yes, json }: Confirmation['options'],
+  { stdin, stderr, signal }: CliContext,
+): Promise<boolean> {
+  if (yes || json || !stdin?.isTTY || !stderr.isTTY) return false;
+  const terminal = createInterface({ input: stdin, output: stderr });
+  try {
+    return /^y(?:es)?$/i.test((await terminal.question(`${question} [y/N] `, { signal })).trim());
+  } finally {
+    terminal.close();
+  }
+}

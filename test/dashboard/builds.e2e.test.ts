@@ -102,6 +102,18 @@ test('creates a family from a preset and follows its builds', async () => {
   await page.getByRole('navigation').getByRole('link', { name: 'Families' }).click();
   await page.getByRole('table', { name: 'Families' }).getByText('Build failed').waitFor();
   await expectAccessible('families');
+
+  await page
+    .getByRole('table', { name: 'Families' })
+    .getByRole('link', { name: 'debian-13' })
+    .first()
+    .click();
+  await press('Delete family');
+  await page.getByRole('dialog').getByText('the name debian-13').waitFor();
+  await page.getByLabel('Also delete the templates').check();
+  const removal = page.waitForRequest((request) => request.postData()?.includes('removeFamily') ?? false);
+  await press('Delete family');
+  expect((await removal).postData()).toContain('"deleteTemplates":true');
   expect(dashboard.violations).toEqual([]);
 });
 

@@ -2,6 +2,7 @@ import { aliasClashAdvice, findAliasClash } from '../../lib/alias-scope.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import { findMissingTrust } from '../../lib/trust.ts';
 import type { Database } from '../../store/database.ts';
+import { markDiscarded } from '../placements/index.ts';
 import { FamilyError } from './errors.ts';
 import { assignOriginals } from './plan/membership.ts';
 import { compareVersions, isValidVersion } from './plan/versions.ts';
@@ -89,13 +90,18 @@ export async function storeFamily(context: FamilyContext, spec: FamilySpec): Pro
 const apiFamilyPriority = 1_000_000;
 
 /**
- * Deletes a family with its versions, channels and history. Its originals are kept.
+ * Deletes a family with its versions, channels and history. With `deleteTemplates`, later runs delete the templates
+ * that it built. Users' own originals and their replicas are always kept.
  *
  * @throws {FamilyError} `FAMILY_NOT_FOUND` or `FAMILY_READ_ONLY`
  */
 export async function removeFamily(
   { store }: FamilyContext,
-  { name, dryRun = false }: { readonly name: string; readonly dryRun?: boolean },
+  {
+    name,
+    deleteTemplates = false,
+    dryRun = false,
+  }: { name: string; deleteTemplates?: boolean; dryRun?: boolean },
 ): Promise<{ readonly name: string }> {
   await store.transaction(async (database) => {
     await lockFamilies(database);
@@ -106,7 +112,13 @@ export async function removeFamily(
         `Family ${name} is defined in the clusters file. Edit that file to remove it.`,
         ['family'],
       );
-    if (!dryRun) await database.family.delete({ where: { id } });
+    if (dryRun) return;
+    for (const { token, plan } of await database.imageBuild.findMany({ where: { family: name } }))
+      await database.imageBuild.update({
+        where: { token },
+        data: { plan: markDiscarded(plan, deleteTemplates) },
+      });
+    await database.family.delete({ where: { id } });
   });
   return { name };
 }

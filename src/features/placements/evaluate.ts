@@ -4,6 +4,7 @@ import { inheritsVersion } from '../../inventory/lineage/relatives.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
+import type { AbandonedBuild } from './abandoned.ts';
 import {
   findAliasDemand,
   inheritObstacle,
@@ -46,6 +47,8 @@ export interface ClusterEvaluation extends Pick<ClusterSnapshot, 'id' | 'policy'
   readonly storageNames: readonly string[];
   /** Sorted by VMID, like the other lists of templates. */
   readonly originals: readonly EvaluatedOriginal[];
+  /** The originals and copies that a removed family built, by VMID. */
+  readonly abandoned: ReadonlyMap<number, AbandonedBuild>;
   /** The replicas whose original is gone. */
   readonly orphans: readonly SnapshotTemplate[];
   /** The replicas that belong to a version by themselves, because their original is gone or was rebuilt. */
@@ -100,7 +103,13 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     templates.filter(({ isReplica, state }) => isReplica && state !== 'ORPHANED'),
     ({ sourceVmid, node, isClassTemplate }) => `${sourceVmid} ${node} ${isClassTemplate}`,
   );
-  const originals = evaluateOriginals(cluster, catalog, { aliases, blockers, replicas });
+  const abandoned = new Map(
+    templates.flatMap((row) => {
+      const build = catalog.abandoned?.get(row.buildId ?? '');
+      return build && findCreator(row, catalog.built) === 'hub' ? [[row.vmid, build]] : [];
+    }),
+  );
+  const originals = evaluateOriginals(cluster, catalog, { abandoned, aliases, blockers, replicas });
   const used = new Set([
     ...usedAliases,
     ...aliases.flatMap(({ pattern, isUsed }) => (isUsed ? pattern : [])),
@@ -113,6 +122,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     isAvailable: cluster.isAvailable,
     nodes,
     originals,
+    abandoned,
     orphans: templates.filter(({ state }) => state === 'ORPHANED'),
     carriers: templates.filter(({ isReplica, versionId }) => isReplica && versionId !== null),
     duplicates: listDuplicates([...replicas.values()], originals, aliases),
@@ -153,6 +163,7 @@ function evaluateOriginals(
   { policy, nodes, templates, storages, steps, copiedInPlace }: ClusterSnapshot,
   { families, built, revoked }: Catalog,
   facts: {
+    abandoned: ClusterEvaluation['abandoned'];
     aliases: readonly ClusterAlias[];
     blockers: readonly Blocker[];
     replicas: ReadonlyMap<string, readonly SnapshotTemplate[]>;
@@ -181,7 +192,7 @@ function evaluateOriginals(
     const release = releases.get(stored.versionId ?? 0);
     const row = { ...stored, isRevoked: revoked.has(getBuildKey(stored)) };
     const hasChannel = release?.family.channels.some(({ versionId }) => versionId === row.versionId);
-    const isRetired = release?.version.isRetired && !hasChannel;
+    const isRetired = release ? release.version.isRetired && !hasChannel : facts.abandoned.has(row.vmid);
     const withdrawal = isRetired ? ('RETIRED' as const) : row.isRevoked ? ('REVOKED' as const) : undefined;
     const mayRename = findCreator(row, built) === 'hub';
     const demand =

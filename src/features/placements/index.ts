@@ -17,6 +17,7 @@
  *   that is at home there takes precedence over one that a link brings in.
  * - `unconfirmed.ts`: after a database loss or restore, or a family's rename, a channel that Proxmox shows on another
  *   version counts as empty until someone promotes a version, so its alias stays where it is.
+ * - `abandoned.ts`: what a removed family built counts as retired, but is deleted only on request.
  * - `blockers.ts`: a stored blocker is ignored once its basis differs. The next scan refreshes it.
  *
  * Invariants:
@@ -26,6 +27,7 @@
  * - A placement is cloneable exactly if a lookup for its node succeeds.
  */
 
+export { markDiscarded, type AbandonedBuild } from './abandoned.ts';
 export { findAliasByName } from './alias-rules.ts';
 export { explainAliasDelay, listAliasStatuses, type AliasStatus } from './alias-status.ts';
 export {

@@ -14,6 +14,7 @@ import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
 import { listHomeClusters } from '../../lib/alias-scope.ts';
 import { parseJson } from '../../lib/json.ts';
 import type { Database } from '../../store/database.ts';
+import { findAbandonedBuilds, type AbandonedBuild } from './abandoned.ts';
 import { aliasRulesSchema, latestChannel, listAliases } from './aliases.ts';
 import { basisColumns, choosePolicy } from './blockers.ts';
 import { namesakesSchema, type Namesake } from './namesakes.ts';
@@ -66,6 +67,8 @@ export interface Catalog {
   readonly revoked: ReadonlySet<string>;
   /** The build IDs of the cloud images that Template Hub built. */
   readonly built: ReadonlySet<string>;
+  /** Those of them whose family was removed. */
+  readonly abandoned?: ReadonlyMap<string, AbandonedBuild>;
   /** The builds that were promoted in families that are now dormant, as `<channel> <build ID>`. */
   readonly formerlyPromoted?: ReadonlySet<string>;
 }
@@ -158,7 +161,10 @@ export async function readCatalog(prisma: Database, now: number, databaseId: str
       where: { fileRules: { not: null } },
       orderBy: [{ toId: 'asc' }, { fromId: 'asc' }],
     }),
-    prisma.imageBuild.findMany({ where: { buildId: { not: null } }, select: { buildId: true } }),
+    prisma.imageBuild.findMany({
+      where: { buildId: { not: null } },
+      select: { buildId: true, family: true, version: true, plan: true },
+    }),
     prisma.revokedBuild.findMany({ orderBy: { buildId: 'asc' } }),
     prisma.channelMove.groupBy({ by: ['familyId', 'channel'], _max: { id: true } }),
   ]);
@@ -205,6 +211,10 @@ export async function readCatalog(prisma: Database, now: number, databaseId: str
     }),
     revoked: new Set(revocations.flatMap((row) => (isRevoked(row, now) ? row.buildId : []))),
     built: new Set(builds.flatMap(({ buildId }) => buildId ?? [])),
+    abandoned: findAbandonedBuilds(
+      builds,
+      rows.map((row) => ({ ...row, builds: row.versions.flatMap(listBuildIds) })),
+    ),
     formerlyPromoted: new Set(rows.filter(({ dormant }) => dormant).flatMap(listPromotedBuilds)),
   };
   const versions = rows.flatMap((family) => family.versions);
@@ -221,10 +231,14 @@ export async function readCatalog(prisma: Database, now: number, databaseId: str
 
 const versionBuilds = z.object({ accepted: z.array(z.string()).default([]) });
 
+function listBuildIds(version: FamilyVersion | undefined): string[] {
+  return versionBuilds.parse(parseJson(version?.builds ?? '{}')).accepted;
+}
+
 function listPromotedBuilds(family: { channels: FamilyChannel[]; versions: FamilyVersion[] }): string[] {
   return family.channels.flatMap(({ name, versionId }) => {
     const version = family.versions.find(({ id }) => id === versionId && name !== latestChannel);
-    return versionBuilds.parse(parseJson(version?.builds ?? '{}')).accepted.map((id) => `${name} ${id}`);
+    return listBuildIds(version).map((id) => `${name} ${id}`);
   });
 }
 

@@ -88,6 +88,7 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
       ),
     ),
     aliases: new Map(evaluation?.aliasPlacements.map(({ holder, name }) => [holder?.vmid, name])),
+    abandoned: evaluation?.abandoned,
     unconfirmed: evaluation?.unconfirmed ?? [],
     pending: new Map(pending.map((removal) => [removal.vmid, removal])),
   };
@@ -121,6 +122,7 @@ function describeCandidate(
     isLastCopy: !facts.originalBuilds.has(build) && source?.buildId !== build,
     ...listChannels(build, version, facts),
     unknownTags: listUnknownTags(buildTags, { version, replacement }, facts),
+    isDiscarded: facts.abandoned?.get(vmid)?.isDiscarded,
     isRecovered: facts.recovery.includes(build),
     previous: findPreviousDecision(facts.pending.get(vmid), basis),
   };

@@ -365,6 +365,7 @@ export async function readVersionFacts(
 ) {
   const {
     originals = [],
+    abandoned,
     reservedNames,
     aliasHolders,
   } = (await readClusterEvaluation(context, clusterId)) ?? {};
@@ -372,6 +373,7 @@ export async function readVersionFacts(
     retired: new Set(originals.flatMap(({ vmid, withdrawal }) => (withdrawal === 'RETIRED' ? vmid : []))),
     revoked: new Set(originals.flatMap(({ vmid, isRevoked }) => (isRevoked ? vmid : []))),
     aliases: new Map(originals.flatMap(({ vmid, demand }) => (demand ? [[vmid, demand] as const] : []))),
+    abandoned,
     reservedNames,
     aliasHolders,
   };

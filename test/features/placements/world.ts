@@ -165,7 +165,12 @@ export function buildSnapshot(world: World): { cluster: ClusterSnapshot; catalog
   };
   const toBuilds = (ids: readonly number[]) => new Set(ids.map((id) => `build-${id}`));
   const built = toBuilds(world.isBuilt ? versionIds : []);
-  const builds = { revoked: toBuilds(revoked), built, formerlyPromoted: new Set<string>() };
+  const builds = {
+    revoked: toBuilds(revoked),
+    built,
+    abandoned: new Map(),
+    formerlyPromoted: new Set<string>(),
+  };
   return { cluster, catalog: { families: [family], links: [], ...builds } };
 }
 

@@ -5,16 +5,15 @@ import { z } from 'zod';
 import { inlineCloudConfig } from '../../../config/families.ts';
 import { parseFamilyOffline, type FamilySpec } from '../../../features/families/index.ts';
 import { describeError } from '../../../lib/hub-error.ts';
-import { mutate } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
-import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
+import { graphql, type ResultOf } from '../../api/graphql.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed } from '../../errors.ts';
 import { formatEnum } from '../../output/format.ts';
 import { createTable, toDateCell } from '../../output/table.ts';
 import { writeBlocks, writeJson, writeLine, type Block } from '../../output/writer.ts';
 import { readRulesFile } from '../../rules.ts';
-import { describeLostAliases, aliasFields, describeAlias } from './aliases.ts';
+import { aliasFields, describeAlias } from './aliases.ts';
 import {
   buildFields,
   describeBuilds,
@@ -27,6 +26,7 @@ import {
 import { registerBuildCommands } from './builds.ts';
 import { fetchDefinition, requestSave } from './definitions.ts';
 import { registerReleaseCommands } from './releases.ts';
+import { registerRemoveCommand } from './removal.ts';
 
 interface SaveOptions extends ApiOptions {
   readonly dryRun?: boolean;
@@ -51,11 +51,7 @@ export function registerFamily(group: Command, context: CliContext): void {
     .argument('<file>', 'YAML or JSON: one family, a list, or a "families" section')
     .option('--dry-run', 'show the matching templates without saving the family');
   addApiOptions(save).action((file: string, options: SaveOptions) => saveFamily(file, options, context));
-  const remove = group
-    .command('remove')
-    .description('remove a template family without deleting its templates')
-    .argument('<family>', 'family name');
-  addApiOptions(remove).action((name: string, options: ApiOptions) => removeFamily(name, options, context));
+  registerRemoveCommand(group, context);
   registerReleaseCommands(group, context);
 }
 
@@ -155,16 +151,6 @@ function describeSaved(
     dryRun ? 'Nothing was saved (--dry-run).' : `Saved family ${family.name}.`,
     ...(family.source && !dryRun ? [`To build it now, run: template-hub family build ${family.name}`] : []),
   ];
-}
-
-async function removeFamily(name: string, options: ApiOptions, context: CliContext): Promise<void> {
-  const document = graphql(mutation('removeFamily', 'name'));
-  await withApi(options, { ...context, needsClusters: true }, async (api) => {
-    const warnings = await describeLostAliases(api, name);
-    await mutate(api, document, { name });
-    if (options.json) writeJson(context.stdout, { name });
-    else writeBlocks(context, [`Removed family ${name}. Its templates were kept.`, ...warnings]);
-  });
 }
 
 const familyFields = graphql(

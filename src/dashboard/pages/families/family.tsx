@@ -1,5 +1,6 @@
 import { useLocation, useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
+import { Checkbox } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { DataTable, type Column } from '../../components/data-table.tsx';
 import { Fact } from '../../components/fact.tsx';
@@ -127,11 +128,12 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
   );
 }
 
-function DeleteFamily({ family: { name, channels } }: { family: Family }) {
+function DeleteFamily({ family: { name, channels, builds } }: { family: Family }) {
   const { route } = useLocation();
+  const [deleteTemplates, setDeleteTemplates] = useState(false);
   const [isOpen, setOpen] = useState(false);
   const remove = async () => {
-    const { userErrors } = await mutate(removeFamilyDocument, { name });
+    const { userErrors } = await mutate(removeFamilyDocument, { name, deleteTemplates });
     if (userErrors.length === 0) route(withBasePath('/families'));
     return userErrors;
   };
@@ -143,12 +145,28 @@ function DeleteFamily({ family: { name, channels } }: { family: Family }) {
       {isOpen && (
         <FormSheet
           title={`Delete ${name}`}
-          warning={`The channels, history and revocations of ${name} will be deleted, and its lookups will fail. The templates are kept in Proxmox. ${describeLostAliases(channels)}`}
+          warning={`The channels, history and revocations of ${name} will be deleted, and its lookups will fail. ${describeLostAliases(channels)}`}
           success={`Family ${name} deleted.`}
           start="Delete family"
           action={remove}
           onClose={() => setOpen(false)}
-        />
+        >
+          {builds.length > 0 && (
+            <>
+              <Checkbox
+                label="Also delete the templates that it built"
+                value={deleteTemplates}
+                change={setDeleteTemplates}
+              />
+              <p>
+                {deleteTemplates
+                  ? 'The next replication run deletes them from every node, unless they are protected or in use.'
+                  : 'Otherwise they stay in Proxmox, but are no longer updated or replicated.'}
+              </p>
+            </>
+          )}
+          <p>Templates that you made yourself are kept.</p>
+        </FormSheet>
       )}
     </>
   );

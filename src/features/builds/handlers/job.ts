@@ -33,6 +33,8 @@ const planSchema = z.object({
   /** The time limit for each boot. */
   timeoutMinutes: z.int(),
   isForcedByOperator: z.literal(true).optional(),
+  /** Added when the family is removed (see `markDiscarded`). */
+  isDiscarded: z.literal(true).optional(),
 });
 
 /** The instructions for a build, fixed when the run is planned. */

@@ -13,6 +13,7 @@ import type { Reason } from '../../../lib/reason.ts';
 import type { GuestAddress } from '../../../proxmox/guests/address.ts';
 import type { Database } from '../../../store/database.ts';
 import type { Store } from '../../../store/store.ts';
+import { readClusterEvaluation } from '../../placements/index.ts';
 import type { DeferralCode, PendingOriginalRemoval, PlanInput } from '../../replication/index.ts';
 import { computeRemovalDate } from '../plan/retention.ts';
 import { reconcileFamilies } from '../reconciler.ts';
@@ -123,7 +124,7 @@ export async function listOriginalRemovals(
   { store, clock }: { store: Store; clock: Clock },
   clusterId: string,
 ): Promise<NonNullable<PlanInput['pendingRemovals']>> {
-  const originals = await readPendingOriginals(store.prisma, clusterId);
+  const originals = await readUnwantedOriginals({ store, clock }, clusterId);
   const now = clock.now();
   return Promise.all(
     originals.map(async (original) => ({
@@ -154,9 +155,22 @@ export async function confirmPendingOriginal(
   await context.store.transaction(lockFamilies);
   // Definitions and versions may have changed since the last scan.
   await reconcileFamilies(context);
-  return (await readPendingOriginals(context.store.prisma, clusterId)).find(
-    (original) => original.vmid === vmid,
-  );
+  return (await readUnwantedOriginals(context, clusterId)).find((original) => original.vmid === vmid);
+}
+
+/** Reads the originals that retention has scheduled for removal, and those that were discarded with their family. */
+async function readUnwantedOriginals(
+  context: { store: Store; clock: Clock },
+  clusterId: string,
+): Promise<PendingOriginalRemoval[]> {
+  const { originals = [], abandoned } = (await readClusterEvaluation(context, clusterId)) ?? {};
+  const removeAfter = new Date(context.clock.now());
+  const discarded = originals.flatMap(({ vmid, name, generation, tags }) => {
+    const build = abandoned?.get(vmid);
+    if (!build?.isDiscarded || generation === null) return [];
+    return { vmid, name, generation, tags, family: build.family, version: build.version, removeAfter };
+  });
+  return [...(await readPendingOriginals(context.store.prisma, clusterId)), ...discarded];
 }
 
 /** Reads the originals of a cluster that are recorded as pending removal. */

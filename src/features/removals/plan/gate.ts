@@ -47,6 +47,8 @@ export interface Candidate extends Pick<PlannedRemoval, 'vmid' | 'node' | 'cause
    * Whether records that protect the build may have been lost because the database was recreated or restored.
    */
   readonly isRecovered: boolean;
+  /** Whether an administrator removed the family that made the build, and chose to delete its templates. */
+  readonly isDiscarded?: boolean;
   /** The earlier decision about this removal, if its circumstances have not changed. */
   readonly previous: 'APPROVED' | 'ALLOWED' | 'MANY_BUILDS' | undefined;
 }
@@ -81,6 +83,8 @@ function findProtection(candidate: Candidate): Reason<DeferralCode> | undefined 
     return keep('STILL_WANTED', `it is the only template named ${candidate.alias} on ${node}`);
   if (candidate.isReplacedBySameBuild) return undefined;
   if (channels.length > 0) return keep('STILL_WANTED', `its build is in use by ${channels.join(', ')}`);
+  // The remaining rules protect the channels and versions that were removed with the family.
+  if (candidate.isDiscarded) return undefined;
   if (unknownTags.length > 0)
     return keep(
       'UNKNOWN_CHANNEL_TAG',
@@ -117,7 +121,7 @@ function findApprovalReason(candidate: Candidate, isBulk: boolean): Reason<Defer
       'RULES_CHANGED',
       `its build was in use by ${formerChannels.join(', ')} until that family was renamed or removed`,
     );
-  if (cause === 'REPLACED') return undefined;
+  if (cause === 'REPLACED' || candidate.isDiscarded) return undefined;
   if (version?.revokedBy === 'OPERATOR')
     return wait(
       'REVOKED_BY_OPERATOR',
@@ -145,6 +149,7 @@ function findApprovalReason(candidate: Candidate, isBulk: boolean): Reason<Defer
 function findBulkRemovals(candidates: readonly Candidate[]): ReadonlySet<Candidate> {
   const passed = new Set(candidates.flatMap(({ previous, build }) => (previous === 'ALLOWED' ? build : [])));
   const added = candidates
+    .filter(({ isDiscarded }) => !isDiscarded)
     .filter(({ cause, build, previous }) => cause !== 'REPLACED' && !previous && !passed.has(build))
     .filter((candidate) => !findProtection(candidate) && !findApprovalReason(candidate, false));
   const families = [...Map.groupBy(added, ({ version }) => version?.family).values()];

@@ -185,13 +185,14 @@ function logPlan(
 
 /**
  * Adds steps that repeat the copies whose source node went offline, and steps that remove the replicas that this
- * run has replaced. Returns the number of steps added.
+ * run has replaced and the discarded originals whose replicas it has removed. Returns the number of steps added.
  */
 async function planFollowUp(context: ReplicationRunContext, run: RunRow): Promise<number> {
   const scan = await loadRunPlan(context, run);
+  const { abandoned } = (await readClusterEvaluation(context.engine, run.clusterId)) ?? {};
   const removals = await planRemovalSteps(
     context,
-    scan.plan.removals.filter(({ cause }) => cause === 'REPLACED'),
+    scan.plan.removals.filter(({ cause, vmid }) => cause === 'REPLACED' || abandoned?.get(vmid)?.isDiscarded),
   );
   const copies = await findInterruptedCopies(context, run.id, scan);
   const specs = [

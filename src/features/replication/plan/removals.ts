@@ -60,6 +60,11 @@ function decideRemoval(
   const removal = describeCopyRemoval(replica, sourceVmid, { input, model });
   if (!removal) return undefined;
   const { node, guestKind } = removal;
+  const isBusy = model.running.has(formatPlacementKey(sourceVmid, node));
+  const retirement = isBusy
+    ? undefined
+    : ({ removal: { ...removal, cause: 'RETIRED' }, when: 'NOW' } as const);
+  if (input.abandoned?.get(vmid)?.isDiscarded) return retirement;
   if (lineage.sourceReused) {
     if (policy.orphans !== 'remove' || lineage.classId !== undefined) return undefined;
     const isConfirmed = input.observation.templates.some(
@@ -68,10 +73,7 @@ function decideRemoval(
     return isConfirmed ? { removal: { ...removal, cause: 'ORPHANED' }, when: 'NOW' } : undefined;
   }
   const source = model.sources.find((candidate) => candidate.vmid === sourceVmid);
-  if (source?.lineage.role === 'original' && input.retired?.has(sourceVmid)) {
-    const isBusy = model.running.has(formatPlacementKey(sourceVmid, node));
-    return isBusy ? undefined : { removal: { ...removal, cause: 'RETIRED' }, when: 'NOW' };
-  }
+  if (source?.lineage.role === 'original' && losesCopies(sourceVmid, input)) return retirement;
   if (lineage.renewed && isReferencedByMarker(vmid, model)) return undefined;
   if (source && isSpareReplica(replica, source, { input, model }))
     return { removal: { ...removal, cause: 'REPLACED' }, when: 'NOW' };
@@ -83,6 +85,11 @@ function decideRemoval(
   if (!orphaned || policy.orphans !== 'remove' || maySourceReappear(sourceVmid, guestKind, input))
     return undefined;
   return { removal: { ...removal, cause: 'ORPHANED' }, when: 'NOW' };
+}
+
+/** Returns whether an original is retired, and was not kept when its family was removed. */
+function losesCopies(vmid: number, { retired, abandoned }: PlanInput): boolean {
+  return abandoned?.get(vmid)?.isDiscarded ?? retired?.has(vmid) ?? false;
 }
 
 /**
@@ -104,7 +111,7 @@ function isSpareReplica(replica: PlanTemplate, source: PlanTemplate, { input, mo
 
 /** Selects a link copy for removal if its version is retired. */
 function decideLinkCopyRemoval(copy: PlanTemplate, context: PlanContext): RemovalDecision | undefined {
-  if (!copy.lineage.origin || !context.input.retired?.has(copy.vmid)) return undefined;
+  if (!copy.lineage.origin || !losesCopies(copy.vmid, context.input)) return undefined;
   const removal = describeCopyRemoval(copy, copy.vmid, context);
   return removal && { removal: { ...removal, cause: 'RETIRED' }, when: 'NOW' };
 }

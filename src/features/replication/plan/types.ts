@@ -16,7 +16,7 @@ import type { FamilyLookup, LineageRow } from '../../../inventory/lineage/lineag
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { Reason } from '../../../lib/reason.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
-import type { AliasDemand, ReplicationPolicy } from '../../placements/index.ts';
+import type { AbandonedBuild, AliasDemand, ReplicationPolicy } from '../../placements/index.ts';
 
 /**
  * How a replica reaches its node:
@@ -253,6 +253,8 @@ export interface PlanInput {
 
   /** VMIDs of originals that are no longer replicated because their version is retired. */
   retired?: ReadonlySet<number>;
+  /** The originals and copies that a removed family built, by VMID. */
+  abandoned?: ReadonlyMap<number, AbandonedBuild>;
   /** VMIDs of originals that get no new copies because their version is revoked. */
   revoked?: ReadonlySet<number>;
   /** Keyed by the VMID of the original. */

@@ -204,6 +204,10 @@ const SaveFamilyInput = defineInput('saveFamily', (t) => ({
 
 const RemoveFamilyInput = defineInput('removeFamily', (t) => ({
   name: t.string({ required: true, description: 'Name of the family.' }),
+  deleteTemplates: t.boolean({
+    description:
+      'Whether the next replication runs delete the templates that the family built from cloud images, and their copies. Default false.',
+  }),
   dryRun: t.boolean({
     description: 'Whether to validate the request without removing the family. Default false.',
   }),
@@ -262,7 +266,11 @@ defineMutation('removeFamily', {
   type: RemoveFamilyPayload,
   args: inputArgument(RemoveFamilyInput, 'The family to remove.'),
   description:
-    'Removes a family, including its versions, channels and history. The templates in the family are not deleted.',
+    'Removes a family, including its versions, channels, aliases and history. The templates that it built are no longer replicated. Other originals are never deleted.',
   run: ({ input }, context) =>
-    requireFamilies(context).remove({ name: input.name, dryRun: input.dryRun ?? false }),
+    requireFamilies(context).remove({
+      name: input.name,
+      deleteTemplates: input.deleteTemplates ?? false,
+      dryRun: input.dryRun ?? false,
+    }),
 });

@@ -175,3 +175,28 @@ test('`template-hub doctor` checks a source in the clusters file without creatin
   });
   expect(existsSync(join(fresh.folder, 'data'))).toBe(false);
 });
+
+test('after a rollback without the old image, a change waits, and the family can be removed with its templates', async () => {
+  const listGuests = () =>
+    simulator.simulator.state().clusters[0]?.guests.filter(({ name }) => name?.startsWith('spare'));
+  const publish = (date: string) =>
+    mirror.publish('debian-13', { image: createSimulatedImage({ name: date }), date: new Date(date) });
+  const { paths } = await publish('2021-01-01');
+  await hub('family', 'add', 'spare', ...debian);
+  await publish('2021-02-01');
+  await hub('family', 'build', 'spare');
+  expect(await hub('family', 'rollback', 'spare', 'latest', '--reason', 'broken', '--yes')).toMatchObject({
+    code: 0,
+  });
+  mirror.files.delete(paths.image);
+  expect(await hub('family', 'add', 'spare', '--user', 'anna')).toMatchObject({ code: 0, stderr: '' });
+
+  expect(await hub('family', 'remove', 'spare')).toMatchObject({
+    code: 2,
+    stdout: expect.stringContaining('name spare'),
+  });
+  expect(listGuests()).not.toEqual([]);
+  expect(await hub('family', 'remove', 'spare', '--delete-templates', '--yes')).toMatchObject({ code: 0 });
+  expect(await hub('replicate', 'run')).toMatchObject({ code: 0 });
+  expect(listGuests()).toEqual([]);
+});

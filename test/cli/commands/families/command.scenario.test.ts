@@ -69,7 +69,8 @@ test('`template-hub family` previews, saves and removes a template family', asyn
   expect((await hub('family', 'list')).stdout).not.toContain('alpine');
   expect((await hub('family', 'save', 'alpine.json')).code).toBe(0);
   expect((await hub('family', 'list')).stdout).toContain('alpine');
-  expect((await hub('family', 'remove', 'alpine')).code).toBe(0);
+  expect((await hub('family', 'remove', 'alpine')).code).toBe(2);
+  expect((await hub('family', 'remove', 'alpine', '--yes')).code).toBe(0);
 });
 
 test('`template-hub family list` shows a teacher the channels', async () => {

@@ -109,5 +109,5 @@ test('the setup takes another alias beside a hand-made template, and the check n
   for (const { config } of named) expect(config['description']).toMatch(/regular=debian-13-\d{8}/);
   expect(await resolve('debian-13-cloud', 'pve2')).toBe(named.find(({ node }) => node === 'pve2')?.vmid);
   expect(await hubJson('family', 'check', 'debian-13')).toMatchObject([{ preconditions: [] }]);
-  expect((await hub('family', 'remove', 'debian-13')).stdout).toContain('debian-13-cloud');
+  expect((await hub('family', 'remove', 'debian-13', '--yes')).stdout).toContain('debian-13-cloud');
 });

@@ -129,3 +129,12 @@ test('a new copy of a build that passed the gate earlier does not count towards 
   const changes: Change[] = [{}, { build: 'b' }, { build: 'c' }, { build: 'c', previous: 'ALLOWED' }];
   expect(findHolds(changes.map((change, vmid) => buildCandidate({ ...change, vmid }))).size).toBe(0);
 });
+
+test.each([
+  [{ isLastCopy: true, unknownTags: ['channel-stable'] }, undefined],
+  [{ isVerified: false }, 'UNVERIFIED'],
+  [{ channels: ['other@stable'] }, 'STILL_WANTED'],
+  [{ isRecovered: true }, 'DATABASE_RECOVERED'],
+])('a build that was discarded with its family and has %o is held as %s', (change, code) => {
+  expect(findHold({ version: null, isDiscarded: true, ...change })?.code).toBe(code);
+});

@@ -1,0 +1,35 @@
+/**
+ * Decides what becomes of the templates that a removed family built. They are no longer replicated, and are deleted
+ * only if an administrator chose that when removing the family.
+ */
+import { z } from 'zod';
+import type { ImageBuild } from '../../../prisma/generated/sqlite/client.ts';
+
+export interface AbandonedBuild extends Pick<ImageBuild, 'family' | 'version'> {
+  /** Whether the build's templates are to be deleted. */
+  readonly isDiscarded: boolean;
+}
+
+const planSchema = z.looseObject({ isDiscarded: z.literal(true).optional() });
+
+/** Records the administrator's choice in `ImageBuild.plan`. */
+export function markDiscarded(plan: string, isDiscarded: boolean): string {
+  return JSON.stringify({ ...planSchema.parse(JSON.parse(plan)), isDiscarded: isDiscarded || undefined });
+}
+
+/** Finds the builds whose family is gone and that no other family uses, by build ID. */
+export function findAbandonedBuilds(
+  builds: readonly Pick<ImageBuild, 'buildId' | 'family' | 'version' | 'plan'>[],
+  families: readonly { name: string; dormant: boolean; builds: readonly string[] }[],
+): Map<string, AbandonedBuild> {
+  const used = new Set(families.flatMap((family) => (family.dormant ? [] : family.builds)));
+  return new Map(
+    builds.flatMap(({ buildId, family, version, plan }) => {
+      const owner = families.find(({ name }) => name === family);
+      if (buildId === null || used.has(buildId) || owner?.dormant === false) return [];
+      // A dormant family was defined after the choice, and may return.
+      const isDiscarded = !owner && planSchema.parse(JSON.parse(plan)).isDiscarded === true;
+      return [[buildId, { family, version, isDiscarded }]];
+    }),
+  );
+}
