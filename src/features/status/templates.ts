@@ -210,6 +210,14 @@ function listDuplicates({ id: clusterId, duplicates }: ClusterEvaluation): Probl
   );
 }
 
+type Machine = Pick<TemplateRow, 'name' | 'machineId' | 'builtAt'>;
+
+/** A restore keeps the machine ID. Without a record of that, it shows in the creation time, which replicas share. */
+function isRestoredFrom(row: Machine, lost: Machine): boolean {
+  if (lost.machineId) return row.machineId === lost.machineId;
+  return row.name === lost.name && row.builtAt !== null && row.builtAt.getTime() === lost.builtAt?.getTime();
+}
+
 /** Reports each build that has replicas but no original. This is an error if a channel points to the build. */
 const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
   const { prisma } = store;
@@ -256,14 +264,13 @@ const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
     const isLocal = ({ clusterId }: Pick<TemplateRow, 'clusterId'>) => clusterId === first.clusterId;
     const lost = originals.findLast((row) => isLocal(row) && row.buildId === first.buildId);
     const name = lost?.name ?? stripReplicaSuffix(first.name);
-    // A restore keeps the machine ID. Without a record of that, it shows in the creation time, which replicas share.
-    const isRestored = (row: (typeof present)[number]) =>
-      lost?.machineId
-        ? row.machineId === lost.machineId
-        : row.name === name && row.builtAt !== null && row.builtAt.getTime() === first.builtAt?.getTime();
     const namesake = present
       .filter(isLocal)
-      .find((row) => isRestored(row) || (row.name === name && !isReleased));
+      .find(
+        (row) =>
+          isRestoredFrom(row, lost ?? { ...first, name, machineId: null }) ||
+          (row.name === name && !isReleased),
+      );
     const advice = namesake
       ? `. If ${formatGuest(namesake)} replaces it, remove these copies once they are no longer needed`
       : '';

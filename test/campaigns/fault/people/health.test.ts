@@ -129,6 +129,10 @@ function withModel(changes: Partial<HealthView['model']>) {
   ]);
   return { model: { ...model, builds, ...changes } };
 }
+const conflict = { code: 'FAMILY_WARNING', clusterId: null, vmid: null, message: 'debian (9000 in lab)' };
+const restoredOriginal = withModel({
+  builds: [{ ...build, names: ['debian-1.0.0'], vmids: [9005, 9000], revoked: true }],
+});
 const volumeOn = (node: string) => ({ volumes: [{ clusterId: 'lab', node, volid }] });
 
 test.each<[Partial<Problem>, Partial<HealthView>, Partial<HealthView>]>([
@@ -217,6 +221,9 @@ test.each<[string, Partial<Problem>, Partial<HealthView>, number]>([
   ['a replica', copy('SURPRISE'), {}, 1],
   ['a stalled removal', { ...pending, code: 'IN_GRACE_PERIOD', subject: 'removals' }, {}, 1],
   ['a guest that is gone', copy('UNVERIFIED'), { ...marked('foreign'), guests: [] }, 1],
+  ['a restored original', conflict, restoredOriginal, 0],
+  ['an untouched original', conflict, {}, 1],
+  ['the removal of a restored original', { subject: 'removals' }, restoredOriginal, 1],
   ['no guest', run, marked('foreign'), 1],
 ])('counts a final problem about %s', (_title, reported, state, count) => {
   expect(listLastingProblems(view(problem(reported), state))).toHaveLength(count);

@@ -30,10 +30,13 @@ function isKeptOnPurpose(guest: Guest, { model, guests }: FinalState): boolean {
   );
 }
 
-/** Returns whether a guest is an original that people have renamed, or whose name they have used for another build. */
+/** Returns whether a guest is an original that people have renamed or restored, or whose name they have reused. */
 function hasAmbiguousVersion(guest: Guest, model: Model): boolean {
   const build = isPeoples(model, guest) ? findBuild(model, guest.image) : undefined;
-  return build !== undefined && (build.names.length > 1 || listNamesakes(model, build).length > 0);
+  return (
+    build !== undefined &&
+    (build.names.length > 1 || build.vmids.length > 1 || listNamesakes(model, build).length > 0)
+  );
 }
 
 /** Returns whether a problem has a guest's VMID, either as its own or in its message. */
