@@ -276,16 +276,9 @@ const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
       : '';
     const successor =
       isLinked || namesake ? undefined : replicas.find(({ integrity }) => integrity === 'VERIFIED');
-    const rebuild = isLinked
-      ? undefined
-      : suggestForLostBuild(
-          first.buildId,
-          evaluation,
-          createRemoveRemedy(
-            first.clusterId,
-            replicas.map(({ vmid }) => vmid),
-          ),
-        );
+    const vmids = replicas.map(({ vmid }) => vmid);
+    const cleanup = createRemoveRemedy(first.clusterId, vmids);
+    const rebuild = isLinked ? undefined : suggestForLostBuild(first.buildId, evaluation, cleanup);
     const nodes = [...new Set(replicas.flatMap(({ node }) => node ?? []))];
     return createProblem(
       { ...first, nodes },
