@@ -123,7 +123,8 @@ async function passOutage(year: Year, outage: Outage, isReceiverDown: boolean): 
     };
     const recover = await begin[outage]();
     receiver.isDown = isReceiverDown;
-    await server.wait(dayMs, ...oneDay);
+    // A server that retries with backoff needs several failures to tell an outage from a hiccup.
+    await server.wait(dayMs, ...[1, 1, 2, 20].map((hours) => hours * hourMs));
     await checkNodes(year, { isWeekOver: false });
     receiver.isDown = false;
     await recover();
