@@ -114,7 +114,7 @@ export async function startReceiver(log: Log) {
     void text(request).then((body) => {
       if (!receiver.isDown) log(`message: ${body}`);
       // The site's clock stands still while a connection is open.
-      response.writeHead(receiver.isDown ? 503 : 200, { connection: 'close' }).end();
+      return response.writeHead(receiver.isDown ? 503 : 200, { connection: 'close' }).end();
     });
   });
   return receiver;
