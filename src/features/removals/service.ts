@@ -13,7 +13,7 @@ import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import type { ApprovalRequest, DeferralCode, GateDecision, SelectedRemoval } from '../replication/index.ts';
 import { readCandidates, type RemovalContext } from './candidates.ts';
-import { findHolds } from './plan/gate.ts';
+import { findHolds, findRoutineRemovals } from './plan/gate.ts';
 
 /**
  * Applies the removal gate to all removals that a cluster's plan has selected. Writes nothing until `save` is
@@ -26,6 +26,7 @@ export async function gateRemovals(
 ): Promise<GateDecision> {
   const candidates = await readCandidates(context, clusterId, removals);
   const holds = findHolds(candidates);
+  const routine = findRoutineRemovals(candidates);
   const reasons = new Map(removals.map(({ vmid }) => [vmid, describeUnrecorded(vmid)]));
   const rows: Decision[] = [];
   for (const { vmid, node, cause, basis, selection } of candidates) {
@@ -40,7 +41,7 @@ export async function gateRemovals(
       node,
       cause,
       basis,
-      passedGate: hold === undefined,
+      passedGate: hold === undefined || routine.has(vmid),
       needsApproval: hold?.needsApproval ?? false,
       reasonCode: reason?.code ?? null,
       reason: reason?.message ?? null,
@@ -83,6 +84,12 @@ async function saveDecisions(store: Store, clusterId: string, rows: readonly Dec
   const obsolete = new Map(stored.map((row) => [row.vmid, row]));
   const changed = rows.filter((row) => !isDeepStrictEqual(row, obsolete.get(row.vmid)));
   for (const { vmid } of rows) obsolete.delete(vmid);
+  if (obsolete.size > 0) {
+    // A plan selects nothing on a node that is off. What had passed there must not count as new when it returns.
+    const off = await store.prisma.node.findMany({ where: { clusterId, state: { not: 'ONLINE' } } });
+    for (const { vmid, node, passedGate } of stored)
+      if (passedGate && off.some(({ name }) => name === node)) obsolete.delete(vmid);
+  }
   if (changed.length + obsolete.size === 0) return;
   await store.transaction(async ({ pendingRemoval }) => {
     await pendingRemoval.deleteMany({ where: { clusterId, vmid: { in: [...obsolete.keys()] } } });

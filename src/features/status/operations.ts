@@ -127,8 +127,12 @@ const readFamilyProblems: ProblemSource = async ({ prisma, scope }) => {
   );
 };
 
-/** Reasons for deferring a removal that are part of routine retention. */
-const routineDeferrals: ReadonlySet<string> = new Set(['IN_GRACE_PERIOD', 'BEING_COPIED']);
+/** Reasons for deferring a removal that are part of routine retention. A missing successor has its own problem. */
+const routineDeferrals: ReadonlySet<string> = new Set([
+  'IN_GRACE_PERIOD',
+  'BEING_COPIED',
+  'SUCCESSOR_NOT_READY',
+]);
 
 /** Reports the automatic removals that the last plan deferred. */
 const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds) => {

@@ -393,6 +393,39 @@ test.each<[string, ...Change[]]>([
   expect(await plan(await openGate(...sixOrphans, ...changes), [100, ...others])).toBe('MANY_BUILDS');
 });
 
+/** Adds replicas 501 and 502 of two further retired builds. */
+const threeRetired = [501, 502].map((vmid) =>
+  added({ vmid, node: 'pve2', buildId: `build-${vmid}`, versionId: 1 }),
+);
+
+test.each([
+  ['one by one', [[100], [100, 501], [100, 501, 502]], undefined],
+  ['at once', [[100, 501, 502]], 'MANY_BUILDS'],
+])(
+  'waiting for a successor does not change the verdict on builds that were retired %s',
+  async (_name, plans, code) => {
+    const gate = await openGate(...threeRetired, noSuccessor);
+    for (const vmids of plans) expect(await plan(gate, vmids)).toBe('SUCCESSOR_NOT_READY');
+    await template(101, { state: 'PRESENT' })(gate);
+    expect(await plan(gate, [100, 501, 502])).toBe(code);
+  },
+);
+
+test.each([
+  ['OFFLINE', undefined],
+  ['ONLINE', 'MANY_BUILDS'],
+] as const)(
+  'removals that had passed and that a plan omitted on an %s node return as %s',
+  async (state, code) => {
+    const gate = await openGate(...threeRetired);
+    await plan(gate, [100, 501]);
+    await gate.prisma.node.updateMany({ where: { name: 'pve2' }, data: { state } });
+    await plan(gate, []);
+    await gate.prisma.node.updateMany({ data: { state: 'ONLINE' } });
+    expect(await plan(gate, [100, 501, 502])).toBe(code);
+  },
+);
+
 test('only a confirmed approval of the template itself releases it from a bulk removal', async () => {
   const gate = await openGate(...sixOrphans);
   await plan(gate, [100, ...others]);

@@ -355,6 +355,22 @@ test.each(['HAS_REPLICAS', 'USED_BY_CLASS'])(
   },
 );
 
+test('an old template that waits for its successors needs nobody', async () => {
+  await retire('100');
+  const original = {
+    clusterId,
+    vmid: 100,
+    name: 'deb-100',
+    node: 'pve1',
+    cause: 'RETIRED_ORIGINAL',
+    basis: '',
+  };
+  await store.prisma.pendingRemoval.create({
+    data: { ...original, passedGate: true, needsApproval: false, reasonCode: 'SUCCESSOR_NOT_READY' },
+  });
+  expect(await summarizeProblems()).toEqual(['INFO SUCCESSOR_NOT_READY 100 pve1']);
+});
+
 test('a second replica is left to runs once its family has an alias', async () => {
   await addReplica(202, 'pve2');
   expect(await summarizeProblems()).toEqual(['WARNING DUPLICATE_REPLICA 202 pve2']);

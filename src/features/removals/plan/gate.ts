@@ -71,6 +71,20 @@ export function findHolds(candidates: readonly Candidate[]): ReadonlyMap<number,
   return holds;
 }
 
+/**
+ * Returns the VMIDs that the gate allows once their successors are usable. That wait is a delay like a grace period:
+ * builds that were retired one by one must not become a bulk removal when it ends.
+ */
+export function findRoutineRemovals(candidates: readonly Candidate[]): ReadonlySet<number> {
+  const holds = findHolds(
+    candidates.map(({ version, ...rest }) => ({
+      ...rest,
+      version: version && { ...version, missingSuccessors: 0 },
+    })),
+  );
+  return new Set(candidates.flatMap(({ vmid }) => (holds.has(vmid) ? [] : vmid)));
+}
+
 /** Returns the reason why a template must be kept even if its removal is approved, if any. */
 function findProtection(candidate: Candidate): Reason<DeferralCode> | undefined {
   const { vmid, node, cause, version, channels, unknownTags } = candidate;
