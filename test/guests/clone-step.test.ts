@@ -3,7 +3,7 @@ import { cloneStepPhases } from '../../src/guests/clone-step.ts';
 import { fingerprintGuest } from '../../src/guests/ownership.ts';
 import { convertPhase } from '../../src/guests/phases/convert.ts';
 import { startPhase } from '../../src/guests/phases/start.ts';
-import { fingerprintIdentity } from '../../src/inventory/lineage/generation.ts';
+import { fingerprintGeneration, fingerprintIdentity } from '../../src/inventory/lineage/generation.ts';
 import {
   afterTask,
   all,
@@ -182,4 +182,14 @@ test('CLONING records the identity by which a rollback recognizes a replaced clo
     return phases.ROLLING_BACK(context, cloned);
   });
   expect(outcome).toEqual({ writes: [] });
+});
+
+test.each<[string, number, Change]>([
+  ['is gone', 300, unchanged],
+  ['had other content', 9000, withRecipe({ content: 'other' })],
+])('a student VM is not configured if its base %s', async (_name, cloneSourceVmid, change) => {
+  const lab = await openClone(change);
+  const sourceGeneration = fingerprintGeneration('qemu', (await lab.inspect(9000)).config);
+  Object.assign(lab.step, { kind: 'CLASS_STUDENT', cloneSourceVmid, sourceGeneration });
+  expect(await lab.run(phases.PREPARING)).toEqual({ code: 'SOURCE_CHANGED', writes: [] });
 });

@@ -70,3 +70,15 @@ test('an update keeps the notes and the MAC address of the copy', async () => {
   expect(options['net0']).toBe('virtio=BC:24:11:00:00:02,bridge=vmbr0,tag=5');
   expect(description).toContain('Notes');
 });
+
+test("a copy in another cluster is not written without its link's token", async () => {
+  const { lab } = await planUpdate();
+  lab.step.remoteClusterId = 'south';
+  const removed = new Error('The link was removed');
+  const { phases } = createUpdateStepHandler({
+    getClient: () => lab.client,
+    withLinkClient: () => Promise.reject(removed),
+  });
+  await expect(lab.run(phases.PREPARING)).rejects.toBe(removed);
+  expect(lab.writes).toEqual([]);
+});

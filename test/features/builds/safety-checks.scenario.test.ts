@@ -1,6 +1,7 @@
 /** Tests each check that comes before a build deletes, stops or overwrites something in Proxmox. */
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { StepPhase } from '../../../src/jobs/index.ts';
+import { Lease, LeaseLostError } from '../../../src/jobs/lease.ts';
 import { createRequestWatch, otherIdentity } from '../../support/environment/request-watch.ts';
 import { machine, user } from '../replication/support/small-world.ts';
 import { buildCluster, openBuildLab } from './support/build-lab.ts';
@@ -239,4 +240,65 @@ test('a build does not boot the clone of a lookalike that has replaced its VM', 
   await lab.runUntil();
 
   expect(lab.countTasks('qmstart')).toBe(0);
+});
+
+test('a rollback deletes no guest while the test clone is being made', async () => {
+  const lab = await openBuild({ bootTest: true });
+  await lab.runUntil('TESTING');
+  await lab.control({ do: 'fault-on', fault: { kind: 'slow-volumes', ms: 20_000 } });
+  const run = await lab.buildUntil(() => lab.countTasks('qmclone') > 0);
+  let cloneStatus: string | undefined;
+  lab.before(/^DELETE .*\/qemu\//, async () => {
+    cloneStatus = lab.state().tasks.find(({ type }) => type === 'qmclone')?.exitStatus;
+  });
+
+  await lab.server().replicator.cancel(run.id);
+  await lab.settle();
+
+  expect(cloneStatus).toBe('OK');
+  expect(lab.state().guests).toEqual([]);
+});
+
+test('no partial volume is attached to a VM on another node, where its ID names another volume', async () => {
+  const lab = await openBuild();
+  await lab.control({
+    do: 'fault-on',
+    fault: { kind: 'worker-killed', type: 'qmconfig', afterMs: 500, times: 1 },
+  });
+  await lab.runUntil('ROLLING_BACK');
+  await changes.moved(lab);
+
+  await lab.runUntil('PLANNED');
+
+  expect(lab.listWrites(String.raw`/qemu/100\b`)).toEqual([expect.stringMatching(/^DELETE/)]);
+});
+
+test('a rollback does not take a VM that it cannot read for deleted', async () => {
+  const lab = await openBuild();
+  await lab.runUntil('PREPARING');
+  await lab.control({ do: 'set-acl', acl: { path: '/vms/100', type: 'user', id: user, role: 'NoAccess' } });
+  await lab.setPhase('ROLLING_BACK');
+
+  await lab.runUntil('PLANNED');
+
+  expect(lab.listWrites()).toEqual([]);
+  expect(await lab.environment.store.prisma.replicationStep.findFirst()).toMatchObject({ vmid: 100 });
+});
+
+test('a step sends no further write once its lease may have expired', async () => {
+  const lab = await openBuild();
+  await lab.runUntil('PREPARING');
+  const assertHeld = vi.spyOn(Lease.prototype, 'assertHeld');
+  onTestFinished(() => assertHeld.mockRestore());
+  lab.before(/^PUT /, async () => {
+    assertHeld.mockImplementationOnce(() => {
+      // Otherwise the server would acquire the lease again and continue.
+      lab.server().lifetime.kill();
+      throw new LeaseLostError('test');
+    });
+  });
+
+  await lab.runUntil('CONVERTING');
+
+  expect(lab.listWrites()).toHaveLength(1);
 });

@@ -1,104 +1,14 @@
 /** Tests each check that comes before a class operation deletes, stops or overwrites something in Proxmox. */
-import { assert, expect, onTestFinished, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
 import { planPendingRemovals } from '../../../src/features/classes/index.ts';
-import { createClassService } from '../../../src/features/classes/service.ts';
+import { syncMachines } from '../../../src/features/classes/machines.ts';
 import type { PlannerContext } from '../../../src/features/replication/index.ts';
 import { reportLeftover } from '../../../src/guests/index.ts';
 import { formatMarker, parseMarker } from '../../../src/inventory/lineage/marker.ts';
-import { listAcl } from '../../../src/proxmox/endpoints/access.ts';
-import { createTestEnvironment, silentLogger } from '../../support/environment/environment.ts';
-import { createRequestWatch, otherIdentity } from '../../support/environment/request-watch.ts';
-import { buildClassWorld, clusterId, createGuestInput, original, user } from './support/class-world.ts';
-
-const handMade = 9100;
-
-/** Deploys a class with running guests. Later requests stay queued until `run` is called. */
-async function openClass({ teacherOnly = false } = {}) {
-  const watch = createRequestWatch();
-  const world = buildClassWorld({ nodes: 1, bytes: 2 ** 20 });
-  const [cluster] = world.clusters;
-  cluster?.users?.push({ id: 'ada@pve' }, { id: 'bob@pve' });
-  cluster?.guests?.push({
-    ...createGuestInput(handMade, { storage: 'data', bytes: 2 ** 20 }),
-    template: true,
-  });
-  const environment = await createTestEnvironment({
-    ...watch,
-    world,
-    runAtStart: false,
-    isTrusted: false,
-    attempts: 2,
-  });
-  onTestFinished(() => environment.close());
-  const { simulator, random, clock } = environment;
-  const { control } = simulator;
-  const { prisma } = environment.store;
-  const drive = <Result>(promise: Promise<Result>) => environment.drive(promise).then(() => promise);
-  const server = environment.boot();
-  const classes = createClassService({ ...server, random, logger: silentLogger });
-  const run = async () => {
-    const worker = environment.boot();
-    await environment.settle(worker);
-    await drive(worker.replicator.stop());
-  };
-  const set = (vmid: number, config: Record<string, string | null>) =>
-    control({ do: 'set-guest', vmid, config });
-  await set(original, { net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0' });
-  await drive(server.replicator.scan(clusterId));
-  const { id: classId } = await drive(
-    classes.createClass({
-      name: 'Linux',
-      clusterId,
-      sourceVmid: original,
-      students: 1,
-      teacherMachine: teacherOnly,
-    }),
-  );
-  const request = { classId, trigger: 'COMMAND', confirm: 'Linux' } as const;
-  await drive(classes.deployClass({ classId, trigger: 'COMMAND', teacherOnly }));
-  await run();
-  const { vmid, baseVmid } = await prisma.classMachine.findFirstOrThrow({
-    where: { role: teacherOnly ? 'TEACHER' : 'STUDENT' },
-  });
-  const client = server.clients.get(clusterId);
-  assert(vmid && client);
-  await control({ do: 'set-guest', vmid, running: true });
-  await control({ do: 'broadcast' });
-  watch.clear();
-  const grant = (id: string, role: string, path = `/vms/${vmid}`) =>
-    control({ do: 'set-acl', acl: { path, type: 'user', id, role } });
-  return {
-    ...watch,
-    ...server,
-    client,
-    random,
-    classes,
-    classId,
-    request,
-    vmid,
-    base: baseVmid ?? 0,
-    prisma,
-    control,
-    drive,
-    run,
-    set,
-    grant,
-    readConfig: (id: number) =>
-      simulator.state().clusters[0]?.guests.find((guest) => guest.vmid === id)?.config,
-    listAccess: async () => (await drive(listAcl(client))).map(({ path, id }) => `${path} ${id}`),
-    addTask: (type: string) => {
-      const now = Math.ceil(clock.now() / 1000);
-      return control({
-        do: 'add-task',
-        task: { node: 'pve1', type, id: String(vmid), startTime: now, endTime: now, exitStatus: 'OK' },
-      });
-    },
-    restrict: async (privileges: string[]) => {
-      await control({ do: 'set-role', role: { id: 'Limited', privileges } });
-      await grant(user, 'Limited');
-    },
-  };
-}
+import { cloneGuest } from '../../../src/proxmox/endpoints/guest-tasks.ts';
+import { otherIdentity } from '../../support/environment/request-watch.ts';
+import { clusterId, original, user } from './support/class-world.ts';
+import { handMade, openClass } from './support/watched-class.ts';
 
 type Lab = Awaited<ReturnType<typeof openClass>>;
 type Action = (lab: Lab) => Promise<unknown>;
@@ -560,4 +470,43 @@ test.each([
   await lab.drive(lab.replicator.scan(clusterId));
 
   expect(await lab.prisma.leftoverGuest.count({ where: { state: 'PENDING_REMOVAL' } })).toBe(pending);
+});
+
+test('only one of two concurrent resets is queued', async () => {
+  const lab = await openClass();
+
+  const results = await lab.drive(Promise.allSettled([operations.reset(lab), operations.reset(lab)]));
+
+  expect(results.filter(({ status }) => status === 'rejected')).toMatchObject([
+    { reason: { code: 'CLASS_BUSY' } },
+  ]);
+  expect(await lab.prisma.replicationStep.count({ where: { kind: 'REMOVE' } })).toBe(1);
+});
+
+test('a publication does not shut the teacher VM down while a user clones it', async () => {
+  const lab = await openClass({ teacherOnly: true });
+  await lab.drive(operations.publication(lab));
+  await lab.control({ do: 'fault-on', fault: { kind: 'slow-volumes', ms: 20_000 } });
+  const teacher = { kind: 'qemu', node: 'pve1', vmid: lab.vmid } as const;
+  await lab.drive(cloneGuest(lab.client, teacher, { newid: 500, name: 'mine', full: true }));
+  let clone: object | undefined;
+  lab.before(/\/shutdown /, async () => {
+    clone = { ...lab.readConfig(500) };
+  });
+
+  await lab.run();
+
+  expect(clone).toHaveProperty('scsi0');
+  expect(clone).not.toHaveProperty('lock');
+});
+
+test('a class releases a VMID that another guest has taken after a failed removal', async () => {
+  const lab = await openClass();
+  await lab.drive(operations.reset(lab));
+  await changes.replaced(lab);
+  await lab.run();
+
+  await lab.drive(syncMachines(lab.store, lab.client, lab.classId));
+
+  expect(await lab.prisma.classMachine.count({ where: { vmid: lab.vmid } })).toBe(0);
 });

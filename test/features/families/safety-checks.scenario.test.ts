@@ -5,6 +5,7 @@ import {
   listOriginalRemovals,
   readPendingOriginals,
 } from '../../../src/features/families/handlers/original-removal.ts';
+import { countLocks } from '../../../src/features/families/repository.ts';
 import { createFamilyService } from '../../../src/features/families/service.ts';
 import { createTagReconciler } from '../../../src/features/families/tags/reconciler.ts';
 import type { StepContext, StepRow } from '../../../src/jobs/index.ts';
@@ -205,4 +206,13 @@ test('a plan defers an original during its grace period, and while a class uses 
   await lab.clock.advance(25 * 3_600_000);
   await lab.prisma.class.create({ data: { name: 'Linux', clusterId, sourceVmid: older } });
   expect(await listOriginalRemovals(lab, clusterId)).toMatchObject([{ blocker: { code: 'USED_BY_CLASS' } }]);
+});
+
+test('the authorization of a deletion takes the lock that a channel move holds', async () => {
+  const { prisma, authorize } = await openRetired();
+  const before = await countLocks(prisma);
+
+  await authorize();
+
+  expect(await countLocks(prisma)).toBeGreaterThan(before);
 });

@@ -4,15 +4,15 @@ import type { Link } from '../../../src/features/links/link.ts';
 import { formatCloneState, readCloneState } from '../../../src/guests/index.ts';
 import type { StepRow } from '../../../src/jobs/index.ts';
 import { createRequestWatch, otherIdentity } from '../../support/environment/request-watch.ts';
-import { northToSouth, openSites, pick } from './support/two-sites.ts';
+import { northToSouth, openSites, pick, readSites } from './support/two-sites.ts';
 
 const foreign = { ...otherIdentity, description: 'mine', name: 'mine' };
 
 /** Kills the server just before or just after it requests the migration of its clone. */
-async function interruptTransfer(when: 'before' | 'after') {
+async function interruptTransfer(when: 'before' | 'after', options: Parameters<typeof openSites>[0] = {}) {
   const watch = createRequestWatch();
   const links: Link[] = [northToSouth({ templates: pick('debian-12') })];
-  const lab = await openSites({ ...watch, links, attempts: 2 });
+  const lab = await openSites({ ...watch, ...options, links, attempts: 2 });
   onTestFinished(() => lab.close());
   const { control } = lab.simulator;
   // A missing privilege must not be what protects a guest.
@@ -231,6 +231,22 @@ test.each([
   });
 
   await lab.runUntil(({ phase }) => phase === 'CLONING' || phase === 'MIGRATING');
+
+  expect(await lab.steps.count({ where: { kind: 'REMOVE' } })).toBe(0);
+});
+
+test('a link does not remove the leftover clone of another link', async () => {
+  const { clusters } = await readSites();
+  const [, south] = clusters;
+  assert(south);
+  const lab = await interruptTransfer('before', {
+    world: { clusters: [...clusters, { ...south, id: 'west', name: 'west' }] },
+  });
+  await lab.steps.updateMany({ data: { phase: 'FAILED' } });
+  const unused = northToSouth({ templates: pick('nothing') });
+  lab.links.splice(0, 1, { ...unused, paused: true }, { ...unused, to: 'west' });
+
+  await lab.runUntil(() => false);
 
   expect(await lab.steps.count({ where: { kind: 'REMOVE' } })).toBe(0);
 });

@@ -5,9 +5,10 @@ import { listGuests, northToSouth, openSites, readSites } from './support/two-si
 const gib = 1024 ** 3;
 
 test.each([
-  ['the server restarts', false],
-  ['the database is lost and space is freed', true],
-])('a transfer into a full thin pool is not converted if %s', async (_, isLost) => {
+  ['the server restarts', false, false],
+  ['the run is cancelled', false, true],
+  ['the database is lost and space is freed', true, false],
+])('a transfer into a full thin pool is not converted if %s', async (_, isLost, isCancelled) => {
   const [north, south] = (await readSites()).clusters;
   if (!north || !south) throw new Error('The world must have two clusters');
   const disks = [{ key: 'scsi0', storage: 'thin', size: 2 * gib, data: 2 * gib, image: 'good' }];
@@ -57,11 +58,16 @@ test.each([
     await lab.simulator.control({ do: 'fault-off', cluster: 'south' });
     await lab.forgetDatabase();
   }
+  if (isCancelled) {
+    const { id } = await lab.store.prisma.replicationRun.findFirstOrThrow({ where: { clusterId: 'north' } });
+    await lab.boot().replicator.cancel(id);
+  }
 
   await lab.settle(lab.boot());
 
   const [step] = await lab.store.prisma.replicationStep.findMany();
-  expect(step).toMatchObject(isLost ? { phase: 'DONE' } : { phase: 'FAILED', errorCode: 'STORAGE_FULL' });
+  const phase = isCancelled ? 'CANCELLED' : 'FAILED';
+  expect(step).toMatchObject(isLost ? { phase: 'DONE' } : { phase, errorCode: 'STORAGE_FULL' });
   expect(listImages()).toEqual(isLost ? ['good', 'good'] : ['good']);
   expect(listGuests(lab, 'south')).toMatchObject(isLost ? [{ template: true }] : []);
 });

@@ -299,6 +299,13 @@ test.each<[string, string, ...Change[]]>([
   ['DATABASE_RECOVERED', 'an approval from before a restore', revoked, approved, restored, scanned],
   [
     'DATABASE_RECOVERED',
+    'a restored approval before the first scan',
+    revoked,
+    approved,
+    ({ prisma }) => prisma.$executeRaw`PRAGMA user_version = 1`,
+  ],
+  [
+    'DATABASE_RECOVERED',
     'an empty database that finds an alias',
     emptied,
     template(101, { assignedName: 'current' }),
@@ -337,6 +344,7 @@ test.each<[string, string, ...Change[]]>([
   ],
   ['REVOKED_BY_OPERATOR', 'an approval of another template', revoked, approved, template(100, { id: 77 })],
   ['REVOKED_BY_OPERATOR', 'an approval of another cause', revoked, approved, because('ORPHANED')],
+  ['REVOKED_BY_OPERATOR', 'an approval of another version', revoked, approved, version(1, { id: 7 })],
   [
     'REVOKED_BY_OPERATOR',
     'an approval of an earlier retirement',

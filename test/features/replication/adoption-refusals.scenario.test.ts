@@ -1,4 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { writeNameNote } from '../../../src/inventory/assigned-name.ts';
+import { parseMarker } from '../../../src/inventory/lineage/marker.ts';
 import type { ControlStepInput } from '../../../src/simulator/control/schema.ts';
 import { createTestEnvironment } from '../../support/environment/environment.ts';
 import { buildWorld, clusterId } from './support/small-world.ts';
@@ -82,4 +84,31 @@ test('edits are given up only if the caller may replicate the original', async (
   expect(await readRow()).toMatchObject({ integrity: 'MODIFIED' });
   await restore();
   expect(await readRow()).toMatchObject({ integrity: 'DRIFTED' });
+});
+
+test('accepting the edits of a copy does not remove its marker', async () => {
+  const { lab, replicator } = await replicate([edited]);
+  await lab.drive(replicator.adoptTemplate(target));
+  const copy = lab.simulator.state().clusters[0]?.guests.find(({ vmid }) => vmid === 100);
+  expect(parseMarker(copy?.config['description'], 100)).toMatchObject({ kind: 'replica' });
+});
+
+test('a replica that replaces its original keeps its alias and its tags', async () => {
+  const { lab, adopt } = await replicate([lost]);
+  const readCopy = () => lab.simulator.state().clusters[0]?.guests.find(({ vmid }) => vmid === 100);
+  const names = { vmid: 100, regular: readCopy()?.name ?? '', assigned: 'current' };
+  const description = writeNameNote(readCopy()?.config['description'] ?? '', names);
+  const tags = 'channel-stable;mine';
+  await lab.simulator.control({ do: 'set-guest', vmid: 100, config: { name: 'current', description, tags } });
+  await lab.simulator.control({ do: 'broadcast' });
+  await adopt();
+  expect(readCopy()).toMatchObject({ name: 'current', config: { tags } });
+});
+
+test('edits are not given up if the run that would repair the copy is rejected', async () => {
+  const { lab, restore, readRow } = await replicate([edited]);
+  const { settingsBaseline, editDecision } = (await readRow()) ?? {};
+  const loseOriginal = () => void lab.simulator.control(lost);
+  await expect(restore(loseOriginal)).rejects.toMatchObject({ code: 'TEMPLATE_NOT_FOUND' });
+  expect(await readRow()).toMatchObject({ integrity: 'MODIFIED', settingsBaseline, editDecision });
 });

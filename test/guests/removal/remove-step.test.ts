@@ -213,3 +213,18 @@ test.each([
   lab.recipe['after'] = ['other'];
   expect(await lab.run(createRemoveStepHandler(permissive).phases.PLANNED)).toEqual({ code, writes: [] });
 });
+
+test('a removal waits while a backup holds the lock', async () => {
+  const backup: Change = async (lab) =>
+    lab.responses.set('/nodes/pve2/tasks', [
+      {
+        upid: await lab.addTask('vzdump'),
+        node: 'pve2',
+        type: 'vzdump',
+        id: '100',
+        user: 'root@pam',
+        starttime: 1,
+      },
+    ]);
+  expect(await remove(all(withConfig({ lock: 'backup' }), backup))).toEqual({ writes: [] });
+});

@@ -83,4 +83,17 @@ describe('retention', () => {
       '0',
     ]);
   });
+
+  it.each([
+    ['is still being replicated', { days: 1 }, [describeVersion('2.0.0', 5, { readySince: null })]],
+    ['cannot be parsed', { days: 1 }, [describeVersion('custom', 5)]],
+    [
+      'has a successor without an original',
+      { versions: 1 },
+      [describeVersion('1.0.0', 5), describeVersion('2.0.0', 4, { hasOriginal: false })],
+    ],
+  ])('does not retire a version that %s', (_name, limits, facts) => {
+    const spec = { version: { ...family.version, order: 'SEMVER' as const }, keep: limits };
+    expect(findRetired({ family: spec, versions: facts, pointedTo: new Set(), now: today }).size).toBe(0);
+  });
 });
