@@ -30,7 +30,7 @@ export async function hasStaleLock(
   { address, config: { lock }, marker }: PresentGuest,
 ): Promise<boolean> {
   if (lock === undefined) return false;
-  const tasks = await listNodeTasks(client, address.node, { source: 'active', limit: 10_000, signal });
+  const tasks = await listNodeTasks(client, address.node, { source: 'active', signal });
   const locked = { vmid: address.vmid, lock, source: marker?.source };
   if (tasks.some((task) => task.running && mayHoldLock(task, locked))) return false;
   // The task may have ended since the guest was inspected.
