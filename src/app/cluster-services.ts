@@ -80,7 +80,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
         ...toJobSettings(options),
         createClient: options.createClient,
         download: options.download,
-        reconcileFamilies: (mayRename) => stages.reconcile(mayRename ? 'names' : 'families'),
+        reconcile: (last) => stages.reconcile(last),
         scanListeners: [createExpiryMonitor(config.clusters)],
       });
   const replicator = jobs?.replicator;

@@ -2,8 +2,6 @@ import {
   buildStepHandler,
   createBuildJobs,
   createDownloader,
-  listSources,
-  restoreBuilds,
   type BuildService,
   type Downloader,
 } from '../features/builds/index.ts';
@@ -16,16 +14,12 @@ import {
   finishClassRun,
   isAttached,
   planPendingRemovals,
-  reconcileUntrackedGuests,
   saveStudentIdentity,
-  syncScannedMachines,
 } from '../features/classes/index.ts';
-import { createReadinessMonitor } from '../features/doctor/index.ts';
 import {
   auditOriginalFailure,
   auditOriginalRemoved,
   authorizeOriginalRemoval,
-  createRevokedCloneTracker,
   listOriginalRemovals,
   loadFamilyLookup,
 } from '../features/families/index.ts';
@@ -35,19 +29,16 @@ import {
   createRemoteCopyAccess,
   createTransferStepHandler,
   planTransferSteps,
-  refreshLinkBlockers,
   type Link,
   type LinkContext,
   type LinkService,
   type LinksOptions,
 } from '../features/links/index.ts';
-import { recordNamesakes } from '../features/placements/index.ts';
 import {
   approveRemovals,
   authorizeRemoval,
   deletePendingRemoval,
   gateRemovals,
-  recordRecovery,
 } from '../features/removals/index.ts';
 import {
   createReplicationRunHandler,
@@ -56,31 +47,21 @@ import {
   readPolicy,
   removalRunHandler,
   replicaStepHandler,
-  type ReplicationHooks,
+  type PlanningInputs,
   type ReplicationRuntime,
   type Replicator,
-  type ReplicatorOptions,
 } from '../features/replication/index.ts';
-import {
-  createRemoveStepHandler,
-  createUpdateStepHandler,
-  updateLeftoverReports,
-  type RemovalHooks,
-} from '../guests/index.ts';
+import { createRemoveStepHandler, createUpdateStepHandler, type RemovalHooks } from '../guests/index.ts';
 import type { JobHandlers, RunHandler } from '../jobs/index.ts';
 import type { NodeEndpoint } from '../lib/endpoint.ts';
 import { createProxmoxClient, type ProxmoxClient } from '../proxmox/client.ts';
+import { createScanStages, runStage, type ScanStageOptions } from './stages.ts';
 
-export interface JobServicesOptions
-  extends ReplicatorOptions, Partial<Pick<LinksOptions, 'links' | 'connect'>> {
+export interface JobServicesOptions extends ScanStageOptions, Partial<Pick<LinksOptions, 'connect'>> {
   /** Creates the clients for link targets, unless `connect` is set. */
   readonly createClient?: typeof createProxmoxClient;
   /** Fetches checksum files and keys from the publishers of cloud images. Defaults to HTTP requests. */
   readonly download?: Downloader;
-  /** Without it, versions and channels do not change during a scan or run. */
-  readonly reconcileFamilies?: ReplicationHooks['reconcileFamilies'];
-  /** Additional scan listeners, which are called after the built-in listeners. */
-  readonly scanListeners?: ReplicationHooks['scanListeners'];
 }
 
 /** Creates the replicator, the link service and the build service. No job runs until the replicator starts. */
@@ -102,61 +83,31 @@ export function createJobServices(options: JobServicesOptions): {
     loadFamilyLookup: (clusterId) => loadFamilyLookup(store.prisma, clusterId),
     readPolicy: (clusterId) => readPolicy(options, clusterId),
   });
-  const runtime = createReplicationRuntime(options, createPlanningHooks(options, linkContext));
+  const runtime = createReplicationRuntime(options, {
+    planning: createPlanningInputs(options, linkContext),
+    processScan: createScanStages(options, linkContext),
+  });
   // Builds queue their runs with the replicator, which in turn needs their handler.
   const builds = createBuildJobs({ engine: runtime, download, submit: (run) => replicator.submit(run) });
   const replicator: Replicator = createReplicator(runtime, {
     handlers: createJobHandlers(runtime, linkContext, builds.runHandler),
-    runTimers: (clusterId) => builds.runTimers(clusterId),
+    runTimers: (clusterId) =>
+      runStage(options, { stage: 'builds', clusterId }, () => builds.runTimers(clusterId)),
     approveRemovals: (request) => approveRemovals(store, request),
   });
   return { replicator, links: createLinkService(linkContext), builds: builds.service };
 }
 
-/**
- * Lists what the other features do while a replication run is planned, in order. Items 1 to 4 repeat if the
- * plan must be confirmed. A standalone scan plans only to refresh blockers. `stages.ts` lists what follows both.
- */
-function createPlanningHooks(options: JobServicesOptions, links: LinkContext): ReplicationHooks {
-  const { store, clock, random, scanListeners = [] } = options;
-  const now = () => new Date(clock.now());
+function createPlanningInputs(options: JobServicesOptions, links: LinkContext): PlanningInputs {
+  const now = () => new Date(options.clock.now());
   return {
-    // 1. The cluster is scanned, and the scan is recorded.
-    loadFamilyLookup: (clusterId) => loadFamilyLookup(store.prisma, clusterId),
-    // 2. The features update their own records from the scan.
-    scanListeners: [
-      (scan) => restoreBuilds(options, scan),
-      (scan) => recordRecovery(scan, now()),
-      (scan) => updateLeftoverReports(scan, now()),
-      (scan) => reconcileUntrackedGuests(scan, now(), random),
-      syncScannedMachines,
-      recordNamesakes,
-      createRevokedCloneTracker({ clock }),
-      createReadinessMonitor({
-        readPolicy: (clusterId) => readPolicy(options, clusterId),
-        readUse: async (clusterId) => ({
-          links: options.links?.some(({ from }) => from === clusterId) ?? false,
-          builds: (await listSources(store.prisma, clusterId)).length > 0,
-          classes:
-            (await store.prisma.classMachine.count({
-              where: { clusterId, managed: true, vmid: { not: null } },
-            })) > 0,
-        }),
-      }),
-      ...scanListeners,
-    ],
-    // 3. Copies, updates and removals are planned.
-    reconcileFamilies: options.reconcileFamilies ?? (async () => undefined),
+    loadFamilyLookup: (clusterId) => loadFamilyLookup(options.store.prisma, clusterId),
     listOriginalRemovals: (clusterId) => listOriginalRemovals(options, clusterId),
-    // 4. The removal gate defers some of the planned removals.
     gateRemovals: (clusterId, removals) => gateRemovals(options, clusterId, removals),
-    // 5. Classes and links add their steps, and all steps are stored.
     planners: [
       async (input) => ({ steps: await planPendingRemovals(input, now()) }),
       (input) => planTransferSteps(links, input),
     ],
-    // Outside a run, a scan plans blocked links again instead.
-    refreshBlockers: (scan) => refreshLinkBlockers(links, scan),
   };
 }
 

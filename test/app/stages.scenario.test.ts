@@ -1,7 +1,8 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createStages } from '../../src/app/stages.ts';
 import { recordConfiguredLinks } from '../../src/features/links/index.ts';
-import { listProblems } from '../../src/features/status/index.ts';
+import { listProblems, recordStageSuccess } from '../../src/features/status/index.ts';
+import { LeaseLostError } from '../../src/jobs/index.ts';
 import { openSites } from '../features/links/support/two-sites.ts';
 import { buildWorld } from '../features/replication/support/small-world.ts';
 import {
@@ -140,5 +141,32 @@ test('a stage that keeps failing is a problem until it succeeds in any process',
   expect(await listFailing()).toMatchObject([{ key: 'stages/STAGE_FAILING/families', severity: 'ERROR' }]);
   expect(error).toHaveBeenCalledTimes(3);
   await createStages(context).reconcile('families');
+  expect(await listFailing()).toEqual([]);
+});
+
+test('a feature that cannot record scans is a problem until that cluster succeeds or is removed', async () => {
+  const listener = vi.fn<() => Promise<void>>();
+  const environment = await openLab({ scanListeners: () => [listener] });
+  onTestFinished(() => environment.close());
+  const { store, clock, drive } = environment;
+  const { replicator } = environment.boot();
+  const listFailing = async () =>
+    (await listProblems(store, clock)).filter(({ code }) => code === 'STAGE_FAILING');
+  const failScans = async (error: Error) => {
+    listener.mockRejectedValue(error);
+    for (let count = 0; count < 3; count++) await expect(drive(replicator.scan())).rejects.toBe(error);
+  };
+
+  await failScans(new LeaseLostError('replication/lab'));
+  expect(await listFailing()).toEqual([]);
+  await failScans(new Error('unreadable'));
+  expect(await listFailing()).toMatchObject([{ key: 'stages/STAGE_FAILING/records' }]);
+  await store.prisma.cluster.updateMany({ data: { configured: false } });
+  expect(await listFailing()).toEqual([]);
+  await store.prisma.cluster.updateMany({ data: { configured: true } });
+  await recordStageSuccess(store, { stage: 'records', clusterId: 'other' });
+  expect(await listFailing()).toHaveLength(1);
+  listener.mockResolvedValue();
+  await drive(replicator.scan());
   expect(await listFailing()).toEqual([]);
 });

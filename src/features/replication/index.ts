@@ -38,8 +38,8 @@ export {
   type PlannedStepSpec,
   type PlannerContext,
   type PlannerResult,
+  type PlanningInputs,
   type RecordedScan,
-  type ReplicationHooks,
   type ReplicationRuntime,
   type ReplicatorOptions,
 } from './runtime.ts';

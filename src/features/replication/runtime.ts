@@ -1,6 +1,7 @@
 import type { StepSpec } from '../../guests/index.ts';
 import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
+import type { RecordSummary } from '../../inventory/record/recorder.ts';
 import {
   createJobRuntime,
   type JobIntervals,
@@ -34,21 +35,13 @@ export interface ReplicatorOptions extends JobRuntimeOptions {
   runAtStart?: boolean;
 }
 
-/** Hooks through which other features take part in scanning and planning, in the order in which they run. */
-export interface ReplicationHooks {
+/** What other features contribute to a plan. */
+export interface PlanningInputs {
   /**
    * Loads the family membership of templates, which determines whether one template may replace another
    * template's copies.
    */
   loadFamilyLookup(clusterId: string): Promise<FamilyLookup>;
-  /** Listeners that are called in order after a scan of a reachable cluster has been recorded. */
-  readonly scanListeners: readonly ((scan: RecordedScan) => Promise<void>)[];
-  /**
-   * Brings versions and channels up to date with a recorded scan, before it is planned.
-   *
-   * @param mayRename - Whether to update names in Proxmox too, so that replaced holders of aliases can be removed.
-   */
-  reconcileFamilies(mayRename: boolean): Promise<void>;
   /** Lists the original templates scheduled for removal, with any reasons why they must be kept for now. */
   listOriginalRemovals(
     clusterId: string,
@@ -57,8 +50,6 @@ export interface ReplicationHooks {
   gateRemovals(clusterId: string, removals: readonly SelectedRemoval[]): Promise<GateDecision>;
   /** Functions that add extra steps to each replication run. They run concurrently. */
   readonly planners: readonly ((input: PlannerContext) => Promise<PlannerResult>)[];
-  /** Brings the stored blockers of `planners` up to date after a scan that is not part of a run. */
-  refreshBlockers(scan: Pick<PlannerContext, 'observation' | 'signal'>): Promise<void>;
 }
 
 export interface GateDecision {
@@ -75,7 +66,9 @@ export interface ReplicationRuntime extends JobRuntime {
   runAtStart: boolean;
   scanLimiter: Limiter;
   recordLimiter: Limiter;
-  hooks: ReplicationHooks;
+  planning: PlanningInputs;
+  /** Takes a scan through the stages in `app/stages.ts`. Rejects if it cannot be fully recorded or refreshed. */
+  processScan(scan: PendingScan): Promise<RecordSummary>;
 }
 
 export interface ReplicationRunContext extends Omit<RunContext, 'engine'> {
@@ -97,7 +90,7 @@ const maxConcurrentRecordings = 2;
 /** Creates the replication runtime, using defaults for omitted options. */
 export function createReplicationRuntime(
   options: ReplicatorOptions,
-  hooks: ReplicationHooks,
+  dependencies: Pick<ReplicationRuntime, 'planning' | 'processScan'>,
 ): ReplicationRuntime {
   const runtime = createJobRuntime(options);
   return {
@@ -107,11 +100,11 @@ export function createReplicationRuntime(
     runAtStart: options.runAtStart ?? true,
     scanLimiter: createLimiter(maxConcurrentScans),
     recordLimiter: createLimiter(maxConcurrentRecordings),
-    hooks,
+    ...dependencies,
   };
 }
 
-/** The input of a planner hook, which is called when a replication run is planned. */
+/** The input of a planner, which is called when a replication run is planned. */
 export interface PlannerContext {
   /** The database. Use `transaction` for writes, so that they fail if the cluster's lease is lost. */
   store: Store;
@@ -143,4 +136,14 @@ export interface RecordedScan extends Pick<PlannerContext, 'client'> {
   store: Store;
   observation: ClusterObservation;
   signal?: AbortSignal;
+}
+
+/** A scan that is not recorded yet, with replication's parts of the work on it. Only a lease guards its store. */
+export interface PendingScan extends RecordedScan {
+  purpose: 'inventory' | 'blockers' | 'preview' | 'run';
+  isReached: boolean;
+  record(): Promise<RecordSummary>;
+  /** @param beforePlan - Awaited before each plan, because confirming the scan takes time. */
+  refreshBlockers(beforePlan: () => Promise<void>): Promise<void>;
+  announce(summary: RecordSummary): void;
 }

@@ -18,6 +18,7 @@ import { parseCause } from '../../lib/reason.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import { readTrustRule, recordFilePolicies } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
+import type { Store } from '../../store/store.ts';
 import { withSpan } from '../../telemetry/tracing.ts';
 import {
   readClusterEvaluation,
@@ -33,7 +34,7 @@ import { planReplication } from './plan/planner.ts';
 import { deferRemovals, listSelectedRemovals } from './plan/removals.ts';
 import type { PastRejection, Plan, PlanInput, PlanRequest } from './plan/types.ts';
 import { partitionPlannedRemovals } from './removals.ts';
-import type { ReplicationRuntime } from './runtime.ts';
+import type { PendingScan, ReplicationRuntime } from './runtime.ts';
 
 export interface ScanOptions {
   engine: ReplicationRuntime;
@@ -64,18 +65,17 @@ export interface ClusterPlan {
 export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
   if (options.request !== undefined) options.cluster.cache.guests.expire();
   const first = await observe(options);
-  return planScan(options, first, async (observation) => {
-    announce(options, observation, await record(options, observation));
-  });
+  const purpose = options.isRun ? 'run' : 'preview';
+  return planScan(options, first, (observation) => processScan(options, observation, purpose));
 }
 
-/** @param save - Records `first`, a confirmed version of it, or both, before they are planned. */
+/** @param prepare - Updates the database for `first`, a confirmed version of it, or both, before they are planned. */
 async function planScan(
   options: ScanOptions,
   first: ClusterObservation,
-  save: (observation: ClusterObservation) => Promise<void>,
+  prepare: (observation: ClusterObservation) => Promise<unknown>,
 ): Promise<ClusterPlan> {
-  const { engine, cluster, request, signal, isRun = false } = options;
+  const { engine, cluster, request, signal } = options;
   const policy = options.policy ?? (await readPolicy(engine, cluster.id));
   // Include rejected and large copies: only the facts read below show whether they are possible now.
   const draft = await computePlan(options, {
@@ -84,8 +84,7 @@ async function planScan(
     ignoreRejections: true,
   });
   if (isIdle(draft) && (request === undefined || draft.blocker !== undefined)) {
-    await save(first);
-    await engine.hooks.reconcileFamilies(isRun);
+    await prepare(first);
     const plan = await computePlan(options, { observation: first, policy, isRecorded: true });
     // Recording the scan may reveal new work, for example if a template has been a regular guest in the
     // meantime.
@@ -99,8 +98,7 @@ async function planScan(
   );
   const confirmed = await confirmObservation({ client, observation: first, cache, nodes, sources, signal });
   const observation = await proveObservation({ ...engine, client, signal }, confirmed);
-  await save(observation);
-  await engine.hooks.reconcileFamilies(isRun);
+  await prepare(observation);
   const checked = await readFacts(options, { observation, policy });
   return { observation, policy, plan: await computePlan(options, { ...checked, isRecorded: true }) };
 }
@@ -135,15 +133,12 @@ async function readFacts(options: ScanOptions, { observation, policy }: PlanSour
 
 /** Scans a cluster and records the result, without planning. */
 export function scanOnce(options: ScanOptions): Promise<ScanResult> {
-  return scan(options, async () => undefined);
+  return scan(options, 'inventory');
 }
 
 /** Scans a cluster, records the result and brings its stored blockers up to date, without starting any work. */
 export function scanAndRefresh(options: ScanOptions): Promise<ScanResult> {
-  return scan(options, async (observation) => {
-    await refreshBlockers(options, observation);
-    await options.engine.hooks.refreshBlockers({ observation, signal: options.signal });
-  });
+  return scan(options, 'blockers');
 }
 
 interface ScanResult {
@@ -151,14 +146,26 @@ interface ScanResult {
   summary: RecordSummary;
 }
 
-/** Listeners hear of the scan only after `refresh`, so that they never see new facts with old blockers. */
-function scan(options: ScanOptions, refresh: (observation: ClusterObservation) => Promise<void>) {
+function scan(options: ScanOptions, purpose: PendingScan['purpose']) {
   return withSpan({ name: 'scan', about: { cluster: options.cluster.id } }, async () => {
     const observation = await observe(options);
-    const summary = await record(options, observation);
-    if (summary.isRecorded && isReached(observation)) await refresh(observation);
-    announce(options, observation, summary);
-    return { observation, summary };
+    return { observation, summary: await processScan(options, observation, purpose) };
+  });
+}
+
+function processScan(options: ScanOptions, observation: ClusterObservation, purpose: PendingScan['purpose']) {
+  const { engine, cluster, lease, signal } = options;
+  const store = lease ? guardStore(engine.store, lease) : engine.store;
+  return engine.processScan({
+    store,
+    client: cluster.client,
+    observation,
+    signal,
+    purpose,
+    isReached: isReached(observation),
+    record: () => record(options, store, observation),
+    refreshBlockers: (beforePlan) => refreshBlockers(options, observation, beforePlan),
+    announce: (summary) => announce(options, observation, summary),
   });
 }
 
@@ -169,10 +176,13 @@ const planned = new WeakSet<ClusterEvaluation>();
  * Plans a recorded scan if the cluster has a blocker, because only Proxmox shows whether that still applies, or if its
  * state has changed and a copy or removal is outstanding. If a Proxmox request fails, the blockers stay as they are.
  */
-async function refreshBlockers(options: ScanOptions, first: ClusterObservation): Promise<void> {
+async function refreshBlockers(
+  options: ScanOptions,
+  first: ClusterObservation,
+  beforePlan: () => Promise<void>,
+): Promise<void> {
   const { engine, cluster, lease, signal } = options;
   const { id: clusterId, client } = cluster;
-  await engine.hooks.reconcileFamilies(false);
   const evaluation = await readClusterEvaluation(engine, clusterId);
   if (!evaluation || (planned.has(evaluation) && !evaluation.hasStoredBlockers)) return;
   const isOutstanding =
@@ -181,7 +191,7 @@ async function refreshBlockers(options: ScanOptions, first: ClusterObservation):
     (await engine.store.prisma.pendingRemoval.count({ where: { clusterId } })) > 0;
   try {
     if (isOutstanding) {
-      const { plan, observation } = await planScan(options, first, async () => undefined);
+      const { plan, observation } = await planScan(options, first, beforePlan);
       if (plan.blocker !== undefined && plan.blocker.code !== 'PAUSED') return;
       const { keep } = await partitionPlannedRemovals({ client, signal }, plan.removals);
       const copies = listPlanBlockers(plan).filter(({ kind }) => kind !== 'DEGRADED');
@@ -227,24 +237,16 @@ export async function observeAndProve(
   return proveObservation({ ...context, client, signal }, observation);
 }
 
-/** Records a scan and lets other features record theirs, unless a newer scan has already been recorded. */
-async function record(
-  { engine, cluster, lease, signal }: ScanOptions,
-  observation: ClusterObservation,
-): Promise<RecordSummary> {
-  const store = lease ? guardStore(engine.store, lease) : engine.store;
+/** Records a scan, unless a newer scan has already been recorded. */
+async function record({ engine, cluster }: ScanOptions, store: Store, observation: ClusterObservation) {
   const { host, name } = await readClusterKey(engine, cluster.id);
-  const findFamily = await engine.hooks.loadFamilyLookup(cluster.id);
+  const findFamily = await engine.planning.loadFamilyLookup(cluster.id);
   const summary = await engine.recordLimiter.run(() =>
     recordObservation(store, observation, { host, name, now: engine.clock.now(), findFamily }),
   );
   if (!summary.isRecorded || !isReached(observation)) return summary;
   // With several servers, the policy that counts is that of the server which scans and plans the cluster.
   await recordFilePolicies(store.prisma, [{ id: cluster.id, replication: engine.policies.get(cluster.id) }]);
-  await unlessScanSuperseded(store, observation, async (guardedStore) => {
-    for (const listener of engine.hooks.scanListeners)
-      await listener({ store: guardedStore, client: cluster.client, observation, signal });
-  });
   return summary;
 }
 
@@ -285,7 +287,7 @@ async function computePlan(
   if (plan.blocker !== undefined) return plan;
   // The gate sees the whole cluster, so that a series of narrow requests cannot bypass its limit.
   const whole = coversCluster(request) ? plan : planReplication({ ...input, request: {} });
-  const decision = await engine.hooks.gateRemovals(cluster.id, listSelectedRemovals(whole));
+  const decision = await engine.planning.gateRemovals(cluster.id, listSelectedRemovals(whole));
   // The preview of another policy must not change the list.
   if (isRecorded && options.policy === undefined)
     await decision.save(lease ? guardStore(engine.store, lease) : engine.store);
@@ -304,8 +306,8 @@ export async function readPlanInput(
     prisma.replicationStep.findMany({ where: unfinished }),
     ignoreRejections ? [] : readRejections(prisma, cluster.id),
     readVersionFacts(engine, cluster.id),
-    engine.hooks.listOriginalRemovals(cluster.id),
-    engine.hooks.loadFamilyLookup(cluster.id),
+    engine.planning.listOriginalRemovals(cluster.id),
+    engine.planning.loadFamilyLookup(cluster.id),
   ]);
   return {
     ...basis,

@@ -10,6 +10,6 @@ export { readEditedRuleProblems } from './edited-link-rules.ts';
 export { readHubProblems, readOverdueScans } from './hub.ts';
 export { parseScanFindings, type ScanFinding } from './scan-findings.ts';
 export { listProblems } from './summary.ts';
-export { recordStageFailure, recordStageSuccess, type Stage } from './stages.ts';
+export { recordStageFailure, recordStageSuccess, type Stage, type StageScope } from './stages.ts';
 export { createProblemTracker } from './tracker.ts';
 export { readRunHistory, readStorageUsage, type RunTotals, type StorageUsage } from './usage.ts';

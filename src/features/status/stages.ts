@@ -4,6 +4,9 @@ import type { Store } from '../../store/store.ts';
 import type { ProblemSource } from './problem.ts';
 
 const consequences = {
+  records: 'Scans are only partly recorded and replication cannot be planned',
+  blockers: 'The reasons why copies wait are not being updated',
+  builds: 'Image checks and other runs are not being started',
   families: 'Versions and channels are not being updated',
   names: 'Aliases and tags are not being updated in Proxmox',
   runs: 'Copies that could start now wait for the next scheduled run',
@@ -12,10 +15,19 @@ const consequences = {
 
 export type Stage = keyof typeof consequences;
 
+export interface StageScope {
+  readonly stage: Stage;
+  /** Set if the stage runs for each cluster, so that a success in one does not hide the failures in another. */
+  readonly clusterId?: string;
+}
+
+const formatKey = (stage: string, clusterId?: string) => (clusterId ? `${stage}/${clusterId}` : stage);
+
 /** Fewer failures in a row may have a temporary cause, such as a busy database. */
 const minFailures = 3;
 
-export async function recordStageFailure({ prisma }: Store, stage: Stage): Promise<void> {
+export async function recordStageFailure({ prisma }: Store, scope: StageScope): Promise<void> {
+  const stage = formatKey(scope.stage, scope.clusterId);
   await prisma.stageFailure.upsert({
     where: { stage },
     create: { stage, failures: 1 },
@@ -24,8 +36,8 @@ export async function recordStageFailure({ prisma }: Store, stage: Stage): Promi
 }
 
 /** Forgets the failures of a stage. Writes nothing if it has none. */
-export async function recordStageSuccess({ prisma }: Store, stage: Stage): Promise<void> {
-  const where = { stage };
+export async function recordStageSuccess({ prisma }: Store, scope: StageScope): Promise<void> {
+  const where = { stage: formatKey(scope.stage, scope.clusterId) };
   if (await prisma.stageFailure.findUnique({ where })) await prisma.stageFailure.deleteMany({ where });
 }
 
@@ -33,8 +45,11 @@ export async function recordStageSuccess({ prisma }: Store, stage: Stage): Promi
 export const readFailingStages: ProblemSource = async (store) => {
   const { prisma } = store.unscoped ?? store;
   const failing = await prisma.stageFailure.findMany({ where: { failures: { gte: minFailures } } });
+  if (failing.length === 0) return [];
+  const clusters = await prisma.cluster.findMany({ where: { configured: true }, select: { id: true } });
+  const keys = new Set(failing.map(({ stage }) => stage));
   return Object.entries(consequences)
-    .filter(([stage]) => failing.some((row) => row.stage === stage))
+    .filter(([stage]) => keys.has(stage) || clusters.some(({ id }) => keys.has(formatKey(stage, id))))
     .map(([stage, consequence]) =>
       createProblem(
         {},

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import type { ReplicationHooks } from '../../../src/features/replication/runtime.ts';
+import type { ScanListener } from '../../../src/app/stages.ts';
 import type { Clock } from '../../../src/lib/clock.ts';
 import {
   createTestEnvironment,
@@ -15,7 +15,7 @@ afterEach(() => environment.close());
 let startTimes: number[];
 
 /** Creates a scan listener that sleeps for `ms` and then records the start time of its scan. */
-function createSlowListener(ms: number): (clock: Clock) => ReplicationHooks['scanListeners'] {
+function createSlowListener(ms: number): (clock: Clock) => ScanListener[] {
   startTimes = [];
   return (clock) => [
     async ({ store, observation: { at } }) => {

@@ -2,10 +2,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createJobServices } from '../../../src/app/job-services.ts';
+import type { ScanListener } from '../../../src/app/stages.ts';
 import type { BuildService } from '../../../src/features/builds/index.ts';
 import type { Link } from '../../../src/features/links/link.ts';
 import type { LinkService } from '../../../src/features/links/service.ts';
-import type { ReplicationHooks, ReplicatorOptions } from '../../../src/features/replication/runtime.ts';
+import type { ReplicatorOptions } from '../../../src/features/replication/runtime.ts';
 import type { Replicator } from '../../../src/features/replication/types.ts';
 import type { JobLogger } from '../../../src/jobs/runtime.ts';
 import type { Clock, Random } from '../../../src/lib/clock.ts';
@@ -45,7 +46,7 @@ export interface EnvironmentOptions {
   /** Called for each server that boots. */
   observe?: (server: TestServer, environment: TestEnvironment) => void;
   /** Called once per server with that server's clock. */
-  scanListeners?: (clock: Clock) => ReplicationHooks['scanListeners'];
+  scanListeners?: (clock: Clock) => readonly ScanListener[];
   /** Links between the simulated clusters. Endpoints are node IP addresses. */
   links?: readonly Link[];
   /** Keys that survive `forgetDatabase`. By default, each SQLite database generates its own key. */

@@ -255,11 +255,11 @@ async function runPlanners(
   observation: ClusterObservation,
   request: PlanRequest | undefined,
 ): Promise<PlannerResult[]> {
-  const { random, hooks } = engine;
+  const { random, planning } = engine;
   const { id: clusterId, client } = cluster;
   const store = guardStore(engine.store, lease);
   const plannerContext = { store, random, client, clusterId, observation, request, signal };
-  return Promise.all(hooks.planners.map((plan) => plan(plannerContext)));
+  return Promise.all(planning.planners.map((plan) => plan(plannerContext)));
 }
 
 /** Builds the removal steps. Blocked removals are left to status, and checked again by the next run. */
