@@ -10,8 +10,13 @@ export const maxRetryDelayMs = 10 * 60_000;
 
 const pendingDeliveries = { deliveredAt: null, failedAt: null, webhook: { active: true } };
 
+/** Returns whether a delivery has stopped waiting, either for its next attempt or for a server's claim to expire. */
+function isDue(notBefore: Date | null, now: number, claimMs: number): boolean {
+  return !isWaitingUntil(notBefore, now, Math.max(maxRetryDelayMs, claimMs));
+}
+
 /** Returns the IDs of webhooks whose oldest pending delivery is due at `now` (epoch milliseconds). */
-export async function findDueWebhooks({ prisma }: Store, now: number): Promise<number[]> {
+export async function findDueWebhooks({ prisma }: Store, now: number, claimMs: number): Promise<number[]> {
   const heads = await prisma.webhookDelivery.groupBy({
     by: ['webhookId'],
     where: pendingDeliveries,
@@ -25,7 +30,7 @@ export async function findDueWebhooks({ prisma }: Store, now: number): Promise<n
     select: { webhookId: true, notBefore: true },
   });
   return deliveries
-    .filter(({ notBefore }) => !isWaitingUntil(notBefore, now, maxRetryDelayMs))
+    .filter(({ notBefore }) => isDue(notBefore, now, claimMs))
     .map(({ webhookId }) => webhookId);
 }
 
@@ -52,7 +57,7 @@ export async function claimNextDelivery(
     orderBy: { id: 'asc' },
     include: { webhook: true },
   });
-  if (head === null || isWaitingUntil(head.notBefore, now, maxRetryDelayMs)) return undefined;
+  if (head === null || !isDue(head.notBefore, now, claimMs)) return undefined;
   const attempts = head.attempts + 1;
   const notBefore = new Date(now + claimMs);
   const { count } = await prisma.webhookDelivery.updateMany({

@@ -79,7 +79,7 @@ export function createWebhookSender(options: WebhookSenderOptions): WebhookSende
         maintainedAt = clock.now();
       }
       await enqueueDeliveries({ store, clock });
-      for (const webhookId of await findDueWebhooks(store, clock.now())) {
+      for (const webhookId of await findDueWebhooks(store, clock.now(), claimMs)) {
         if (inFlight.has(webhookId) || inFlight.size >= maxConcurrency || signal.aborted) continue;
         inFlight.set(webhookId, deliver(webhookId, signal));
       }

@@ -57,6 +57,18 @@ test('only one server claims a webhook delivery if several servers try concurren
   expect(claimed.filter((delivery) => delivery !== undefined)).toHaveLength(1);
 });
 
+test('a claim that is longer than any retry delay holds until it expires', async () => {
+  const { store, clock } = outbox;
+  const { id: webhookId } = await outbox.createWebhook(receiver.url);
+  await outbox.addChanges({});
+  await enqueueDeliveries({ store, clock });
+  const claimAfter = (ms: number) =>
+    claimNextDelivery(store, { webhookId, now: clock.now() + ms, ...intervals });
+  expect(await claimAfter(0)).toMatchObject({ attempts: 1 });
+  expect(await claimAfter(1)).toBeUndefined();
+  expect(await claimAfter(intervals.claimMs)).toMatchObject({ attempts: 2 });
+});
+
 test('another server resends a webhook delivery if the sending server crashes', async () => {
   await outbox.createWebhook(receiver.url);
   const [first, second] = await outbox.addChanges({}, {});
