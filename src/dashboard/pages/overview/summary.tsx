@@ -24,6 +24,9 @@ const verdicts = {
   empty: 'No templates found yet',
 };
 
+/** While one of these problems exists, even if acknowledged, the counts describe the past. */
+const staleDataCodes = new Set(['SCAN_OVERDUE', 'DATABASE_NOT_WRITABLE']);
+
 /** Renders the page header with the overall state, and says whether every node can clone. */
 export function Summary({ counts, problems }: SummaryProps) {
   const { cloneable, required, unknown } = sumCoverage(counts);
@@ -31,8 +34,10 @@ export function Summary({ counts, problems }: SummaryProps) {
   const open = problems.filter(({ acknowledged }) => !acknowledged);
   const state = severities.find((level) => open.some(({ severity }) => severity === level)) ?? 'OK';
   const color = stateClasses[state];
-  const answer =
+  const isStale = problems.some(({ code }) => staleDataCodes.has(code));
+  const recorded =
     cloneable < required || channels > 0 ? 'no' : unknown > 0 ? 'unknown' : required > 0 ? 'yes' : 'empty';
+  const answer = isStale && recorded !== 'no' ? 'unknown' : recorded;
   const canClone = answer === 'yes';
   return (
     <>
@@ -41,7 +46,8 @@ export function Summary({ counts, problems }: SummaryProps) {
         {canClone ? <CircleCheck /> : <CircleAlert />}
         <div>
           <h2>{verdicts[answer]}</h2>
-          {required > 0 && (
+          {isStale && 'The inventory may be out of date.'}
+          {required > 0 && !isStale && (
             <a href="/templates">
               {formatNumber(cloneable)} of {pluralize(required, 'copy is', 'copies are')} ready to clone.
             </a>
