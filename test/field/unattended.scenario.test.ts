@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { createTemplateHub } from '../../src/app/main.ts';
 import { loadConfig } from '../../src/config/loader.ts';
 import { familySchema } from '../../src/features/families/index.ts';
+import { revokeVersion } from '../../src/features/families/releases.ts';
 import { acquireLease } from '../../src/jobs/lease.ts';
 import { openStore } from '../../src/store/store.ts';
 import { createSilentLogger } from '../../src/telemetry/logger.ts';
@@ -33,11 +34,11 @@ test('without a server, status gives the age of its data, and old data is an err
     code: 0,
     stdout: expect.stringMatching(/5 ?h/),
   });
-  for (const command of ['status', 'doctor'])
-    expect(await lab.ahead(720 * hour, [command])).toMatchObject({
-      code: 1,
-      stdout: expect.stringMatching(/30\s+days/),
-    });
+  for (const command of ['status', 'doctor']) {
+    const result = await lab.ahead(720 * hour, [command], { COLUMNS: '80' });
+    expect(result).toMatchObject({ code: 1, stdout: expect.stringMatching(/30\s+days/) });
+    expect(result.stdout).not.toMatch(/.{81}/);
+  }
   expect(await lab.ahead(720 * hour, ['status'], { OFFLINE: 'true' })).toMatchObject({ code: 0 });
 });
 
@@ -94,6 +95,32 @@ test('a version that became ready while the clock was ahead waits only for its o
   await lab.advance(hour);
   await lab.run();
   expect(await lab.resolve('debian@latest', 'pve2')).not.toBeNull();
+});
+
+test('a revocation that was made while the clock was ahead stays in effect until it is undone', async () => {
+  const lab = await openLab();
+  await lab.run();
+  const revoke = ['family', 'revoke', 'debian', '1.0.0', '--reason', 'Leaked key'];
+  expect(await lab.ahead(2 * hour, revoke)).toMatchObject({ code: 0 });
+  expect(await lab.resolve('debian@1.0.0', 'pve1')).toBeNull();
+  await lab.run();
+  expect(await lab.resolve('debian@1.0.0', 'pve1')).toBeNull();
+  await lab.hub('family', 'unrevoke', 'debian', '1.0.0');
+  await lab.advance(3 * hour);
+  await lab.run();
+  expect(await lab.resolve('debian@1.0.0', 'pve1')).toBe(9000);
+});
+
+test('a scheduled revocation keeps its date after a clock that was ahead has passed it', async () => {
+  const lab = await openLab();
+  await lab.run();
+  const from = new Date(lab.clock.now() + hour);
+  await revokeVersion(lab, { family: 'debian', version: '1.0.0', reason: 'Old', actor: 'admin', from });
+  await lab.ahead(2 * hour, ['replicate', 'run']);
+  await lab.run();
+  expect(await lab.resolve('debian@1.0.0', 'pve1')).toBe(9000);
+  await lab.advance(hour);
+  expect(await lab.resolve('debian@1.0.0', 'pve1')).toBeNull();
 });
 
 test('a lease from a clock that was ahead can be taken over', async () => {

@@ -80,8 +80,22 @@ export async function updateScheduledRevocations(database: Database, now: Date):
   ];
   const stale = { where: { OR: changes.map(({ where }) => where) } };
   if ((await database.revokedBuild.count(stale)) + (await database.familyVersion.count(stale)) === 0) return;
+  await rewindImmediateRevocations(database, now);
   for (const { where, data } of changes) {
     await database.revokedBuild.updateMany({ where, data });
     await database.familyVersion.updateMany({ where, data });
+  }
+}
+
+/**
+ * Keeps the revocations in effect that were made while the clock was ahead, by dating them `now`. Unlike a scheduled
+ * revocation, an immediate one has the same time as its event.
+ */
+async function rewindImmediateRevocations(database: Database, now: Date): Promise<void> {
+  const events = await database.hubEvent.findMany({ where: { kind: 'VERSION_REVOKED', at: { gt: now } } });
+  for (const { at } of events) {
+    const change = { where: { revokedFrom: at, revokesLater: false }, data: { revokedFrom: now } };
+    await database.familyVersion.updateMany(change);
+    await database.revokedBuild.updateMany(change);
   }
 }

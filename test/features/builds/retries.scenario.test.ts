@@ -33,6 +33,23 @@ test.each(['checksums', 'image'] as const)(
   },
 );
 
+test.each([
+  { outcome: 'SUCCEEDED', errorCode: null },
+  { outcome: 'FAILED', errorCode: 'MIRROR_UNREACHABLE' },
+] as const)('a check that $outcome while the clock was ahead does not delay the next', async (result) => {
+  const lab = await openBuildLab({ source: { bootTest: false } });
+  const { store, clock } = lab.environment;
+  await lab.settle();
+  await lab.publish('second');
+  await store.prisma.replicationRun.updateMany({
+    where: { family: { not: null } },
+    data: { ...result, finishedAt: new Date(clock.now() + 720 * 3_600_000) },
+  });
+  await lab.restart();
+  await lab.settle();
+  expect(await lab.served()).toEqual(['second', 'second']);
+});
+
 test("updates continue while the node with the only template and a user's VM is off", async () => {
   const cluster = buildCluster({
     nodes: [{ name: 'pve3' }, { name: 'pve2' }, { name: 'pve1' }],
