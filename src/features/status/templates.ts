@@ -2,6 +2,7 @@
 import { formatBytes, maxUnconfirmedRemovals } from '../../guests/index.ts';
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
 import { isAdoptedOriginal, stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
+import { isRevoked } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { createProblem, type Problem, type Remedy } from '../../lib/problem.ts';
 import type { Reason } from '../../lib/reason.ts';
@@ -248,6 +249,7 @@ const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
       sourceClusterId: true,
     },
   });
+  const revoked = (await prisma.revokedBuild.findMany()).filter((build) => isRevoked(build, clock.now()));
   const present = originals.filter(({ state }) => state === 'PRESENT');
   const builds = Map.groupBy(
     orphans,
@@ -278,6 +280,9 @@ const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
       isLinked || namesake ? undefined : replicas.find(({ integrity }) => integrity === 'VERIFIED');
     const vmids = replicas.map(({ vmid }) => vmid);
     const cleanup = createRemoveRemedy(first.clusterId, vmids);
+    // While its original exists in another cluster, a revocation can still be undone.
+    const isDiscarded = !isLinked && revoked.some(({ buildId }) => buildId === first.buildId);
+    const adoption = successor ? adoptAsOriginal(successor) : null;
     const rebuild = isLinked ? undefined : suggestForLostBuild(first.buildId, evaluation, cleanup);
     const nodes = [...new Set(replicas.flatMap(({ node }) => node ?? []))];
     return createProblem(
@@ -289,7 +294,7 @@ const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
         severity: isReleased ? 'ERROR' : 'WARNING',
         subject,
         message: `${original} no longer exists, so no more copies can be created; what remains is ${replicas.map(formatGuest).join(', ')}${rebuild ? `. ${rebuild.advice}` : advice}`,
-        remedy: successor ? adoptAsOriginal(successor) : null,
+        remedy: isDiscarded ? cleanup : adoption,
         ...rebuild,
       },
     );

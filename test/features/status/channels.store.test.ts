@@ -216,6 +216,16 @@ test.each([
   },
 );
 
+test('the remedy for the remaining replicas of a revoked build is removal, not adoption', async () => {
+  await service.revoke({ ...stable, version: '100', reason: 'broken' });
+  await change(100, { state: 'MISSING' });
+  await change(101, { state: 'ORPHANED' });
+  const lost = (await listProblems(store, clock)).filter(({ code }) => code === 'ORIGINAL_MISSING');
+  expect(lost).toMatchObject([
+    { remedy: { action: { mutation: 'removeReplicas', input: { vmids: [101] } } } },
+  ]);
+});
+
 test('channels without any template left are errors', async () => {
   await store.prisma.template.updateMany({ data: { state: 'MISSING' } });
   await reconcileFamilies({ store, clock });

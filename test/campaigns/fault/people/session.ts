@@ -211,9 +211,14 @@ export class Session {
 
   async remove(guest: Guest): Promise<void> {
     this.log?.(`  delete ${describeGuest(guest)}`);
+    this.#recordDeletion(guest);
+    await this.change(guest.clusterId, { do: 'remove-guest', vmid: guest.vmid, task: true });
+  }
+
+  /** A person who deletes an original or a link copy leaves its replicas behind. */
+  #recordDeletion(guest: Guest): void {
     const isSource = isPeoples(this.model, guest) || readMarker(guest)?.kind === 'link-copy';
     if (isSource && guest.image) this.model.abandoned.add(guest.image);
-    await this.change(guest.clusterId, { do: 'remove-guest', vmid: guest.vmid, task: true });
   }
 
   /** Executes a mutation and returns whether it was accepted. */
@@ -260,16 +265,21 @@ export class Session {
   async runDisrupted(cluster: string, disruption: Disruption): Promise<void> {
     const { simulator, clock, model, hub } = this;
     const { change } = disruption;
+    let source: Guest | undefined;
     this.#disruptor = new SourceDisruptor({
       ...disruption,
       simulator,
       clock,
       cluster,
-      isIntermediate: ({ config }) => this.copies.some(({ id }) => id === config['smbios1']),
+      isIntermediate: ({ config }) => {
+        source ??= this.copies.find(({ id }) => id === config['smbios1']);
+        return source !== undefined;
+      },
       onChange: ({ vmid, node, config: { smbios1: id = '' } }) => {
         this.log?.(`  ${change} the source ${vmid} on ${node}`);
         if (change === 'edit') model.edited.add(id);
         if (change === 'replace') model.foreign.add(id);
+        if (source && (change === 'delete' || change === 'replace')) this.#recordDeletion(source);
         this.oracle.acceptChange();
       },
     });
