@@ -20,7 +20,7 @@ import { avoidAliases, computeNames, findCreator, type DesiredName, type NamedGu
 import { computePlacement, type NodePlacement } from './placement.ts';
 import { findNodeExclusion } from './policy/selection.ts';
 import { findUnknownPolicyNames } from './policy/validation.ts';
-import { findRequirement, groupSameNames, isSuperseded, type RequiredOriginal } from './requirements.ts';
+import { findRequirement, findSuccessor, groupSameNames, type RequiredOriginal } from './requirements.ts';
 import type { Catalog, ClusterSnapshot, SnapshotStep, SnapshotTemplate } from './snapshot.ts';
 import { listDisputedChannels, type DisputedChannel } from './unconfirmed.ts';
 
@@ -30,8 +30,8 @@ export interface EvaluatedOriginal extends SnapshotTemplate {
   readonly withdrawal: RequiredOriginal['withdrawal'];
   /** The cloud image family that builds it in this cluster, if any. */
   readonly builtBy: string | undefined;
-  /** Whether no channel needs its version any more. */
-  readonly isSuperseded: boolean;
+  /** The version ID of `latest`, if no channel needs the original's own version any more. */
+  readonly supersededBy: number | undefined;
   /** Undefined if aliases have no bearing on the original's replicas. */
   readonly demand: AliasDemand | undefined;
   /** Whether `sameName: merge` treats the original and others as one template. */
@@ -228,7 +228,7 @@ function evaluateOriginals(
     return {
       ...row,
       builtBy: release?.family.buildCluster === row.clusterId ? release.family.name : undefined,
-      isSuperseded: release !== undefined && isSuperseded(release.version.id, release.family),
+      supersededBy: release && findSuccessor(release.version.id, release.family),
       withdrawal,
       demand,
       isMerged,

@@ -49,6 +49,7 @@ export {
 export { avoidAliases, isAliasName, listLostNames, toShown, type DesiredName } from './names.ts';
 export { findAliasObstacle, recordNamesakes, recordUsedAliases, suggestAlias } from './namesakes.ts';
 export {
+  findObstacle,
   countPlacements,
   listPlacements,
   type NodePlacement,

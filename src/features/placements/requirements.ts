@@ -102,12 +102,13 @@ export function findVersionExclusion({
 }
 
 /**
- * Returns whether no channel needs a version: none points to it, and `latest` has moved on to one that was recorded
- * later. It is still copied where possible, but a copy that cannot be made needs nobody's attention.
+ * Returns the ID of the version that supersedes another: no channel points to the old one, and `latest` has moved on
+ * to one that was recorded later. A superseded version is still copied where possible, but blocks no run.
  */
-export function isSuperseded(versionId: number, { channels, dormant }: SnapshotFamily): boolean {
+export function findSuccessor(versionId: number, { channels, dormant }: SnapshotFamily): number | undefined {
   const latest = channels.find(({ name }) => name === latestChannel)?.versionId ?? 0;
-  return !dormant && versionId < latest && channels.every((channel) => channel.versionId !== versionId);
+  const isUnused = channels.every((channel) => channel.versionId !== versionId);
+  return !dormant && versionId < latest && isUnused ? latest : undefined;
 }
 
 /** Returns a reason to skip a node that can already reach the template on shared storage. */

@@ -3,6 +3,7 @@ import { stagingContent, stagingStorage } from '../../guests/index.ts';
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import {
+  findObstacle,
   isDerivable,
   type Blocker,
   type ClusterEvaluation,
@@ -27,7 +28,15 @@ export function listCopyProblems({ id, originals, storageNames }: ClusterEvaluat
     )
     .flatMap((original) =>
       original.placements
-        .flatMap((placement) => describeCopy(id, original, placement) ?? [])
+        .flatMap((placement) => {
+          const problem = describeCopy(id, original, placement);
+          if (!problem) return [];
+          const isBlocked = ({ placements }: EvaluatedOriginal) =>
+            placements.some((item) => item.node === placement.node && !item.isUsable && findObstacle(item));
+          return isReplaced(original, originals, isBlocked)
+            ? { ...problem, severity: 'INFO' as const }
+            : problem;
+        })
         .map((problem) =>
           problem.cause?.type === 'needs-zfs'
             ? { ...problem, remedy: suggestRebuild(original, storageNames) }
@@ -36,12 +45,27 @@ export function listCopyProblems({ id, originals, storageNames }: ClusterEvaluat
     );
 }
 
+/**
+ * Returns whether a missing copy needs nobody's attention, because a newer version takes its place. That is not so
+ * where the newer version is blocked too: a rollback is then a way out, and needs the older one.
+ */
+function isReplaced(
+  { supersededBy }: EvaluatedOriginal,
+  originals: readonly EvaluatedOriginal[],
+  isBlocked: (successor: EvaluatedOriginal) => boolean,
+): boolean {
+  return (
+    supersededBy !== undefined &&
+    !originals.some((other) => other.versionId === supersededBy && isBlocked(other))
+  );
+}
+
 /** A build chooses a node with ZFS once the staging storage can convert its disk for the other nodes. */
 function suggestRebuild(
-  { builtBy, isSuperseded }: EvaluatedOriginal,
+  { builtBy, supersededBy }: EvaluatedOriginal,
   storageNames: readonly string[],
 ): Problem['remedy'] {
-  if (builtBy === undefined || isSuperseded) return null;
+  if (builtBy === undefined || supersededBy !== undefined) return null;
   const prepare = storageNames.includes(stagingStorage)
     ? `pvesm set ${stagingStorage} --content ${stagingContent}`
     : `template-hub family check ${builtBy}`;
@@ -63,7 +87,7 @@ const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'ti
 
 function describeCopy(
   clusterId: string,
-  { vmid, name, assignedName, node: sourceNode, isSuperseded }: EvaluatedOriginal,
+  { vmid, name, assignedName, node: sourceNode }: EvaluatedOriginal,
   { node, nodeState, lack, isUsable }: NodePlacement,
 ): Problem | undefined {
   const problem = lack && statusProblems[lack.status];
@@ -90,7 +114,6 @@ function describeCopy(
     {
       ...identifyCause(code, { node, vmid }, problem.title),
       kind: problem.kind,
-      ...(isSuperseded && { severity: 'INFO' }),
       code,
       cause,
       ...waitForSource(code, sourceNode),
@@ -170,7 +193,12 @@ export function listLinkProblems(
     const problem = describeBlocker(id, blocker);
     const found = findings.find((finding) => isCauseOf(finding, problem));
     const source = originals.find((original) => original.id === blocker.templateId);
-    if (source?.isSuperseded) return { ...problem, severity: 'INFO' as const };
+    const isBlocked = (successor: EvaluatedOriginal) =>
+      blockers.some(
+        ({ templateId, linkTo, kind }) =>
+          templateId === successor.id && linkTo === link.toId && (kind === 'BLOCKED' || kind === 'FAILED'),
+      );
+    if (source && isReplaced(source, originals, isBlocked)) return { ...problem, severity: 'INFO' as const };
     if (!found) return { ...problem, ...waitForSource(blocker.code, source?.node) };
     return problem.severity === 'ERROR' ? { ...found, severity: problem.severity } : found;
   });

@@ -345,6 +345,19 @@ test.each([
   expect(await summarizeProblems()).toEqual([`ERROR NO_STORAGE ${vmid} pve2`]);
 });
 
+test('a blocked copy of an old version matters on a node that cannot receive its successor', async () => {
+  for (const vmid of [101, 201]) await change(vmid, { state: 'MISSING' });
+  const blocker = { subject: 'replicas', kind: 'BLOCKED', node: 'pve2', message: 'None' } as const;
+  const old = { ...blocker, vmid: 100, code: 'NO_STORAGE' } as const;
+  await savePlanBlockers(store.prisma, clusterId, [old], () => true);
+  expect(await summarizeProblems()).toContain('INFO NO_STORAGE 100 pve2');
+  const successor = { ...blocker, vmid: 200, code: 'SOURCE_USES_HOST_DEVICES' } as const;
+  await savePlanBlockers(store.prisma, clusterId, [old, successor], () => true);
+  expect(await summarizeProblems()).toContainEqual(
+    expect.stringMatching(/^(WARNING|ERROR) NO_STORAGE 100 pve2$/),
+  );
+});
+
 test.each(['HAS_REPLICAS', 'USED_BY_CLASS'])(
   'templates with linked clones and an original that waits with %s are one entry',
   async (reasonCode) => {

@@ -129,8 +129,8 @@ async function findBlockedCopies(engine: ReplicationRuntime, run: RunRow): Promi
   const request = readManualRequest(run);
   const { originals = [], blockers = [] } = (await readClusterEvaluation(engine, run.clusterId)) ?? {};
   const unneeded = new Set(
-    originals.flatMap(({ vmid, isSuperseded }) =>
-      isSuperseded && !request?.vmids?.includes(vmid) ? vmid : [],
+    originals.flatMap(({ vmid, supersededBy }) =>
+      supersededBy !== undefined && !request?.vmids?.includes(vmid) ? vmid : [],
     ),
   );
   const reasons = originals.flatMap((original) =>
