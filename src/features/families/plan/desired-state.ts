@@ -112,13 +112,16 @@ export function computeDesiredFamily(
     .concat(findChannelVersion(family, latestChannel)?.name ?? [])
     .sort((a, b) => compareVersions(spec.version.order, a, b))
     .at(-1);
-  // Link copies alone must not keep `latest` on a version that the source cluster has lost.
-  const isOrphaned = decisions.some(
-    ({ version, members }) =>
-      version === current &&
-      members.length > 0 &&
-      members.every(({ original }) => coverage.orphaned.has(original.id)),
+  const orphaned = new Set(
+    decisions
+      .filter(
+        ({ members }) =>
+          members.length > 0 && members.every(({ original }) => coverage.orphaned.has(original.id)),
+      )
+      .flatMap(({ version }) => version ?? []),
   );
+  // Link copies alone must not keep `latest` on a version that the source cluster has lost.
+  const isOrphaned = current !== undefined && orphaned.has(current);
   const isCarried = versions.some(
     (version) =>
       version.name === current && parseVersionBuilds(version).accepted.some((id) => coverage.carried.has(id)),
@@ -137,7 +140,13 @@ export function computeDesiredFamily(
   const served = versions.flatMap(({ id, name }) =>
     id !== undefined && coverage.served.has(id) ? name : [],
   );
-  const retired = findRetired({ family: spec, versions, pointedTo: new Set([...pointedTo, ...served]), now });
+  const retired = findRetired({
+    family: spec,
+    versions,
+    pointedTo: new Set([...pointedTo, ...served]),
+    orphaned,
+    now,
+  });
   const members = decisions.flatMap((decision) => decision.members);
   const claimed = new Set(decisions.map(({ version }) => version));
   return {

@@ -13,6 +13,8 @@ interface RetiredSearch {
   readonly versions: readonly VersionFacts[];
   /** The versions that channels point to, or that a node still serves under an alias. */
   readonly pointedTo: ReadonlySet<string>;
+  /** The versions of which only link copies are left, so that the source cluster cannot get them back. */
+  readonly orphaned?: ReadonlySet<string>;
   /** The current time, in epoch milliseconds. */
   readonly now: number;
 }
@@ -23,7 +25,7 @@ interface RetiredSearch {
  * version are kept because they are still replicating. A version that cannot be parsed is neither retired nor
  * counted.
  */
-export function findRetired({ family, versions, pointedTo, now }: RetiredSearch): Set<string> {
+export function findRetired({ family, versions, pointedTo, orphaned, now }: RetiredSearch): Set<string> {
   const { keep, version } = family;
   if (keep.versions === undefined && keep.days === undefined) return new Set();
   const newestFirst = versions
@@ -32,12 +34,14 @@ export function findRetired({ family, versions, pointedTo, now }: RetiredSearch)
   const usable = newestFirst.filter((candidate) => !isRevoked(candidate, now));
   const newest = new Set<VersionFacts>();
   let newerReady = 0;
-  for (const [newer, candidate] of usable.entries()) {
+  let newer = 0;
+  for (const candidate of usable) {
     const isReady = candidate.readySince !== null;
-    // A retired version does not return just because a successor is temporarily missing from a node.
+    // A retired version returns if a successor is lost, but not if one is temporarily missing from a node.
     const successors = candidate.retiredAt === null ? newerReady : newer;
     if (successors < (keep.versions ?? 0) || (newerReady === 0 && !isReady)) newest.add(candidate);
     if (isReady) newerReady += 1;
+    if (!orphaned?.has(candidate.name)) newer += 1;
   }
   const oldest = keep.days === undefined ? undefined : now - keep.days * dayMs;
   return new Set(

@@ -90,3 +90,20 @@ describe('findOriginalsToRemove', () => {
     ).toBe(0);
   });
 });
+
+it('restores a retired version once only link copies are left of a successor', () => {
+  const at = new Date(0);
+  const facts = { firstSeenAt: at, readySince: null, retiredAt: null, revokedFrom: null, hasOriginal: true };
+  const search = {
+    family: { version: { from: 'NAME', order: 'SEMVER' }, keep: { versions: 2 } },
+    versions: [
+      { ...facts, name: '1.0.0', retiredAt: at },
+      { ...facts, name: '2.0.0' },
+      { ...facts, name: '3.0.0', readySince: at },
+    ],
+    pointedTo: new Set(['3.0.0']),
+    now: 0,
+  } as const;
+  expect([...findRetired(search)]).toEqual(['1.0.0']);
+  expect([...findRetired({ ...search, orphaned: new Set(['2.0.0']) })]).toEqual([]);
+});
