@@ -127,16 +127,19 @@ const readFamilyProblems: ProblemSource = async ({ prisma, scope }) => {
   );
 };
 
-/** Reasons for deferring a removal that are part of routine retention. */
-const routineDeferrals: ReadonlySet<string> = new Set(['IN_GRACE_PERIOD', 'BEING_COPIED']);
+/** Reasons for deferring a removal that are part of routine retention. A missing successor has its own problem. */
+const routineDeferrals: ReadonlySet<string> = new Set([
+  'IN_GRACE_PERIOD',
+  'BEING_COPIED',
+  'SUCCESSOR_NOT_READY',
+]);
 
 /** Reports the automatic removals that the last plan deferred. */
 const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds) => {
   const removals = await prisma.pendingRemoval.findMany({ where: { clusterId: { in: clusterIds } } });
   const waiting = Map.groupBy(removals, ({ clusterId, needsApproval }) => needsApproval && clusterId);
   return removals.flatMap(({ reasonCode: code, reason, needsApproval, ...guest }) => {
-    // Such a node has no more versions than its family keeps. A successor that it lacks has its own problem.
-    if (code === null || code === 'SUCCESSOR_NOT_READY') return [];
+    if (code === null) return [];
     if (isInUse(code)) return describeInUse(guest);
     const { clusterId, vmid } = guest;
     const message = `${formatGuest(guest)} has not been removed yet: ${reason ?? code}`;

@@ -391,7 +391,7 @@ test('an old template that waits for its successors needs nobody', async () => {
   await store.prisma.pendingRemoval.create({
     data: { ...original, passedGate: true, needsApproval: false, reasonCode: 'SUCCESSOR_NOT_READY' },
   });
-  expect(await summarizeProblems()).toEqual([]);
+  expect(await summarizeProblems()).toEqual(['INFO SUCCESSOR_NOT_READY 100 pve1']);
 });
 
 test('a second replica is left to runs once its family has an alias', async () => {
