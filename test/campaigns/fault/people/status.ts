@@ -15,7 +15,7 @@ import {
   type Build,
 } from './model.ts';
 import type { Oracle } from './oracle.ts';
-import { hasAddress, type HealthView, type Lookup } from './view.ts';
+import { findGuest, hasAddress, listVmids, type HealthView, type Lookup, type Problem } from './view.ts';
 import { describeGuest, labLocations, locations, type Guest, type Location } from './world.ts';
 
 /** The parts of a session that the checks read. */
@@ -80,8 +80,26 @@ async function checkReady({ oracle }: Session, view: HealthView, version: string
   }
   if (!lookups.some(({ served }) => served))
     oracle.report('false_success', `${version} is READY, but no required node can clone it`);
-  for (const { node } of listSilentLookups({ ...view, lookups, isAfterRun: true }))
+  // The blocker of a build that no channel needs must still be reported, but not as a warning.
+  const problems = view.problems.map((problem) =>
+    blocksUnneededBuild(problem, view) ? { ...problem, severity: 'WARNING' as const } : problem,
+  );
+  for (const { node } of listSilentLookups({ ...view, problems, lookups, isAfterRun: true }))
     oracle.report('false_success', `${version} is READY, but ${node} cannot clone it and is not blocked`);
+}
+
+/** Returns whether a problem is a blocked copy of a build that no channel has and that is older than one that does. */
+function blocksUnneededBuild(problem: Problem, { guests, lookups, model }: HealthView): boolean {
+  const needed = lookups.flatMap(({ isChannel, images }) => (isChannel ? images : []));
+  const newest = Math.max(...model.builds.filter(({ image }) => needed.includes(image)).map(rank));
+  const builds = listVmids(problem)
+    .filter((vmid) => vmid !== null)
+    .map((vmid) => findBuild(model, findGuest({ ...problem, vmid }, guests)?.image));
+  return (
+    problem.kind === 'BLOCKED' &&
+    builds.length > 0 &&
+    builds.every((build) => build && !needed.includes(build.image) && rank(build) > 0 && rank(build) < newest)
+  );
 }
 
 /** Returns the newest build, unless people have renamed, restored or revoked it. */
@@ -128,8 +146,10 @@ function checkLatestIsNotHeld(session: Session, view: HealthView): void {
     );
 }
 
-async function checkOutcome({ hub, oracle }: Session, { problems }: HealthView): Promise<void> {
-  const blocked = problems.filter(({ kind, subject }) => kind === 'BLOCKED' && subject === 'replicas');
+async function checkOutcome({ hub, oracle }: Session, view: HealthView): Promise<void> {
+  const blocked = view.problems
+    .filter(({ kind, subject }) => kind === 'BLOCKED' && subject === 'replicas')
+    .filter((problem) => !blocksUnneededBuild(problem, view));
   for (const [clusterId, [problem]] of Map.groupBy(blocked, (item) => item.clusterId)) {
     const { nodes } = await hub.query(lastRunQuery, { clusterId }, runsSchema);
     if (nodes[0]?.outcome === 'SUCCEEDED')
