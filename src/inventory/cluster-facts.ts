@@ -5,6 +5,7 @@ import { listMappings, listNodesInMaintenance } from '../proxmox/endpoints/clust
 import { getVersion, listBridges, listCpuFlags, listMachineVersions } from '../proxmox/endpoints/nodes.ts';
 import { listStorageContent, listStorageDefinitions } from '../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError } from '../proxmox/errors.ts';
+import { readGuestAccess, type AccessReading } from '../proxmox/guest-access.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
 import type { HostRequirements } from '../proxmox/guests/host-requirements.ts';
 import { requiredTo } from '../proxmox/privileges.ts';
@@ -33,6 +34,8 @@ export interface ClusterFacts {
   privileges: ReadonlyMap<string, ReadonlySet<string>>;
   /** All permissions of the account; undefined if they could not be read. */
   permissions?: Permissions;
+  /** Who may use which guest; undefined if that was not requested. */
+  access?: AccessReading;
   /** Whether the client logs in as root@pam with a password. */
   isRoot: boolean;
   /** Nodes in HA maintenance mode. */
@@ -106,6 +109,15 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
     isRoot: client.isRoot,
     maintenance: new Set(maintenance),
   };
+}
+
+/** Adds `access`, which every plan needs that puts a copy into a pool. */
+export async function addGuestAccess(
+  client: ProxmoxClient,
+  facts: ClusterFacts,
+  signal?: AbortSignal,
+): Promise<ClusterFacts> {
+  return { ...facts, access: await readGuestAccess(client, facts.permissions, signal) };
 }
 
 async function collect(

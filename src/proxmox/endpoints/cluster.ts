@@ -4,7 +4,17 @@ import type { ProxmoxClient } from '../client.ts';
 import { ignoreProxmoxError } from '../errors.ts';
 import { parseProperties } from '../guests/host-requirements.ts';
 import { buildPath, get, type CallOptions } from '../http/call.ts';
-import { integer, listOf, maybe, maybeFlag, sortedListOf, text } from '../lenient-schemas.ts';
+import {
+  flag,
+  integer,
+  listOf,
+  maybe,
+  maybeFlag,
+  maybeNonEmpty,
+  names,
+  sortedListOf,
+  text,
+} from '../lenient-schemas.ts';
 
 export interface ClusterMember {
   name: string;
@@ -141,4 +151,29 @@ const replicationJobsResponse = listOf(z.object({ id: text }));
  */
 export function listReplicationJobs(client: ProxmoxClient, options?: CallOptions): Promise<ReplicationJob[]> {
   return client.call(get('/cluster/replication', replicationJobsResponse, options));
+}
+
+const vmidList = names.transform((list) => list.map(Number));
+
+const backupJobSchema = z
+  .object({
+    id: text,
+    enabled: maybe(flag).transform((enabled) => enabled ?? true),
+    node: maybeNonEmpty,
+    pool: maybeNonEmpty,
+    vmid: vmidList,
+    all: maybeFlag,
+    exclude: vmidList,
+  })
+  // For vzdump, `exclude` implies `all`.
+  .transform((job) => ({ ...job, all: !job.pool && (job.all || job.exclude.length > 0) }));
+
+/** A job selects the guests in `pool`, those in `vmid`, or `all` but `exclude`. `node` narrows any of these. */
+export type BackupJob = z.output<typeof backupJobSchema>;
+
+const backupJobsResponse = sortedListOf(backupJobSchema, ({ id }) => id);
+
+/** Lists the scheduled backup jobs. Requires Sys.Audit on `/`. */
+export function listBackupJobs(client: ProxmoxClient): Promise<BackupJob[]> {
+  return client.call(get('/cluster/backup', backupJobsResponse));
 }

@@ -293,7 +293,8 @@ async function runChecks(
   // These findings depend on choices that come later. The plan review reports them.
   const relevant = [...all, ...hosts].filter(
     ({ subject, severity }) =>
-      subject !== 'trust' && subject !== 'vmids' && (subject !== 'templates' || severity === 'ERROR'),
+      !['trust', 'vmids', 'backups', 'access'].includes(subject) &&
+      (subject !== 'templates' || severity === 'ERROR'),
   );
   // A node that cannot receive templates does not keep the others from being set up.
   const checks = relevant.map((check) =>

@@ -7,7 +7,12 @@ import type { ClusterConfig, Config } from '../../../config/config.ts';
 import { appendCluster, writeToken } from '../../../config/file-editor.ts';
 import { loadDatabaseUrl } from '../../../config/loader.ts';
 import { clusterSecretVariables } from '../../../config/secret-sources.ts';
-import { planInitialRun, scanForDoctor, withDiagnosticClient } from '../../../features/doctor/index.ts';
+import {
+  checkSideEffects,
+  planInitialRun,
+  scanForDoctor,
+  withDiagnosticClient,
+} from '../../../features/doctor/index.ts';
 import { familySchema, type FamilySpec } from '../../../features/families/index.ts';
 import {
   builtTemplates,
@@ -235,9 +240,11 @@ async function reviewPolicy(
   const trustedCopies = await chooseTrustedCopies(context, scan, await previewProof(scan, { readStore }));
   const observation = await previewProof({ ...scan, trust: cluster.trust }, { readStore, trustedCopies });
   const plan = await abortable(planInitialRun(client, { observation, policy }), context.signal);
+  const sideEffects = await abortable(checkSideEffects(client, plan, policy), context.signal);
   writeBlocks(context, describePlanSize(plan, observation));
   printWarnings(context, [
     ...listOverrideWarnings(cluster, policy),
+    ...sideEffects.flatMap(({ severity, message }) => (severity === 'OK' ? [] : message)),
     ...listPlanWarnings(plan, observation, entry),
   ]);
   const decision =

@@ -131,7 +131,7 @@ export interface PlannedStep {
   /** The tags that replace the inherited ones. */
   tags?: readonly string[];
   name: string;
-  /** The policy's pool or, by default, the original's. */
+  /** See `choosePool`. */
   pool?: string;
   bytes: number;
   /** The bytes that the copy is expected to occupy, and to send between nodes. Nominal if its data is unknown. */
