@@ -2,6 +2,7 @@
 import { hasUnknownOrigin } from '../../inventory/assigned-name.ts';
 import { inheritsVersion } from '../../inventory/lineage/relatives.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
+import { readCloneStorages } from '../../inventory/shared-storage.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { AbandonedBuild } from './abandoned.ts';
@@ -202,7 +203,7 @@ function evaluateOriginals(
       tags: splitNames(row.tags),
       pool: row.pool ?? undefined,
       isClassBase: row.isClassTemplate,
-      storages: splitNames(row.storageNames ?? ''),
+      storages: readCloneStorages(row),
       withdrawal,
       demand,
       sameNames: listSameNames(stored),

@@ -71,7 +71,7 @@ type PlacementGuest = Pick<
 
 export interface PlacementFacts {
   readonly original: PlacementGuest & { readonly node: string | null; readonly isRevoked: boolean };
-  /** Whether the original's node is online, and its disks are on shared storage. */
+  /** Whether the original's node is online, and its volumes are on shared storage. */
   readonly isShared: boolean;
   readonly node: SnapshotNode;
   readonly requirement: Requirement;

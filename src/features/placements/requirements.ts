@@ -1,6 +1,7 @@
 /** The one rule that decides whether a node needs replicas of an original. The planner and the evaluation both call it. */
 import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
 import type { ReasonCode } from '../../guests/index.ts';
+import { areShared } from '../../inventory/shared-storage.ts';
 import type { Reason } from '../../lib/reason.ts';
 import { latestChannel, type AliasDemand } from './aliases.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
@@ -21,7 +22,7 @@ interface Assessed {
 /** An original or a class base template, from a scan or from the database. */
 export interface RequiredOriginal extends Omit<SelectableTemplate, 'vmid'>, Located, Assessed {
   readonly isClassBase: boolean;
-  /** The names of the storages that hold its disks. */
+  /** The result of `listCloneStorages`. */
   readonly storages: readonly string[];
   /** Set if its version is retired and has no channel, or is revoked. */
   readonly withdrawal?: 'RETIRED' | 'REVOKED';
@@ -132,12 +133,13 @@ export function findSharedStorages(
   { policy, findStorage }: RequirementContext,
 ): readonly StorageState[] | undefined {
   const { ownNode, everyNode } = original.demand ?? {};
-  if (policy.sharedStorage !== 'skip' || original.storages.length === 0 || everyNode) return undefined;
+  if (policy.sharedStorage !== 'skip' || everyNode) return undefined;
   if (ownNode && (node === original.node || findNodeExclusion(policy, original.node ?? node)))
     return undefined;
-  const storages = original.storages.flatMap((name) => findStorage(node, name) ?? []);
-  const isShared = storages.length === original.storages.length && storages.every(({ shared }) => shared);
-  return isShared ? storages : undefined;
+  const find = (name: string) => findStorage(node, name);
+  return areShared(original.storages, find)
+    ? original.storages.flatMap((name) => find(name) ?? [])
+    : undefined;
 }
 
 /** Returns a reason to skip a replica if `sameName: merge` treats its original as a duplicate. */

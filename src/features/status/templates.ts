@@ -142,7 +142,7 @@ function suggestRemedy(
   if (source && visible?.includes(source) === false) return { advice: 'Its source cluster must resend it' };
   if (source) return { remedy: createRunRemedy(source, 'Repair', sourceVmid) };
   if (code === 'DISK_MISSING' && !isReplica)
-    return { advice: 'Restore it from a backup, or create it again' };
+    return { advice: 'Restore it from a backup, create it again, or delete it' };
   if (code !== 'UNVERIFIED') return { remedy: createRunRemedy(clusterId, 'Repair') };
   // As an original, a template with a copy's name would compete with the real version in its family.
   if (takenNames.has(name) || stripReplicaSuffix(name) !== name)

@@ -1,12 +1,14 @@
-/** The part of the setup that decides where templates are stored, and shows what each node gets. */
 import { listUnservedNodes, type BuildPlacement } from '../../../features/builds/index.ts';
 import type { ReplicationPolicy } from '../../../features/placements/index.ts';
 import { createStorageMap, listDestinations, supportsLinkedClones } from '../../../guests/index.ts';
+/** The part of the setup that decides where templates are stored, and shows what each node gets. */
+import { listStorageNames } from '../../../inventory/lineage/generation.ts';
 import {
   listOnlineNodes,
   type ClusterObservation,
   type ObservedTemplate,
 } from '../../../inventory/observation.ts';
+import { areShared, listCloneStorages } from '../../../inventory/shared-storage.ts';
 import { createTable } from '../../output/table.ts';
 import type { Block } from '../../output/writer.ts';
 import { printWarnings, promptChoice, type SetupContext } from './prompts.ts';
@@ -50,11 +52,12 @@ export async function chooseStoragePolicy(
 ): Promise<StoragePolicy> {
   const nodes = listNodeStorages(scan);
   const local = nodes.filter(({ preferred }) => !preferred.shared);
-  const shared = new Set(scan.storages.flatMap((storage) => (storage.shared ? storage.name : [])));
+  const find = (name: string) => scan.storages.find((storage) => storage.name === name);
   const names = originals
     .filter(({ node }) => local.some((other) => other.node !== node))
-    .flatMap(({ details }) => details?.disks ?? [])
-    .flatMap(({ storage = '', cdrom }) => (!cdrom && shared.has(storage) ? storage : []));
+    .map(({ details }) => details?.disks ?? [])
+    .filter((disks) => areShared(listCloneStorages(disks), find))
+    .flatMap(listStorageNames);
   const list = [...new Set(names)].join(', ');
   const sharedStorage =
     context.options.sharedStorage ??

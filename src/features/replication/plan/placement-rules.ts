@@ -1,6 +1,6 @@
 import { findBlocker, type PlannedUpdate, type ReasonCode, type WarningCode } from '../../../guests/index.ts';
 import { getProxmoxName } from '../../../inventory/assigned-name.ts';
-import { listStorageNames } from '../../../inventory/lineage/generation.ts';
+import { listCloneStorages, readCloneStorages } from '../../../inventory/shared-storage.ts';
 import type { Reason } from '../../../lib/reason.ts';
 import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import {
@@ -110,7 +110,7 @@ function toRequirementInput({ source, node }: CopyCandidate, { input, model }: P
     tags: observed?.tags ?? splitNames(row?.tags ?? ''),
     pool: (observed ?? row)?.pool ?? undefined,
     isClassBase: lineage.role === 'class-base',
-    storages: observed ? listStorageNames(disks) : splitNames(row?.storageNames ?? ''),
+    storages: observed ? listCloneStorages(disks) : readCloneStorages(row),
     withdrawal: input.retired?.has(vmid) ? 'RETIRED' : input.revoked?.has(vmid) ? 'REVOKED' : undefined,
     demand: input.aliases?.get(vmid),
     sameNames: model.listSameNames(source),
@@ -191,9 +191,11 @@ export function findSourceBlocker(source: PlanTemplate, model: ClusterModel): Re
   }
   const lock = source.observed.lock ?? source.observed.details.lock;
   if (lock === undefined) return undefined;
+  // The command is not a remedy, because it must not be run during a backup.
+  const unlock = `${source.observed.kind === 'qemu' ? 'qm' : 'pct'} unlock ${source.vmid}`;
   return {
     code: 'SOURCE_LOCKED',
-    message: `Template ${source.vmid} is locked (${lock}); a later run will retry`,
+    message: `Template ${source.vmid} is locked (${lock}); a later run will retry. If no backup or other task is using it, run "${unlock}" on node ${source.node}`,
   };
 }
 

@@ -221,6 +221,7 @@ export interface PlanRow extends LineageRow, Omit<IntegrityRow, keyof CopyTimes>
   tags?: string;
   pool?: string | null;
   onSharedStorage?: boolean | null;
+  cloneStorageNames?: string | null;
   storageNames?: string | null;
   /** When a scan last found that the template was missing or had become a regular guest. */
   reopenedAt: Date | null;
