@@ -5,7 +5,7 @@
  * that depend on it. `service.ts` adds the checks for links and the status summary, and shares one diagnosis between concurrent callers.
  */
 
-export { checkHosts } from './checks/hosts.ts';
+export { checkHosts, readIdentity } from './checks/hosts.ts';
 export { checkLinks } from './checks/links.ts';
 export type { PrivilegeRequirement } from './checks/privilege-requirements.ts';
 export { buildAccountCommands, buildGrant } from './checks/grants.ts';

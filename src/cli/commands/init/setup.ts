@@ -4,8 +4,7 @@ import { dirname } from 'node:path';
 import { chooseClustersFile } from '../../../config/clusters-file.ts';
 import { readSingleCluster } from '../../../config/clusters.ts';
 import type { ClusterConfig, Config } from '../../../config/config.ts';
-import { appendCluster, writeToken } from '../../../config/file-editor.ts';
-import { loadDatabaseUrl } from '../../../config/loader.ts';
+import { appendCluster, writeHosts, writeToken } from '../../../config/file-editor.ts';
 import { clusterSecretVariables } from '../../../config/secret-sources.ts';
 import {
   checkSideEffects,
@@ -32,7 +31,7 @@ import type { CliContext } from '../../context.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
 import { writeBlocks } from '../../output/writer.ts';
 import { loadSettings, overrideEnvironment } from '../../settings.ts';
-import { createStoreReader, readStoredPolicies } from '../doctor.ts';
+import { readStoredPolicies } from '../doctor.ts';
 import { describeNameToClone, listSavedFamilies } from './aliases.ts';
 import {
   connectCluster,
@@ -42,6 +41,7 @@ import {
   type ConnectionEntry,
 } from './connection.ts';
 import { checkFamilies, chooseFamilies, saveFamilies } from './images.ts';
+import { createSetupStoreReader, followOnlyHost } from './known-clusters.ts';
 import {
   chooseLookup,
   choosePolicy,
@@ -92,7 +92,10 @@ export async function runSetup(options: InitOptions, cli: CliContext): Promise<v
   );
   context.signal.throwIfAborted();
   if (entry) appendCluster(file, entry);
-  const isChanged = saveToken(context, file, connection) || entry !== undefined;
+  const { cluster, moved } = connection;
+  const isMoved = moved !== undefined && writeHosts(file, cluster.id, moved.hosts, moved.pins);
+  await followOnlyHost(context, cluster);
+  const isChanged = saveToken(context, file, connection) || isMoved || entry !== undefined;
 
   writeBlocks(context, [
     '',
@@ -178,7 +181,7 @@ async function collectChoices(
     );
   const isAsked = goals.has('images') || (entry !== undefined && goals.has('templates'));
   const lookup = await chooseLookup({ ...context, isInteractive: context.isInteractive && isAsked });
-  const readStore = createStoreReader({ databaseUrl: loadDatabaseUrl(context) }, context.folder);
+  const readStore = createSetupStoreReader(context);
   const families = goals.has('images')
     ? await chooseFamilies(context, {
         client,
