@@ -61,6 +61,7 @@ export interface NodePlacement extends Placement {
   /** Whether the template could be cloned if the node were online and the build were not revoked. */
   readonly isUsable: boolean;
   readonly exclusion: Requirement['exclusion'];
+  readonly servedBy?: Requirement['servedBy'];
   readonly lack: Lack | undefined;
 }
 
@@ -118,6 +119,7 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
     integrity: guest?.integrity,
     isUsable,
     exclusion,
+    servedBy: requirement.servedBy,
     lack,
   };
 }

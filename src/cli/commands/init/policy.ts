@@ -209,7 +209,7 @@ export function listPlanWarnings(
   observation: ClusterObservation,
   { trust, replication }: PolicyEntry,
 ): string[] {
-  const messages = new Set(plan.warnings);
+  const messages = new Set([...plan.warnings, ...plan.notes]);
   if (plan.blocker) messages.add(`Cannot estimate how much data will be copied: ${plan.blocker.message}`);
   for (const { status, reason, warnings = [] } of plan.placements) {
     if (reason && (status === 'BLOCKED' || reason.code === 'SOURCE_UNTRUSTED'))

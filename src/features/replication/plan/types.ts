@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { ReplicationStep } from '../../../../prisma/generated/sqlite/client.ts';
+import type { ReplicationStep, Template } from '../../../../prisma/generated/sqlite/client.ts';
 import type {
   CopyPreparation,
   DependentCode,
@@ -205,6 +205,8 @@ export interface Plan {
   deferredRemovals: DeferredPlannedRemoval[];
   /** Warnings about the policy as a whole. */
   warnings: string[];
+  /** Says which originals count as one template. Unlike warnings, notes are not problems. */
+  notes: string[];
   /** Outdated replicas to remove once the steps have created their replacements. */
   laterRemovals: PlannedRemoval[];
 }
@@ -227,6 +229,8 @@ export interface PlanRow extends LineageRow, Omit<IntegrityRow, keyof CopyTimes>
   reopenedAt: Date | null;
   /** The guest's creation time. Proxmox does not record it for containers. */
   builtAt: Date | null;
+  kind?: Template['kind'];
+  versionId?: number | null;
   state: NonNullable<LineageRow['state']>;
 }
 
