@@ -8,7 +8,7 @@ import { listAcl, listRoles, listUsers, type AclEntry, type Permissions } from '
 import { isProxmoxError } from './errors.ts';
 import { newGuestPath, requiredTo } from './privileges.ts';
 
-export interface AccessRules {
+interface AccessRules {
   entries: readonly AclEntry[];
   roles: readonly { id: string; privileges: readonly string[] }[];
   users: readonly User[];
