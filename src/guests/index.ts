@@ -178,5 +178,5 @@ export {
   markProven,
   toUnusedDisks,
 } from './volumes.ts';
-export { chooseDefaultRange, listVmidsAfter, readDefaultRange, readLastVmid, recordVmid } from './vmids.ts';
+export { defaultVmidRange, listVmidsAfter, readLastVmid, recordVmid } from './vmids.ts';
 export { readLeftVolumes } from './leftovers/volumes.ts';

@@ -1,8 +1,7 @@
 import {
-  chooseDefaultRange,
   lacksGuestPrivilege,
+  defaultVmidRange,
   readCloneState,
-  readDefaultRange,
   readFailureCode,
   readLastVmid,
   readRejectedUpdates,
@@ -121,10 +120,7 @@ async function loadPlanInput(
     readVersionFacts(context, link.from),
   ]);
   // The transfer checks its VMID again when it starts.
-  const range =
-    targetSide.policy.vmidRange ??
-    (await ignoreProxmoxError(readDefaultRange(getClient(context, link.to), signal))) ??
-    chooseDefaultRange();
+  const range = targetSide.policy.vmidRange ?? defaultVmidRange;
   const vmids = { range, lastUsed: await readLastVmid(prisma, link.to, range) };
   return {
     link,

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { compareStrings } from '../../lib/compare.ts';
 import type { ProxmoxClient } from '../client.ts';
-import { ignoreProxmoxError } from '../errors.ts';
 import { parseProperties } from '../guests/host-requirements.ts';
 import { buildPath, get, type CallOptions } from '../http/call.ts';
 import {
@@ -73,17 +72,6 @@ export function getNextId(
   { vmid, ...options }: CallOptions & { vmid?: number } = {},
 ): Promise<number> {
   return client.call(get('/cluster/nextid', integer, { parameters: { vmid }, ...options }));
-}
-
-/** Returns the datacenter's inclusive `next-id` range. Proxmox shows it only to accounts with Sys.Audit on `/`. */
-export async function getNextIdRange(client: ProxmoxClient, options: CallOptions = {}) {
-  const request = get('/cluster/options', z.looseObject({ 'next-id': z.unknown().optional() }), options);
-  const text = JSON.stringify(
-    (await ignoreProxmoxError(client.call(request), 'FORBIDDEN'))?.['next-id'] ?? '',
-  );
-  const read = (key: string, fallback: number) =>
-    Number(new RegExp(`${key}"?[=:]"?(\\d+)`).exec(text)?.[1] ?? fallback);
-  return { first: read('lower', 100), last: read('upper', 1_000_000) - 1 };
 }
 
 /**

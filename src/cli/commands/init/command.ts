@@ -48,10 +48,7 @@ export function registerInit(command: Command, context: CliContext): void {
     .option('--package <name...>', 'packages to install in the templates, such as qemu-guest-agent')
     .option('--template <name...>', 'names or patterns of the templates to replicate (default: all)')
     .option('--trusted-pool <pool...>', 'use only originals in these pools (default: any original)')
-    .option(
-      '--vmid-range <first-last>',
-      'VMIDs for replicas (default: 90000-99999, if the datacenter allows it)',
-    )
+    .option('--vmid-range <first-last>', 'VMIDs for replicas (default: 90000-99999)')
     .addOption(
       new Option(
         '--shared-storage <mode>',

@@ -19,7 +19,6 @@ import {
   type ReplicationPolicy,
 } from '../../../features/placements/index.ts';
 import { listOverrideWarnings } from '../../../features/replication/index.ts';
-import { readDefaultRange } from '../../../guests/index.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { previewProof, type StoreReader } from '../../../inventory/proof/verification.ts';
 import { countGuests } from '../../../inventory/storage-sizes.ts';
@@ -236,8 +235,7 @@ async function reviewPolicy(
   input: PolicyInput,
 ): Promise<Omit<Choices, 'families'>> {
   const { connection, scan, readStore, stored } = input;
-  const defaultRange = await readDefaultRange(client, context.signal);
-  const entry = await choosePolicy(context, scan, { ...input, defaultRange });
+  const entry = await choosePolicy(context, scan, input);
   const cluster = toClusterConfig(context, { ...connection, ...entry });
   const policy = stored ?? validatePolicy(entry.replication);
   const trustedCopies = await chooseTrustedCopies(context, scan, await previewProof(scan, { readStore }));
@@ -258,7 +256,9 @@ async function reviewPolicy(
           ['pause', 'No, save the cluster with replication paused'],
           ['change', 'Change my choices'],
         ]);
-  if (decision === 'change') return reviewPolicy({ ...context, options: {} }, client, input);
+  // No question replaces --vmid-range, so it outlasts the other options.
+  const { vmidRange } = context.options;
+  if (decision === 'change') return reviewPolicy({ ...context, options: { vmidRange } }, client, input);
   const paused = context.options.paused ?? decision === 'pause';
   const replication = { paused, ...entry.replication };
   return {

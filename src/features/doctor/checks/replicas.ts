@@ -125,7 +125,7 @@ export function checkVmids(range: VmidRange, taken: readonly number[]): CheckRes
   const used = taken.filter((vmid) => vmid >= range.first && vmid <= range.last).length;
   const size = range.last - range.first + 1;
   const label = `the range ${range.first}-${range.last}`;
-  const advice = "widen vmidRange in the clusters file, or the datacenter's next-id range";
+  const advice = 'widen vmidRange in the clusters file';
   if (size < 1 || used >= size) {
     const message = `all VMIDs in ${label} are in use: ${advice}`;
     return fail('NO_FREE_VMID', message);

@@ -82,7 +82,7 @@ test('the dialog leads to Debian 13 on every node with one paste', async () => {
   await terminal.respond('Login user', `alice${enter}`);
   await terminal.respond('Public SSH key', sshKey + enter);
   await terminal.respond('Network bridge', down + enter);
-  for (const prompt of ['guest agent', 'VMID range']) await terminal.respond(prompt, enter);
+  await terminal.respond('guest agent', enter);
   expect(await terminal.waitFor('Start the server')).toMatch(/^ {2}debian-13\r?$/m);
   expect(await terminal.exitCode).toBe(0);
   expect(terminal.output()).not.toContain('no login');
