@@ -178,7 +178,9 @@ async function collectChoices(
       'UNREACHABLE',
       `Cannot list the templates, so nothing was saved: ${scan.failure?.message ?? 'Proxmox returned no data'}`,
     );
-  const isAsked = goals.has('images') || (entry !== undefined && goals.has('templates'));
+  // Without templates, no tool has a way to find them yet.
+  const isAsked =
+    scan.templates.length > 0 && (goals.has('images') || (entry !== undefined && goals.has('templates')));
   const lookup = await chooseLookup({ ...context, isInteractive: context.isInteractive && isAsked });
   const readStore = createSetupStoreReader(context);
   const families = goals.has('images')

@@ -78,7 +78,7 @@ test('the dialog leads to Debian 13 on every node with one paste', async () => {
   expect(block.split(/\r?\n/).filter((line) => line.length > 80)).toEqual([]);
   expect(block).not.toContain('TemplateHubClasses');
   await terminal.respond('API token:', withValue.parse(JSON.parse(await paste(block))).value + enter);
-  for (const prompt of ['How do your tools', 'Distributions']) await terminal.respond(prompt, enter);
+  await terminal.respond('Distributions', enter);
   await terminal.respond('Login user', `alice${enter}`);
   await terminal.respond('Public SSH key', sshKey + enter);
   await terminal.respond('Network bridge', down + enter);
