@@ -9,7 +9,7 @@ import { openScenario } from './support/scenario.ts';
 test.each(['the setup', 'hand'])(
   'replicas leave the next-id range alone with a file written by %s',
   async (author) => {
-    const lab = await openScenario('next-id', { tls: true, policy: { vmidRange: undefined } });
+    const lab = await openScenario('next-id', { tls: true, policy: null });
     if (author === 'the setup') {
       const { folder, clock } = lab;
       const { url, fingerprint } = lab.addresses[0] ?? {};

@@ -50,8 +50,8 @@ export interface CliEnvironmentOptions {
   readonly change?: (cluster: WorldCluster) => WorldCluster;
   /** Derives a second cluster from the changed first one. */
   readonly beside?: (cluster: WorldCluster) => WorldCluster;
-  /** The clusters file's `replication`, completed by `withLowVmids`. */
-  readonly policy?: Readonly<Record<string, unknown>>;
+  /** The clusters file's `replication`, completed by `withLowVmids` unless this is null. */
+  readonly policy?: Readonly<Record<string, unknown>> | null;
   /** The clusters file's `families`. */
   readonly families?: readonly object[];
   /** The clusters file's `links`. */
@@ -94,7 +94,10 @@ export async function openCliEnvironment(
   const configure: CliEnvironment['configure'] = (change, sections) => {
     const changed = entries
       .map((entry) => ({ ...entry, ...change }))
-      .map((entry) => ({ ...entry, replication: withLowVmids(entry.replication) }));
+      .map((entry) => ({
+        ...entry,
+        replication: policy === null ? (entry.replication ?? undefined) : withLowVmids(entry.replication),
+      }));
     writeFileSync(
       join(folder, 'clusters.json'),
       JSON.stringify({ clusters: changed, families, links, ...sections }),
