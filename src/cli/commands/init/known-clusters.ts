@@ -47,7 +47,7 @@ export async function listUnreachable(
 }
 
 /** Returns whether a host has a cluster's pinned certificate or CA, and is not known to have left that cluster. */
-export function isSameCluster(
+function isSameCluster(
   stored: HostIdentity | undefined,
   answer: HostIdentity | undefined,
   isPinned: boolean,
