@@ -44,6 +44,8 @@ export interface RequirementContext {
   /** Whether a node has a replica of an original, in any state, or a step is making one. */
   readonly hasReplica: (vmid: number, node: string) => boolean;
   readonly isOnline: (node: string | null) => boolean;
+  /** Whether a copy of an original to a node could start now. Only a plan knows that. */
+  readonly canCopy?: (vmid: number, node: string) => boolean;
   /** The result of `groupSameNames` for the original. */
   readonly sameNames: readonly RequiredOriginal[];
 }
@@ -183,6 +185,7 @@ function findPreferredOriginal(
   const preferred =
     all.find((item) => item.node === node) ??
     selected.find(({ vmid }) => hasReplica(vmid, node)) ??
+    sources.find(({ vmid }) => shared.length === 0 && context.canCopy?.(vmid, node)) ??
     sources.find((item) => isOnline(item.node)) ??
     sources[0];
   return preferred === original ? undefined : preferred;

@@ -1,4 +1,10 @@
-import { findBlocker, type PlannedUpdate, type ReasonCode, type WarningCode } from '../../../guests/index.ts';
+import {
+  createSpaceLedger,
+  findBlocker,
+  type PlannedUpdate,
+  type ReasonCode,
+  type WarningCode,
+} from '../../../guests/index.ts';
 import { getProxmoxName } from '../../../inventory/assigned-name.ts';
 import { listCloneStorages, readCloneStorages } from '../../../inventory/shared-storage.ts';
 import type { Reason } from '../../../lib/reason.ts';
@@ -25,7 +31,8 @@ import {
   permitsUpdate,
   planReplicaUpdate,
 } from './drift.ts';
-import { listSubstitutes } from './sources.ts';
+import { listCopies, listSubstitutes } from './sources.ts';
+import { draftStep } from './step-draft.ts';
 import type { PlanInput, PlannedPlacement, PlanRequest } from './types.ts';
 
 /** A template that must be copied to a node. `outdated` is the replica that the copy would replace. */
@@ -130,9 +137,21 @@ function toRequirementInput(
       hasReplica: (vmid, target) =>
         [model.replicas, model.running].some((map) => map.has(formatPlacementKey(vmid, target))),
       isOnline: (name) => isOnline(model, name),
+      canCopy: (vmid, target) => canCopy(vmid, target, { input, model }),
       sameNames: model.listSameNames(source).map((other) => toRequiredOriginal(other, input)),
     },
   ];
+}
+
+/** Returns whether a copy has a readable source, a route and enough space, regardless of other copies. */
+function canCopy(vmid: number, target: string, { input, model }: PlanContext): boolean {
+  const { policy, observation } = input;
+  const source = model.sources.find((item) => item.vmid === vmid);
+  if (!source || findSourceBlocker(source, model)) return false;
+  const copies = listCopies(source, { input, model });
+  const draft = copies[0] && draftStep({ source, reference: copies[0], copies, target, policy, model });
+  if (!draft || 'reason' in draft) return false;
+  return !('reason' in createSpaceLedger(observation.storages, policy).reserve(draft.route));
 }
 
 /** Finds a problem in the cluster that prevents a required copy. */

@@ -4,7 +4,7 @@ import type { ReplicationPolicyInput } from '../../../../src/features/placements
 import { buildClusterModel } from '../../../../src/features/replication/plan/cluster-model.ts';
 import { listExcludedReplicas } from '../../../../src/features/replication/plan/placement-rules.ts';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
-import { cluster, input, node, row, template } from './support/observed.ts';
+import { cluster, input, node, row, storage, template } from './support/observed.ts';
 
 const byHand = [
   template({ vmid: 100, node: 'pve1', name: 'debian' }),
@@ -115,6 +115,23 @@ describe('the source for a node without the name', () => {
   };
   const running = [{ kind: 'REPLICA', sourceVmid: 101, targetNode: 'pve3', vmid: null }] as const;
   const rows = [row(100, { name: 'debian', kind: 'QEMU' })];
+  const onZfs = template({
+    vmid: 101,
+    node: 'pve2',
+    name: 'debian',
+    config: { scsi0: 'zfs:base-101-disk-0,size=1G' },
+  });
+  const mixed = {
+    ...cluster(...byHand.slice(0, 1), onZfs),
+    storages: [
+      storage('pve1/local'),
+      ...['pve2/zfs', 'pve3/zfs'].map((where) => storage(where, { type: 'zfspool' })),
+    ],
+  };
+  const full = {
+    ...seen,
+    storages: [storage('pve1/local', { available: 0 }), storage('pve2/local'), storage('pve3/local')],
+  };
 
   it.each([
     [
@@ -123,6 +140,8 @@ describe('the source for a node without the name', () => {
       ['101→pve3'],
     ],
     ['may be on an excluded node', input(seen, { policy: { nodes: { exclude: ['pve1'] } } }), ['100→pve3']],
+    ['can be copied to its storage', input(mixed), ['101→pve3']],
+    ['has room for the temporary clone', input(full), ['101→pve3']],
     ['is online', input(offline, { rows }), ['101→pve3']],
     [
       'stays the same during an outage',
