@@ -25,9 +25,12 @@ function describeClone(clone: CloneResult): string {
   return 'error' in clone ? clone.error : `the image "${clone.image}"`;
 }
 
-/** Proxmox clones to another node only within shared storage, so such a clone stays where its source is. */
+/**
+ * Proxmox clones to another node only within shared storage, so such a clone stays where its source is. Only if the
+ * request names that storage is a node refused that lacks it.
+ */
 function cloneTo(site: Site, source: Template, { name: node, guestStorage }: NodeShape) {
-  return cloneTemplate(site, source, { node, storage: source.node === node ? guestStorage : undefined });
+  return cloneTemplate(site, source, { node, storage: source.node === node ? guestStorage : source.storage });
 }
 
 /** A tool may take any match on its node, so all of them are cloned. Without one, it takes the cluster's first. */

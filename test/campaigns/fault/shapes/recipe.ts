@@ -16,7 +16,17 @@ function listVms({ simulator }: Site, clusterId: string) {
     .filter(({ type }) => type === 'qemu')
     .map(({ vmid, node, name, template, config }) => {
       const image = volumes.find(({ volid }) => volid === config['scsi0']?.split(',')[0])?.image;
-      return { clusterId, vmid, node, name, template, image, tags: config['tags']?.split(';') ?? [] };
+      const storage = config['scsi0']?.split(':')[0];
+      return {
+        clusterId,
+        vmid,
+        node,
+        name,
+        template,
+        storage,
+        image,
+        tags: config['tags']?.split(';') ?? [],
+      };
     });
 }
 
