@@ -35,6 +35,7 @@ export const ClusterRef = builder.prismaNode('Cluster', {
     host: t.exposeString('host', { description: 'Configured address (`cluster_ip` in the REST API).' }),
     port: t.exposeInt('port', { description: 'Port of the Proxmox API.' }),
     removed: t.exposeBoolean('removed', {
+      deprecationReason: 'Withdrawn before its release.',
       description:
         'Whether the cluster was scanned and then removed from the clusters file. Lists, counts and lookups omit its templates until the entry is back.',
     }),
