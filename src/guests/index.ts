@@ -84,7 +84,6 @@ export {
   findDependentBlocker,
   type DependentCode,
 } from './preconditions/dependents.ts';
-export { choosePool, listAccessWarnings, type PoolChoice } from './preconditions/exposure.ts';
 export { planPreparation, type CopyPreparation } from './preconditions/preparation.ts';
 export { blockedBy, isCpuProblem, type ReasonCode, type WarningCode } from './preconditions/reasons.ts';
 export {
@@ -178,5 +177,5 @@ export {
   markProven,
   toUnusedDisks,
 } from './volumes.ts';
-export { defaultVmidRange, listVmidsAfter, readLastVmid, recordVmid } from './vmids.ts';
+export { chooseDefaultRange, listVmidsAfter, readDefaultRange, readLastVmid, recordVmid } from './vmids.ts';
 export { readLeftVolumes } from './leftovers/volumes.ts';

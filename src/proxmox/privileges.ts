@@ -35,7 +35,6 @@ export const requiredTo = {
   setCdDrives: 'VM.Config.CDROM',
   listGuestVolumes: 'VM.Config.Disk',
   assignAnyRole: 'Permissions.Modify',
-  cloneGuests: 'VM.Clone',
   cloneOriginals: ['VM.Audit', 'VM.Clone'],
   createReplicas: [
     'VM.Audit',

@@ -11,7 +11,6 @@ let scenario: CliEnvironment;
 
 beforeEach(async () => {
   scenario = await openCliEnvironment('n', {
-    policy: null,
     tls: true,
     change: (cluster) => ({
       ...cluster,

@@ -5,7 +5,7 @@
  *
  * Rules:
  * - `requirements.ts`: a node needs a copy of an original unless one exclusion applies, and one more for each further
- *   alias. Of several originals with one name, one serves each node.
+ *   alias.
  * - `placement.ts`: what was observed takes precedence over a running step, a step over an exclusion, and an exclusion
  *   over a blocker.
  * - `readiness.ts`: a version is ready once a required node can clone it and no copy is pending. A node that is offline
@@ -105,7 +105,6 @@ export {
 } from './readiness.ts';
 export {
   describeModifiedCopy,
-  describeSameName,
   findIntegrityExclusion,
   findRequirement,
   findSharedStorages,

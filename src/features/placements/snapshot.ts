@@ -91,7 +91,6 @@ const templateColumns = {
   sourceGeneration: true,
   versionId: true,
   buildId: true,
-  cloneStorageNames: true,
   onSharedStorage: true,
   tags: true,
   pool: true,

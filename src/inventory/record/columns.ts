@@ -2,7 +2,6 @@ import type { Class } from '../../../prisma/generated/sqlite/client.ts';
 import { listStorageNames } from '../lineage/generation.ts';
 import type { Lineage } from '../lineage/lineage.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
-import { areShared, listCloneStorages, readCloneStorages } from '../shared-storage.ts';
 import { toRowKind, type TemplateRow } from '../template-rows.ts';
 
 /** The columns of a `Template` row that may be set from scan results. */
@@ -43,8 +42,7 @@ export function toTemplateColumns(
     // A migration recreates the volumes.
     diskCreatedAt: row?.node === node ? undefined : null,
     ...toLineageColumns(lineage, row, context),
-    ...(details && toDetailColumns(details)),
-    ...(details && toStorageColumns(details, node, row, context.observation)),
+    ...(details && toDetailColumns(details, template, context)),
   };
 }
 
@@ -89,8 +87,13 @@ function toLineageColumns(
   };
 }
 
-function toDetailColumns(details: TemplateDetails): Partial<ScannedColumns> {
-  const { generation, digest, diskBytes, linkedClones, cores, memoryBytes, osType, builtAt } = details;
+function toDetailColumns(
+  details: TemplateDetails,
+  { node }: ObservedTemplate,
+  { observation }: RowContext,
+): Partial<ScannedColumns> {
+  const { generation, digest, diskBytes, disks, linkedClones, cores, memoryBytes, osType, builtAt } = details;
+  const storages = listStorageNames(disks);
   return {
     generation,
     ...(details.diskCreatedAt !== undefined && { diskCreatedAt: new Date(details.diskCreatedAt) }),
@@ -98,6 +101,8 @@ function toDetailColumns(details: TemplateDetails): Partial<ScannedColumns> {
     configDigest: digest,
     assignedName: details.assignedName ?? null,
     diskBytes: BigInt(diskBytes),
+    storageNames: storages.join(','),
+    onSharedStorage: isShared(storages, node, observation),
     linkedClones,
     cores: cores ?? null,
     memoryBytes: memoryBytes === undefined ? null : BigInt(memoryBytes),
@@ -106,23 +111,20 @@ function toDetailColumns(details: TemplateDetails): Partial<ScannedColumns> {
   };
 }
 
-function toStorageColumns(
-  { disks }: TemplateDetails,
+/**
+ * Returns whether all named storages are shared. If any storage is not visible, returns undefined so that the
+ * column stays unchanged.
+ */
+function isShared(
+  names: readonly string[],
   node: string,
-  row: TemplateRow | undefined,
   { storages }: ClusterObservation,
-): Partial<ScannedColumns> {
-  const names = listCloneStorages(disks);
-  const isShared = areShared(names, (name) =>
+): boolean | undefined {
+  const found = names.map((name) =>
     storages.find((storage) => storage.node === node && storage.name === name),
   );
-  // While a storage is not visible, the stored answer stands unless it was about other storages.
-  const hasChanged = row !== undefined && readCloneStorages(row).join() !== names.join();
-  return {
-    storageNames: listStorageNames(disks).join(','),
-    cloneStorageNames: names.join(','),
-    onSharedStorage: isShared ?? (hasChanged ? null : undefined),
-  };
+  if (found.length === 0 || found.some((storage) => storage === undefined)) return undefined;
+  return found.every((storage) => storage?.shared === true);
 }
 
 /**

@@ -60,7 +60,7 @@ export class Permissions {
     const privileges = new Map(this.#expand(roles));
     if (pool === undefined) return privileges;
     const poolRoles = this.#findRoles(id, type, `/pool/${pool}`);
-    if (poolRoles.has('NoAccess')) return noPrivileges;
+    if (poolRoles.has('NoAccess')) return privileges;
     for (const [privilege, propagate] of this.#expand(poolRoles)) privileges.set(privilege, propagate);
     return privileges;
   }

@@ -20,8 +20,6 @@ export const clusterHandlers: Handlers = {
     ...Object.fromEntries(cluster.options),
   }),
   ...haHandlers,
-  'GET /cluster/backup': ({ cluster }) =>
-    (cluster.world.backupJobs ?? []).map((job) => ({ type: 'vzdump', ...job })),
   'GET /cluster/replication': () => [],
   'GET /nodes': (call) =>
     listNodeRows(call).map((row) => ({

@@ -36,7 +36,6 @@ export interface EnvironmentOptions {
   attempts?: number;
   /** Defaults to `rarePolling`. Pass `{}` for the intervals of the product. */
   intervals?: ReplicatorOptions['intervals'];
-  /** Completed by `withLowVmids`. */
   policy?: unknown;
   /** Whether a server replicates when it starts. Default: true. */
   runAtStart?: boolean;
@@ -104,7 +103,7 @@ export async function createTestEnvironment(options: EnvironmentOptions): Promis
   const { onRequest } = options;
   const clusterIds = world.clusters.map(({ id }) => id);
   const simulator = createSimulator({
-    world,
+    world: withLowVmids(world),
     clock,
     random,
     onRequest,
@@ -133,7 +132,7 @@ export async function createTestEnvironment(options: EnvironmentOptions): Promis
         return createProxmoxClient({ connection, clock: serverClock, random, transport });
       };
       const clients = new Map(clusterIds.map((id) => [id, connect(id)]));
-      const policies = new Map(clusterIds.map((id) => [id, withLowVmids(policy)]));
+      const policies = new Map(clusterIds.map((id) => [id, policy ?? {}]));
       const { attempts, intervals = rarePolling } = options;
       const owner = `server-${lifetimes.length}`;
       const connectLink = ({ to, token }: Link, { host }: { host: string }): ProxmoxClient => {

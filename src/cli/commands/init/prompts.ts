@@ -110,7 +110,7 @@ export async function promptList<Value extends string>(
 export function printWarnings(context: CliContext, messages: readonly string[]): void {
   writeBlocks(
     context,
-    [...new Set(messages)].map((message) => createNote(styled('yellow', '!'), message)),
+    messages.map((message) => createNote(styled('yellow', '!'), message)),
   );
 }
 

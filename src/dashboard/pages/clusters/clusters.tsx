@@ -16,7 +16,6 @@ const clustersDocument = graphql(
     query Clusters {
       clusters(includeRemoved: true) {
         ...ClusterRow
-        removed
       }
       placementCounts {
         clusterId
@@ -48,7 +47,7 @@ export function ClustersPage() {
             />
             <DataTable
               label="Clusters"
-              rows={clusters.filter(({ removed }) => !removed)}
+              rows={clusters}
               getKey={({ id }) => id}
               columns={[
                 {

@@ -1,7 +1,6 @@
 import type { ClusterConfig } from '../../../config/config.ts';
 import {
   areDifferentClusters,
-  chooseIdentity,
   describeForeignHost,
   readReferenceHost,
   toHostIdentity,
@@ -18,9 +17,9 @@ import { reportOn, type CheckResult } from '../results.ts';
 
 /**
  * Checks that each host of an entry is usable and that all belong to one cluster. A host of another cluster fails
- * with `OTHER_CLUSTER`. An entry with one host has no other result.
+ * with `OTHER_CLUSTER`. An entry with one host has no results.
  *
- * @param readStore - Provides the stored identity. Without it, the first host that answers defines the cluster.
+ * @param readStore - Provides the identity of the reference host, in case that host is off.
  */
 export async function checkHosts(
   cluster: ClusterConfig,
@@ -28,8 +27,7 @@ export async function checkHosts(
   readStore?: StoreReader,
 ): Promise<CheckResult[]> {
   const hosts = listEndpoints(cluster);
-  const stored = await readStore?.((store) => readReferenceHost(store, cluster));
-  if (hosts.length === 1 && !stored) return [];
+  if (hosts.length === 1) return [];
   const results = await Promise.all(
     hosts.map(async (host) => {
       const endpoint = formatEndpoint(host);
@@ -39,12 +37,13 @@ export async function checkHosts(
     }),
   );
   const answers = results.flatMap((result) => ('value' in result ? [result.value] : []));
-  const reference = stored ? chooseIdentity(stored, answers) : answers[0];
+  const stored = await readStore?.((store) => readReferenceHost(store, cluster));
+  const reference = answers.find(({ endpoint }) => endpoint === stored?.endpoint) ?? stored ?? answers[0];
   // The connection check reports an entry without a usable host.
   if (!reference || answers.length === 0) return [];
   const { pass, warn, fail } = reportOn('hosts');
   const findings = results.flatMap(({ endpoint, ...result }) => {
-    const foreign = describeForeignHost(endpoint, reference);
+    const foreign = describeForeignHost(endpoint, reference.endpoint);
     if ('value' in result)
       return areDifferentClusters(reference, result.value) ? fail('OTHER_CLUSTER', foreign) : [];
     const { code, message } = result.failure;
@@ -53,13 +52,10 @@ export async function checkHosts(
       return fail('OTHER_CLUSTER', `judging by its rejection of the credentials, ${foreign}`);
     return warn(code, `${endpoint} is not usable: ${message}`);
   });
-  return findings.length > 0 || hosts.length === 1
-    ? findings
-    : [pass(`all ${hosts.length} hosts are in the same cluster`)];
+  return findings.length > 0 ? findings : [pass(`all ${hosts.length} hosts are in the same cluster`)];
 }
 
-/** Asks the client's host which cluster it is in. @throws {ProxmoxError} */
-export async function readIdentity(client: ProxmoxClient, endpoint: string): Promise<HostIdentity> {
+async function readIdentity(client: ProxmoxClient, endpoint: string): Promise<HostIdentity> {
   // The status is read last, because it makes the client discover other nodes and fail over to them.
   const authority = await ignoreProxmoxError(getClusterCaFingerprint(client), 'FORBIDDEN', 'NOT_IMPLEMENTED');
   return toHostIdentity(endpoint, authority, await ignoreProxmoxError(getClusterStatus(client), 'FORBIDDEN'));

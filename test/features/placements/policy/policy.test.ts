@@ -15,7 +15,7 @@ describe('replicationPolicySchema', () => {
     expect(defaultPolicy).toEqual({
       paused: false,
       reservePercent: 10,
-      sameName: 'merge',
+      sameName: 'separate',
       mode: 'ALL_NODES',
       templates: { exclude: { names: [], tags: [], pools: [], vmids: [] } },
       nodes: { exclude: [] },

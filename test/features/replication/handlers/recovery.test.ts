@@ -19,7 +19,6 @@ function planWith(status: PlannedPlacementStatus): Plan {
     deferredRemovals: [],
     laterRemovals: [],
     warnings: [],
-    notes: [],
   };
 }
 

@@ -1,4 +1,5 @@
 import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
+import { lowVmids } from '../../../support/low-vmids.ts';
 import { listStockStorages, stockVersion, type StockStorage } from '../../../support/stock-storages.ts';
 
 const gibibyte = 1024 ** 3;
@@ -54,6 +55,7 @@ export function buildWorld({
       {
         id: clusterId,
         name: clusterId,
+        options: lowVmids,
         ...(storage !== 'data' && { version: stockVersion }),
         nodes: names.map((name) => ({ name })),
         storages: [
