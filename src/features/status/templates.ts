@@ -219,6 +219,8 @@ function isRestoredFrom(row: Machine, lost: Machine): boolean {
   return row.name === lost.name && row.builtAt !== null && row.builtAt.getTime() === lost.builtAt?.getTime();
 }
 
+const revokedBuildAdvice = 'The build is revoked. Remove these last copies unless you may want it back';
+
 /** Reports each build that has replicas but no original. This is an error if a channel points to the build. */
 const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
   const { prisma } = store;
@@ -280,10 +282,12 @@ const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
       isLinked || namesake ? undefined : replicas.find(({ integrity }) => integrity === 'VERIFIED');
     const vmids = replicas.map(({ vmid }) => vmid);
     const cleanup = createRemoveRemedy(first.clusterId, vmids);
-    // While its original exists in another cluster, a revocation can still be undone.
-    const isDiscarded = !isLinked && revoked.some(({ buildId }) => buildId === first.buildId);
-    const adoption = successor ? adoptAsOriginal(successor) : null;
-    const rebuild = isLinked ? undefined : suggestForLostBuild(first.buildId, evaluation, cleanup);
+    const removal = revoked.some(({ buildId }) => buildId === first.buildId)
+      ? { advice: revokedBuildAdvice, remedy: cleanup }
+      : undefined;
+    const suggestion = isLinked
+      ? undefined
+      : (suggestForLostBuild(first.buildId, evaluation, cleanup) ?? removal);
     const nodes = [...new Set(replicas.flatMap(({ node }) => node ?? []))];
     return createProblem(
       { ...first, nodes },
@@ -293,9 +297,9 @@ const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
         code: 'ORIGINAL_MISSING',
         severity: isReleased ? 'ERROR' : 'WARNING',
         subject,
-        message: `${original} no longer exists, so no more copies can be created; what remains is ${replicas.map(formatGuest).join(', ')}${rebuild ? `. ${rebuild.advice}` : advice}`,
-        remedy: isDiscarded ? cleanup : adoption,
-        ...rebuild,
+        message: `${original} no longer exists, so no more copies can be created; what remains is ${replicas.map(formatGuest).join(', ')}${suggestion ? `. ${suggestion.advice}` : advice}`,
+        remedy: successor ? adoptAsOriginal(successor) : null,
+        ...suggestion,
       },
     );
   });
