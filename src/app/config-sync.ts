@@ -3,7 +3,7 @@ import { familySchema, recordConfiguredFamilies } from '../features/families/ind
 import { recordConfiguredLinks } from '../features/links/index.ts';
 import { readConfiguredNames } from '../jobs/index.ts';
 import type { Clock } from '../lib/clock.ts';
-import { recordConfiguredClusters } from '../store/clusters.ts';
+import { recordConfiguredClusters, markRemovedClusters } from '../store/clusters.ts';
 import type { Store } from '../store/store.ts';
 
 interface Dependencies {
@@ -11,15 +11,17 @@ interface Dependencies {
   readonly clock: Clock;
 }
 
-type Configured = Pick<Config, 'clusters' | 'families' | 'links'>;
+type Configured = Pick<Config, 'clusters' | 'families' | 'links'> & Partial<Pick<Config, 'offline'>>;
 
 /** Saves this server's clusters, links and families to the database without removing other servers' entries. */
 export async function recordConfigured(
   { store, clock }: Dependencies,
-  { clusters, families = [], links = [] }: Configured,
+  { clusters, families = [], links = [], offline }: Configured,
 ): Promise<void> {
   const others = await readConfiguredNames(store.prisma, clock.now());
   await recordConfiguredClusters(store, clusters, others.clusterIds);
+  // Offline mode and a command without a clusters file serve what is stored, so a missing entry says nothing.
+  if (!offline && clusters.length > 0) await markRemovedClusters(store.prisma);
   await recordConfiguredLinks(
     store.prisma,
     clusters.map(({ id }) => id),

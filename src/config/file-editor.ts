@@ -78,6 +78,25 @@ export function writeFingerprint(file: string, clusterId: string, fingerprints: 
 }
 
 /**
+ * Replaces a cluster's hosts, each given as `host:port`, and its pins if there are any.
+ *
+ * @returns False if the file or the cluster entry does not exist.
+ */
+export function writeHosts(
+  file: string,
+  clusterId: string,
+  hosts: readonly string[],
+  pins: readonly string[],
+): boolean {
+  return editEntry(file, clusterId, (entry) => {
+    entry.set('host', hosts.length === 1 ? hosts[0] : hosts);
+    entry.delete('port');
+    if (pins.length > 0) entry.set('fingerprint', pins.length === 1 ? pins[0] : pins);
+    return true;
+  });
+}
+
+/**
  * Replaces a cluster's credentials with an API token.
  *
  * @returns False if the file holds no credentials of the cluster. A secret that is kept elsewhere stays out of it.

@@ -84,6 +84,7 @@ export {
   findDependentBlocker,
   type DependentCode,
 } from './preconditions/dependents.ts';
+export { choosePool, listAccessWarnings, type PoolChoice } from './preconditions/exposure.ts';
 export { planPreparation, type CopyPreparation } from './preconditions/preparation.ts';
 export { blockedBy, isCpuProblem, type ReasonCode, type WarningCode } from './preconditions/reasons.ts';
 export {
@@ -177,5 +178,5 @@ export {
   markProven,
   toUnusedDisks,
 } from './volumes.ts';
-export { chooseDefaultRange, listVmidsAfter, readDefaultRange, readLastVmid, recordVmid } from './vmids.ts';
+export { defaultVmidRange, listVmidsAfter, readLastVmid, recordVmid } from './vmids.ts';
 export { readLeftVolumes } from './leftovers/volumes.ts';

@@ -74,7 +74,7 @@ export const cloneOptionsSchema = z.object({
   snapshot: z.string().optional(),
   /** Whether to start the finished guest. */
   start: z.boolean().default(false),
-  /** VMID range to allocate from. For the default, see `readDefaultRange`. */
+  /** VMID range to allocate from. For the default, see `defaultVmidRange`. */
   vmids: vmidRangeSchema.optional(),
   /**
    * A VMID that is reserved for this guest. `vmids` applies only if another guest or a volume uses this VMID.

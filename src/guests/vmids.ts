@@ -1,24 +1,13 @@
 /** Decides which VMID a new guest gets. Other tools store VMIDs, so a stale one must not select another image. */
 import { z } from 'zod';
 import type { VmidRange } from '../lib/vmid.ts';
-import type { ProxmoxClient } from '../proxmox/client.ts';
-import { getNextIdRange } from '../proxmox/endpoints/cluster.ts';
 import type { Database } from '../store/database.ts';
 
-/** Far above the VMIDs that Proxmox offers for new guests. */
-const preferred = { first: 90_000, last: 99_999 };
-
-/** Returns the part of the preferred range that the datacenter allows or, if there is none, all that it allows. */
-export function chooseDefaultRange(allowed: VmidRange = preferred): VmidRange {
-  const first = Math.max(allowed.first, preferred.first);
-  const last = Math.min(allowed.last, preferred.last);
-  return first <= last ? { first, last } : allowed;
-}
-
-/** Returns the range that applies if none is configured. `template-hub init` proposes the same range. */
-export async function readDefaultRange(client: ProxmoxClient, signal?: AbortSignal): Promise<VmidRange> {
-  return chooseDefaultRange(await getNextIdRange(client, { signal }));
-}
+/**
+ * The range that applies if none is configured, far above the VMIDs that Proxmox offers for new guests. The
+ * datacenter's `next-id` range limits only those offers, so its VMIDs are left to people.
+ */
+export const defaultVmidRange: VmidRange = { first: 90_000, last: 99_999 };
 
 /** Yields each VMID of a range once, starting above `lastUsed` and wrapping around at the end. */
 export function* listVmidsAfter({ first, last }: VmidRange, lastUsed = 0): Generator<number, undefined> {
@@ -35,8 +24,12 @@ async function readCursors(database: Database, id: string) {
 export async function readLastVmid(database: Database, clusterId: string, { first, last }: VmidRange) {
   const { cursors } = await readCursors(database, clusterId);
   if (cursors[first] !== undefined) return cursors[first];
-  // The row of a built image looks like that of any original, so every template in the preferred range counts.
-  const OR = [{ isReplica: true }, { sourceClusterId: { not: null } }, { vmid: { gte: preferred.first } }];
+  // The row of a built image looks like that of any original, so every template in the default range counts.
+  const OR = [
+    { isReplica: true },
+    { sourceClusterId: { not: null } },
+    { vmid: { gte: defaultVmidRange.first } },
+  ];
   const where = { clusterId, vmid: { gte: first, lte: last }, isClassTemplate: false, OR };
   return (await database.template.aggregate({ where, _max: { vmid: true } }))._max.vmid ?? undefined;
 }

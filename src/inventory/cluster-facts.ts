@@ -5,6 +5,7 @@ import { listMappings, listNodesInMaintenance } from '../proxmox/endpoints/clust
 import { getVersion, listBridges, listCpuFlags, listMachineVersions } from '../proxmox/endpoints/nodes.ts';
 import { listStorageContent, listStorageDefinitions } from '../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError } from '../proxmox/errors.ts';
+import { readGuestAccess, type AccessReading } from '../proxmox/guest-access.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
 import type { HostRequirements } from '../proxmox/guests/host-requirements.ts';
 import { requiredTo } from '../proxmox/privileges.ts';
@@ -33,6 +34,8 @@ export interface ClusterFacts {
   privileges: ReadonlyMap<string, ReadonlySet<string>>;
   /** All permissions of the account; undefined if they could not be read. */
   permissions?: Permissions;
+  /** Who may use which guest; undefined if that was not requested. */
+  access?: AccessReading;
   /** Whether the client logs in as root@pam with a password. */
   isRoot: boolean;
   /** Nodes in HA maintenance mode. */
@@ -82,7 +85,7 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
     [
       collect(queries.bridges, (node) => ignoreProxmoxError(listBridges(client, node, { signal }))),
       collect(queries.files, (key) => ignoreProxmoxError(listFiles(client, key, signal))),
-      findMissingStorages(request, queries),
+      ignoreProxmoxError(findMissingStorages(request, queries.storages)),
       readMappings(request, queries),
       collect(queries.paths, (path) => ignoreProxmoxError(readPrivileges(client, [path], signal))),
       ignoreProxmoxError(getPermissions(client, { signal })),
@@ -99,13 +102,22 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
     machines,
     cpuFlags,
     version: release?.version,
-    missingStorages,
+    missingStorages: new Set(missingStorages),
     mappings,
     privileges,
     permissions,
     isRoot: client.isRoot,
     maintenance: new Set(maintenance),
   };
+}
+
+/** Adds `access`, which every plan needs that puts a copy into a pool. */
+export async function addGuestAccess(
+  client: ProxmoxClient,
+  facts: ClusterFacts,
+  signal?: AbortSignal,
+): Promise<ClusterFacts> {
+  return { ...facts, access: await readGuestAccess(client, facts.permissions, signal) };
 }
 
 async function collect(
@@ -123,20 +135,22 @@ async function listFiles(client: ProxmoxClient, key: string, signal?: AbortSigna
   return volumes.map(({ volume }) => volume);
 }
 
-/** Finds storages that guests refer to but that do not exist. Excludes storages that may only be hidden. */
-async function findMissingStorages(
-  request: FactsRequest,
-  { storages }: FactQueries,
-): Promise<ReadonlySet<string>> {
-  if (storages.length === 0) return new Set();
-  const { client, signal } = request;
-  const defined = await ignoreProxmoxError(listStorageDefinitions(client, { signal }));
-  const definedNames = new Set(defined?.map(({ storage }) => storage));
-  const candidates = defined === undefined ? [] : storages.filter((name) => !definedNames.has(name));
+/**
+ * Returns those of the storages that do not exist. Excludes storages that may only be hidden.
+ *
+ * @throws {ProxmoxError} If a request fails.
+ */
+export async function findMissingStorages(
+  { client, signal }: Pick<FactsRequest, 'client' | 'signal'>,
+  names: readonly string[],
+): Promise<string[]> {
+  if (names.length === 0) return [];
+  const defined = await listStorageDefinitions(client, { signal });
+  const candidates = unique(names).filter((name) => !defined.some(({ storage }) => storage === name));
   const privileges = await collect(candidates, (name) =>
-    ignoreProxmoxError(readPrivileges(client, [`/storage/${name}`], signal)),
+    readPrivileges(client, [`/storage/${name}`], signal),
   );
-  return new Set(candidates.filter((name) => privileges.get(name)?.has(requiredTo.readStorages)));
+  return candidates.filter((name) => privileges.get(name)?.has(requiredTo.readStorages));
 }
 
 /** Reads the nodes of each mapping. A mapping that does not exist has none, unless it may only be hidden. */

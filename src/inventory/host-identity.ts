@@ -1,6 +1,8 @@
-/** Keeps failover within one cluster, even if the entry lists a host of another one. */
+/** Keeps an entry with its cluster, even if one of its hosts leaves or belongs to another one. */
+import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import type { Clock } from '../lib/clock.ts';
+import { createLimiter } from '../lib/concurrency.ts';
 import { formatEndpoint, listEndpoints, type ClusterEndpoints } from '../lib/endpoint.ts';
 import { statusResponse, type ClusterStatus } from '../proxmox/endpoints/cluster.ts';
 import { caFingerprintResponse, certificatesPath } from '../proxmox/endpoints/nodes.ts';
@@ -42,80 +44,177 @@ function conflict(a: string | undefined, b: string | undefined): boolean {
   return a !== undefined && b !== undefined && a !== b;
 }
 
-/** Describes a host that must leave its entry. Both arguments are formatted endpoints. */
-export function describeForeignHost(endpoint: string, reference: string): string {
-  return `${endpoint} is not in the same cluster as ${reference}. Give each cluster and each stand-alone host its own entry: run "template-hub init" once for each`;
+/**
+ * Returns whether a cluster can have turned into `later` without leaving nodes behind. A single node may create or join
+ * any cluster. Several nodes may get new addresses or a new CA, but only together.
+ */
+export function canBecome({ status }: HostIdentity, { status: later }: HostIdentity): boolean {
+  if (!status || !later || status.members.length <= 1) return true;
+  const kept = status.members.filter(({ name }) => later.members.some((member) => member.name === name));
+  return status.name === later.name && kept.length > 1;
+}
+
+/**
+ * Returns the identity of an entry, given the answers of its hosts. The entry stays with any host that matches the
+ * stored identity. If none does, only the host that reported that identity can report a change.
+ */
+export function chooseIdentity(stored: HostIdentity, answers: readonly HostIdentity[]): HostIdentity {
+  return (
+    answers.find((answer) => !areDifferentClusters(stored, answer)) ??
+    answers.find((answer) => answer.endpoint === stored.endpoint && canBecome(stored, answer)) ??
+    stored
+  );
+}
+
+/** Says what to do about a host that is not in its entry's cluster. `endpoint` is formatted. */
+export function describeForeignHost(endpoint: string, reference: HostIdentity): string {
+  if (endpoint !== reference.endpoint)
+    return `${endpoint} is not in the same cluster as ${reference.endpoint}. Remove it from the entry's hosts. To give it its own entry, then run "template-hub init" for it`;
+  return `${endpoint} has left the cluster. Under "host" in the clusters file, list only nodes that are still in it. To follow this host instead, list it alone and run "template-hub init" for it`;
+}
+
+const referenceSchema = hostIdentitySchema.extend({ foreign: z.array(z.string()).default([]) });
+
+/** An entry's identity, with the host that reported it, and the endpoints of the hosts that were refused. */
+export type ReferenceHost = z.output<typeof referenceSchema>;
+
+/** Parses `Cluster.referenceHost`. */
+export function parseReferenceHost(json: string | null | undefined): ReferenceHost | undefined {
+  return referenceSchema.safeParse(JSON.parse(json ?? 'null')).data;
 }
 
 type Entry = ClusterEndpoints & { readonly id: string };
 
-/** Reads the host that first answered for an entry. Returns undefined if the entry no longer lists that host. */
+/** Reads an entry's identity. Returns undefined if the entry no longer lists the host that reported it. */
 export async function readReferenceHost(
   { prisma }: Pick<Store, 'prisma'>,
   entry: Entry,
-): Promise<HostIdentity | undefined> {
+): Promise<ReferenceHost | undefined> {
   const row = await prisma.cluster.findUnique({ where: { id: entry.id }, select: { referenceHost: true } });
-  const stored = hostIdentitySchema.safeParse(JSON.parse(row?.referenceHost ?? 'null')).data;
+  const stored = parseReferenceHost(row?.referenceHost);
   return listEndpoints(entry).some((host) => formatEndpoint(host) === stored?.endpoint) ? stored : undefined;
+}
+
+/**
+ * Returns what to store after a host has answered. A matching host takes over from a reference host that has left.
+ *
+ * @param others - The answers of the entry's other hosts, if they were asked.
+ */
+function applyAnswer(
+  stored: ReferenceHost,
+  answer: HostIdentity,
+  others: readonly HostIdentity[],
+): ReferenceHost {
+  const chosen = chooseIdentity(stored, [answer, ...others]);
+  if (chosen !== answer) return { ...chosen, foreign: [...new Set([...stored.foreign, answer.endpoint])] };
+  if (areDifferentClusters(stored, answer)) return { ...answer, foreign: [] };
+  return {
+    endpoint: stored.foreign.includes(stored.endpoint) ? answer.endpoint : stored.endpoint,
+    authority: answer.authority ?? stored.authority,
+    status: answer.status ?? stored.status,
+    foreign: stored.foreign.filter((endpoint) => endpoint !== answer.endpoint),
+  };
+}
+
+/**
+ * Stores what the answer of a listed host means for its entry, and returns it. While the database fails, `known` takes
+ * its place, so that running tasks can still be followed.
+ */
+async function recordAnswer(
+  store: Pick<Store, 'prisma'>,
+  entry: Entry,
+  answer: HostIdentity,
+  { known, ask }: { known: ReferenceHost | undefined; ask: () => Promise<HostIdentity[]> },
+): Promise<ReferenceHost> {
+  const listed = listEndpoints(entry).map(formatEndpoint);
+  const stored = (await readReferenceHost(store, entry).catch(() => known)) ?? { ...answer, foreign: [] };
+  if (!listed.includes(answer.endpoint)) return stored;
+  const wouldChange = areDifferentClusters(stored, chooseIdentity(stored, [answer]));
+  const next = applyAnswer(stored, answer, wouldChange ? await ask() : []);
+  const reference = { ...next, foreign: next.foreign.filter((endpoint) => listed.includes(endpoint)) };
+  const referenceHost = JSON.stringify(reference);
+  const isNew = { OR: [{ referenceHost: null }, { referenceHost: { not: referenceHost } }] };
+  await store.prisma.cluster
+    .updateMany({ where: { id: entry.id, ...isNew }, data: { referenceHost } })
+    .catch(() => undefined);
+  return reference;
 }
 
 /** How long an identity is reused while its host keeps answering. */
 const maxAgeMs = 3_600_000;
 
 /**
- * Creates the guard for an entry's hosts. The first host that answers becomes the reference. Its identity is stored,
- * so it outlasts a restart, and refreshed, so the cluster may change. Any other host must match it before it gets a
- * request, and otherwise fails like an unreachable host, with the `TransportError` `OTHER_CLUSTER`.
+ * Creates the guard for an entry's hosts. The first answer gives the entry its identity, which is stored and changes
+ * only as `chooseIdentity` allows. A host that does not match it gets no request, and fails like an unreachable host,
+ * with the `TransportError` `OTHER_CLUSTER`.
  */
 export function createHostGuard(
   entry: Entry,
   { store, clock }: { store: Pick<Store, 'prisma'>; clock: Pick<Clock, 'now'> },
 ): HostGuard {
-  let reference: HostIdentity | undefined;
-  let isLoaded = listEndpoints(entry).length === 1;
-  const load = async () => {
-    const stored = await readReferenceHost(store, entry);
-    reference ??= stored;
-    isLoaded = true;
-  };
-  const save = async (identity: HostIdentity) => {
-    reference = identity;
-    const referenceHost = JSON.stringify(identity);
-    const isNew = { OR: [{ referenceHost: null }, { referenceHost: { not: referenceHost } }] };
-    await store.prisma.cluster.updateMany({ where: { id: entry.id, ...isNew }, data: { referenceHost } });
+  let reference: ReferenceHost | undefined;
+  const transports = new Map<string, Transport>();
+  const recording = createLimiter(1);
+  const askOthers = async (endpoint: string, request: TransportRequest) => {
+    const answers = listEndpoints(entry)
+      .map(formatEndpoint)
+      .map(async (other) => {
+        const transport = other === endpoint ? undefined : transports.get(other);
+        return transport && identify(other, transport, request).catch(() => undefined);
+      });
+    return (await Promise.all(answers)).filter((answer) => answer !== undefined);
   };
   return (endpoint, transport) => {
+    transports.set(endpoint, transport);
     let checkedAt = -Infinity;
+    let isSuspect = false;
     const check = async (request: TransportRequest) => {
       if (Math.abs(clock.now() - checkedAt) < maxAgeMs) return;
-      const identity = await identify(endpoint, transport, request);
-      if (!identity) return;
-      if (!reference || reference.endpoint === endpoint) await save(identity);
-      else if (areDifferentClusters(reference, identity)) {
-        const message = describeForeignHost('this host', reference.endpoint);
+      const answer = await identify(endpoint, transport, request).catch((error: unknown) => {
+        const isTrusted =
+          !reference ||
+          (reference.endpoint === endpoint && !isSuspect && !reference.foreign.includes(endpoint));
+        // The response to the request itself says more about an HTTP error.
+        if (isTrusted && error instanceof TransportError && error.code === 'UNIDENTIFIED') return undefined;
+        throw error;
+      });
+      if (!answer) return;
+      reference = await recording.run(() =>
+        recordAnswer(store, entry, answer, { known: reference, ask: () => askOthers(endpoint, request) }),
+      );
+      isSuspect = areDifferentClusters(reference, answer);
+      if (isSuspect) {
+        const message = describeForeignHost(endpoint, reference);
         throw new TransportError({ phase: 'connect', code: 'OTHER_CLUSTER', message });
       }
       checkedAt = clock.now();
     };
     return async (request) => {
-      if (!isLoaded) await load();
-      const isReference = (reference?.endpoint ?? endpoint) === endpoint;
-      if (!isReference) await check(request);
+      reference ??= await readReferenceHost(store, entry);
+      if (reference) await check(request);
       const response = await transport(request).catch((error: unknown) => {
         // Another machine may have the address when it answers again.
-        if (!isReference) checkedAt = -Infinity;
+        checkedAt = -Infinity;
         throw error;
       });
-      if (!isReference || request.path !== statusPath || ![200, 403].includes(response.status))
-        return response;
+      if (request.path !== statusPath || ![200, 403].includes(response.status)) return response;
       // Every scan reads the status, which shows whether the host has created, joined or left a cluster.
-      const status = statusResponse.safeParse(parseEnvelope(response.body)?.data).data;
-      if (reference && areDifferentClusters(reference, { endpoint, status })) checkedAt = -Infinity;
-      // If the refresh fails, the next status request repeats it.
-      await check(request).catch(() => undefined);
+      const seen = toHostIdentity(
+        endpoint,
+        undefined,
+        statusResponse.safeParse(parseEnvelope(response.body)?.data).data,
+      );
+      isSuspect = reference !== undefined && areDifferentClusters(reference, seen);
+      if (isSuspect || (seen.status && !isDeepStrictEqual(listNames(seen), listNames(reference))))
+        checkedAt = -Infinity;
+      await check(request);
       return response;
     };
   };
+}
+
+function listNames(identity: HostIdentity | undefined): string[] | undefined {
+  return identity?.status?.members.map(({ name }) => name);
 }
 
 /**

@@ -92,7 +92,7 @@ export interface TemplateDetails {
   marker?: Marker;
   /** All of the template's drives, including EFI, TPM, cloud-init, CD-ROM and unused drives. */
   disks: Disk[];
-  /** Keys of the disks whose volumes do not exist. Null if the check failed, undefined if it has not run. */
+  /** The disks whose volumes do not exist, for display. Null if the check failed, undefined if it has not run. */
   missingDisks?: string[] | null;
   settings: Settings;
   /** Digest of all options as Proxmox shows them. Set only if one of them, the cloud-init password, is masked. */

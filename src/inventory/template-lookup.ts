@@ -1,5 +1,6 @@
 /** Lookups that tell clients which template to clone. They return only templates that are safe to clone. */
 import type { Prisma, Template } from '../../prisma/generated/sqlite/client.ts';
+import { whereListed } from '../store/clusters.ts';
 import type { Database } from '../store/database.ts';
 import { findCloneRefusal, readRevocations } from './cloneable.ts';
 import { wherePublished } from './lineage/publication.ts';
@@ -11,9 +12,10 @@ export interface ClusterFilter {
   readonly clusterId?: string | null;
 }
 
-/** Matches the templates of a cluster, or all templates if no cluster is given. */
+/** Matches the listed templates of a cluster, or of all clusters if none is given. */
 export function whereCluster({ clusterId, clusterIp }: ClusterFilter): Prisma.TemplateWhereInput {
-  return typeof clusterId === 'string' ? { clusterId } : { clusterIp: clusterIp ?? undefined };
+  const inCluster = typeof clusterId === 'string' ? { clusterId } : { clusterIp: clusterIp ?? undefined };
+  return { ...whereListed, ...inCluster };
 }
 
 const columns = {
@@ -132,14 +134,14 @@ async function toDistribution(
   };
 }
 
-/** Prefers an original in a configured cluster, because a removed cluster may merely have been given a new ID. */
+/** Prefers an original in a configured cluster, because an imported cluster may merely have another ID. */
 async function chooseOriginal(
   prisma: Database,
   originals: readonly ServableTemplate[],
 ): Promise<ServableTemplate | undefined> {
   if (originals.length <= 1) return originals[0];
-  const removed = await prisma.cluster.findMany({ where: { configured: false }, select: { id: true } });
-  return originals.find(({ clusterId }) => !removed.some(({ id }) => id === clusterId)) ?? originals[0];
+  const others = await prisma.cluster.findMany({ where: { configured: false }, select: { id: true } });
+  return originals.find(({ clusterId }) => !others.some(({ id }) => id === clusterId)) ?? originals[0];
 }
 
 /**
@@ -177,6 +179,7 @@ export function whereRemoteCopyOf({
   buildId,
 }: ServableTemplate): Prisma.TemplateWhereInput {
   return {
+    ...whereListed,
     isReplica: false,
     sourceClusterId: { in: clusterId === null ? [] : [clusterId] },
     sourceVmid: vmid,

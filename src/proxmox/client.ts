@@ -33,7 +33,7 @@ export interface ProxmoxClientOptions {
   timeouts?: Partial<ClientTimeouts>;
   /** Maximum number of attempts for a retryable request, including the first attempt. Default: 3. */
   attempts?: number;
-  /** Applies to each configured host, unless `transport` is set. */
+  /** Applies to each host, unless `transport` is set. */
   guardHost?: HostGuard;
   /** A transport to use instead of HTTPS, such as an in-process simulator. */
   transport?: Transport;

@@ -35,6 +35,7 @@ export const requiredTo = {
   setCdDrives: 'VM.Config.CDROM',
   listGuestVolumes: 'VM.Config.Disk',
   assignAnyRole: 'Permissions.Modify',
+  cloneGuests: 'VM.Clone',
   cloneOriginals: ['VM.Audit', 'VM.Clone'],
   createReplicas: [
     'VM.Audit',

@@ -90,7 +90,7 @@ export const feedTriggers: readonly FeedTrigger[] = [
   {
     kind: 'Placements',
     ...clustersTable,
-    columns: { only: ['status', 'quorate', 'file_policy', 'namesakes', 'used_aliases'] },
+    columns: { only: ['removed', 'status', 'quorate', 'file_policy', 'namesakes', 'used_aliases'] },
   },
   { kind: 'Placements', table: 'nodes', ...keyedByCluster, columns: { only: ['state', 'last_error_code'] } },
   {

@@ -64,6 +64,20 @@ export async function recordConfiguredClusters(
   });
 }
 
+/**
+ * Marks the clusters that were once scanned and now have no entry. Nothing keeps their rows true, so lists, counts and
+ * lookups omit them until the entry is back. An inventory that was only imported stays listed.
+ */
+export async function markRemovedClusters({ cluster }: Pick<Database, 'cluster'>): Promise<void> {
+  await cluster.updateMany({
+    where: { configured: false, removed: false, lastScanAt: { not: null } },
+    data: { removed: true },
+  });
+}
+
+/** Matches the templates that are not in a removed cluster, including those without a cluster. */
+export const whereListed = { cluster: { isNot: { removed: true } } } as const;
+
 /** Stores the policies of the clusters file, so that every reader can apply them. Writes only those that changed. */
 export async function recordFilePolicies(
   { cluster }: Pick<Database, 'cluster'>,
@@ -106,7 +120,7 @@ async function updateChangedClusters(
     if (row && row.trust !== trust) await database.cluster.update({ where: { id }, data: { trust } });
     if (row?.name === name && row.host === host && row.port === port) continue;
     // Reset the identity, because the endpoint may now belong to a different cluster.
-    const data = { name, host, port, trust, configured: true, identity: null };
+    const data = { name, host, port, trust, configured: true, removed: false, identity: null };
     await database.cluster.upsert({ where: { id }, create: { id, ...data }, update: data });
     await database.$executeRaw(sql`UPDATE templates SET cluster_ip = ${host}
       WHERE cluster_id = ${id} AND cluster_ip <> ${host} AND NOT EXISTS (${selectDuplicate(id)})`);

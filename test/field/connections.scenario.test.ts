@@ -35,7 +35,7 @@ async function openHost(target: SimulatorAddress | undefined) {
 }
 
 /** Opens a cluster with two certificates, and an empty one with the same node names that accepts only `token`. */
-async function openLab({ tokenDays = 0 } = {}) {
+async function openLab({ tokenDays = 0, isOfficeAlone = false } = {}) {
   const expire = tokenDays && Math.floor((Date.now() + tokenDays * dayMs) / 1000);
   const lab = await openScenario('n', {
     tls: true,
@@ -47,7 +47,13 @@ async function openLab({ tokenDays = 0 } = {}) {
         { user: 'hub@pve', id: 'next', secret: newSecret, privsep: false, expire: 0 },
       ],
     }),
-    beside: (cluster) => ({ ...cluster, id: 'office', guests: [], tokens: cluster.tokens.slice(0, -1) }),
+    beside: (cluster) => ({
+      ...cluster,
+      id: 'office',
+      guests: [],
+      tokens: cluster.tokens.slice(0, -1),
+      ...(isOfficeAlone && { name: null, nodes: cluster.nodes.slice(0, 1) }),
+    }),
   });
   const [pve1, pve2, office] = lab.addresses;
   if (!pve1 || !pve2 || !office) throw new Error('the simulator lacks an address');
@@ -223,4 +229,68 @@ test('failover skips a host of another cluster after a restart, and the doctor r
   expect(await diagnose()).toContainEqual(foreign);
   second.target = pve2;
   expect(await scan()).toBe(0);
+});
+
+test.each([true, false])(
+  'an entry stays with its cluster when the first host leaves (stand-alone: %s)',
+  async (isOfficeAlone) => {
+    const { lab, office, first, second, write, hub, scan } = await openLab({ isOfficeAlone });
+    const readStatus = async () => (await hub(['status', '--json'])).stdout;
+    write();
+    expect(await hub(['replicate', 'run'])).toMatchObject({ code: 0 });
+    first.target = office;
+    expect((await hub(['doctor'])).stdout).toContain(`${first.address} is not`);
+    for (const target of [office, undefined]) {
+      first.target = target;
+      expect(await scan()).toBe(0);
+      expect(await lab.hubJson('template', 'show', '9000')).toMatchObject([{ state: 'PRESENT' }]);
+      expect(await readStatus()).toContain(`OTHER_CLUSTER/${first.address}`);
+    }
+    write({ host: second.address });
+    expect(await hub(['replicate', 'run'])).toMatchObject({ code: 0 });
+    expect(await readStatus()).not.toMatch(/OTHER_CLUSTER|UNVERIFIED/);
+    expect(lab.state().counts.clones).toBe(1);
+  },
+);
+
+test('an entry follows its only host out of the cluster only after the setup was run for it', async () => {
+  const { lab, office, first, write, init, scan } = await openLab({ isOfficeAlone: true });
+  write({ host: first.address });
+  await scan();
+  first.target = office;
+  expect(await scan()).toBe(1);
+  expect(await lab.hubJson('template', 'show', '9000')).toMatchObject([{ state: 'PRESENT' }]);
+  expect(await init([`--address=${first.address}`, '--use=templates'])).toMatchObject({ code: 0 });
+  expect(await scan()).toBe(0);
+});
+
+test.each([
+  ['pinned certificate', []],
+  ['pinned certificate', ['--id=lab']],
+  ['CA', []],
+  ['CA', ['--id=lab']],
+])('the setup recognizes a cluster at a new address by its %s, with %j', async (sign, args) => {
+  const { pve1, pve2, first, second, file, write, hub, scan } = await openLab();
+  write({ host: first.address, fingerprint: pve1.fingerprint });
+  await scan();
+  const target = sign === 'CA' ? pve2 : pve1;
+  [first.target, second.target] = [undefined, target];
+  const flags = ['--yes', `--address=${second.address}`, `--fingerprint=${target.fingerprint}`, ...args];
+  const result = await hub(['init', ...flags], sign === 'CA' ? { PVE_TOKEN: token } : {});
+  expect(result).toMatchObject({ code: 0 });
+  expect(JSON.parse(readFileSync(file, 'utf8')).clusters).toMatchObject([
+    { id: 'lab', host: second.address },
+  ]);
+  expect(await scan()).toBe(0);
+});
+
+test('the setup does not move an entry to a pinned host that has left the cluster', async () => {
+  const { office, first, second, write, read, init, scan } = await openLab({ isOfficeAlone: true });
+  write({ host: first.address });
+  await scan();
+  [first.target, second.target] = [undefined, office];
+  const flags = [`--address=${second.address}`, `--fingerprint=${office.fingerprint}`, '--use=templates'];
+  expect(await init(flags)).toMatchObject({ code: 2 });
+  expect(await init([...flags, '--id=office'])).toMatchObject({ code: 0 });
+  expect(read().host).toBe(first.address);
 });

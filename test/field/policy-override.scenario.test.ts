@@ -11,6 +11,7 @@ let scenario: CliEnvironment;
 
 beforeEach(async () => {
   scenario = await openCliEnvironment('n', {
+    policy: null,
     tls: true,
     change: (cluster) => ({
       ...cluster,

@@ -18,7 +18,7 @@ test('replicas that are removed with --exclude-sources are not recreated', async
   const scenario = await openReplicated();
   await scenario.remove('--source', '9000', '--exclude-sources', '--dry-run');
   expect(scenario.replicas()).toHaveLength(4);
-  expect(await scenario.hubJson('replicate', 'policy', 'show')).toMatchObject([{ source: 'DEFAULT' }]);
+  expect(await scenario.hubJson('replicate', 'policy', 'show')).toMatchObject([{ source: 'CLUSTERS_FILE' }]);
   expect(await scenario.remove('--source', '9000', '--exclude-sources')).toMatchObject({ code: 0 });
   await scenario.run();
   expect(scenario.names()).toEqual(['alpine-3-replica', 'alpine-3-replica']);

@@ -1,16 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { chooseDefaultRange, listVmidsAfter, readLastVmid, recordVmid } from '../../src/guests/vmids.ts';
+import { listVmidsAfter, readLastVmid, recordVmid } from '../../src/guests/vmids.ts';
 import { buildWorld } from '../features/replication/support/small-world.ts';
 import { createTestEnvironment, type TestEnvironment } from '../support/environment/environment.ts';
-
-test.each([
-  [100, 999_999, 90_000, 99_999],
-  [1000, 94_999, 90_000, 94_999],
-  [5000, 5999, 5000, 5999],
-  [200_000, 999_999, 200_000, 999_999],
-])('the datacenter range %i-%i gives the default range %i-%i', (lower, upper, first, last) => {
-  expect(chooseDefaultRange({ first: lower, last: upper })).toEqual({ first, last });
-});
 
 test.each([
   [undefined, [100, 101, 102]],
@@ -21,10 +12,13 @@ test.each([
   expect([...listVmidsAfter({ first: 100, last: 102 }, lastUsed)]).toEqual(order);
 });
 
+/** Opens a cluster without a `vmidRange`, whose datacenter has one VMID left to offer. */
 async function open(): Promise<TestEnvironment> {
   const { clusters } = buildWorld({ nodes: 2, shared: 0 });
-  const world = { clusters: clusters.map((cluster) => ({ ...cluster, options: { 'next-id': '' } })) };
-  const lab = await createTestEnvironment({ world });
+  const world = {
+    clusters: clusters.map((cluster) => ({ ...cluster, options: { 'next-id': 'lower=200,upper=202' } })),
+  };
+  const lab = await createTestEnvironment({ world, policy: { vmidRange: undefined } });
   onTestFinished(() => lab.close());
   return lab;
 }

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import {
   areDifferentClusters,
+  chooseIdentity,
   createHostGuard,
   readReferenceHost,
   type HostIdentity,
@@ -49,4 +50,48 @@ it('the stored identity follows a host that becomes a cluster, at the next statu
   data.push({ type: 'cluster', name: 'lab', quorate: 1 });
   await send({ method: 'GET', path: statusPath, headers: {} });
   expect((await readReferenceHost(store, entry))?.status?.name).toBe('lab');
+});
+
+const left = host('X', undefined, 'pve1@1');
+const renewed = host('Y', 'lab', 'pve1@1', 'pve2@2');
+const elsewhere = (identity: HostIdentity) => ({ ...identity, endpoint: 'other:8006' });
+
+it.each([
+  ['follows a stand-alone host into a cluster', alone, [host('Y', 'lab', 'pve@1', 'pve2@2')], 0],
+  ['follows a cluster that shrinks to one node', lab, [host('X', 'lab', 'pve1@1')], 0],
+  ['follows a cluster to new addresses', lab, [host('X', 'lab', 'pve1@8', 'pve2@9')], 0],
+  ['follows a cluster to a new CA', lab, [renewed, elsewhere(renewed)], 0],
+  ['stays with the rest when a host leaves', lab, [left, elsewhere(host('X', 'lab', 'pve2@2'))], 1],
+  ['prefers a match to a lookalike', lab, [renewed, elsewhere(lab)], 1],
+  ['refuses a host that left while the rest is off', lab, [left], -1],
+  ['refuses a host that joined another cluster', lab, [host('Y', 'edge', 'pve1@1', 'pve2@7')], -1],
+  ['takes no change from another host', alone, [elsewhere(lab)], -1],
+])('chooseIdentity %s', (_name, stored, answers, index) => {
+  expect(chooseIdentity(stored, answers)).toBe(answers[index] ?? stored);
+});
+
+it('a running server refuses a host from the status that shows it has left, until it is back', async () => {
+  const temp = createTempFolder();
+  const store = await openTestStore({ url: await createTestDatabase(join(temp.folder, 'hub.db')) });
+  onTestFinished(() => store.close().finally(() => temp.remove()));
+  const entry = { id: 'lab', host: 'pve', port: 8006 };
+  // Version 0.4.0 stored the identity in this form.
+  const referenceHost = JSON.stringify(lab);
+  await store.prisma.cluster.create({ data: { ...entry, name: 'lab', referenceHost } });
+  const whole = [
+    ...['pve1', 'pve2'].map((name) => ({ type: 'node', name })),
+    { type: 'cluster', name: 'lab' },
+  ];
+  let data = whole;
+  const send = createHostGuard(entry, { store, clock: { now: () => 0 } })('pve:8006', () =>
+    Promise.resolve({ status: 200, reason: 'OK', body: JSON.stringify({ data }) }),
+  );
+  const get = (path: string) => send({ method: 'GET', path, headers: {} });
+  await get(statusPath);
+  data = whole.slice(0, 1);
+  for (const path of [statusPath, '/api2/json/version'])
+    await expect(get(path)).rejects.toMatchObject({ code: 'OTHER_CLUSTER' });
+  data = whole;
+  await get(statusPath);
+  expect(await readReferenceHost(store, entry)).toMatchObject({ authority: 'X', foreign: [] });
 });

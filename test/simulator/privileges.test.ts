@@ -59,6 +59,15 @@ describe('the permission check for cloning', () => {
     );
   });
 
+  test("lets NoAccess on a guest's pool cancel the roles on the guest", async () => {
+    const acl = [grant('/', 'PVEAdmin'), grant('/pool/secret', 'NoAccess')];
+    const pools = [{ id: 'secret', guests: [9000] }];
+    const lab = new Lab(createCluster({ acl, pools }));
+    const { data } = await lab.call('GET', '/access/permissions?userid=low@pve');
+    expect(data).toHaveProperty(['/vms', 'VM.Clone']);
+    expect(data).not.toHaveProperty(['/vms/9000', 'VM.Clone']);
+  });
+
   test('does not apply a non-propagating ACL entry to child paths', async () => {
     const acl = [{ ...grant('/vms', 'PVEVMAdmin'), propagate: false }, storage, bridge];
     expect(await getDenial(acl)).toBe('Permission check failed (/vms/9000, VM.Clone)');

@@ -223,14 +223,17 @@ function splitArguments(text: string): string[] {
 }
 
 /** Logs in as root and returns a function that sends `pveum` requests. */
-export async function logIn({ simulator }: { simulator: Simulator }): Promise<SendAsRoot> {
+export async function logIn(
+  { simulator }: { simulator: Simulator },
+  username = 'root@pam',
+): Promise<SendAsRoot> {
   const send = async (method: string, path: string, body: string | undefined, headers = {}) => {
     const text = { method, path: `/api2/json${path}`, headers, body };
     const response = await simulator.handle(text);
     const { data } = z.looseObject({ data: z.unknown() }).parse(JSON.parse(response.body || '{}'));
     return { status: response.status, reason: response.reason, data };
   };
-  const login = new URLSearchParams({ username: 'root@pam', password: 'secret' });
+  const login = new URLSearchParams({ username, password: 'secret' });
   const { data } = await send('POST', '/access/ticket', String(login));
   const ticket = z.object({ ticket: z.string(), CSRFPreventionToken: z.string() }).parse(data);
   const headers = {

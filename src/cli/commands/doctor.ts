@@ -68,10 +68,11 @@ async function runDoctor(options: DoctorOptions, context: CliContext): Promise<v
       clusters.map(async (cluster): Promise<Diagnosis> => {
         const diagnose = (client: ProxmoxClient) =>
           diagnoseCluster(cluster, client, policies.get(cluster.id), readStore);
-        const checks = [
-          ...(await withDiagnosticClient(cluster, { ...context, guard }, diagnose)),
-          ...(await checkHosts(cluster, context, readStore)),
-        ];
+        const hosts = await checkHosts(cluster, context, readStore);
+        // The other checks might describe the wrong cluster.
+        const checks = hosts.some(({ severity }) => severity === 'ERROR')
+          ? hosts
+          : [...(await withDiagnosticClient(cluster, { ...context, guard }, diagnose)), ...hosts];
         const linkChecks = checkLinks(links.filter(({ fromClusterId }) => fromClusterId === cluster.id));
         const problems = selectProblems(database.views, cluster.id).map(toProblem);
         const recorded = [...checkProblems(problems), ...database.checks];

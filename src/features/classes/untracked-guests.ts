@@ -7,6 +7,7 @@ import {
   type LeftoverIdentity,
   type PresentGuest,
 } from '../../guests/index.ts';
+import { isIncompleteName } from '../../inventory/lineage/incomplete-name.ts';
 import type { Marker } from '../../inventory/lineage/marker.ts';
 import { listOnlineNodes, type ClusterObservation, type ObservedGuest } from '../../inventory/observation.ts';
 import { hasProvenMarker } from '../../inventory/proof/verification.ts';
@@ -80,10 +81,13 @@ async function recordUntrackedGuest(
     };
     await markForRemoval(database, { ...identity, ...member, halfMade: true }, now);
   } else {
+    const advice = isIncompleteName(config.name)
+      ? 'remove this incomplete copy manually if it remains after a replication run'
+      : 'attach it to a class or remove it manually';
     const message =
       action === 'REAPPEARED'
         ? `Guest ${vmid} on ${node} reappeared after it was removed. Attach it to a class, or remove it manually if it is not needed.`
-        : `Guest ${vmid} on ${node} has a Template Hub lineage marker but is not recorded in this database. Unless another Template Hub installation manages it, attach it to a class or remove it manually.`;
+        : `Guest ${vmid} on ${node} has a Template Hub lineage marker but is not recorded in this database. Unless another Template Hub installation manages it, ${advice}.`;
     await reportLeftover(database, { ...identity, reason: { code: 'UNKNOWN_GUEST', message } }, now);
   }
   const owner = marker.classId === undefined ? '' : ` of class ${marker.classId}`;
@@ -203,8 +207,8 @@ function selectBatch(candidates: ObservedGuest[], random: Random): ObservedGuest
 }
 
 /**
- * Returns untracked guests that Template Hub may have created: those whose VMID was used by a step, is in a
- * class range, or is near a class base. This avoids reading every guest of a large cluster.
+ * Returns untracked guests that Template Hub may have created: those that are named as incomplete, or whose VMID
+ * was used by a step, is in a class range, or is near a class base. This avoids reading every guest of a large cluster.
  */
 export async function findCandidates(
   database: Database,
@@ -221,7 +225,7 @@ export async function findCandidates(
     created.has(vmid) || ranges.some(({ first, last }) => vmid >= first && vmid <= last);
   return observation.guests
     .filter(({ vmid, node, template }) => template !== true && online.has(node) && !tracked.has(vmid))
-    .filter(({ vmid }) => isCandidate(vmid));
+    .filter(({ vmid, name }) => isIncompleteName(name) || isCandidate(vmid));
 }
 
 async function readTrackedVmids(database: Database, clusterId: string): Promise<Set<number>> {

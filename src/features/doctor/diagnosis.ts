@@ -1,5 +1,5 @@
 import type { ClusterConfig } from '../../config/config.ts';
-import { chooseDefaultRange, readDefaultRange } from '../../guests/index.ts';
+import { defaultVmidRange } from '../../guests/index.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { previewProof, type StoreReader } from '../../inventory/proof/verification.ts';
 import { describeError } from '../../lib/hub-error.ts';
@@ -9,7 +9,7 @@ import { findMissingGuestPrivileges } from '../../proxmox/endpoints/access.ts';
 import { getClusterStatus, type ClusterStatus } from '../../proxmox/endpoints/cluster.ts';
 import { getVersion } from '../../proxmox/endpoints/nodes.ts';
 import { listStorageDefinitions, type StorageDefinition } from '../../proxmox/endpoints/storages.ts';
-import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
+import { isProxmoxError } from '../../proxmox/errors.ts';
 import { requiredTo, studentRole } from '../../proxmox/privileges.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from '../placements/index.ts';
 import { listOverrideWarnings } from '../replication/index.ts';
@@ -85,7 +85,7 @@ async function runChecks(context: DiagnosisContext): Promise<CheckResult[]> {
     }),
     ...(observation.reachable
       ? [
-          runCheck('vmids', () => diagnoseVmids(context)),
+          runCheck('vmids', async () => diagnoseVmids(context)),
           runCheck('names', async () => [checkReplicaNames(policy, observation.templates, nodes[0] ?? '')]),
           runCheck('templates', () =>
             diagnosePlan(client, { observation: { ...observation, trust }, policy }),
@@ -145,11 +145,9 @@ async function diagnosePrivileges(context: DiagnosisContext): Promise<CheckResul
   ];
 }
 
-async function diagnoseVmids({ client, policy, observation }: DiagnosisContext): Promise<CheckResult[]> {
-  const range =
-    policy.vmidRange ?? (await ignoreProxmoxError(readDefaultRange(client))) ?? chooseDefaultRange();
+function diagnoseVmids({ policy, observation }: DiagnosisContext): CheckResult[] {
   const taken = observation.guests.map((guest) => guest.vmid);
-  return [checkVmids(range, taken)];
+  return [checkVmids(policy.vmidRange ?? defaultVmidRange, taken)];
 }
 
 function unwrap<Value>(result: RequestResult<Value>): Value {

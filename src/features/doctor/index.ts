@@ -5,12 +5,13 @@
  * that depend on it. `service.ts` adds the checks for links and the status summary, and shares one diagnosis between concurrent callers.
  */
 
-export { checkHosts } from './checks/hosts.ts';
+export { checkHosts, readIdentity } from './checks/hosts.ts';
 export { checkLinks } from './checks/links.ts';
 export type { PrivilegeRequirement } from './checks/privilege-requirements.ts';
 export { buildAccountCommands, buildGrant } from './checks/grants.ts';
 export { readGrant } from './checks/privileges.ts';
 export { planInitialRun, scanForDoctor } from './checks/replicas.ts';
+export { checkSideEffects } from './checks/side-effects.ts';
 export { withDiagnosticClient, withDuplicateClusterGuard } from './client.ts';
 export { diagnoseCluster } from './diagnosis.ts';
 export { createExpiryMonitor } from './expiry.ts';

@@ -22,7 +22,14 @@ export function reportOn(subject: string) {
   };
 }
 
-/** Selects the recorded problems that need action. Omits availability, privileges and blocked copies, which are checked in Proxmox. */
+/** The plan warnings that the `access` check reports, for existing replicas too. */
+export const accessCodes: ReadonlySet<string> = new Set([
+  'POOL_UNSAFE',
+  'GRANT_NOT_INHERITED',
+  'REPLICA_EXPOSED',
+]);
+
+/** Selects the recorded problems that need action. Omits hosts, availability, privileges and blocked copies, which are checked in Proxmox. */
 export function checkProblems(problems: readonly Problem[]): Problem[] {
   return (
     problems
@@ -30,6 +37,7 @@ export function checkProblems(problems: readonly Problem[]): Problem[] {
         ({ kind, severity, acknowledged }) => kind !== 'UNAVAILABLE' && severity !== 'INFO' && !acknowledged,
       )
       .filter(({ kind, subject }) => kind !== 'BLOCKED' || !/^(?:replicas|link|privileges .+)$/.test(subject))
+      .filter(({ code }) => !accessCodes.has(code) && code !== 'OTHER_CLUSTER')
       // The cause of an earlier failure may have been fixed since.
       .map((problem) => (problem.kind === 'FAILED' ? { ...problem, severity: 'WARNING' } : problem))
   );

@@ -7,10 +7,12 @@ import {
   latestChannel,
   listGaps,
   listVersionBlockers,
+  readClusterEvaluation,
   readEvaluation,
   type Evaluation,
 } from '../placements/index.ts';
 import {
+  findMergedInstance,
   resolveTemplate,
   type Resolution,
   type ResolutionFacts,
@@ -37,6 +39,13 @@ export async function lookUpTemplate(
   const facts = request === asked ? named : await readResolutionFacts(store, request);
   const resolution = resolveTemplate(request, facts, now);
   const { reasonCode, reason } = resolution;
+  if (reasonCode === 'NAME_AMBIGUOUS') {
+    // Teachers get no evaluation. The facts are already limited to the caller's scope.
+    const context = { store: store.unscoped ?? store, clock: { now: () => now } };
+    const cluster = await readClusterEvaluation(context, facts.clusterIds[0] ?? '');
+    const instance = findMergedInstance(request, facts, cluster?.originals ?? []);
+    if (instance) return { ...resolution, instance, reasonCode: null, reason: null };
+  }
   if (reasonCode !== 'CHANNEL_EMPTY' && reasonCode !== 'NOT_ON_NODE' && reasonCode !== 'NOT_IN_CLUSTER')
     return resolution;
   const evaluation = await readEvaluation({ store, clock: { now: () => now } });

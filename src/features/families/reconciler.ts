@@ -89,7 +89,7 @@ export async function reconcileFamilies(
   for (let pass = 0; pass < maxPasses; pass += 1) if (!(await reconcileOnce(context, replacing))) return;
 }
 
-const maxPasses = 3;
+const maxPasses = 4;
 
 /** Returns whether anything changed. */
 async function reconcileOnce(

@@ -2,6 +2,7 @@ import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { findCloneRefusal, readRevocations } from '../../inventory/cloneable.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
 import { findTemplatesByName } from '../../inventory/template-lookup.ts';
+import { whereListed } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import type { ResolutionFacts, ResolutionRequest, VersionInstance } from './plan/resolution.ts';
@@ -41,7 +42,9 @@ async function readTemplateFacts(
   { family: name, node }: ResolutionRequest,
   clusterIds: readonly string[],
 ): Promise<ResolutionFacts> {
-  const named = await prisma.template.findMany({ where: { name, state: { not: 'MISSING' } } });
+  const named = await prisma.template.findMany({
+    where: { ...whereListed, name, state: { not: 'MISSING' } },
+  });
   if (named.length === 0) return { pointer: undefined, clusterIds, instances: [] };
   const usable = await findTemplatesByName(prisma, { name, clusterId: clusterIds[0] });
   // A revoked build does not hide a usable build of the same name.
@@ -78,7 +81,7 @@ async function findClusterIds(prisma: Database, { node, clusterId }: ResolutionR
 /** Lists the matching templates and their replicas that can be cloned, sorted by VMID. */
 async function findInstances(prisma: Database, where: Prisma.TemplateWhereInput): Promise<VersionInstance[]> {
   // Besides originals, this matches the replicas of a promoted build whose original is gone.
-  const isMember = { ...where, state: { not: 'MISSING' } } as const;
+  const isMember = { ...where, ...whereListed, state: { not: 'MISSING' } } as const;
   const members = await prisma.template.findMany({
     where: isMember,
     select: { clusterId: true, vmid: true, isReplica: true },

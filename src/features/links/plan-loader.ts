@@ -1,14 +1,19 @@
 import {
-  chooseDefaultRange,
+  lacksGuestPrivilege,
+  defaultVmidRange,
   readCloneState,
-  readDefaultRange,
   readFailureCode,
   readLastVmid,
   readRejectedUpdates,
   readReservedVmids,
   updateLeftoverReports,
 } from '../../guests/index.ts';
-import { listClonePrivileges, readClusterFacts, type ClusterFacts } from '../../inventory/cluster-facts.ts';
+import {
+  addGuestAccess,
+  listClonePrivileges,
+  readClusterFacts,
+  type ClusterFacts,
+} from '../../inventory/cluster-facts.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
 import { unlessScanSuperseded } from '../../inventory/record/recorder.ts';
 import { assumeSmallestSizes, readSizes } from '../../inventory/storage-sizes.ts';
@@ -21,7 +26,7 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getPermissions, readAccountAccess, type Permissions } from '../../proxmox/endpoints/access.ts';
 import { getClusterStatus } from '../../proxmox/endpoints/cluster.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
-import { roles } from '../../proxmox/privileges.ts';
+import { requiredTo, roles } from '../../proxmox/privileges.ts';
 import { readVersionFacts, type PlanRequest } from '../replication/index.ts';
 import {
   confirmLinkedCluster,
@@ -115,10 +120,7 @@ async function loadPlanInput(
     readVersionFacts(context, link.from),
   ]);
   // The transfer checks its VMID again when it starts.
-  const range =
-    targetSide.policy.vmidRange ??
-    (await ignoreProxmoxError(readDefaultRange(getClient(context, link.to), signal))) ??
-    chooseDefaultRange();
+  const range = targetSide.policy.vmidRange ?? defaultVmidRange;
   const vmids = { range, lastUsed: await readLastVmid(prisma, link.to, range) };
   return {
     link,
@@ -159,7 +161,13 @@ async function readFacts(
   const guests = observation.templates.flatMap(({ details }) => details ?? []);
   const read = ({ clusterId, storages }: ClusterObservation, nodes: readonly string[]) =>
     readClusterFacts({ client: getClient(context, clusterId), guests, nodes, storages, signal });
-  return { source: await read(observation, []), target: await read(target, listOnlineNodes(target)) };
+  const client = getClient(context, observation.clusterId);
+  const source = await read(observation, []);
+  const needsPool = lacksGuestPrivilege(source, requiredTo.createGuests, {});
+  return {
+    source: needsPool ? await addGuestAccess(client, source, signal) : source,
+    target: await read(target, listOnlineNodes(target)),
+  };
 }
 
 async function readRunning({ store }: LinkContext, { from, to }: Link): Promise<ReadonlySet<number>> {

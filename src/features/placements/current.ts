@@ -92,7 +92,9 @@ async function refresh(store: Store, now: number, kept: Kept | undefined): Promi
   const valid =
     isSameCatalog && changed ? kept.evaluation.clusters.filter(({ id }) => !changedIds.has(id)) : [];
   const clusters = new Map(valid.map((cluster) => [cluster.id, cluster]));
-  const ids = (await prisma.cluster.findMany({ select: { id: true } })).map(({ id }) => id);
+  const ids = (await prisma.cluster.findMany({ where: { removed: false }, select: { id: true } })).map(
+    ({ id }) => id,
+  );
   const stale = ids.filter((id) => !clusters.has(id));
   for (const batch of chunk(stale, clustersPerSnapshot))
     for (const snapshot of await readClusterSnapshots(prisma, batch, databaseId))

@@ -2,6 +2,7 @@
 import { hasUnknownOrigin } from '../../inventory/assigned-name.ts';
 import { inheritsVersion } from '../../inventory/lineage/relatives.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
+import { readCloneStorages } from '../../inventory/shared-storage.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { AbandonedBuild } from './abandoned.ts';
@@ -34,8 +35,8 @@ export interface EvaluatedOriginal extends SnapshotTemplate {
   readonly supersededBy: number | undefined;
   /** Undefined if aliases have no bearing on the original's replicas. */
   readonly demand: AliasDemand | undefined;
-  /** Whether `sameName: merge` treats the original and others as one template. */
-  readonly isMerged: boolean;
+  /** The VMIDs of the originals that can take its place under `sameName: merge`. */
+  readonly mergedWith: readonly number[];
   /** One for each node, sorted by node name. */
   readonly placements: readonly NodePlacement[];
   /** The last copy to each node and the last transfer to each other cluster, if it has failed. */
@@ -159,8 +160,28 @@ export function listExpectingNodes(
     .map(({ node }) => node);
 }
 
+function createRequirementContext(
+  { policy, nodes, storages, steps }: ClusterSnapshot,
+  replicas: ReadonlyMap<string, readonly SnapshotTemplate[]>,
+) {
+  const storageMap = new Map(storages.map((storage) => [`${storage.node} ${storage.name}`, storage]));
+  const running = new Set(
+    steps
+      .filter(({ remoteClusterId, phase }) => !remoteClusterId && phase !== 'FAILED')
+      .map(({ sourceVmid, targetNode }) => `${sourceVmid} ${targetNode}`),
+  );
+  return {
+    policy,
+    findStorage: (node: string, name: string) => storageMap.get(`${node} ${name}`),
+    isRequested: () => false,
+    isOnline: (node: string | null) => nodes.some(({ name, state }) => name === node && state === 'ONLINE'),
+    hasReplica: (vmid: number, node: string) =>
+      replicas.has(`${vmid} ${node} false`) || running.has(`${vmid} ${node}`),
+  };
+}
+
 function evaluateOriginals(
-  { policy, nodes, templates, storages, steps, copiedInPlace }: ClusterSnapshot,
+  cluster: ClusterSnapshot,
   { families, built, revoked }: Catalog,
   facts: {
     abandoned: ClusterEvaluation['abandoned'];
@@ -169,15 +190,13 @@ function evaluateOriginals(
     replicas: ReadonlyMap<string, readonly SnapshotTemplate[]>;
   },
 ): EvaluatedOriginal[] {
+  const { policy, nodes, templates, steps, copiedInPlace } = cluster;
   const rows = templates.filter(({ isReplica }) => !isReplica);
   const releases = new Map(
     families.flatMap((family) =>
       family.versions.map((version) => [version.id, { family, version }] as const),
     ),
   );
-  const listSameNames = groupSameNames(rows.filter(({ isClassTemplate }) => !isClassTemplate));
-  const storageMap = new Map(storages.map((storage) => [`${storage.node} ${storage.name}`, storage]));
-  const context = { policy, findStorage: (node: string, name: string) => storageMap.get(`${node} ${name}`) };
   const stepMap = Map.groupBy(steps, ({ sourceVmid }) => sourceVmid);
   // A failure concerns one build, and not the next template that gets its source's VMID.
   const listSteps = ({ vmid, generation }: SnapshotTemplate) =>
@@ -185,10 +204,9 @@ function evaluateOriginals(
       (step) => step.phase !== 'FAILED' || (step.sourceGeneration ?? generation) === generation,
     );
   const copyBlockers = facts.blockers.filter(({ subject }) => subject === 'replicas');
-  const blockerMap = new Map(
-    copyBlockers.map((blocker) => [`${blocker.templateId} ${blocker.node}`, blocker]),
-  );
-  return rows.map((stored) => {
+  const blockerMap = new Map(copyBlockers.map((item) => [`${item.templateId} ${item.node}`, item]));
+  const context = createRequirementContext(cluster, facts.replicas);
+  const described = rows.map((stored) => {
     const release = releases.get(stored.versionId ?? 0);
     const row = { ...stored, isRevoked: revoked.has(getBuildKey(stored)) };
     const hasChannel = release?.family.channels.some(({ versionId }) => versionId === row.versionId);
@@ -202,19 +220,26 @@ function evaluateOriginals(
       tags: splitNames(row.tags),
       pool: row.pool ?? undefined,
       isClassBase: row.isClassTemplate,
-      storages: splitNames(row.storageNames ?? ''),
+      storages: readCloneStorages(row),
       withdrawal,
       demand,
-      sameNames: listSameNames(stored),
     };
+    return { row, release, original };
+  });
+  const listSameNames = groupSameNames(
+    described.flatMap(({ original }) => (original.isClassBase ? [] : original)),
+    ({ versionId }) => versionId,
+  );
+  return described.map(({ row, release, original }) => {
+    const sameNames = listSameNames(original);
+    const ownContext = { ...context, sameNames };
     const ownSteps = listSteps(row);
-    const isOnline = nodes.some(({ name, state }) => name === row.node && state === 'ONLINE');
     const placements = nodes.map((node) =>
       computePlacement({
         original: row,
-        isShared: isOnline && row.onSharedStorage === true,
+        isShared: row.onSharedStorage === true && context.isOnline(row.node),
         node,
-        requirement: findRequirement(original, node.name, context),
+        requirement: findRequirement(original, node.name, ownContext),
         outdated: policy.outdated,
         replicas: facts.replicas.get(`${row.vmid} ${node.name} ${row.isClassTemplate}`) ?? [],
         step: ownSteps.find(
@@ -223,17 +248,15 @@ function evaluateOriginals(
         blocker: blockerMap.get(`${row.id} ${node.name}`),
       }),
     );
-    const isMerged = policy.sameName === 'merge' && original.sameNames.length > 0;
-    const failedSteps = ownSteps.filter(({ phase }) => phase === 'FAILED');
     return {
       ...row,
       builtBy: release?.family.buildCluster === row.clusterId ? release.family.name : undefined,
       supersededBy: release && findSuccessor(release.version.id, release.family),
-      withdrawal,
-      demand,
-      isMerged,
+      withdrawal: original.withdrawal,
+      demand: original.demand,
+      mergedWith: policy.sameName === 'merge' ? sameNames.map(({ vmid }) => vmid) : [],
       placements,
-      failedSteps,
+      failedSteps: ownSteps.filter(({ phase }) => phase === 'FAILED'),
     };
   });
 }
@@ -289,7 +312,7 @@ function evaluateNames(
       .filter(({ versionId }) => versionId !== null && versionId === pointer?.versionId)
       .sort((a, b) => Number(b.integrity === 'VERIFIED') - Number(a.integrity === 'VERIFIED'))
       .flatMap((original) => original.placements.filter((placement) => placement.node === node));
-    return placements.find(({ exclusion }) => exclusion?.code !== 'SAME_NAME') ?? placements[0];
+    return placements.find(({ servedBy }) => servedBy === undefined) ?? placements[0];
   };
   const desiredNames = computeNames(
     guests.map(({ guest }) => guest),

@@ -5,7 +5,7 @@
  *
  * Rules:
  * - `requirements.ts`: a node needs a copy of an original unless one exclusion applies, and one more for each further
- *   alias.
+ *   alias. Of several originals with one name, one serves each node.
  * - `placement.ts`: what was observed takes precedence over a running step, a step over an exclusion, and an exclusion
  *   over a blocker.
  * - `readiness.ts`: a version is ready once a required node can clone it and no copy is pending. A node that is offline
@@ -105,6 +105,7 @@ export {
 } from './readiness.ts';
 export {
   describeModifiedCopy,
+  describeSameName,
   findIntegrityExclusion,
   findRequirement,
   findSharedStorages,

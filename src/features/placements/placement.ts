@@ -61,6 +61,7 @@ export interface NodePlacement extends Placement {
   /** Whether the template could be cloned if the node were online and the build were not revoked. */
   readonly isUsable: boolean;
   readonly exclusion: Requirement['exclusion'];
+  readonly servedBy?: Requirement['servedBy'];
   readonly lack: Lack | undefined;
 }
 
@@ -71,7 +72,7 @@ type PlacementGuest = Pick<
 
 export interface PlacementFacts {
   readonly original: PlacementGuest & { readonly node: string | null; readonly isRevoked: boolean };
-  /** Whether the original's node is online, and its disks are on shared storage. */
+  /** Whether the original's node is online, and its volumes are on shared storage. */
   readonly isShared: boolean;
   readonly node: SnapshotNode;
   readonly requirement: Requirement;
@@ -118,6 +119,7 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
     integrity: guest?.integrity,
     isUsable,
     exclusion,
+    servedBy: requirement.servedBy,
     lack,
   };
 }

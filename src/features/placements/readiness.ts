@@ -103,7 +103,20 @@ export function listLinkGaps(
     if (!from || !to) return [];
     const [sources, targets] = [listOriginals(from), listOriginals(to)];
     const transferred = new Set(targets.map(({ buildId }) => buildId));
+    // A link transfers only one of several merged originals, which then accounts for the others.
+    const attempted = new Set(
+      sources
+        .filter((row) => row.mergedWith.length > 0)
+        .filter(
+          (row) =>
+            transferred.has(row.buildId) || explainTransfer(link, row, { from, to }).kind === 'BLOCKED',
+        )
+        .map(({ vmid }) => vmid),
+    );
     const waiting = sources
+      .filter(
+        ({ vmid, mergedWith }) => attempted.has(vmid) || !mergedWith.some((other) => attempted.has(other)),
+      )
       .filter((row) => isWanted(row) && row.sourceClusterId === null && row.withdrawal !== 'RETIRED')
       .filter((row) => !transferred.has(row.buildId) && isSelected(link, row));
     const versions = new Set(sources.map(({ versionId }) => versionId));

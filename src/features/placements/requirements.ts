@@ -1,6 +1,7 @@
-/** The one rule that decides whether a node needs replicas of an original. The planner and the evaluation both call it. */
+/** The one rule that decides whether a node needs replicas of an original. Plans, lookups and removals all follow it. */
 import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
 import type { ReasonCode } from '../../guests/index.ts';
+import { areShared } from '../../inventory/shared-storage.ts';
 import type { Reason } from '../../lib/reason.ts';
 import { latestChannel, type AliasDemand } from './aliases.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
@@ -21,13 +22,12 @@ interface Assessed {
 /** An original or a class base template, from a scan or from the database. */
 export interface RequiredOriginal extends Omit<SelectableTemplate, 'vmid'>, Located, Assessed {
   readonly isClassBase: boolean;
-  /** The names of the storages that hold its disks. */
+  /** The result of `listCloneStorages`. */
   readonly storages: readonly string[];
   /** Set if its version is retired and has no channel, or is revoked. */
   readonly withdrawal?: 'RETIRED' | 'REVOKED';
   readonly demand?: AliasDemand;
-  /** The result of `groupSameNames`. */
-  readonly sameNames: readonly Located[];
+  readonly versionId?: number | null;
 }
 
 interface StorageState {
@@ -39,8 +39,15 @@ interface StorageState {
 export interface RequirementContext {
   readonly policy: ReplicationPolicy;
   readonly findStorage: (node: string, name: string) => StorageState | undefined;
-  /** Whether a user has asked for this copy, which the ON_DEMAND mode requires. */
-  readonly isRequested?: boolean;
+  /** Whether a user has asked for a copy of an original, which the ON_DEMAND mode requires. */
+  readonly isRequested: (vmid: number, node: string) => boolean;
+  /** Whether a node has a replica of an original, in any state, or a step is making one. */
+  readonly hasReplica: (vmid: number, node: string) => boolean;
+  readonly isOnline: (node: string | null) => boolean;
+  /** Whether a copy of an original to a node could start now. Only a plan knows that. */
+  readonly canCopy?: (vmid: number, node: string) => boolean;
+  /** The result of `groupSameNames` for the original. */
+  readonly sameNames: readonly RequiredOriginal[];
 }
 
 export interface Requirement {
@@ -48,6 +55,8 @@ export interface Requirement {
   readonly replicas: number;
   /** Why the node needs no replica, whatever `replicas` says. */
   readonly exclusion: Reason<ReasonCode> | undefined;
+  /** The VMID of the original with the same name that serves the node instead (`sameName: merge`). */
+  readonly servedBy?: number;
 }
 
 /** Decides what a node must have of an original. */
@@ -56,20 +65,33 @@ export function findRequirement(
   node: string,
   context: RequirementContext,
 ): Requirement {
-  const { policy, isRequested = false } = context;
+  const { policy, isRequested } = context;
   const { count = 1, ownNode = 0 } = original.demand ?? {};
+  const preferred = findPreferredOriginal(original, node, context);
   const exclusion =
+    findSelectionExclusion(original, node, policy) ??
+    (preferred && describeSameName(preferred)) ??
+    (policy.mode === 'ON_DEMAND'
+      ? findTemplateExclusion(policy, original, isRequested(original.vmid, node))
+      : undefined) ??
+    findSharedStorageExclusion(original, node, context);
+  const replicas = original.node === node ? ownNode : Math.max(1, count);
+  return { replicas, exclusion, servedBy: preferred?.vmid };
+}
+
+/** Returns the reason why an original is not meant for a node at all. */
+function findSelectionExclusion(
+  original: RequiredOriginal,
+  node: string,
+  policy: ReplicationPolicy,
+): Requirement['exclusion'] {
+  return (
     findIntegrityExclusion(original) ??
     findNodeExclusion(policy, node) ??
     findClassExclusion(original, node) ??
     findTemplateExclusion(policy, original, true) ??
-    findVersionExclusion(original) ??
-    (isRequested || policy.mode !== 'ON_DEMAND'
-      ? undefined
-      : findTemplateExclusion(policy, original, false)) ??
-    findSharedStorageExclusion(original, node, context) ??
-    (policy.sameName === 'merge' ? findSameNameExclusion(original, node) : undefined);
-  return { replicas: original.node === node ? ownNode : Math.max(1, count), exclusion };
+    findVersionExclusion(original)
+  );
 }
 
 /** Returns the reason why an untrusted or unverified template is not copied. */
@@ -132,41 +154,69 @@ export function findSharedStorages(
   { policy, findStorage }: RequirementContext,
 ): readonly StorageState[] | undefined {
   const { ownNode, everyNode } = original.demand ?? {};
-  if (policy.sharedStorage !== 'skip' || original.storages.length === 0 || everyNode) return undefined;
+  if (policy.sharedStorage !== 'skip' || everyNode) return undefined;
   if (ownNode && (node === original.node || findNodeExclusion(policy, original.node ?? node)))
     return undefined;
-  const storages = original.storages.flatMap((name) => findStorage(node, name) ?? []);
-  const isShared = storages.length === original.storages.length && storages.every(({ shared }) => shared);
-  return isShared ? storages : undefined;
+  const find = (name: string) => findStorage(node, name);
+  return areShared(original.storages, find)
+    ? original.storages.flatMap((name) => find(name) ?? [])
+    : undefined;
 }
 
-/** Returns a reason to skip a replica if `sameName: merge` treats its original as a duplicate. */
-function findSameNameExclusion(original: RequiredOriginal, node: string): Requirement['exclusion'] {
-  const onNode = original.sameNames.find((other) => other.node === node);
-  if (onNode) {
-    const message = `No replica is needed because template ${onNode.vmid} on node ${node} has the same name and is treated as the same template (sameName: merge)`;
-    return { code: 'SAME_NAME', message };
-  }
-  const first = original.sameNames.find(({ vmid }) => vmid < original.vmid);
-  if (first === undefined) return undefined;
-  const message = `This template is skipped because template ${first.vmid} has the same name and is replicated instead (sameName: merge)`;
+/**
+ * Under `sameName: merge`, one of the originals with a name serves each node. Returns it, unless it is the given one.
+ * What a node already has comes first, so that neither a new original nor an outage gives it a second template.
+ */
+function findPreferredOriginal(
+  original: RequiredOriginal,
+  node: string,
+  context: RequirementContext,
+): RequiredOriginal | undefined {
+  const { policy, sameNames, hasReplica, isOnline, isRequested } = context;
+  if (policy.sameName !== 'merge' || sameNames.length === 0 || original.node === node) return undefined;
+  // A version is copied in any case, so it precedes an original that has none.
+  const all = [original, ...sameNames]
+    .filter(({ withdrawal }) => !withdrawal)
+    .sort((a, b) => Number(!a.versionId) - Number(!b.versionId) || a.vmid - b.vmid);
+  const selected = all.filter((item) => !findSelectionExclusion(item, node, policy));
+  const wanted = selected.filter(({ vmid }) => policy.mode !== 'ON_DEMAND' || isRequested(vmid, node));
+  const shared = wanted.filter((item) => findSharedStorages(item, node, context));
+  const sources = shared.length > 0 ? shared : wanted;
+  const preferred =
+    all.find((item) => item.node === node) ??
+    selected.find(({ vmid }) => hasReplica(vmid, node)) ??
+    sources.find(({ vmid }) => shared.length === 0 && context.canCopy?.(vmid, node)) ??
+    sources.find((item) => isOnline(item.node)) ??
+    sources[0];
+  return preferred === original ? undefined : preferred;
+}
+
+/** Explains that another original makes a replica or link copy unnecessary. */
+export function describeSameName({ vmid, node }: Located): Reason<ReasonCode> {
+  const message = `No copy is needed because template ${vmid} on node ${node} has the same name and is used instead (sameName: merge)`;
   return { code: 'SAME_NAME', message };
 }
 
 /**
- * Returns a function that lists the verified originals with the same kind and name on other nodes. They may be manual
- * copies of one template, but are treated as such only if the policy sets `sameName: merge`.
+ * Returns a function that lists the other originals that can take an original's place, because they look like copies
+ * made by hand: verified, of the same kind and name, and not all on one node. Only an original of the same version
+ * can take the place of a family's version.
  *
  * @param originals - Sorted by VMID, without class base templates.
  */
 export function groupSameNames<Item extends Located & Assessed & { name: string; kind?: string }>(
   originals: readonly Item[],
+  getVersionId: (original: Item) => number | null | undefined,
 ): (original: Item) => readonly Item[] {
   const verified = originals.filter(({ integrity, kind }) => integrity === 'VERIFIED' && kind !== undefined);
   const groups = Map.groupBy(verified, ({ name, kind }) => `${kind} ${name}`);
   return (original) => {
     const group = groups.get(`${original.kind} ${original.name}`) ?? [];
-    return group.includes(original) ? group.filter((other) => other.node !== original.node) : [];
+    const versionId = getVersionId(original);
+    const others = group.filter(
+      (other) => other !== original && (!versionId || getVersionId(other) === versionId),
+    );
+    return group.includes(original) && group.some(({ node }) => node !== original.node) ? others : [];
   };
 }
 

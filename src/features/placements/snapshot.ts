@@ -91,6 +91,7 @@ const templateColumns = {
   sourceGeneration: true,
   versionId: true,
   buildId: true,
+  cloneStorageNames: true,
   onSharedStorage: true,
   tags: true,
   pool: true,

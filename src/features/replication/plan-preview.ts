@@ -47,7 +47,7 @@ async function toPreview(
     clusterId,
     lines: observation.reachable ? lines : [],
     ...describeRemovals({ remove, keep: [...keep, ...plan.deferredRemovals] }),
-    warnings: plan.warnings,
+    warnings: [...plan.warnings, ...plan.notes],
     ...error,
   };
 }

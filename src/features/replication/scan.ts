@@ -1,5 +1,5 @@
 import { readFailureCode, readRejectedUpdates } from '../../guests/index.ts';
-import { readClusterFacts, type ClusterFacts } from '../../inventory/cluster-facts.ts';
+import { addGuestAccess, readClusterFacts, type ClusterFacts } from '../../inventory/cluster-facts.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import type { ProofContext } from '../../inventory/proof/first-use.ts';
 import { proveObservation } from '../../inventory/proof/verification.ts';
@@ -128,7 +128,11 @@ async function readFacts(options: ScanOptions, { observation, policy }: PlanSour
   const { client } = cluster;
   const facts = await readClusterFacts({ client, guests, nodes, storages: observation.storages, signal });
   const sized = await readSizes(client, observation, { vmids: [...vmids], signal });
-  return { observation: await countGuests(client, sized, signal), policy, facts };
+  return {
+    observation: await countGuests(client, sized, signal),
+    policy,
+    facts: await addGuestAccess(client, facts, signal),
+  };
 }
 
 /** Scans a cluster and records the result, without planning. */

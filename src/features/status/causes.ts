@@ -109,6 +109,7 @@ export function isCauseOf(
 function explains(cause: Problem, copy: Problem): boolean {
   const { clusterId, subject, code, nodes } = copy;
   if (subject !== 'replicas' || cause.clusterId !== clusterId || code === 'NO_SPACE_ON_SOURCE') return false;
+  if (code === 'SOURCE_NOT_VERIFIED') return cause.code === 'DISK_MISSING' && cause.vmid === copy.vmid;
   if (cause.code !== 'PRIVILEGE_MISSING' && !nodes.every((node) => cause.nodes.includes(node))) return false;
   return isCauseOf(cause, copy);
 }

@@ -37,39 +37,65 @@ export function addChannelProblems(facts: ChannelFacts, problems: readonly Probl
   const { evaluation, moves } = facts;
   const index = indexFacts(facts, problems);
   const causes = new Set<Problem>();
-  const added = evaluation.families
-    .filter(({ dormant }) => !dormant)
-    .flatMap((family) =>
-      family.channels.flatMap(({ name: channel, versionId }) => {
-        const history = moves.filter((move) => move.familyId === family.id && move.channel === channel);
-        const version = family.versions.find(({ id }) => id === versionId);
-        // Waiting for the first version is normal, unless a problem keeps that version from becoming ready.
-        if (!version && history.length === 0 && !isStuck(family, index)) return [];
-        return findOutages(version, facts, index).flatMap(({ named = [], ...outage }) => {
-          for (const problem of named) causes.add(problem);
-          if (outage.clusterId !== null && outage.nodes.length === 0) return [];
-          const isUsable = (name: string) =>
-            family.versions.some(
-              (other) => other.name === name && !other.isRevoked && index.listMembers(other).some(isOriginal),
-            );
-          const canRollBack =
-            outage.cause !== 'UNAVAILABLE' &&
-            channel !== latestChannel &&
-            findPreviousVersion(history, isUsable) !== undefined;
-          const problem = describeOutage(outage, { family: family.name, channel, version, canRollBack });
-          const isLost =
-            outage.cause === 'GONE' &&
-            history.length > 0 &&
-            (version !== undefined || !family.versions.some(({ isRevoked }) => isRevoked));
-          const canBuild = isLost && channel === latestChannel && family.buildCluster !== undefined;
-          return canBuild ? { ...problem, remedy: createBuildRemedy(family.name) } : problem;
-        });
-      }),
-    );
+  const families = evaluation.families.filter(({ dormant }) => !dormant);
+  const stranded = families.filter((family) => !facts.isRestricted && isStranded(family, evaluation));
+  const added = families.flatMap((family) =>
+    family.channels.flatMap(({ name: channel, versionId }) => {
+      const history = moves.filter((move) => move.familyId === family.id && move.channel === channel);
+      const version = family.versions.find(({ id }) => id === versionId);
+      // Waiting for the first version is normal, unless a problem keeps that version from becoming ready.
+      if (!version && history.length === 0 && !isStuck(family, index)) return [];
+      return findOutages(version, facts, index).flatMap(({ named = [], ...outage }) => {
+        for (const problem of named) causes.add(problem);
+        if (outage.clusterId !== null && outage.nodes.length === 0) return [];
+        if (outage.clusterId === null && stranded.includes(family)) return [];
+        const isUsable = (name: string) =>
+          family.versions.some(
+            (other) => other.name === name && !other.isRevoked && index.listMembers(other).some(isOriginal),
+          );
+        const canRollBack =
+          outage.cause !== 'UNAVAILABLE' &&
+          channel !== latestChannel &&
+          findPreviousVersion(history, isUsable) !== undefined;
+        const problem = describeOutage(outage, { family: family.name, channel, version, canRollBack });
+        const isLost =
+          outage.cause === 'GONE' &&
+          history.length > 0 &&
+          (version !== undefined || !family.versions.some(({ isRevoked }) => isRevoked));
+        const canBuild = isLost && channel === latestChannel && family.buildCluster !== undefined;
+        return canBuild ? { ...problem, remedy: createBuildRemedy(family.name) } : problem;
+      });
+    }),
+  );
   return [
     ...problems.map((item): Problem => (causes.has(item) ? { ...item, severity: 'ERROR' } : item)),
     ...added,
+    ...stranded.map(describeStranded),
   ];
+}
+
+function listSourceClusters({ buildCluster, homeClusters = [] }: Family): readonly string[] {
+  return buildCluster === undefined ? homeClusters : [buildCluster];
+}
+
+/** Returns whether every cluster that could supply a version was removed. The evaluation omits such clusters. */
+function isStranded(family: Family, { clusters }: Evaluation): boolean {
+  const sources = listSourceClusters(family);
+  return sources.length > 0 && !clusters.some(({ id }) => sources.includes(id));
+}
+
+function describeStranded(family: Family): Problem {
+  return createProblem(
+    {},
+    {
+      kind: 'DEGRADED',
+      code: 'FAMILY_CLUSTER_REMOVED',
+      subject: `family ${family.name}`,
+      title: 'Family has no cluster',
+      message: `Family ${family.name} gets its templates from ${listSourceClusters(family).join(', ')}, which the clusters file no longer has. Remove the family, or put the entry back`,
+      remedy: { commands: [`template-hub family remove ${family.name}`] },
+    },
+  );
 }
 
 function isOriginal({ isReplica }: SnapshotTemplate): boolean {

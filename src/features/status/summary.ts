@@ -11,6 +11,7 @@ import { attributeToCauses, groupProblems, omitFutileRuns } from './causes.ts';
 import { addChannelProblems } from './channels.ts';
 import { readEditedRuleProblems } from './edited-link-rules.ts';
 import { readExpiryProblems } from './expiry.ts';
+import { readForeignHosts } from './hosts.ts';
 import { readHubProblems } from './hub.ts';
 import { omitDriftInUse } from './in-use.ts';
 import { operationTopic } from './operations.ts';
@@ -28,7 +29,15 @@ const topics: readonly Topic[] = [
   templateTopic,
   buildTopic,
   operationTopic,
-  { sources: [readHubProblems, readExpiryProblems, readEditedRuleProblems, readVolumeProblems] },
+  {
+    sources: [
+      readHubProblems,
+      readForeignHosts,
+      readExpiryProblems,
+      readEditedRuleProblems,
+      readVolumeProblems,
+    ],
+  },
 ];
 const rules = topics.flatMap((topic) => topic.rules ?? []);
 const sources = topics.flatMap((topic) => topic.sources ?? []);

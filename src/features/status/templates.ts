@@ -142,7 +142,7 @@ function suggestRemedy(
   if (source && visible?.includes(source) === false) return { advice: 'Its source cluster must resend it' };
   if (source) return { remedy: createRunRemedy(source, 'Repair', sourceVmid) };
   if (code === 'DISK_MISSING' && !isReplica)
-    return { advice: 'Restore it from a backup, or create it again' };
+    return { advice: 'Restore it from a backup, create it again, or delete it' };
   if (code !== 'UNVERIFIED') return { remedy: createRunRemedy(clusterId, 'Repair') };
   // As an original, a template with a copy's name would compete with the real version in its family.
   if (takenNames.has(name) || stripReplicaSuffix(name) !== name)
@@ -305,11 +305,14 @@ const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
   });
 };
 
-/** Reports originals that `sameName: merge` treats as one template although they differ. */
+/**
+ * Reports originals that `sameName: merge` treats as one template although they differ. Copies made by hand often do,
+ * so this is only a note, unless a rebuild has left some of them behind.
+ */
 const readDivergedOriginals: ProblemSource = async (store, clusterIds, clock) => {
   const { clusters } = await readEvaluation({ store, clock });
   const ids = clusters.flatMap(({ originals }) =>
-    originals.flatMap(({ id, isMerged }) => (isMerged ? id : [])),
+    originals.flatMap(({ id, mergedWith }) => (mergedWith.length > 0 ? id : [])),
   );
   if (ids.length === 0) return [];
   const originals = await store.prisma.template.findMany({
@@ -320,7 +323,7 @@ const readDivergedOriginals: ProblemSource = async (store, clusterIds, clock) =>
   const merged = new Set(ids);
   const groups = Map.groupBy(
     originals.filter(({ id }) => merged.has(id)),
-    ({ clusterId, kind, name }) => `${clusterId} ${kind} ${name}`,
+    ({ clusterId, kind, name, versionId }) => `${clusterId} ${kind} ${name} ${versionId}`,
   );
   return [...groups.values()].flatMap((group) => {
     const properties = {
@@ -338,11 +341,15 @@ const readDivergedOriginals: ProblemSource = async (store, clusterIds, clock) =>
       return typeof values[0] === 'boolean' ? label : `${label} ${shown.join(' / ')}`;
     });
     if (differences.length === 0) return [];
-    const message = `${group.map(formatGuest).join(', ')} are treated as one template (sameName: merge) but no longer match (${differences.join(', ')}); rebuild them, or keep only one`;
-    return createProblem(
+    const message = `${group.map(formatGuest).join(', ')} are treated as one template (sameName: merge) but differ (${differences.join(', ')}); rebuild them, or keep only one`;
+    const problem = createProblem(
       { clusterId: group[0]?.clusterId, nodes: [...new Set(group.flatMap(({ node }) => node ?? []))] },
       { kind: 'CONFLICT', code: 'SAME_NAME_MISMATCH', subject, discriminator: group[0]?.name, message },
     );
+    const isPartlyRebuilt = new Set(properties['only some were rebuilt']).size > 1;
+    return isPartlyRebuilt
+      ? problem
+      : { ...problem, title: 'Copies made by hand differ', severity: 'INFO' as const };
   });
 };
 

@@ -50,15 +50,17 @@ export async function updateLeftoverReports(scan: LeftoverScan, now: Date): Prom
   }
 }
 
-/** Returns whether a reported guest has since been attached to a class, removed, or freed of its stale lock. */
+/** Returns whether a reported guest has since been attached to a class, resumed, removed, or freed of its stale lock. */
 async function isResolved(
   { store, client, observation, signal }: LeftoverScan,
-  { clusterId, vmid, reasonCode }: LeftoverGuestRow,
+  { clusterId, vmid, role, reasonCode }: LeftoverGuestRow,
 ): Promise<boolean> {
   const isLock = reasonCode === 'STALE_LOCK';
   const where = { clusterId, vmid, NOT: { managed: true, state: 'MISSING' } } as const;
   if (!isLock && (await store.prisma.classMachine.count({ where })) > 0) return true;
   const listed = observation.guests.find((guest) => guest.vmid === vmid);
+  if (listed && !isLock && role === 'REPLICA')
+    return listed.template === true || (await readClaimedVmids(store.prisma, clusterId)).has(vmid);
   if (listed) return isLock && !copyLocks.has(listed.lock);
   return (await ignoreProxmoxError(inspectVmid(client, vmid, signal)))?.state === 'absent';
 }

@@ -13,7 +13,7 @@ import { listClusterResources } from '../../proxmox/endpoints/cluster-resources.
 import type { Database } from '../../store/database.ts';
 import { isVmidFree } from '../inspection.ts';
 import { formatCloneState, readCloneState, type CloneState, type LeftVolume } from '../step-state.ts';
-import { listVmidsAfter, readDefaultRange, readLastVmid, recordVmid } from '../vmids.ts';
+import { defaultVmidRange, listVmidsAfter, readLastVmid, recordVmid } from '../vmids.ts';
 import {
   findConflictingVolumes,
   addSkippedVolumes,
@@ -62,7 +62,7 @@ export async function assertPredecessorsDone(context: StepContext, step: StepRow
 async function claimVmid(context: StepContext, step: StepRow): Promise<{ vmid: number; parameters: string }> {
   const { journal, client, store, signal } = context;
   let state = readCloneState(step);
-  const range = state.recipe.vmids ?? (await readDefaultRange(client, signal));
+  const range = state.recipe.vmids ?? defaultVmidRange;
   // Nothing is cloned from these guests, and the class plan counts on them taking the lowest free VMIDs.
   const isMachine = step.kind === 'CLASS_STUDENT' || step.kind === 'CLASS_TEACHER';
   for (;;) {
@@ -155,7 +155,7 @@ interface VmidChoice {
 
 /** Picks a VMID and records its use, for a guest that is not the step's own. */
 export async function takeVmid(database: Database, client: ProxmoxClient, choice: Partial<VmidChoice>) {
-  const range = choice.range ?? (await readDefaultRange(client, choice.signal));
+  const range = choice.range ?? defaultVmidRange;
   const vmid = await pickVmid(database, client, { ...choice, range });
   await recordVmid(database, client.clusterId, range, vmid);
   return vmid;

@@ -28,6 +28,7 @@ export type ReasonCode =
   | 'SOURCE_USES_HOST_DEVICES'
   | 'SOURCE_ISO_LOST'
   | 'PRIVILEGE_MISSING'
+  | 'POOL_UNSAFE'
   // Existing copy
   | 'COPY_MODIFIED'
   | 'REPEATED_DISK_LOSS'
@@ -61,6 +62,8 @@ export type WarningCode =
   | 'SETTINGS_DRIFTED'
   | 'HOST_DEVICE'
   | 'POOL_NOT_ASSIGNED'
+  | 'GRANT_NOT_INHERITED'
+  | 'REPLICA_EXPOSED'
   | 'ISO_EJECTED'
   | 'HOOK_SCRIPT_REMOVED'
   | 'OVERCOMMITTED';

@@ -2,7 +2,7 @@ import { isCopiedDisk } from '../../inventory/lineage/generation.ts';
 import type { ObservedNode, ObservedStorage } from '../../inventory/observation.ts';
 import type { Reason } from '../../lib/reason.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
-import type { Disk } from '../../proxmox/guests/disks.ts';
+import { isHostDisk, type Disk } from '../../proxmox/guests/disks.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import { isFileStorage } from '../../proxmox/storage-types.ts';
 import { blockedBy, type ReasonCode } from './reasons.ts';
@@ -148,11 +148,6 @@ export function findConversion(
   // Block storage accepts only raw images, and a clone to file storage keeps the source format by default.
   const needsRaw = source.kind === 'qemu' && isFileStorage(via.type) && !isFileStorage(type);
   return { via, format: needsRaw && source.disks.some(({ format }) => format !== 'raw') ? 'raw' : undefined };
-}
-
-/** Detects a passed-through device or bind mount, which cannot be cloned. */
-function isHostDisk(disk: Disk): boolean {
-  return disk.storage === undefined && !disk.cdrom && !disk.cloudinit && !disk.unused;
 }
 
 function describeHostDisk({ drive }: Disk, node: string): Reason<ReasonCode> {

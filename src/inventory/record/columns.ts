@@ -2,6 +2,7 @@ import type { Class } from '../../../prisma/generated/sqlite/client.ts';
 import { listStorageNames } from '../lineage/generation.ts';
 import type { Lineage } from '../lineage/lineage.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
+import { areShared, listCloneStorages, readCloneStorages } from '../shared-storage.ts';
 import { toRowKind, type TemplateRow } from '../template-rows.ts';
 
 /** The columns of a `Template` row that may be set from scan results. */
@@ -42,7 +43,8 @@ export function toTemplateColumns(
     // A migration recreates the volumes.
     diskCreatedAt: row?.node === node ? undefined : null,
     ...toLineageColumns(lineage, row, context),
-    ...(details && toDetailColumns(details, template, context)),
+    ...(details && toDetailColumns(details)),
+    ...(details && toStorageColumns(details, node, row, context.observation)),
   };
 }
 
@@ -87,13 +89,8 @@ function toLineageColumns(
   };
 }
 
-function toDetailColumns(
-  details: TemplateDetails,
-  { node }: ObservedTemplate,
-  { observation }: RowContext,
-): Partial<ScannedColumns> {
-  const { generation, digest, diskBytes, disks, linkedClones, cores, memoryBytes, osType, builtAt } = details;
-  const storages = listStorageNames(disks);
+function toDetailColumns(details: TemplateDetails): Partial<ScannedColumns> {
+  const { generation, digest, diskBytes, linkedClones, cores, memoryBytes, osType, builtAt } = details;
   return {
     generation,
     ...(details.diskCreatedAt !== undefined && { diskCreatedAt: new Date(details.diskCreatedAt) }),
@@ -101,8 +98,6 @@ function toDetailColumns(
     configDigest: digest,
     assignedName: details.assignedName ?? null,
     diskBytes: BigInt(diskBytes),
-    storageNames: storages.join(','),
-    onSharedStorage: isShared(storages, node, observation),
     linkedClones,
     cores: cores ?? null,
     memoryBytes: memoryBytes === undefined ? null : BigInt(memoryBytes),
@@ -111,20 +106,23 @@ function toDetailColumns(
   };
 }
 
-/**
- * Returns whether all named storages are shared. If any storage is not visible, returns undefined so that the
- * column stays unchanged.
- */
-function isShared(
-  names: readonly string[],
+function toStorageColumns(
+  { disks }: TemplateDetails,
   node: string,
+  row: TemplateRow | undefined,
   { storages }: ClusterObservation,
-): boolean | undefined {
-  const found = names.map((name) =>
+): Partial<ScannedColumns> {
+  const names = listCloneStorages(disks);
+  const isShared = areShared(names, (name) =>
     storages.find((storage) => storage.node === node && storage.name === name),
   );
-  if (found.length === 0 || found.some((storage) => storage === undefined)) return undefined;
-  return found.every((storage) => storage?.shared === true);
+  // While a storage is not visible, the stored answer stands unless it was about other storages.
+  const hasChanged = row !== undefined && readCloneStorages(row).join() !== names.join();
+  return {
+    storageNames: listStorageNames(disks).join(','),
+    cloneStorageNames: names.join(','),
+    onSharedStorage: isShared ?? (hasChanged ? null : undefined),
+  };
 }
 
 /**

@@ -2,9 +2,10 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { listStorageContent } from '../../proxmox/endpoints/storages.ts';
-import { isProxmoxError } from '../../proxmox/errors.ts';
+import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
+import { findMissingStorages } from '../cluster-facts.ts';
 import { isCopiedDisk } from '../lineage/generation.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
 import type { TemplateCache } from './cache.ts';
@@ -33,10 +34,46 @@ export async function checkTemplateVolumes(
   options: VolumeOptions,
 ): Promise<ClusterObservation> {
   const check: VolumeCheck = { ...options, storages: observation.storages, listings: new Map() };
+  const listed = new Set(observation.storages.map(({ name }) => name));
+  const unlisted = observation.templates.flatMap((template) => listUnlistedDisks(template, listed));
+  const removed = await ignoreProxmoxError(
+    findMissingStorages(
+      options,
+      unlisted.map(({ storage }) => storage),
+    ),
+  );
+  options.signal?.throwIfAborted();
   const templates = await Promise.all(
-    observation.templates.map((template) => checkTemplate(template, check)),
+    observation.templates.map(
+      async (template) => checkStorages(template, listed, removed) ?? checkTemplate(template, check),
+    ),
   );
   return { ...observation, templates };
+}
+
+/** Lists the disks and cloud-init drives whose storage no node lists, because it is hidden, disabled or removed. */
+function listUnlistedDisks({ isRead, details }: ObservedTemplate, listed: ReadonlySet<string>) {
+  return (isRead && details ? details.disks : []).flatMap(({ drive, storage, cdrom, unused }) =>
+    storage === undefined || cdrom || unused || listed.has(storage) ? [] : { drive, storage },
+  );
+}
+
+/**
+ * Fills in `missingDisks` if a storage of the template was removed. This is not cached, because people also remove
+ * a storage just to add it again with another address.
+ *
+ * @param removed - The storages that do not exist, or undefined if that could not be checked.
+ */
+function checkStorages(
+  template: ObservedTemplate,
+  listed: ReadonlySet<string>,
+  removed: readonly string[] | undefined,
+): ObservedTemplate | undefined {
+  const affected = listUnlistedDisks(template, listed)
+    .filter(({ storage }) => removed?.includes(storage) ?? true)
+    .map(({ drive, storage }) => `${drive} (storage ${storage} no longer exists)`);
+  if (!template.details || affected.length === 0) return undefined;
+  return { ...template, details: { ...template.details, missingDisks: removed ? affected : null } };
 }
 
 async function checkTemplate(template: ObservedTemplate, check: VolumeCheck): Promise<ObservedTemplate> {

@@ -86,6 +86,28 @@ export async function listAllUsers(client: ProxmoxClient): Promise<Set<string> |
   return new Set(users.map(({ userid }) => userid));
 }
 
+const fullUsersResponse = sortedListOf(
+  z
+    .object({
+      userid: text,
+      groups: names,
+      tokens: maybe(z.array(z.object({ tokenid: text, privsep: maybe(flag) }))),
+    })
+    .transform(({ userid, groups, tokens = [] }) => ({
+      id: userid,
+      groups,
+      separatedTokens: tokens
+        .flatMap(({ tokenid, privsep = true }) => (privsep ? `${userid}!${tokenid}` : []))
+        .sort(),
+    })),
+  ({ id }) => id,
+);
+
+/** Lists the users that the caller may see, with their groups and their tokens that have privilege separation. */
+export function listUsers(client: ProxmoxClient, options?: CallOptions) {
+  return client.call(get('/access/users', fullUsersResponse, { parameters: { full: true }, ...options }));
+}
+
 /** `expire` is in epoch seconds, and 0 means never. */
 const expiring = z.object({ expire: maybe(integer) });
 const expiryResponse = expiring.extend({ tokens: maybe(z.record(z.string(), expiring)) });

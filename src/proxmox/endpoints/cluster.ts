@@ -1,10 +1,19 @@
 import { z } from 'zod';
 import { compareStrings } from '../../lib/compare.ts';
 import type { ProxmoxClient } from '../client.ts';
-import { ignoreProxmoxError } from '../errors.ts';
 import { parseProperties } from '../guests/host-requirements.ts';
 import { buildPath, get, type CallOptions } from '../http/call.ts';
-import { integer, listOf, maybe, maybeFlag, sortedListOf, text } from '../lenient-schemas.ts';
+import {
+  flag,
+  integer,
+  listOf,
+  maybe,
+  maybeFlag,
+  maybeNonEmpty,
+  names,
+  sortedListOf,
+  text,
+} from '../lenient-schemas.ts';
 
 export interface ClusterMember {
   name: string;
@@ -63,17 +72,6 @@ export function getNextId(
   { vmid, ...options }: CallOptions & { vmid?: number } = {},
 ): Promise<number> {
   return client.call(get('/cluster/nextid', integer, { parameters: { vmid }, ...options }));
-}
-
-/** Returns the datacenter's inclusive `next-id` range. Proxmox shows it only to accounts with Sys.Audit on `/`. */
-export async function getNextIdRange(client: ProxmoxClient, options: CallOptions = {}) {
-  const request = get('/cluster/options', z.looseObject({ 'next-id': z.unknown().optional() }), options);
-  const text = JSON.stringify(
-    (await ignoreProxmoxError(client.call(request), 'FORBIDDEN'))?.['next-id'] ?? '',
-  );
-  const read = (key: string, fallback: number) =>
-    Number(new RegExp(`${key}"?[=:]"?(\\d+)`).exec(text)?.[1] ?? fallback);
-  return { first: read('lower', 100), last: read('upper', 1_000_000) - 1 };
 }
 
 /**
@@ -141,4 +139,29 @@ const replicationJobsResponse = listOf(z.object({ id: text }));
  */
 export function listReplicationJobs(client: ProxmoxClient, options?: CallOptions): Promise<ReplicationJob[]> {
   return client.call(get('/cluster/replication', replicationJobsResponse, options));
+}
+
+const vmidList = names.transform((list) => list.map(Number));
+
+const backupJobSchema = z
+  .object({
+    id: text,
+    enabled: maybe(flag).transform((enabled) => enabled ?? true),
+    node: maybeNonEmpty,
+    pool: maybeNonEmpty,
+    vmid: vmidList,
+    all: maybeFlag,
+    exclude: vmidList,
+  })
+  // For vzdump, `exclude` implies `all`.
+  .transform((job) => ({ ...job, all: !job.pool && (job.all || job.exclude.length > 0) }));
+
+/** A job selects the guests in `pool`, those in `vmid`, or `all` but `exclude`. `node` narrows any of these. */
+export type BackupJob = z.output<typeof backupJobSchema>;
+
+const backupJobsResponse = sortedListOf(backupJobSchema, ({ id }) => id);
+
+/** Lists the scheduled backup jobs. Requires Sys.Audit on `/`. */
+export function listBackupJobs(client: ProxmoxClient): Promise<BackupJob[]> {
+  return client.call(get('/cluster/backup', backupJobsResponse));
 }

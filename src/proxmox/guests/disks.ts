@@ -46,6 +46,11 @@ export function hasOwnBase(disks: readonly Disk[], vmid: number): boolean {
   return disks.some(({ volume = '' }) => own.test(volume));
 }
 
+/** Detects a passed-through device or bind mount, which cannot be cloned. */
+export function isHostDisk(disk: Disk): boolean {
+  return disk.storage === undefined && !disk.cdrom && !disk.cloudinit && !disk.unused;
+}
+
 /** Parses a drive value such as `local:100/vm-100-disk-0.qcow2,size=10G,ssd=1`. */
 export function parseDisk(drive: string, value: string): Disk {
   const [source, options] = splitValue(value);

@@ -9,7 +9,7 @@ import { decodeBody, responseLimits, responseTooLargeError } from './response.ts
 import { TrustedAgent, type TrustedAgentOptions } from './tls.ts';
 import { TransportError, type Transport, type TransportRequest } from './transport.ts';
 
-/** Wraps the transport of one configured host, so that it can refuse to use the host. */
+/** Wraps the transport of one host, so that it can refuse to use the host. */
 export type HostGuard = (endpoint: string, transport: Transport) => Transport;
 
 interface HttpsOptions extends Pick<TrustedAgentOptions, 'connectMs' | 'maxSockets' | 'onCertificate'> {
@@ -33,11 +33,13 @@ export function createHttpsTransport({
     endpoint: formatEndpoint(address),
     ...createHostTransport({ ...options, host: address.host, port: address.port, tls: trust }),
   });
-  const members = new MemberDiscovery({ clock, tls, open: (ip, trust) => open({ host: ip, port }, trust) });
-  const openConfigured = (address: { host: string; port: number }): NodeConnection => {
-    const node = members.watch(open(address));
-    return { ...node, transport: guardHost(node.endpoint, node.transport) };
-  };
+  const guard = (node: NodeConnection) => ({ ...node, transport: guardHost(node.endpoint, node.transport) });
+  const members = new MemberDiscovery({
+    clock,
+    tls,
+    open: (ip, trust) => guard(open({ host: ip, port }, trust)),
+  });
+  const openConfigured = (address: { host: string; port: number }) => guard(members.watch(open(address)));
   const first = openConfigured({ host, port });
   const others = alternatives.map(openConfigured);
   const firstNode = new FailoverNode(first, clock);

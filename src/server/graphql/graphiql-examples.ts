@@ -1,3 +1,4 @@
+import { whereListed } from '../../store/clusters.ts';
 import type { Store } from '../../store/store.ts';
 
 /** The VMID and node to use in example queries if the database has no templates. */
@@ -6,7 +7,13 @@ const defaultExample: GraphiqlExample = { vmid: 9000, node: 'pve1' };
 /** Picks an existing template and a target node to use in the example queries. */
 export async function findGraphiqlExample({ prisma }: Store): Promise<GraphiqlExample> {
   const original = await prisma.template.findFirst({
-    where: { isReplica: false, isClassTemplate: false, state: 'PRESENT', clusterId: { not: null } },
+    where: {
+      ...whereListed,
+      isReplica: false,
+      isClassTemplate: false,
+      state: 'PRESENT',
+      clusterId: { not: null },
+    },
     orderBy: { id: 'asc' },
     select: { vmid: true, node: true, clusterId: true },
   });

@@ -2,6 +2,7 @@ import { Gauge, type Registry } from 'prom-client';
 import type { ClusterStatus } from '../../../prisma/generated/sqlite/enums.ts';
 import { isBuildFailing, readSourceHealth, type SourceHealth } from '../../features/status/index.ts';
 import type { Clock } from '../../lib/clock.ts';
+import { whereListed } from '../../store/clusters.ts';
 import type { Store } from '../../store/store.ts';
 import type { Logger } from '../../telemetry/logger.ts';
 import {
@@ -154,7 +155,11 @@ const storeGauges: readonly StoreGauge[] = [
     help: 'Number of templates in each state.',
     labels: ['cluster', 'state', 'replica'],
     read: async ({ prisma }) => {
-      const groups = await prisma.template.groupBy({ by: ['clusterId', 'state', 'isReplica'], _count: true });
+      const groups = await prisma.template.groupBy({
+        by: ['clusterId', 'state', 'isReplica'],
+        where: whereListed,
+        _count: true,
+      });
       return groups.map(({ clusterId, state, isReplica, _count }) => ({
         labels: { cluster: clusterId ?? '', state, replica: String(isReplica) },
         value: _count,

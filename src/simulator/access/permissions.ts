@@ -60,7 +60,7 @@ export class Permissions {
     const privileges = new Map(this.#expand(roles));
     if (pool === undefined) return privileges;
     const poolRoles = this.#findRoles(id, type, `/pool/${pool}`);
-    if (poolRoles.has('NoAccess')) return privileges;
+    if (poolRoles.has('NoAccess')) return noPrivileges;
     for (const [privilege, propagate] of this.#expand(poolRoles)) privileges.set(privilege, propagate);
     return privileges;
   }

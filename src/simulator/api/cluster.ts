@@ -20,6 +20,8 @@ export const clusterHandlers: Handlers = {
     ...Object.fromEntries(cluster.options),
   }),
   ...haHandlers,
+  'GET /cluster/backup': ({ cluster }) =>
+    (cluster.world.backupJobs ?? []).map((job) => ({ type: 'vzdump', ...job })),
   'GET /cluster/replication': () => [],
   'GET /nodes': (call) =>
     listNodeRows(call).map((row) => ({

@@ -48,6 +48,7 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
     ...listGuestInterfaces(),
     ...listHa(),
     ...listNetworks(),
+    define('GET /cluster/backup', needs('/', 'Sys.Audit')),
     define('POST /storage', needs('/storage', 'Datastore.Allocate'), {
       storage: { ...requiredText, format: 'pve-storage-id' },
       type: { ...requiredText, enum: ['dir'] },

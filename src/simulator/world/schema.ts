@@ -244,6 +244,19 @@ const mappingSchema = z.object({
   nodes: z.array(z.string()).default([]),
 });
 
+/** A backup job as Proxmox lists it, with comma-separated VMIDs. It never runs. */
+const backupJobSchema = z.object({
+  id: z.string(),
+  schedule: z.string().optional(),
+  storage: z.string().optional(),
+  enabled: z.literal([0, 1]).optional(),
+  node: z.string().optional(),
+  all: z.literal([0, 1]).optional(),
+  exclude: z.string().optional(),
+  pool: z.string().optional(),
+  vmid: z.string().optional(),
+});
+
 /** An SDN VNet. Available on all nodes unless `nodes` is set. */
 const vnetSchema = z.object({
   id: z.string(),
@@ -290,6 +303,7 @@ export const clusterSchema = z.object({
   acl: z.array(aclSchema).default([]),
   pools: z.array(poolSchema).default([]),
   mappings: z.array(mappingSchema).default([]),
+  backupJobs: z.array(backupJobSchema).optional(),
   vnets: z.array(vnetSchema).default([]),
   guests: z.array(guestSchema).default([]),
   volumes: z.array(volumeSchema).default([]),

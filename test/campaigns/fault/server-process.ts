@@ -11,6 +11,7 @@ import { createRandom } from '../../features/replication/support/random.ts';
 import { clusterId, password, user } from '../../features/replication/support/small-world.ts';
 import { silentLogger } from '../../support/environment/environment.ts';
 import { ServerLifetime } from '../../support/environment/server-lifetime.ts';
+import { withLowVmids } from '../../support/low-vmids.ts';
 import { createScaledClock } from '../../support/scaled-clock.ts';
 import { findScenario } from './scenarios.ts';
 import { createFaultInjector } from './support/injector.ts';
@@ -59,7 +60,7 @@ const clients = new Map([
   [clusterId, createProxmoxClient({ connection, clock, random, transport, timeouts })],
 ]);
 const store = await openStore({ url: options.databaseUrl });
-const policies = new Map([[clusterId, scenario.policy ?? {}]]);
+const policies = new Map([[clusterId, withLowVmids(scenario.policy)]]);
 const base = { store, clients, policies, clock, random, logger: silentLogger };
 const { replicator } = createJobServices({ ...base, intervals });
 const server = { lifetime: new ServerLifetime(), replicator, store, clients, clock };

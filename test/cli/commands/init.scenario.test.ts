@@ -48,7 +48,7 @@ describe('if a template is named like a replica', () => {
         environment: { PVE_TOKEN: token },
       },
     );
-    for (const prompt of ['How do your tools', 'VMID range']) await terminal.respond(prompt, enter);
+    await terminal.respond('How do your tools', enter);
     await terminal.respond('Trust these templates', down + enter);
     expect(await terminal.exitCode).toBe(0);
     expect(await scan()).toMatchObject([{ isReplica: true, sourceVmid: 9000 }]);
@@ -86,7 +86,6 @@ describe('in a terminal', () => {
     await terminal.respond('Which templates', down + enter);
     await terminal.respond('Templates to copy', ` ${enter}`);
     await terminal.respond('Trust only', ` ${enter}`);
-    await terminal.respond('VMID range', `5000-5999${enter}`);
     expect(await terminal.waitFor('Accept this plan?')).toMatch(/pve2\/local-lvm +8\.0 GiB/);
     expect(readdirSync(folder)).toEqual([]);
     await terminal.respond('Accept this plan?', enter);
@@ -106,25 +105,29 @@ describe('in a terminal', () => {
     onTestFinished(async () => void (await hub.stop()));
     await hub.waitFor(/replication planned: 1 copy, 8 GiB/);
     await expect
-      .poll(() => scenario.state().guests.find(({ vmid }) => vmid === 5000))
+      .poll(() => scenario.state().guests.find(({ vmid }) => vmid === 90_000))
       .toMatchObject({ node: 'pve2', template: true });
     expect(scenario.state().counts.clones).toBe(1);
   });
 
   test('`template-hub init` pauses replication if the user declines a revised plan', async () => {
     const { folder, clock, file, flags } = await openCluster();
-    const terminal = startDialogInProcess([...flags, '--use=templates', '--select-by=vmid'], {
-      folder,
-      clock,
-      environment: { PVE_TOKEN: token },
-    });
+    const terminal = startDialogInProcess(
+      [...flags, '--use=templates', '--select-by=vmid', '--vmid-range=5000-5999'],
+      {
+        folder,
+        clock,
+        environment: { PVE_TOKEN: token },
+      },
+    );
     for (const decision of [down + down + enter, down + enter]) {
-      for (const prompt of ['Which templates', 'Trust only', 'VMID range'])
-        await terminal.respond(prompt, enter);
+      for (const prompt of ['Which templates', 'Trust only']) await terminal.respond(prompt, enter);
       await terminal.respond('Accept this plan?', decision);
     }
     expect(await terminal.exitCode).toBe(0);
-    expect(parse(readFileSync(file, 'utf8')).clusters).toMatchObject([{ replication: { paused: true } }]);
+    expect(parse(readFileSync(file, 'utf8')).clusters).toMatchObject([
+      { replication: { paused: true, vmidRange: { first: 5000, last: 5999 } } },
+    ]);
   });
 });
 

@@ -89,8 +89,10 @@ test("a class's VMIDs avoid the replica range", async () => {
   await expect(room.drive(explicit)).rejects.toMatchObject({ code: 'VMID_RANGE_TAKEN' });
 });
 
-test("a class's VMIDs avoid the datacenter's range if the replicas use it", async () => {
-  const { room, create } = await openAsTeacher();
+test("a class's VMIDs avoid the default range of replicas, whatever the datacenter offers", async () => {
+  const { room } = await openAsTeacher();
+  await room.drive(room.replicator.setPolicy({ clusterId, policy: {} }));
   await room.simulator.control({ do: 'set-options', options: { 'next-id': 'lower=100,upper=20000' } });
-  expect(await create({})).toMatchObject({ vmidFirst: 20_000 });
+  const explicit = room.classes.createClass({ ...draft, vmids: { first: 90_000, last: 90_099 } });
+  await expect(room.drive(explicit)).rejects.toMatchObject({ code: 'VMID_RANGE_TAKEN' });
 });

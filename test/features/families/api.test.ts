@@ -32,6 +32,8 @@ beforeAll(async () => {
       { ...place, vmid: 7005, name: 'twin', node: 'pve1' },
       { ...place, vmid: 7006, name: 'twin', node: 'pve2' },
       { ...place, vmid: 7105, name: 'twin-replica', node: 'pve2', isReplica: true, sourceVmid: 7005 },
+      { ...place, vmid: 7008, name: 'double', node: 'pve2' },
+      { ...place, vmid: 7009, name: 'double', node: 'pve2' },
       { ...place, vmid: 7007, name: 'edited', node: 'pve2', integrity: 'MODIFIED' },
     ],
   });
@@ -168,7 +170,8 @@ test.each([
   ['kali', 200, { vmid: 7103, version: null }],
   ['arch', 404, { code: 'FAMILY_NOT_FOUND' }],
   ['alpine-1.0', 404, { code: 'NOT_ON_NODE' }],
-  ['twin', 409, { code: 'NAME_AMBIGUOUS' }],
+  ['twin', 200, { vmid: 7006 }],
+  ['double', 409, { code: 'NAME_AMBIGUOUS' }],
   ['alpine-1.1', 410, { code: 'REVOKED' }],
   ['copy', 410, { code: 'REVOKED' }],
 ])('the REST lookup of the template name %s returns status %i', async (name, status, body) => {

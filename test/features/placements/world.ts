@@ -74,6 +74,7 @@ export function original(version: number, change: Change = {}): SnapshotTemplate
     sourceGeneration: null,
     diskBytes: 1024n,
     storageNames: 'lvm',
+    cloneStorageNames: null,
     onSharedStorage: false,
     tags: '',
     pool: null,

@@ -409,3 +409,19 @@ test('a legacy replica is a duplicate only if no alias needs it', async () => {
   await saveAliases({ stable: 'debian', latest: 'debian-next' });
   expect(await summarizeProblems()).toEqual([namePending, namePending]);
 });
+
+test('a family whose cluster was removed is one problem, and works again when the cluster is back', async () => {
+  const originals = { names: ['deb-*'], clusters: [clusterId] };
+  await service.save({ family: { name: 'deb', originals, version: { pattern: 'deb-(?<version>.+)' } } });
+  await store.prisma.cluster.create({ data: { id: 'edge', name: 'Edge', host: 'edge', status: 'ONLINE' } });
+  const setRemoved = async (removed: boolean) => {
+    await store.prisma.cluster.update({ where: { id: clusterId }, data: { removed, configured: !removed } });
+    await reconcileFamilies({ store, clock });
+    return listProblems(store, clock);
+  };
+  expect(await setRemoved(true)).toMatchObject([
+    { code: 'FAMILY_CLUSTER_REMOVED', remedy: { commands: ['template-hub family remove deb'] } },
+  ]);
+  expect(await setRemoved(false)).toEqual([]);
+  expect(await resolves('pve2')).toBe(true);
+});

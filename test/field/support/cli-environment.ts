@@ -14,6 +14,7 @@ import { createSimulatorTransport } from '../../proxmox/support/simulator-transp
 import { createTestDatabase } from '../../support/database.ts';
 import { createTestEnvironment } from '../../support/environment/environment.ts';
 import { startIdleClock } from '../../support/idle-clock.ts';
+import { withLowVmids } from '../../support/low-vmids.ts';
 import { ManualClock } from '../../support/manual-clock.ts';
 
 /** A test environment that is used through the CLI. Each command opens the database in `data/` anew. */
@@ -49,8 +50,8 @@ export interface CliEnvironmentOptions {
   readonly change?: (cluster: WorldCluster) => WorldCluster;
   /** Derives a second cluster from the changed first one. */
   readonly beside?: (cluster: WorldCluster) => WorldCluster;
-  /** The clusters file's `replication`. */
-  readonly policy?: Readonly<Record<string, unknown>>;
+  /** The clusters file's `replication`, completed by `withLowVmids` unless this is null. */
+  readonly policy?: Readonly<Record<string, unknown>> | null;
   /** The clusters file's `families`. */
   readonly families?: readonly object[];
   /** The clusters file's `links`. */
@@ -91,7 +92,12 @@ export async function openCliEnvironment(
     }),
   );
   const configure: CliEnvironment['configure'] = (change, sections) => {
-    const changed = entries.map((entry) => ({ ...entry, ...change }));
+    const changed = entries
+      .map((entry) => ({ ...entry, ...change }))
+      .map((entry) => ({
+        ...entry,
+        replication: policy === null ? (entry.replication ?? undefined) : withLowVmids(entry.replication),
+      }));
     writeFileSync(
       join(folder, 'clusters.json'),
       JSON.stringify({ clusters: changed, families, links, ...sections }),

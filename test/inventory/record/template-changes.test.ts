@@ -184,6 +184,24 @@ describe('the storage summary of a template', () => {
     },
   );
 
+  it.each([
+    ['b', false],
+    ['hidden', null],
+  ])(
+    'corrects a row that ignored an ISO on storage %s, and keeps the storages of its disks',
+    (name, onSharedStorage) => {
+      const drives = { scsi0: config.scsi0, ide2: `${name}:iso/a.iso,media=cdrom` };
+      const stored = { storageNames: 'a', onSharedStorage: true };
+      const seen = { storages: [storage('pve1/a', { shared: true }), local] };
+      const written = write(template({ vmid: 100, node: 'pve1', config: drives }), stored, seen);
+      expect({ ...stored, ...written }).toMatchObject({
+        storageNames: 'a',
+        cloneStorageNames: `a,${name}`,
+        onSharedStorage,
+      });
+    },
+  );
+
   it('lists no storages if the template has no disks', () => {
     const bare = template({ vmid: 100, node: 'pve1', config: { ide2: 'none,media=cdrom' } });
     expect(write(bare)).toMatchObject({ storageNames: '', onSharedStorage: undefined, diskBytes: 0n });

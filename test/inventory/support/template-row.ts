@@ -39,6 +39,7 @@ export function templateRow(overrides: Partial<TemplateRow> = {}): TemplateRow {
     passwordChangedAt: null,
     diskBytes: null,
     storageNames: null,
+    cloneStorageNames: null,
     onSharedStorage: null,
     linkedClones: null,
     cores: null,

@@ -36,6 +36,7 @@ export interface EnvironmentOptions {
   attempts?: number;
   /** Defaults to `rarePolling`. Pass `{}` for the intervals of the product. */
   intervals?: ReplicatorOptions['intervals'];
+  /** Completed by `withLowVmids`. */
   policy?: unknown;
   /** Whether a server replicates when it starts. Default: true. */
   runAtStart?: boolean;
@@ -103,7 +104,7 @@ export async function createTestEnvironment(options: EnvironmentOptions): Promis
   const { onRequest } = options;
   const clusterIds = world.clusters.map(({ id }) => id);
   const simulator = createSimulator({
-    world: withLowVmids(world),
+    world,
     clock,
     random,
     onRequest,
@@ -132,7 +133,7 @@ export async function createTestEnvironment(options: EnvironmentOptions): Promis
         return createProxmoxClient({ connection, clock: serverClock, random, transport });
       };
       const clients = new Map(clusterIds.map((id) => [id, connect(id)]));
-      const policies = new Map(clusterIds.map((id) => [id, policy ?? {}]));
+      const policies = new Map(clusterIds.map((id) => [id, withLowVmids(policy)]));
       const { attempts, intervals = rarePolling } = options;
       const owner = `server-${lifetimes.length}`;
       const connectLink = ({ to, token }: Link, { host }: { host: string }): ProxmoxClient => {

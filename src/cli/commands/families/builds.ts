@@ -177,11 +177,23 @@ async function defineFamily(api: ApiClient, name: string, options: AddOptions, s
   }
   const { source, keep: retention } = parseFamilyOffline(definition);
   const { image = source?.image, cluster = source?.cluster, url } = options;
-  // The name to clone must not turn into another distribution, or leave its cluster, by accident.
-  if (!source || image !== source.image || cluster !== source.cluster || (url && !source.url))
+  if (source && cluster !== source.cluster) {
+    const { clusterId } = await selectCluster(api, cluster);
+    // The setup gives this name to the family of a further cluster.
+    const other = `${name}-${clusterId}`;
+    const advice = (await fetchDefinition(api, other))
+      ? `Repeat the command with the name ${other}.`
+      : `Use a new name, such as ${other}, with ${image ? `--image ${image}` : '--url'}.`;
     throw new CommandFailed(
       'FAMILY_EXISTS',
-      `Family ${name} already exists with another origin or cluster.\nChoose another name, or see: template-hub family show ${name} --definition`,
+      `Family ${name} is built in cluster ${source.cluster}.\n${advice}`,
+    );
+  }
+  // The name to clone must not turn into another distribution by accident.
+  if (!source || image !== source.image || (url && !source.url))
+    throw new CommandFailed(
+      'FAMILY_EXISTS',
+      `Family ${name} already exists with another origin.\nChoose another name, or see: template-hub family show ${name} --definition`,
     );
   return {
     ...definition,

@@ -7,6 +7,7 @@ const help = `
 Creates clusters.yaml or adds a cluster to the existing clusters file. For a
 cluster that is already in the file, it adds cloud images, prepares classes or
 replaces the API token. Cloud images are saved as families in the database.
+Without --user and --ssh-key, they default to an existing family's login.
 Changes nothing in Proxmox, but prints the commands that do. With --yes or
 --paused there are no prompts, and the API token is read from PVE_TOKEN or from
 the file named by PVE_TOKEN_FILE.
@@ -48,10 +49,7 @@ export function registerInit(command: Command, context: CliContext): void {
     .option('--package <name...>', 'packages to install in the templates, such as qemu-guest-agent')
     .option('--template <name...>', 'names or patterns of the templates to replicate (default: all)')
     .option('--trusted-pool <pool...>', 'use only originals in these pools (default: any original)')
-    .option(
-      '--vmid-range <first-last>',
-      'VMIDs for replicas (default: 90000-99999, if the datacenter allows it)',
-    )
+    .option('--vmid-range <first-last>', 'VMIDs for replicas (default: 90000-99999)')
     .addOption(
       new Option(
         '--shared-storage <mode>',

@@ -26,6 +26,7 @@ import { areAllExpected, createUnreachableError, listFingerprints } from '../clu
 import { printDiagnosis } from '../doctor.ts';
 import { account, checkGoals, chooseGoals, formatSetupCommands } from './goals.ts';
 import { findOtherHosts, type VerifiedHost } from './hosts.ts';
+import { createSetupStoreReader, findMovedCluster, listPins, listUnreachable } from './known-clusters.ts';
 import { printWarnings, promptChoice, promptText, type Goal, type SetupContext } from './prompts.ts';
 
 /** The connection keys of an entry in the clusters file. */
@@ -50,8 +51,13 @@ export interface Connection {
   readonly entry?: ConnectionEntry;
   /** The token that replaces the credentials of a cluster that is already in the file. */
   readonly newToken?: string;
+  /** The addresses and pins that replace those of a cluster that is already in the file. */
+  readonly moved?: { readonly hosts: readonly string[]; readonly pins: readonly string[] };
   readonly goals: ReadonlySet<Goal>;
 }
+
+const takenIdMessage =
+  'is already in the clusters file; choose another ID, or edit "host" in that entry if this is the same cluster';
 
 /** Parses a cluster address, which may be a URL copied from the browser. */
 const addressSchema = z
@@ -87,9 +93,25 @@ export async function connectCluster(
   const known = existing.find((cluster) =>
     listEndpointAliases(cluster).some((alias) => addresses.has(alias.toLowerCase())),
   );
-  if (known) return reconnectCluster(context, known, server);
+  if (known) return keepCluster(context, known, server);
+  const unreachable = await listUnreachable(context, existing);
+  const pinned = unreachable.filter((saved) => areAllExpected(server.fingerprints, listPins(saved)));
+  const moved = await findMovedCluster(context, pinned, {
+    connect: (saved) => relocate(saved, server),
+    isPinned: true,
+  });
+  return moved ? moveCluster(context, moved, server) : addCluster(context, server, { existing, unreachable });
+}
+
+/** Connects a server with an unknown certificate. Its CA may still show that it is one of the `unreachable` clusters. */
+async function addCluster(
+  context: SetupContext,
+  server: Server,
+  { existing, unreachable }: Record<'existing' | 'unreachable', readonly ClusterConfig[]>,
+): Promise<Connection> {
   await confirmFingerprints(context, server);
-  const id = await promptId(context, existing);
+  const claimed = unreachable.find((saved) => saved.id === context.options.id);
+  const id = claimed?.id ?? (await promptId(context, existing));
   const version = await readVersion(context, server);
   const goals = await chooseGoals(context, version);
   const provided = requireSecrets(context)['PVE_TOKEN'] || undefined;
@@ -104,6 +126,12 @@ export async function connectCluster(
   };
   for (;;) {
     const connection = connect([]);
+    const moved = await findMovedCluster(context, unreachable, {
+      connect: () => connection.cluster,
+      isPinned: false,
+    });
+    if (moved) return moveCluster(context, moved, server, { goals, token });
+    if (claimed) throw new UsageError(`--id ${takenIdMessage}.`);
     const checks = await runChecks(context, connection, existing);
     const action = await chooseNextAction(context, checks, { canChangeToken: true });
     if (action === 'continue') return connect(await findOtherHosts(context, connection.cluster));
@@ -111,12 +139,42 @@ export async function connectCluster(
   }
 }
 
-/** Checks a cluster that is already in the file. A token in PVE_TOKEN or from the dialog replaces its credentials. */
-async function reconnectCluster(
+/** Returns a cluster's settings at a new address, whose certificate must be pinned already or confirmed. */
+function relocate(
+  saved: ClusterConfig,
+  { endpoints: [first, ...alternatives], fingerprints, isVerified }: Server,
+): ClusterConfig {
+  const pins = listPins(saved);
+  const sha256 = [...pins, ...fingerprints.filter((seen) => !areAllExpected([seen], pins))];
+  const needsPins = pins.length > 0 || (saved.tls.mode === 'system' && !isVerified);
+  return { ...saved, ...first, alternatives, tls: needsPins ? { mode: 'fingerprint', sha256 } : saved.tls };
+}
+
+/** What the setup has asked before it recognized the cluster. */
+interface Answers {
+  readonly goals?: ReadonlySet<Goal>;
+  readonly token?: string;
+}
+
+async function moveCluster(
   context: SetupContext,
   saved: ClusterConfig,
   server: Server,
+  answers?: Answers,
 ): Promise<Connection> {
+  if ((context.options.id ?? saved.id) !== saved.id)
+    throw new UsageError(
+      `This is cluster ${saved.id} at a new address. Use that ID, or omit --id. If it is a separate copy, run the setup while ${saved.id} is reachable.`,
+    );
+  writeBlocks(context, ['', `This is cluster ${saved.id} at a new address. Its policy stays as it is.`]);
+  const connection = await reconnectCluster(context, relocate(saved, server), answers);
+  const added = await findOtherHosts(context, connection.cluster);
+  const hosts = [...server.endpoints, ...added].map(formatEndpoint);
+  const pins = listPins(relocate(connection.cluster, { ...server, fingerprints: listFingerprints(added) }));
+  return { ...connection, moved: { hosts, pins } };
+}
+
+function keepCluster(context: SetupContext, saved: ClusterConfig, server: Server): Promise<Connection> {
   if ((context.options.id ?? saved.id) !== saved.id)
     throw new UsageError(
       `--address is already in the clusters file as ${saved.id}. Use that ID, or omit --id.`,
@@ -133,11 +191,20 @@ async function reconnectCluster(
         `${host} is not added. List it under "host" in the clusters file if it is in this cluster, and otherwise run "template-hub init" for it alone.`,
     ),
   );
-  const goals = await chooseGoals(context);
+  return reconnectCluster(context, saved);
+}
+
+/** Checks a cluster that is already in the file. A token in PVE_TOKEN or from the dialog replaces its credentials. */
+async function reconnectCluster(
+  context: SetupContext,
+  saved: ClusterConfig,
+  answers: Answers = {},
+): Promise<Connection> {
+  const goals = answers.goals ?? (await chooseGoals(context));
   const savedToken = saved.token?.reveal();
   const tokenId = parseToken(savedToken ?? '');
   const provided = requireSecrets(context)['PVE_TOKEN'] || undefined;
-  let token = provided && (await promptToken(context, provided, tokenId));
+  let token = answers.token ?? (provided && (await promptToken(context, provided, tokenId)));
   for (;;) {
     const newToken = token === savedToken ? undefined : token;
     const cluster = newToken ? { ...saved, token: new Secret(newToken) } : saved;
@@ -218,10 +285,7 @@ function promptId(context: SetupContext, existing: readonly ClusterConfig[]): Pr
     option: '--id',
     provided: context.options.id,
     defaultValue: `cluster${number}`,
-    schema: clusterEntrySchema.shape.id.refine(
-      (id) => !taken.has(id),
-      'is already in the clusters file; choose another ID',
-    ),
+    schema: clusterEntrySchema.shape.id.refine((id) => !taken.has(id), takenIdMessage),
   });
 }
 
@@ -279,7 +343,9 @@ async function runChecks(
   existing: readonly ClusterConfig[],
 ): Promise<CheckResult[]> {
   writeBlocks(context, ['', 'Checking the cluster...']);
-  const hosts = await abortable(checkHosts(cluster, context), context.signal);
+  // A single host is not held to the stored identity: see `followOnlyHost`.
+  const readStore = cluster.alternatives?.length ? createSetupStoreReader(context) : undefined;
+  const hosts = await abortable(checkHosts(cluster, context, readStore), context.signal);
   const foreign = hosts.find(({ severity }) => severity === 'ERROR');
   if (foreign) throw new CommandFailed('OTHER_CLUSTER', `Nothing was saved: ${foreign.message}.`);
   const comparable = existing.filter(({ token, password }) => token ?? password);
@@ -293,7 +359,8 @@ async function runChecks(
   // These findings depend on choices that come later. The plan review reports them.
   const relevant = [...all, ...hosts].filter(
     ({ subject, severity }) =>
-      subject !== 'trust' && subject !== 'vmids' && (subject !== 'templates' || severity === 'ERROR'),
+      !['trust', 'vmids', 'backups', 'access'].includes(subject) &&
+      (subject !== 'templates' || severity === 'ERROR'),
   );
   // A node that cannot receive templates does not keep the others from being set up.
   const checks = relevant.map((check) =>

@@ -18,7 +18,7 @@ import { printWarnings, type SetupContext } from './prompts.ts';
 export type VerifiedHost = NodeEndpoint & Pick<ServerCertificate, 'sha256' | 'isVerified'>;
 
 /** All addresses are tried at once, so this is the longest wait for nodes that are off or filtered. */
-const handshakeTimeoutMs = 3000;
+export const handshakeTimeoutMs = 3000;
 
 /**
  * Lists the addresses at which a node may answer, the preferred one first. A public authority certifies names, so the

@@ -24,6 +24,7 @@ import { lacksKvm, listBridges, listCpuFlags } from '../../../proxmox/endpoints/
 import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
 import { openStore } from '../../../store/store.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
+import { pluralize } from '../../output/format.ts';
 import { writeBlocks } from '../../output/writer.ts';
 import { readSshKeys } from '../../ssh-keys.ts';
 import { printDiagnosis } from '../doctor.ts';
@@ -62,14 +63,7 @@ export async function chooseFamilies(context: SetupContext, input: ImageInput): 
     (await promptList(context, { message: 'Distributions', labels, required: false, initialValues }));
   const images = [...new Set(chosen)].filter(isNew);
   if (images.length === 0) return [];
-  const user = await promptText(context, {
-    message: "Login user of new VMs (empty: the distribution's, such as debian)",
-    option: '--user',
-    provided: options.user,
-    defaultValue: '',
-    schema: z.string().regex(/^([a-z_][\w.-]{0,31})?$/, 'must be a Linux user name, such as alice'),
-  });
-  const login = { user, sshKeys: await promptSshKeys(context), bridge: await promptBridge(context, input) };
+  const login = { ...(await chooseLogin(context, input)), bridge: await promptBridge(context, input) };
   const storage = await chooseImageStorage(context, input.scan);
   const cpuFlags = await Promise.all(
     listOnlineNodes(input.scan).map((node) => ignoreProxmoxError(listCpuFlags(input.client, node))),
@@ -134,6 +128,44 @@ export async function saveFamilies(context: SetupContext, families: readonly Fam
     const message = `Cannot save the cloud images: ${describeError(error)}\nThe cluster is saved. After the fix, repeat this command to finish the setup.`;
     throw new CommandFailed(error instanceof HubError ? error.code : 'UNEXPECTED', message, { cause: error });
   }
+}
+
+/** Returns the login of the first family that has one, preferring the families of the given cluster. */
+function findKnownLogin(families: readonly FamilySpec[], clusterId: string) {
+  const logins = families.flatMap(({ name: family, source }) => {
+    const { ciuser: user = '', sshkeys = [] } = source?.options ?? {};
+    const sshKeys = [sshkeys].flat().join('\n');
+    return user || sshKeys ? [{ family, cluster: source?.cluster, user, sshKeys }] : [];
+  });
+  return logins.find(({ cluster }) => cluster === clusterId) ?? logins[0];
+}
+
+/** Offers the login of an existing family, unless an option sets another. Empty values keep the image's defaults. */
+async function chooseLogin(
+  context: SetupContext,
+  { existing, client }: ImageInput,
+): Promise<{ user: string; sshKeys: string }> {
+  const { options } = context;
+  const known = findKnownLogin(existing, client.clusterId);
+  if (known && options.user === undefined && options.sshKey === undefined) {
+    const { family, user, sshKeys } = known;
+    const keys = pluralize(sshKeys.split('\n').filter(Boolean).length, 'SSH key');
+    const label = `the login of family ${family} (${user || 'default user'}, ${keys})`;
+    if (!context.isInteractive) writeBlocks(context, [`Using ${label}.`]);
+    const isAccepted = await promptChoice(context, `Use ${label}?`, [
+      [true, 'Yes'],
+      [false, 'No, enter another user and key'],
+    ]);
+    if (isAccepted) return { user, sshKeys };
+  }
+  const user = await promptText(context, {
+    message: "Login user of new VMs (empty: the distribution's, such as debian)",
+    option: '--user',
+    provided: options.user,
+    defaultValue: '',
+    schema: z.string().regex(/^([a-z_][\w.-]{0,31})?$/, 'must be a Linux user name, such as alice'),
+  });
+  return { user, sshKeys: await promptSshKeys(context) };
 }
 
 async function promptSshKeys(context: SetupContext): Promise<string> {

@@ -1,26 +1,19 @@
 /** The second part of the setup: what to replicate, and the resulting plan. */
-import { z } from 'zod';
 import { builtTemplates, type ReplicationPolicy } from '../../../features/placements/index.ts';
 import { buildClusterModel, type Plan } from '../../../features/replication/index.ts';
-import { getStorageKey } from '../../../guests/index.ts';
+import { defaultVmidRange, getStorageKey } from '../../../guests/index.ts';
 import type { ClusterObservation, ObservedTemplate } from '../../../inventory/observation.ts';
 import { listClaims } from '../../../inventory/proof/claims.ts';
 import type { Pins } from '../../../inventory/proof/first-use.ts';
 import { hashClaim } from '../../../inventory/proof/rules.ts';
 import { matchesAnyGlob } from '../../../lib/glob.ts';
 import { vmidRangeSchema, type VmidRange } from '../../../lib/vmid.ts';
+import { UsageError } from '../../errors.ts';
 import { formatBytes, pluralize } from '../../output/format.ts';
 import { createTable } from '../../output/table.ts';
 import { styled } from '../../output/text.ts';
 import { writeBlocks, type Block } from '../../output/writer.ts';
-import {
-  promptChoice,
-  promptList,
-  promptText,
-  type Goal,
-  type Lookup,
-  type SetupContext,
-} from './prompts.ts';
+import { promptChoice, promptList, type Goal, type Lookup, type SetupContext } from './prompts.ts';
 import { chooseStoragePolicy, type StoragePolicy } from './storage.ts';
 
 /** The policy keys of an entry in the clusters file. */
@@ -53,22 +46,18 @@ export async function chooseLookup(context: SetupContext): Promise<Lookup> {
   );
 }
 
-const rangeSchema = z
-  .string()
-  .transform((text) => {
-    const [, first, last] = /^\s*(\d+)\s*-\s*(\d+)\s*$/.exec(text) ?? [];
-    return { first: Number(first), last: Number(last) };
-  })
-  .refine(
-    (range) => vmidRangeSchema.safeParse(range).success,
-    'must be an ascending range of VMIDs from 100, such as 90000-99999',
-  );
+function parseRange(text: string): VmidRange {
+  const [, first, last] = /^\s*(\d+)\s*-\s*(\d+)\s*$/.exec(text) ?? [];
+  const { data } = vmidRangeSchema.safeParse({ first: Number(first), last: Number(last) });
+  if (data) return data;
+  throw new UsageError('--vmid-range must be an ascending range of VMIDs from 100, such as 90000-99999');
+}
 
 /** Collects the templates, trusted pools, VMID range and storage settings. */
 export async function choosePolicy(
   context: SetupContext,
   observation: ClusterObservation,
-  { defaultRange, goals, lookup }: { defaultRange: VmidRange; goals: ReadonlySet<Goal>; lookup: Lookup },
+  { goals, lookup }: { goals: ReadonlySet<Goal>; lookup: Lookup },
 ): Promise<PolicyEntry> {
   const { options } = context;
   const { sources } = buildClusterModel({ observation, rows: [], running: [] });
@@ -79,13 +68,7 @@ export async function choosePolicy(
   const names = chosen && goals.has('images') ? [...chosen, builtTemplates] : chosen;
   const usesOriginals = goals.has('templates') || goals.has('classes');
   const pools = options.trustedPool ?? (await promptPools(context, usesOriginals ? originals : []));
-  const vmidRange = await promptText(context, {
-    message: 'VMID range for replicas',
-    option: '--vmid-range',
-    provided: options.vmidRange,
-    defaultValue: `${defaultRange.first}-${defaultRange.last}`,
-    schema: rangeSchema,
-  });
+  const vmidRange = options.vmidRange === undefined ? defaultVmidRange : parseRange(options.vmidRange);
   const selected = originals.filter(({ name }) => !names || matchesAnyGlob(names, name));
   const storagePolicy = await chooseStoragePolicy(context, observation, selected);
   return {
@@ -209,7 +192,7 @@ export function listPlanWarnings(
   observation: ClusterObservation,
   { trust, replication }: PolicyEntry,
 ): string[] {
-  const messages = new Set(plan.warnings);
+  const messages = new Set([...plan.warnings, ...plan.notes]);
   if (plan.blocker) messages.add(`Cannot estimate how much data will be copied: ${plan.blocker.message}`);
   for (const { status, reason, warnings = [] } of plan.placements) {
     if (reason && (status === 'BLOCKED' || reason.code === 'SOURCE_UNTRUSTED'))
@@ -219,7 +202,7 @@ export function listPlanWarnings(
   const free = countFreeVmids(replication.vmidRange, observation);
   if (free < plan.steps.length)
     messages.add(
-      `The VMID range has ${pluralize(free, 'free VMID')}, but the plan needs ${plan.steps.length}. Choose a wider range.`,
+      `The VMID range has ${pluralize(free, 'free VMID')}, but the plan needs ${plan.steps.length}. Pass a wider --vmid-range.`,
     );
   if (!trust && plan.steps.length > 0)
     messages.add(

@@ -110,7 +110,7 @@ export async function promptList<Value extends string>(
 export function printWarnings(context: CliContext, messages: readonly string[]): void {
   writeBlocks(
     context,
-    messages.map((message) => createNote(styled('yellow', '!'), message)),
+    [...new Set(messages)].map((message) => createNote(styled('yellow', '!'), message)),
   );
 }
 

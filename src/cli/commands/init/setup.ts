@@ -4,10 +4,14 @@ import { dirname } from 'node:path';
 import { chooseClustersFile } from '../../../config/clusters-file.ts';
 import { readSingleCluster } from '../../../config/clusters.ts';
 import type { ClusterConfig, Config } from '../../../config/config.ts';
-import { appendCluster, writeToken } from '../../../config/file-editor.ts';
-import { loadDatabaseUrl } from '../../../config/loader.ts';
+import { appendCluster, writeHosts, writeToken } from '../../../config/file-editor.ts';
 import { clusterSecretVariables } from '../../../config/secret-sources.ts';
-import { planInitialRun, scanForDoctor, withDiagnosticClient } from '../../../features/doctor/index.ts';
+import {
+  checkSideEffects,
+  planInitialRun,
+  scanForDoctor,
+  withDiagnosticClient,
+} from '../../../features/doctor/index.ts';
 import { familySchema, type FamilySpec } from '../../../features/families/index.ts';
 import {
   builtTemplates,
@@ -15,7 +19,6 @@ import {
   type ReplicationPolicy,
 } from '../../../features/placements/index.ts';
 import { listOverrideWarnings } from '../../../features/replication/index.ts';
-import { readDefaultRange } from '../../../guests/index.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { previewProof, type StoreReader } from '../../../inventory/proof/verification.ts';
 import { countGuests } from '../../../inventory/storage-sizes.ts';
@@ -27,7 +30,7 @@ import type { CliContext } from '../../context.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
 import { writeBlocks } from '../../output/writer.ts';
 import { loadSettings, overrideEnvironment } from '../../settings.ts';
-import { createStoreReader, readStoredPolicies } from '../doctor.ts';
+import { readStoredPolicies } from '../doctor.ts';
 import { describeNameToClone, listSavedFamilies } from './aliases.ts';
 import {
   connectCluster,
@@ -37,6 +40,7 @@ import {
   type ConnectionEntry,
 } from './connection.ts';
 import { checkFamilies, chooseFamilies, saveFamilies } from './images.ts';
+import { createSetupStoreReader, followOnlyHost } from './known-clusters.ts';
 import {
   chooseLookup,
   choosePolicy,
@@ -87,7 +91,10 @@ export async function runSetup(options: InitOptions, cli: CliContext): Promise<v
   );
   context.signal.throwIfAborted();
   if (entry) appendCluster(file, entry);
-  const isChanged = saveToken(context, file, connection) || entry !== undefined;
+  const { cluster, moved } = connection;
+  const isMoved = moved !== undefined && writeHosts(file, cluster.id, moved.hosts, moved.pins);
+  await followOnlyHost(context, cluster);
+  const isChanged = saveToken(context, file, connection) || isMoved || entry !== undefined;
 
   writeBlocks(context, [
     '',
@@ -171,9 +178,11 @@ async function collectChoices(
       'UNREACHABLE',
       `Cannot list the templates, so nothing was saved: ${scan.failure?.message ?? 'Proxmox returned no data'}`,
     );
-  const isAsked = goals.has('images') || (entry !== undefined && goals.has('templates'));
+  // Without templates, no tool has a way to find them yet.
+  const isAsked =
+    scan.templates.length > 0 && (goals.has('images') || (entry !== undefined && goals.has('templates')));
   const lookup = await chooseLookup({ ...context, isInteractive: context.isInteractive && isAsked });
-  const readStore = createStoreReader({ databaseUrl: loadDatabaseUrl(context) }, context.folder);
+  const readStore = createSetupStoreReader(context);
   const families = goals.has('images')
     ? await chooseFamilies(context, {
         client,
@@ -228,16 +237,17 @@ async function reviewPolicy(
   input: PolicyInput,
 ): Promise<Omit<Choices, 'families'>> {
   const { connection, scan, readStore, stored } = input;
-  const defaultRange = await readDefaultRange(client, context.signal);
-  const entry = await choosePolicy(context, scan, { ...input, defaultRange });
+  const entry = await choosePolicy(context, scan, input);
   const cluster = toClusterConfig(context, { ...connection, ...entry });
   const policy = stored ?? validatePolicy(entry.replication);
   const trustedCopies = await chooseTrustedCopies(context, scan, await previewProof(scan, { readStore }));
   const observation = await previewProof({ ...scan, trust: cluster.trust }, { readStore, trustedCopies });
   const plan = await abortable(planInitialRun(client, { observation, policy }), context.signal);
+  const sideEffects = await abortable(checkSideEffects(client, plan, policy), context.signal);
   writeBlocks(context, describePlanSize(plan, observation));
   printWarnings(context, [
     ...listOverrideWarnings(cluster, policy),
+    ...sideEffects.flatMap(({ severity, message }) => (severity === 'OK' ? [] : message)),
     ...listPlanWarnings(plan, observation, entry),
   ]);
   const decision =
@@ -248,7 +258,9 @@ async function reviewPolicy(
           ['pause', 'No, save the cluster with replication paused'],
           ['change', 'Change my choices'],
         ]);
-  if (decision === 'change') return reviewPolicy({ ...context, options: {} }, client, input);
+  // No question replaces --vmid-range, so it outlasts the other options.
+  const { vmidRange } = context.options;
+  if (decision === 'change') return reviewPolicy({ ...context, options: { vmidRange } }, client, input);
   const paused = context.options.paused ?? decision === 'pause';
   const replication = { paused, ...entry.replication };
   return {

@@ -1,12 +1,15 @@
 /** The part of the setup that decides where templates are stored, and shows what each node gets. */
+
 import { listUnservedNodes, type BuildPlacement } from '../../../features/builds/index.ts';
 import type { ReplicationPolicy } from '../../../features/placements/index.ts';
 import { createStorageMap, listDestinations, supportsLinkedClones } from '../../../guests/index.ts';
+import { listStorageNames } from '../../../inventory/lineage/generation.ts';
 import {
   listOnlineNodes,
   type ClusterObservation,
   type ObservedTemplate,
 } from '../../../inventory/observation.ts';
+import { areShared, listCloneStorages } from '../../../inventory/shared-storage.ts';
 import { createTable } from '../../output/table.ts';
 import type { Block } from '../../output/writer.ts';
 import { printWarnings, promptChoice, type SetupContext } from './prompts.ts';
@@ -50,11 +53,12 @@ export async function chooseStoragePolicy(
 ): Promise<StoragePolicy> {
   const nodes = listNodeStorages(scan);
   const local = nodes.filter(({ preferred }) => !preferred.shared);
-  const shared = new Set(scan.storages.flatMap((storage) => (storage.shared ? storage.name : [])));
+  const find = (name: string) => scan.storages.find((storage) => storage.name === name);
   const names = originals
     .filter(({ node }) => local.some((other) => other.node !== node))
-    .flatMap(({ details }) => details?.disks ?? [])
-    .flatMap(({ storage = '', cdrom }) => (!cdrom && shared.has(storage) ? storage : []));
+    .map(({ details }) => details?.disks ?? [])
+    .filter((disks) => areShared(listCloneStorages(disks), find))
+    .flatMap(listStorageNames);
   const list = [...new Set(names)].join(', ');
   const sharedStorage =
     context.options.sharedStorage ??
@@ -74,9 +78,25 @@ export async function chooseStoragePolicy(
       list && sharedStorage === 'replicate'
         ? Object.fromEntries(local.map(({ node, preferred }) => [node, preferred.name]))
         : undefined,
-    // A node that has only thick LVM would get no replica at all.
-    fullCloneOnly: nodes.some(({ all }) => !all.some(supportsLinkedClones)) ? 'replicate' : undefined,
+    fullCloneOnly: needsThickReplicas(scan, originals) ? 'replicate' : undefined,
   };
+}
+
+/**
+ * Returns whether replicas belong on storage without linked clones, such as thick LVM: a node has no other, or an
+ * original that other nodes cannot clone is already there.
+ */
+function needsThickReplicas(scan: ClusterObservation, originals: readonly ObservedTemplate[]): boolean {
+  const find = (name: string) => scan.storages.find((storage) => storage.name === name);
+  const sources = originals
+    .map(({ details }) => details?.disks ?? [])
+    .filter((disks) => !areShared(listCloneStorages(disks), find))
+    .flatMap(listStorageNames)
+    .flatMap((name) => find(name) ?? []);
+  return (
+    !sources.every(supportsLinkedClones) ||
+    listNodeStorages(scan).some(({ all }) => !all.some(supportsLinkedClones))
+  );
 }
 
 /** Returns whether every node clones from the shared storage of the build. */

@@ -16,6 +16,7 @@ const clustersDocument = graphql(
     query Clusters {
       clusters(includeRemoved: true) {
         ...ClusterRow
+        removed
       }
       placementCounts {
         clusterId
@@ -47,7 +48,7 @@ export function ClustersPage() {
             />
             <DataTable
               label="Clusters"
-              rows={clusters}
+              rows={clusters.filter(({ removed }) => !removed)}
               getKey={({ id }) => id}
               columns={[
                 {

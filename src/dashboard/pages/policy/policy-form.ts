@@ -263,10 +263,7 @@ export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [strin
   'tags.add': ['Tags to add'],
   'tags.remove': ['Tags to omit'],
   'vmidRange.first': ['First VMID'],
-  'vmidRange.last': [
-    'Last VMID',
-    'Leave both VMID fields empty to use 90000–99999, or the datacenter’s VMID range if that excludes them.',
-  ],
+  'vmidRange.last': ['Last VMID', 'Leave both VMID fields empty to use 90000–99999.'],
   bandwidthLimit: [
     'Bandwidth (MiB/s)',
     'The limit applies to each copy operation. If empty, the Proxmox limits apply.',

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { readDefaultRange } from '../../../guests/index.ts';
+import { defaultVmidRange } from '../../../guests/index.ts';
 import { didYouMean } from '../../../lib/suggestions.ts';
 import { createToken } from '../../../lib/token.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
@@ -85,7 +85,7 @@ async function prepareClassRow(context: ClassContext, parsed: ParsedInput) {
   const { guests } = await listClusterResources(client, { type: 'vm' });
   const taken = new Set(guests.map(({ vmid }) => vmid));
   const policy = (await context.replicator.readPolicies([clusterId])).get(clusterId)?.policy;
-  const replicas = policy?.vmidRange ?? (await readDefaultRange(client));
+  const replicas = policy?.vmidRange ?? defaultVmidRange;
   return async (database: Database) => {
     const row = toRow(parsed, await findRange(database, parsed, { taken, replicas }));
     if (parsed.limits) await assertWithinLimits(database, parsed.limits, row);

@@ -15,7 +15,7 @@ export interface StorageCapabilities {
   copyToTarget: boolean;
   /** Whether a linked clone can be created on a different node from its base template. */
   linkToTarget: boolean;
-  /** CD drives whose ISO image is on local storage. The image is ejected from clones. */
+  /** CD drives whose ISO image is not shared with every node of the class. The image is ejected from clones. */
   detach: string[];
 }
 
@@ -25,7 +25,7 @@ export interface StorageCapabilities {
  * type, if that is known.
  */
 export function computeStorageCapabilities(
-  spec: Pick<ClassSpec, 'storage'>,
+  spec: Pick<ClassSpec, 'storage' | 'nodes'>,
   source: SourceFacts,
   nodes: readonly NodeFacts[],
 ): StorageCapabilities {
@@ -34,6 +34,12 @@ export function computeStorageCapabilities(
   const names = spec.storage === undefined ? diskStorages : [spec.storage];
   const types = new Map(nodes.flatMap(({ storages }) => storages).map((storage) => [storage.name, storage]));
   const isShared = (name: string) => types.get(name)?.shared ?? false;
+  const isOnEveryNode = (storage: string) =>
+    nodes
+      .filter(
+        ({ name, state }) => state === 'ONLINE' && (spec.nodes.length === 0 || spec.nodes.includes(name)),
+      )
+      .every(({ storages }) => storages.some(({ name, active }) => name === storage && active));
   const disks = spec.storage === undefined ? listStorages(source, ['DISK']) : [spec.storage];
   const useFeatureCheck = spec.storage === undefined && source.baseVolumes;
   const infer = (name: string) => getLinkedCloneSupport(types.get(name)?.type ?? 'unknown', source.kind);
@@ -49,7 +55,7 @@ export function computeStorageCapabilities(
     copyToTarget: [...sourceStorages, ...names].every(isShared),
     linkToTarget: names.every(isShared),
     detach: source.drives
-      .filter(({ use, storage }) => use === 'CD' && !isShared(storage))
+      .filter(({ use, storage }) => use === 'CD' && !(isShared(storage) && isOnEveryNode(storage)))
       .map(({ drive }) => drive),
   };
 }

@@ -1,6 +1,7 @@
 import type { ClusterConfig } from '../../../config/config.ts';
 import {
   areDifferentClusters,
+  chooseIdentity,
   describeForeignHost,
   readReferenceHost,
   toHostIdentity,
@@ -17,9 +18,9 @@ import { reportOn, type CheckResult } from '../results.ts';
 
 /**
  * Checks that each host of an entry is usable and that all belong to one cluster. A host of another cluster fails
- * with `OTHER_CLUSTER`. An entry with one host has no results.
+ * with `OTHER_CLUSTER`. An entry with one host has no other result.
  *
- * @param readStore - Provides the identity of the reference host, in case that host is off.
+ * @param readStore - Provides the stored identity. Without it, the first host that answers defines the cluster.
  */
 export async function checkHosts(
   cluster: ClusterConfig,
@@ -27,7 +28,8 @@ export async function checkHosts(
   readStore?: StoreReader,
 ): Promise<CheckResult[]> {
   const hosts = listEndpoints(cluster);
-  if (hosts.length === 1) return [];
+  const stored = await readStore?.((store) => readReferenceHost(store, cluster));
+  if (hosts.length === 1 && !stored) return [];
   const results = await Promise.all(
     hosts.map(async (host) => {
       const endpoint = formatEndpoint(host);
@@ -37,13 +39,12 @@ export async function checkHosts(
     }),
   );
   const answers = results.flatMap((result) => ('value' in result ? [result.value] : []));
-  const stored = await readStore?.((store) => readReferenceHost(store, cluster));
-  const reference = answers.find(({ endpoint }) => endpoint === stored?.endpoint) ?? stored ?? answers[0];
+  const reference = stored ? chooseIdentity(stored, answers) : answers[0];
   // The connection check reports an entry without a usable host.
   if (!reference || answers.length === 0) return [];
   const { pass, warn, fail } = reportOn('hosts');
   const findings = results.flatMap(({ endpoint, ...result }) => {
-    const foreign = describeForeignHost(endpoint, reference.endpoint);
+    const foreign = describeForeignHost(endpoint, reference);
     if ('value' in result)
       return areDifferentClusters(reference, result.value) ? fail('OTHER_CLUSTER', foreign) : [];
     const { code, message } = result.failure;
@@ -52,10 +53,13 @@ export async function checkHosts(
       return fail('OTHER_CLUSTER', `judging by its rejection of the credentials, ${foreign}`);
     return warn(code, `${endpoint} is not usable: ${message}`);
   });
-  return findings.length > 0 ? findings : [pass(`all ${hosts.length} hosts are in the same cluster`)];
+  return findings.length > 0 || hosts.length === 1
+    ? findings
+    : [pass(`all ${hosts.length} hosts are in the same cluster`)];
 }
 
-async function readIdentity(client: ProxmoxClient, endpoint: string): Promise<HostIdentity> {
+/** Asks the client's host which cluster it is in. @throws {ProxmoxError} */
+export async function readIdentity(client: ProxmoxClient, endpoint: string): Promise<HostIdentity> {
   // The status is read last, because it makes the client discover other nodes and fail over to them.
   const authority = await ignoreProxmoxError(getClusterCaFingerprint(client), 'FORBIDDEN', 'NOT_IMPLEMENTED');
   return toHostIdentity(endpoint, authority, await ignoreProxmoxError(getClusterStatus(client), 'FORBIDDEN'));

@@ -1,5 +1,5 @@
 import type { ReasonCode } from '../../../guests/index.ts';
-import { readClusterFacts } from '../../../inventory/cluster-facts.ts';
+import { addGuestAccess, readClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { createTemplateCache } from '../../../inventory/scan/cache.ts';
 import { observeCluster } from '../../../inventory/scan/scanner.ts';
@@ -7,8 +7,15 @@ import { countGuests, readSizes } from '../../../inventory/storage-sizes.ts';
 import type { VmidRange } from '../../../lib/vmid.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { formatReplicaName, sanitizeGuestName, type ReplicationPolicy } from '../../placements/index.ts';
-import { planReplication, type Plan, type PlannedPlacement } from '../../replication/index.ts';
-import { reportOn, type CheckResult } from '../results.ts';
+import {
+  buildClusterModel,
+  planReplication,
+  type ClusterModel,
+  type Plan,
+  type PlannedPlacement,
+} from '../../replication/index.ts';
+import { accessCodes, reportOn, type CheckResult } from '../results.ts';
+import { checkSideEffects } from './side-effects.ts';
 
 const separatelyCheckedCodes: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   'NODE_OFFLINE',
@@ -27,7 +34,7 @@ export function scanForDoctor(client: ProxmoxClient): Promise<ClusterObservation
 export async function planInitialRun(
   client: ProxmoxClient,
   { observation, policy }: { observation: ClusterObservation; policy: ReplicationPolicy },
-): Promise<Plan> {
+): Promise<Plan & { model: ClusterModel }> {
   const { nodes, storages, templates } = observation;
   const facts = await readClusterFacts({
     client,
@@ -41,13 +48,14 @@ export async function planInitialRun(
   );
   const vmids = templates.flatMap(({ vmid, details }) => (details?.marker ? [] : vmid));
   const sized = await countGuests(client, await readSizes(client, observation, { vmids }));
-  return planReplication({
+  const input = {
     observation: { ...sized, templates: named },
     policy,
-    facts,
+    facts: await addGuestAccess(client, facts),
     rows: [],
     running: [],
-  });
+  };
+  return { ...planReplication(input), model: buildClusterModel(input) };
 }
 
 /** Plans an initial replication run and reports its blockers and warnings. */
@@ -59,7 +67,11 @@ export async function diagnosePlan(
   if (guestsHidden) return [reportOn('templates').fail(guestsHidden.code, guestsHidden.message)];
   const plan = await planInitialRun(client, input);
   const policyChecks = plan.warnings.map((message) => reportOn('policy').warn('POLICY_WARNING', message));
-  return [...policyChecks, ...checkPlacements(plan.placements)];
+  return [
+    ...policyChecks,
+    ...checkPlacements(plan.placements),
+    ...(await checkSideEffects(client, plan, input.policy)),
+  ];
 }
 
 /** Returns a diagnostic result for each distinct replication error or warning, up to `maxMessages`. */
@@ -69,7 +81,7 @@ export function checkPlacements(placements: readonly PlannedPlacement[]): CheckR
     ...placements.flatMap(({ status, reason }) =>
       status === 'BLOCKED' && reason && !separatelyCheckedCodes.has(reason.code) ? [reason] : [],
     ),
-    ...placements.flatMap(({ warnings = [] }) => warnings),
+    ...placements.flatMap(({ warnings = [] }) => warnings).filter(({ code }) => !accessCodes.has(code)),
   ];
   const unique = [...new Map(reasons.map(({ code, message }) => [message, warn(code, message)])).values()];
   if (unique.length === 0) {
@@ -113,7 +125,7 @@ export function checkVmids(range: VmidRange, taken: readonly number[]): CheckRes
   const used = taken.filter((vmid) => vmid >= range.first && vmid <= range.last).length;
   const size = range.last - range.first + 1;
   const label = `the range ${range.first}-${range.last}`;
-  const advice = "widen vmidRange in the clusters file, or the datacenter's next-id range";
+  const advice = 'widen vmidRange in the clusters file';
   if (size < 1 || used >= size) {
     const message = `all VMIDs in ${label} are in use: ${advice}`;
     return fail('NO_FREE_VMID', message);

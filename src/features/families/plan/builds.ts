@@ -150,7 +150,8 @@ function pickWinners<Item extends AnyCandidate>(
     const wasMerged = known?.isRetired === true && a.isAccepted && b.isAccepted;
     const [first, second] = [a.template, b.template];
     const isSameName = first.clusterId === second.clusterId && first.name === second.name;
-    return isSameName && (first.isMerged || second.isMerged || wasMerged);
+    const isByHand = !first.builtAs && !second.builtAs;
+    return isSameName && isByHand && (first.isMerged || second.isMerged || wasMerged);
   };
   const winners: Item[] = [];
   for (const candidate of candidates) {

@@ -53,14 +53,22 @@ export function computeCoverage(evaluation: Evaluation): Coverage {
   const aliases = evaluation.clusters.flatMap(({ aliasPlacements }) => aliasPlacements);
   const unconfirmed = evaluation.clusters.flatMap((cluster) => cluster.unconfirmed);
   return {
-    findReadiness: (ids) =>
-      // An original that was recorded after the evaluation was made has not been checked yet.
-      ids.every((id) => byId.has(id))
+    findReadiness: (ids) => {
+      const members = ids.flatMap((id) => byId.get(id) ?? []);
+      // An original has not been checked yet if it was recorded after the evaluation was made, or if the evaluation
+      // did not know its version and let an original of another version take its place.
+      const isChecked =
+        members.length === ids.length &&
+        members
+          .flatMap(({ mergedWith }) => mergedWith)
+          .every((vmid) => members.some((member) => member.vmid === vmid));
+      return isChecked
         ? computeReadiness(
-            ids.flatMap((id) => byId.get(id) ?? []),
+            members,
             ids.flatMap((id) => byTemplate.get(id) ?? []),
           )
-        : 'UNKNOWN',
+        : 'UNKNOWN';
+    },
     orphaned: new Set(gaps.flatMap(({ kind, templateId }) => (kind === 'ORPHANED' ? templateId : []))),
     served: new Set([
       ...aliases.flatMap(({ holder, isCurrent, hasSuccessor }) =>
@@ -68,7 +76,7 @@ export function computeCoverage(evaluation: Evaluation): Coverage {
       ),
       ...unconfirmed.flatMap(({ claims }) => claims.map(({ versionId }) => versionId)),
     ]),
-    merged: new Set(all.flatMap(({ id, isMerged }) => (isMerged ? id : []))),
+    merged: new Set(all.flatMap(({ id, mergedWith }) => (mergedWith.length > 0 ? id : []))),
     formerLatest: new Set(evaluation.clusters.flatMap(({ formerLatest }) => formerLatest)),
     carried: new Set(
       evaluation.clusters

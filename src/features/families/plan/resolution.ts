@@ -1,3 +1,5 @@
+import type { EvaluatedOriginal } from '../../placements/index.ts';
+
 /** A request to find the template to clone for a given family, channel and location. */
 export interface ResolutionRequest {
   /** A family name, an alias in the cluster or, if it is neither and the channel is `latest`, a template name. */
@@ -90,6 +92,33 @@ function findVersionInstance(
 ): VersionInstance | undefined {
   const matches = instances.filter((instance) => matchesLocation(instance, request));
   return matches.find(({ isReplica }) => !isReplica) ?? matches[0];
+}
+
+/**
+ * Resolves a name that several originals have, if one of them takes the place of all others: the one that serves the
+ * requested node or, without a node, any of them, preferably one that is online and selected.
+ */
+export function findMergedInstance(
+  { node }: ResolutionRequest,
+  { pointer, instances }: ResolutionFacts,
+  originals: readonly EvaluatedOriginal[],
+): VersionInstance | undefined {
+  const vmids = pointer?.originals ?? [];
+  const matches = originals
+    .filter(({ vmid }) => vmids.includes(vmid))
+    .flatMap((original) =>
+      original.placements
+        .filter((placement) => placement.node === (node ?? original.node))
+        .map((placement) => ({ ...placement, source: original })),
+    )
+    .sort((a, b) => Number(b.cloneable) - Number(a.cloneable) || Number(!b.exclusion) - Number(!a.exclusion));
+  const chosen = matches.find(({ source: { vmid } }) => {
+    const replaced = matches.filter(({ servedBy, source }) =>
+      node ? servedBy === vmid : source.mergedWith.includes(vmid),
+    );
+    return replaced.length === vmids.length - 1;
+  });
+  return instances.find(({ id }) => id === chosen?.templateId);
 }
 
 type ResolutionFailure = readonly [ResolutionReason, string];

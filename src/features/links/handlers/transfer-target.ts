@@ -1,11 +1,11 @@
 import {
   allocatePhase,
   classifyOwnership,
+  defaultVmidRange,
   formatCloneState,
   inspectAfterBackup,
   isVmidFree,
   readCloneState,
-  readDefaultRange,
   recordVmid,
   takeVmid,
   type GuestInspection,
@@ -80,7 +80,7 @@ export async function startTransfer(
   }
   const { client, signal } = target.context;
   const state = readCloneState(step);
-  const range = state.recipe.crossing?.vmids ?? (await readDefaultRange(client, signal));
+  const range = state.recipe.crossing?.vmids ?? defaultVmidRange;
   const isInRange = range.first <= target.vmid && target.vmid <= range.last;
   const isUsable = isInRange && (await isVmidFree(client, target.vmid, signal));
   const remoteVmid = isUsable ? target.vmid : await allocateTargetVmid(context, target);

@@ -4,7 +4,12 @@ import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
 import { isSuccessor } from '../../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { Reason } from '../../../lib/reason.ts';
-import { describeModifiedCopy, findIntegrityExclusion, matchesSelector } from '../../placements/index.ts';
+import {
+  describeModifiedCopy,
+  describeSameName,
+  findIntegrityExclusion,
+  matchesSelector,
+} from '../../placements/index.ts';
 import {
   buildClusterModel,
   findSourceBlocker,
@@ -101,7 +106,10 @@ function planNewCopy(
   const existing = copy && { vmid: copy.vmid, node: copy.node ?? undefined };
   if (input.running.has(sourceVmid)) return { line: { ...base, ...existing, status: 'IN_PROGRESS' } };
   const hasCopy = copy !== undefined && copy.integrity !== 'DISK_MISSING';
-  const exclusion = findIntegrityExclusion(original) ?? findExclusion(original, { input, hasCopy });
+  const exclusion =
+    findIntegrityExclusion(original) ??
+    findExclusion(original, { input, hasCopy }) ??
+    (copy ? undefined : findSameNameExclusion(original, context));
   if (exclusion)
     return { line: { ...base, ...existing, status: copy ? 'OUTDATED' : 'EXCLUDED', reason: exclusion } };
   const block = (reason: Reason<LinkCode>): OriginalPlan => {
@@ -122,6 +130,34 @@ function planNewCopy(
   const { vmid, node, bytes } = step;
   const status = copy ? 'OUTDATED' : 'PLANNED';
   return { line: { ...base, status, replacesVmid: copy?.vmid, vmid, node, bytes, warnings }, step };
+}
+
+/**
+ * Under `sameName: merge`, a link brings a name to its target once: not if the target has its own original of that name,
+ * and from only one of several merged originals. A family's version does not yield to the target's original.
+ */
+function findSameNameExclusion(
+  original: PlanTemplate,
+  context: TransferContext,
+): Reason<LinkCode> | undefined {
+  const { input, source, target } = context;
+  const isOwn = ({ lineage, integrity }: PlanTemplate) =>
+    lineage.role === 'original' && !lineage.origin && integrity === 'VERIFIED';
+  const inTarget = target.sources.find(
+    (other) => other.name === original.name && other.kind === original.kind && isOwn(other),
+  );
+  if (inTarget && input.target.policy.sameName === 'merge' && !original.row?.versionId)
+    return describeSameName(inTarget);
+  if (input.source.policy.sameName !== 'merge') return undefined;
+  const others = source.listSameNames(original).filter(isOwn);
+  const selected = [original, ...others]
+    .filter((item) => !findExclusion(item, { input, hasCopy: false }))
+    .sort((a, b) => a.vmid - b.vmid);
+  const preferred =
+    others.find((other) => input.running.has(other.vmid) || findCopy(other, context)) ??
+    selected.find(isObserved) ??
+    selected[0];
+  return preferred && preferred !== original ? describeSameName(preferred) : undefined;
 }
 
 /**

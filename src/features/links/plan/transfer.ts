@@ -1,4 +1,5 @@
 import {
+  choosePool,
   findPrivilegeBlocker,
   getStorageKey,
   lacksGuestPrivilege,
@@ -16,7 +17,7 @@ import { mapName } from '../../../lib/name-map.ts';
 import type { Reason } from '../../../lib/reason.ts';
 import { quoteShell } from '../../../lib/shell.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
-import { computeInitialTags } from '../../placements/index.ts';
+import { computeInitialTags, type ReplicationPolicy } from '../../placements/index.ts';
 import {
   digestPrivileges,
   type ClusterModel,
@@ -46,6 +47,8 @@ export function planTransfer(original: ObservedPlanTemplate, context: TransferCo
   const { kind, node, details } = original.observed;
   const blocker = findAccountBlocker(input);
   if (blocker) return { reason: blocker };
+  const location = chooseClonePool(original, input);
+  if ('reason' in location) return location;
   const described = resolveCopySource({ kind, node, disks: details.disks }, source.storages);
   if ('reason' in described) return described;
   const chosen = chooseDestination({ original, copy: described.source, ...context });
@@ -57,13 +60,22 @@ export function planTransfer(original: ObservedPlanTemplate, context: TransferCo
     const message = `No VMID is free in both cluster ${input.link.to} and cluster ${input.link.from}; widen the vmidRange in the policy of ${input.link.to}`;
     return { reason: { code: 'NO_FREE_VMID', message } };
   }
-  const step = toPlannedTransfer(original, { copy, destination, vmid: free, input });
+  const step = toPlannedTransfer(original, { copy, destination, vmid: free, pool: location.pool, input });
   const repeated = findPreviousRejection(step, input);
   if (repeated) return { reason: repeated };
   const reservation = reserveSpace(copy, destination, context);
   return 'reason' in reservation
     ? reservation
     : { step, warnings: [...reservation.warnings, ...destination.warnings, ...listPoolWarnings(input)] };
+}
+
+/** The clone leaves the cluster, so it joins a pool only if the account's privileges depend on that. */
+function chooseClonePool(
+  { observed }: ObservedPlanTemplate,
+  { source: { facts, policy } }: LinkPlanInput,
+): ReturnType<typeof choosePool> {
+  const needsPool = lacksGuestPrivilege(facts, requiredTo.createGuests, { vmidRange: policy.vmidRange });
+  return needsPool ? choosePool(facts, observed, policy) : { warnings: [] };
 }
 
 /**
@@ -119,12 +131,14 @@ interface TransferDetails {
   copy: CopySource;
   destination: TransferDestination;
   vmid: number;
+  /** The pool of the clone in the source cluster. */
+  pool: string | undefined;
   input: LinkPlanInput;
 }
 
 function toPlannedTransfer(
   original: ObservedPlanTemplate,
-  { copy, destination, vmid, input }: TransferDetails,
+  { copy, destination, vmid, pool, input }: TransferDetails,
 ): PlannedTransfer {
   const { observed, name } = original;
   const { details, kind, node } = observed;
@@ -154,7 +168,10 @@ function toPlannedTransfer(
     storage,
     bridge,
     vmids: target.policy.vmidRange,
-    clone: { ...planClone(copy, destination, input), set: { tags: planTags(observed.tags, input) } },
+    clone: {
+      ...planClone(copy, destination, { ...input.source.policy, pool }),
+      set: { tags: planTags(observed.tags, input) },
+    },
     basis: digest([details.digest, storage, bridge, endpoints, privileges, ranges]),
   };
 }
@@ -169,17 +186,15 @@ function planTags(tags: readonly string[], { target: { policy } }: LinkPlanInput
 function planClone(
   { disks }: CopySource,
   { conversion: { via, format } = {}, prepare }: TransferDestination,
-  { source: { facts, policy } }: LinkPlanInput,
+  { vmidRange, pool }: Pick<ReplicationPolicy, 'vmidRange' | 'pool'>,
 ): CloneOptionsInput {
-  const { vmidRange, pool } = policy;
   const storages = [...disks.map(({ storage }) => storage), ...(via ? [via] : [])];
   return {
     ...prepare,
     cloneStorage: via?.name,
     cloneFormat: format,
     vmids: vmidRange,
-    // The clone leaves the cluster, so it joins the pool only if the account's privileges depend on that.
-    pool: lacksGuestPrivilege(facts, requiredTo.createGuests, { vmidRange }) ? pool : undefined,
+    pool,
     storages: [...new Set(storages.map(getStorageKey))].sort(),
   };
 }

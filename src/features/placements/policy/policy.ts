@@ -104,7 +104,7 @@ export const replicationPolicySchema = z.strictObject({
    * How to handle originals that have the same name on different nodes. `separate` replicates each original;
    * `merge` treats them as copies of a single template.
    */
-  sameName: z.enum(['separate', 'merge']).default('separate'),
+  sameName: z.enum(['separate', 'merge']).default('merge'),
   /** Whether to replace or keep a replica after its original changes. */
   outdated: z.enum(['replace', 'keep']).default('replace'),
   /** Whether to keep or remove replicas whose source no longer exists. */

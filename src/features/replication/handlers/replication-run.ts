@@ -185,7 +185,8 @@ function logPlan(
 
 /**
  * Adds steps that repeat the copies whose source node went offline, and steps that remove the replicas that this
- * run has replaced and the discarded originals whose replicas it has removed. Returns the number of steps added.
+ * run has replaced, the discarded originals whose replicas it has removed, and surplus clones.
+ * Returns the number of steps added.
  */
 async function planFollowUp(context: ReplicationRunContext, run: RunRow): Promise<number> {
   const scan = await loadRunPlan(context, run);
@@ -197,6 +198,7 @@ async function planFollowUp(context: ReplicationRunContext, run: RunRow): Promis
   const copies = await findInterruptedCopies(context, run.id, scan);
   const specs = [
     ...copies.map((step) => toReplicaStepSpec(step, scan.policy, createToken(context.engine.random))),
+    ...(await planLateCloneRemovals(context, run, scan)),
     ...removals.steps,
   ];
   await writePlannedRun(context, run, {
@@ -207,6 +209,26 @@ async function planFollowUp(context: ReplicationRunContext, run: RunRow): Promis
     isComplete: false,
   });
   return specs.length;
+}
+
+/**
+ * Removes the untracked clones that no copy needs. Proxmox writes a clone's marker last, so a clone that was still
+ * being copied when the run was planned can only be recognized now.
+ */
+async function planLateCloneRemovals(
+  { engine: { store, random }, cluster: { client }, signal }: ReplicationRunContext,
+  { id: runId }: RunRow,
+  { observation, policy, plan }: ClusterPlan,
+): Promise<PlannedStepSpec[]> {
+  if (plan.blocker) return [];
+  const names = listReplicaNames(observation, policy);
+  const clones = await findLeftoverReplicas({ store, client, observation, signal }, names);
+  if (clones.length === 0) return [];
+  const attempted = await store.prisma.replicationStep.findMany({ where: { runId, kind: 'REMOVE' } });
+  const { surplus } = assignUntrackedClones(plan.steps, clones);
+  return surplus
+    .filter(({ address }) => !attempted.some(({ vmid }) => vmid === address.vmid))
+    .map((clone) => toCloneRemoval(clone, random));
 }
 
 function loadRunPlan(

@@ -4,6 +4,7 @@ import { assessIntegrity, type IntegrityResult } from '../../../inventory/integr
 import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
 import { resolveLineage, type Lineage } from '../../../inventory/lineage/lineage.ts';
 import type { ObservedNode, ObservedTemplate, TemplateDetails } from '../../../inventory/observation.ts';
+import { fromRowKind } from '../../../inventory/template-rows.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import { groupSameNames } from '../../placements/index.ts';
@@ -15,7 +16,7 @@ export interface ClusterModel {
   storages: StorageMap;
   /** The original templates and class base templates, sorted by VMID. */
   sources: PlanTemplate[];
-  /** Lists the originals with the same name on other nodes, sorted by VMID. */
+  /** See `groupSameNames`. */
   listSameNames(source: PlanTemplate): readonly PlanTemplate[];
   /**
    * Replicas keyed by `source/node` and sorted by VMID. The source is undefined if another guest now has the
@@ -64,7 +65,10 @@ export function buildClusterModel({
     nodes,
     storages: createStorageMap(observation.storages),
     sources,
-    listSameNames: groupSameNames(sources.filter(({ lineage }) => lineage.role === 'original')),
+    listSameNames: groupSameNames(
+      sources.filter(({ lineage }) => lineage.role === 'original'),
+      ({ row }) => row?.versionId,
+    ),
     replicas: Map.groupBy(replicas, ({ lineage, node }) =>
       formatPlacementKey(lineage.sourceReused ? undefined : lineage.sourceVmid, node),
     ),
@@ -120,6 +124,7 @@ function joinTemplates(
     if (!templatesByVmid.has(vmid))
       items.push({
         vmid,
+        kind: row.kind && fromRowKind(row.kind),
         name,
         assignedName,
         node,
@@ -149,7 +154,7 @@ export interface PlanTemplate extends IntegrityResult {
   name: string;
   assignedName?: string | null;
   node: string | null;
-  /** The guest type, or undefined if the cluster does not list the template. */
+  /** The guest type, from the scan or, failing that, from the database. */
   kind?: GuestKind;
   lineage: Lineage;
   row?: PlanRow;

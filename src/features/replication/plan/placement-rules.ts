@@ -1,14 +1,18 @@
-import { findBlocker, type PlannedUpdate, type ReasonCode, type WarningCode } from '../../../guests/index.ts';
+import {
+  createSpaceLedger,
+  findBlocker,
+  type PlannedUpdate,
+  type ReasonCode,
+  type WarningCode,
+} from '../../../guests/index.ts';
 import { getProxmoxName } from '../../../inventory/assigned-name.ts';
-import { listStorageNames } from '../../../inventory/lineage/generation.ts';
+import { listCloneStorages, readCloneStorages } from '../../../inventory/shared-storage.ts';
 import type { Reason } from '../../../lib/reason.ts';
 import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import {
   describeModifiedCopy,
-  findNodeExclusion,
   findRequirement,
   findSharedStorages,
-  findTemplateExclusion,
   outdatedKept,
   type RequiredOriginal,
 } from '../../placements/index.ts';
@@ -27,8 +31,9 @@ import {
   permitsUpdate,
   planReplicaUpdate,
 } from './drift.ts';
-import { listSubstitutes } from './sources.ts';
-import type { PlannedPlacement, PlanRequest } from './types.ts';
+import { listCopies, listSubstitutes } from './sources.ts';
+import { draftStep } from './step-draft.ts';
+import type { PlanInput, PlannedPlacement, PlanRequest } from './types.ts';
 
 /** A template that must be copied to a node. `outdated` is the replica that the copy would replace. */
 export interface CopyCandidate {
@@ -101,26 +106,52 @@ function evaluateOutdated(
   return { placement: { ...placement, reason: outdatedKept } };
 }
 
-/** Describes a template and a node for the requirement rule, from the scan or, failing that, from the database. */
-function toRequirementInput({ source, node }: CopyCandidate, { input, model }: PlanContext) {
+/** Describes a template for the requirement rule, from the scan or, failing that, from the database. */
+function toRequiredOriginal(source: PlanTemplate, input: PlanInput): RequiredOriginal {
   const { vmid, observed, row, lineage } = source;
   const disks = observed?.details.disks ?? [];
-  const original: RequiredOriginal = {
+  return {
     ...source,
     tags: observed?.tags ?? splitNames(row?.tags ?? ''),
     pool: (observed ?? row)?.pool ?? undefined,
     isClassBase: lineage.role === 'class-base',
-    storages: observed ? listStorageNames(disks) : splitNames(row?.storageNames ?? ''),
+    storages: observed ? listCloneStorages(disks) : readCloneStorages(row),
     withdrawal: input.retired?.has(vmid) ? 'RETIRED' : input.revoked?.has(vmid) ? 'REVOKED' : undefined,
     demand: input.aliases?.get(vmid),
-    sameNames: model.listSameNames(source),
+    versionId: row?.versionId,
   };
-  const context = {
-    policy: input.policy,
-    findStorage: model.storages.find,
-    isRequested: input.request !== undefined && isRequested(input.request, { source, node }),
-  };
-  return [original, node, context] as const;
+}
+
+function toRequirementInput(
+  { source, node }: CopyCandidate,
+  { input, model }: PlanContext,
+): Parameters<typeof findRequirement> {
+  return [
+    toRequiredOriginal(source, input),
+    node,
+    {
+      policy: input.policy,
+      findStorage: model.storages.find,
+      isRequested: (vmid, target) =>
+        input.request !== undefined && isRequested(input.request, { source: { vmid }, node: target }),
+      hasReplica: (vmid, target) =>
+        [model.replicas, model.running].some((map) => map.has(formatPlacementKey(vmid, target))),
+      isOnline: (name) => isOnline(model, name),
+      canCopy: (vmid, target) => canCopy(vmid, target, { input, model }),
+      sameNames: model.listSameNames(source).map((other) => toRequiredOriginal(other, input)),
+    },
+  ];
+}
+
+/** Returns whether a copy has a readable source, a route and enough space, regardless of other copies. */
+function canCopy(vmid: number, target: string, { input, model }: PlanContext): boolean {
+  const { policy, observation } = input;
+  const source = model.sources.find((item) => item.vmid === vmid);
+  if (!source || findSourceBlocker(source, model)) return false;
+  const copies = listCopies(source, { input, model });
+  const draft = copies[0] && draftStep({ source, reference: copies[0], copies, target, policy, model });
+  if (!draft || 'reason' in draft) return false;
+  return !('reason' in createSpaceLedger(observation.storages, policy).reserve(draft.route));
 }
 
 /** Finds a problem in the cluster that prevents a required copy. */
@@ -142,20 +173,24 @@ export function isCurrentReplica(replica: PlanTemplate, source: PlanTemplate): b
   return isSameBuild(replica, source) && !needsRepair(replica);
 }
 
+/** The exclusions that stem from the policy. Families and classes remove their own copies. */
+const policyExclusions = new Set<ReasonCode | undefined>([
+  'EXCLUDED_NODE',
+  'EXCLUDED_TEMPLATE',
+  'NOT_SELECTED',
+  'SHARED_STORAGE',
+  'SAME_NAME',
+]);
+
 /**
- * Lists the VMIDs of replicas that the policy excludes by template, node or shared storage. Omits replicas
- * whose original is not verified to exist, because they may be its last copies.
+ * Lists the VMIDs of replicas that the policy would not make, even on request. Omits replicas whose original is not
+ * verified to exist, because they may be its last copies.
  */
-export function listExcludedReplicas({ input, model }: PlanContext): number[] {
-  const isExcluded = (source: PlanTemplate, node: string) => {
-    const [original, , context] = toRequirementInput({ source, node }, { input, model });
-    return (
-      findNodeExclusion(input.policy, node) ??
-      findTemplateExclusion(input.policy, original, true) ??
-      findSharedStorages(original, node, context)?.every(({ active }) => active)
-    );
-  };
-  return model.sources
+export function listExcludedReplicas({ input, model }: PlanContext, sources = model.sources): number[] {
+  const requested = { input: { ...input, request: {} }, model };
+  const isExcluded = (source: PlanTemplate, node: string) =>
+    policyExclusions.has(findRequirement(...toRequirementInput({ source, node }, requested)).exclusion?.code);
+  return sources
     .filter(({ observed, integrity }) => observed && integrity === 'VERIFIED')
     .flatMap((source) =>
       model.nodes
@@ -191,9 +226,11 @@ export function findSourceBlocker(source: PlanTemplate, model: ClusterModel): Re
   }
   const lock = source.observed.lock ?? source.observed.details.lock;
   if (lock === undefined) return undefined;
+  // The command is not a remedy, because it must not be run during a backup.
+  const unlock = `${source.observed.kind === 'qemu' ? 'qm' : 'pct'} unlock ${source.vmid}`;
   return {
     code: 'SOURCE_LOCKED',
-    message: `Template ${source.vmid} is locked (${lock}); a later run will retry`,
+    message: `Template ${source.vmid} is locked (${lock}); a later run will retry. If no backup or other task is using it, run "${unlock}" on node ${source.node}`,
   };
 }
 
@@ -206,6 +243,22 @@ function findSharedStorageBlocker(pair: CopyCandidate, context: PlanContext): Re
   if (inactive === undefined) return undefined;
   const message = `Shared storage ${inactive.name} is currently inactive on node ${pair.node}`;
   return { code: 'STORAGE_UNAVAILABLE', message };
+}
+
+/** Names each group of originals that `sameName: merge` treats as one template, and its surplus replicas. */
+export function listSameNameNotes({ input, model }: PlanContext): string[] {
+  if (input.policy.sameName !== 'merge') return [];
+  const merged = model.sources.filter((source) => model.listSameNames(source).length > 0);
+  const groups = Map.groupBy(merged, ({ kind, name, row }) => `${kind} ${name} ${row?.versionId ?? ''}`);
+  return [...groups.values()].flatMap(([first]) => {
+    if (!first) return [];
+    const group = [first, ...model.listSameNames(first)];
+    const places = group.map(({ vmid, node }) => `${vmid} on ${node}`).join(', ');
+    const note = `The templates named ${first.name} (${places}) count as one, so only a node without that name gets a replica. If they are unrelated, rename them or set sameName: separate in the policy.`;
+    const surplus = listExcludedReplicas({ input, model }, group).sort((a, b) => a - b);
+    if (surplus.length === 0) return note;
+    return `${note} To remove their surplus replicas (${surplus.join(', ')}), run: template-hub replicate remove --excluded --cluster ${input.observation.clusterId}`;
+  });
 }
 
 /** Warns that originals with the same name are replicated separately, which is rarely intended. */

@@ -7,6 +7,7 @@ import { listRepairWarnings } from './drift.ts';
 import {
   evaluatePlacement,
   isRequested,
+  listSameNameNotes,
   listSameNameWarnings,
   type PlacementEvaluation,
 } from './placement-rules.ts';
@@ -45,6 +46,7 @@ export function planReplication(input: PlanInput): Plan {
       storages: [...new Set(observation.storages.map(({ name }) => name))],
       templates: model.sources,
     }),
+    notes: listSameNameNotes({ input, model }),
     removals: [...removals.now, ...originals.ready],
     deferredRemovals: originals.deferred,
     laterRemovals: removals.later,

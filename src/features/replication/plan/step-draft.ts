@@ -1,12 +1,15 @@
 import {
   blockedBy,
+  choosePool,
   digestContent,
   findBlocker,
   getStorageKey,
+  listAccessWarnings,
   planPreparation,
   resolveCopySource,
   type CopyPreparation,
   type CopySource,
+  type PoolChoice,
   type ReasonCode,
   type WarningCode,
 } from '../../../guests/index.ts';
@@ -57,7 +60,11 @@ export function draftStep(request: DraftRequest): StepDraft | { reason: Reason<R
   );
   // The sort is stable, so the source wins a tie with its replicas.
   const [best] = routes.sort((a, b) => getRouteCost(a.route) - getRouteCost(b.route));
-  if (best) return { ...buildDraft(request, best), copies: routes.map(({ copy }) => copy) };
+  if (best) {
+    const choice = planPool(request);
+    if ('reason' in choice) return choice;
+    return { ...buildDraft(request, best, choice), copies: routes.map(({ copy }) => copy) };
+  }
   const [blocked] = results.flatMap(({ result }) => ('reason' in result ? [result] : []));
   return (
     blocked ??
@@ -110,11 +117,13 @@ interface SelectedRoute {
 function buildDraft(
   request: DraftRequest,
   { copy, route, layout }: SelectedRoute & { layout: CopySource },
+  choice: PoolChoice,
 ): Omit<StepDraft, 'copies'> {
   const { reference, policy, model } = request;
   const { prepare, warnings } = prepareCopy(request, route);
   const step = {
     ...buildStep(request, { copy, route, prepare }),
+    pool: choice.pool,
     expected: estimateCopy(route, layout, model),
   };
   const { facts, storages } = model;
@@ -123,8 +132,19 @@ function buildDraft(
     step: { ...step, basis },
     route,
     layout,
-    warnings: step.pool === undefined ? [...warnings, ...listPoolWarnings(model)] : warnings,
+    warnings: [...warnings, ...choice.warnings],
   };
+}
+
+function planPool({ source, policy, model }: DraftRequest): ReturnType<typeof choosePool> {
+  const { facts = unknownFacts } = model;
+  const { vmid, name, observed, row } = source;
+  const original = { vmid, name, pool: (observed ?? row)?.pool ?? undefined };
+  const choice = choosePool(facts, original, policy);
+  if ('reason' in choice) return choice;
+  const { pool } = choice;
+  const warnings = [...choice.warnings, ...listAccessWarnings(facts, original, { pool })];
+  return { pool, warnings: pool === undefined ? [...warnings, ...listPoolWarnings(model)] : warnings };
 }
 
 /** An account that may create a guest may also create it in a pool, but it must be able to see the original's. */
@@ -186,7 +206,6 @@ function buildStep(
     name: avoidAliases(policy.namePattern, { name, node: target, vmid }, reservedNames),
     // The replicas of a class base keep the tags of the class.
     tags: lineage.classId === undefined ? computeInitialTags(policy.tags, observed.tags) : undefined,
-    pool: policy.pool ?? (source.observed ?? source.row)?.pool ?? undefined,
     bytes: copy.observed.details.diskBytes,
     bandwidthLimit: policy.bandwidthLimit,
     storages: [...new Set([...listSourceStorageKeys(copy, model), ...writtenStorages])].sort(),

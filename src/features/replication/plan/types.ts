@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { ReplicationStep } from '../../../../prisma/generated/sqlite/client.ts';
+import type { ReplicationStep, Template } from '../../../../prisma/generated/sqlite/client.ts';
 import type {
   CopyPreparation,
   DependentCode,
@@ -131,7 +131,7 @@ export interface PlannedStep {
   /** The tags that replace the inherited ones. */
   tags?: readonly string[];
   name: string;
-  /** The policy's pool or, by default, the original's. */
+  /** See `choosePool`. */
   pool?: string;
   bytes: number;
   /** The bytes that the copy is expected to occupy, and to send between nodes. Nominal if its data is unknown. */
@@ -205,6 +205,8 @@ export interface Plan {
   deferredRemovals: DeferredPlannedRemoval[];
   /** Warnings about the policy as a whole. */
   warnings: string[];
+  /** Says which originals count as one template. Unlike warnings, notes are not problems. */
+  notes: string[];
   /** Outdated replicas to remove once the steps have created their replacements. */
   laterRemovals: PlannedRemoval[];
 }
@@ -221,11 +223,14 @@ export interface PlanRow extends LineageRow, Omit<IntegrityRow, keyof CopyTimes>
   tags?: string;
   pool?: string | null;
   onSharedStorage?: boolean | null;
+  cloneStorageNames?: string | null;
   storageNames?: string | null;
   /** When a scan last found that the template was missing or had become a regular guest. */
   reopenedAt: Date | null;
   /** The guest's creation time. Proxmox does not record it for containers. */
   builtAt: Date | null;
+  kind?: Template['kind'];
+  versionId?: number | null;
   state: NonNullable<LineageRow['state']>;
 }
 

@@ -1,6 +1,6 @@
 import type { Cluster, PrismaClient } from '../../../../prisma/generated/sqlite/client.ts';
 import { describeUnknownCluster, suggestAlternatives } from '../../../lib/suggestions.ts';
-import { explainUnknownCluster } from '../../../store/clusters.ts';
+import { explainUnknownCluster, whereListed } from '../../../store/clusters.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { RequestError } from '../../errors.ts';
 import { builder } from '../builder.ts';
@@ -57,7 +57,10 @@ export async function findClusterOfTemplate(
   { template }: PrismaClient,
   vmid: number,
 ): Promise<string | undefined> {
-  const rows = await template.findMany({ where: { vmid }, select: { clusterId: true, missingSince: true } });
+  const rows = await template.findMany({
+    where: { ...whereListed, vmid },
+    select: { clusterId: true, missingSince: true },
+  });
   const present = rows.filter(({ missingSince }) => missingSince === null);
   const ids = [...new Set((present.length > 0 ? present : rows).flatMap(({ clusterId }) => clusterId ?? []))];
   if (ids.length <= 1) return ids[0];

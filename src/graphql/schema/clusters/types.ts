@@ -2,6 +2,7 @@ import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
 import { getReserveBytes } from '../../../guests/index.ts';
 import { findMeasurement, type MeasuredResource } from '../../../inventory/measurements.ts';
 import { holdsDisks } from '../../../proxmox/storage-types.ts';
+import { whereListed } from '../../../store/clusters.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
 import { toDate } from '../conversions.ts';
@@ -33,6 +34,10 @@ export const ClusterRef = builder.prismaNode('Cluster', {
     name: t.exposeString('name', { description: 'Display name, as defined in the clusters file.' }),
     host: t.exposeString('host', { description: 'Configured address (`cluster_ip` in the REST API).' }),
     port: t.exposeInt('port', { description: 'Port of the Proxmox API.' }),
+    removed: t.exposeBoolean('removed', {
+      description:
+        'Whether the cluster was scanned and then removed from the clusters file. Lists, counts and lookups omit its templates until the entry is back.',
+    }),
     configured: t.exposeBoolean('configured', {
       description: 'Whether the cluster is still listed in the clusters file.',
     }),
@@ -128,7 +133,7 @@ builder.prismaObjectFields('Cluster', (t) => ({
       loaders.storageList.load({ parent: { clusterId: id }, query: { ...query, orderBy: storageOrder } }),
   }),
   templateCount: t.relationCount('templates', {
-    where: { state: { not: 'MISSING' } },
+    where: { ...whereListed, state: { not: 'MISSING' } },
     description:
       'Number of originals, replicas and class templates in the cluster. Templates that no longer exist in Proxmox are not counted.',
   }),
@@ -192,7 +197,7 @@ builder.prismaObjectField('Node', 'templates', (t) =>
     resolve: (query, { clusterId, name: node }, _args, { loaders }) =>
       loaders.templateList.load({
         parent: { clusterId, node },
-        query: { ...query, where: { state: { not: 'MISSING' } }, orderBy: { vmid: 'asc' } },
+        query: { ...query, where: { ...whereListed, state: { not: 'MISSING' } }, orderBy: { vmid: 'asc' } },
       }),
   }),
 );

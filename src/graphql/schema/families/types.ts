@@ -14,6 +14,7 @@ import {
 } from '../../../features/families/index.ts';
 import type { AliasStatus, Gap } from '../../../features/placements/index.ts';
 import { inheritsVersion } from '../../../inventory/lineage/relatives.ts';
+import { whereListed } from '../../../store/clusters.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { measureValue } from '../../execution/budget.ts';
 import { parseRowId } from '../../ids.ts';
@@ -28,7 +29,7 @@ export function readSpec({ spec }: Family, { budget }: GraphqlContext): FamilySp
 
 /** A family that was removed from every clusters file is hidden. */
 const active = { dormant: false };
-const isOriginal = { isReplica: false, state: { not: 'MISSING' } } as const;
+const isOriginal = { ...whereListed, isReplica: false, state: { not: 'MISSING' } } as const;
 
 async function readState(version: FamilyVersion, { loaders, clock }: GraphqlContext) {
   const query = { where: isOriginal, select: { id: true } };

@@ -120,7 +120,7 @@ const RemoveReplicasInput = builder.inputType('RemoveReplicasInput', {
     }),
     excluded: t.boolean({
       description:
-        'Removes the replicas that the replication policy no longer requires, because their template or node is excluded or because the original is on shared storage.',
+        'Removes the replicas that the replication policy no longer requires, because their template or node is excluded, the original is on shared storage, or another original with the same name serves the node.',
     }),
     all: t.boolean({
       description: 'Removes every replica in the cluster, except the base templates of classes.',

@@ -27,7 +27,8 @@ const ReplicationMode = defineOptionEnum<ReplicationPolicy['mode']>('Replication
 });
 
 const SharedStorageRule = defineOptionEnum<ReplicationPolicy['sharedStorage']>('SharedStorageRule', {
-  description: 'How to handle templates whose disks are all on storage shared with the target node.',
+  description:
+    'How to handle templates whose disks, ISO images and cloud-init drives are all on storage shared with the target node.',
   values: {
     replicate: 'Create a replica even if the node can access the template on shared storage.',
     skip: 'Do not create a replica if the node can access the template on shared storage.',
@@ -243,7 +244,8 @@ export const policyFields = {
   timezone: { description: 'Time zone of `schedule` and `quietHours`, such as Europe/Vienna.' },
   sharedStorage: {
     type: SharedStorageRule,
-    description: 'How to handle templates whose disks are all on storage shared with the target node.',
+    description:
+      'How to handle templates whose disks, ISO images and cloud-init drives are all on storage shared with the target node.',
   },
   fullCloneOnly: {
     type: FullCloneOnlyRule,

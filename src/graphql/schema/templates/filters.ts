@@ -97,7 +97,11 @@ export const templateFilter: FilterFields = {
   ),
   classId: columnFilter('classId', IntFilter, 'Database ID of the associated class.'),
   diskBytes: columnFilter('diskBytes', BigIntFilter, 'Total disk size, in bytes.'),
-  onSharedStorage: columnFilter('onSharedStorage', BooleanFilter, 'Whether all disks are on shared storage.'),
+  onSharedStorage: columnFilter(
+    'onSharedStorage',
+    BooleanFilter,
+    'Whether all disks, ISO images and cloud-init drives are on shared storage.',
+  ),
   createdAt: columnFilter(
     'createdAt',
     DateTimeFilter,

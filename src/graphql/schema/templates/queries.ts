@@ -1,5 +1,6 @@
 import { Kind, type FieldNode, type GraphQLResolveInfo } from 'graphql';
 import type { PrismaClient } from '../../../../prisma/generated/sqlite/client.ts';
+import { whereListed } from '../../../store/clusters.ts';
 import { RequestError } from '../../errors.ts';
 import { parseId } from '../../ids.ts';
 import { isDefined, translateFilter } from '../../reads/filters.ts';
@@ -69,7 +70,7 @@ builder.queryFields((t) => ({
     resolve: async (query, _parent, args, { prisma }) =>
       prisma.template.findFirst({
         ...query,
-        where: await readTemplateKey(prisma, args),
+        where: { ...whereListed, ...(await readTemplateKey(prisma, args)) },
         // If several rows share a cluster and VMID, a present template takes precedence over a missing one.
         orderBy: [{ missingSince: { sort: 'asc', nulls: 'first' } }, { id: 'asc' }],
       }),
@@ -90,13 +91,14 @@ builder.queryFields((t) => ({
         }),
       },
       description:
-        'Lists templates. Templates that no longer exist in Proxmox are included unless `where` excludes them.',
+        'Lists templates, except those of removed clusters. Templates that no longer exist in Proxmox are included unless `where` excludes them.',
       resolve: async (_parent, args, context, info) => {
         const model = 'Template';
-        const where = await translateFilter(args.where ?? {}, templateFilter, {
+        const filter = await translateFilter(args.where ?? {}, templateFilter, {
           store: context.store,
           model,
         });
+        const where = { AND: [whereListed, filter] };
         const orders = readOrder(args.orderBy ?? []);
         const select = selectsSummary(info) ? summaryColumns : undefined;
         return resolvePage({ model, where, orders, select }, { args, context, info });

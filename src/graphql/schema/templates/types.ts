@@ -163,7 +163,8 @@ builder.prismaObjectFields('Template', (t) => ({
   }),
   onSharedStorage: t.exposeBoolean('onSharedStorage', {
     nullable: true,
-    description: 'Whether all disks are on shared storage. Null if unknown.',
+    description:
+      'Whether all disks, ISO images and cloud-init drives are on shared storage. Null if unknown.',
   }),
   linkedClones: t.exposeBoolean('linkedClones', {
     nullable: true,

@@ -93,6 +93,8 @@ export function buildClustersFile({ family, keep }: Rules, policy: Policy, alias
       token: 'hub@pve!hub=00000000-0000-4000-8000-000000000001',
       trust: { vmidRanges: [{ first: firstVmids.administrator, last: 9999 }] },
       replication: {
+        // These people reuse a name for a different build, never for a copy of the same one.
+        sameName: 'separate',
         vmidRange: { first: firstVmids.hub, last: 999 },
         templates: { exclude: { names: [`${excludedPrefix}*`] } },
         ...(policy.isSelective &&

@@ -64,7 +64,7 @@ function describeFailure({ id, shape }: Run, { violations, error }: ShapeReport)
   ].join('\n  ');
 }
 
-/** Counts the clones with each kind of violation. An incomplete run counts as unusable, so that it cannot hide. */
+/** Counts each kind of violation. An incomplete run counts as unusable, so that it cannot hide. */
 function summarize(reports: readonly ShapeReport[]): string {
   const kinds = reports.flatMap(({ violations, error }) => [
     ...violations.map(({ kind }) => kind),

@@ -1,5 +1,14 @@
 import { expect, test } from 'vitest';
-import { judgeClone, type Evidence, type Problem, type ViolationKind } from './oracle.ts';
+import {
+  judgeClone,
+  judgeExisting,
+  listHarms,
+  type Evidence,
+  type ExistingEvidence,
+  type Problem,
+  type ViolationKind,
+} from './oracle.ts';
+import type { NodeShape } from './shape.ts';
 
 const healthy: Evidence = {
   node: { name: 'pve', storages: ['local-zfs'], guestStorage: 'local-zfs' },
@@ -73,4 +82,44 @@ test.each<[string, Partial<Evidence>, ViolationKind[]]>([
   ],
 ])('a clone with %s', (_title, change, expected) => {
   expect(judgeClone({ ...healthy, ...change })).toEqual(expected);
+});
+
+const thin: NodeShape = { name: 'pve', storages: ['local-lvm'], guestStorage: 'local-lvm' };
+const holders = ['pve1', 'pve2'].map((name) => ({ ...thin, name }));
+const templates = holders.map(({ name: node }, index) => ({
+  vmid: 9001 + index,
+  node,
+  name: 'ubuntu',
+  storage: 'local-lvm',
+  image: node,
+}));
+const existing: ExistingEvidence = {
+  cluster: { id: 'lab', version: '9.2.11', nodes: [thin, ...holders], past: { selectBy: 'name', templates } },
+  name: 'ubuntu',
+  node: thin,
+  clone: { image: 'pve1' },
+  problems: [],
+};
+const blocked = { ...failed, ...report('REPLICA_BLOCKED', { subject: 'replicas' }) };
+
+test.each<[string, Partial<ExistingEvidence>, ViolationKind[]]>([
+  ['any namesake on a node without one', {}, []],
+  ['a namesake on a node with its own', { node: { ...thin, name: 'pve2' } }, ['wrong_image']],
+  ['an unrelated disk', old, ['wrong_image']],
+  ['a failure', failed, ['unusable', 'silent']],
+  ['an announced failure', blocked, ['unusable']],
+  ['an announced failure from LVM-thin to ZFS', { ...blocked, node: healthy.node }, []],
+  ['a silent failure from LVM-thin to ZFS', { ...failed, node: healthy.node }, ['silent']],
+])('the lookup of an existing template with %s', (_title, change, expected) => {
+  expect(judgeExisting({ ...existing, ...change })).toEqual(expected);
+});
+
+test('only what worked before and has another result is harmed', () => {
+  const march = { works: true, result: 'march' };
+  const none = { works: false, result: 'no match' };
+  const harms = listHarms(
+    { kept: march, changed: march, broken: march, gained: none },
+    { kept: march, changed: { works: true, result: 'june' }, broken: none, gained: march },
+  );
+  expect(harms.map((harm) => harm.split(' ')[0])).toEqual(['changed', 'broken']);
 });

@@ -1,9 +1,14 @@
 /** Judges a clone by what the generator knows, what the simulator did and what Template Hub printed. */
 import { z } from 'zod';
-import type { NodeShape } from './shape.ts';
+import { isShared, type ClusterShape, type ExistingTemplate, type NodeShape } from './shape.ts';
 
-export const violationKinds = ['wrong_image', 'unusable', 'silent'] as const;
+export const violationKinds = ['wrong_image', 'unusable', 'silent', 'harmed'] as const;
 export type ViolationKind = (typeof violationKinds)[number];
+
+export interface Violation {
+  readonly kind: ViolationKind;
+  readonly message: string;
+}
 
 /** The part of `template-hub status --json` that the rules read. */
 export const problemSchema = z.object({
@@ -75,4 +80,49 @@ function warnsAbout(setup: string, node: string): boolean {
       (line) =>
         /^ *[!✗] (?!Not in the plan|Not added for failover|The name )/.test(line) && mention.test(line),
     );
+}
+
+/** The results of what people do without Template Hub, by a description of the action. */
+export type Habits = Record<string, { readonly works: boolean; readonly result: string }>;
+
+/** Describes each action that worked before and has another result now. No warning excuses that. */
+export function listHarms(before: Habits, after: Habits): string[] {
+  return Object.entries(before).flatMap(([action, { works, result }]) => {
+    const now = after[action]?.result;
+    return works && now !== result ? `${action} gave ${result}, and now gives ${now}` : [];
+  });
+}
+
+export interface ExistingEvidence extends Pick<Evidence, 'node' | 'clone'> {
+  readonly cluster: ClusterShape;
+  readonly name: string;
+  /** The problems of the cluster. */
+  readonly problems: readonly Problem[];
+}
+
+/** Judges the clone of an existing template. A node must get its own of that name, or else any of them. */
+export function judgeExisting({ cluster, name, node, clone, problems }: ExistingEvidence): ViolationKind[] {
+  const named = cluster.past?.templates.filter((template) => template.name === name) ?? [];
+  const own = named.find((template) => template.node === node.name);
+  if ('image' in clone)
+    return (own ? [own] : named).some(({ image }) => image === clone.image) ? [] : ['wrong_image'];
+  const isAnnounced = problems.some(
+    (problem) => problem.nodes.includes(node.name) && isAboutMissingCopy(problem),
+  );
+  return [
+    ...(named.some((template) => canReach(template, node, cluster)) ? (['unusable'] as const) : []),
+    ...(isAnnounced ? [] : (['silent'] as const)),
+  ];
+}
+
+/**
+ * Unlike an image, an existing template cannot be built elsewhere. Outside shared storage, Proxmox copies it by a
+ * clone on its own node and a migration, which needs room on both nodes, and reaches ZFS only from ZFS.
+ */
+function canReach({ node, storage }: ExistingTemplate, target: NodeShape, { nodes }: ClusterShape): boolean {
+  if (node === target.name) return true;
+  if (target.full === 'at-setup') return false;
+  if (isShared(storage) && target.storages.some((id) => id === storage)) return true;
+  if (nodes.some(({ name, full }) => name === node && full === 'at-setup')) return false;
+  return target.guestStorage !== 'local-zfs' || storage === 'local-zfs';
 }

@@ -2,14 +2,15 @@
 import { z } from 'zod';
 import { createSimulatedImage } from '../../../../src/simulator/images.ts';
 import { pasteCommands } from '../../../support/pveum.ts';
-import { judgeClone, problemSchema, type Stage, type ViolationKind } from './oracle.ts';
+import { judgeClone, listHarms, problemSchema, type Stage, type Violation } from './oracle.ts';
+import { checkExisting, tryHabits } from './past.ts';
 import { cloneByName } from './recipe.ts';
 import type { ClusterShape, Shape } from './shape.ts';
 import { openSite, type Log, type Site } from './site.ts';
 import { imageName, listFillers } from './world.ts';
 
 export interface ShapeReport {
-  readonly violations: readonly { readonly kind: ViolationKind; readonly message: string }[];
+  readonly violations: readonly Violation[];
   /** Why the run could not be completed. */
   readonly error?: string;
 }
@@ -35,8 +36,9 @@ const revoked: Stage = { name: 'revocation', image: 'first', full: second.full }
 
 export async function executeShape(shape: Shape, log: Log = () => undefined): Promise<ShapeReport> {
   const site = await openSite(shape, log);
-  const violations: ShapeReport['violations'][number][] = [];
+  const violations: Violation[] = [];
   try {
+    const findHarms = await watchHabits(site, shape, log);
     await publish(site, first, 2);
     const installations: Installation[] = [];
     for (const cluster of shape) installations.push(await setUp(site, cluster));
@@ -46,6 +48,7 @@ export async function executeShape(shape: Shape, log: Log = () => undefined): Pr
 
     for (const family of families) await site.hub(['family', 'build', family]);
     await check(first);
+    violations.push(...(await findHarms(first)));
 
     for (const cluster of shape)
       for (const guest of listFillers(cluster, 'later'))
@@ -56,12 +59,29 @@ export async function executeShape(shape: Shape, log: Log = () => undefined): Pr
 
     for (const family of families) await revoke(site, family, url);
     await check(revoked);
+    violations.push(...(await findHarms(revoked)));
     return { violations };
   } catch (error) {
     return { violations, error: error instanceof Error ? error.stack : String(error) };
   } finally {
     await site.close();
   }
+}
+
+/** Records what works now, and returns a function that tries it again. */
+async function watchHabits(site: Site, shape: Shape, log: Log) {
+  const tryAll = async () => {
+    const entries = [];
+    for (const cluster of shape)
+      for (const [action, outcome] of Object.entries(await tryHabits(site, cluster)))
+        entries.push([`${cluster.id}: ${action}`, outcome] as const);
+    return Object.fromEntries(entries);
+  };
+  const before = await tryAll();
+  for (const [action, { works, result }] of Object.entries(before))
+    if (works) log(`before the setup, ${action} gives ${result}`);
+  return async ({ name }: Stage): Promise<Violation[]> =>
+    listHarms(before, await tryAll()).map((harm) => ({ kind: 'harmed', message: `${name}, ${harm}` }));
 }
 
 function publish({ mirror, clock }: Site, { image }: Stage, daysAgo: number) {
@@ -85,7 +105,7 @@ const familiesSchema = z.array(z.object({ name: z.string(), source: z.object({ c
 
 /** Runs the unattended setup and pastes every command that it prints. Repeats a failed setup once, after its fixes. */
 export async function setUp(site: Site, original: ClusterShape): Promise<Installation> {
-  const { id, namesake } = original;
+  const { id, namesake, past } = original;
   const address = site.addresses.find((candidate) => candidate.cluster === id);
   const args = [
     'init',
@@ -94,6 +114,7 @@ export async function setUp(site: Site, original: ClusterShape): Promise<Install
     `--fingerprint=${address?.fingerprint}`,
     `--image=${imageName}`,
     `--mirror=${site.mirror.url}`,
+    ...(past ? [`--select-by=${past.selectBy}`] : []),
   ];
   const init = async (flag: string, environment?: Record<string, string>) => {
     const { code, stdout, stderr } = await site.hub([...args, flag], environment);
@@ -152,8 +173,11 @@ async function checkNodes(site: Site, installations: readonly Installation[], st
     log(
       `status: ${problem.severity} ${problem.code} (${problem.nodes.join(', ')}) ${String(problem['message'])}`,
     );
-  const violations: ShapeReport['violations'][number][] = [];
+  const violations: Violation[] = [];
   for (const { cluster, setup, name, family } of installations) {
+    // A cluster that the setup has refused has no lookup.
+    if (stage === first && family !== undefined)
+      violations.push(...(await checkExisting(site, { cluster, status, log })));
     const clusterId = cluster.id;
     const problems = status.filter(
       (problem) => problem.subject === `family ${family}` && (problem.clusterId ?? clusterId) === clusterId,

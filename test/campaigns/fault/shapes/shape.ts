@@ -18,6 +18,31 @@ export interface NodeShape {
   readonly full?: 'at-setup' | 'later';
 }
 
+/** A template that the administrator made before the setup. Its name is also its tag. */
+export interface ExistingTemplate {
+  readonly vmid: number;
+  readonly node: string;
+  readonly name: string;
+  readonly storage: string;
+  /** The content of its disk, which no other existing template has. */
+  readonly image: string;
+  /** A drive on local storage, beside a disk on shared storage. */
+  readonly localDrive?: { readonly kind: 'iso' | 'cloud-init'; readonly storage: string };
+  /** The grantee's access: on the VMID, through the pool, or denied on the VMID of a pool member. */
+  readonly access?: 'granted' | 'pooled' | 'denied';
+}
+
+/** What people did with a cluster before the setup. */
+export interface Past {
+  /** The value of the setup's `--select-by`. */
+  readonly selectBy: 'vmid' | 'name' | 'tag';
+  readonly templates: readonly ExistingTemplate[];
+  /** Whether the permissions name a restricted user or that user's group. */
+  readonly grantee?: 'user' | 'group';
+  /** The number of VMIDs in the datacenter's `next-id` range. */
+  readonly nextIds?: number;
+}
+
 /** A cluster, or a separate host if it has one node. */
 export interface ClusterShape {
   readonly id: string;
@@ -25,17 +50,24 @@ export interface ClusterShape {
   readonly nodes: readonly NodeShape[];
   /** A user's guest that has the name of the image. */
   readonly namesake?: { readonly kind: 'template' | 'vm' | 'container'; readonly node: string };
+  readonly past?: Past;
 }
 
 export type Shape = readonly ClusterShape[];
 
-function isShared(storage: string): boolean {
+export function isShared(storage: string): boolean {
   return sharedStorages.some((id) => id === storage);
 }
 
 /** Returns the shape of one run of a campaign. */
 export function generateShape(seed: number, index: number): Shape {
   const random = createRandom(seed * 10_007 + index);
+  return generateClusters(random).map((cluster) =>
+    random() < 0.75 ? { ...cluster, past: generatePast(random, cluster.nodes) } : cluster,
+  );
+}
+
+function generateClusters(random: Random): Shape {
   if (random() < 0.8) return [generateCluster(random, 'lab', pick(random, [1, 2, 2, 3, 3, 3, 4, 5]))];
   return ['home', 'office', 'shed']
     .slice(0, pick(random, [2, 2, 3]))
@@ -101,9 +133,62 @@ function addDefects(random: Random, nodes: readonly NodeShape[], hasGuests: bool
   });
 }
 
-/** Formats a shape with one line for each node. An asterisk marks the guest storage. */
+type TemplateDraft = Omit<ExistingTemplate, 'vmid' | 'image' | 'access'>;
+
+function generatePast(random: Random, nodes: readonly NodeShape[]): Past {
+  const homes = nodes
+    .flatMap(({ name: node, guestStorage: storage }) => (storage ? { node, storage, order: random() } : []))
+    .toSorted((a, b) => a.order - b.order)
+    .map(({ node, storage }) => ({ node, storage }));
+  const grantee = pick(random, [undefined, undefined, 'user', 'group'] as const);
+  const drafts: TemplateDraft[] = [
+    ...homes.slice(0, pick(random, [0, 2, 2, homes.length])).map((home) => ({ ...home, name: 'ubuntu' })),
+    ...(grantee ? homes.slice(-1).map((home) => ({ ...home, name: 'exam' })) : []),
+    ...(random() < 0.6 ? generatePartlyShared(random, nodes) : []),
+  ];
+  return {
+    selectBy: pick(random, ['vmid', 'name', 'name', 'tag'] as const),
+    templates: drafts.map((draft, index) => ({
+      ...draft,
+      vmid: 9001 + index,
+      image: `${draft.name}-of-${draft.node}`,
+      access: grantee && pick(random, ['denied', 'denied', 'pooled', 'granted', undefined] as const),
+    })),
+    grantee,
+    nextIds: pick(random, [undefined, undefined, 1, 4]),
+  };
+}
+
+function generatePartlyShared(random: Random, nodes: readonly NodeShape[]): TemplateDraft[] {
+  const [first, ...others] = nodes.flatMap(({ name: node, storages, guestStorage }) => {
+    const local = storages.find((storage) => !isShared(storage));
+    return guestStorage ? storages.filter(isShared).map((storage) => ({ node, storage, local })) : [];
+  });
+  if (!first) return [];
+  const { local, ...home } = pick(random, [first, ...others]);
+  const localDrive: TemplateDraft['localDrive'] =
+    local && random() < 0.5 ? { kind: 'cloud-init', storage: local } : { kind: 'iso', storage: 'local' };
+  return [{ ...home, name: 'desktop', localDrive }];
+}
+
+function describePast({ id, past }: ClusterShape): string[] {
+  if (!past) return [];
+  const { selectBy, templates, grantee, nextIds } = past;
+  return [
+    `${id}: tools select by ${selectBy}${nextIds ? `, next-id range of ${nextIds}` : ''}`,
+    ...templates.map(({ vmid, node, name, storage, localDrive, access }) =>
+      [
+        `${id}/${node}: template ${vmid} ${name} on ${storage}`,
+        ...(localDrive ? [`${localDrive.kind} on ${localDrive.storage}`] : []),
+        ...(access ? [`${access} for a ${grantee}`] : []),
+      ].join(', '),
+    ),
+  ];
+}
+
+/** Formats a shape with one line for each node and template. An asterisk marks the guest storage. */
 export function describeShape(shape: Shape): string[] {
-  return shape.flatMap(({ id, version, nodes, namesake }) =>
+  const lines = shape.flatMap(({ id, version, nodes, namesake }) =>
     nodes.map(({ name, storages, guestStorage, guests = 0, full }) => {
       const facts = [
         storages.map((storage) => (storage === guestStorage ? `${storage}*` : storage)).join(' ') ||
@@ -115,4 +200,5 @@ export function describeShape(shape: Shape): string[] {
       return `${id}/${name} (${version}): ${facts.join(', ')}`;
     }),
   );
+  return [...lines, ...shape.flatMap(describePast)];
 }

@@ -62,13 +62,16 @@ export async function openSite(shape: Shape, log: Log, pauseMs = 60_000) {
         log(`$ template-hub ${args.join(' ')}\n${outcome.stdout}${outcome.stderr}`);
       return outcome;
     },
-    logIn: (cluster: string): Promise<SendAsRoot> =>
-      logIn({
-        simulator: {
-          ...simulator,
-          handle: (request) => drive(clock, simulator.handle({ ...request, cluster })),
+    logIn: (cluster: string, username?: string): Promise<SendAsRoot> =>
+      logIn(
+        {
+          simulator: {
+            ...simulator,
+            handle: (request) => drive(clock, simulator.handle({ ...request, cluster })),
+          },
         },
-      }),
+        username,
+      ),
     close: async () => {
       await Promise.all([simulator.close(), mirror.close()]);
       clock.end();

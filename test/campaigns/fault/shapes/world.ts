@@ -1,12 +1,17 @@
 /** Turns a shape into a simulator world, as it is before anybody has heard of Template Hub. */
 import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
-import type { ClusterShape, NodeShape, Shape, StorageId } from './shape.ts';
+import type { ClusterShape, ExistingTemplate, NodeShape, Past, Shape, StorageId } from './shape.ts';
 
 type ClusterInput = WorldInput['clusters'][number];
 type StorageInput = NonNullable<ClusterInput['storages']>[number];
 type GuestInput = NonNullable<ClusterInput['guests']>[number];
 
 export const imageName = 'debian-13';
+/** The restricted user of a past with permissions. */
+export const toolUser = 'tool@pve';
+/** The pool in which that user may create guests. */
+export const toolPool = 'work';
+const installer = 'iso/installer.iso';
 
 const gib = 1024 ** 3;
 /** Bytes per second. Slower copies would only add polls. */
@@ -30,7 +35,8 @@ export function buildWorld(shape: Shape): WorldInput {
 }
 
 function buildCluster(cluster: ClusterShape, subnet: string): ClusterInput {
-  const { id, version, nodes } = cluster;
+  const { id, version, nodes, past } = cluster;
+  const templates = past?.templates ?? [];
   const address = (index: number) => `${subnet}.${11 + index}`;
   const storages = [...new Set(nodes.flatMap((node) => node.storages))].map((storage) => {
     const names = nodes.filter((node) => node.storages.includes(storage)).map(({ name }) => name);
@@ -51,8 +57,53 @@ function buildCluster(cluster: ClusterShape, subnet: string): ClusterInput {
       { id: 'local', type: 'dir', path: '/var/lib/vz', content: ['iso', 'vztmpl', 'backup'] },
       ...storages,
     ],
-    users: [{ id: 'root@pam', password: 'secret' }],
-    guests: [...nodes.flatMap(listGuests), ...listNamesakes(cluster), ...listFillers(cluster, 'at-setup')],
+    ...buildAccess(past),
+    options: past?.nextIds ? { 'next-id': `lower=300,upper=${300 + past.nextIds}` } : {},
+    volumes: templates.flatMap(({ node, localDrive }) =>
+      localDrive?.kind === 'iso'
+        ? { storage: localDrive.storage, node, name: installer, format: 'iso', content: 'iso', size: '1G' }
+        : [],
+    ),
+    guests: [
+      ...nodes.flatMap(listGuests),
+      ...listNamesakes(cluster),
+      ...listFillers(cluster, 'at-setup'),
+      ...templates.map(buildTemplate),
+    ],
+  };
+}
+
+function buildTemplate({ vmid, node, name, storage, image, localDrive }: ExistingTemplate): GuestInput {
+  const disks: GuestInput['disks'] = [{ key: 'scsi0', storage, size: '1G', image }];
+  const config: GuestInput['config'] = { tags: name };
+  if (localDrive?.kind === 'iso') config['ide2'] = `${localDrive.storage}:${installer},media=cdrom`;
+  else if (localDrive) disks.push({ key: 'ide2', storage: localDrive.storage, size: '4M', cloudinit: true });
+  return { vmid, node, name, template: true, config, disks };
+}
+
+function buildAccess(past: Past | undefined): Pick<ClusterInput, 'users' | 'groups' | 'pools' | 'acl'> {
+  const root = { id: 'root@pam', password: 'secret' };
+  if (!past?.grantee) return { users: [root] };
+  const { grantee: type, templates } = past;
+  const grant = (path: string, role: string) => ({
+    path,
+    role,
+    type,
+    id: type === 'user' ? toolUser : 'tools',
+  });
+  const listVmids = (wanted: ExistingTemplate['access']) =>
+    templates.flatMap(({ vmid, access }) => (access === wanted ? vmid : []));
+  return {
+    users: [root, { ...root, id: toolUser, groups: ['tools'] }],
+    groups: [{ id: 'tools' }],
+    pools: [{ id: toolPool }, { id: 'templates', guests: [...listVmids('pooled'), ...listVmids('denied')] }],
+    acl: [
+      grant(`/pool/${toolPool}`, 'PVEVMAdmin'),
+      grant('/storage', 'PVEDatastoreUser'),
+      grant('/pool/templates', 'PVETemplateUser'),
+      ...listVmids('granted').map((vmid) => grant(`/vms/${vmid}`, 'PVETemplateUser')),
+      ...listVmids('denied').map((vmid) => grant(`/vms/${vmid}`, 'NoAccess')),
+    ],
   };
 }
 

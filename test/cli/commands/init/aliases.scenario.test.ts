@@ -6,7 +6,11 @@ import { createSimulatedImage } from '../../../../src/simulator/images.ts';
 import { startMirror } from '../../../features/builds/support/mirror.ts';
 import { openScenario } from '../../../field/support/scenario.ts';
 import { runHubInProcess } from '../../support.ts';
+import { startDialogInProcess } from '../../terminal.ts';
 import { readDefinition, token } from './open-cluster.ts';
+
+const [enter, down] = ['\r', '\u001B[B'];
+const sshKey = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8g alice@desk';
 
 async function openWorld(world: string) {
   const lab = await openScenario(join(import.meta.dirname, 'worlds', world), {
@@ -44,7 +48,7 @@ async function openWorld(world: string) {
   };
   const listNamed = (name: string, cluster?: string) =>
     lab.guests(cluster).filter((guest) => guest.name === name);
-  return { ...lab, init, listNamed, file: join(folder, 'clusters.yaml') };
+  return { ...lab, mirror, init, listNamed, file: join(folder, 'clusters.yaml') };
 }
 
 test('two hosts get the same name, and each keeps it for its own family beside a link', async () => {
@@ -83,6 +87,39 @@ test('the first family stays as it is when the second host gets its alias', asyn
     aliases: { latest: 'debian-13-<node>' },
   });
   expect(await readDefinition({ folder, clock })).toEqual(first);
+});
+
+test.each([true, false])(
+  "a second host is offered the first one's login (accepted: %s)",
+  async (isAccepted) => {
+    const { init, addresses, mirror, folder, clock } = await openWorld('two-hosts');
+    await init(0, '--user=alice', `--ssh-key=${sshKey}`);
+    const { url, fingerprint } = addresses[1] ?? {};
+    const host = ['--id=office', `--address=${url}`, `--fingerprint=${fingerprint}`];
+    const image = ['--use=images', '--image=debian-13', `--mirror=${mirror.url}`];
+    const environment = { PVE_TOKEN: token };
+    const terminal = startDialogInProcess(['init', ...host, ...image], { folder, clock, environment });
+    await terminal.respond('Use the login', isAccepted ? enter : down + enter);
+    if (!isAccepted)
+      for (const prompt of ['Login user', 'Public SSH key']) await terminal.respond(prompt, enter);
+    await terminal.respond('guest agent', enter);
+    expect(await terminal.exitCode).toBe(0);
+    const saved = JSON.stringify(await readDefinition({ folder, clock }, 'debian-13-office'));
+    expect([saved.includes('"alice"'), saved.includes(sshKey)]).toEqual([isAccepted, isAccepted]);
+  },
+);
+
+test("options replace the first host's login, and `family add` names the second host's family", async () => {
+  const { init, hub, folder, clock } = await openWorld('two-hosts');
+  await init(0, '--user=alice', `--ssh-key=${sshKey}`);
+  await init(1, '--user=bob');
+  expect(JSON.stringify(await readDefinition({ folder, clock }, 'debian-13-office'))).not.toContain('alice');
+  const add = (name: string) => hub('family', 'add', name, '--cluster=office', `--ssh-key=${sshKey}`);
+  expect(await add('debian-13')).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('debian-13-office'),
+  });
+  expect(await add('debian-13-office')).toMatchObject({ code: 0 });
 });
 
 test('the setup takes another alias beside a hand-made template, and the check names the setting', async () => {

@@ -78,11 +78,11 @@ test('the dialog leads to Debian 13 on every node with one paste', async () => {
   expect(block.split(/\r?\n/).filter((line) => line.length > 80)).toEqual([]);
   expect(block).not.toContain('TemplateHubClasses');
   await terminal.respond('API token:', withValue.parse(JSON.parse(await paste(block))).value + enter);
-  for (const prompt of ['How do your tools', 'Distributions']) await terminal.respond(prompt, enter);
+  await terminal.respond('Distributions', enter);
   await terminal.respond('Login user', `alice${enter}`);
   await terminal.respond('Public SSH key', sshKey + enter);
   await terminal.respond('Network bridge', down + enter);
-  for (const prompt of ['guest agent', 'VMID range']) await terminal.respond(prompt, enter);
+  await terminal.respond('guest agent', enter);
   expect(await terminal.waitFor('Start the server')).toMatch(/^ {2}debian-13\r?$/m);
   expect(await terminal.exitCode).toBe(0);
   expect(terminal.output()).not.toContain('no login');

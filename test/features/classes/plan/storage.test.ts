@@ -69,6 +69,19 @@ describe('computeStorageCapabilities', () => {
     expect(found).toMatchObject({ copyToTarget: false, linkToTarget: false });
   });
 
+  it('ejects a shared ISO image only if a node of the class lacks its storage', () => {
+    const facts = createCase([
+      ['DISK', 'rbd'],
+      ['CD', 'nas'],
+    ]);
+    const nodes = facts.nodes.map((node) => ({
+      ...node,
+      storages: node.storages.filter(({ name }) => name !== 'nas' || node.name === 'pve1'),
+    }));
+    expect(compute({ ...facts, nodes }).detach).toEqual(['scsi1']);
+    expect(compute({ ...facts, nodes, spec: { ...facts.spec, nodes: ['pve1'] } }).detach).toEqual([]);
+  });
+
   it('disallows full clones to other nodes if a local ISO image must be ejected', () => {
     const found = compute(
       createCase([

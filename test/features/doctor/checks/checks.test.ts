@@ -119,7 +119,7 @@ describe('checkVmids', () => {
       { first: 100, last: 149 },
       [100],
       'WARNING',
-      "only 49 VMIDs in the range 100-149 are free: widen vmidRange in the clusters file, or the datacenter's next-id range",
+      'only 49 VMIDs in the range 100-149 are free: widen vmidRange in the clusters file',
     ],
     [{ first: 100, last: 101 }, [100, 101], 'ERROR', /^all VMIDs in the range 100-101 are in use/],
   ])(

@@ -15,7 +15,7 @@ describe('replicationPolicySchema', () => {
     expect(defaultPolicy).toEqual({
       paused: false,
       reservePercent: 10,
-      sameName: 'separate',
+      sameName: 'merge',
       mode: 'ALL_NODES',
       templates: { exclude: { names: [], tags: [], pools: [], vmids: [] } },
       nodes: { exclude: [] },

@@ -19,6 +19,7 @@ function planWith(status: PlannedPlacementStatus): Plan {
     deferredRemovals: [],
     laterRemovals: [],
     warnings: [],
+    notes: [],
   };
 }
 

@@ -41,12 +41,14 @@ describe('a template on shared storage', () => {
 
   it.each([
     [{}, 'SHARED_STORAGE'],
-    [{ ide2: 'local:iso/debian.iso,media=cdrom' }, 'SHARED_STORAGE'],
+    [{ ide2: 'local:iso/debian.iso,media=cdrom' }, undefined],
+    [{ ide2: 'san:iso/debian.iso,media=cdrom' }, 'SHARED_STORAGE'],
+    [{ ide2: 'local:100/vm-100-cloudinit.qcow2,media=cdrom' }, undefined],
     [{ ide2: 'none,media=cdrom' }, 'SHARED_STORAGE'],
     [{ unused0: 'local:100/vm-100-disk-1.raw' }, 'SHARED_STORAGE'],
     [{ scsi1: 'local:100/base-100-disk-1.raw,size=1G' }, undefined],
   ])(
-    'is skipped only if all disks in use are shared (extra drives: %j, expected reason: %s)',
+    'is skipped only if all attached volumes are shared (extra drives: %j, expected reason: %s)',
     (overrides, code) => {
       expect(place({ config: { ...onSan, ...overrides } }, policy)).toBe(code);
       expect(place({ config: { ...onSan, ...overrides } })).toBeUndefined();

@@ -1,5 +1,4 @@
 import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
-import { lowVmids } from '../../../support/low-vmids.ts';
 import { listStockStorages, stockVersion, type StockStorage } from '../../../support/stock-storages.ts';
 
 const gibibyte = 1024 ** 3;
@@ -55,7 +54,6 @@ export function buildWorld({
       {
         id: clusterId,
         name: clusterId,
-        options: lowVmids,
         ...(storage !== 'data' && { version: stockVersion }),
         nodes: names.map((name) => ({ name })),
         storages: [

@@ -1,8 +1,10 @@
 /** Tests lookups by address for clusters that share a host, change their host or change their ID. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
+import { recordConfigured } from '../../../../src/app/config-sync.ts';
 import { formatMarker } from '../../../../src/inventory/lineage/marker.ts';
 import { createTemplateCache } from '../../../../src/inventory/scan/cache.ts';
+import { systemClock } from '../../../../src/lib/clock.ts';
 import { recordConfiguredClusters } from '../../../../src/store/clusters.ts';
 import { FakeCluster, fakeTemplate } from '../../../inventory/support/fake-cluster.ts';
 import { scanCluster } from '../../../inventory/support/scan.ts';
@@ -173,5 +175,50 @@ describe('imported templates', () => {
       nodes: { pve2: { name: 'copy' } },
     });
     expect(await list(`/by-name/debian?cluster_ip=${host}`)).toEqual(both);
+  });
+});
+
+describe('when the entry of a cluster is removed, the API', () => {
+  const configure = (entries: (typeof lab)[], offline = false) => {
+    const clusters = entries.map((entry) => ({
+      ...entry,
+      user: 'hub@pve',
+      tls: { mode: 'system' } as const,
+    }));
+    return recordConfigured({ store: hub.store, clock: systemClock }, { clusters, offline });
+  };
+  const readAnswers = () =>
+    Promise.all([
+      ...['', '/by-name/debian', '/stats', '/nodes?vmid=100'].map(get),
+      hub
+        .query('{ templates { totalCount } placementCounts { clusterId } template(vmid: 100) { clusterId } }')
+        .then(({ data }) => data),
+    ]);
+
+  it('answers as if it had never existed, until the entry is back', async () => {
+    await scan([lab, createTestCluster('lab')]);
+    const alone = await readAnswers();
+    await scan([edge, createTestCluster('edge')]);
+    await configure([lab, edge]);
+    const together = await readAnswers();
+    expect(together).not.toEqual(alone);
+    await configure([lab]);
+    expect(await readAnswers()).toEqual(alone);
+    await configure([lab, edge]);
+    expect(await readAnswers()).toEqual(together);
+  });
+
+  it('keeps its answers in offline mode and without a clusters file', async () => {
+    await scan([edge, createTestCluster('edge')]);
+    await configure([lab], true);
+    await configure([]);
+    expect(await list('')).toEqual(both);
+  });
+
+  it('keeps an inventory that was only imported', async () => {
+    const templates = { create: { name: 'debian', vmid: 100, clusterIp: host, imported: true } };
+    await hub.store.prisma.cluster.create({ data: { ...edge, templates } });
+    await configure([lab]);
+    expect(await list('/by-name/debian')).toEqual([`100 ${host}`]);
   });
 });

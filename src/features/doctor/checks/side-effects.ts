@@ -1,0 +1,109 @@
+/** Says what the existing and planned replicas mean for backup jobs and permissions. */
+import { choosePool, formatBytes, listAccessWarnings } from '../../../guests/index.ts';
+import { unknownFacts } from '../../../inventory/cluster-facts.ts';
+import { quoteShell } from '../../../lib/shell.ts';
+import type { ProxmoxClient } from '../../../proxmox/client.ts';
+import { listBackupJobs, type BackupJob } from '../../../proxmox/endpoints/cluster.ts';
+import { requiredTo } from '../../../proxmox/privileges.ts';
+import type { ReplicationPolicy } from '../../placements/index.ts';
+import type { ClusterModel, Plan } from '../../replication/index.ts';
+import { tryRequest } from '../client.ts';
+import { reportOn, type CheckResult } from '../results.ts';
+
+/** A replica, which has no VMID while it is only planned. */
+interface Replica {
+  vmid?: number;
+  sourceVmid?: number;
+  node: string | null;
+  pool?: string;
+  bytes: number;
+}
+
+/** Checks the backup jobs and the ACL, or says that they were not checked. A single node has no replicas. */
+export async function checkSideEffects(
+  client: ProxmoxClient,
+  { steps, model }: Plan & { model: ClusterModel },
+  policy: ReplicationPolicy,
+): Promise<CheckResult[]> {
+  if (model.nodes.length < 2) return [];
+  const replaced = new Set(steps.map(({ replacesVmid }) => replacesVmid));
+  const existing = [...model.replicas.values()].flat().flatMap(({ vmid, node, lineage, observed }) => {
+    if (!observed || replaced.has(vmid)) return [];
+    const sourceVmid = lineage.sourceReused ? undefined : lineage.sourceVmid;
+    return { vmid, sourceVmid, node, pool: observed.pool, bytes: observed.details.diskBytes };
+  });
+  const replicas = [...existing, ...steps.map((step) => ({ ...step, node: step.targetNode }))];
+  const jobs = await tryRequest(listBackupJobs(client));
+  const backups =
+    'value' in jobs
+      ? checkBackupJobs(jobs.value, replicas)
+      : [reportOn('backups').warn('NOT_CHECKED', `Backup jobs were not checked: ${jobs.failure.message}`)];
+  return [...backups, ...checkAccess(model, replicas, policy)];
+}
+
+/** Names each enabled job that takes replicas, with their number and provisioned size. */
+export function checkBackupJobs(jobs: readonly BackupJob[], replicas: readonly Replica[]): CheckResult[] {
+  const { pass, note, warn } = reportOn('backups');
+  const checks = jobs
+    .filter(({ enabled }) => enabled)
+    .flatMap((job) => {
+      const taken = replicas.filter((replica) => isSelected(job, replica));
+      if (taken.length === 0)
+        return job.all
+          ? note('REPLICAS_BACKED_UP', `Backup job ${job.id} will take new replicas. ${advise(job)}`)
+          : [];
+      const size = formatBytes(taken.reduce((sum, { bytes }) => sum + bytes, 0));
+      const count = taken.length === 1 ? '1 replica' : `${taken.length} replicas`;
+      const message = `Backup job ${job.id} would take ${count} (${size}), and never prunes the backups of removed ones. ${advise(job)}`;
+      const vmids = taken.flatMap(({ vmid }) => vmid ?? []);
+      const exclude = `pvesh set ${quoteShell(`/cluster/backup/${job.id}`)} --all 1 --exclude ${[...job.exclude, ...vmids].join(',')}`;
+      return warn('REPLICAS_BACKED_UP', message, job.all && vmids.length > 0 ? [exclude] : []);
+    });
+  return checks.length > 0 ? checks : [pass('no backup job takes replicas')];
+}
+
+/** A job for a pool does not include the pools nested in it. */
+function isSelected(job: BackupJob, { vmid = 0, node, pool }: Replica): boolean {
+  if (job.node !== undefined && job.node !== node) return false;
+  if (job.pool !== undefined) return job.pool === pool;
+  return job.all ? !job.exclude.includes(vmid) : job.vmid.includes(vmid);
+}
+
+function advise({ all, pool }: BackupJob): string {
+  if (all)
+    return 'It selects all guests in any pool: exclude the VMID of each new replica, or select guests by pool or VMID';
+  if (pool === undefined) return 'Remove their VMIDs from the job';
+  return `Set the policy's pool to one other than ${pool}, and move existing replicas there`;
+}
+
+function checkAccess(
+  { sources, facts = unknownFacts }: ClusterModel,
+  replicas: readonly Replica[],
+  policy: ReplicationPolicy,
+): CheckResult[] {
+  const { pass, warn } = reportOn('access');
+  if (typeof facts.access !== 'object') {
+    const cause =
+      facts.access === 'forbidden'
+        ? `the account needs ${requiredTo.readCluster} on /access and below`
+        : 'a request failed';
+    return [
+      warn(
+        'NOT_CHECKED',
+        `Permissions on templates were not checked, so no new replica joins a pool: ${cause}`,
+      ),
+    ];
+  }
+  const bySource = Map.groupBy(replicas, ({ sourceVmid }) => sourceVmid);
+  const warnings = sources.flatMap(({ vmid, name, observed }) => {
+    if (!observed) return [];
+    const original = { vmid, name, pool: observed.pool };
+    const choice = choosePool(facts, original, policy);
+    return (bySource.get(vmid) ?? []).flatMap((replica) => [
+      ...('warnings' in choice && choice.pool === replica.pool ? choice.warnings : []),
+      ...listAccessWarnings(facts, original, replica),
+    ]);
+  });
+  const checks = new Map(warnings.map(({ code, message }) => [message, warn(code, message)]));
+  return checks.size > 0 ? [...checks.values()] : [pass('the same users can clone originals and replicas')];
+}

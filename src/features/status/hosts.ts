@@ -1,0 +1,28 @@
+import { describeForeignHost, parseReferenceHost } from '../../inventory/host-identity.ts';
+import { createProblem } from '../../lib/problem.ts';
+import type { ProblemSource } from './problem.ts';
+
+/** Reports the hosts that are skipped because they are not in their entry's cluster. */
+export const readForeignHosts: ProblemSource = async ({ prisma }, clusterIds) => {
+  const clusters = await prisma.cluster.findMany({
+    where: { id: { in: clusterIds } },
+    select: { id: true, referenceHost: true },
+  });
+  return clusters.flatMap(({ id: clusterId, referenceHost }) => {
+    const reference = parseReferenceHost(referenceHost);
+    if (!reference) return [];
+    return reference.foreign.map((endpoint) =>
+      createProblem(
+        { clusterId },
+        {
+          kind: 'DEGRADED',
+          code: 'OTHER_CLUSTER',
+          subject: 'hosts',
+          discriminator: endpoint,
+          title: 'Host not in the cluster',
+          message: describeForeignHost(endpoint, reference),
+        },
+      ),
+    );
+  });
+};

@@ -1,0 +1,95 @@
+/** ACL entries are never copied. These rules choose a copy's pool, and report how its permissions differ. */
+import type { ClusterFacts } from '../../inventory/cluster-facts.ts';
+import type { Reason } from '../../lib/reason.ts';
+import type { VmidRange } from '../../lib/vmid.ts';
+import type { GuestAccess, GuestLocation, HeldPrivilege } from '../../proxmox/guest-access.ts';
+import { requiredTo } from '../../proxmox/privileges.ts';
+import { lacksGuestPrivilege } from './blockers.ts';
+import { blockedBy, type ReasonCode, type WarningCode } from './reasons.ts';
+
+interface Original extends GuestLocation {
+  vmid: number;
+  name: string;
+}
+
+export interface PoolChoice {
+  pool?: string;
+  warnings: Reason<WarningCode>[];
+}
+
+/**
+ * Chooses the policy's pool, else the original's, else none. A pool is out of the question if it gives anything to
+ * someone who is denied the original, or if that cannot be checked.
+ */
+export function choosePool(
+  facts: Pick<ClusterFacts, 'access' | 'permissions' | 'isRoot'>,
+  original: Original,
+  { pool: wanted = original.pool, vmidRange }: { pool?: string; vmidRange?: VmidRange },
+): PoolChoice | { reason: Reason<ReasonCode> } {
+  const { access } = facts;
+  if (wanted === undefined || access === undefined) return { pool: wanted, warnings: [] };
+  const copies = `Copies of ${original.name} (${original.vmid})`;
+  // A copy is never moved later, so a passing failure must not decide its pool.
+  if (access === 'unavailable')
+    return blockedBy('POOL_UNSAFE', `${copies} wait until the permissions on pool ${wanted} can be read`);
+  const safe = access === 'forbidden' ? [undefined] : listSafePools(access, original, wanted);
+  const usable = safe.filter(
+    (pool) => !lacksGuestPrivilege(facts, requiredTo.createGuests, { pool, vmidRange }),
+  );
+  const [pool] = usable;
+  if (pool === wanted) return { pool, warnings: [] };
+  const cause =
+    access === 'forbidden'
+      ? `its permissions cannot be checked. Grant ${requiredTo.readCluster} on /access and below to the Proxmox account`
+      : `it would expose them to ${formatAccounts(access.listExcess({ pool: wanted }, original))}, who may not clone the original. To use the pool, allow that or remove their role on the pool`;
+  return usable.length === 0
+    ? blockedBy('POOL_UNSAFE', `${copies} can be created only in pool ${wanted}, but ${cause}`)
+    : {
+        pool,
+        warnings: [{ code: 'POOL_UNSAFE', message: `${copies} stay outside pool ${wanted}: ${cause}` }],
+      };
+}
+
+/** Lists the pools that expose no more than no pool does. One that exposes less, through NoAccess, comes first. */
+function listSafePools(access: GuestAccess, original: Original, wanted: string): (string | undefined)[] {
+  const findExposure = (pool?: string) =>
+    new Set(access.listExcess({ pool }, original).map(({ account, privilege }) => `${account} ${privilege}`));
+  return [wanted, original.pool, undefined]
+    .filter((pool) => findExposure(pool).isSubsetOf(findExposure()))
+    .sort((a, b) => findExposure(a).size - findExposure(b).size);
+}
+
+/** Names the grants on an original that a replica lacks, and those who can use only the replica. */
+export function listAccessWarnings(
+  { access }: Pick<ClusterFacts, 'access'>,
+  original: Original,
+  replica: GuestLocation,
+): Reason<WarningCode>[] {
+  if (typeof access !== 'object') return [];
+  const replicas = `Replicas of ${original.name} (${original.vmid})`;
+  const lacking = access.listExcess(original, replica);
+  const exposed = access.listExcess(replica, original);
+  const warnings: Reason<WarningCode>[] = [];
+  if (lacking.length > 0) {
+    const message = `${replicas} lack ${formatGrants(lacking)}. Put the original and its replicas in one pool (the policy's, if it sets one), and grant the role on that pool`;
+    warnings.push({ code: 'GRANT_NOT_INHERITED', message });
+  }
+  if (exposed.length > 0) {
+    const message = `${replicas} are open to ${formatAccounts(exposed)}, who may not clone the original, through ${formatGrants(exposed)}. Put the original and its replicas in a pool on which they have NoAccess, or exclude the template and remove its replicas`;
+    warnings.push({ code: 'REPLICA_EXPOSED', message });
+  }
+  return warnings;
+}
+
+function formatGrants(held: readonly HeldPrivilege[]): string {
+  const entries = [...new Set(held.map(({ entry }) => entry))];
+  return entries.map(({ role, path, type, id }) => `${role} of ${type} ${id} on ${path}`).join(', ');
+}
+
+const maxAccounts = 5;
+
+function formatAccounts(held: readonly HeldPrivilege[]): string {
+  const accounts = [...new Set(held.map(({ account }) => account))];
+  const more = accounts.length - maxAccounts;
+  return accounts.slice(0, maxAccounts).join(', ') + (more > 0 ? ` and ${more} more` : '');
+}

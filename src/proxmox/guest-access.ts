@@ -1,0 +1,125 @@
+/**
+ * Works out who may use a guest. Proxmox cannot be asked about a guest that does not exist yet.
+ *
+ * @see Proxmox VE Administration Guide, "Permission Management", "Inheritance"
+ */
+import type { ProxmoxClient } from './client.ts';
+import { listAcl, listRoles, listUsers, type AclEntry, type Permissions } from './endpoints/access.ts';
+import { isProxmoxError } from './errors.ts';
+import { newGuestPath, requiredTo } from './privileges.ts';
+
+interface AccessRules {
+  entries: readonly AclEntry[];
+  roles: readonly { id: string; privileges: readonly string[] }[];
+  users: readonly User[];
+}
+
+type User = Awaited<ReturnType<typeof listUsers>>[number];
+
+/** What the permissions on a guest depend on. A planned guest has no VMID. */
+export interface GuestLocation {
+  vmid?: number;
+  pool?: string;
+}
+
+/** A privilege of a user or token, and the ACL entry that grants it. */
+export interface HeldPrivilege {
+  account: string;
+  privilege: string;
+  entry: AclEntry;
+}
+
+export interface GuestAccess {
+  /** Lists what the accounts that may not clone `other` may do with `guest`, but not with `other`. */
+  listExcess(guest: GuestLocation, other: GuestLocation): readonly HeldPrivilege[];
+}
+
+/** The ACL is `forbidden` until a privilege is granted, and `unavailable` after a failed request. */
+export type AccessReading = GuestAccess | 'forbidden' | 'unavailable';
+
+/** @param held - The caller's permissions. Without Sys.Audit, Proxmox silently omits entries and users. */
+export async function readGuestAccess(
+  client: ProxmoxClient,
+  held: Permissions | undefined,
+  signal?: AbortSignal,
+): Promise<AccessReading> {
+  if (held === undefined) return 'unavailable';
+  if (['/access', '/access/groups'].some((path) => held[path]?.[requiredTo.readCluster] === undefined))
+    return 'forbidden';
+  try {
+    const entries = await listAcl(client, { signal });
+    // Only entries on pools and on single guests make guests differ.
+    if (!entries.some(({ path }) => /^\/(?:pool|vms\/)/.test(path))) return { listExcess: () => [] };
+    const [roles, users] = await Promise.all([listRoles(client, { signal }), listUsers(client, { signal })]);
+    return createGuestAccess({ entries, roles, users });
+  } catch (error) {
+    if (!isProxmoxError(error)) throw error;
+    return error.code === 'FORBIDDEN' ? 'forbidden' : 'unavailable';
+  }
+}
+
+export function createGuestAccess({ entries, roles, users }: AccessRules): GuestAccess {
+  const byPath = Map.groupBy(entries, ({ path }) => path);
+  const byRole = new Map(
+    roles.map(({ id, privileges }) => [id, privileges.filter((name) => name.startsWith('VM.'))]),
+  );
+  const toPaths = ({ vmid, pool }: GuestLocation) => [
+    byPath.has(`/vms/${vmid}`) ? `/vms/${vmid}` : newGuestPath,
+    ...(pool === undefined ? [] : [`/pool/${pool}`]),
+  ];
+  // The roles on a guest and on its pool add up, but NoAccess on either cancels all of them.
+  const listGranted = (account: string, groups: readonly string[], guest: GuestLocation) => {
+    const effective = toPaths(guest).flatMap((path) => findEffective(byPath, { id: account, groups }, path));
+    if (effective.some(({ role }) => role === 'NoAccess')) return [];
+    return effective.flatMap((entry) =>
+      (byRole.get(entry.role) ?? []).map((privilege) => ({ account, privilege, entry })),
+    );
+  };
+  // A token is limited by its user. The ACL does not apply to root.
+  const listHeld = ({ id, groups, separatedTokens }: User, guest: GuestLocation): HeldPrivilege[] => {
+    const ofTokens = separatedTokens.flatMap((token) => listGranted(token, [], guest));
+    if (id === 'root@pam') return ofTokens;
+    const own = listGranted(id, groups, guest);
+    return [...own, ...ofTokens.filter(({ privilege }) => holds(own, id, privilege))];
+  };
+  // A plan repeats each comparison for every node, and a realm can have thousands of users.
+  const cache = new Map<string, HeldPrivilege[]>();
+  return {
+    listExcess(guest, other) {
+      const key = JSON.stringify([guest, other].map(toPaths));
+      const excess =
+        cache.get(key) ?? users.flatMap((user) => subtract(listHeld(user, guest), listHeld(user, other)));
+      cache.set(key, excess);
+      return excess;
+    },
+  };
+}
+
+function holds(held: readonly HeldPrivilege[], account: string, privilege: string): boolean {
+  return held.some((item) => item.account === account && item.privilege === privilege);
+}
+
+function subtract(held: readonly HeldPrivilege[], other: readonly HeldPrivilege[]): HeldPrivilege[] {
+  return held.filter(
+    ({ account, privilege }) =>
+      !holds(other, account, requiredTo.cloneGuests) && !holds(other, account, privilege),
+  );
+}
+
+/** Entries on a deeper path replace inherited ones, and an account's own entries replace those of its groups. */
+function findEffective(
+  byPath: ReadonlyMap<string, readonly AclEntry[]>,
+  account: { id: string; groups: readonly string[] },
+  path: string,
+): AclEntry[] {
+  const parts = path.split('/');
+  for (let depth = parts.length; depth > 0; depth -= 1) {
+    const level = parts.slice(0, depth).join('/') || '/';
+    const entries = byPath.get(level)?.filter(({ propagate }) => propagate || level === path) ?? [];
+    const own = entries.filter(({ type, id }) => type !== 'group' && id === account.id);
+    if (own.length > 0) return own;
+    const ofGroups = entries.filter(({ type, id }) => type === 'group' && account.groups.includes(id));
+    if (ofGroups.length > 0) return ofGroups;
+  }
+  return [];
+}
