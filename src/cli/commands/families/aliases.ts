@@ -46,10 +46,12 @@ export function describeAlias(channel: Channel): Block[] {
 
 /** Warns of the aliases that end with a family or, if `channel` is given, with that channel. */
 export async function describeLostAliases(api: ApiClient, name: string, channel?: string): Promise<Block[]> {
-  const document = graphql('query ($name: String!) { family(name: $name) { channels { name alias } } }');
+  const document = graphql(
+    'query ($name: String!) { family(name: $name) { channels { name alias aliasPlacements { node } } } }',
+  );
   const { family } = await api.request(document, { name });
   return (family?.channels ?? [])
-    .filter((item) => item.alias !== null && item.name === (channel ?? item.name))
+    .filter((item) => item.aliasPlacements.length > 0 && item.name === (channel ?? item.name))
     .map(({ alias }) =>
       createNote(styled('yellow', '!'), `This deletes the name ${alias}. Tools that clone it will fail.`),
     );

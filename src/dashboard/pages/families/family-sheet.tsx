@@ -72,7 +72,9 @@ const hints = {
 /** Warns of the aliases that end with the given channels. Returns an empty string if they have none. */
 export function describeLostAliases(channels: Family['channels']): string {
   return channels
-    .flatMap(({ alias }) => (alias ? `This deletes the name ${alias}. Tools that clone it will fail.` : []))
+    .flatMap(({ alias, aliasPlacements }) =>
+      aliasPlacements.length > 0 ? `This deletes the name ${alias}. Tools that clone it will fail.` : [],
+    )
     .join(' ');
 }
 
