@@ -284,6 +284,22 @@ test.each([
   expect(await scan()).toBe(0);
 });
 
+test.each([
+  ['another token', { token: newToken }],
+  ['proxy headers', { headers: { 'X-Proxy-Key': 'proxy-secret' } }],
+])('an entry with %s moves to a host that only reports its CA once it is named', async (_name, secrets) => {
+  const { pve1, pve2, first, second, write, read, hub, scan } = await openLab();
+  write({ host: first.address, fingerprint: pve1.fingerprint, ...secrets });
+  expect(await scan()).toBe(0);
+  const before = read();
+  first.target = undefined;
+  const args = ['init', '--yes', `--address=${second.address}`, `--fingerprint=${pve2.fingerprint}`];
+  expect(await hub(args, { PVE_TOKEN: token })).toMatchObject({ code: 2 });
+  expect(read()).toEqual(before);
+  expect(await hub([...args, '--id=lab'], { PVE_TOKEN: token })).toMatchObject({ code: 0 });
+  expect(read().host).toBe(second.address);
+});
+
 test('the setup does not move an entry to a pinned host that has left the cluster', async () => {
   const { office, first, second, write, read, init, scan } = await openLab({ isOfficeAlone: true });
   write({ host: first.address });

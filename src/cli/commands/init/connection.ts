@@ -26,7 +26,13 @@ import { areAllExpected, createUnreachableError, listFingerprints } from '../clu
 import { printDiagnosis } from '../doctor.ts';
 import { account, checkGoals, chooseGoals, formatSetupCommands } from './goals.ts';
 import { findOtherHosts, type VerifiedHost } from './hosts.ts';
-import { createSetupStoreReader, findMovedCluster, listPins, listUnreachable } from './known-clusters.ts';
+import {
+  confirmMove,
+  createSetupStoreReader,
+  findMovedCluster,
+  listPins,
+  listUnreachable,
+} from './known-clusters.ts';
 import { printWarnings, promptChoice, promptText, type Goal, type SetupContext } from './prompts.ts';
 
 /** The connection keys of an entry in the clusters file. */
@@ -130,7 +136,10 @@ async function addCluster(
       connect: () => connection.cluster,
       isPinned: false,
     });
-    if (moved) return moveCluster(context, moved, server, { goals, token });
+    if (moved) {
+      await confirmMove(context, moved, token);
+      return moveCluster(context, moved, server, { goals, token });
+    }
     if (claimed) throw new UsageError(`--id ${takenIdMessage}.`);
     const checks = await runChecks(context, connection, existing);
     const action = await chooseNextAction(context, checks, { canChangeToken: true });

@@ -12,10 +12,11 @@ import type { StoreReader } from '../../../inventory/proof/verification.ts';
 import { formatEndpoint, listEndpoints } from '../../../lib/endpoint.ts';
 import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
 import { fetchServerCertificates } from '../../../proxmox/http/tls.ts';
+import { UsageError } from '../../errors.ts';
 import { areAllExpected } from '../clusters/pin.ts';
 import { createStoreReader } from '../doctor.ts';
 import { handshakeTimeoutMs } from './hosts.ts';
-import { printWarnings, type SetupContext } from './prompts.ts';
+import { printWarnings, promptChoice, type SetupContext } from './prompts.ts';
 
 export function createSetupStoreReader(context: SetupContext): StoreReader {
   return createStoreReader({ databaseUrl: loadDatabaseUrl(context) }, context.folder);
@@ -75,6 +76,26 @@ export async function findMovedCluster(
     if (isSameCluster(stored, stored && (await askHost(context, connect(saved))), isPinned)) return saved;
   }
   return undefined;
+}
+
+/**
+ * Lets the administrator decide whether a host that only reports a cluster's CA gets that entry's credentials, because
+ * any host can report any CA. Naming the entry with `--id`, or entering all its credentials, is such a decision.
+ *
+ * @param token - The API token that was entered for the host.
+ * @throws {UsageError} If the move is not confirmed.
+ */
+export async function confirmMove(context: SetupContext, saved: ClusterConfig, token: string): Promise<void> {
+  const hasCredentials = token === saved.token?.reveal() && !saved.password && !saved.headers;
+  if (hasCredentials || context.options.id === saved.id) return;
+  const isConfirmed = await promptChoice(context, `Is this cluster ${saved.id} at a new address?`, [
+    [false, 'No, cancel the setup'],
+    [true, 'Yes, update its entry and send its credentials to this host'],
+  ]);
+  if (isConfirmed) return;
+  throw new UsageError(
+    `This host reports the CA of cluster ${saved.id}. To update that entry and send its credentials to this host, pass --id ${saved.id}. If it is a separate copy, run the setup while ${saved.id} is reachable.`,
+  );
 }
 
 async function askHost(context: SetupContext, cluster: ClusterConfig): Promise<HostIdentity | undefined> {
