@@ -47,14 +47,18 @@ export function describeAlias(channel: Channel): Block[] {
 /** Warns of the aliases that end with a family or, if `channel` is given, with that channel. */
 export async function describeLostAliases(api: ApiClient, name: string, channel?: string): Promise<Block[]> {
   const document = graphql(
-    'query ($name: String!) { family(name: $name) { channels { name alias aliasPlacements { node } } } }',
+    'query ($name: String!) { family(name: $name) { channels { name alias aliasPlacements { clusterId } } } }',
   );
   const { family } = await api.request(document, { name });
   return (family?.channels ?? [])
     .filter((item) => item.aliasPlacements.length > 0 && item.name === (channel ?? item.name))
-    .map(({ alias }) =>
-      createNote(styled('yellow', '!'), `This deletes the name ${alias}. Tools that clone it will fail.`),
-    );
+    .map(({ alias, aliasPlacements }) => {
+      const clusters = [...new Set(aliasPlacements.map(({ clusterId }) => clusterId))].join(', ');
+      return createNote(
+        styled('yellow', '!'),
+        `This deletes the name ${alias} in ${clusters}. Tools that clone it there will fail.`,
+      );
+    });
 }
 
 function listAliasDelays({ version: wanted, aliasPlacements }: Channel): Delay[] {

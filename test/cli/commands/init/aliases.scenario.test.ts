@@ -1,5 +1,5 @@
 /** The name that the setup tells people to clone, on separate hosts and beside a template that has it. */
-import { appendFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, rmSync, writeFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createSimulatedImage } from '../../../../src/simulator/images.ts';
@@ -76,6 +76,25 @@ test('two hosts get the same name, and each keeps it for its own family beside a
     { code: 'ALIAS_TAKEN', severity: 'WARNING', clusterId: 'home', subject: 'family debian-13-office' },
   ]);
   expect(listHolders()).toEqual(before);
+});
+
+test('removing a family warns of its name only where a configured cluster loses it', async () => {
+  const { init, hub, listNamed, file } = await openWorld('two-hosts');
+  await init(0);
+  const homeOnly = readFileSync(file);
+  await init(1);
+  for (const family of ['debian-13', 'debian-13-office'])
+    expect(await hub('family', 'build', family)).toMatchObject({ code: 0 });
+  writeFileSync(file, homeOnly);
+  expect(await hub('replicate', 'run')).toMatchObject({ code: 0 });
+  expect(await hub('family', 'remove', 'debian-13-office', '--yes')).toMatchObject({
+    code: 0,
+    stdout: expect.not.stringContaining('deletes the name'),
+  });
+  expect(listNamed('debian-13', 'home')).toHaveLength(1);
+  expect((await hub('family', 'remove', 'debian-13', '--yes')).stdout).toContain(
+    'deletes the name debian-13 in home',
+  );
 });
 
 test('the first family stays as it is when the second host gets its alias', async () => {
