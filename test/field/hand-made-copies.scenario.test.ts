@@ -34,7 +34,7 @@ test('the setup names the copies, and only a node without the name gets a replic
   ).toEqual(nodes);
   const replica = lab.guests().find(({ node }) => node === 'pve3');
   expect(await resolveEverywhere(lab, name)).toEqual([9000, 9001, replica?.vmid]);
-  expect(await lab.hub('status')).toMatchObject({ code: 0 });
+  expect(await lab.hub('status')).toMatchObject({ code: 0, stdout: expect.stringContaining(': 1 note') });
 });
 
 test('surplus replicas do not disturb the lookup, and stay until they are removed', async () => {

@@ -112,10 +112,18 @@ export function describeStatus(problems: readonly ProblemView[], showKeys = fals
   );
 }
 
-/** Counts problems by kind, as in `2 blocked; 1 outdated`. */
+/** Counts problems by kind, as in `2 blocked; 1 outdated`. What is neither pending nor needs action is a note. */
 export function summarizeProblems(problems: readonly ProblemView[]): string {
-  const kinds = [...Map.groupBy(problems, ({ kind }) => kind)];
-  return kinds.map(([kind, { length }]) => `${length} ${formatEnum(kind)}`).join('; ');
+  const kinds = [
+    ...Map.groupBy(problems, ({ kind, severity }) =>
+      severity === 'INFO' && kind !== 'PENDING' ? 'note' : kind,
+    ),
+  ];
+  return kinds
+    .map(([kind, { length }]) =>
+      kind === 'note' ? pluralize(length, kind) : `${length} ${formatEnum(kind)}`,
+    )
+    .join('; ');
 }
 
 const marks = { ERROR: styled('red', '✗'), WARNING: styled('yellow', '!'), INFO: styled('yellow', '–') };

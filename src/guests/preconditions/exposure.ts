@@ -41,7 +41,7 @@ export function choosePool(
   const cause =
     access === 'forbidden'
       ? `its permissions cannot be checked. Grant ${requiredTo.readCluster} on /access and below to the Proxmox account`
-      : `it would expose them to ${formatAccounts(access.listExcess({ pool: wanted }, original))}, who may not clone the original. To use the pool, allow that or remove their role on the pool`;
+      : `it would expose them to ${formatAccounts(access.listExcess({ pool: wanted }, original))}, who may not clone the original. To use the pool, let them clone it or remove their role on the pool`;
   return usable.length === 0
     ? blockedBy('POOL_UNSAFE', `${copies} can be created only in pool ${wanted}, but ${cause}`)
     : {

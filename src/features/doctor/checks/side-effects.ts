@@ -71,7 +71,7 @@ function isSelected(job: BackupJob, { vmid = 0, node, pool }: Replica): boolean 
 
 function advise({ all, pool }: BackupJob): string {
   if (all)
-    return 'It selects all guests in any pool: exclude the VMID of each new replica, or select guests by pool or VMID';
+    return 'It selects all guests, so a pool cannot keep replicas out. In the job, exclude the VMID of each new replica, or select guests by pool or VMID';
   if (pool === undefined) return 'Remove their VMIDs from the job';
   return `Set the policy's pool to one other than ${pool}, and move existing replicas there`;
 }
