@@ -1,5 +1,5 @@
 /** The name that the setup tells people to clone, on separate hosts and beside a template that has it. */
-import { appendFileSync, readFileSync, rmSync, writeFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createSimulatedImage } from '../../../../src/simulator/images.ts';
