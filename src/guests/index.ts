@@ -84,7 +84,7 @@ export {
   findDependentBlocker,
   type DependentCode,
 } from './preconditions/dependents.ts';
-export { choosePool, listAccessWarnings, type PoolChoice } from './preconditions/exposure.ts';
+export { choosePool, listAccessWarnings, locateOriginal, type PoolChoice } from './preconditions/exposure.ts';
 export { planPreparation, type CopyPreparation } from './preconditions/preparation.ts';
 export { blockedBy, isCpuProblem, type ReasonCode, type WarningCode } from './preconditions/reasons.ts';
 export {

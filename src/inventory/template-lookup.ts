@@ -5,6 +5,7 @@ import type { Database } from '../store/database.ts';
 import { findCloneRefusal, readRevocations } from './cloneable.ts';
 import { wherePublished } from './lineage/publication.ts';
 import { isSameCluster, listCopyConditions } from './lineage/relatives.ts';
+import { areShared, readCloneStorages } from './shared-storage.ts';
 
 /** Identifies a cluster. As in the REST API, `clusterId` takes precedence over `clusterIp`. */
 export interface ClusterFilter {
@@ -29,7 +30,8 @@ const columns = {
   isReplica: true,
   sourceVmid: true,
   buildId: true,
-  onSharedStorage: true,
+  storageNames: true,
+  cloneStorageNames: true,
   lastVerifiedAt: true,
 } as const;
 
@@ -144,10 +146,22 @@ async function chooseOriginal(
   return originals.find(({ clusterId }) => !others.some(({ id }) => id === clusterId)) ?? originals[0];
 }
 
+/** Reads a node's storages, and returns a test for whether Proxmox clones a template of another node to it. */
+export async function readSharedWith(
+  prisma: Database,
+  node: string,
+): Promise<(template: ServableTemplate) => boolean> {
+  const storages = await prisma.storage.findMany({ where: { node, enabled: true } });
+  return (template) =>
+    areShared(readCloneStorages(template), (name) =>
+      storages.find((storage) => storage.clusterId === template.clusterId && storage.name === name),
+    ) === true;
+}
+
 /**
  * Finds the best template to clone for a node. The order of preference is: on the node itself, on shared
- * storage, on any online node. The original is preferred over an equally ranked replica. Returns null if the
- * original may not be served.
+ * storage that the node has, on any online node. The original is preferred over an equally ranked replica. Returns
+ * null if the original may not be served.
  */
 export async function findNearestTemplate(
   prisma: Database,
@@ -160,10 +174,12 @@ export async function findNearestTemplate(
   });
   const findNode = (clusterId: string | null, name: string | null) =>
     nodes.find((node) => node.clusterId === clusterId && node.name === name);
-  const rank = ({ clusterId, node, onSharedStorage }: ServableTemplate) => {
+  const isShared = await readSharedWith(prisma, target);
+  const rank = (template: ServableTemplate) => {
+    const { clusterId, node } = template;
     if (node === target) return 0;
     const unreachable = findNode(clusterId, node)?.state === 'ONLINE' ? 0 : 2;
-    return (onSharedStorage ? 1 : 2) + unreachable;
+    return (isShared(template) ? 1 : 2) + unreachable;
   };
   // The same VMID can exist in several clusters. Prefer those that have the node.
   const nearby = rows.filter(({ clusterId }) => findNode(clusterId, target));

@@ -100,3 +100,22 @@ test('a link does not put its temporary clone into a pool that would expose it',
   });
   expect(await scenario.hubJson('link', 'plan')).toMatchObject([{ lines: [{ reasonCode: 'POOL_UNSAFE' }] }]);
 });
+
+test("replicas of a link copy join the policy's pool, even if the copy could not", async () => {
+  const scenario = await openScenario('link', {
+    links: [labToEdge],
+    policy: { mode: 'ON_DEMAND', pool: 'copies' },
+    change: (cluster) => ({
+      ...cluster,
+      users: [...cluster.users, ...cluster.users.slice(0, 1).map((user) => ({ ...user, id: 'tool@pve' }))],
+      acl: [...cluster.acl, entry('/pool/copies', 'tool@pve', 'PVETemplateUser')],
+      pools: [{ id: 'copies', guests: [], storages: [] }],
+    }),
+  });
+  await scenario.run();
+  await scenario.advance(20_000);
+  await scenario.run();
+  const edge = scenario.simulator.snapshot().clusters.find(({ id }) => id === 'edge');
+  expect(edge?.guests).toHaveLength(2);
+  expect(edge?.pools[0]?.guests).toHaveLength(1);
+});

@@ -116,3 +116,23 @@ test.each([
   const linkCopy = { clusterId, vmid: 9000, buildId: 'a'.repeat(16) };
   expect((await findDependentBlocker(prisma, linkCopy))?.code).toBe(code);
 });
+
+test('shared storage counts only on the nodes that have it', async () => {
+  const { prisma } = hub.store;
+  await prisma.node.createMany({ data: ['pve3', 'pve4'].map((name) => ({ clusterId, name })) });
+  const storage = { clusterId, type: 'nfs', shared: true, content: 'images', active: true };
+  await prisma.storage.createMany({
+    data: [
+      { ...storage, node: 'pve1', name: 'nas', enabled: true },
+      { ...storage, node: 'pve3', name: 'nas', enabled: false },
+      { ...storage, node: 'pve3', name: 'ceph', enabled: true },
+    ],
+  });
+  for (const [node, cloneStorageNames] of Object.entries({ pve1: 'nas', pve2: 'ceph' }))
+    await prisma.template.updateMany({ where: { node }, data: { cloneStorageNames, onSharedStorage: true } });
+  const find = async (node: string, field: string) =>
+    (await hub.query(`{ found: nearestTemplate(vmid: 9000, node: "${node}") { ${field} } }`)).data;
+  expect(await find('pve3', 'vmid')).toEqual({ found: { vmid: 100 } });
+  expect(await find('pve3', 'onSharedStorage(node: "pve3")')).toEqual({ found: { onSharedStorage: true } });
+  expect(await find('pve4', 'onSharedStorage(node: "pve4")')).toEqual({ found: { onSharedStorage: false } });
+});

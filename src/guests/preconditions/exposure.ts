@@ -12,6 +12,22 @@ interface Original extends GuestLocation {
   name: string;
 }
 
+interface OriginalSource extends Omit<Original, 'pool'> {
+  observed?: { pool?: string };
+  row?: { pool?: string | null; sourceClusterId?: string | null };
+}
+
+/**
+ * Returns the location that says who is meant to use an original. A link copy belongs in the policy's pool, but
+ * joining it takes a further privilege. If it is in no pool, nobody has chosen to withhold it from that pool's users.
+ */
+export function locateOriginal(
+  { vmid, name, observed, row }: OriginalSource,
+  policy: { pool?: string },
+): Original {
+  return { vmid, name, pool: (observed ?? row)?.pool ?? (row?.sourceClusterId ? policy.pool : undefined) };
+}
+
 export interface PoolChoice {
   pool?: string;
   warnings: Reason<WarningCode>[];

@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { choosePool, listAccessWarnings } from '../../../src/guests/preconditions/exposure.ts';
+import {
+  choosePool,
+  listAccessWarnings,
+  locateOriginal,
+} from '../../../src/guests/preconditions/exposure.ts';
 import type { AclEntry } from '../../../src/proxmox/endpoints/access.ts';
 import { createGuestAccess } from '../../../src/proxmox/guest-access.ts';
 
@@ -80,4 +84,17 @@ test.each([
   ['/vms staff Clone, /vms/100 ann@pve Look', ['REPLICA_EXPOSED']],
 ])('with %s, a replica without a pool has the warnings %j', (acl, codes) => {
   expect(listAccessWarnings(toFacts(acl), original, { vmid: 200 }).map(({ code }) => code)).toEqual(codes);
+});
+
+test.each([
+  ["a build in the policy's pool", { pool: 'copies' }, 101, 'copies'],
+  ['a link copy in no pool', { sourceClusterId: 'lab' }, 101, 'copies'],
+  ['a denied link copy', { sourceClusterId: 'lab' }, 100, undefined],
+  ['a link copy that was moved to another pool', { sourceClusterId: 'lab', pool: 'exams' }, 101, 'exams'],
+  ['a hand-made original in no pool', { sourceClusterId: null }, 101, undefined],
+])("with a grant on the policy's pool, chooses the pool for replicas of %s", (_, row, vmid, pool) => {
+  const facts = toFacts('/pool/copies ann@pve Clone, /vms/100 ann@pve NoAccess');
+  const policy = { pool: 'copies' };
+  const located = locateOriginal({ vmid, name: 'debian', row }, policy);
+  expect(choosePool(facts, located, policy)).toMatchObject({ pool });
 });

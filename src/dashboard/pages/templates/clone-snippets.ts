@@ -6,6 +6,7 @@ export interface SnippetOptions {
     readonly vmid: number;
     readonly node: string | null;
     readonly kind: Clone['kind'];
+    /** Whether it is on shared storage that the target node has. */
     readonly onSharedStorage: boolean | null;
   };
   /** The aliases that serve the template's version, on each node. */

@@ -15,7 +15,7 @@ const nearestDocument = graphql(`
       vmid
       node
       kind
-      onSharedStorage
+      onSharedStorage(node: $node)
     }
   }
 `);

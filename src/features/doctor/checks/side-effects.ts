@@ -1,5 +1,5 @@
 /** Says what the existing and planned replicas mean for backup jobs and permissions. */
-import { choosePool, formatBytes, listAccessWarnings } from '../../../guests/index.ts';
+import { choosePool, locateOriginal, formatBytes, listAccessWarnings } from '../../../guests/index.ts';
 import { unknownFacts } from '../../../inventory/cluster-facts.ts';
 import { quoteShell } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
@@ -95,11 +95,11 @@ function checkAccess(
     ];
   }
   const bySource = Map.groupBy(replicas, ({ sourceVmid }) => sourceVmid);
-  const warnings = sources.flatMap(({ vmid, name, observed }) => {
-    if (!observed) return [];
-    const original = { vmid, name, pool: observed.pool };
+  const warnings = sources.flatMap((source) => {
+    if (!source.observed) return [];
+    const original = locateOriginal(source, policy);
     const choice = choosePool(facts, original, policy);
-    return (bySource.get(vmid) ?? []).flatMap((replica) => [
+    return (bySource.get(source.vmid) ?? []).flatMap((replica) => [
       ...('warnings' in choice && choice.pool === replica.pool ? choice.warnings : []),
       ...listAccessWarnings(facts, original, replica),
     ]);

@@ -1,6 +1,7 @@
 import {
   blockedBy,
   choosePool,
+  locateOriginal,
   digestContent,
   findBlocker,
   getStorageKey,
@@ -138,8 +139,7 @@ function buildDraft(
 
 function planPool({ source, policy, model }: DraftRequest): ReturnType<typeof choosePool> {
   const { facts = unknownFacts } = model;
-  const { vmid, name, observed, row } = source;
-  const original = { vmid, name, pool: (observed ?? row)?.pool ?? undefined };
+  const original = locateOriginal(source, policy);
   const choice = choosePool(facts, original, policy);
   if ('reason' in choice) return choice;
   const { pool } = choice;

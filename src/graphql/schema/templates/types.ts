@@ -1,3 +1,4 @@
+import { readSharedWith } from '../../../inventory/template-lookup.ts';
 import { builder } from '../builder.ts';
 import { splitList } from '../conversions.ts';
 import { GuestKind, Integrity, TemplateState } from '../enums.ts';
@@ -161,10 +162,16 @@ builder.prismaObjectFields('Template', (t) => ({
     description: "Sorted names of the storages that hold the template's disks.",
     resolve: ({ storageNames }) => splitList(storageNames),
   }),
-  onSharedStorage: t.exposeBoolean('onSharedStorage', {
+  onSharedStorage: t.boolean({
     nullable: true,
+    args: {
+      node: t.arg.string({ description: 'Counts only the storages that this node is known to have.' }),
+    },
+    complexity: ({ node }) => (node ? 10 : 1),
     description:
       'Whether all disks, ISO images and cloud-init drives are on shared storage. Null if unknown.',
+    resolve: (template, { node }, { prisma }) =>
+      node ? readSharedWith(prisma, node).then((isShared) => isShared(template)) : template.onSharedStorage,
   }),
   linkedClones: t.exposeBoolean('linkedClones', {
     nullable: true,
