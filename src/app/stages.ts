@@ -61,7 +61,7 @@ export function createScanStages(
   return async (scan) => {
     const { client, observation, purpose, signal } = scan;
     const { clusterId } = observation;
-    // 1. The inventory follows the scan.
+    // 1. The inventory follows the scan. Its templates are skipped if nothing has changed (`inventory/early-stop.ts`).
     const summary = await scan.record();
     const hasNewFacts = summary.isRecorded && scan.isReached;
     // 2. The other features update their own records.

@@ -22,6 +22,8 @@ export interface Vault {
   decrypt(ciphertext: string): string;
   /** Checks whether a value is encrypted with the current key. */
   isCurrent(ciphertext: string): boolean;
+  /** Returns hashes that identify the existing keys without revealing them, current key first. */
+  listKeyNames(): string[];
   /** Derives a vault with separate keys for `purpose`. Without a key source, uses an in-memory key. */
   forPurpose(purpose: string): Vault;
   /** Returns a signer with separate keys for `purpose`. The signer caches the keys, so do not retain it. */
@@ -61,6 +63,7 @@ export function createVault(source: KeySource | undefined, purpose = 'secrets of
   return {
     canEncrypt: source !== undefined,
     rotate: source?.rotate,
+    listKeyNames: () => list(false).map(({ name }) => name),
     forPurpose: (other) => createVault(source ?? createEphemeralKeySource(), other),
     createSigner: (other) => createSigner(source, other),
     encrypt: (secret) => {

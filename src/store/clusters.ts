@@ -159,3 +159,12 @@ export async function explainUnknownCluster(
   const ids = existing.map(({ id }) => id);
   return describeUnknownCluster(clusterId, ids);
 }
+
+/** The columns of a cluster that change even if a scan finds nothing new. */
+export const scanTimeColumns = {
+  lastScanStartedAt: true,
+  lastScanAt: true,
+  lastErrorAt: true,
+  measures: true,
+  updatedAt: true,
+} as const;

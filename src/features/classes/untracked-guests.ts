@@ -216,16 +216,18 @@ export async function findCandidates(
 ): Promise<ObservedGuest[]> {
   const { clusterId } = observation;
   const online = new Set(listOnlineNodes(observation));
-  const [tracked, created, ranges] = await Promise.all([
-    readTrackedVmids(database, clusterId),
+  const [created, ranges] = await Promise.all([
     readCreatedVmids(database, clusterId),
     readRanges(database, observation),
   ]);
   const isCandidate = (vmid: number) =>
     created.has(vmid) || ranges.some(({ first, last }) => vmid >= first && vmid <= last);
-  return observation.guests
-    .filter(({ vmid, node, template }) => template !== true && online.has(node) && !tracked.has(vmid))
+  const guests = observation.guests
+    .filter(({ node, template }) => template !== true && online.has(node))
     .filter(({ vmid, name }) => isIncompleteName(name) || isCandidate(vmid));
+  if (guests.length === 0) return [];
+  const tracked = await readTrackedVmids(database, clusterId);
+  return guests.filter(({ vmid }) => !tracked.has(vmid));
 }
 
 async function readTrackedVmids(database: Database, clusterId: string): Promise<Set<number>> {

@@ -1,4 +1,5 @@
 import type { StepSpec } from '../../guests/index.ts';
+import { createEarlyStop, type EarlyStop } from '../../inventory/early-stop.ts';
 import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import type { RecordSummary } from '../../inventory/record/recorder.ts';
@@ -33,6 +34,8 @@ export interface ReplicatorOptions extends JobRuntimeOptions {
   intervals?: ReplicationIntervals;
   /** Whether to queue a run for each cluster at startup. Default true. Interrupted runs always resume. */
   runAtStart?: boolean;
+  /** Asked when an unchanged scan is about to stop early, so that tests can compare it with a full scan. */
+  allowEarlyStop?: (clusterId: string) => boolean;
 }
 
 /** What other features contribute to a plan. */
@@ -66,6 +69,7 @@ export interface ReplicationRuntime extends JobRuntime {
   runAtStart: boolean;
   scanLimiter: Limiter;
   recordLimiter: Limiter;
+  withEarlyStop: EarlyStop;
   planning: PlanningInputs;
   /** Takes a scan through the stages in `app/stages.ts`. Rejects if it cannot be fully recorded or refreshed. */
   processScan(scan: PendingScan): Promise<RecordSummary>;
@@ -100,6 +104,7 @@ export function createReplicationRuntime(
     runAtStart: options.runAtStart ?? true,
     scanLimiter: createLimiter(maxConcurrentScans),
     recordLimiter: createLimiter(maxConcurrentRecordings),
+    withEarlyStop: createEarlyStop(options.allowEarlyStop),
     ...dependencies,
   };
 }

@@ -1,5 +1,6 @@
 import { readFailureCode, readRejectedUpdates } from '../../guests/index.ts';
 import { addGuestAccess, readClusterFacts, type ClusterFacts } from '../../inventory/cluster-facts.ts';
+import type { ProvenScan } from '../../inventory/early-stop.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import type { ProofContext } from '../../inventory/proof/first-use.ts';
 import { proveObservation } from '../../inventory/proof/verification.ts';
@@ -66,7 +67,7 @@ export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
   if (options.request !== undefined) options.cluster.cache.guests.expire();
   const first = await observe(options);
   const purpose = options.isRun ? 'run' : 'preview';
-  return planScan(options, first, (observation) => processScan(options, observation, purpose));
+  return planScan(options, first, (observation) => processScan(options, { observation }, purpose));
 }
 
 /** @param prepare - Updates the database for `first`, a confirmed version of it, or both, before they are planned. */
@@ -137,27 +138,35 @@ async function readFacts(options: ScanOptions, { observation, policy }: PlanSour
 
 /** Scans a cluster and records the result, without planning. */
 export function scanOnce(options: ScanOptions): Promise<ScanResult> {
-  return scan(options, 'inventory');
+  return withSpan({ name: 'scan', about: { cluster: options.cluster.id } }, async () => {
+    const observation = await observe(options);
+    await processScan(options, { observation }, 'inventory');
+    return { observation };
+  });
 }
 
-/** Scans a cluster, records the result and brings its stored blockers up to date, without starting any work. */
+/**
+ * Scans a cluster, records the result and brings its stored blockers up to date, without starting any work. Only
+ * this kind of scan stops early if nothing has changed.
+ */
 export function scanAndRefresh(options: ScanOptions): Promise<ScanResult> {
-  return scan(options, 'blockers');
+  const { engine, cluster, signal } = options;
+  return withSpan({ name: 'scan', about: { cluster: cluster.id } }, async () => {
+    const scanned = await readCluster(engine, toReadOptions(options));
+    const context = { ...engine, client: cluster.client, signal };
+    const observation = await engine.withEarlyStop(context, scanned, (scan) =>
+      processScan(options, scan, 'blockers'),
+    );
+    return { observation };
+  });
 }
 
 interface ScanResult {
   observation: ClusterObservation;
-  summary: RecordSummary;
 }
 
-function scan(options: ScanOptions, purpose: PendingScan['purpose']) {
-  return withSpan({ name: 'scan', about: { cluster: options.cluster.id } }, async () => {
-    const observation = await observe(options);
-    return { observation, summary: await processScan(options, observation, purpose) };
-  });
-}
-
-function processScan(options: ScanOptions, observation: ClusterObservation, purpose: PendingScan['purpose']) {
+function processScan(options: ScanOptions, scan: ProvenScan, purpose: PendingScan['purpose']) {
+  const { observation } = scan;
   const { engine, cluster, lease, signal } = options;
   const store = lease ? guardStore(engine.store, lease) : engine.store;
   return engine.processScan({
@@ -167,7 +176,7 @@ function processScan(options: ScanOptions, observation: ClusterObservation, purp
     signal,
     purpose,
     isReached: isReached(observation),
-    record: () => record(options, store, observation),
+    record: () => record(options, store, scan),
     refreshBlockers: (beforePlan) => refreshBlockers(options, observation, beforePlan),
     announce: (summary) => announce(options, observation, summary),
   });
@@ -223,30 +232,42 @@ function isAwaitingPlan({ lack, exclusion, nodeState }: NodePlacement): boolean 
   return isOpen && !exclusion && nodeState === 'ONLINE';
 }
 
-function observe({ engine, cluster, limiter = engine.scanLimiter, signal }: ScanOptions) {
+function observe(options: ScanOptions) {
+  return observeAndProve(options.engine, toReadOptions(options));
+}
+
+type ReadContext = Pick<ProofContext, 'store' | 'logger'> & Pick<ObserveOptions, 'clock'>;
+type ReadOptions = Omit<ObserveOptions, 'known' | 'trust' | 'clock'>;
+
+function toReadOptions({ engine, cluster, limiter = engine.scanLimiter, signal }: ScanOptions): ReadOptions {
   const { client, cache, id: clusterId } = cluster;
-  return observeAndProve(engine, { client, clusterId, cache, limiter, signal });
+  return { client, clusterId, cache, limiter, signal };
 }
 
 /** Reads the state of a cluster and checks the origin of its templates, without recording the scan. */
 export async function observeAndProve(
-  context: Pick<ProofContext, 'store' | 'logger'> & Pick<ObserveOptions, 'clock'>,
-  options: Omit<ObserveOptions, 'known' | 'trust' | 'clock'>,
+  context: ReadContext,
+  options: ReadOptions,
 ): Promise<ClusterObservation> {
+  const { client, signal } = options;
+  return proveObservation({ ...context, client, signal }, await readCluster(context, options));
+}
+
+async function readCluster(context: ReadContext, options: ReadOptions): Promise<ClusterObservation> {
   const { store, clock } = context;
-  const { client, clusterId, signal } = options;
+  const { clusterId } = options;
   const known = await readTrackedTemplates(store.prisma, await readClusterKey(context, clusterId));
   const trust = await readTrustRule(store.prisma, clusterId);
-  const observation = await observeCluster({ ...options, known, trust, clock });
-  return proveObservation({ ...context, client, signal }, observation);
+  return observeCluster({ ...options, known, trust, clock });
 }
 
 /** Records a scan, unless a newer scan has already been recorded. */
-async function record({ engine, cluster }: ScanOptions, store: Store, observation: ClusterObservation) {
+async function record({ engine, cluster }: ScanOptions, store: Store, scan: ProvenScan) {
+  const { observation, unchangedIds } = scan;
   const { host, name } = await readClusterKey(engine, cluster.id);
-  const findFamily = await engine.planning.loadFamilyLookup(cluster.id);
+  const findFamily = unchangedIds ? undefined : await engine.planning.loadFamilyLookup(cluster.id);
   const summary = await engine.recordLimiter.run(() =>
-    recordObservation(store, observation, { host, name, now: engine.clock.now(), findFamily }),
+    recordObservation(store, observation, { host, name, now: engine.clock.now(), findFamily, unchangedIds }),
   );
   if (!summary.isRecorded || !isReached(observation)) return summary;
   // With several servers, the policy that counts is that of the server which scans and plans the cluster.

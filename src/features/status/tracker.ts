@@ -4,6 +4,7 @@ import type { ProblemRecord } from '../../../prisma/generated/sqlite/client.ts';
 import { isWaitingUntil, type Clock } from '../../lib/clock.ts';
 import { createWakeSignal, type Attempt } from '../../lib/concurrency.ts';
 import type { Problem } from '../../lib/problem.ts';
+import { scanTimeColumns } from '../../store/clusters.ts';
 import { isUnchanged, type TableVersions } from '../../store/revision.ts';
 import type { Store } from '../../store/store.ts';
 import { createChangeDetector } from '../families/index.ts';
@@ -47,9 +48,7 @@ export function createProblemTracker(
   const update = async () => {
     await settled();
     const versions = store.revision.current();
-    const clusters = await store.prisma.cluster.findMany({
-      omit: { lastScanStartedAt: true, lastScanAt: true, lastErrorAt: true, measures: true, updatedAt: true },
-    });
+    const clusters = await store.prisma.cluster.findMany({ omit: scanTimeColumns });
     const isSame =
       last && isUnchanged(tables, last.versions, versions) && isDeepStrictEqual(last.clusters, clusters);
     if (!(await haveTemplatesChanged()) && isSame && isWaitingUntil(new Date(dueAt), clock.now(), maxIdleMs))

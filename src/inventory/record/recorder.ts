@@ -23,6 +23,8 @@ import { reconcileTemplates, type TemplateChanges } from './template-changes.ts'
 
 interface RecordOptions extends RecordedCluster {
   findFamily?: FamilyLookup;
+  /** If set, the templates are known to be unchanged, and these rows are only marked as verified. */
+  unchangedIds?: readonly number[];
 }
 
 export interface RecordedChange {
@@ -37,8 +39,8 @@ export interface RecordSummary {
   complete: boolean;
   /** Whether the scan was saved. A scan is discarded if a newer one is already recorded. */
   isRecorded: boolean;
-  /** Number of templates whose `lastVerifiedAt` was updated. */
-  verified: number;
+  /** IDs of the template rows that the scan verified. */
+  verifiedIds: readonly number[];
   /** The recorded changes, in insertion order. */
   changes: RecordedChange[];
 }
@@ -73,26 +75,28 @@ export async function recordObservation(
   return { clusterId, reachable, complete, ...recorded };
 }
 
-interface RecordResult extends Pick<RecordSummary, 'verified' | 'changes'> {
+interface RecordResult extends Pick<RecordSummary, 'verifiedIds' | 'changes'> {
   /** The clusters that may have link copies of templates that the scan changed. */
   linkTargets: string[];
 }
 
-const emptyResult: RecordResult = { verified: 0, changes: [], linkTargets: [] };
+const emptyResult: RecordResult = { verifiedIds: [], changes: [], linkTargets: [] };
 
 async function recordResources(
   database: Database,
   observation: ClusterObservation,
-  { host, findFamily, now }: RecordOptions,
+  { host, findFamily, now, unchangedIds }: RecordOptions,
 ): Promise<RecordResult> {
   await recordNodes(database, observation);
   await recordStorages(database, observation);
+  if (unchangedIds) {
+    const at = new Date(observation.at);
+    // A step may have verified a row since the comparison.
+    await markVerified(database, unchangedIds, at, sql`COALESCE(last_verified_at <= ${at}, TRUE)`);
+    return { ...emptyResult, verifiedIds: unchangedIds };
+  }
   const rows = await readCorrectedRows(database, observation, { host, now });
-  const classes = await database.class.findMany({ select: { id: true, state: true, markerKey: true } });
-  const clusters = await database.cluster.findMany({ select: { id: true, host: true } });
-  const links = await database.linkState.findMany({
-    where: { fromId: observation.clusterId, fileRules: { not: null } },
-  });
+  const { classes, clusters, links } = await readRecordInputs(database, observation.clusterId);
   // A scan of a link's source cluster may have been recorded since this cluster was read.
   const originals = observation.originals && (await readLinkedOriginals(database, observation.clusterId));
   const diff = reconcileTemplates({
@@ -124,7 +128,21 @@ async function recordResources(
       data: batch.map((change) => ({ ...change, clusterId, at: new Date(at) })),
     });
   const linkTargets = diff.updates.length + created.size === 0 ? [] : links.map(({ toId }) => toId);
-  return { verified: diff.verified.length + created.size, changes, linkTargets };
+  return { verifiedIds: [...diff.verified, ...created.values()], changes, linkTargets };
+}
+
+/** Reads what a cluster's template rows depend on in other tables. A scan stops early only if this is unchanged. */
+export async function readRecordInputs(database: Database, clusterId: string) {
+  const orderBy = { id: 'asc' } as const;
+  return {
+    classes: await database.class.findMany({ select: { id: true, state: true, markerKey: true }, orderBy }),
+    clusters: await database.cluster.findMany({ select: { id: true, host: true }, orderBy }),
+    links: await database.linkState.findMany({
+      where: { fromId: clusterId, fileRules: { not: null } },
+      select: { toId: true },
+      orderBy: { toId: 'asc' },
+    }),
+  };
 }
 
 /** Reads a cluster's templates, and saves the corrections of `rewindFutureTimes`. */
@@ -169,7 +187,7 @@ async function writeRows(database: Database, diff: TemplateChanges, at: Date): P
   // Apply updates first, so that duplicate rows are retired before new rows are inserted.
   for (const { id, columns } of diff.updates)
     await database.template.update({ where: { id }, data: columns });
-  if (diff.verified.length > 0) await markVerified(database, diff.verified, at);
+  await markVerified(database, diff.verified, at);
   const created = new Map<number, number>();
   for (const batch of chunk(diff.creates, templatesPerInsert)) {
     const data = batch.map((columns) => ({ ...columns, createdAt: at, lastVerifiedAt: at }));
@@ -183,9 +201,15 @@ async function writeRows(database: Database, diff: TemplateChanges, at: Date): P
  * Updates `lastVerifiedAt` with one raw SQL statement, so that the rows do not count as modified. The IDs
  * come from the database and are safe to inline.
  */
-async function markVerified(database: Database, ids: readonly number[], at: Date): Promise<void> {
+async function markVerified(
+  database: Database,
+  ids: readonly number[],
+  at: Date,
+  condition = sql`TRUE`,
+): Promise<void> {
+  if (ids.length === 0) return;
   await database.$executeRaw(
-    sql`UPDATE templates SET last_verified_at = ${at} WHERE id IN (${raw(ids.join(','))})`,
+    sql`UPDATE templates SET last_verified_at = ${at} WHERE id IN (${raw(ids.join(','))}) AND ${condition}`,
   );
 }
 

@@ -80,7 +80,12 @@ describe('temporarily converting a template to a VM', () => {
 describe('recordObservation', () => {
   it('stores the cluster with its nodes, storages and templates', async () => {
     const { summary } = await scan();
-    expect(summary).toMatchObject({ reachable: true, complete: true, verified: 2, isRecorded: true });
+    expect(summary).toMatchObject({
+      reachable: true,
+      complete: true,
+      verifiedIds: { length: 2 },
+      isRecorded: true,
+    });
     expect(await store.prisma.cluster.findMany()).toMatchObject([
       {
         id: 'lab',
@@ -281,7 +286,7 @@ describe('recordObservation, given an incomplete or stale scan', () => {
     await scan();
     const before = await rows();
     cluster.faults.set('/', 'UNREACHABLE');
-    expect((await scan()).summary).toMatchObject({ reachable: false, verified: 0 });
+    expect((await scan()).summary).toMatchObject({ reachable: false, verifiedIds: [] });
     expect(await rows()).toEqual(before);
     expect(await store.prisma.cluster.findFirst()).toMatchObject({
       lastErrorCode: 'UNREACHABLE',
@@ -354,7 +359,7 @@ describe('recordObservation, given an incomplete or stale scan', () => {
     await scan();
     const late = { name: 'Lab', host, now: cluster.clock.now() };
     expect(await recordObservation(store, observation, late)).toMatchObject({
-      verified: 0,
+      verifiedIds: [],
       changes: [],
       isRecorded: false,
     });
@@ -363,7 +368,7 @@ describe('recordObservation, given an incomplete or stale scan', () => {
     });
     // The server may have read its clock before it stalled.
     const asleep = { ...late, now: observation.at };
-    expect(await recordObservation(store, observation, asleep)).toMatchObject({ verified: 0 });
+    expect(await recordObservation(store, observation, asleep)).toMatchObject({ verifiedIds: [] });
     // A recorded scan far in the future indicates a clock error and is overwritten.
     const early = { ...late, now: observation.at - 600_000 };
     await recordObservation(store, observation, early);

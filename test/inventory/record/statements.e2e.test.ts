@@ -57,7 +57,7 @@ describe.each(['sqlite', 'postgresql'])('a scan on %s', (provider) => {
       cluster.storages = names.map((node) => ({ ...localStorage(node), disk: 5 * 2 ** 30 }));
       const statements = noteWrites();
       const { summary } = await scanCluster(lab, { store, clock });
-      expect(summary.verified).toBe(templates);
+      expect(summary.verifiedIds).toHaveLength(templates);
       expect(statements).toHaveLength(2);
       const seen = await store.prisma.template.count({ where: { lastVerifiedAt: new Date(clock.now()) } });
       expect(seen).toBe(templates);

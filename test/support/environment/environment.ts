@@ -25,7 +25,7 @@ import { ManualClock } from '../manual-clock.ts';
 import { driveUntil } from './drive-until.ts';
 import { ServerLifetime, type KillPoint, type Stall } from './server-lifetime.ts';
 
-export interface EnvironmentOptions {
+export interface EnvironmentOptions extends Pick<ReplicatorOptions, 'allowEarlyStop'> {
   world: WorldInput;
   seed?: number;
   /** Defaults to a clock that only `drive` advances. */
@@ -75,7 +75,12 @@ export interface TestEnvironment {
   /** A temporary folder, which `close` deletes. */
   folder: string;
   /** Creates a server without starting it. */
-  boot(options?: { killAt?: KillPoint; stall?: Omit<Stall, 'clock'>; policy?: unknown }): TestServer;
+  boot(
+    options?: { killAt?: KillPoint; stall?: Omit<Stall, 'clock'> } & Pick<
+      EnvironmentOptions,
+      'policy' | 'allowEarlyStop'
+    >,
+  ): TestServer;
   /** Advances the clock until the promise settles or `over` returns true. */
   drive<Result>(promise: Promise<Result>, over?: () => boolean): Promise<Result | undefined>;
   /**
@@ -119,7 +124,7 @@ export async function createTestEnvironment(options: EnvironmentOptions): Promis
     random,
     folder,
     store: await openFresh(folder, 1, options),
-    boot: ({ killAt, stall, policy = options.policy } = {}) => {
+    boot: ({ killAt, stall, policy = options.policy, allowEarlyStop = options.allowEarlyStop } = {}) => {
       const lifetime = new ServerLifetime(killAt, stall && { ...stall, clock });
       lifetimes.push(lifetime);
       const store = lifetime.watchStore(environment.store);
@@ -150,6 +155,7 @@ export async function createTestEnvironment(options: EnvironmentOptions): Promis
         policies,
         owner,
         attempts,
+        allowEarlyStop,
         runAtStart: options.runAtStart,
         intervals: { runMs: 0, ...intervals },
         links: options.links,

@@ -1,0 +1,175 @@
+/**
+ * Decides whether a scan can skip proving and recording its templates. That work depends on the observation, the
+ * database and the keys. If none of them has changed since a full scan *began*, that scan had nothing to write, and
+ * neither has this one. Work that depends on usage, the time or further requests belongs in a scan listener, which
+ * is never skipped.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import { digest } from '../lib/digest.ts';
+import { pack } from '../lib/pack.ts';
+import type { ProxmoxClient } from '../proxmox/client.ts';
+import { scanTimeColumns } from '../store/clusters.ts';
+import { readDatabaseId } from '../store/database-id.ts';
+import type { Store } from '../store/store.ts';
+import type { ClusterObservation } from './observation.ts';
+import type { ProofContext } from './proof/first-use.ts';
+import { proveObservation } from './proof/verification.ts';
+import { readRecordInputs, type RecordSummary } from './record/recorder.ts';
+import { whereInCluster } from './template-rows.ts';
+
+export interface ProvenScan {
+  observation: ClusterObservation;
+  /** Set if the scan stops early: the IDs of the template rows that it verifies. */
+  unchangedIds?: readonly number[];
+}
+
+/** Proves an observation, or reuses the last proof, and passes the result to `record`. */
+export type EarlyStop = (
+  context: ProofContext,
+  scanned: ClusterObservation,
+  record: (scan: ProvenScan) => Promise<RecordSummary>,
+) => Promise<ClusterObservation>;
+
+interface FullScan {
+  readonly at: number;
+  /** The digests of the observation and of the stored inputs. */
+  readonly inputs: string;
+  /** The position in the change feed up to which nothing concerns the cluster. */
+  cursor: string;
+  readonly verifiedIds: readonly number[];
+  readonly readProof: () => ProofChanges;
+}
+
+/** Limits the effect of a write that bypasses the triggers of the change feed. */
+const maxAgeMs = 24 * 3_600_000;
+
+/** @param isAllowed - Asked when a scan is about to stop early. */
+export function createEarlyStop(isAllowed: (clusterId: string) => boolean = () => true): EarlyStop {
+  const fullScans = new Map<string, FullScan>();
+  return async (context, scanned, record) => {
+    const { store } = context;
+    const { clusterId, at } = scanned;
+    const last = fullScans.get(clusterId);
+    const cursor = await store.changes.findEnd(last?.cursor);
+    const stored = await digestStoredInputs(store, scanned);
+    const inputs = `${digestObservation(scanned)} ${stored}`;
+    const isUnchanged =
+      last?.inputs === inputs &&
+      Math.abs(at - last.at) < maxAgeMs &&
+      !(await hasChangedRows(store, clusterId, { after: last.cursor, until: cursor }));
+    if (isUnchanged && isAllowed(clusterId)) {
+      last.cursor = cursor;
+      const observation = applyProof(scanned, last.readProof());
+      await record({ observation, unchangedIds: last.verifiedIds });
+      return observation;
+    }
+
+    fullScans.delete(clusterId);
+    const { observation, hasAskedProxmox } = await prove(context, scanned);
+    const { isRecorded, verifiedIds } = await record({ observation });
+    const isRepeatable = isRecorded && !hasAskedProxmox && stored !== undefined;
+    if (isRepeatable && stored === (await digestStoredInputs(store, scanned))) {
+      const readProof = pack(extractProof(scanned, observation));
+      fullScans.set(clusterId, { at, inputs, cursor, verifiedIds, readProof });
+    }
+    return observation;
+  };
+}
+
+/** Every field counts unless it is blanked here, so a new field can cost time but cannot be overlooked. */
+function digestObservation(observation: ClusterObservation): string {
+  const { nodes, storages, guests, templates } = observation;
+  return digest({
+    ...observation,
+    at: 0,
+    nodes: nodes.map((node) => ({ ...node, memoryUsed: 0 })),
+    storages: storages.map((storage) => ({ ...storage, total: 0, available: 0 })),
+    guests: guests.map((guest) => ({ ...guest, running: false })),
+    templates: templates.map((template) => ({
+      ...template,
+      // The configuration's digest stands for its large parts, whose order also varies between reads.
+      details: { ...template.details, readAt: 0, description: 0, marker: 0, settings: 0, disks: 0, needs: 0 },
+    })),
+  });
+}
+
+/**
+ * Digests the stored inputs that the change feed does not cover. Returns undefined if a template has a time after
+ * the start of the scan, because what a scan does with such a row depends on the clock.
+ */
+async function digestStoredInputs(
+  store: Store,
+  { clusterId: id, at }: ClusterObservation,
+): Promise<string | undefined> {
+  const { prisma, vault } = store;
+  const cluster = await prisma.cluster.findUniqueOrThrow({ where: { id }, omit: scanTimeColumns });
+  const { _count: count, _max: latest } = await prisma.template.aggregate({
+    where: whereInCluster(cluster),
+    _count: true,
+    _max: { lastVerifiedAt: true, reopenedAt: true, passwordChangedAt: true },
+  });
+  if (Object.values(latest).some((time) => Number(time) > at)) return undefined;
+  const shared = await readRecordInputs(prisma, id);
+  return digest([cluster, count, shared, await readDatabaseId(store), vault.listKeyNames()]);
+}
+
+/** Above this number of changed rows, a scan does not look for those that concern its cluster. */
+const maxChanges = 10_000;
+
+/** Returns whether any process has changed a row of a cluster, of one that shares templates with it, or of none. */
+async function hasChangedRows(
+  { prisma, changes }: Store,
+  id: string,
+  range: { after: string; until: string },
+): Promise<boolean> {
+  const entries = await changes.read({ ...range, limit: maxChanges });
+  // Every scan writes its cluster's row, and the timer adds runs that have nothing to do.
+  const changed = entries?.filter(({ kind }) => kind !== 'Cluster' && kind !== 'ReplicationRun');
+  if (!changed || changed.some(({ clusterId }) => (clusterId ?? id) === id)) return true;
+  if (changed.length === 0) return false;
+  const others = { in: [...new Set(changed.flatMap(({ clusterId }) => clusterId ?? []))] };
+  const relations = await Promise.all([
+    prisma.linkState.count({ where: { fromId: others, toId: id } }),
+    prisma.template.count({ where: { clusterId: others, sourceClusterId: id } }),
+    prisma.replicationStep.count({ where: { clusterId: others, remoteClusterId: id } }),
+  ]);
+  return relations.some((count) => count > 0);
+}
+
+/** Proves an observation, and tells whether the result depends on an answer that the observation does not hold. */
+async function prove(context: ProofContext, scanned: ClusterObservation) {
+  let hasAskedProxmox = false;
+  const call: ProxmoxClient['call'] = (request) => {
+    hasAskedProxmox = true;
+    return context.client.call(request);
+  };
+  const observation = await proveObservation({ ...context, client: { ...context.client, call } }, scanned);
+  return { observation, hasAskedProxmox };
+}
+
+type ProofChanges = ReturnType<typeof extractProof>;
+
+/** Returns what `proveObservation` has changed, which is a small part of the observation. */
+function extractProof(scanned: ClusterObservation, { templates, ...cluster }: ClusterObservation) {
+  return {
+    cluster: pickChanged(scanned, cluster),
+    templates: templates.map(({ details, ...template }, index) => ({
+      template: pickChanged(scanned.templates[index], template),
+      details: details && pickChanged(scanned.templates[index]?.details, details),
+    })),
+  };
+}
+
+function applyProof(scanned: ClusterObservation, proof: ProofChanges): ClusterObservation {
+  const templates = scanned.templates.map((found, index) => {
+    const { template, details } = proof.templates[index] ?? {};
+    return { ...found, ...template, details: found.details && { ...found.details, ...details } };
+  });
+  return { ...scanned, ...proof.cluster, templates };
+}
+
+function pickChanged<Fields extends object>(before: NoInfer<Fields> | undefined, after: Fields) {
+  const changed: Partial<Fields> = {};
+  for (const key in after) if (!isDeepStrictEqual(before?.[key], after[key])) changed[key] = after[key];
+  return changed;
+}
