@@ -114,7 +114,7 @@ export interface TemplateDetails {
   /** Creation time, in epoch milliseconds. */
   builtAt?: number;
   lock?: string;
-  /** When the configuration was read, in epoch milliseconds. */
+  /** When the configuration was read, in epoch milliseconds. A periodic read that finds no change does not count. */
   readAt: number;
 }
 

@@ -6,13 +6,20 @@ import type { Disk } from '../proxmox/guests/disks.ts';
 import { holdsDisks } from '../proxmox/storage-types.ts';
 import { isIncompleteName } from './lineage/incomplete-name.ts';
 import type { ClusterObservation, ObservedStorage } from './observation.ts';
+import { VolumeListings } from './scan/schedule.ts';
+
+interface ReadOptions {
+  /** Earlier listings of the cluster that may be reused. */
+  listings?: VolumeListings;
+  signal?: AbortSignal;
+}
 
 interface SizeSubject {
   storages: ObservedStorage[];
   templates: readonly {
     vmid: number;
     node: string;
-    details?: { disks: readonly Pick<Disk, 'drive' | 'storage' | 'volume'>[] };
+    details?: { digest?: string; disks: readonly Pick<Disk, 'drive' | 'storage' | 'volume'>[] };
   }[];
 }
 
@@ -23,7 +30,7 @@ const reportingTypes: ReadonlySet<string> = new Set(['dir', 'nfs', 'cifs', 'zfsp
 export async function readSizes<Subject extends SizeSubject>(
   client: ProxmoxClient,
   subject: Subject,
-  { vmids, signal }: { vmids: readonly number[]; signal?: AbortSignal },
+  { vmids, listings = new VolumeListings(), signal }: ReadOptions & { vmids: readonly number[] },
 ): Promise<Subject> {
   const definitions = subject.storages.some(({ type }) => type === 'zfspool')
     ? await ignoreProxmoxError(listStorageDefinitions(client, { signal }))
@@ -31,13 +38,14 @@ export async function readSizes<Subject extends SizeSubject>(
   const templates = subject.templates.filter(({ vmid }) => vmids.includes(vmid));
   const measure = async (storage: ObservedStorage): Promise<ObservedStorage> => {
     const address = { node: storage.node, storage: storage.name };
-    const read = async ({ vmid, volume }: { vmid: number; volume: string }) => {
+    const read = async ({ vmid, volume, digest }: { vmid: number; volume: string; digest?: string }) => {
+      const list = () => listStorageContent(client, address, { vmid, signal });
       const request =
         storage.type === 'zfspool'
           ? getVolumeUsage(client, { ...address, volume }, { signal })
-          : listStorageContent(client, address, { vmid, signal }).then(
-              (listed) => listed.find((entry) => entry.volume === volume)?.used,
-            );
+          : listings
+              .reuse(`${storage.node}/${volume}/${digest}`, client.clock.now(), list)
+              .then((listed) => listed.find((entry) => entry.volume === volume)?.used);
       const used = await ignoreProxmoxError(request);
       return used ? [[volume, used] as const] : [];
     };
@@ -74,7 +82,9 @@ function listMeasurable({ node, name, type, active }: ObservedStorage, templates
     .flatMap(({ vmid, details }) =>
       (details?.disks ?? [])
         .filter((disk) => disk.storage === name && !/^(?:efi|tpm|unused)/.test(disk.drive))
-        .flatMap(({ volume = '' }) => (independentBase.test(volume) ? { vmid, volume } : [])),
+        .flatMap(({ volume = '' }) =>
+          independentBase.test(volume) ? { vmid, volume, digest: details?.digest } : [],
+        ),
     );
 }
 
@@ -85,7 +95,7 @@ function listMeasurable({ node, name, type, active }: ObservedStorage, templates
 export async function countGuests(
   client: ProxmoxClient,
   observation: ClusterObservation,
-  signal?: AbortSignal,
+  { listings = new VolumeListings(), signal }: ReadOptions = {},
 ): Promise<ClusterObservation> {
   const users = observation.guests.filter(({ template, name }) => !template && !isIncompleteName(name));
   const candidates = observation.storages.filter(({ active, content }) => active && holdsDisks(content));
@@ -98,9 +108,10 @@ export async function countGuests(
     const lists = await Promise.all(
       [...contents]
         .filter((content) => storage.content.includes(content))
-        .map((content) =>
-          ignoreProxmoxError(listStorageContent(client, { node, storage: name }, { content, signal })),
-        ),
+        .map((content) => {
+          const list = () => listStorageContent(client, { node, storage: name }, { content, signal });
+          return ignoreProxmoxError(listings.reuse(`${node}/${name}/${content}`, client.clock.now(), list));
+        }),
     );
     const owners = new Set(lists.flatMap((volumes = []) => volumes.map(({ vmid }) => vmid)));
     return { ...storage, guests: guests.filter(({ vmid }) => owners.has(vmid)).length };

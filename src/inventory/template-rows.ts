@@ -27,10 +27,10 @@ export function whereInCluster({ id, host }: ClusterKey) {
 export async function readTrackedTemplates(
   database: Pick<Database, 'template'>,
   cluster: ClusterKey,
-): Promise<Pick<TemplateRow, 'vmid' | 'configDigest'>[]> {
+): Promise<Pick<TemplateRow, 'vmid' | 'configDigest' | 'integrity' | 'diskCreatedAt'>[]> {
   return database.template.findMany({
     where: { ...whereInCluster(cluster), state: { not: 'MISSING' } },
-    select: { vmid: true, configDigest: true },
+    select: { vmid: true, configDigest: true, integrity: true, diskCreatedAt: true },
     distinct: 'vmid',
     orderBy: { vmid: 'asc' },
   });

@@ -66,7 +66,7 @@ export async function checkPreconditions(input: PreflightInput): Promise<Preflig
   const sized = await readSizes(client, { ...observation, templates: [] }, { vmids: [], signal });
   const result = placeBuild({
     ...input,
-    observation: await countGuests(client, sized, signal),
+    observation: await countGuests(client, sized, { signal }),
     facts,
     imageBytes: input.imageBytes ?? (await readImageSize({ ...input, facts })),
   });

@@ -1,7 +1,7 @@
 import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { proveObservation } from '../../inventory/proof/verification.ts';
-import { createTemplateCache, type TemplateCache } from '../../inventory/scan/cache.ts';
+import { createTemplateCache, expireCache, type TemplateCache } from '../../inventory/scan/cache.ts';
 import { confirmObservation } from '../../inventory/scan/confirmation.ts';
 import { readTemplateRows } from '../../inventory/template-rows.ts';
 import { JobError, type JobLogger } from '../../jobs/index.ts';
@@ -51,6 +51,11 @@ export function getClient({ clients }: Pick<LinkContext, 'clients'>, clusterId: 
   const client = clients.get(clusterId);
   if (client) return client;
   throw new JobError('CLUSTER_NOT_FOUND', describeUnknownCluster(clusterId, [...clients.keys()]));
+}
+
+/** Makes the next plan of a link read both clusters anew. */
+export function expireLinkedClusters({ caches }: LinkContext, { from, to }: Link): void {
+  for (const [id, cache] of caches) if (id === from || id === to) expireCache(cache);
 }
 
 /** Reads the state of a link's source or target cluster without updating the stored inventory. */

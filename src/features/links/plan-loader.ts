@@ -30,6 +30,7 @@ import { requiredTo, roles } from '../../proxmox/privileges.ts';
 import { readVersionFacts, type PlanRequest } from '../replication/index.ts';
 import {
   confirmLinkedCluster,
+  expireLinkedClusters,
   getClient,
   loadLinkSide,
   observeLinkedCluster,
@@ -65,7 +66,7 @@ export async function loadLinkPlan(
   link: Link,
   options: LinkPlanOptions,
 ): Promise<LinkPlanResult> {
-  if (options.request !== undefined) context.caches.get(link.to)?.guests.expire();
+  if (options.request !== undefined) expireLinkedClusters(context, link);
   const target = options.target ?? (await observeLinkedCluster(context, link.to, options.signal));
   const input = await loadPlanInput(context, { link, target, options });
   const replace = (from: ClusterObservation, to: ClusterObservation): LinkPlanInput => ({
@@ -81,8 +82,9 @@ export async function loadLinkPlan(
   const { signal } = options;
   const confirmed = await confirmLinkedCluster(context, target, signal);
   const vmids = steps.map(({ sourceVmid }) => sourceVmid);
+  const listings = context.caches.get(link.from)?.listings;
   const confirmedInput = replace(
-    await readSizes(getClient(context, link.from), source, { vmids, signal }),
+    await readSizes(getClient(context, link.from), source, { vmids, listings, signal }),
     await readSizes(getClient(context, link.to), confirmed, { vmids: [], signal }),
   );
   return { target: confirmed, plan: planLink(confirmedInput), input: confirmedInput };

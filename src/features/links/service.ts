@@ -1,4 +1,9 @@
-import { confirmLinkedCluster, observeLinkedCluster, type LinkContext } from './context.ts';
+import {
+  confirmLinkedCluster,
+  expireLinkedClusters,
+  observeLinkedCluster,
+  type LinkContext,
+} from './context.ts';
 import type { Link } from './link.ts';
 import { loadLinkPlan, type LinkPlanResult } from './plan-loader.ts';
 import { checkLinkEndpoints } from './plan/privileges.ts';
@@ -16,7 +21,7 @@ export interface LinkService {
 
 export function createLinkService(context: LinkContext): LinkService {
   const plan = async (link: Link): Promise<LinkPlanResult> => {
-    for (const id of [link.from, link.to]) context.caches.get(id)?.guests.expire();
+    expireLinkedClusters(context, link);
     const observation = await confirmLinkedCluster(context, await observeLinkedCluster(context, link.from));
     return loadLinkPlan(context, link, { observation });
   };

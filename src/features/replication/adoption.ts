@@ -6,6 +6,7 @@ import type { ClusterObservation, ObservedTemplate } from '../../inventory/obser
 import { listClaims } from '../../inventory/proof/claims.ts';
 import { signMarker } from '../../inventory/proof/signature.ts';
 import { signProvenMarkers } from '../../inventory/proof/verification.ts';
+import { expireCache } from '../../inventory/scan/cache.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { finalPhases, getCluster, JobError, type RunRow } from '../../jobs/index.ts';
 import { createToken } from '../../lib/token.ts';
@@ -131,7 +132,7 @@ async function scanTemplate(options: ScanOptions, vmid: number) {
 }
 
 async function scanUncached(options: ScanOptions): Promise<ClusterObservation> {
-  options.cluster.cache.guests.expire();
+  expireCache(options.cluster.cache);
   return (await scanOnce(options)).observation;
 }
 

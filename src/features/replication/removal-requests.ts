@@ -6,6 +6,7 @@ import {
   toRemoveStepSpec,
   type RemovalTarget,
 } from '../../guests/index.ts';
+import { expireCache } from '../../inventory/scan/cache.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
 import {
   getCluster,
@@ -139,7 +140,7 @@ async function findMatchingReplicas(
   { sourceVmids, excluded }: ReplicaSelection,
 ): Promise<Template[]> {
   const clusterId = cluster.id;
-  cluster.cache.guests.expire();
+  expireCache(cluster.cache);
   const { observation } = await scanOnce({ engine, cluster });
   if (!observation.reachable || observation.guestsHidden) {
     const cause = (observation.failure ?? observation.guestsHidden)?.message ?? 'the cluster is unreachable';

@@ -9,6 +9,7 @@ import {
   unlessScanSuperseded,
   type RecordSummary,
 } from '../../inventory/record/recorder.ts';
+import { expireCache } from '../../inventory/scan/cache.ts';
 import { confirmObservation } from '../../inventory/scan/confirmation.ts';
 import { observeCluster, type ObserveOptions } from '../../inventory/scan/scanner.ts';
 import { assumeSmallestSizes, countGuests, readSizes } from '../../inventory/storage-sizes.ts';
@@ -64,10 +65,28 @@ export interface ClusterPlan {
  * also checked against privileges and host resources.
  */
 export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
-  if (options.request !== undefined) options.cluster.cache.guests.expire();
-  const first = await observe(options);
+  if (options.request !== undefined) expireCache(options.cluster.cache);
   const purpose = options.isRun ? 'run' : 'preview';
-  return planScan(options, first, (observation) => processScan(options, { observation }, purpose));
+  const attempt = async () =>
+    planScan(options, await observe(options), (observation) =>
+      processScan(options, { observation }, purpose),
+    );
+  const result = await attempt();
+  const { listings } = options.cluster.cache;
+  if (!options.isRun || !listings.hasOlderThan(result.observation.at)) return result;
+  if (!(await hasExecutableWork(options, result.plan))) return result;
+  // A run acts only on volumes that it has listed itself: a source or a successor may have lost a disk since.
+  listings.expire();
+  return attempt();
+}
+
+/** Returns whether a plan would change anything. A removal can be planned but blocked for months. */
+async function hasExecutableWork({ cluster: { client }, signal }: ScanOptions, plan: Plan): Promise<boolean> {
+  if (plan.blocker !== undefined) return false;
+  if (plan.steps.length > 0 || plan.updates.length > 0) return true;
+  for (const removal of plan.removals)
+    if ((await partitionPlannedRemovals({ client, signal }, [removal])).remove.length > 0) return true;
+  return false;
 }
 
 /** @param prepare - Updates the database for `first`, a confirmed version of it, or both, before they are planned. */
@@ -128,9 +147,10 @@ async function readFacts(options: ScanOptions, { observation, policy }: PlanSour
   const nodes = [...new Set(work.map(({ targetNode }) => targetNode))];
   const { client } = cluster;
   const facts = await readClusterFacts({ client, guests, nodes, storages: observation.storages, signal });
-  const sized = await readSizes(client, observation, { vmids: [...vmids], signal });
+  const { listings } = cluster.cache;
+  const sized = await readSizes(client, observation, { vmids: [...vmids], listings, signal });
   return {
-    observation: await countGuests(client, sized, signal),
+    observation: await countGuests(client, sized, { listings, signal }),
     policy,
     facts: await addGuestAccess(client, facts, signal),
   };

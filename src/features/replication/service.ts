@@ -1,4 +1,5 @@
 import { toNewStep } from '../../guests/index.ts';
+import { expireCache } from '../../inventory/scan/cache.ts';
 import {
   cancelRun,
   getCluster,
@@ -130,7 +131,7 @@ function scanClusters(engine: ReplicationRuntime, clusterId?: string): Promise<C
   const clusters = clusterId === undefined ? [...engine.clusters.values()] : [getCluster(engine, clusterId)];
   return Promise.all(
     clusters.map(async (cluster) => {
-      cluster.cache.guests.expire();
+      expireCache(cluster.cache);
       const { observation } = await scanAndRefresh({ engine, cluster });
       return {
         clusterId: cluster.id,

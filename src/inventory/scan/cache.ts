@@ -2,6 +2,7 @@ import { deserialize, serialize } from 'node:v8';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import type { TemplateDetails } from '../observation.ts';
+import { VolumeListings } from './schedule.ts';
 
 /** The fields of a guest's resource list entry that are compared to detect configuration changes. */
 export type ListedGuest = Pick<
@@ -12,6 +13,11 @@ export type ListedGuest = Pick<
 /** Per-cluster state kept between scans, so that only new or changed guests are read. */
 export interface TemplateCache {
   guests: GuestCache;
+  /** Start of the last scan that read the configurations that were due, in epoch milliseconds. */
+  scannedAt?: number;
+  listings: VolumeListings;
+  /** VMIDs of the templates about whose volumes the database and the cache disagreed before the last scan. */
+  disputed: ReadonlySet<number>;
   /** VMIDs that Proxmox confirmed as unused. A VMID is not checked again until a guest has used it. */
   free: Set<number>;
   /** VMIDs that are in use but absent from the cluster's resource list. */
@@ -25,11 +31,19 @@ export interface TemplateCache {
 export function createTemplateCache(): TemplateCache {
   return {
     guests: new GuestCache(),
+    listings: new VolumeListings(),
+    disputed: new Set(),
     free: new Set(),
     taken: new Set(),
     versions: new Map(),
     plugins: new Map(),
   };
+}
+
+/** Makes the next scan read every configuration and list the volumes, as it must when someone asks for it. */
+export function expireCache({ guests, listings }: TemplateCache): void {
+  guests.expire();
+  listings.expire();
 }
 
 /** Fingerprints a guest's entry in the resource list to detect changes. The pool is ignored. */
@@ -42,8 +56,6 @@ export function fingerprintRow(row: ListedGuest): string {
 export interface CachedGuest {
   /** Fingerprint of the guest's resource list entry at the time its configuration was read. */
   fingerprint: string;
-  /** When the configuration was read, in epoch milliseconds. */
-  readAt: number;
   name: string;
   tags: string[];
   /** Creation time in epoch milliseconds. Not available for containers. */
@@ -70,13 +82,13 @@ export class GuestCache {
   }
 
   /**
-   * Makes the next scan read the given guests again (all guests by default). Expired entries are still used
-   * for offline nodes.
+   * Makes the next scan read the given guests (by default, all) and check their volumes again. Expired entries are
+   * still used for offline nodes.
    */
   expire(vmids: Iterable<number> = this.#open().keys()): void {
     for (const vmid of vmids) {
       const guest = this.get(vmid);
-      if (guest) this.set(vmid, { ...guest, fingerprint: '' });
+      if (guest?.fingerprint) this.set(vmid, { ...guest, fingerprint: '' });
     }
   }
 

@@ -33,7 +33,9 @@ export async function confirmObservation(options: ConfirmOptions): Promise<Clust
   const names = observation.nodes.filter(({ name, state }) => nodes.includes(name) && state === 'ONLINE');
   const live = await Promise.all(names.map(({ name }) => confirmNode(name, options)));
   const withNodes = live.reduce(replaceNode, observation);
-  return checkTemplateVolumes(await rereadSources(withNodes, options), options);
+  const confirmed = await checkTemplateVolumes(await rereadSources(withNodes, options), options);
+  options.cache.guests.pack();
+  return confirmed;
 }
 
 /** A node's current guests. If listing them fails, the previous data is kept and `failure` is set. */
@@ -81,8 +83,7 @@ async function readTemplate(
   const cached = cache.guests.get(vmid);
   const reusable = cached?.details && cached.fingerprint === fingerprintRow(row) && !sources.includes(vmid);
   try {
-    const read = reusable ? cached : await readGuest(client, row, signal);
-    cache.guests.set(vmid, read);
+    const read = reusable ? cached : await readGuest(row, { client, cache, signal });
     return {
       vmid,
       kind,
@@ -133,7 +134,7 @@ async function rereadSources(
       const { vmid, node, isRead } = template;
       if (!isRead || !sources.includes(vmid) || nodes.includes(node)) return template;
       try {
-        const read = await readGuest(client, { ...template, template: true }, signal);
+        const read = await readGuest({ ...template, template: true }, { client, cache, signal });
         cache.guests.delete(vmid);
         return { ...template, isRead: read.details !== undefined, details: read.details };
       } catch (error) {

@@ -1,4 +1,3 @@
-import { isInFuture } from '../../lib/clock.ts';
 import type { Reason } from '../../lib/reason.ts';
 import { vmidSchema } from '../../lib/vmid.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
@@ -22,6 +21,7 @@ import { parseMarker } from '../lineage/marker.ts';
 import { toScanFailure, type TemplateDetails } from '../observation.ts';
 import { digestSettings, readSettings } from '../settings.ts';
 import { fingerprintRow, type CachedGuest, type ListedGuest, type TemplateCache } from './cache.ts';
+import { isRereadDue, type ScanGap } from './schedule.ts';
 
 /** The result of reading the configuration of a guest that may be a template. */
 export interface GuestReadResult {
@@ -34,8 +34,7 @@ export interface GuestReadResult {
 export interface GuestReadOptions {
   client: ProxmoxClient;
   cache: TemplateCache;
-  /** Maximum age of a cached configuration. */
-  maxAgeMs: number;
+  gap: ScanGap;
   signal?: AbortSignal;
 }
 
@@ -57,15 +56,11 @@ export async function readGuests(
 }
 
 async function readGuestCached(row: GuestResource, options: GuestReadOptions): Promise<GuestReadResult> {
-  const { client, cache, maxAgeMs, signal } = options;
+  const { cache, gap, signal } = options;
   const cached = cache.guests.get(row.vmid);
-  const now = client.clock.now();
-  if (cached && !isInFuture(cached.readAt, now) && isFresh(cached, row, now - maxAgeMs))
-    return { row, read: cached };
+  if (cached && matchesRow(cached, row) && !isRereadDue(row.vmid, gap)) return { row, read: cached };
   try {
-    const read = await readGuest(client, row, signal);
-    cache.guests.set(row.vmid, read);
-    return { row, read };
+    return { row, read: await readGuest(row, options) };
   } catch (error) {
     cache.guests.delete(row.vmid);
     return { row, failure: toScanFailure(error, signal) };
@@ -73,38 +68,39 @@ async function readGuestCached(row: GuestResource, options: GuestReadOptions): P
 }
 
 /**
- * Returns whether a cache entry is still usable. Entries expire because guest lists may not show that a
- * template was rebuilt. An entry is also stale if the template flag in the list is missing or differs from
- * the cached value. That flag lags by about 10 s.
+ * Returns whether the guest list shows no change. A template flag that is missing or differs from the cached value
+ * counts as one. That flag lags by about 10 s.
  */
-function isFresh(cached: CachedGuest, row: ListedGuest, notBefore: number): boolean {
-  const agrees = row.template === (cached.details !== undefined);
-  return agrees && cached.readAt >= notBefore && cached.fingerprint === fingerprintRow(row);
+function matchesRow(cached: CachedGuest, row: ListedGuest): boolean {
+  return row.template === (cached.details !== undefined) && cached.fingerprint === fingerprintRow(row);
 }
 
 const mebibyte = 2 ** 20;
 
 /**
- * Reads a guest's configuration, bypassing the cache.
+ * Reads a guest's configuration and caches it. An unchanged template keeps its entry, including its volume check.
  *
  * @throws {ProxmoxError} If the request fails.
  */
 export async function readGuest(
-  client: ProxmoxClient,
   row: ListedGuest,
-  signal?: AbortSignal,
+  { client, cache, signal }: Omit<GuestReadOptions, 'gap'>,
 ): Promise<CachedGuest> {
   const config = await getGuestConfig(client, row, { signal });
+  const fingerprint = fingerprintRow(row);
+  const cached = cache.guests.get(row.vmid);
+  if (cached?.fingerprint === fingerprint && cached.details?.digest === config.digest) return cached;
   const readAt = client.clock.now();
-  return {
-    fingerprint: fingerprintRow(row),
-    readAt,
+  const read = {
+    fingerprint,
     // A copy is renamed just after its conversion, and the lagging guest list would keep the old name cached.
     name: toRegularName(readRegularName(row.vmid, config) ?? `VM ${row.vmid}`, row.vmid),
     tags: config.tags,
     builtAt: readBuildTime(config.options),
     details: config.template ? toTemplateDetails(config, { ...row, readAt }) : undefined,
   };
+  cache.guests.set(row.vmid, read);
+  return read;
 }
 
 /** Extracts the fields that the inventory tracks from a template's configuration. */

@@ -6,16 +6,23 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { ClusterResources, GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import { isIncompleteName, toRegularName } from '../lineage/incomplete-name.ts';
-import type { ClusterObservation, ObservedGuest, ObservedNode, ObservedTemplate } from '../observation.ts';
+import type {
+  ClusterObservation,
+  ObservedGuest,
+  ObservedNode,
+  ObservedTemplate,
+  TemplateDetails,
+} from '../observation.ts';
+import type { TemplateRow } from '../template-rows.ts';
 import type { TemplateCache } from './cache.ts';
 import { findConnectionFailure, listCluster, requestStatus, type ClusterLists } from './cluster-lists.ts';
 import { findFreeVmids, readGuests, type GuestReadResult } from './guests.ts';
 import { observeNodes, observeStorages, readNodeVersions } from './nodes.ts';
 import { checkStoragePlugins } from './plugins.ts';
-import { checkTemplateVolumes } from './volumes.ts';
+import { checkTemplateVolumes, expireVolumeChecks } from './volumes.ts';
 
 /** A template in the database that is not marked MISSING. */
-export interface TrackedTemplate {
+export interface TrackedTemplate extends Partial<Pick<TemplateRow, 'integrity' | 'diskCreatedAt'>> {
   vmid: number;
   /** The recorded digest of the configuration. Null after a step has created or changed the template. */
   configDigest?: string | null;
@@ -36,23 +43,26 @@ export interface ObserveOptions {
   signal?: AbortSignal;
 }
 
-const defaultMaxAgeMs = 10 * 60_000;
-
 /**
  * Scans a cluster with three cluster-wide requests, plus one request for each incomplete copy, one for each template
  * that is new, changed or no longer listed, and one for each storage of those templates.
- * Occasionally also requests each node's version. An unreachable cluster is reported in
- * the result; the promise rejects only if the scan is aborted.
+ * Occasionally also repeats these (see `schedule.ts`) and requests each node's version. An unreachable cluster is
+ * reported in the result; the promise rejects only if the scan is aborted.
  */
 export async function observeCluster(options: ObserveOptions): Promise<ClusterObservation> {
   const { client, clusterId, cache, clock, limiter, signal } = options;
   const at = clock.now();
   const status = await requestStatus(client, signal);
   const failure = findConnectionFailure(status);
-  if (failure) return describeUnreachable(clusterId, at, failure);
+  const giveUp = (reason?: Reason) => {
+    // The cluster may return with other disks.
+    cache.listings.expire();
+    return describeUnreachable(clusterId, at, reason);
+  };
+  if (failure) return giveUp(failure);
   const read = async () => {
     const lists = await listCluster(client, status, signal);
-    if (!lists.resources) return describeUnreachable(clusterId, at, lists.failure);
+    if (!lists.resources) return giveUp(lists.failure);
     try {
       expireChanged(options);
       const observation = await checkTemplateVolumes(
@@ -68,19 +78,34 @@ export async function observeCluster(options: ObserveOptions): Promise<ClusterOb
 }
 
 /** Expires the cached configurations that a step or another server's scan has superseded. */
-function expireChanged({ known, cache: { guests } }: ObserveOptions): void {
+function expireChanged({ known, cache }: ObserveOptions): void {
+  const { guests } = cache;
   const changed = known.filter(
     ({ vmid, configDigest }) =>
       configDigest !== undefined && configDigest !== guests.get(vmid)?.details?.digest,
   );
   guests.expire(changed.map(({ vmid }) => vmid));
+  // Integrity depends on more than volumes, so a disagreement can last. It is checked only when it begins.
+  const disputed = known
+    .filter((row) => isDisputed(row, guests.get(row.vmid)?.details))
+    .map(({ vmid }) => vmid);
+  guests.expire(disputed.filter((vmid) => !cache.disputed.has(vmid)));
+  cache.disputed = new Set(disputed);
+}
+
+/** Returns whether a row contradicts the cached volume check, as it does after a newer check by another process. */
+function isDisputed({ integrity, diskCreatedAt }: TrackedTemplate, details?: TemplateDetails): boolean {
+  if (integrity === undefined || !details?.missingDisks) return false;
+  const isDamaged = details.missingDisks.length > 0;
+  if (isDamaged !== (integrity === 'DISK_MISSING')) return true;
+  return (diskCreatedAt?.getTime() ?? 0) > (details.diskCreatedAt ?? Infinity);
 }
 
 async function observeGuests(
   options: ObserveOptions,
   { at, lists, resources }: { at: number; lists: ClusterLists; resources: ClusterResources },
 ): Promise<ClusterObservation> {
-  const { client, clusterId, cache, signal, maxAgeMs = defaultMaxAgeMs } = options;
+  const { client, clusterId, cache, signal, maxAgeMs } = options;
   const guests = resources.guests.sort((a, b) => a.vmid - b.vmid);
   const known = new Set(options.known.map(({ vmid }) => vmid));
   pruneCache(cache, guests);
@@ -92,7 +117,12 @@ async function observeGuests(
 
   const nodes = await readNodeVersions(observeNodes(resources, lists.status), { client, cache, signal });
   const online = new Set(nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name));
-  const readOptions = { client, cache, maxAgeMs, signal };
+  const gap = { from: cache.scannedAt, to: at, periodMs: maxAgeMs };
+  // These guests miss their turns, so they are read when their node returns.
+  cache.guests.expire(guests.filter(({ node }) => !online.has(node)).map(({ vmid }) => vmid));
+  const storages = resources.storages.filter(({ node, available }) => available && online.has(node));
+  expireVolumeChecks(cache, { guests: candidates, storages, gap });
+  const readOptions = { client, cache, gap, signal };
   const results = await readGuests(
     candidates.filter(({ node }) => online.has(node)),
     readOptions,
@@ -106,6 +136,7 @@ async function observeGuests(
     guests.filter(({ node, vmid }) => online.has(node) && markerSources.has(vmid) && !readVmids.has(vmid)),
     readOptions,
   );
+  cache.scannedAt = at;
 
   const listed = new Set(guests.map(({ vmid }) => vmid));
   const expected = new Set([...known, ...markerSources]);

@@ -1,7 +1,7 @@
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
-import { listStorageContent } from '../../proxmox/endpoints/storages.ts';
+import { hasVolume, listStorageContent } from '../../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
@@ -9,6 +9,7 @@ import { findMissingStorages } from '../cluster-facts.ts';
 import { isCopiedDisk } from '../lineage/generation.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
 import type { TemplateCache } from './cache.ts';
+import { isRetryDue, type ScanGap } from './schedule.ts';
 
 interface VolumeOptions {
   client: ProxmoxClient;
@@ -25,9 +26,35 @@ interface VolumeCheck extends VolumeOptions {
   listings: Map<string, Promise<VolumeTimes>>;
 }
 
+interface ExpiryInput {
+  guests: readonly { vmid: number; node: string }[];
+  /** The active storages of the online nodes. */
+  storages: readonly { node: string; storage: string }[];
+  gap: ScanGap;
+}
+
+/** Discards the cached volume checks that are due, so that `checkTemplateVolumes` repeats them. */
+export function expireVolumeChecks(cache: TemplateCache, { guests, storages, gap }: ExpiryInput): void {
+  const reachable = storages.map(({ node, storage }) => `${node}/${storage}`);
+  const due = cache.listings.takeDue(reachable, gap.to);
+  const mayRetry = isRetryDue(gap);
+  if (due.size === 0 && !mayRetry) return;
+  for (const { vmid, node } of guests) {
+    const cached = cache.guests.get(vmid);
+    if (!cached?.details) continue;
+    const { details } = cached;
+    const isDue = details.disks.some((disk) => isCopiedDisk(disk) && due.has(`${node}/${disk.storage}`));
+    if (isDue || (mayRetry && details.missingDisks === null))
+      cache.guests.set(vmid, {
+        ...cached,
+        details: { ...details, missingDisks: undefined, diskCreatedAt: undefined },
+      });
+  }
+}
+
 /**
- * Fills in `missingDisks` for the templates whose configuration was just read. The result is cached with the
- * configuration, so a scan that reads no configuration lists no storage.
+ * Fills in `missingDisks` for the templates that are new, changed or expired. The result is cached with the
+ * configuration, so most scans list no storage.
  */
 export async function checkTemplateVolumes(
   observation: ClusterObservation,
@@ -118,11 +145,13 @@ async function findMissingDisks(
   { disks, digest }: TemplateDetails,
   check: VolumeCheck,
 ): Promise<string[] | undefined> {
+  const copied = disks.filter(isCopiedDisk);
+  // Otherwise, every scan would list the template's other storages for as long as one is away.
+  if (!copied.every((disk) => findListableStorage(template, disk, check))) return undefined;
   const missing: string[] = [];
-  for (const disk of disks.filter(isCopiedDisk)) {
+  for (const disk of copied) {
     const names = await listVolumes(template, disk, check);
-    if (names === undefined) return undefined;
-    if (!names.has(toVolumeName(disk.volume)) && (await isConfirmedAbsent(template, disk, check)))
+    if (!names?.has(toVolumeName(disk.volume)) && (await isConfirmedAbsent(template, disk, check)))
       missing.push(disk.drive);
   }
   if (missing.length === 0) return missing;
@@ -131,14 +160,23 @@ async function findMissingDisks(
   return config.digest === digest ? missing : undefined;
 }
 
-function listVolumes(
-  { node, kind }: ObservedTemplate,
-  disk: Disk,
-  { client, storages, listings, signal }: VolumeCheck,
-): Promise<VolumeTimes> | undefined {
+const diskContent = { qemu: 'images', lxc: 'rootdir' };
+
+function findListableStorage({ node, kind }: ObservedTemplate, disk: Disk, { storages }: VolumeCheck) {
   const storage = storages.find((candidate) => candidate.node === node && candidate.name === disk.storage);
-  const content = kind === 'qemu' ? 'images' : 'rootdir';
-  if (!storage?.active || !storage.content.includes(content)) return undefined;
+  return storage?.active && storage.content.includes(diskContent[kind]) ? storage : undefined;
+}
+
+function listVolumes(
+  template: ObservedTemplate,
+  disk: Disk,
+  check: VolumeCheck,
+): Promise<VolumeTimes> | undefined {
+  const storage = findListableStorage(template, disk, check);
+  if (!storage) return undefined;
+  const { node, kind } = template;
+  const { client, listings, signal } = check;
+  const content = diskContent[kind];
   const key = `${storage.shared ? '' : node}/${storage.name}/${content}`;
   const listing =
     listings.get(key) ??
@@ -156,14 +194,31 @@ function toVolumeName(volume = ''): string {
   return volume.replace(/^.*[:/](?:(?:base|basevol|vm|subvol)-)?/, '');
 }
 
+/** Asks Proxmox now whether a disk of one template is certain to be missing. Returns false if that is unknown. */
+export async function hasLostDisk(
+  { node, disks }: { node: string; disks: readonly Disk[] },
+  options: Omit<VolumeOptions, 'cache'>,
+): Promise<boolean> {
+  const { client, signal } = options;
+  for (const disk of disks.filter(isCopiedDisk)) {
+    const { storage, volume } = disk;
+    if (!storage || !volume || !(await ignoreProxmoxError(isConfirmedAbsent({ node }, disk, options))))
+      continue;
+    // A storage does not list the disks of a type that it no longer allows.
+    const exists = await ignoreProxmoxError(hasVolume(client, { node, storage, volume }, { signal }));
+    if (exists === false) return true;
+  }
+  return false;
+}
+
 /**
  * Confirms that an unlisted volume does not exist. A listing also omits volumes that are classified as another
  * content type and volumes that the account may not see.
  */
 async function isConfirmedAbsent(
-  { node }: ObservedTemplate,
+  { node }: { node: string },
   { storage, volume }: Disk,
-  { client, signal }: VolumeCheck,
+  { client, signal }: Omit<VolumeOptions, 'cache'>,
 ): Promise<boolean> {
   const name = toVolumeName(volume);
   const owner = /^(\d+)-/.exec(name)?.[1];

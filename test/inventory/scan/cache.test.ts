@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { GuestCache } from '../../../src/inventory/scan/cache.ts';
 
-const guest = (vmid: number) => ({ fingerprint: '[]', readAt: vmid, name: `guest ${vmid}`, tags: ['a'] });
+const guest = (vmid: number) => ({ fingerprint: '[]', name: `guest ${vmid}`, tags: ['a'] });
 
 function createCache(...vmids: number[]): GuestCache {
   const cache = new GuestCache();

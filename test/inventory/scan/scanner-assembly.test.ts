@@ -7,7 +7,7 @@ import { node, template } from '../../features/replication/plan/support/observed
 
 const failure = { code: 'FORBIDDEN', message: 'no' };
 const details = template({ vmid: 100, node: 'pve1' }).details;
-const config = { fingerprint: '', readAt: 0, name: 'read', tags: [] };
+const config = { fingerprint: '', name: 'read', tags: [] };
 
 function row(more: Partial<GuestResource> = {}): GuestResource {
   return { kind: 'qemu', vmid: 100, node: 'pve1', status: 'stopped', tags: [], ...more };

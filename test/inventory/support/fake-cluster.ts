@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
 import { ProxmoxError, type ProxmoxErrorCode } from '../../../src/proxmox/errors.ts';
 import type { Call } from '../../../src/proxmox/http/call.ts';
@@ -90,13 +91,13 @@ export class FakeCluster {
     if (vmid === undefined) return guests.filter(({ hidden }) => !hidden).map(describeLive);
     const guest = guests.find((candidate) => String(candidate.vmid) === vmid);
     if (!guest) throw this.#error('GUEST_NOT_FOUND', call);
-    return {
-      digest: 'd',
+    const config = {
       ...(guest.template && { template: 1 }),
       name: guest.name,
       tags: guest.tags,
       ...guest.config,
     };
+    return { digest: hash('sha1', JSON.stringify(config)), ...config };
   }
 
   #resources(): unknown[] {

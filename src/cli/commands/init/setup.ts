@@ -168,11 +168,9 @@ async function collectChoices(
   client: ProxmoxClient,
   { cluster, entry, goals, existing }: Connection & { existing: readonly FamilySpec[] },
 ): Promise<Choices> {
-  const scan = await countGuests(
-    client,
-    await abortable(scanForDoctor(client), context.signal),
-    context.signal,
-  );
+  const scan = await countGuests(client, await abortable(scanForDoctor(client), context.signal), {
+    signal: context.signal,
+  });
   if (!scan.reachable)
     throw new CommandFailed(
       'UNREACHABLE',

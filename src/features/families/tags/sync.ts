@@ -2,6 +2,8 @@ import type { AppliedTags } from '../../../../prisma/generated/sqlite/client.ts'
 import { findGuestConfig } from '../../../guests/index.ts';
 import { getProxmoxName, readNameNote, writeNameNote } from '../../../inventory/assigned-name.ts';
 import { fingerprintGeneration } from '../../../inventory/lineage/generation.ts';
+import { isRevocationTag } from '../../../inventory/revocations.ts';
+import { hasLostDisk } from '../../../inventory/scan/volumes.ts';
 import { fromRowKind } from '../../../inventory/template-rows.ts';
 import type { JobLogger } from '../../../jobs/index.ts';
 import { computeBackoff } from '../../../lib/backoff.ts';
@@ -117,20 +119,20 @@ async function syncGuestTags(
 
 /** Updates a template. If it cannot be renamed, its tags are still updated, because they record revocations. */
 async function applyTags(context: TagSyncContext, plan: GuestTagPlan): Promise<void> {
-  const { store, client, logger, signal } = context;
+  const { store, client, logger } = context;
   const { clusterId } = client;
   const { guest, name } = plan;
   const { id, vmid, kind } = guest.row;
   let refusal: Reason | undefined;
   if (!hasUnknownAlias(plan))
     await store.transaction((database) => recordIntent({ database, clusterId }, guest));
-  const data = await writeTags(client, plan, true, signal).catch((error: unknown) => {
+  const data = await writeTags(context, plan, true).catch((error: unknown) => {
     if (kind !== 'LXC' || !isProxmoxError(error, 'FORBIDDEN')) throw error;
     refusal = {
       code: error.code,
       message: `renaming a container to ${toShown(name)} requires VM.Config.Network`,
     };
-    return writeTags(client, plan, false, signal);
+    return writeTags(context, plan, false);
   });
   if (data === undefined) return;
   const note = await store.transaction(async (database) => {
@@ -163,14 +165,13 @@ async function reportFailure(
 /**
  * Merges the desired tags with the template's current tags and writes them and the name in one request.
  *
- * @returns The resulting columns, or undefined if the template is gone or another guest has its VMID.
+ * @returns The resulting columns, or undefined if the template is gone, has lost a disk, or another guest has its VMID.
  * @throws {ProxmoxError} `DIGEST_MISMATCH` if the configuration was modified concurrently.
  */
 async function writeTags(
-  client: ProxmoxClient,
-  { guest: { row }, facts, name }: GuestTagPlan,
+  { client, store, signal }: TagSyncContext,
+  { guest: { row }, facts, wanted, name }: GuestTagPlan,
   mayRename: boolean,
-  signal: AbortSignal,
 ): Promise<{ tags: string; name?: string; assignedName?: string | null } | undefined> {
   const { vmid, node, kind, generation } = row;
   const guest: GuestAddress = { vmid, node, kind: fromRowKind(kind) };
@@ -179,6 +180,15 @@ async function writeTags(
     return undefined;
   const tags = mergeTags({ ...facts, current: config.tags });
   const isRenamed = mayRename && (name.regular !== row.name || name.assigned !== row.assignedName);
+  const gainsChannel =
+    (isRenamed && name.role === 'alias') ||
+    wanted.channels.some((tag) => !isRevocationTag(tag) && !config.tags.includes(tag));
+  // The last volume listing may be an hour old. Without a digest, the next scan checks and reports the template.
+  if (gainsChannel && (await hasLostDisk({ node, disks: config.disks }, { client, signal }))) {
+    const where = { id: row.id, configDigest: { not: null } };
+    await store.transaction(({ template }) => template.updateMany({ where, data: { configDigest: null } }));
+    return undefined;
+  }
   const changes = Object.entries({
     ...(!isSameTags(tags, config.tags) && { tags: tags.join(';') }),
     ...(isRenamed && computeRename(guest, config, name)),

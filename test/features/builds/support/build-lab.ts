@@ -47,7 +47,10 @@ export function buildCluster(overrides: Partial<ClusterInput> = {}): ClusterInpu
   };
 }
 
-interface BuildLabOptions extends Pick<EnvironmentOptions, 'links' | 'injectFaults' | 'scanListeners'> {
+interface BuildLabOptions extends Pick<
+  EnvironmentOptions,
+  'links' | 'injectFaults' | 'scanListeners' | 'intervals' | 'onRequest'
+> {
   readonly layout?: Layout;
   readonly clusters?: ClusterInput[];
   /** Keys to add to the family's source. */

@@ -119,6 +119,30 @@ const readTagErrors = () =>
     orderBy: { vmid: 'asc' },
   });
 
+it.each([
+  ['an alias', { channels: undefined, aliases: { stable: 'linux' } }],
+  ['a channel tag', {}],
+])('does not move %s to a template that has lost its disk since the last listing', async (_, settings) => {
+  const { simulator, store } = environment;
+  await service.save({ family: { ...family, ...settings } });
+  await promote('9000');
+  await reconcile();
+  await promote('9001');
+  const where = { sourceVmid: 9001, node: 'pve3' };
+  const { vmid } = await store.prisma.template.findFirstOrThrow({ where });
+  await simulator.control({
+    do: 'remove-volume',
+    storage: 'local-lvm',
+    node: 'pve3',
+    name: `base-${vmid}-disk-0`,
+  });
+  changes = [];
+  await reconcile({ scan: false });
+  expect(changes).not.toEqual([]);
+  expect(changes).not.toContain(String(vmid));
+  expect(await store.prisma.template.findFirst({ where })).toMatchObject({ configDigest: null });
+});
+
 it('moves an alias without changing the versioned names', async () => {
   const listGuests = () => environment.simulator.snapshot().clusters[0]?.guests ?? [];
   const readRows = () =>
