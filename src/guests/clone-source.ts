@@ -14,11 +14,11 @@ import { fromRowKind } from '../inventory/template-rows.ts';
 import { StepFailure, type StepContext, type StepKind, type StepRow } from '../jobs/index.ts';
 import { getAccountUser } from '../lib/account.ts';
 import type { Vault } from '../lib/vault.ts';
-import { getGuestConfig, type GuestConfig } from '../proxmox/endpoints/guest-config.ts';
+import type { GuestConfig } from '../proxmox/endpoints/guest-config.ts';
 import { listNodeTasks, type TaskStatus } from '../proxmox/endpoints/tasks.ts';
-import { isProxmoxError } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
-import { findGuest } from './inspection.ts';
+import { expectSource } from './expected-address.ts';
+import { inspectVmid } from './inspection.ts';
 import { digestContent } from './preconditions/content.ts';
 import { readCloneState, requireVmid, formatCloneState } from './step-state.ts';
 
@@ -35,9 +35,12 @@ export interface CopySource {
  * `SOURCE_CHANGED`
  */
 export async function readSource(context: StepContext, step: StepRow): Promise<CopySource> {
-  const { client, signal } = context;
-  const address = await locate(context, step);
-  const config = await getGuestConfig(client, address, { signal });
+  const source = await inspectVmid(context.client, expectSource(step), context.signal);
+  if (source.state !== 'present' || source.address.kind !== fromRowKind(step.guestKind)) {
+    const message = `Cannot clone guest ${step.cloneSourceVmid ?? step.sourceVmid}: it no longer exists.`;
+    throw new StepFailure('give-up', { code: 'SOURCE_GONE', message });
+  }
+  const { address, config } = source;
   return { address, config, generation: await findGeneration(context, step, { address, config }) };
 }
 
@@ -46,7 +49,7 @@ export async function readSourceIfSame(context: StepContext, step: StepRow): Pro
   try {
     return await readSource(context, step);
   } catch (error) {
-    if (error instanceof StepFailure || isProxmoxError(error, 'GUEST_NOT_FOUND')) return undefined;
+    if (error instanceof StepFailure) return undefined;
     throw error;
   }
 }
@@ -89,14 +92,6 @@ export function describeLineage(step: StepRow, generation: string, classKey?: st
   const classPart = step.classId === null ? {} : { classId: step.classId, classKey };
   const lineage = { vmid: requireVmid(step), source: step.sourceVmid, generation, token: step.token };
   return { kind: toMarkerKind(step.kind), ...lineage, ...classPart };
-}
-
-async function locate(context: StepContext, step: StepRow): Promise<GuestAddress> {
-  const vmid = step.cloneSourceVmid ?? step.sourceVmid;
-  const found = await findGuest(context.client, vmid, context.signal);
-  if (found !== undefined && found.kind === fromRowKind(step.guestKind)) return found;
-  const message = `Cannot clone guest ${vmid}: it no longer exists.`;
-  throw new StepFailure('give-up', { code: 'SOURCE_GONE', message });
 }
 
 /** Returns the source's current generation or, when cloning a replica, the generation in its marker. */

@@ -10,6 +10,7 @@ export { describeLineage } from './clone-source.ts';
 export { cloneStepPhases, cloneStepTraits } from './clone-step.ts';
 export { fullCloneGroup } from './concurrency.ts';
 export { countCloned } from './copy-progress.ts';
+export { expectOwnGuest, expectSource } from './expected-address.ts';
 export {
   describeHidden,
   inspectProvenVmid,

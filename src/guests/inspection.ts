@@ -4,7 +4,7 @@ import type { ProxmoxClient } from '../proxmox/client.ts';
 import { listClusterResources } from '../proxmox/endpoints/cluster-resources.ts';
 import { getNextId } from '../proxmox/endpoints/cluster.ts';
 import { getGuestConfig, type GuestConfig } from '../proxmox/endpoints/guest-config.ts';
-import { ignoreProxmoxError } from '../proxmox/errors.ts';
+import { getRetryAfterMs, ignoreProxmoxError, isProxmoxError } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { requiredTo } from '../proxmox/privileges.ts';
 import type { Store } from '../store/store.ts';
@@ -24,15 +24,37 @@ export interface PresentGuest {
 /** The state of a VMID: unused, used by a guest that the account cannot read, or used by a readable guest. */
 export type GuestInspection = { state: 'absent' } | { state: 'hidden' } | PresentGuest;
 
+/** A VMID, or the address at which its guest is expected. A wrong address only costs further requests. */
+export type GuestLookup = number | GuestAddress;
+
 const stubText = 'qmclone temporary file';
 const maxAttempts = 4;
 
 /**
  * Inspects a VMID across the whole cluster. Returns `absent` only if Proxmox confirms that the VMID is free.
+ * The guest list grows with the cluster, so it is read only if the guest is not at an expected address.
  *
  * @throws {ProxmoxError} If the state cannot be determined, for example `NODE_UNREACHABLE`.
  */
 export async function inspectVmid(
+  client: ProxmoxClient,
+  lookup: GuestLookup,
+  signal?: AbortSignal,
+): Promise<GuestInspection> {
+  if (typeof lookup === 'number') return searchCluster(client, lookup, signal);
+  const { vmid } = lookup;
+  try {
+    const guest = await readGuest(client, lookup, signal);
+    if (guest !== undefined) return guest;
+  } catch (error) {
+    if (!isProxmoxError(error) || getRetryAfterMs(error) > 0) throw error;
+    // A node's failure matters only if the guest is still there.
+    if ((await findGuest(client, vmid, signal))?.node === lookup.node) throw error;
+  }
+  return (await isVmidFree(client, vmid, signal)) ? { state: 'absent' } : searchCluster(client, vmid, signal);
+}
+
+async function searchCluster(
   client: ProxmoxClient,
   vmid: number,
   signal?: AbortSignal,
@@ -54,9 +76,9 @@ export async function inspectVmid(
  */
 export async function inspectProvenVmid(
   { store, client, signal }: { store: Store; client: ProxmoxClient; signal?: AbortSignal },
-  vmid: number,
+  lookup: GuestLookup,
 ): Promise<GuestInspection> {
-  const inspection = await inspectVmid(client, vmid, signal);
+  const inspection = await inspectVmid(client, lookup, signal);
   if (inspection.state !== 'present' || inspection.marker === undefined) return inspection;
   return (await hasProvenMarker(store, client.clusterId, inspection))
     ? inspection

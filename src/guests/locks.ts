@@ -2,7 +2,13 @@
 import type { StepContext } from '../jobs/index.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { listNodeTasks, type TaskStatus } from '../proxmox/endpoints/tasks.ts';
-import { findGuestConfig, inspectVmid, type GuestInspection, type PresentGuest } from './inspection.ts';
+import {
+  findGuestConfig,
+  inspectVmid,
+  type GuestInspection,
+  type GuestLookup,
+  type PresentGuest,
+} from './inspection.ts';
 import { cloneTypes } from './tasks.ts';
 
 /** The backup of a running container also takes a snapshot. */
@@ -38,10 +44,13 @@ export async function hasStaleLock(
 }
 
 /** Inspects a VMID like `inspectVmid`, but first waits for a running backup to release the guest. */
-export async function inspectAfterBackup(context: StepContext, vmid: number): Promise<GuestInspection> {
+export async function inspectAfterBackup(
+  context: StepContext,
+  lookup: GuestLookup,
+): Promise<GuestInspection> {
   const { client, clock, settings, signal } = context;
   for (;;) {
-    const guest = await inspectVmid(client, vmid, signal);
+    const guest = await inspectVmid(client, lookup, signal);
     if (guest.state !== 'present' || !backupLocks.has(guest.config.lock)) return guest;
     if (await hasStaleLock(context, guest)) return guest;
     await clock.sleep(settings.guestPollMs, signal);

@@ -10,6 +10,7 @@ import { getGuestStatus } from '../proxmox/endpoints/guests.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { hasOwnBase } from '../proxmox/guests/disks.ts';
 import { describeLineage } from './clone-source.ts';
+import { expectOwnGuest } from './expected-address.ts';
 import { describeHidden, inspectVmid, type GuestInspection, type PresentGuest } from './inspection.ts';
 import { hasStaleLock } from './locks.ts';
 import { readClassKey } from './marked-class.ts';
@@ -28,7 +29,7 @@ export async function findOwnGuest(
   taskTypes: readonly string[],
 ): Promise<PresentGuest | undefined> {
   const vmid = requireVmid(step);
-  const inspection = await inspectVmid(context.client, vmid, context.signal);
+  const inspection = await inspectVmid(context.client, expectOwnGuest(step), context.signal);
   if (inspection.state === 'hidden') throw new StepFailure('retry', describeHidden(vmid));
   const ownership = classifyOwnership(inspection, step);
   if (ownership === 'OURS' && inspection.state === 'present') {
@@ -227,7 +228,7 @@ export async function ensureMarked(
     signMarker(context.store.vault, step.clusterId, marker),
   );
   await updateGuestConfig(client, address, { set: { description }, digest: config.digest, signal });
-  const inspection = await inspectVmid(client, address.vmid, signal);
+  const inspection = await inspectVmid(client, address, signal);
   if (inspection.state === 'present' && inspection.marker?.token === step.token) {
     logger.warn({ stepId: step.id, vmid: address.vmid }, 'Restored the missing lineage marker of a guest');
     return inspection;
@@ -246,7 +247,7 @@ export async function awaitUnlock(context: StepContext, step: StepRow, holders: 
   await context.clock.sleep(context.settings.guestPollMs, context.signal);
   if (wasRunning || (await hasRunningTask(context, holders))) return;
   // The task may have finished and released the lock since the guest was inspected.
-  const inspection = await inspectVmid(context.client, requireVmid(step), context.signal);
+  const inspection = await inspectVmid(context.client, expectOwnGuest(step), context.signal);
   if (inspection.state !== 'present' || !(await hasStaleLock(context, inspection))) return;
   const volumes = inspection.stub ? await findUnreferencedVolumes(context, step) : [];
   throw staleLock(inspection, volumes);

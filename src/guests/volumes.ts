@@ -6,6 +6,7 @@ import { ignoreProxmoxError, isProxmoxError } from '../proxmox/errors.ts';
 import { parseUpid } from '../proxmox/tasks/upid.ts';
 import type { Database } from '../store/database.ts';
 import { hasLeftVolumes } from '../store/history-pruner.ts';
+import { expectOwnGuest } from './expected-address.ts';
 import { inspectVmid, type PresentGuest, type GuestInspection } from './inspection.ts';
 import { parseStorageKey } from './preconditions/storage.ts';
 import {
@@ -32,7 +33,7 @@ export async function findUnreferencedVolumes(context: StepContext, step: StepRo
   const vmid = requireVmid(step);
   return emptyIfForbidden(async () => {
     const volumes = await listVolumes(context, step, vmid);
-    const inspection = await inspectVmid(context.client, vmid, context.signal);
+    const inspection = await inspectVmid(context.client, expectOwnGuest(step), context.signal);
     return volumes.filter((volume) => !isUsed(volume, inspection));
   });
 }

@@ -171,13 +171,20 @@ async function pickVmid(database: Database, client: ProxmoxClient, choice: VmidC
   const { range, avoid = [], isMachine, signal } = choice;
   const reserved = await readReservedVmids(database, client.clusterId);
   const lastUsed = isMachine ? undefined : await readLastVmid(database, client.clusterId, range);
-  const { guests } = await listClusterResources(client, { type: 'vm', signal });
-  const taken = new Set([...guests.map(({ vmid }) => vmid), ...reserved, ...avoid]);
+  let listed: ReadonlySet<number> | undefined;
   for (const vmid of listVmidsAfter(range, lastUsed)) {
-    if (!taken.has(vmid) && (await isVmidFree(client, vmid, signal))) return vmid;
+    if (reserved.has(vmid) || avoid.includes(vmid) || listed?.has(vmid)) continue;
+    if (await isVmidFree(client, vmid, signal)) return vmid;
+    // The first candidate is usually free. If not, one list saves a request for each further guest in the range.
+    listed ??= await listVmids(client, signal);
   }
   const message = `No VMID is free between ${range.first} and ${range.last}. Configure a wider vmidRange.`;
   throw new StepFailure('give-up', { code: 'NO_FREE_VMID', message });
+}
+
+async function listVmids(client: ProxmoxClient, signal?: AbortSignal): Promise<Set<number>> {
+  const { guests } = await listClusterResources(client, { type: 'vm', signal });
+  return new Set(guests.map(({ vmid }) => vmid));
 }
 
 /** Returns the VMIDs reserved by unfinished steps, leftover guests and transfers from other clusters. */

@@ -16,6 +16,7 @@ import { requiredTo } from '../../proxmox/privileges.ts';
 import type { TaskResult } from '../../proxmox/tasks/polling.ts';
 import { describeCopy, readSource, readSourceIfSame, type CopySource } from '../clone-source.ts';
 import { countCloned } from '../copy-progress.ts';
+import { expectOwnGuest } from '../expected-address.ts';
 import { describeHidden, inspectVmid, type PresentGuest, type GuestInspection } from '../inspection.ts';
 import { readClassKey } from '../marked-class.ts';
 import { awaitUnlock, classifyOwnership, ensureMarked, fingerprintGuest, isComplete } from '../ownership.ts';
@@ -45,7 +46,7 @@ export async function clonePhase(
 ): Promise<StepRow> {
   const watch = new PoolWatch(context, step);
   const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid, watch.poll);
-  const inspection = await inspectVmid(context.client, requireVmid(step), context.signal);
+  const inspection = await inspectVmid(context.client, expectOwnGuest(step), context.signal);
   const succeeded = result !== undefined && isSuccess(result);
   const updated =
     succeeded && inspection.state === 'present' ? await acknowledge(context, step, inspection) : step;

@@ -40,7 +40,7 @@ export async function beginDeletion(
 ): Promise<StepRow> {
   const { client, journal, signal } = context;
   const { guest, stop, halfMade, original } = deletion;
-  await checkQuorum(context);
+  await checkQuorum(context, guest.address);
   const blocker = original
     ? await checkOriginalRemoval({ client, signal, guest, original })
     : await checkRemoval({ client, signal, guest, stop, halfMade });
@@ -57,10 +57,11 @@ export async function beginDeletion(
   return journal.writeStep(step, { upid: await deleteGuest(client, address, { signal }) });
 }
 
-async function checkQuorum({ client, signal }: Pick<StepContext, 'client' | 'signal'>): Promise<void> {
-  const { quorate } = await getClusterStatus(client, { signal });
-  if (quorate) return;
-  const message = 'Cannot remove guests until the cluster regains quorum.';
+/** A node that has lost contact with the others still answers, but from an outdated copy of the configuration. */
+async function checkQuorum({ client, signal }: StepContext, { node }: GuestAddress): Promise<void> {
+  const { quorate, members } = await getClusterStatus(client, { signal });
+  if (quorate && !members.some(({ name, online }) => name === node && !online)) return;
+  const message = `Cannot remove guests until ${quorate ? `node ${node}` : 'the cluster'} regains quorum.`;
   throw new StepFailure('retry', { code: 'NO_QUORUM', message });
 }
 

@@ -12,6 +12,7 @@ import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { parseUpid } from '../../proxmox/tasks/upid.ts';
 import type { Database } from '../../store/database.ts';
+import { expectOwnGuest } from '../expected-address.ts';
 import { describeHidden, inspectProvenVmid, type PresentGuest } from '../inspection.ts';
 import { hasStaleLock } from '../locks.ts';
 import { readMarkedClass } from '../marked-class.ts';
@@ -88,7 +89,7 @@ async function removePhase(context: StepContext, step: StepRow, hooks: RemovalHo
 
 async function advanceRemoval(context: StepContext, step: StepRow, hooks: RemovalHooks): Promise<StepRow> {
   const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid);
-  const inspection = await inspectProvenVmid(context, requireVmid(step));
+  const inspection = await inspectProvenVmid(context, expectOwnGuest(step));
   if (inspection.state === 'absent') return finish(context, step, hooks);
   if (inspection.state === 'hidden') throw new StepFailure('leave', describeHidden(requireVmid(step)));
   const { stop, halfMade, original } = readRemoveOptions(step);

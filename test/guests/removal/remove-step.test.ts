@@ -80,6 +80,15 @@ describe.each<[string, Change, string]>([
 
   test.each<[string, string, Change]>([
     ['the cluster has no quorum', 'NO_QUORUM', withoutQuorum],
+    [
+      'its node answers from outside the quorum',
+      'NO_QUORUM',
+      (lab) =>
+        lab.responses.set('/cluster/status', [
+          { type: 'cluster', name: 'lab', quorate: 1 },
+          { type: 'node', name: 'pve2', online: 0 },
+        ]),
+    ],
     ['it is protected', 'PROTECTED', protectedGuest],
     ['it is locked', 'LOCKED', withConfig({ lock: 'snapshot' })],
     ['it cannot be read', 'FORBIDDEN', hidden],

@@ -263,7 +263,7 @@ async function assertNoStaleClone(job: BuildJob): Promise<void> {
   const { client, step, signal, state } = job;
   if (state.clone === undefined || state.clone.identity !== undefined) return;
   const { vmid } = state.clone;
-  const guest = await inspectVmid(client, vmid, signal);
+  const guest = await inspectVmid(client, { kind: 'qemu', node: step.targetNode, vmid }, signal);
   const cloneStep = { ...step, vmid, cloneSourceVmid: step.vmid, cloneSourceNode: step.targetNode };
   if (guest.state !== 'present' || !guest.stub || !(await hasCloned(job, cloneStep))) return;
   await awaitUnlock(job, cloneStep, {

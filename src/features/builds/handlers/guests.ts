@@ -46,7 +46,7 @@ export function describeUnfinished(job: BuildJob, vmid: number): string {
 export async function findBuildGuest(job: BuildJob, role: GuestRole): Promise<PresentGuest | undefined> {
   const record = job.state[role];
   if (record === undefined) return undefined;
-  const guest = await inspectAfterBackup(job, record.vmid);
+  const guest = await inspectAfterBackup(job, { kind: 'qemu', node: job.step.targetNode, vmid: record.vmid });
   if (guest.state === 'hidden') throw new StepFailure('retry', describeHidden(record.vmid));
   if (guest.state === 'absent') return undefined;
   const identity = fingerprintIdentity(guest.config.options);

@@ -6,6 +6,7 @@ import {
   abortTask,
   describeTaskFailure,
   earliestTask,
+  expectSource,
   failWithoutEffect,
   formatCloneState,
   hasRunningTask,
@@ -169,7 +170,7 @@ async function requireTeacher(context: StepContext, step: StepRow): Promise<Pres
 async function findIdleTeacher(context: StepContext, step: StepRow): Promise<PresentGuest | undefined> {
   const { clock, settings, signal, store } = context;
   for (;;) {
-    const guest = await inspectAfterBackup(context, step.cloneSourceVmid ?? 0);
+    const guest = await inspectAfterBackup(context, expectSource(step));
     if (guest.state !== 'present' || !(await isOwnTeacher(store.prisma, step.classId ?? 0, guest)))
       return undefined;
     const { kind, node, vmid } = guest.address;

@@ -47,7 +47,7 @@ export async function saveStudentIdentity(
   const { vmid } = guest.address;
   if (
     reset.baseVmid !== undefined &&
-    (await inspectVmid(client, reset.baseVmid, signal)).state !== 'present'
+    (await inspectVmid(client, { ...guest.address, vmid: reset.baseVmid }, signal)).state !== 'present'
   ) {
     const message = `Guest ${vmid} was not reset because template ${reset.baseVmid} no longer exists. Request the reset again.`;
     throw new StepFailure('leave', { code: 'SOURCE_GONE', message });

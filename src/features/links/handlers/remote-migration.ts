@@ -8,6 +8,7 @@ import {
   describeHidden,
   describeLineage,
   describeTaskFailure,
+  expectOwnGuest,
   failWithoutEffect,
   findLeftoverVolumes,
   findOwnGuest,
@@ -114,7 +115,7 @@ async function adoptTask(context: StepContext, step: StepRow): Promise<StepRow |
  * it behind.
  */
 async function completeMigration(context: StepContext, step: StepRow): Promise<StepRow> {
-  const inspection = await inspectAfterBackup(context, requireVmid(step));
+  const inspection = await inspectAfterBackup(context, expectOwnGuest(step));
   const hasSourceClone = ['OURS', 'LOCKED'].includes(classifyOwnership(inspection, step));
   // A locked clone cannot be removed. The next run reports it with instructions.
   if (hasSourceClone && inspection.state === 'present' && inspection.config.lock === undefined)

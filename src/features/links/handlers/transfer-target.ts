@@ -2,6 +2,7 @@ import {
   allocatePhase,
   classifyOwnership,
   defaultVmidRange,
+  expectOwnGuest,
   formatCloneState,
   inspectAfterBackup,
   isVmidFree,
@@ -52,9 +53,8 @@ export function openTransferTarget(
 export async function inspectTransferTarget({
   context,
   step,
-  vmid,
 }: TransferTarget): Promise<{ inspection: GuestInspection; ownership: Ownership }> {
-  const inspection = await inspectAfterBackup(context, vmid);
+  const inspection = await inspectAfterBackup(context, expectOwnGuest(step));
   return { inspection, ownership: classifyOwnership(inspection, step) };
 }
 

@@ -8,6 +8,7 @@ import {
   configurePhase,
   convertPhase,
   createRegisterPhase,
+  expectOwnGuest,
   finishRollback,
   formatCloneState,
   fullCloneGroup,
@@ -15,7 +16,6 @@ import {
   PoolWatch,
   readCloneState,
   recordTransferredTemplate,
-  requireVmid,
   rollbackPhase,
   type RemoteCopyAccess,
 } from '../../../guests/index.ts';
@@ -202,7 +202,7 @@ async function isMigrationStarted(
 ): Promise<boolean> {
   const { ownership } = await inspectTransferTarget(target);
   if (ownership === 'OURS' || ownership === 'LOCKED') return true;
-  const inspection = await inspectVmid(context.client, requireVmid(step), context.signal);
+  const inspection = await inspectVmid(context.client, expectOwnGuest(step), context.signal);
   return (
     classifyOwnership(inspection, step) === 'LOCKED' &&
     inspection.state === 'present' &&

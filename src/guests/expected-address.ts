@@ -1,0 +1,29 @@
+/** Decides on which node a step first looks for a guest (see `inspectVmid`). */
+import { fromRowKind } from '../inventory/template-rows.ts';
+import type { StepRow } from '../jobs/index.ts';
+import type { GuestLookup } from './inspection.ts';
+import { readCloneState, requireVmid } from './step-state.ts';
+
+/** Returns where a step expects the guest that it creates or removes, once its current task has ended. */
+export function expectOwnGuest(step: StepRow): GuestLookup {
+  return toLookup(step, requireVmid(step), expectNode(step));
+}
+
+/** Returns where a step expects the guest that it clones. */
+export function expectSource(step: StepRow): GuestLookup {
+  return toLookup(step, step.cloneSourceVmid ?? step.sourceVmid, step.cloneSourceNode ?? step.sourceNode);
+}
+
+function expectNode(step: StepRow): string | null {
+  const { phase, upid, cloneSourceNode, targetNode } = step;
+  // A rollback can follow any phase, often because one of the nodes has failed.
+  if (phase === 'ROLLING_BACK') return null;
+  const isBeforeMigration =
+    phase === 'CLONING' || phase === 'PREPARING' || (phase === 'MIGRATING' && upid === null);
+  const isBesideSource = isBeforeMigration && !readCloneState(step).recipe.cloneTarget;
+  return isBesideSource ? (cloneSourceNode ?? targetNode) : targetNode;
+}
+
+function toLookup({ guestKind }: StepRow, vmid: number, node: string | null): GuestLookup {
+  return node ? { kind: fromRowKind(guestKind), node, vmid } : vmid;
+}
