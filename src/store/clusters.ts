@@ -83,7 +83,8 @@ export async function recordFilePolicies(
   { cluster }: Pick<Database, 'cluster'>,
   clusters: readonly Pick<ConfiguredCluster, 'id' | 'replication'>[],
 ): Promise<void> {
-  const rows = await cluster.findMany({ select: { id: true, filePolicy: true } });
+  const where = { id: { in: clusters.map(({ id }) => id) } };
+  const rows = await cluster.findMany({ where, select: { id: true, filePolicy: true } });
   const stored = new Map(rows.map(({ id, filePolicy }) => [id, filePolicy]));
   for (const { id, replication } of clusters) {
     const filePolicy = replication === undefined ? null : JSON.stringify(replication);

@@ -1,5 +1,4 @@
-import { deserialize, serialize } from 'node:v8';
-import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import { pack } from '../../lib/pack.ts';
 import type { GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import type { TemplateDetails } from '../observation.ts';
 import { VolumeListings } from './schedule.ts';
@@ -70,8 +69,8 @@ export interface CachedGuest {
  */
 export class GuestCache {
   #guests: Map<number, CachedGuest> | undefined;
-  /** Compressed copy of `#guests`, cleared on modification. */
-  #packed: Buffer | undefined;
+  /** Reads the compressed copy of `#guests`. Cleared on modification. */
+  #unpack: (() => Map<number, CachedGuest>) | undefined;
 
   get(vmid: number): CachedGuest | undefined {
     return this.#open().get(vmid);
@@ -103,22 +102,17 @@ export class GuestCache {
   /** Compresses the cache. The next access decompresses it automatically. */
   pack(): void {
     if (!this.#guests) return;
-    this.#packed ??= deflateRawSync(serialize(this.#guests), { level: 1 });
+    this.#unpack ??= pack(this.#guests);
     this.#guests = undefined;
   }
 
   #openForWrite(): Map<number, CachedGuest> {
     const guests = this.#open();
-    this.#packed = undefined;
+    this.#unpack = undefined;
     return guests;
   }
 
   #open(): Map<number, CachedGuest> {
-    return (this.#guests ??= this.#packed ? unpack(this.#packed) : new Map<number, CachedGuest>());
+    return (this.#guests ??= this.#unpack?.() ?? new Map<number, CachedGuest>());
   }
-}
-
-function unpack(packed: Buffer): Map<number, CachedGuest> {
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- pack() serialized this type in the same process
-  return deserialize(inflateRawSync(packed)) as Map<number, CachedGuest>;
 }
