@@ -47,7 +47,8 @@ export async function awaitTask(
       waitForTask(client, {
         upid,
         signal,
-        onProgress,
+        // Only a task that writes a disk logs its progress.
+        onProgress: onPoll && onProgress,
         onPoll: onPoll && (() => onPoll(sent)),
         onUnreachable,
       }),

@@ -13,6 +13,7 @@ import {
   type Usage,
 } from '../proxmox/endpoints/storages.ts';
 import { isProxmoxError } from '../proxmox/errors.ts';
+import type { Store } from '../store/store.ts';
 import type { PresentGuest } from './inspection.ts';
 import { getReserveBytes } from './preconditions/space.ts';
 import { formatCloneState, readCloneState, type DiskWrite } from './step-state.ts';
@@ -29,6 +30,12 @@ const cacheMs = 35_000;
 const pollMs = 5_000;
 /** A copy that reports a higher rate is taken to be skipping zeros. In KiB/s, like a bandwidth limit. */
 const maxWriteRate = 512 * 1024;
+/** Short enough that no pool can stay full for `noSpaceTimeoutMs` between two readings. */
+const maxReadingAgeMs = noSpaceTimeoutMs / 2;
+/** How fast the pool's other guests are taken to fill it: 2 GiB/s. */
+const foreignBytesPerMs = 2 ** 31 / 1000;
+/** A chunk has at least 64 KiB, and its mapping takes 16 bytes in a tree that may be half empty. */
+const dataPerMetadataByte = 2048;
 
 /** The bytes that a task's log has reported at a poll, and the time of the poll in epoch milliseconds. */
 export interface SentSample {
@@ -92,6 +99,37 @@ export function findPoolShortage(
   });
 }
 
+/** The usage of a pool, and when it was requested, in epoch milliseconds. */
+interface PoolReading {
+  at: number;
+  usage: ThinPoolUsage;
+}
+
+/**
+ * Returns whether a new reading of a pool could matter. It cannot if the last one is less than 30 seconds old, and
+ * shows room above the reserve for all copies in full and for what other guests could write until a task is stopped.
+ *
+ * @param load.writes - Every copy to the pool. One of unknown size could fill it.
+ */
+export function isReadingDue(
+  last: PoolReading | undefined,
+  now: number,
+  load: { reservePercent: number; writes: readonly Pick<DiskWrite, 'bytes'>[] },
+): boolean {
+  if (last === undefined || now < last.at || now - last.at >= maxReadingAgeMs) return true;
+  const { data, metadata } = last.usage;
+  const room = Math.min(
+    data.size - data.used - getReserveBytes(data.size, load.reservePercent),
+    // The last tenth covers the margin that `findPoolShortage` requires.
+    metadata?.size ? (0.9 * metadata.size - metadata.used) * dataPerMetadataByte : Infinity,
+  );
+  const copied = load.writes.reduce((sum, { bytes = Infinity }) => sum + bytes, 0);
+  return room <= copied + foreignBytesPerMs * (cacheMs + now - last.at + reactionMs);
+}
+
+/** The latest reading of each pool, which the steps of a server share. */
+const sharedReadings = new WeakMap<Store, Map<string, PoolReading>>();
+
 /** Lists the storages to which a guest's volumes are copied, given a target storage or `source:target` pairs. */
 export function listTargetStorages({ disks }: Pick<GuestConfig, 'disks'>, mapping = ''): string[] {
   const entries = mapping.split(',').map((entry) => entry.split(':'));
@@ -109,6 +147,7 @@ export class PoolWatch {
   readonly #phase: string;
   readonly #stepId: number;
   readonly #samples: SentSample[] = [];
+  readonly #readings: Map<string, PoolReading>;
   #write: DiskWrite | undefined;
   #last: { at: number; usages: ThinPoolUsage[] } | undefined;
 
@@ -119,6 +158,8 @@ export class PoolWatch {
     this.#phase = step.phase;
     this.#stepId = step.id;
     this.#write = readCloneState(step).write;
+    this.#readings = sharedReadings.get(context.store) ?? new Map<string, PoolReading>();
+    sharedReadings.set(context.store, this.#readings);
   }
 
   /**
@@ -143,7 +184,7 @@ export class PoolWatch {
       bytes,
       bandwidthLimit,
     };
-    const usages = await this.#check(write, await this.#readLoad(write, 0));
+    const usages = await this.#check(write, { reservePercent: await this.#readReservePercent(write) });
     // Twice the size leaves room for a concurrent copy.
     const mayFill = usages.some(({ data }) => data.size - data.used < 2 * (bytes ?? Infinity));
     const checkBy = mayFill ? this.#context.clock.now() + noSpaceTimeoutMs : undefined;
@@ -160,9 +201,16 @@ export class PoolWatch {
     if (write?.phase !== this.#phase || write.pools.length === 0) return;
     if (sent !== undefined) this.#samples.push({ at: clock.now(), sent });
     if (Math.abs(clock.now() - (this.#last?.at ?? 0)) < minPollIntervalMs) return;
-    const pendingBytes = sent === undefined ? 0 : estimatePendingBytes(this.#samples, write);
+    const reservePercent = await this.#readReservePercent(write);
+    const writes = [write, ...(await this.#listOtherWrites(write))];
+    const readings = write.pools.map(({ storage }) => this.#readings.get(this.#getKey(write.node, storage)));
+    const isDue = readings.some((last) => isReadingDue(last, clock.now(), { reservePercent, writes }));
+    if (!isDue && write.checkBy === undefined) return;
+    // The other copies are taken to be as fast as this one.
+    const ownBytes = sent === undefined ? 0 : estimatePendingBytes(this.#samples, write);
+    const pendingBytes = writes.reduce((sum, { bytes = Infinity }) => sum + Math.min(ownBytes, bytes), 0);
     try {
-      await this.#check(write, await this.#readLoad(write, pendingBytes), this.#last);
+      await this.#check(write, { reservePercent, pendingBytes }, this.#last);
     } catch (error) {
       // A missed reading matters only if `checkBy` passes.
       if (isProxmoxError(error) || (error instanceof StepFailure && error.action === 'retry')) return;
@@ -223,12 +271,17 @@ export class PoolWatch {
       .map(({ storage, vgname, thinpool }) => ({ storage, vgname, thinpool }));
   }
 
-  /** Adds the reserve and the other steps that write to the same pool, which are taken to be as fast as this one. */
-  async #readLoad(write: DiskWrite, ownBytes: number): Promise<PoolLoad> {
+  #getKey(node: string, storage: string): string {
+    return `${this.#client.clusterId}/${node}/${storage}`;
+  }
+
+  async #readReservePercent({ clusterId, pools, bytes }: DiskWrite): Promise<number> {
     // A linked clone takes no space, so it may be made within the reserve.
-    if (write.pools.length === 0 || write.bytes === 0) return {};
-    const reservePercent = await this.#context.readReservePercent(write.clusterId);
-    if (ownBytes === 0) return { reservePercent };
+    return pools.length === 0 || bytes === 0 ? 0 : this.#context.readReservePercent(clusterId);
+  }
+
+  /** Lists what other steps are writing to the same pools. */
+  async #listOtherWrites(write: DiskWrite): Promise<DiskWrite[]> {
     const others = await this.#context.store.prisma.replicationStep.findMany({
       where: {
         id: { not: this.#stepId },
@@ -237,16 +290,15 @@ export class PoolWatch {
       },
       select: { phase: true, parameters: true },
     });
-    const pendingBytes = others.reduce((sum, step) => {
+    return others.flatMap((step) => {
       const other = readCloneState(step).write;
       const isSamePool =
         other?.phase === step.phase &&
         other.clusterId === write.clusterId &&
         other.node === write.node &&
         other.pools.some((pool) => write.pools.some(({ storage }) => storage === pool.storage));
-      return isSamePool ? sum + Math.min(ownBytes, other.bytes ?? Infinity) : sum;
-    }, ownBytes);
-    return { reservePercent, pendingBytes };
+      return isSamePool ? [other] : [];
+    });
   }
 
   async #check(
@@ -257,7 +309,9 @@ export class PoolWatch {
     const { clock, signal } = this.#context;
     const usages: ThinPoolUsage[] = [];
     for (const [index, pool] of pools.entries()) {
+      const at = clock.now();
       const usage = await getThinPoolUsage(this.#client, { node, ...pool }, { signal });
+      this.#readings.set(this.#getKey(node, pool.storage), { at, usage });
       if (usage.data.size === 0) {
         const message = `Cannot check the thin pool of storage ${pool.storage} on ${node}, because the storage is not active.`;
         throw new StepFailure('retry', { code: 'STORAGE_UNAVAILABLE', message });

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import {
   estimatePendingBytes,
   findPoolShortage,
+  isReadingDue,
   listTargetStorages,
   type SentSample,
 } from '../../src/guests/thin-pools.ts';
@@ -30,6 +31,29 @@ test.each([
 });
 
 const mib = 1024 ** 2;
+
+const empty = { data: { size: 8000 * gib, used: 0 }, metadata: { size: 16 * gib, used: 0 } };
+const withFree = (free: number) => ({ data: usage(free, 0, 8000).data });
+
+test.each([
+  ['an empty pool', empty, 29, [10], false],
+  ['an empty pool after half a minute', empty, 30, [10], true],
+  ['an empty pool after the clock was set back', empty, -1, [10], true],
+  ['a pool that was never read', undefined, 0, [10], true],
+  ['a pool with a copy of unknown size', empty, 0, [10, undefined], true],
+  ['a pool with room for its copy', withFree(2000), 29, [600], false],
+  ['a pool that two copies bring to its reserve', withFree(2000), 0, [600, 600], true],
+  ['a pool near its reserve', withFree(900), 0, [1], true],
+  ['a pool that other guests cannot have brought to its reserve yet', withFree(940), 10, [10], false],
+  ['the same pool later', withFree(940), 20, [10], true],
+  ['nearly full metadata', { ...empty, metadata: { size: 16 * gib, used: 15 * gib } }, 0, [1], true],
+  ['undersized metadata', { ...empty, metadata: { size: 8 * mib, used: 0 } }, 0, [1], true],
+  ['an inactive storage', { data: { size: 0, used: 0 } }, 0, [0], true],
+])('whether a reading is due for %s', (...[, last, seconds, sizes, expected]) => {
+  const writes = sizes.map((size) => ({ bytes: size && size * gib }));
+  const reading = last && { at: 0, usage: last };
+  expect(isReadingDue(reading, seconds * 1000, { reservePercent: 10, writes })).toBe(expected);
+});
 
 interface Copy {
   size: number;

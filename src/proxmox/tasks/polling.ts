@@ -55,13 +55,30 @@ export async function waitForTask(client: ProxmoxClient, options: WaitForTaskOpt
   const log = new LogReader(client, options);
   const polls = new StatusPoller(client, options);
   for (let attempt = 1; ; attempt += 1) {
-    const status = await polls.next();
+    const status = await pollOnce(polls, log);
     if (typeof status === 'string') return unknownResult(upid, status, await log.readRest());
     if (status?.running === false) return readResult(upid, status.exitStatus ?? 'unexpected status', log);
-    if (status !== undefined) await log.follow();
     await options.onPoll?.();
     await client.clock.sleep(computeBackoff(attempt, pollBackoff, client.random), signal);
   }
+}
+
+/**
+ * Follows the log and returns the result of `StatusPoller.next`, or undefined if the status was not requested. A task
+ * logs its own end, so one whose log ends in new progress is still running. If it was killed, the next poll shows that.
+ */
+async function pollOnce(polls: StatusPoller, log: LogReader): Promise<TaskStatus | string | undefined> {
+  if (log.showsProgress) {
+    const page = await log.follow();
+    // A second request to a node that hangs would delay `onPoll`.
+    if (page === undefined) return undefined;
+    if (!page.endsInProgress) return polls.next();
+    polls.recordResponse();
+    return undefined;
+  }
+  const status = await polls.next();
+  if (typeof status === 'object' && status.running) await log.follow();
+  return status;
 }
 
 /** Polls a task's status and tracks how long its node has been unreachable. */
@@ -88,9 +105,7 @@ class StatusPoller {
     const { upid, signal } = this.#options;
     try {
       const status = await getTaskStatus(this.#client, upid, { signal });
-      this.#lastResponseAt = this.#client.clock.now();
-      this.#found = true;
-      this.#isUnreachable = false;
+      this.recordResponse();
       return status;
     } catch (error) {
       if (isProxmoxError(error, 'TASK_NOT_FOUND')) return this.#missing();
@@ -101,6 +116,13 @@ class StatusPoller {
       if (error.retryAfterMs) await this.#client.clock.sleep(error.retryAfterMs, signal);
       return this.#unreachable(error.serverMessage);
     }
+  }
+
+  /** Records that the node has answered a request about the task. */
+  recordResponse(): void {
+    this.#lastResponseAt = this.#client.clock.now();
+    this.#found = true;
+    this.#isUnreachable = false;
   }
 
   #missing(): string | undefined {
@@ -118,8 +140,17 @@ class StatusPoller {
   }
 }
 
+interface LogPage {
+  /** Whether more lines may follow. */
+  isFull: boolean;
+  /** Whether the page holds the last line of the log, and that line reports progress. */
+  endsInProgress: boolean;
+}
+
 /** Reads a task log incrementally, keeps its last lines and reports progress. */
 class LogReader {
+  /** Whether the log is readable, and ended in a progress report when it was last read. */
+  showsProgress = false;
   readonly #client: ProxmoxClient;
   readonly #options: WaitForTaskOptions;
   #read = 0;
@@ -133,34 +164,41 @@ class LogReader {
   }
 
   /** Reads new lines from the task log if an `onProgress` callback was provided. */
-  async follow(): Promise<void> {
-    if (this.#options.onProgress) await this.#readPage(1);
+  async follow(): Promise<LogPage | undefined> {
+    return this.#options.onProgress && this.#readPage(1);
   }
 
   /** Reads the rest of the log and returns its last lines. */
   async readRest(attempts = 1): Promise<string[]> {
-    let more = pageLength;
-    while (more >= pageLength) more = await this.#readPage(attempts);
+    let page = await this.#readPage(attempts);
+    while (page?.isFull) page = await this.#readPage(attempts);
     return this.#tail;
   }
 
-  /** Reads one page of the task log and returns its line count. Proxmox errors are ignored. */
-  async #readPage(attempts: number): Promise<number> {
+  /** Reads one page of the task log. Returns undefined after a Proxmox error. */
+  async #readPage(attempts: number): Promise<LogPage | undefined> {
     const { upid, signal } = this.#options;
     const { clock, random } = this.#client;
     const repeatable = (error: unknown) => isProxmoxError(error) && error.retryable === 'safe';
     const page = withRetries({ clock, random, signal, attempts, repeatable }, () =>
       getTaskLog(this.#client, upid, { start: this.#read, limit: pageLength, signal }),
     );
-    const lines = (await ignoreProxmoxError(page)) ?? [];
+    const lines = await ignoreProxmoxError(page);
+    if (lines === undefined) {
+      this.showsProgress = false;
+      return undefined;
+    }
     this.#read += lines.length;
     this.#tail = [...this.#tail, ...lines].slice(-tailLength);
-    this.#reportProgress(lines);
-    return lines.length;
+    const reports = lines.map((line) => this.#progress.read(line));
+    this.#reportProgress(reports.findLast((report) => report !== undefined));
+    const isFull = lines.length >= pageLength;
+    const endsInProgress = !isFull && reports.at(-1) !== undefined;
+    if (lines.length > 0) this.showsProgress = endsInProgress;
+    return { isFull, endsInProgress };
   }
 
-  #reportProgress(lines: readonly string[]): void {
-    const progress = lines.map((line) => this.#progress.read(line)).findLast((step) => step !== undefined);
+  #reportProgress(progress: TaskProgress | undefined): void {
     const key = JSON.stringify(progress);
     if (progress === undefined || key === this.#lastReported) return;
     this.#lastReported = key;

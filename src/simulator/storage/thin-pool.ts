@@ -40,7 +40,9 @@ export async function writeToThinPool(
 export function describeThinPool(cluster: Cluster, storage: Storage, node: string): object {
   const { total, used } = measureReportedSpace(cluster, storage, node);
   const share = cluster.faults.affectsStorage('metadata-full', storage.id, node) ? 1 : 0.11;
-  const metadataSize = (total < 1024 ** 3 ? 4 : 8) * 1024 ** 2;
+  // lvmthin(7) allows 64 bytes for each chunk of 64 KiB, up to about 16 GiB.
+  const minSize = (total < 1024 ** 3 ? 4 : 8) * 1024 ** 2;
+  const metadataSize = Math.min(16 * 1024 ** 3, Math.max(minSize, Math.ceil(total / 1024)));
   return {
     vg: storage.options['vgname'] ?? storage.id,
     lv: storage.options['thinpool'] ?? 'data',

@@ -7,6 +7,7 @@ import {
   type TaskResult,
   type WaitForTaskOptions,
 } from '../../../src/proxmox/tasks/polling.ts';
+import { drive } from '../../support/manual-clock.ts';
 import { createTestClient } from '../support/recorded.ts';
 
 const upid = 'UPID:pve1:0035D677:03AB00C3:66DC5987:qmclone:9000:hub@pve!t:';
@@ -155,6 +156,28 @@ test('waitForTask stops polling when its signal is aborted', async () => {
   const waiting = run([running, running], [], { signal: controller.signal });
   controller.abort(new Error('enough'));
   await expect(waiting).rejects.toThrow('enough');
+});
+
+test.each([
+  ['logs its end', ['TASK OK'], 0, 'OK', 2],
+  ['is killed', [], 0, 'unexpected status', 2],
+  ['ends during a short outage', ['TASK OK'], 3, 'OK', 4],
+])('the status of a long copy is not needed until it %s', async (...[, end, failures, exitStatus, count]) => {
+  // With one line per poll, this takes longer than a node may be unreachable.
+  const copy = Array.from({ length: 200 }, (_, index) => `${index + 1} bytes copied`);
+  let reads = 0;
+  let failed = 0;
+  const { client, clock, requests } = createTestClient(async ({ path }) => {
+    if (reads === copy.length && failed++ < failures) return nodeDown;
+    if (path.includes('/status')) return reads < copy.length ? running : ended(exitStatus);
+    return logResponse(path, [...copy, ...end].slice(0, ++reads));
+  });
+  let polls = 0;
+  const options = { upid, onProgress: () => undefined, onPoll: async () => void polls++ };
+
+  expect(await drive(clock, waitForTask(client, options))).toMatchObject({ exitStatus });
+  expect(requests.filter(({ path }) => path.includes('/status'))).toHaveLength(count);
+  expect(polls).toBe(copy.length + failures);
 });
 
 type RunOptions = Pick<WaitForTaskOptions, 'signal' | 'unreachableTimeoutMs' | 'onUnreachable'> & {
