@@ -11,7 +11,7 @@ interface Benchmark {
 
 const sources = ['generate.ts'];
 const server = [...sources, 'build.ts'];
-const federation = '--clusters 1000 --nodes 3 --templates 10 --servers 4 --interval 100'.split(' ');
+const federation = '--clusters 1000 --nodes 3 --templates 10 --servers 4'.split(' ');
 const benchmarks = new Map<string, Benchmark>([
   ['families', { file: './families.ts', builds: server }],
   ['busy', { file: './busy.ts', builds: server }],

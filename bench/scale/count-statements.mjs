@@ -5,6 +5,7 @@ import { renameSync, writeFileSync } from 'node:fs';
 const file = process.env['COUNTS_FILE'];
 const writes = /^\s*(?:INSERT|UPDATE|DELETE)(?!.*WHERE 0$)(?!.*["`](?:leases|servers)["`])/is;
 const counts = { statements: 0, scans: 0 };
+let timer;
 
 if (process.env['DATABASE_URL']?.startsWith('postgres')) {
   const { default: pg } = await import('pg');
@@ -17,7 +18,6 @@ if (process.env['DATABASE_URL']?.startsWith('postgres')) {
   for (const method of ['run', 'all', 'get', 'iterate'])
     intercept(statement, method, ({ source }) => record(source));
 }
-if (file !== undefined) setInterval(() => writeCounts(file), 250).unref();
 
 function intercept(prototype, method, before) {
   const original = prototype[method];
@@ -30,12 +30,14 @@ function intercept(prototype, method, before) {
 function record(text) {
   if (typeof text !== 'string' || !writes.test(text)) return;
   counts.statements += 1;
+  timer ??= setTimeout(() => writeCounts(file), 250).unref();
   // Every scan starts with this statement.
   if (/^\s*UPDATE.*["`]clusters["`] SET.*last_scan_started_at/is.test(text)) counts.scans += 1;
 }
 
 /** Replaces the file atomically. */
 function writeCounts(name) {
+  timer = undefined;
   writeFileSync(`${name}.new`, JSON.stringify(counts));
   renameSync(`${name}.new`, name);
 }

@@ -47,7 +47,7 @@ export function readMemory({ pid }: ChildProcess): number {
 
 /** Sends SIGTERM and waits for the exit. */
 export async function stop(child: ChildProcess): Promise<void> {
-  if (child.exitCode !== null) return;
+  if (child.exitCode !== null || child.signalCode !== null) return;
   const exit = once(child, 'exit');
   child.kill('SIGTERM');
   await exit;
