@@ -1,11 +1,12 @@
+/** Problems of Template Hub itself. The health routes report them too. */
 import prettyMs from 'pretty-ms';
 import type { Cluster } from '../../../prisma/generated/sqlite/client.ts';
-import { clusterLeaseName, isLeaseHeld } from '../../jobs/index.ts';
-import { createProblem } from '../../lib/problem.ts';
+import { clusterLeaseName, isLeaseHeld, readServers } from '../../jobs/index.ts';
+import { createProblem, type Problem } from '../../lib/problem.ts';
+import type { Store } from '../../store/store.ts';
 import { goneStatus } from '../../webhooks/delivery.ts';
 import { listLastFailures } from '../../webhooks/failures.ts';
 import type { ProblemSource } from './problem.ts';
-/** Problems of Template Hub itself. The health routes report them too. */
 import { readFailingStages } from './stages.ts';
 
 const maxMissedScans = 3;
@@ -16,11 +17,22 @@ const minOverdueMs = 15 * 60_000;
 /** Until a server records its interval, commands are expected to scan daily. */
 const defaultIntervalSeconds = 24 * 60 * 60;
 
-const scanColumns = { lastScanAt: true, lastErrorAt: true, scanIntervalSeconds: true } as const;
+/** A scan is late after a further interval, but not before this time. */
+const minDelayMs = 5 * 60_000;
+
+const scanColumns = {
+  id: true,
+  lastScanStartedAt: true,
+  lastScanAt: true,
+  lastErrorAt: true,
+  scanIntervalSeconds: true,
+} as const;
+
+type ScanTimes = Pick<Cluster, keyof typeof scanColumns>;
 
 /** Returns whether scans have stopped. A failed scan counts as a scan, because it is a problem of its own. */
 export function isScanOverdue(
-  { lastScanAt, lastErrorAt, scanIntervalSeconds }: Pick<Cluster, keyof typeof scanColumns>,
+  { lastScanAt, lastErrorAt, scanIntervalSeconds }: Omit<ScanTimes, 'id' | 'lastScanStartedAt'>,
   now: number,
 ): boolean {
   if (lastScanAt === null || scanIntervalSeconds === 0) return false;
@@ -30,19 +42,79 @@ export function isScanOverdue(
 
 const formatAge = (ms: number) => prettyMs(ms, { compact: true, verbose: true });
 
-/** Reports the clusters that nothing works on. Scans wait while a run holds the lease, which can take hours. */
-export const readOverdueScans: ProblemSource = async (store, clusterIds, clock) => {
+/** Returns whether a cluster's next scan is late, and whether its last one was. A scan starts before it waits its turn. */
+function findDelays(cluster: ScanTimes, now: number): { isLate: boolean; wasLate: boolean } {
+  const { lastScanStartedAt, lastScanAt, lastErrorAt, scanIntervalSeconds } = cluster;
+  const intervalMs = (scanIntervalSeconds ?? defaultIntervalSeconds) * 1000;
+  if (lastScanAt === null || intervalMs === 0) return { isLate: false, wasLate: false };
+  const limitMs = Math.max(intervalMs, minDelayMs);
+  return {
+    isLate: now - Math.max(Number(lastScanAt), Number(lastErrorAt)) > intervalMs + limitMs,
+    wasLate: Number(lastScanAt) - Number(lastScanStartedAt ?? lastScanAt) > limitMs,
+  };
+}
+
+/** Reads the clusters whose scans are late. Omits those whose lease a run holds, which can take hours. */
+async function readLateClusters(store: Store, clusterIds: string[], now: number): Promise<ScanTimes[]> {
   const clusters = await store.prisma.cluster.findMany({
     where: { id: { in: clusterIds }, configured: true },
-    select: { id: true, ...scanColumns },
+    select: scanColumns,
+    orderBy: { lastScanAt: 'asc' },
   });
-  const now = clock.now();
-  const overdue = clusters.filter((cluster) => isScanOverdue(cluster, now));
-  if (overdue.length === 0) return [];
+  const late = clusters.filter((cluster) => {
+    const { isLate, wasLate } = findDelays(cluster, now);
+    return isLate || wasLate;
+  });
+  if (late.length === 0) return [];
   const leases = await (store.unscoped ?? store).prisma.lease.findMany();
   const held = new Set(leases.filter((lease) => isLeaseHeld(lease, now)).map(({ name }) => name));
-  return overdue
-    .filter(({ id }) => !held.has(clusterLeaseName(id)))
+  return late.filter(({ id }) => !held.has(clusterLeaseName(id)));
+}
+
+/** Reports each cluster whose scan is overdue, whatever the cause. */
+export const readOverdueScans: ProblemSource = async (store, clusterIds, clock) =>
+  describeOverdue(await readLateClusters(store, clusterIds, clock.now()), clock.now());
+
+/** Reports one problem for the late clusters whose server still completes scans, and one for each that nothing scans. */
+const readScanProblems: ProblemSource = async (store, clusterIds, clock) => {
+  const now = clock.now();
+  const late = await readLateClusters(store, clusterIds, now);
+  if (late.length === 0) return [];
+  const { prisma } = store.unscoped ?? store;
+  const scanned = await prisma.cluster.findMany({
+    where: { lastScanAt: { not: null } },
+    select: scanColumns,
+  });
+  const recent = new Set(scanned.flatMap((cluster) => (findDelays(cluster, now).isLate ? [] : cluster.id)));
+  const working = (await readServers(prisma, now)).filter(({ holds }) => holds.some((id) => recent.has(id)));
+  const served = new Set(working.flatMap(({ holds }) => holds));
+  const { behind = [], stopped = [] } = Object.groupBy(late, ({ id }) =>
+    served.has(id) ? 'behind' : 'stopped',
+  );
+  return [...describeBacklog(behind, now), ...describeOverdue(stopped, now)];
+};
+
+function describeBacklog(clusters: readonly ScanTimes[], now: number): Problem[] {
+  const [oldest, ...others] = clusters;
+  if (!oldest) return [];
+  const more = others.length > 0 ? ` and ${others.length} more` : '';
+  const problem = createProblem(
+    {},
+    {
+      kind: 'DEGRADED',
+      severity: clusters.some((cluster) => isScanOverdue(cluster, now)) ? 'ERROR' : 'WARNING',
+      code: 'SCANS_BEHIND',
+      subject: 'scans',
+      title: 'Scans falling behind',
+      message: `The server is behind with the scans of cluster ${oldest.id}${more}, so lookups and this status may be out of date. If its log shows no errors, raise SCAN_INTERVAL or give it more CPU time`,
+    },
+  );
+  return [problem];
+}
+
+function describeOverdue(clusters: readonly ScanTimes[], now: number): Problem[] {
+  return clusters
+    .filter((cluster) => isScanOverdue(cluster, now))
     .map(({ id, lastScanAt }) =>
       createProblem(
         { clusterId: id },
@@ -56,7 +128,7 @@ export const readOverdueScans: ProblemSource = async (store, clusterIds, clock) 
         },
       ),
     );
-};
+}
 
 const unwritableDatabase = createProblem(
   {},
@@ -95,7 +167,7 @@ const readFailingWebhooks: ProblemSource = async (store) => {
   });
 };
 
-const sources = [readOverdueScans, readFailingStages, readFailingWebhooks];
+const sources = [readScanProblems, readFailingStages, readFailingWebhooks];
 
 /** Lists the problems of Template Hub itself. A database that is not writable causes all others, so it replaces them. */
 export const readHubProblems: ProblemSource = async (store, clusterIds, clock) => {

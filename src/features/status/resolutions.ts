@@ -67,6 +67,8 @@ function findNodeDoubt(name: string, { subject, vmid }: EndedProblem, { cluster,
 function continues(problem: Problem, ended: EndedProblem): boolean {
   const { key, clusterId, subject, kind, vmid, nodes } = ended;
   if (problem.key === key) return true;
+  // Late scans are reported either for each cluster or for all together.
+  if (subject === 'scans' && problem.subject === subject) return problem.code !== ended.code;
   if (problem.clusterId !== clusterId || problem.subject !== subject) return false;
   if (vmid) return problem.vmid === vmid;
   if (getDiscriminator(problem) !== getDiscriminator(ended)) return false;
@@ -87,6 +89,7 @@ function describeRecovery(ended: EndedProblem, { hasTemplate }: PresentState): s
     NO_QUORUM: `Cluster ${clusterId} has quorum again`,
     NEVER_SCANNED: `Cluster ${clusterId} has been scanned`,
     SCAN_OVERDUE: `The scan of cluster ${clusterId} is no longer overdue`,
+    SCANS_BEHIND: 'The scans are no longer behind',
     WEBHOOK_FAILING: 'The webhook no longer fails',
     PAUSED: `${subject === 'link' ? 'The link' : 'Replication'} is no longer paused`,
     STORAGE_LOW: `Space on ${subject} no longer limits copies to ${nodes}`,

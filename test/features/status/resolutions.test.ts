@@ -24,6 +24,7 @@ test.each<[string, boolean, Problem, Partial<PresentState>]>([
   ['an alias is about to catch up', false, behind, { problems: [{ ...behind, kind: 'PENDING', severity: 'INFO' }] }],
   ['an alias is missing instead', false, behind, { problems: [report('family debian', 'ALIAS_MISSING')] }],
   ['only another channel is behind', true, behind, { problems: [{ ...behind, key: `${behind.key}/stable` }] }],
+  ['slow scans have stopped', false, { ...report('scans', 'SCANS_BEHIND'), clusterId: null, nodes: [] }, { problems: [report('scans', 'SCAN_OVERDUE')] }],
   ['a family was removed', false, behind, { families: [] }],
   ['a template has another fault', false, edited, { problems: [report('templates', 'DISK_MISSING', 100)] }],
   ['only another template has a fault', true, edited, { problems: [report('templates', 'MODIFIED', 101)] }],

@@ -25,7 +25,7 @@ const verdicts = {
 };
 
 /** While one of these problems exists, even if acknowledged, the counts describe the past. */
-const staleDataCodes = new Set(['SCAN_OVERDUE', 'DATABASE_NOT_WRITABLE']);
+const staleDataCodes = new Set(['SCAN_OVERDUE', 'SCANS_BEHIND', 'DATABASE_NOT_WRITABLE']);
 
 /** Renders the page header with the overall state, and says whether every node can clone. */
 export function Summary({ counts, problems }: SummaryProps) {
