@@ -31,6 +31,13 @@ export function createLimiter(limit: number): Limiter {
   };
 }
 
+/** Starts each task of `limiter` only once `next` has started its queued tasks, so that results cannot pile up there. */
+export function withBackpressure(limiter: Limiter, next: Limiter): Pick<Limiter, 'run'> {
+  return {
+    run: (task, signal) => limiter.run(() => next.run(async () => undefined, signal).then(task), signal),
+  };
+}
+
 /** Wakes a polling loop early when new work may be available. */
 export interface WakeSignal {
   notify(): void;
@@ -105,27 +112,17 @@ export async function withDeadline<Result>(
 export type Attempt = (work: () => Promise<void>) => Promise<void>;
 
 /**
- * Runs `work` one call at a time. Any calls of `run` in the meantime cause a single further call. Both `run` and
- * `settled` resolve when no call is left.
+ * Runs `work` one call at a time. Any calls of `run` in the meantime share a single further call. `run` resolves when
+ * its own call has ended, so that later callers cannot keep it waiting. `settled` resolves when no call is left.
  */
 export function coalesce(work: () => Promise<void>): Record<'run' | 'settled', () => Promise<void>> {
-  let isPending = false;
-  let running: Promise<void> | undefined;
-  const runLoop = async () => {
-    try {
-      while (isPending) {
-        isPending = false;
-        await work();
-      }
-    } finally {
-      running = undefined;
-    }
-  };
+  const queue = new PQueue({ concurrency: 1 });
+  let last = Promise.resolve();
   return {
     run: () => {
-      isPending = true;
-      return (running ??= runLoop());
+      if (queue.size === 0) last = queue.add(work);
+      return last;
     },
-    settled: async () => running,
+    settled: () => queue.onIdle(),
   };
 }

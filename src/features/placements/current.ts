@@ -71,8 +71,8 @@ export function createAliasAvoider(context: EvaluationContext, clusterId: string
   };
 }
 
-/** Above this number of changed rows, all clusters are evaluated again. */
-const maxChanges = 10_000;
+/** Above this number of changed rows, all clusters are evaluated again. A first scan changes two for each template. */
+const maxChanges = 50_000;
 
 /** Limits the memory that the rows of a snapshot take. */
 const clustersPerSnapshot = 5;

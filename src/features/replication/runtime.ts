@@ -13,7 +13,7 @@ import {
   type StepPhase,
 } from '../../jobs/index.ts';
 import type { Random } from '../../lib/clock.ts';
-import { createLimiter, type Limiter } from '../../lib/concurrency.ts';
+import { createLimiter, withBackpressure, type Limiter } from '../../lib/concurrency.ts';
 import type { Reason } from '../../lib/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
@@ -67,7 +67,7 @@ export interface ReplicationRuntime extends JobRuntime {
   policies: ReadonlyMap<string, unknown>;
   intervals: Required<ReplicationIntervals>;
   runAtStart: boolean;
-  scanLimiter: Limiter;
+  scanLimiter: Pick<Limiter, 'run'>;
   recordLimiter: Limiter;
   withEarlyStop: EarlyStop;
   planning: PlanningInputs;
@@ -97,13 +97,14 @@ export function createReplicationRuntime(
   dependencies: Pick<ReplicationRuntime, 'planning' | 'processScan'>,
 ): ReplicationRuntime {
   const runtime = createJobRuntime(options);
+  const recordLimiter = createLimiter(maxConcurrentRecordings);
   return {
     ...runtime,
     policies: options.policies ?? new Map(),
     intervals: { runMs: 15 * 60_000, scanMs: 0, ...options.intervals, ...runtime.intervals },
     runAtStart: options.runAtStart ?? true,
-    scanLimiter: createLimiter(maxConcurrentScans),
-    recordLimiter: createLimiter(maxConcurrentRecordings),
+    scanLimiter: withBackpressure(createLimiter(maxConcurrentScans), recordLimiter),
+    recordLimiter,
     withEarlyStop: createEarlyStop(options.allowEarlyStop),
     ...dependencies,
   };

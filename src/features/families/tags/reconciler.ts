@@ -1,5 +1,5 @@
 import { isRevoked } from '../../../inventory/revocations.ts';
-import { createWakeSignal, type Attempt } from '../../../lib/concurrency.ts';
+import { createLimiter, createWakeSignal, type Attempt, type Limiter } from '../../../lib/concurrency.ts';
 import { readDatabaseId } from '../../../store/database-id.ts';
 import type { Store } from '../../../store/store.ts';
 import { readEvaluation, type ClusterEvaluation } from '../../placements/index.ts';
@@ -30,6 +30,9 @@ export interface TagReconcilerOptions extends Pick<TagSyncContext, 'clock' | 'ra
   readonly logger: TagSyncContext['logger'];
 }
 
+/** A comparison loads all templates of its cluster, and every cluster needs one after a start. */
+const maxConcurrentComparisons = 2;
+
 const stopTimeoutMs = 3000;
 const flushTimeoutMs = 15_000;
 
@@ -51,6 +54,7 @@ export function createTagReconciler(
   const { signal } = stopping;
   const wakeSignal = createWakeSignal(options.clock);
   const inSync = new WeakSet<ClusterEvaluation>();
+  const comparisons = createLimiter(maxConcurrentComparisons);
   let isPending = false;
   let isStopping = false;
   let running: Promise<void> | undefined;
@@ -59,7 +63,7 @@ export function createTagReconciler(
       isPending = false;
       let results: PromiseSettledResult<boolean>[] = [];
       await attempt(async () => {
-        results = await reconcileClusters({ ...options, signal, inSync });
+        results = await reconcileClusters({ ...options, signal, inSync, comparisons });
         const failed = results.find((result) => result.status === 'rejected');
         if (failed && !signal.aborted) throw failed.reason;
       });
@@ -102,6 +106,7 @@ interface ReconcileContext extends TagReconcilerOptions {
   readonly signal: AbortSignal;
   /** The evaluations whose names and tags Proxmox has. A cluster is skipped until its evaluation changes. */
   readonly inSync: WeakSet<ClusterEvaluation>;
+  readonly comparisons: Limiter;
 }
 
 /** Reconciles the tags of all clusters, each regardless of whether another fails. */
@@ -121,7 +126,7 @@ async function reconcileCluster(options: ReconcileContext, cluster: TaggedCluste
   const { store, clock, random, logger, replicator, signal, inSync } = options;
   const clusterId = cluster.evaluation.id;
   const find = (candidate: TaggedCluster) => findTagDrift(store.prisma, candidate, clock.now());
-  const drift = await find(cluster);
+  const drift = await options.comparisons.run(() => find(cluster), signal);
   if (!hasWork(drift)) {
     if (!drift.isWaiting) inSync.add(cluster.evaluation);
     return true;
