@@ -86,13 +86,13 @@ async function measureSteadyState(deployment: Deployment): Promise<void> {
   try {
     const { seconds } = await scans.waitFor('first scan', 1);
     report({ first_scan_s: seconds, rows: await prisma.template.count() });
-    // A scan can only stop early after one that wrote nothing. Making that one due now saves most of an interval.
+    // Each cluster needs one more full scan after all these writes. Making it due now saves most of an interval.
     const interval = await scans.readInterval();
+    scans.keepLatest();
     await prisma.cluster.updateMany({
-      where: { id: { in: scans.listBelow(2) } },
       data: { lastScanAt: new Date(Date.now() - interval * 1000) },
     });
-    await scans.waitFor('second scan', 2);
+    await scans.waitFor('warm-up', 2);
     const round = await scans.measure('steady state', 1);
     report({
       round_over_interval: round.longestGapSeconds / interval,

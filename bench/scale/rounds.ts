@@ -32,8 +32,13 @@ export class ScanWatcher {
     return (await this.#deployment.store.prisma.cluster.findFirstOrThrow()).scanIntervalSeconds ?? 0;
   }
 
+  /** Makes each cluster's latest scan count as its first. */
+  keepLatest(): void {
+    for (const scans of this.#scans.values()) scans.splice(0, scans.length - 1);
+  }
+
   /** Lists the clusters that have had fewer than `count` scans. */
-  listBelow(count: number): string[] {
+  #listBelow(count: number): string[] {
     return [...this.#deployment.requests.keys()].filter((id) => (this.#scans.get(id)?.length ?? 0) < count);
   }
 
@@ -47,7 +52,7 @@ export class ScanWatcher {
       await delay(500, undefined, { signal });
       await this.#poll();
       const [now, before] = [performance.now(), done];
-      done = requests.size - this.listBelow(count).length;
+      done = requests.size - this.#listBelow(count).length;
       if (done > before) advancedAt = now;
       if (now - advancedAt > stallMs) throw new Error(`No progress in ${label}`);
       megabytes = Math.max(megabytes, readMegabytes());
@@ -64,8 +69,7 @@ export class ScanWatcher {
   /** Measures `rounds` further scans of every cluster. Requests, statements and CPU time are averages per scan. */
   async measure(label: string, rounds: number) {
     const before = await this.#readSettledCounts();
-    // Each cluster's latest scan is the baseline of its next.
-    for (const scans of this.#scans.values()) scans.splice(0, scans.length - 1);
+    this.keepLatest();
     const { megabytes } = await this.waitFor(label, rounds + 1);
     const after = await this.#readSettledCounts();
     const listIncreases = (field: keyof Scan) =>
