@@ -60,7 +60,7 @@ export class ScanWatcher {
       if (now - printedAt < progressMs && done < requests.size) continue;
       printedAt = now;
       const usage = `${(readCpu() - cpu).toFixed(1)} s of CPU, ${readMegabytes().toFixed(0)} MB`;
-      print(`${label}: ${done}/${requests.size} clusters, ${usage}`);
+      print(`${label}: ${done}/${requests.size} clusters done, ${usage}`);
       if (done < requests.size) void this.#probe();
     }
     return { seconds: (performance.now() - startedAt) / 1000, megabytes };

@@ -93,7 +93,8 @@ const row = z.object({
 
 type Row = z.output<typeof row>;
 
-const resourcesResponse = listOf(row).transform((rows): ClusterResources => ({
+// Every scan parses a row for each guest, which a compiled schema does several times faster.
+const resourcesResponse = listOf(z.compile(row)).transform((rows): ClusterResources => ({
   guests: rows.flatMap(toGuest),
   nodes: rows.flatMap(toNode).sort((a, b) => compareStrings(a.node, b.node)),
   storages: rows

@@ -68,8 +68,10 @@ export async function withTimeout<Result>(
 ): Promise<Result> {
   signal?.throwIfAborted();
   const controller = new AbortController();
-  const both = signal ? AbortSignal.any([signal, controller.signal]) : controller.signal;
-  const limit = clock.sleep(ms, both).then(() => {
+  // With `AbortSignal.any`, the server's long-lived signal would keep track of every request.
+  const abort = () => controller.abort(signal?.reason);
+  signal?.addEventListener('abort', abort);
+  const limit = clock.sleep(ms, controller.signal).then(() => {
     throw new TransportError({
       phase: 'exchange',
       code: 'TIMEOUT',
@@ -77,8 +79,9 @@ export async function withTimeout<Result>(
     });
   });
   try {
-    return await Promise.race([task(both), limit]);
+    return await Promise.race([task(controller.signal), limit]);
   } finally {
+    signal?.removeEventListener('abort', abort);
     controller.abort();
   }
 }
