@@ -20,7 +20,7 @@ import {
 /** A volume that is named after a VMID but not referenced by a guest configuration. */
 export type UnreferencedVolume = Pick<LeftVolume, 'node' | 'volume'>;
 
-interface ListedVolume extends LeftVolume, StorageLocation {
+export interface ListedVolume extends LeftVolume, StorageLocation {
   /** The creation time in epoch seconds, if the storage reports it. */
   ctime?: number;
 }
