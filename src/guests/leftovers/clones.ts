@@ -70,9 +70,9 @@ export async function findLeftoverTransfers(
 
 /** Renames the copies that became templates just before their step failed or the database was lost. */
 export async function publishLeftoverNames(scan: LeftoverScan & Naming): Promise<void> {
-  for (const { vmid, name, template } of scan.observation.guests) {
+  for (const { kind, node, vmid, name, template } of scan.observation.guests) {
     if (!template || !isIncompleteName(name)) continue;
-    const guest = await ignoreProxmoxError(inspectProvenVmid(scan, vmid));
+    const guest = await ignoreProxmoxError(inspectProvenVmid(scan, { kind, node, vmid }));
     if (guest?.state !== 'present' || !guest.marker || !guest.config.template) continue;
     const step = await scan.store.prisma.replicationStep.findUnique({ where: { token: guest.marker.token } });
     if (step && !finalPhases.some((phase) => phase === step.phase)) continue;
@@ -101,7 +101,7 @@ async function findAbandonedClones(
         ({ template, running, name, node }) =>
           !template && !running && online.has(node) && (isIncompleteName(name) || isCandidate(name)),
       )
-      .map(({ vmid }) => ignoreProxmoxError(inspectProvenVmid(scan, vmid))),
+      .map(({ kind, node, vmid }) => ignoreProxmoxError(inspectProvenVmid(scan, { kind, node, vmid }))),
   );
   const clones = inspections.filter(isMarkedClone);
   const steps = await scan.store.prisma.replicationStep.findMany({
