@@ -76,11 +76,13 @@ export interface TestEnvironment {
   folder: string;
   /** Creates a server without starting it. */
   boot(
-    options?: { killAt?: KillPoint; stall?: Omit<Stall, 'clock'> } & Pick<
+    options?: { killAt?: KillPoint; stall?: Omit<Stall, 'clock'>; store?: Store } & Pick<
       EnvironmentOptions,
       'policy' | 'allowEarlyStop'
     >,
   ): TestServer;
+  /** Opens the initial database again, as another process would. The caller must close it. */
+  connect(): Promise<Store>;
   /** Advances the clock until the promise settles or `over` returns true. */
   drive<Result>(promise: Promise<Result>, over?: () => boolean): Promise<Result | undefined>;
   /**
@@ -118,16 +120,25 @@ export async function createTestEnvironment(options: EnvironmentOptions): Promis
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-lab-'));
   const lifetimes: ServerLifetime[] = [];
   let previous: TestServer | undefined;
+  const createDatabase = (number: number) => createTestDatabase(join(folder, `hub-${number}.db`));
+  const url = await createDatabase(1);
   const environment: TestEnvironment = {
     clock,
     simulator,
     random,
     folder,
-    store: await openFresh(folder, 1, options),
-    boot: ({ killAt, stall, policy = options.policy, allowEarlyStop = options.allowEarlyStop } = {}) => {
+    store: await openFresh(url, options),
+    connect: () => openTestStore({ url, secretKeys: options.secretKeys ?? secretKeys }),
+    boot: ({
+      killAt,
+      stall,
+      policy = options.policy,
+      allowEarlyStop = options.allowEarlyStop,
+      store: opened = environment.store,
+    } = {}) => {
       const lifetime = new ServerLifetime(killAt, stall && { ...stall, clock });
       lifetimes.push(lifetime);
-      const store = lifetime.watchStore(environment.store);
+      const store = lifetime.watchStore(opened);
       const serverClock = lifetime.watchClock(clock);
       const connect = (clusterId: string): ProxmoxClient => {
         const transport = lifetime.watchTransport(
@@ -178,7 +189,7 @@ export async function createTestEnvironment(options: EnvironmentOptions): Promis
     forgetDatabase: async () => {
       for (const lifetime of lifetimes) lifetime.kill();
       await environment.store.close();
-      environment.store = await openFresh(folder, lifetimes.length + 2, options);
+      environment.store = await openFresh(await createDatabase(lifetimes.length + 2), options);
     },
     snapshotDatabase: async () => {
       const file = join(folder, `snapshot-${clock.now()}.db`);
@@ -214,12 +225,8 @@ function hostOf(clusterId: string): string {
   return `${clusterId}.test`;
 }
 
-async function openFresh(folder: string, number: number, options: EnvironmentOptions): Promise<Store> {
-  const file = join(folder, `hub-${number}.db`);
-  const store = await openTestStore({
-    url: await createTestDatabase(file),
-    secretKeys: options.secretKeys ?? secretKeys,
-  });
+async function openFresh(url: string, options: EnvironmentOptions): Promise<Store> {
+  const store = await openTestStore({ url, secretKeys: options.secretKeys ?? secretKeys });
   // Families with `removeOriginals` require a trust rule.
   const trust =
     options.isTrusted === false
