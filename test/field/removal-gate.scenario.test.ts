@@ -152,6 +152,6 @@ test("a warning is reported if a family's most recent build is retired while an 
   await scenario.add(9001, 'debian-1.0.0-2');
   await scenario.run();
   expect(await scenario.hubJson('family', 'show', 'debian')).toMatchObject({
-    warnings: [expect.stringContaining('debian-1.0.0-2 is the most recent build')],
+    warnings: [expect.stringContaining('debian-1.0.0-2 (9001 in lab) is the most recent')],
   });
 });

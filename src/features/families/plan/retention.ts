@@ -1,8 +1,9 @@
 import type { PendingOriginalRemoval } from '../../../../prisma/generated/sqlite/client.ts';
 import { isRevoked } from '../../../inventory/revocations.ts';
 import { digest } from '../../../lib/digest.ts';
-import type { StoredFamily } from '../repository.ts';
+import type { Original, StoredFamily } from '../repository.ts';
 import type { FamilySpec } from '../spec.ts';
+import { describeOriginal } from './builds.ts';
 import { latestChannel } from './channels.ts';
 import { compareVersions, isValidVersion, type VersionFacts } from './versions.ts';
 
@@ -107,10 +108,7 @@ interface DesiredRetention {
 /** Warns if the most recent build is retired in favor of older builds, which suggests a wrong version order. */
 export function listRetirementWarnings(
   { family, versions, now }: Omit<RetiredSearch, 'pointedTo'>,
-  members: readonly {
-    original: { name: string; builtAt: Date; sourceClusterId?: string | null };
-    version: string | undefined;
-  }[],
+  members: readonly { original: Original; version: string | undefined }[],
   retired: ReadonlySet<string>,
 ): string[] {
   const usable = new Set(versions.flatMap((version) => (isRevoked(version, now) ? [] : version.name)));
@@ -123,7 +121,7 @@ export function listRetirementWarnings(
   const kept = builds.find(({ version }) => !retired.has(version));
   if (!newest || !kept || kept.builtAt >= newest.builtAt) return [];
   return [
-    `${newest.name} is the most recent build, but it is retired while the older build ${kept.name} is kept. Check that ${family.version.order} is the intended version.order`,
+    `${describeOriginal(newest)} is the most recent build, but it is retired while the older build ${describeOriginal(kept)} is kept. Check that ${family.version.order} is the intended version.order`,
   ];
 }
 
