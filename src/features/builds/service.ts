@@ -13,7 +13,7 @@ import {
   FamilyError,
   confirmBuilds,
   confirmMatchingBuilds,
-  findFamily,
+  requireFamily,
   parseFamily,
   readFamilies,
   reconcileFamilies,
@@ -66,7 +66,7 @@ export interface BuildOptions extends BuildContext {
 export function createBuildJobs(options: BuildOptions): BuildJobs {
   const { engine } = options;
   const { prisma } = engine.store;
-  const readSource = async (family: string) => requireSource((await findFamily(prisma, family)).spec);
+  const readSource = async (family: string) => requireSource((await requireFamily(prisma, family)).spec);
   const queue = async (request: BuildRequest) => {
     // A run must not confirm anything itself, because it may have been queued before a backup was made.
     if (request.isAdmin) await confirmBuilds(engine.store, { family: request.family });
@@ -80,7 +80,7 @@ export function createBuildJobs(options: BuildOptions): BuildJobs {
         check(
           options,
           'family' in request
-            ? (await findFamily(prisma, request.family)).spec
+            ? (await requireFamily(prisma, request.family)).spec
             : await parseFamily(prisma, request.definition),
         ),
       diagnose: (clusterId) => diagnose(options, clusterId),

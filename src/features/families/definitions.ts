@@ -8,7 +8,7 @@ import { assignOriginals } from './plan/membership.ts';
 import { compareVersions, isValidVersion } from './plan/versions.ts';
 import { reconcileFamilies } from './reconciler.ts';
 import type { FamilyContext } from './releases.ts';
-import { canJoinFamily, findFamily, lockFamilies, readFamilies, readOriginals } from './repository.ts';
+import { canJoinFamily, requireFamily, lockFamilies, readFamilies, readOriginals } from './repository.ts';
 import {
   buildableFamilySchema,
   familySchema,
@@ -105,7 +105,7 @@ export async function removeFamily(
 ): Promise<{ readonly name: string }> {
   await store.transaction(async (database) => {
     await lockFamilies(database);
-    const { id, fromFile } = await findFamily(database, name);
+    const { id, fromFile } = await requireFamily(database, name);
     if (fromFile)
       throw new FamilyError(
         'FAMILY_READ_ONLY',

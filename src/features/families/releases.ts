@@ -15,7 +15,7 @@ import { fingerprintRules, formatUnpinnedMark } from './plan/retention.ts';
 import { applyRevocation, findLatestAfterRevocation, type Revocation } from './plan/revocation.ts';
 import { computeVersionState, type VersionFacts } from './plan/versions.ts';
 import { reconcileFamilies } from './reconciler.ts';
-import { findFamily, findVersion, lockFamilies, type StoredFamily } from './repository.ts';
+import { requireFamily, requireVersion, lockFamilies, type StoredFamily } from './repository.ts';
 import { writeRevocation } from './revocation-writer.ts';
 import { familyName } from './spec.ts';
 
@@ -67,10 +67,10 @@ export async function promoteVersion(
   const now = clock.now();
   return store.transaction(async (database) => {
     await lockFamilies(database);
-    const family = await findFamily(database, promotion.family);
+    const family = await requireFamily(database, promotion.family);
     const { channel, force = false } = promotion;
     validateChannelName(family, channel);
-    const [version] = await readVersionFacts(database, [findVersion(family, promotion.version)]);
+    const [version] = await readVersionFacts(database, [requireVersion(family, promotion.version)]);
     if (!version) throw new TypeError('readVersionFacts returned no result for an existing version');
     const rejection = validateChannelMove({ channel, version, force, now });
     if (rejection) {
@@ -87,8 +87,8 @@ export async function promoteVersion(
 async function acceptRebuild(context: FamilyContext, promotion: PromotionRequest): Promise<void> {
   const { channel, force, dryRun } = promotion;
   if (!force || dryRun || channel === latestChannel) return;
-  const family = await findFamily(context.store.prisma, promotion.family);
-  const { id, revokedFrom } = findVersion(family, promotion.version);
+  const family = await requireFamily(context.store.prisma, promotion.family);
+  const { id, revokedFrom } = requireVersion(family, promotion.version);
   const isRepeated = family.channels.some(({ name, versionId }) => name === channel && versionId === id);
   if (isRepeated && revokedFrom === null) await reconcileFamilies(context, id);
 }
@@ -126,7 +126,7 @@ export async function removeChannel(
   const databaseId = await readDatabaseId(context.store.unscoped ?? context.store);
   await context.store.transaction(async (database) => {
     await lockFamilies(database);
-    const family = await findFamily(database, removal.family);
+    const family = await requireFamily(database, removal.family);
     const { id } = findChannel(family, channel);
     if (channel === latestChannel) {
       const message = `Channel ${latestChannel} is managed automatically and cannot be removed.`;
@@ -154,7 +154,7 @@ export async function rollbackChannel(
   const now = clock.now();
   return store.transaction(async (database) => {
     await lockFamilies(database);
-    const family = await findFamily(database, rollback.family);
+    const family = await requireFamily(database, rollback.family);
     const { name: channel } = findChannel(family, rollback.channel);
     const moves = await database.channelMove.findMany({
       where: { familyId: family.id, channel },
@@ -179,7 +179,7 @@ export async function rollbackChannel(
 /** `latest` follows the newest usable version, so only the revocation of its version moves it back. */
 async function rollbackLatest(context: FamilyContext, rollback: ChannelRequest): Promise<ChannelMoveResult> {
   const { prisma } = context.store;
-  const family = await findFamily(prisma, rollback.family);
+  const family = await requireFamily(prisma, rollback.family);
   const current = findChannelVersion(family, latestChannel)?.name;
   const versions = await readVersionFacts(prisma, family.versions);
   const to = findLatestAfterRevocation({ family: family.spec, versions, current, now: context.clock.now() });
@@ -303,8 +303,8 @@ export async function revokeVersion(
   const at = new Date(clock.now());
   const revoked = await store.transaction(async (database) => {
     await lockFamilies(database);
-    const family = await findFamily(database, revocation.family);
-    const version = findVersion(family, revocation.version);
+    const family = await requireFamily(database, revocation.family);
+    const version = requireVersion(family, revocation.version);
     const originals = await database.template.findMany({ where: { versionId: version.id } });
     const classes = await database.class.findMany({
       where: {
@@ -349,7 +349,7 @@ export async function unrevokeVersion(
 ): Promise<{ readonly name: string }> {
   await context.store.transaction(async (database) => {
     await lockFamilies(database);
-    const stored = findVersion(await findFamily(database, family), version);
+    const stored = requireVersion(await requireFamily(database, family), version);
     if (dryRun || stored.revokedFrom === null) return;
     await writeRevocation(database, stored, {
       revokedFrom: null,

@@ -1,12 +1,21 @@
+/**
+ * Reads the families and templates that the rules in `plan/` work on, and provides the lock for changing families.
+ *
+ * Only **active** families are read. A family is dormant instead once it has left every clusters file. A build ID
+ * (`buildId`) identifies disk content: an original and its copies share one.
+ */
+
 import { z } from 'zod';
 import type {
   Family,
   FamilyChannel,
   FamilyVersion,
   Integrity,
+  Prisma,
 } from '../../../prisma/generated/sqlite/client.ts';
 import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
 import { didYouMean } from '../../lib/suggestions.ts';
+import { whereActsAsOriginal, whereReplica } from '../../lib/template-role.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../store/database.ts';
 import { FamilyError } from './errors.ts';
@@ -22,6 +31,9 @@ export interface StoredFamily extends Pick<Family, 'id' | 'name' | 'fromFile' | 
   readonly channels: readonly FamilyChannel[];
 }
 
+/** A template that several families match belongs to the first: the lowest `priority`, and then the oldest. */
+const priorityOrder: Prisma.FamilyOrderByWithRelationInput[] = [{ priority: 'asc' }, { id: 'asc' }];
+
 /** Reads the active families in priority order, optionally filtered by name. */
 export async function readFamilies(
   database: Pick<Database, 'family'>,
@@ -29,7 +41,7 @@ export async function readFamilies(
 ): Promise<StoredFamily[]> {
   const rows = await database.family.findMany({
     where: { dormant: false, name: names && { in: [...names] } },
-    orderBy: [{ priority: 'asc' }, { id: 'asc' }],
+    orderBy: priorityOrder,
     include: { versions: { orderBy: { id: 'asc' } }, channels: { orderBy: { name: 'asc' } } },
   });
   return rows.map(({ spec, ...row }) => ({ ...row, spec: parseStoredFamily(spec) }));
@@ -41,13 +53,18 @@ const warningSchema = z.union([
   z.string().transform((message) => ({ about: null, message })),
 ]);
 
-/** Parses `Family.warnings`. */
+/** Parses `Family.warnings`. `about` identifies the subject, such as `version/7` or `lab/9000`. */
 export function parseFamilyWarnings(json: string): z.output<typeof warningSchema>[] {
   return z.array(warningSchema).parse(JSON.parse(json));
 }
 
-/** Loads an active family by name. Throws `FAMILY_NOT_FOUND` if there is none. */
-export async function findFamily(database: Pick<Database, 'family'>, name: string): Promise<StoredFamily> {
+/**
+ * Reads an active family by its exact name.
+ *
+ * @throws {FamilyError} `FAMILY_NOT_FOUND`, with a similar name if there is one:
+ * `Family alpin does not exist; did you mean "alpine"?`
+ */
+export async function requireFamily(database: Pick<Database, 'family'>, name: string): Promise<StoredFamily> {
   const [family] = await readFamilies(database, [name]);
   if (family) return family;
   const suggestions = (await readFamilies(database)).map((candidate) => candidate.name);
@@ -58,8 +75,12 @@ export async function findFamily(database: Pick<Database, 'family'>, name: strin
   );
 }
 
-/** Finds a family's version by name. Throws `VERSION_NOT_FOUND` if there is none. */
-export function findVersion({ name, versions }: StoredFamily, version: string): FamilyVersion {
+/**
+ * Returns a family's version by its exact name, even if it is retired or revoked.
+ *
+ * @throws {FamilyError} `VERSION_NOT_FOUND`, with a similar name if there is one.
+ */
+export function requireVersion({ name, versions }: StoredFamily, version: string): FamilyVersion {
   const found = versions.find((candidate) => candidate.name === version);
   if (found) return found;
   const suggestions = didYouMean(
@@ -73,18 +94,64 @@ export function findVersion({ name, versions }: StoredFamily, version: string): 
   );
 }
 
+/**
+ * Returns a function that finds the family of a template in this cluster, so that one version may replace the copies of
+ * another. Only the first family that matches counts. In the examples, `web` matches `web-*` and sorts by NUMBER.
+ *
+ * | Case                                      | Example    | Result    |
+ * | ----------------------------------------- | ---------- | --------- |
+ * | No family matches                         | `mail-7`   | undefined |
+ * | The family's pattern finds no version     | `web-`     | undefined |
+ * | The version is invalid for the sort order | `web-test` | undefined |
+ * | Otherwise                                 | `web-7`    | `web`     |
+ */
+export async function loadFamilyLookup(
+  database: Pick<Database, 'family'>,
+  clusterId: string,
+): Promise<FamilyLookup> {
+  const rows = await database.family.findMany({
+    where: { dormant: false },
+    orderBy: priorityOrder,
+    select: { spec: true },
+  });
+  const specs = rows.map(({ spec }) => parseStoredFamily(spec));
+  let assign: ReturnType<typeof createAssigner> | undefined;
+  return (template) => {
+    // Most scans need no lookup, so the patterns are compiled on first use.
+    assign ??= createAssigner(specs);
+    // The creation time does not affect membership.
+    const { family, version } = assign({ clusterId, ...template, builtAt: new Date(0) }) ?? {};
+    const spec = specs.find(({ name }) => name === family);
+    if (spec === undefined) return undefined;
+    if (version === undefined) return undefined;
+    if (!isValidVersion(spec.version.order, version)) return undefined;
+    return family;
+  };
+}
+
+/** An original, or a link copy, which acts as the original in its cluster. */
 export interface StoredOriginal extends BuildOriginal {
   /** Fingerprint of the template's contents. Null if its configuration could not be read. */
   readonly generation: string | null;
   readonly integrity: Integrity;
 }
 
-/** Returns whether an original may belong to a family. A damaged link copy stays a member but is not served. */
+/** A template of doubtful origin stays out. A damaged link copy stays a member, although lookups do not return it. */
+const canJoinByIntegrity: Record<Integrity, boolean> = {
+  UNTRUSTED: false, // An original outside the trusted pools and VMID ranges
+  UNVERIFIED: false, // A guest whose notes say that it is a copy, without proof
+  VERIFIED: true,
+  DISK_MISSING: true, // A link copy that has lost a disk
+  MODIFIED: true, // A link copy that was edited by hand
+  DRIFTED: true, // A link copy whose original has new settings
+};
+
+/** Returns whether a template may belong to a family whose rules match it. */
 export function canJoinFamily({ integrity }: StoredOriginal): boolean {
-  return integrity !== 'UNTRUSTED' && integrity !== 'UNVERIFIED';
+  return canJoinByIntegrity[integrity];
 }
 
-/** The columns that determine the family, version and build of a template. */
+/** The columns that determine the family, version and content of a template. */
 const originalColumns = {
   id: true,
   vmid: true,
@@ -98,55 +165,71 @@ const originalColumns = {
   buildId: true,
   machineId: true,
   sourceClusterId: true,
+  versionId: true,
+  integrity: true,
 } as const;
 
-/** Reads the originals that still exist in any configured cluster. `merged` holds the IDs of those under `sameName: merge`. */
+/**
+ * Reads the originals and link copies of all configured clusters, in order of row ID, except those that are MISSING.
+ * It includes those that fail `canJoinFamily`, so that they can be taken out of their versions.
+ *
+ * Three fields of the result describe how a template came to exist:
+ *
+ * | Field     | Value                                        | If there is none  | Used to                    |
+ * | --------- | -------------------------------------------- | ----------------- | -------------------------- |
+ * | `ctime`   | Creation time in Proxmox, epoch milliseconds | null              | detect clones and rebuilds |
+ * | `builtAt` | The same time, as a date                     | time of discovery | date a version             |
+ * | `builtAs` | Family and version of its cloud image build  | undefined         | assign it under any name   |
+ *
+ * For example, Proxmox stores no creation time for containers. A hand-made one that a scan discovered on 3 May has
+ * `ctime` null, `builtAt` 3 May and no `builtAs`.
+ *
+ * @param merged - The row IDs of the originals that the policy treats as one template (`sameName: merge`).
+ */
 export async function readOriginals(
   database: Pick<Database, 'template' | 'imageBuild'>,
   merged: ReadonlySet<number> = new Set(),
 ): Promise<StoredOriginal[]> {
   const rows = await database.template.findMany({
-    where: {
-      isReplica: false,
-      isClassTemplate: false,
-      state: { not: 'MISSING' },
-      cluster: { configured: true },
-    },
-    select: { ...originalColumns, versionId: true, integrity: true },
+    where: { ...whereActsAsOriginal, state: { not: 'MISSING' }, cluster: { configured: true } },
+    select: originalColumns,
     orderBy: { id: 'asc' },
   });
   const builds = await database.imageBuild.findMany({
     where: { buildId: { not: null } },
     select: { buildId: true, family: true, version: true },
   });
-  const built = new Map(builds.map(({ buildId, ...builtAs }) => [buildId, builtAs]));
-  return rows.flatMap(({ tags, pool, clusterId, builtAt, createdAt, ...row }) =>
-    clusterId === null
-      ? []
-      : [
-          {
-            ...row,
-            clusterId,
-            tags: splitNames(tags),
-            pool: pool ?? undefined,
-            builtAt: builtAt ?? createdAt,
-            ctime: builtAt?.getTime() ?? null,
-            builtAs: built.get(row.buildId),
-            isMerged: merged.has(row.id),
-          },
-        ],
+  const buildsByContent = new Map(
+    builds.map(({ buildId, family, version }) => [buildId, { family, version }]),
   );
+  return rows.flatMap(({ clusterId, builtAt: createdInProxmoxAt, createdAt: discoveredAt, ...row }) => {
+    if (clusterId === null) return [];
+    return {
+      ...row,
+      clusterId,
+      tags: splitNames(row.tags),
+      pool: row.pool ?? undefined,
+      ctime: createdInProxmoxAt?.getTime() ?? null,
+      builtAt: createdInProxmoxAt ?? discoveredAt,
+      builtAs: buildsByContent.get(row.buildId),
+      isMerged: merged.has(row.id),
+    };
+  });
 }
 
 /**
- * Reads the replicas whose original is missing, and the replicas that are still assigned directly to a
- * version.
+ * Reads the replicas outside classes whose `versionId` may have to change. A replica needs one only while it cannot
+ * belong to a version through its original; `assignDetachedReplicas` decides.
+ *
+ * | Case                 | Example                                                      |
+ * | -------------------- | ------------------------------------------------------------ |
+ * | May need a version   | Its original was deleted (ORPHANED) or rebuilt (OUTDATED)    |
+ * | May lose its version | It got one as an orphan, and its original has since returned |
  */
 export function readDetachedReplicas(database: Pick<Database, 'template'>): Promise<DetachedReplica[]> {
   return database.template.findMany({
     where: {
-      isReplica: true,
-      isClassTemplate: false,
+      ...whereReplica,
       classId: null,
       OR: [{ state: { in: ['ORPHANED', 'OUTDATED'] } }, { versionId: { not: null } }],
     },
@@ -160,10 +243,11 @@ const lockName = 'families';
  * Serializes family updates until the transaction ends. Call it before any read: the write takes SQLite's
  * write lock, or a row lock in PostgreSQL.
  *
- * @returns The lock counter. If it is one more than an earlier `countLocks` result, no other writer ran in
- * between.
+ * @returns The number of times the lock has been acquired, including this one. For example, if `countLocks` returned 4,
+ * then 5 means that no other writer ran in between, and 6 that what was read since may be stale.
  */
 export async function lockFamilies(database: Pick<Database, 'lease'>): Promise<number> {
+  // The row is only a counter. The transaction holds the lock, so the lease needs no owner.
   const free = { owner: '', expiresAt: new Date(0) };
   const { fence } = await database.lease.upsert({
     where: { name: lockName },
@@ -176,26 +260,4 @@ export async function lockFamilies(database: Pick<Database, 'lease'>): Promise<n
 /** Returns the number of times the family lock has been acquired. */
 export async function countLocks(database: Pick<Database, 'lease'>): Promise<number> {
   return (await database.lease.findUnique({ where: { name: lockName } }))?.fence ?? 0;
-}
-
-/** Returns a function that finds the family of a template in this cluster. */
-export async function loadFamilyLookup(
-  database: Pick<Database, 'family'>,
-  clusterId: string,
-): Promise<FamilyLookup> {
-  const rows = await database.family.findMany({
-    where: { dormant: false },
-    orderBy: [{ priority: 'asc' }, { id: 'asc' }],
-    select: { spec: true },
-  });
-  const specs = rows.map(({ spec }) => parseStoredFamily(spec));
-  let assign: ReturnType<typeof createAssigner> | undefined;
-  return (template) => {
-    // Most scans need no lookup, so the patterns are compiled on first use.
-    assign ??= createAssigner(specs);
-    // The build time does not affect membership.
-    const { family, version } = assign({ clusterId, ...template, builtAt: new Date(0) }) ?? {};
-    const spec = specs.find(({ name }) => name === family);
-    return spec && version !== undefined && isValidVersion(spec.version.order, version) ? family : undefined;
-  };
 }

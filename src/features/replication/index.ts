@@ -44,7 +44,8 @@ export {
   type ReplicatorOptions,
 } from './runtime.ts';
 export { queueReplication, requestUnlessScheduled } from './requests.ts';
-export { observeAndProve, readClusterKey, readVersionFacts, scanOnce } from './scan.ts';
+export { readClusterKey, readVersionFacts } from './plan-input.ts';
+export { observeAndProve, scanOnce } from './scan.ts';
 export { createReplicator } from './service.ts';
 export type {
   ApprovalRequest,

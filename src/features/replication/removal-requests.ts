@@ -20,12 +20,13 @@ import { createToken } from '../../lib/token.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import { listLostNames } from '../placements/index.ts';
 import { readPolicy } from './effective-policy.ts';
+import { readPlanInput } from './plan-input.ts';
 import { buildClusterModel } from './plan/cluster-model.ts';
 import { listExcludedReplicas } from './plan/placement-rules.ts';
 import { excludeTemplates } from './policy-changes.ts';
 import { describeRemovals, partitionRemovals, type PartitionedRemovals } from './removals.ts';
 import type { ReplicationRuntime } from './runtime.ts';
-import { readPlanInput, scanOnce } from './scan.ts';
+import { scanOnce } from './scan.ts';
 import type { RemovalRequest, RemovalResult, ReplicaRemoval, ReplicaSelection } from './types.ts';
 
 type RequestedRemoval = RemovalTarget & ReplicaRemoval;

@@ -1,5 +1,20 @@
-import { readFailureCode, readRejectedUpdates } from '../../guests/index.ts';
-import { addGuestAccess, readClusterFacts, type ClusterFacts } from '../../inventory/cluster-facts.ts';
+/**
+ * Scans a cluster and plans its replication. A scan **observes** Proxmox, **proves** which templates are copies, and
+ * **records** the result. Its purpose decides the rest:
+ *
+ * | Purpose     | Function         | Plans                                | Example                         |
+ * | ----------- | ---------------- | ------------------------------------ | ------------------------------- |
+ * | `inventory` | `scanOnce`       | never                                | Checking the VMIDs of a request |
+ * | `blockers`  | `scanAndRefresh` | if `needsRefresh`, to store blockers | The scan timer                  |
+ * | `preview`   | `scanAndPlan`    | always                               | A dry run                       |
+ * | `run`       | `scanAndPlan`    | always, and may scan twice           | The run at startup              |
+ *
+ * A plan's **work** is its copies (`steps`), updates and removals; nothing in this file executes it. A **blocker** says
+ * why a copy or removal cannot proceed. `plan.blocker` stops the whole cluster, which is then unreachable, paused,
+ * without quorum or without visible guests. Such a plan has no work.
+ */
+
+import { addGuestAccess, readClusterFacts } from '../../inventory/cluster-facts.ts';
 import type { ProvenScan } from '../../inventory/early-stop.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import type { ProofContext } from '../../inventory/proof/first-use.ts';
@@ -13,13 +28,11 @@ import { expireCache } from '../../inventory/scan/cache.ts';
 import { confirmObservation } from '../../inventory/scan/confirmation.ts';
 import { observeCluster, type ObserveOptions } from '../../inventory/scan/scanner.ts';
 import { assumeSmallestSizes, countGuests, readSizes } from '../../inventory/storage-sizes.ts';
-import { readTemplateRows, readTrackedTemplates } from '../../inventory/template-rows.ts';
-import { finalPhases, guardStore, type EngineCluster, type Lease } from '../../jobs/index.ts';
+import { readTrackedTemplates } from '../../inventory/template-rows.ts';
+import { guardStore, type EngineCluster, type Lease } from '../../jobs/index.ts';
 import type { Limiter } from '../../lib/concurrency.ts';
-import { parseCause } from '../../lib/reason.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import { readTrustRule, recordFilePolicies } from '../../store/clusters.ts';
-import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { withSpan } from '../../telemetry/tracing.ts';
 import {
@@ -31,16 +44,17 @@ import {
 } from '../placements/index.ts';
 import { readPolicy } from './effective-policy.ts';
 import { coversCluster, listLiftedFailures, listPlanBlockers, toRemovalBlocker } from './findings.ts';
-import { formatPlacementKey } from './plan/cluster-model.ts';
+import { readClusterKey, readPlanInput, type PlanSources } from './plan-input.ts';
 import { planReplication } from './plan/planner.ts';
 import { deferRemovals, listSelectedRemovals } from './plan/removals.ts';
-import type { PastRejection, Plan, PlanInput, PlanRequest } from './plan/types.ts';
+import type { Plan, PlanRequest } from './plan/types.ts';
 import { partitionPlannedRemovals } from './removals.ts';
-import type { PendingScan, ReplicationRuntime } from './runtime.ts';
+import type { GateDecision, PendingScan, ReplicationRuntime } from './runtime.ts';
 
 export interface ScanOptions {
   engine: ReplicationRuntime;
   cluster: EngineCluster;
+  /** What someone has asked to replicate or preview. Undefined for automatic runs and scans. */
   request?: PlanRequest;
   /** The policy to apply. Defaults to the cluster's effective policy. */
   policy?: ReplicationPolicy;
@@ -59,101 +73,8 @@ export interface ClusterPlan {
   plan: Plan;
 }
 
-/**
- * Scans a cluster, records the result and computes a plan. Proxmox's cluster-wide lists can be stale, so the
- * plan is recomputed from per-node data if it contains work or was requested manually. Planned copies are
- * also checked against privileges and host resources.
- */
-export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
-  if (options.request !== undefined) expireCache(options.cluster.cache);
-  const purpose = options.isRun ? 'run' : 'preview';
-  const attempt = async () =>
-    planScan(options, await observe(options), (observation) =>
-      processScan(options, { observation }, purpose),
-    );
-  const result = await attempt();
-  const { listings } = options.cluster.cache;
-  if (!options.isRun || !listings.hasOlderThan(result.observation.at)) return result;
-  if (!(await hasExecutableWork(options, result.plan))) return result;
-  // A run acts only on volumes that it has listed itself: a source or a successor may have lost a disk since.
-  listings.expire();
-  return attempt();
-}
-
-/** Returns whether a plan would change anything. A removal can be planned but blocked for months. */
-async function hasExecutableWork({ cluster: { client }, signal }: ScanOptions, plan: Plan): Promise<boolean> {
-  if (plan.blocker !== undefined) return false;
-  if (plan.steps.length > 0 || plan.updates.length > 0) return true;
-  for (const removal of plan.removals)
-    if ((await partitionPlannedRemovals({ client, signal }, [removal])).remove.length > 0) return true;
-  return false;
-}
-
-/** @param prepare - Updates the database for `first`, a confirmed version of it, or both, before they are planned. */
-async function planScan(
-  options: ScanOptions,
-  first: ClusterObservation,
-  prepare: (observation: ClusterObservation) => Promise<unknown>,
-): Promise<ClusterPlan> {
-  const { engine, cluster, request, signal } = options;
-  const policy = options.policy ?? (await readPolicy(engine, cluster.id));
-  // Include rejected and large copies: only the facts read below show whether they are possible now.
-  const draft = await computePlan(options, {
-    observation: assumeSmallestSizes(first),
-    policy,
-    ignoreRejections: true,
-  });
-  if (isIdle(draft) && (request === undefined || draft.blocker !== undefined)) {
-    await prepare(first);
-    const plan = await computePlan(options, { observation: first, policy, isRecorded: true });
-    // Recording the scan may reveal new work, for example if a template has been a regular guest in the
-    // meantime.
-    if (isIdle(plan)) return { observation: first, policy, plan };
-  }
-  const { client, cache } = cluster;
-  const nodes = first.nodes.map(({ name }) => name);
-  // A replica that is about to be changed may have been edited since it was cached.
-  const sources = draft.placements.flatMap(({ method, sourceVmid, vmid }) =>
-    method ? [sourceVmid, vmid ?? sourceVmid] : [],
-  );
-  const confirmed = await confirmObservation({ client, observation: first, cache, nodes, sources, signal });
-  const observation = await proveObservation({ ...engine, client, signal }, confirmed);
-  await prepare(observation);
-  const checked = await readFacts(options, { observation, policy });
-  return { observation, policy, plan: await computePlan(options, { ...checked, isRecorded: true }) };
-}
-
-function isIdle({ steps, updates, removals }: Plan): boolean {
-  return steps.length === 0 && updates.length === 0 && removals.length === 0;
-}
-
-/**
- * Adds the privileges, host resources and sizes needed to check the candidate copies, if there are any.
- */
-async function readFacts(options: ScanOptions, { observation, policy }: PlanSources): Promise<PlanSources> {
-  const { cluster, signal } = options;
-  const { steps, updates } = await computePlan(options, {
-    observation: assumeSmallestSizes(observation),
-    policy,
-    ignoreRejections: true,
-  });
-  // An update becomes a copy if the account lacks a privilege.
-  const work = [...steps, ...updates.map((update) => ({ ...update, cloneSourceVmid: update.sourceVmid }))];
-  if (work.length === 0) return { observation, policy };
-  const vmids = new Set(work.flatMap(({ sourceVmid, cloneSourceVmid }) => [sourceVmid, cloneSourceVmid]));
-  const guests = observation.templates.flatMap(({ vmid, details }) =>
-    details && vmids.has(vmid) ? [details] : [],
-  );
-  const nodes = [...new Set(work.map(({ targetNode }) => targetNode))];
-  const { client } = cluster;
-  const facts = await readClusterFacts({ client, guests, nodes, storages: observation.storages, signal });
-  const { listings } = cluster.cache;
-  const sized = await readSizes(client, observation, { vmids: [...vmids], listings, signal });
-  return {
-    observation: await countGuests(client, sized, { listings, signal }),
-    policy,
-    facts: await addGuestAccess(client, facts, signal),
-  };
+interface ScanResult {
+  observation: ClusterObservation;
 }
 
 /** Scans a cluster and records the result, without planning. */
@@ -181,75 +102,233 @@ export function scanAndRefresh(options: ScanOptions): Promise<ScanResult> {
   });
 }
 
-interface ScanResult {
-  observation: ClusterObservation;
+/**
+ * Scans a cluster, records the result and computes a plan. Volume listings are cached for up to an hour, but a run acts
+ * only on volumes that it has listed itself: a source, or the replacement of a template, may have lost a disk since.
+ * The first matching row applies.
+ *
+ * | Case                        | Scans                  | Example                                             |
+ * | --------------------------- | ---------------------- | --------------------------------------------------- |
+ * | Not a run                   | once                   | A dry run                                           |
+ * | The scan listed all volumes | once                   | A manual run, whose request expires the cache       |
+ * | No executable work          | once                   | Linked clones block the only planned removal        |
+ * | Otherwise                   | again, listing volumes | A timer's run is about to replace a deleted replica |
+ */
+export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
+  const { cluster, request, isRun } = options;
+  if (request !== undefined) expireCache(cluster.cache);
+  const attempt = async () =>
+    planScan(options, await observe(options), (observation) =>
+      processScan(options, { observation }, isRun ? 'run' : 'preview'),
+    );
+  const first = await attempt();
+  if (!isRun) return first;
+  if (!cluster.cache.listings.hasOlderThan(first.observation.at)) return first;
+  if (!(await hasExecutableWork(options, first.plan))) return first;
+  cluster.cache.listings.expire();
+  return attempt();
 }
 
-function processScan(options: ScanOptions, scan: ProvenScan, purpose: PendingScan['purpose']) {
-  const { observation } = scan;
-  const { engine, cluster, lease, signal } = options;
-  const store = lease ? guardStore(engine.store, lease) : engine.store;
-  return engine.processScan({
-    store,
-    client: cluster.client,
-    observation,
-    signal,
-    purpose,
-    isReached: isReached(observation),
-    record: () => record(options, store, scan),
-    refreshBlockers: (beforePlan) => refreshBlockers(options, observation, beforePlan),
-    announce: (summary) => announce(options, observation, summary),
-  });
+/** Returns whether a plan would change anything. A removal can be planned but blocked for months. */
+async function hasExecutableWork({ cluster: { client }, signal }: ScanOptions, plan: Plan): Promise<boolean> {
+  if (plan.blocker !== undefined) return false;
+  if (plan.steps.length > 0 || plan.updates.length > 0) return true;
+  for (const removal of plan.removals)
+    if ((await partitionPlannedRemovals({ client, signal }, [removal])).remove.length > 0) return true;
+  return false;
 }
-
-/** The evaluations that a scan has found nothing to plan for, or has planned. */
-const planned = new WeakSet<ClusterEvaluation>();
 
 /**
- * Plans a recorded scan if the cluster has a blocker, because only Proxmox shows whether that still applies, or if its
- * state has changed and a copy or removal is outstanding. If a Proxmox request fails, the blockers stay as they are.
+ * Turns an observation into a plan. A draft decides whether the observation is good enough, or must be confirmed.
+ *
+ * @param updateDatabase - Awaited before each final plan, with the observation that the plan will use.
+ */
+async function planScan(
+  options: ScanOptions,
+  unconfirmed: ClusterObservation,
+  updateDatabase: (observation: ClusterObservation) => Promise<unknown>,
+): Promise<ClusterPlan> {
+  const policy = options.policy ?? (await readPolicy(options.engine, options.cluster.id));
+  const draft = await computeDraft(options, { observation: unconfirmed, policy });
+  if (!needsConfirmation(draft, options.request)) {
+    await updateDatabase(unconfirmed);
+    const plan = await computeFinalPlan(options, { observation: unconfirmed, policy });
+    if (!hasWork(plan)) return { observation: unconfirmed, policy, plan };
+    // The update has revealed work, for example because a template has been a regular guest in the meantime.
+  }
+  const observation = await confirm(options, unconfirmed, draft);
+  await updateDatabase(observation);
+  const sources = await addCopyFacts(options, { observation, policy });
+  return { observation, policy, plan: await computeFinalPlan(options, sources) };
+}
+
+/**
+ * Proxmox's cluster-wide lists lag by seconds, but asking each node costs requests. The first matching row applies.
+ *
+ * | Case                   | Confirm | Example                                                   |
+ * | ---------------------- | ------- | --------------------------------------------------------- |
+ * | The draft has work     | yes     | pve2 seems to lack a replica, which may just have arrived |
+ * | The cluster is blocked | no      | There is no quorum, so nothing could start                |
+ * | Someone has asked      | yes     | `replicate` is called a second after a template was made  |
+ * | Otherwise              | no      | A timer's run finds every replica in place                |
+ */
+function needsConfirmation(draft: Plan, request: PlanRequest | undefined): boolean {
+  if (hasWork(draft)) return true;
+  if (draft.blocker !== undefined) return false;
+  return request !== undefined;
+}
+
+function hasWork({ steps, updates, removals }: Plan): boolean {
+  return steps.length > 0 || updates.length > 0 || removals.length > 0;
+}
+
+/** Asks each online node for its current state, and rereads the templates that the draft would copy or change. */
+async function confirm(
+  { engine, cluster: { client, cache }, signal }: ScanOptions,
+  observation: ClusterObservation,
+  draft: Plan,
+): Promise<ClusterObservation> {
+  const nodes = observation.nodes.map(({ name }) => name);
+  // A replica that is about to be changed may have been edited since it was cached.
+  const sources = draft.placements.flatMap(({ method, sourceVmid, vmid }) =>
+    method ? [sourceVmid, vmid ?? sourceVmid] : [],
+  );
+  const confirmed = await confirmObservation({ client, observation, cache, nodes, sources, signal });
+  return proveObservation({ ...engine, client, signal }, confirmed);
+}
+
+/** Adds the privileges, host resources and sizes that show which copies of a draft are possible, if it has any. */
+async function addCopyFacts(
+  options: ScanOptions,
+  { observation, policy }: PlanSources,
+): Promise<PlanSources> {
+  const { cluster, signal } = options;
+  const { steps, updates } = await computeDraft(options, { observation, policy });
+  // An update becomes a copy if the account lacks a privilege.
+  const work = [...steps, ...updates.map((update) => ({ ...update, cloneSourceVmid: update.sourceVmid }))];
+  if (work.length === 0) return { observation, policy };
+  const vmids = new Set(work.flatMap(({ sourceVmid, cloneSourceVmid }) => [sourceVmid, cloneSourceVmid]));
+  const guests = observation.templates.flatMap(({ vmid, details }) =>
+    details && vmids.has(vmid) ? [details] : [],
+  );
+  const nodes = [...new Set(work.map(({ targetNode }) => targetNode))];
+  const { client } = cluster;
+  const facts = await readClusterFacts({ client, guests, nodes, storages: observation.storages, signal });
+  const { listings } = cluster.cache;
+  const sized = await readSizes(client, observation, { vmids: [...vmids], listings, signal });
+  return {
+    observation: await countGuests(client, sized, { listings, signal }),
+    policy,
+    facts: await addGuestAccess(client, facts, signal),
+  };
+}
+
+/**
+ * A draft is an optimistic plan that stores nothing. It includes copies that Proxmox has rejected before or that may
+ * not fit, such as a thin 100 GiB disk for 20 GiB of free space, because only `addCopyFacts` shows what is possible.
+ */
+async function computeDraft(options: ScanOptions, { observation, policy }: PlanSources): Promise<Plan> {
+  const optimistic = { observation: assumeSmallestSizes(observation), policy, ignoreRejections: true };
+  return (await computePlan(options, optimistic)).plan;
+}
+
+/** Plans a recorded scan. Stores the pending removals, unless the cluster is blocked or another policy is previewed. */
+async function computeFinalPlan(options: ScanOptions, sources: PlanSources): Promise<Plan> {
+  const { plan, gate } = await computePlan(options, sources);
+  if (gate !== undefined && options.policy === undefined) await gate.save(getGuardedStore(options));
+  return plan;
+}
+
+/** Removals that the removal gate holds back, for example until they are approved, are deferred and are not work. */
+async function computePlan(
+  options: ScanOptions,
+  sources: PlanSources,
+): Promise<{ plan: Plan; gate?: GateDecision }> {
+  const { engine, cluster, request } = options;
+  const input = await readPlanInput(options, sources);
+  const plan = planReplication(input);
+  if (plan.blocker !== undefined) return { plan };
+  // The gate sees the whole cluster, so that a series of narrow requests cannot bypass its limit.
+  const whole = coversCluster(request) ? plan : planReplication({ ...input, request: {} });
+  const gate = await engine.planning.gateRemovals(cluster.id, listSelectedRemovals(whole));
+  return { plan: deferRemovals(plan, gate.reasons), gate };
+}
+
+/** The evaluations that a refresh has dealt with. A cluster gets a new evaluation object when its state changes. */
+const refreshed = new WeakSet<ClusterEvaluation>();
+
+/**
+ * Replaces the stored blockers with those of a new plan. If a Proxmox request fails, or if anything but a pause blocks
+ * the whole cluster, they stay as they are and the next scan tries again.
  */
 async function refreshBlockers(
   options: ScanOptions,
-  first: ClusterObservation,
+  observation: ClusterObservation,
   beforePlan: () => Promise<void>,
 ): Promise<void> {
-  const { engine, cluster, lease, signal } = options;
-  const { id: clusterId, client } = cluster;
-  const evaluation = await readClusterEvaluation(engine, clusterId);
-  if (!evaluation || (planned.has(evaluation) && !evaluation.hasStoredBlockers)) return;
-  const isOutstanding =
-    evaluation.hasStoredBlockers ||
-    evaluation.originals.some(({ placements }) => placements.some(isAwaitingPlan)) ||
-    (await engine.store.prisma.pendingRemoval.count({ where: { clusterId } })) > 0;
+  const { engine, cluster } = options;
+  const evaluation = await readClusterEvaluation(engine, cluster.id);
+  if (evaluation === undefined) return;
+  if (!(await needsRefresh(options, evaluation))) {
+    refreshed.add(evaluation);
+    return;
+  }
   try {
-    if (isOutstanding) {
-      const { plan, observation } = await planScan(options, first, beforePlan);
-      if (plan.blocker !== undefined && plan.blocker.code !== 'PAUSED') return;
-      const { keep } = await partitionPlannedRemovals({ client, signal }, plan.removals);
-      const copies = listPlanBlockers(plan).filter(({ kind }) => kind !== 'DEGRADED');
-      const failed = evaluation.originals.flatMap(({ failedSteps }) => failedSteps);
-      const lifted = listLiftedFailures(failed, plan, observation);
-      const found = [...copies, ...lifted, ...keep.map(toRemovalBlocker)];
-      await unlessScanSuperseded(
-        lease ? guardStore(engine.store, lease) : engine.store,
-        observation,
-        (store) =>
-          store.transaction((database) =>
-            savePlanBlockers(database, clusterId, found, ({ subject }) => subject !== 'link'),
-          ),
-      );
-    }
-    planned.add(evaluation);
+    const result = await planScan(options, observation, beforePlan);
+    const { blocker } = result.plan;
+    if (blocker !== undefined && blocker.code !== 'PAUSED') return;
+    await storeBlockers(options, evaluation, result);
+    refreshed.add(evaluation);
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
-    engine.logger.warn({ clusterId, code: error.code }, `Failed to plan after a scan: ${error.message}`);
+    const { code, message } = error;
+    engine.logger.warn({ clusterId: cluster.id, code }, `Failed to plan after a scan: ${message}`);
   }
 }
 
-function isAwaitingPlan({ lack, exclusion, nodeState }: NodePlacement): boolean {
+/**
+ * Returns whether a recorded scan must be planned to bring the blockers up to date. The first matching row applies.
+ *
+ * | Case                             | Plan | Example                                                       |
+ * | -------------------------------- | ---- | ------------------------------------------------------------- |
+ * | A blocker is stored              | yes  | pve2 lacked a bridge, and only Proxmox shows if it still does |
+ * | Unchanged since the last refresh | no   | A copy was found possible, and waits for the next run         |
+ * | An online node awaits a copy     | yes  | A new template has appeared                                   |
+ * | A removal is pending             | yes  | A version was retired, and may have linked clones             |
+ * | Otherwise                        | no   | Only a node that is off lacks a replica                       |
+ */
+async function needsRefresh(
+  { engine, cluster }: ScanOptions,
+  evaluation: ClusterEvaluation,
+): Promise<boolean> {
+  if (evaluation.hasStoredBlockers) return true;
+  if (refreshed.has(evaluation)) return false;
+  if (evaluation.originals.some(({ placements }) => placements.some(awaitsCopy))) return true;
+  return (await engine.store.prisma.pendingRemoval.count({ where: { clusterId: cluster.id } })) > 0;
+}
+
+function awaitsCopy({ lack, exclusion, nodeState }: NodePlacement): boolean {
   const isOpen = lack?.status === 'MISSING' || lack?.status === 'OUTDATED' || lack?.status === 'FAILED';
   return isOpen && !exclusion && nodeState === 'ONLINE';
+}
+
+/** Replaces the cluster's blockers, except those of links, unless a newer scan has been recorded. */
+async function storeBlockers(
+  options: ScanOptions,
+  evaluation: ClusterEvaluation,
+  { plan, observation }: ClusterPlan,
+): Promise<void> {
+  const { cluster, signal } = options;
+  const removals = await partitionPlannedRemovals({ client: cluster.client, signal }, plan.removals);
+  const blockedCopies = listPlanBlockers(plan).filter(({ kind }) => kind !== 'DEGRADED');
+  const failedCopies = evaluation.originals.flatMap(({ failedSteps }) => failedSteps);
+  const pendingRetries = listLiftedFailures(failedCopies, plan, observation);
+  const found = [...blockedCopies, ...pendingRetries, ...removals.keep.map(toRemovalBlocker)];
+  await unlessScanSuperseded(getGuardedStore(options), observation, (store) =>
+    store.transaction((database) =>
+      savePlanBlockers(database, cluster.id, found, ({ subject }) => subject !== 'link'),
+    ),
+  );
 }
 
 function observe(options: ScanOptions) {
@@ -281,6 +360,39 @@ async function readCluster(context: ReadContext, options: ReadOptions): Promise<
   return observeCluster({ ...options, known, trust, clock });
 }
 
+/**
+ * Hands a scan to `app/stages.ts`, which calls back in this order: `record`, the scan listeners of other features,
+ * `refreshBlockers` (only for the purpose `blockers`) and `announce`. The first matching row applies.
+ *
+ * | Case                       | Recorded | Listeners, blockers | `scan` event     | Example                      |
+ * | -------------------------- | -------- | ------------------- | ---------------- | ---------------------------- |
+ * | A newer scan is recorded   | no       | no                  | none             | A dry run overtook this scan |
+ * | The cluster is not reached | yes      | no                  | `reached: false` | The token sees no guests     |
+ * | Otherwise                  | yes      | yes                 | `reached: true`  | One of three nodes is off    |
+ *
+ * "Newer" compares start times. Once a newer scan is recorded, the listeners of this one can no longer write.
+ */
+function processScan(options: ScanOptions, scan: ProvenScan, purpose: PendingScan['purpose']) {
+  const { observation } = scan;
+  const { engine, cluster, signal } = options;
+  const store = getGuardedStore(options);
+  return engine.processScan({
+    store,
+    client: cluster.client,
+    observation,
+    signal,
+    purpose,
+    isReached: isReached(observation),
+    record: () => record(options, store, scan),
+    refreshBlockers: (beforePlan) => refreshBlockers(options, observation, beforePlan),
+    announce: (summary) => announce(options, observation, summary),
+  });
+}
+
+function getGuardedStore({ engine, lease }: ScanOptions): Store {
+  return lease ? guardStore(engine.store, lease) : engine.store;
+}
+
 /** Records a scan, unless a newer scan has already been recorded. */
 async function record({ engine, cluster }: ScanOptions, store: Store, scan: ProvenScan) {
   const { observation, unchangedIds } = scan;
@@ -310,118 +422,4 @@ function announce(
 
 function isReached({ reachable, guestsHidden }: ClusterObservation): boolean {
   return reachable && !guestsHidden;
-}
-
-/** The planning inputs that do not come from the database. */
-interface PlanSources {
-  observation: ClusterObservation;
-  policy: ReplicationPolicy;
-  facts?: ClusterFacts;
-  ignoreRejections?: boolean;
-  /** Whether the scan is recorded, so that the plan may update the list of pending removals. */
-  isRecorded?: boolean;
-}
-
-async function computePlan(
-  options: ScanOptions,
-  { isRecorded = false, ...sources }: PlanSources,
-): Promise<Plan> {
-  const { engine, cluster, request, lease } = options;
-  const input = await readPlanInput(options, sources);
-  const plan = planReplication(input);
-  if (plan.blocker !== undefined) return plan;
-  // The gate sees the whole cluster, so that a series of narrow requests cannot bypass its limit.
-  const whole = coversCluster(request) ? plan : planReplication({ ...input, request: {} });
-  const decision = await engine.planning.gateRemovals(cluster.id, listSelectedRemovals(whole));
-  // The preview of another policy must not change the list.
-  if (isRecorded && options.policy === undefined)
-    await decision.save(lease ? guardStore(engine.store, lease) : engine.store);
-  return deferRemovals(plan, decision.reasons);
-}
-
-/** Combines a scan and a policy with the planning inputs from the database. */
-export async function readPlanInput(
-  { engine, cluster, request }: ScanOptions,
-  { ignoreRejections = false, ...basis }: PlanSources,
-): Promise<PlanInput> {
-  const { prisma } = engine.store;
-  const unfinished = { clusterId: cluster.id, phase: { notIn: [...finalPhases] } };
-  const [rows, running, rejections, versions, pendingRemovals, findFamily] = await Promise.all([
-    readTemplateRows(prisma, await readClusterKey(engine, cluster.id)),
-    prisma.replicationStep.findMany({ where: unfinished }),
-    ignoreRejections ? [] : readRejections(prisma, cluster.id),
-    readVersionFacts(engine, cluster.id),
-    engine.planning.listOriginalRemovals(cluster.id),
-    engine.planning.loadFamilyLookup(cluster.id),
-  ]);
-  return {
-    ...basis,
-    rows,
-    running,
-    rejections,
-    rejectedUpdates: await readRejectedUpdates(prisma, cluster.id),
-    ...versions,
-    pendingRemovals,
-    findFamily,
-    request,
-  };
-}
-
-/** Reads the columns that identify a cluster's template rows, and its name. */
-export function readClusterKey({ store }: Pick<ReplicationRuntime, 'store'>, id: string) {
-  const select = { id: true, host: true, name: true };
-  return store.prisma.cluster.findUniqueOrThrow({ where: { id }, select });
-}
-
-/**
- * Returns, for each placement, the latest copy that Proxmox rejected permanently, unless a later copy
- * succeeded.
- */
-async function readRejections(
-  database: Pick<Database, 'replicationStep'>,
-  clusterId: string,
-): Promise<PastRejection[]> {
-  const rejected = await database.replicationStep.findMany({
-    where: { clusterId, kind: 'REPLICA', rejectedAt: { not: null }, basis: { not: null } },
-    orderBy: { id: 'asc' },
-  });
-  if (rejected.length === 0) return [];
-  const sources = [...new Set(rejected.map(({ sourceVmid }) => sourceVmid))];
-  const completed = await database.replicationStep.groupBy({
-    by: ['sourceVmid', 'targetNode'],
-    where: { clusterId, kind: 'REPLICA', phase: 'DONE', sourceVmid: { in: sources } },
-    _max: { id: true },
-  });
-  const lastCompleted = new Map(
-    completed.map((row) => [formatPlacementKey(row.sourceVmid, row.targetNode), row._max.id ?? 0]),
-  );
-  const last = new Map(rejected.map((row) => [formatPlacementKey(row.sourceVmid, row.targetNode), row]));
-  return [...last].flatMap(([pair, row]) => {
-    const { id, sourceVmid, targetNode, runId, errorMessage, basis } = row;
-    if (basis === null || id < (lastCompleted.get(pair) ?? 0)) return [];
-    const message = errorMessage ?? 'Proxmox rejected the copy';
-    const code = readFailureCode(row) ?? 'TASK_FAILED';
-    return [{ sourceVmid, targetNode, runId, code, message, cause: parseCause(row.errorCause), basis }];
-  });
-}
-
-/** Returns the planning inputs that depend on the versions and aliases of families. */
-export async function readVersionFacts(
-  context: Pick<ReplicationRuntime, 'store' | 'clock'>,
-  clusterId: string,
-) {
-  const {
-    originals = [],
-    abandoned,
-    reservedNames,
-    aliasHolders,
-  } = (await readClusterEvaluation(context, clusterId)) ?? {};
-  return {
-    retired: new Set(originals.flatMap(({ vmid, withdrawal }) => (withdrawal === 'RETIRED' ? vmid : []))),
-    revoked: new Set(originals.flatMap(({ vmid, isRevoked }) => (isRevoked ? vmid : []))),
-    aliases: new Map(originals.flatMap(({ vmid, demand }) => (demand ? [[vmid, demand] as const] : []))),
-    abandoned,
-    reservedNames,
-    aliasHolders,
-  };
 }

@@ -1,6 +1,16 @@
 /**
- * Binds versions to builds. A name or tag is only a claim to a version: any guest owner can write one, and clones
- * inherit tags and creation times. These rules decide which claims are accepted.
+ * Decides which templates belong to each version of a family.
+ *
+ * - A build ID (`buildId`) identifies disk **content**: an original and its copies share one. A rebuild, restore or
+ *   resize gives new content. A version stores the build IDs that it has **accepted**.
+ * - A version is **pinned** if it is revoked, or promoted to a channel other than `latest`.
+ * - A **claim** is the version that a template appears to have (`claims.ts`). An original claims the version in its
+ *   name, tag or creation time. A link copy claims that of its original or, if that is gone, the one it last had.
+ *   The content of a pinned version goes on claiming it after a rename.
+ *
+ * A claim proves nothing: any guest owner can write a name or tag, and clones inherit tags and creation times. So for
+ * each version, `listCandidates` groups the claims by content, `judgeCandidates` gives each group a verdict,
+ * `recordVerdicts` says what to store, and `describeConflicts` says what to report.
  */
 
 import { getBuildKey } from '../../../inventory/revocations.ts';
@@ -19,18 +29,21 @@ import {
 } from './claims.ts';
 import type { Original } from './membership.ts';
 
-/** The result of deciding which builds belong to a version. */
 export interface VersionDecision<T extends BuildOriginal> {
   readonly family: string;
   /** The version name. Undefined for the group of originals that have no version. */
   readonly version: string | undefined;
+  /** The originals and link copies that belong to the version. */
   readonly members: readonly BuildClaim<T>[];
+  /** What the version stores for the next decision. */
   readonly builds: VersionBuilds;
-  /** Messages describing conflicts between builds that match the same version. */
+  /** At most one message for the administrator. */
   readonly conflicts: readonly string[];
 }
 
-/** Decides which originals belong to each version. A version has at most one build per cluster. */
+const noBuilds: VersionBuilds = { accepted: [], excluded: [] };
+
+/** Returns a decision for each version that at least one original or link copy claims. */
 export function assignBuilds<T extends BuildOriginal>(input: BuildInput<T>): VersionDecision<T>[] {
   const known = listKnownVersions(input.families);
   const byName = new Map(known.map((version) => [`${version.family} ${version.name}`, version]));
@@ -40,163 +53,255 @@ export function assignBuilds<T extends BuildOriginal>(input: BuildInput<T>): Ver
     if (first === undefined) return [];
     const { family, version } = first;
     if (version === undefined) return { family, version, members: claims, builds: noBuilds, conflicts: [] };
-    return { family, version, ...decideVersion(claims, byName.get(key), input.replacing) };
+    const stored = byName.get(key);
+    const facts = collectFacts(stored, input.replacing);
+    const judged = judgeCandidates(listCandidates(claims, stored), facts);
+    return {
+      family,
+      version,
+      members: judged.filter(isMember).flatMap((member) => member.claims),
+      builds: recordVerdicts(judged, facts),
+      conflicts: describeConflicts(version, judged, facts),
+    };
   });
 }
 
-const noBuilds: VersionBuilds = { accepted: [], excluded: [] };
+interface StoredFacts extends Pick<KnownVersion, 'pin' | 'isRetired'> {
+  /** What the previous decision stored. */
+  readonly before: VersionBuilds;
+  /**
+   * Whether the version refuses new content: it is pinned and has accepted some. Repeating a promotion with `--force`
+   * (`replacing`) opens the version for one decision, in which it is still pinned.
+   */
+  readonly isClosed: boolean;
+}
 
-/** A build that is a candidate for a version. */
-interface Candidate<T extends BuildOriginal> {
+function collectFacts(stored: KnownVersion | undefined, replacing: number | undefined): StoredFacts {
+  if (stored === undefined) return { before: noBuilds, pin: undefined, isRetired: false, isClosed: false };
+  const { id, pin, isRetired, accepted } = stored;
+  const isClosed = pin !== undefined && accepted.length > 0 && id !== replacing;
+  return { before: stored, pin, isRetired, isClosed };
+}
+
+/** The templates with the same content that claim a version. They join it together or not at all. */
+interface Candidate<T extends BuildOriginal = BuildOriginal> {
   readonly claims: readonly BuildClaim<T>[];
-  /** The build's original or, if the original is gone, a link copy. */
+  /** False if there are only link copies. */
+  readonly hasOriginal: boolean;
+  /** The template that the rules compare: the original, or else a link copy. */
   readonly template: T;
-  /** The clusters that have the build or sent it over a link. */
+  /** The clusters that have the content or sent it over a link. */
   readonly clusters: ReadonlySet<string>;
-  /** Whether the build already belongs to the version. */
+  /** Whether the content belonged to the version before this decision. */
   readonly isAccepted: boolean;
 }
 
-type AnyCandidate = Candidate<BuildOriginal>;
-
 function listCandidates<T extends BuildOriginal>(
   all: readonly BuildClaim<T>[],
-  known: KnownVersion | undefined,
+  stored: KnownVersion | undefined,
 ): Candidate<T>[] {
   return [...Map.groupBy(all, ({ original }) => getBuildKey(original)).values()].flatMap((claims) => {
     const templates = claims.map(({ original }) => original);
-    const template = templates.find(isSource) ?? templates[0];
+    const original = templates.find(isSource);
+    const template = original ?? templates[0];
     if (template === undefined) return [];
     const clusters = new Set(
       templates.flatMap((item) => [item.clusterId, item.sourceClusterId ?? item.clusterId]),
     );
-    return { claims, template, clusters, isAccepted: known !== undefined && belongsTo(template, known) };
+    const isAccepted = stored !== undefined && hasAccepted(stored, template);
+    return { claims, hasOriginal: original !== undefined, template, clusters, isAccepted };
   });
 }
 
-function belongsTo({ buildId, versionId }: BuildOriginal, known: KnownVersion): boolean {
-  // Earlier releases recorded only the templates of a version.
-  if (buildId === null || known.accepted.length === 0) return versionId === known.id;
-  return known.accepted.includes(buildId);
+function hasAccepted(stored: KnownVersion, { buildId, versionId }: BuildOriginal): boolean {
+  // A template that was never read has no build ID, and earlier releases stored only each template's version.
+  if (buildId === null || stored.accepted.length === 0) return versionId === stored.id;
+  return stored.accepted.includes(buildId);
 }
 
-function decideVersion<T extends BuildOriginal>(
-  claims: readonly BuildClaim<T>[],
-  known: KnownVersion | undefined,
-  replacing: number | undefined,
-): Omit<VersionDecision<T>, 'family' | 'version'> {
-  const before = known ?? noBuilds;
-  const pin = known?.pin;
-  const candidates = listCandidates(claims, known).sort((a, b) => compareCandidates(a, b, pin));
-  const isClosed = pin !== undefined && before.accepted.length > 0 && known?.id !== replacing;
-  const isExcluded = (candidate: AnyCandidate) =>
-    before.excluded.includes(getBuildKey(candidate.template)) ||
-    (!candidate.isAccepted && candidates.some((other) => other.isAccepted && mayBeClone(candidate, other)));
-  const eligible = candidates.filter((item) => !isExcluded(item) && (item.isAccepted || !isClosed));
-  const winners = pin === 'revoked' ? eligible : pickWinners(eligible, known);
+type Verdict = 'clone' | 'too-late' | 'ambiguous' | 'outranked' | 'member';
 
-  const kept = isClosed || winners.length === 0 ? before : noBuilds;
-  const members = winners.flatMap((winner) => winner.claims);
-  const losers = candidates.filter((item) => !winners.includes(item)).map(({ template }) => template);
-  const displaced = toIdList(losers.map((template) => (isSource(template) ? null : template.buildId)));
-  const machines = { ...kept.machines };
-  for (const { template } of winners)
-    if (isSource(template) && template.buildId && template.machineId)
-      machines[template.buildId] = template.machineId;
-  return {
-    members,
-    builds: {
-      accepted: toIdList([...kept.accepted, ...winners.map(({ template }) => template.buildId)]),
-      excluded: toIdList(candidates.filter(isExcluded).map(({ template }) => template.buildId)),
-      ...(displaced.length > 0 && { displaced }),
-      ...(Object.keys(machines).length > 0 && { machines }),
-    },
-    conflicts: describeConflicts(candidates, winners, pin),
-  };
+interface JudgedCandidate<T extends BuildOriginal = BuildOriginal> extends Candidate<T> {
+  readonly verdict: Verdict;
 }
 
-function toIdList(ids: readonly (string | null)[]): string[] {
-  return [...new Set(ids)].filter((id) => id !== null).sort();
+function isMember({ verdict }: JudgedCandidate): boolean {
+  return verdict === 'member';
 }
 
 /**
- * Orders builds by preference. The criteria, in order, are: has an original, is pinned, is newer, and is
- * already accepted.
+ * Judges the candidates in order of preference. The first matching row applies, and "new" means not yet accepted.
+ *
+ * |   | The candidate                                                         | Verdict   |
+ * | - | --------------------------------------------------------------------- | --------- |
+ * | 1 | is stored as `excluded`, or is new and may be an accepted one's clone | clone     |
+ * | 2 | is new, and the version is closed                                     | too-late  |
+ * | 3 | claims a revoked version                                              | member    |
+ * | 4 | is new, and may be the clone of one that passed rows 1 and 2          | ambiguous |
+ * | 5 | cannot coexist with a preferred member                                | outranked |
+ * | 6 | is any other                                                          | member    |
+ *
+ * Examples, in which all templates claim version 7:
+ * 1. `web-7` is accepted, and someone clones it to `web-7-test`. The clone stays out, even after `web-7` is deleted.
+ * 2. Version 7 is `stable`, and `web-7` is rebuilt. The new template stays out, although the old one is gone.
+ * 3. Two merged originals are revoked, and then the policy stops merging them. Both stay in, and so stay revoked.
+ * 4. One scan discovers both `web-7` and `web-7-test`. Nothing shows which is the clone, so both stay out.
+ * 5. Version 7 is not pinned, and a newer `web-7` appears in the same cluster. The older one drops out.
+ * 6. The newer `web-7` appears in an unrelated cluster instead. Both are members.
  */
-function compareCandidates(a: AnyCandidate, b: AnyCandidate, pin: KnownVersion['pin']): number {
-  const byAcceptance = Number(b.isAccepted) - Number(a.isAccepted);
-  return (
-    Number(isSource(b.template)) - Number(isSource(a.template)) ||
-    (pin === undefined ? 0 : byAcceptance) ||
-    (b.template.ctime ?? 0) - (a.template.ctime ?? 0) ||
-    byAcceptance ||
-    a.template.id - b.template.id
+function judgeCandidates<T extends BuildOriginal>(
+  candidates: readonly Candidate<T>[],
+  facts: StoredFacts,
+): JudgedCandidate<T>[] {
+  const accepted = candidates.filter(({ isAccepted }) => isAccepted);
+  const isClone = (candidate: Candidate) =>
+    facts.before.excluded.includes(getBuildKey(candidate.template)) || mayBeNewClone(candidate, accepted);
+  const isTooLate = ({ isAccepted }: Candidate) => !isAccepted && facts.isClosed;
+  const remaining = candidates.filter((candidate) => !isClone(candidate) && !isTooLate(candidate));
+
+  const judge = (candidate: Candidate, preferredMembers: readonly Candidate[]): Verdict => {
+    if (isClone(candidate)) return 'clone';
+    if (isTooLate(candidate)) return 'too-late';
+    if (facts.pin === 'revoked') return 'member';
+    if (mayBeNewClone(candidate, remaining)) return 'ambiguous';
+    if (preferredMembers.some((member) => !canCoexist(candidate, member, facts))) return 'outranked';
+    return 'member';
+  };
+  const judged: JudgedCandidate<T>[] = [];
+  for (const candidate of candidates.toSorted((a, b) => comparePreference(a, b, facts)))
+    judged.push({ ...candidate, verdict: judge(candidate, judged.filter(isMember)) });
+  return judged;
+}
+
+/**
+ * Sorts the preferred candidate first. For example, an accepted original from May precedes a new one from June only
+ * if the version is pinned. A link copy without an original comes after both.
+ */
+function comparePreference(a: Candidate, b: Candidate, { pin }: StoredFacts): number {
+  const originalFirst = Number(b.hasOriginal) - Number(a.hasOriginal);
+  const acceptedFirst = Number(b.isAccepted) - Number(a.isAccepted);
+  const newerFirst = (b.template.ctime ?? 0) - (a.template.ctime ?? 0);
+  const lowerIdFirst = a.template.id - b.template.id;
+  return pin === undefined
+    ? originalFirst || newerFirst || acceptedFirst || lowerIdFirst
+    : originalFirst || acceptedFirst || newerFirst || lowerIdFirst;
+}
+
+/** A clone that was made for another purpose has its source's cluster and creation time, but another name. */
+function mayBeNewClone({ isAccepted, template }: Candidate, sources: readonly Candidate[]): boolean {
+  if (isAccepted) return false;
+  return sources.some(
+    ({ template: { clusterId, ctime, name } }) =>
+      clusterId === template.clusterId && ctime === template.ctime && name !== template.name,
   );
 }
 
-/** Returns whether one of two originals may have been cloned from the other for an unrelated purpose. */
-function mayBeClone({ template: a }: AnyCandidate, { template: b }: AnyCandidate): boolean {
-  return a.clusterId === b.clusterId && a.ctime === b.ctime && a.name !== b.name;
-}
-
-/** Picks the preferred build of each cluster. `candidates` must be sorted by preference. */
-function pickWinners<Item extends AnyCandidate>(
-  candidates: readonly Item[],
-  known: KnownVersion | undefined,
-): Item[] {
-  const canCoexist = (a: Item, b: Item) => {
-    if (a.clusters.isDisjointFrom(b.clusters)) return true;
-    // The plan of a retired version no longer shows whether its originals were merged.
-    const wasMerged = known?.isRetired === true && a.isAccepted && b.isAccepted;
-    const [first, second] = [a.template, b.template];
-    const isSameName = first.clusterId === second.clusterId && first.name === second.name;
-    const isByHand = !first.builtAs && !second.builtAs;
-    return isSameName && isByHand && (first.isMerged || second.isMerged || wasMerged);
-  };
-  const winners: Item[] = [];
-  for (const candidate of candidates) {
-    // If a template and its clone are discovered together, nothing shows which of them is the clone.
-    const isAmbiguous = !candidate.isAccepted && candidates.some((other) => mayBeClone(candidate, other));
-    if (!isAmbiguous && winners.every((winner) => canCoexist(candidate, winner))) winners.push(candidate);
-  }
-  return winners;
-}
-
-function describeConflicts(
-  candidates: readonly AnyCandidate[],
-  winners: readonly AnyCandidate[],
-  pin: KnownVersion['pin'],
-): string[] {
-  const version = candidates[0]?.claims[0]?.version;
-  const list = (items: readonly AnyCandidate[]) =>
-    items.map(({ template }) => describeOriginal(template)).join(', ');
-  // The link replaces an outdated link copy, so the copy needs no attention.
-  const losers = candidates.filter((item) => !winners.includes(item) && isSource(item.template));
-  if (losers.length === 0) {
-    const clusters = new Set(winners.map(({ template }) => template.clusterId));
-    if (clusters.size <= 1 || pin === 'revoked') return [];
-    return [
-      `Version ${version} was built separately in several clusters, so these templates may differ: ${list(winners)}. To use identical templates everywhere, keep one original and configure a link that copies it to the other clusters`,
-    ];
-  }
-  const absent = pin
-    ? `the version belongs to the build that was ${pin}`
-    : 'the version may have been inherited by cloning another template';
-  const reason = winners.length > 0 ? `the version belongs to another build, ${list(winners)}` : absent;
-  const isReplaceable = pin === 'promoted' && !winners.some(({ template }) => isSource(template));
-  const alternative = isReplaceable ? ', or repeat the promotion with --force to accept the new build' : '';
-  const advice =
-    candidates.filter(({ template }) => template.builtAs).length > 1
-      ? 'A second installation may be building this family: stop it, and delete the unused build'
-      : 'Give each build its own version';
-  return [
-    `Conflicting claim to version ${version}: ${list(losers)} will not be served or retired, because ${reason}. ${advice}${alternative}`,
-  ];
+/**
+ * A version has one content per cluster, unless the policy merges hand-made originals with the same name. For example,
+ * `web-7` on pve1 and `web-7` on pve2 coexist under `sameName: merge`, but not if Template Hub built either.
+ */
+function canCoexist(a: Candidate, b: Candidate, { isRetired }: StoredFacts): boolean {
+  if (a.clusters.isDisjointFrom(b.clusters)) return true;
+  const [first, second] = [a.template, b.template];
+  if (first.clusterId !== second.clusterId || first.name !== second.name) return false;
+  if (first.builtAs || second.builtAs) return false;
+  // The plan of a retired version no longer shows whether its originals were merged.
+  const wereMerged = isRetired && a.isAccepted && b.isAccepted;
+  return first.isMerged || second.isMerged || wereMerged;
 }
 
 /**
- * Returns whether a version has accepted another build since a channel last pointed to it. Returns false if
- * the history has no record of the builds.
+ * Returns what the version stores for the next decision.
+ *
+ * | Field     | Holds                                                                                  |
+ * | --------- | -------------------------------------------------------------------------------------- |
+ * | accepted  | the members' build IDs, and the earlier ones if the version is closed or has no member |
+ * | machines  | the machine IDs of their originals                                                     |
+ * | excluded  | the build IDs with the verdict `clone`                                                 |
+ * | displaced | the build IDs that are not members and have only link copies                           |
+ *
+ * For example, an original with content A is rebuilt with content B. An open version then stores only B as accepted,
+ * and a closed one only A.
+ */
+function recordVerdicts(
+  judged: readonly JudgedCandidate[],
+  { before, isClosed }: StoredFacts,
+): VersionBuilds {
+  const members = judged.filter(isMember);
+  const keepsEarlierContent = isClosed || members.length === 0;
+  const earlier = keepsEarlierContent ? before : noBuilds;
+  const machines = { ...earlier.machines };
+  for (const { hasOriginal, template } of members)
+    if (hasOriginal && template.buildId && template.machineId)
+      machines[template.buildId] = template.machineId;
+  const displaced = listBuildIds(judged.filter((item) => !isMember(item) && !item.hasOriginal));
+  return {
+    accepted: [...new Set([...earlier.accepted, ...listBuildIds(members)])].sort(),
+    excluded: listBuildIds(judged.filter(({ verdict }) => verdict === 'clone')),
+    ...(displaced.length > 0 && { displaced }),
+    ...(Object.keys(machines).length > 0 && { machines }),
+  };
+}
+
+function listBuildIds(candidates: readonly Candidate[]): string[] {
+  return candidates.flatMap(({ template }) => template.buildId ?? []).sort();
+}
+
+/**
+ * Returns the message of the first matching row. A refused link copy needs no attention: its link replaces it.
+ *
+ * | Case                                                            | Message             | Examples above |
+ * | --------------------------------------------------------------- | ------------------- | -------------- |
+ * | Any originals were refused                                      | one for all of them | 1, 2, 4, 5     |
+ * | Clusters have different content, and the version is not revoked | built separately    | 6              |
+ * | Otherwise                                                       | none                | 3              |
+ */
+function describeConflicts(
+  version: string,
+  judged: readonly JudgedCandidate[],
+  { pin }: StoredFacts,
+): string[] {
+  const members = judged.filter(isMember);
+  const refused = judged.filter((item) => !isMember(item) && item.hasOriginal);
+  if (refused.length > 0)
+    return [
+      `Conflicting claim to version ${version}: ${describeAll(refused)} will not be served or retired, because ${describeCause(members, pin)}. ${describeRemedy(judged, pin)}`,
+    ];
+  const clusters = new Set(members.map(({ template }) => template.clusterId));
+  if (clusters.size > 1 && pin !== 'revoked')
+    return [
+      `Version ${version} was built separately in several clusters, so these templates may differ: ${describeAll(members)}. To use identical templates everywhere, keep one original and configure a link that copies it to the other clusters`,
+    ];
+  return [];
+}
+
+function describeCause(members: readonly Candidate[], pin: KnownVersion['pin']): string {
+  if (members.length > 0) return `the version belongs to another build, ${describeAll(members)}`;
+  if (pin !== undefined) return `the version belongs to the build that was ${pin}`;
+  return 'the version may have been inherited by cloning another template';
+}
+
+function describeRemedy(judged: readonly JudgedCandidate[], pin: KnownVersion['pin']): string {
+  const wasBuiltTwice = judged.filter(({ template }) => template.builtAs).length > 1;
+  const remedy = wasBuiltTwice
+    ? 'A second installation may be building this family: stop it, and delete the unused build'
+    : 'Give each build its own version';
+  const canForce = pin === 'promoted' && !judged.some((item) => isMember(item) && item.hasOriginal);
+  return canForce ? `${remedy}, or repeat the promotion with --force to accept the new build` : remedy;
+}
+
+function describeAll(candidates: readonly Candidate[]): string {
+  return candidates.map(({ template }) => describeOriginal(template)).join(', ');
+}
+
+/** Formats an original for messages, such as `debian-12 (9000 in lab)`. */
+export function describeOriginal({ name, vmid, clusterId }: Original): string {
+  return `${name} (${vmid} in ${clusterId})`;
+}
+
+/**
+ * Returns whether a version has accepted other content since a channel last left it, or false if the history does not
+ * say. For example, `stable` moves from 7 to 8, and `web-7` is then rebuilt: true, so a rollback skips version 7.
  *
  * @param moves - The channel's history, oldest first.
  */
@@ -209,11 +314,6 @@ export function hasUnpromotedBuild(
   return promoted.length > 0 && parseVersionBuilds(version).accepted.some((id) => !promoted.includes(id));
 }
 
-/** Formats an original for messages, such as `debian-12 (9000 in lab)`. */
-export function describeOriginal({ name, vmid, clusterId }: Original): string {
-  return `${name} (${vmid} in ${clusterId})`;
-}
-
 /** A replica that is, or may need to be, assigned to a version directly instead of through its original. */
 export interface DetachedReplica extends Pick<BuildOriginal, 'id' | 'versionId' | 'buildId'> {
   readonly clusterId: string | null;
@@ -221,9 +321,18 @@ export interface DetachedReplica extends Pick<BuildOriginal, 'id' | 'versionId' 
 }
 
 /**
- * Returns the replicas whose version must change. A replica normally belongs to a version through its
- * original or link copy. If its cluster has neither, it is assigned to the version directly, provided that the build
- * is promoted or revoked, that `latest` stays on it, or that its original exists in another cluster.
+ * Returns the replicas whose `versionId` must change. It is normally null, because a replica belongs to a version
+ * through its original or link copy. The first matching row applies; "the version" has accepted the replica's content.
+ *
+ * | Case                                        | `versionId` | Example                                     |
+ * | ------------------------------------------- | ----------- | ------------------------------------------- |
+ * | Neither ORPHANED nor OUTDATED               | null        | The replica is up to date                   |
+ * | A member in its cluster has its content     | null        | A link has delivered the content again      |
+ * | No version accepts its content              | null        | The original of an open version was rebuilt |
+ * | The version is pinned                       | the version | The original of `stable` was deleted        |
+ * | The version is a cloud image's `latest`     | the version | The build node was reinstalled              |
+ * | Its original is a member in another cluster | the version | Only the link copy was deleted              |
+ * | Otherwise                                   | null        | The original of an old version was deleted  |
  *
  * @param latest - The version that `latest` is to point to in each cloud image family.
  */
@@ -244,11 +353,19 @@ export function assignDetachedReplicas(
   const members = decisions.flatMap((decision) => decision.members.map(({ original }) => original));
   const present = new Set(members.map(({ clusterId, buildId }) => `${clusterId} ${buildId}`));
   const withOriginal = new Set(members.filter(isSource).map(({ buildId }) => buildId));
-  return replicas.flatMap(({ id, clusterId, buildId, state, versionId: before }) => {
-    const isDetached = ['ORPHANED', 'OUTDATED'].includes(state) && !present.has(`${clusterId} ${buildId}`);
-    const version = isDetached ? byBuild.get(buildId) : undefined;
-    const isNeeded = version && (version.pin !== undefined || latest.get(version.family) === version.name);
-    const versionId = version && (isNeeded || withOriginal.has(buildId)) ? version.id : null;
-    return versionId === before ? [] : { id, versionId };
+
+  const chooseVersionId = ({ clusterId, buildId, state }: DetachedReplica): number | null => {
+    if (state !== 'ORPHANED' && state !== 'OUTDATED') return null;
+    if (present.has(`${clusterId} ${buildId}`)) return null;
+    const version = byBuild.get(buildId);
+    if (version === undefined) return null;
+    if (version.pin !== undefined) return version.id;
+    if (latest.get(version.family) === version.name) return version.id;
+    if (withOriginal.has(buildId)) return version.id;
+    return null;
+  };
+  return replicas.flatMap((replica) => {
+    const versionId = chooseVersionId(replica);
+    return versionId === replica.versionId ? [] : { id: replica.id, versionId };
   });
 }
