@@ -265,7 +265,7 @@ function describeConflicts(
   const refused = judged.filter((item) => !isMember(item) && item.hasOriginal);
   if (refused.length > 0)
     return [
-      `Conflicting claim to version ${version}: ${describeAll(refused)} will not be served or retired, because ${describeCause(members, pin)}. ${describeRemedy(judged, pin)}`,
+      `Version ${version} has a conflict: ${describeAll(refused)} will not be returned for this version or retired, because ${describeCause(members, pin)}. ${describeRemedy(judged, pin)}`,
     ];
   const clusters = new Set(members.map(({ template }) => template.clusterId));
   if (clusters.size > 1 && pin !== 'revoked')
@@ -276,18 +276,18 @@ function describeConflicts(
 }
 
 function describeCause(members: readonly Candidate[], pin: KnownVersion['pin']): string {
-  if (members.length > 0) return `the version belongs to another build, ${describeAll(members)}`;
-  if (pin !== undefined) return `the version belongs to the build that was ${pin}`;
+  if (members.length > 0) return `the version belongs to ${describeAll(members)}`;
+  if (pin !== undefined) return `the version belongs to the disk content that was ${pin}`;
   return 'the version may have been inherited by cloning another template';
 }
 
 function describeRemedy(judged: readonly JudgedCandidate[], pin: KnownVersion['pin']): string {
   const wasBuiltTwice = judged.filter(({ template }) => template.builtAs).length > 1;
   const remedy = wasBuiltTwice
-    ? 'A second installation may be building this family: stop it, and delete the unused build'
-    : 'Give each build its own version';
+    ? 'A second installation may be building this family: stop it, and delete the unused template'
+    : 'Give each original its own version';
   const canForce = pin === 'promoted' && !judged.some((item) => isMember(item) && item.hasOriginal);
-  return canForce ? `${remedy}, or repeat the promotion with --force to accept the new build` : remedy;
+  return canForce ? `${remedy}, or repeat the promotion with --force to accept the new original` : remedy;
 }
 
 function describeAll(candidates: readonly Candidate[]): string {
