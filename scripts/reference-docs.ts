@@ -1,3 +1,4 @@
+/** Generates the last section of each reference page that follows from the code. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
@@ -14,7 +15,6 @@ import { loadConfig } from '../src/config/loader.ts';
 import { buildAnsibleRecipe, buildTerraformRecipe } from '../src/dashboard/pages/templates/recipes.ts';
 import { createSchema } from '../src/graphql/schema/index.ts';
 import { systemClock } from '../src/lib/clock.ts';
-/** Generates the last section of each reference page that follows from the code. */
 import { buildClustersFileSchema } from './clusters-schema.ts';
 
 const folder = join(import.meta.dirname, '..', 'docs', 'reference');

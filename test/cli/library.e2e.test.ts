@@ -1,5 +1,5 @@
-import { spawn } from 'node:child_process';
 /** Runs the examples of docs/reference/library.md against the imported sample database. */
+import { spawn } from 'node:child_process';
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';

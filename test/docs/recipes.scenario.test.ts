@@ -1,13 +1,13 @@
+/**
+ * Replays, after the quick start, the requests that the real tools sent for the recipes in
+ * docs/guides/provisioning-tools.md. That page lists their versions.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { parseDrive, parseVolumeId } from '../../src/simulator/engine/drives.ts';
 import type { Simulator } from '../../src/simulator/simulator.ts';
-/**
- * Replays, after the quick start, the requests that the real tools sent for the recipes in
- * docs/guides/provisioning-tools.md. That page lists their versions.
- */
 import { runQuickStart } from '../cli/quick-start.ts';
 import { logIn } from '../support/pveum.ts';
 

@@ -1,6 +1,6 @@
+/** The low storages and missing privileges that scans have found (see `doctor/monitor.ts`). */
 import { z } from 'zod';
 import { formatBytes } from '../../guests/index.ts';
-/** The low storages and missing privileges that scans have found (see `doctor/monitor.ts`). */
 import { findMeasurement } from '../../inventory/measurements.ts';
 import { createProblem } from '../../lib/problem.ts';
 import { causeSchema } from '../../lib/reason.ts';

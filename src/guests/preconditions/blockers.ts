@@ -1,3 +1,4 @@
+/** The rules that `checkNode` applies. Each one reports problems; `check.ts` decides what they mean for a purpose. */
 import {
   isEnforced,
   listClonePrivileges,
@@ -7,7 +8,6 @@ import {
 import type { ObservedNode } from '../../inventory/observation.ts';
 import { isOlderVersion } from '../../lib/compare.ts';
 import type { Reason } from '../../lib/reason.ts';
-/** The rules that `checkNode` applies. Each one reports problems; `check.ts` decides what they mean for a purpose. */
 import { lacksKvm } from '../../proxmox/endpoints/nodes.ts';
 import type { RequiredFile } from '../../proxmox/guests/host-requirements.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';

@@ -3,7 +3,6 @@ import { isProxmoxUser, parseTokenId } from '../../lib/account.ts';
 import { splitList } from '../engine/property-string.ts';
 
 /** Returns the Proxmox error message for an invalid value, or undefined for a valid one. */
-
 type FormatCheck = (value: string) => string | undefined;
 
 const label = '[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?';

@@ -1,11 +1,11 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 /**
  * Server process for fuzzing. It uses the sample database, no Proxmox, and a cache small enough to fill
  * during warm-up. It sends its URL to the parent once it listens, and reports its memory use or CPU time on request.
  * With the argument `large`, it adds a large class and all services, and requires the token in `API_TOKEN`.
  */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { createClassService } from '../../../src/features/classes/service.ts';
 import { importLegacy } from '../../../src/features/legacy-import/service.ts';

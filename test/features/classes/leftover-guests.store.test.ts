@@ -1,8 +1,8 @@
+/** Tests pending removal records and the search for untracked guests. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { recordFailedRemovals } from '../../../src/features/classes/handlers/class-run.ts';
 import { toPendingRemoval } from '../../../src/features/classes/pending-removals.ts';
 import { findCandidates } from '../../../src/features/classes/untracked-guests.ts';
-/** Tests pending removal records and the search for untracked guests. */
 import { markForRemoval, recordRemovalBlocker, recordRemovalBlockers } from '../../../src/guests/index.ts';
 import type { ObservedGuest } from '../../../src/inventory/observation.ts';
 import type { RunRow } from '../../../src/jobs/rows.ts';

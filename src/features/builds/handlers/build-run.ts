@@ -1,10 +1,10 @@
+/** Plans and finishes BUILD runs. A run checks one family's source, and has a step only if a build is needed. */
 import {
   cloneOptionsSchema,
   formatInitialState,
   getStorageKey,
   readFailureCode,
 } from '../../../guests/index.ts';
-/** Plans and finishes BUILD runs. A run checks one family's source, and has a step only if a build is needed. */
 import { toRegularName } from '../../../inventory/lineage/incomplete-name.ts';
 import {
   recount,

@@ -1,3 +1,4 @@
+/** The phases of a BUILD step. The guest becomes a template only after its boot test, so nothing untested is served. */
 import {
   abortTask,
   addLeftVolumes,
@@ -20,7 +21,6 @@ import {
   type PresentGuest,
 } from '../../../guests/index.ts';
 import { fingerprintGeneration, isCopiedDisk } from '../../../inventory/lineage/generation.ts';
-/** The phases of a BUILD step. The guest becomes a template only after its boot test, so nothing untested is served. */
 import { toIncompleteName } from '../../../inventory/lineage/incomplete-name.ts';
 import { formatProvenance, hasProvenance, readProvenance } from '../../../inventory/proof/provenance.ts';
 import { StepFailure, type PhaseHandler, type StepHandler, type StepRow } from '../../../jobs/index.ts';

@@ -1,3 +1,4 @@
+/** Identifies, boots and deletes the two guests of a build: the VM that becomes the template, and its test clone. */
 import {
   beginDeletion,
   findPartialVolumes,
@@ -9,7 +10,6 @@ import {
   type PresentGuest,
 } from '../../../guests/index.ts';
 import { fingerprintIdentity } from '../../../inventory/lineage/generation.ts';
-/** Identifies, boots and deletes the two guests of a build: the VM that becomes the template, and its test clone. */
 import { toIncompleteName } from '../../../inventory/lineage/incomplete-name.ts';
 import { StepFailure, type FailureReason } from '../../../jobs/index.ts';
 import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';

@@ -1,3 +1,4 @@
+/** The stored state of a BUILD step, and the task handling that all of its phases share. */
 import { z } from 'zod';
 import type { ImageBuild } from '../../../../prisma/generated/sqlite/client.ts';
 import {
@@ -17,7 +18,6 @@ import {
 import { listNodeTasks } from '../../../proxmox/endpoints/tasks.ts';
 import type { Database } from '../../../store/database.ts';
 import { recipeSchema } from '../../families/index.ts';
-/** The stored state of a BUILD step, and the task handling that all of its phases share. */
 import { kvmAdvice } from '../plan/placement.ts';
 
 const planSchema = z.object({

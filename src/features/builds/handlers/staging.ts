@@ -1,3 +1,4 @@
+/** The files that a build stores in Proxmox temporarily: the downloaded image and the cloud-init seed. */
 import { isLastAttempt, StepFailure, toFailure } from '../../../jobs/index.ts';
 import { quoteShell } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
@@ -12,7 +13,6 @@ import { TransportError, withTimeout } from '../../../proxmox/http/transport.ts'
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
 import type { ImageRelease } from '../discovery/release.ts';
-/** The files that a build stores in Proxmox temporarily: the downloaded image and the cloud-init seed. */
 import { createBootTestSeed } from '../seed/cloud-init.ts';
 import { awaitSuccess, runTask, type BuildJob, type BuildPlan } from './job.ts';
 

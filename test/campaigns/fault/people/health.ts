@@ -1,5 +1,5 @@
-import { tampered } from '../sources/disruption.ts';
 /** Judges the `problems` list by the simulator's state and the public lookups. Uses none of the product's rules. */
+import { tampered } from '../sources/disruption.ts';
 import { listNamesakeGuests } from './aliases.ts';
 import { findBuild, isUnconfirmed } from './model.ts';
 import {

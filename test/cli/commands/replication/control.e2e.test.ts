@@ -1,5 +1,5 @@
-import { writeFileSync } from 'node:fs';
 /** Pause, resume, policy and webhook commands, which do not need a reachable cluster. */
+import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
