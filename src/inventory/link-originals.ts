@@ -10,6 +10,7 @@ import { isSuccessor, type FamilyLookup, type RemoteOrigin } from './lineage/lin
 import type { LinkedOriginal, LinkedOriginals, ObservedTemplate } from './observation.ts';
 import { withBridges } from './settings.ts';
 import type { TemplateRow } from './template-rows.ts';
+import { getTemplateRole } from '../lib/template-role.ts';
 
 const comparedSchema = z.object({
   settings: z.record(z.string(), z.string()),
@@ -55,7 +56,7 @@ export function indexOriginals(
   const index = new Map<string, LinkedOriginal>();
   for (const row of rows) {
     const { clusterId, vmid, buildId, generation, comparedSettings } = row;
-    const isOriginal = !row.isReplica && !row.isClassTemplate && row.sourceClusterId === null;
+    const isOriginal = getTemplateRole(row) === 'original';
     if (!isOriginal || row.state === 'MISSING' || clusterId === null || comparedSettings === null) continue;
     const { settings, disks, cards, generations } = parseComparedSettings(comparedSettings);
     const map = bridges.get(clusterId) ?? {};

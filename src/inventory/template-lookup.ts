@@ -6,6 +6,7 @@ import { findCloneRefusal, readRevocations } from './cloneable.ts';
 import { wherePublished } from './lineage/publication.ts';
 import { isSameCluster, listCopyConditions } from './lineage/relatives.ts';
 import { areShared, readCloneStorages } from './shared-storage.ts';
+import { whereActsAsOriginal, whereReplica } from '../lib/template-role.ts';
 
 /** Identifies a cluster. As in the REST API, `clusterId` takes precedence over `clusterIp`. */
 export interface ClusterFilter {
@@ -47,9 +48,7 @@ async function findServable(prisma: Database, where: Prisma.TemplateWhereInput):
 }
 
 /** An orphaned replica has lost its original, so an original that now has the same VMID is unrelated. */
-const attachedReplica: Prisma.TemplateWhereInput = {
-  isReplica: true,
-  isClassTemplate: false,
+const attachedReplica: Prisma.TemplateWhereInput = { ...whereReplica,
   state: { not: 'ORPHANED' },
 };
 
@@ -64,7 +63,7 @@ export async function findTemplatesByName(
 ): Promise<ServableTemplate[]> {
   const inCluster = whereCluster(cluster);
   const originals = await prisma.template.findMany({
-    where: { ...inCluster, name, isReplica: false, isClassTemplate: false, state: { not: 'MISSING' } },
+    where: { ...inCluster, name, ...whereActsAsOriginal, state: { not: 'MISSING' } },
     select: { vmid: true, clusterId: true, clusterIp: true },
   });
   const replicas = listCopyConditions(originals).map((copy) => ({ ...attachedReplica, ...copy }));

@@ -1,5 +1,6 @@
 import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
 import type { Table } from './tables.ts';
+import { whereActsAsOriginal } from '../lib/template-role.ts';
 
 /** The clusters and global resources that a caller may access. */
 export interface AccessScope {
@@ -68,8 +69,7 @@ function getTeacherCondition(model: string, { ownerId, clusters }: AccessScope):
   const source: Prisma.TemplateWhereInput = {
     clusterId: clusters ? { in: [...clusters] } : { not: null },
     classId: null,
-    isClassTemplate: false,
-    isReplica: false,
+    ...whereActsAsOriginal,
     state: { not: 'MISSING' },
     integrity: 'VERIFIED',
     version: { isNot: { revokedFrom: { not: null }, revokesLater: false } },

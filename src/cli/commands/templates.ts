@@ -12,6 +12,7 @@ import { writeBlocks, writeJson, writeLine, type Block } from '../output/writer.
 import { registerAdopt, registerRestore } from './adoption.ts';
 import { assertClusterAndNodeExist } from './clusters/view.ts';
 import { registerHistory } from './template-history.ts';
+import { getTemplateRole } from '../../lib/template-role.ts';
 
 interface ListOptions extends ClusterOptions {
   readonly node?: string;
@@ -281,9 +282,9 @@ function formatProblem({ state, integrity }: TemplateView): Cell {
 }
 
 function summarizeTemplates(templates: readonly TemplateView[]): string {
-  const labels = { original: 'original', replica: 'replica', class: 'class template' };
-  const parts = Object.entries(labels).flatMap(([role, label]) => {
-    const amount = templates.filter((template) => getRole(template) === role).length;
+  const labels = { original: 'original', 'link-copy': 'original', replica: 'replica', 'class-base': 'class template' };
+  const parts = [...new Set(Object.values(labels))].flatMap((label) => {
+    const amount = templates.filter((template) => labels[getTemplateRole(template)] === label).length;
     return amount === 0 ? [] : [pluralize(amount, label)];
   });
   const bytes = templates.reduce((sum, { diskBytes }) => sum + (diskBytes ?? 0n), 0n);
@@ -321,15 +322,10 @@ function describeTemplateDetails(template: TemplateView, now: number): Block[] {
   ];
 }
 
-function getRole({ isReplica, isClassTemplate }: TemplateView): 'original' | 'replica' | 'class' {
-  if (isClassTemplate) return 'class';
-  return isReplica ? 'replica' : 'original';
-}
-
 function formatRole(template: TemplateView): string {
-  const role = getRole(template);
+  const role = getTemplateRole(template);
   const { classId, sourceClusterId, sourceVmid } = template;
-  if (role === 'class') return classId === null ? 'class' : `class ${classId}`;
+  if (role === 'class-base') return classId === null ? 'class' : `class ${classId}`;
   if (sourceClusterId !== null) return `from ${sourceClusterId} ${sourceVmid ?? ''}`.trimEnd();
   return role === 'replica' && sourceVmid !== null ? `replica of ${sourceVmid}` : role;
 }

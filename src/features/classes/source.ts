@@ -15,6 +15,7 @@ import type { TemplateRow } from './model.ts';
 import { listStaticAddresses } from './plan/addresses.ts';
 import type { DriveUse, SourceDrive, SourceFacts } from './plan/facts.ts';
 import { findLogin } from './plan/login.ts';
+import { getTemplateRole, whereReplica } from '../../lib/template-role.ts';
 
 const mebibyte = 1024 ** 2;
 
@@ -38,7 +39,7 @@ export async function findOriginal(
     const message = `Template ${vmid} was not found in the last scan of cluster "${clusterId}".`;
     throw new ClassError('SOURCE_NOT_FOUND', message, { field }).suggest('template-hub scan');
   }
-  if (!found.isClassTemplate) return { ...found, node: found.node };
+  if (getTemplateRole(found) !== 'class-base') return { ...found, node: found.node };
   const message = `Template ${vmid} is the base template of a class and cannot be used as a source. Choose the original template instead.`;
   throw new ClassError('CLASS_TEMPLATE_AS_SOURCE', message, { field });
 }
@@ -239,8 +240,7 @@ async function findReplicas(
     where: {
       clusterId,
       sourceVmid: vmid,
-      isReplica: true,
-      isClassTemplate: false,
+      ...whereReplica,
       state: 'PRESENT',
       integrity: 'VERIFIED',
       sourceGeneration: generation,

@@ -6,6 +6,7 @@ import { whereListed } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import type { ResolutionFacts, ResolutionRequest, VersionInstance } from './plan/resolution.ts';
+import { whereReplica } from '../../lib/template-role.ts';
 
 /** Reads the data needed to resolve a channel to a template, within the caller's access scope. */
 export async function readResolutionFacts(
@@ -96,8 +97,7 @@ async function findInstances(prisma: Database, where: Prisma.TemplateWhereInput)
     .map(({ clusterId, vmid }) => ({
       clusterId,
       sourceVmid: vmid,
-      isReplica: true,
-      isClassTemplate: false,
+      ...whereReplica,
       state: 'PRESENT' as const,
     }));
   const templates = await prisma.template.findMany({

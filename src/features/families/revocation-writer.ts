@@ -3,6 +3,7 @@ import { changeRevocation, getBuildKey, readRevokedBuilds } from '../../inventor
 import type { Database } from '../../store/database.ts';
 import { parseVersionBuilds } from './plan/claims.ts';
 import type { DesiredFamily } from './plan/desired-state.ts';
+import { getTemplateRole, whereActsAsOriginal } from '../../lib/template-role.ts';
 
 type RevocationColumns = Pick<FamilyVersion, 'revokedFrom'> &
   Partial<Pick<FamilyVersion, 'revokedReason' | 'revokedBy' | 'revokedByAdmin' | 'retiredAt'>>;
@@ -16,17 +17,16 @@ export async function writeRevocation(
   const { revokesLater } = changeRevocation(undefined, columns.revokedFrom, now);
   await database.familyVersion.update({ where: { id: version.id }, data: { ...columns, revokesLater } });
   const { accepted, machines: recorded = {} } = parseVersionBuilds(version);
-  const isOriginal = { isReplica: false, isClassTemplate: false };
   const originals = await database.template.findMany({
-    where: { ...isOriginal, OR: [{ versionId: version.id }, { buildId: { in: accepted } }] },
+    where: { ...whereActsAsOriginal, OR: [{ versionId: version.id }, { buildId: { in: accepted } }] },
   });
   const machines = new Map<string | null, string>(Object.entries(recorded));
-  for (const { buildId, machineId, sourceClusterId } of originals)
-    if (sourceClusterId === null && machineId) machines.set(buildId, machineId);
+  for (const row of originals)
+    if (getTemplateRole(row) === 'original' && row.machineId) machines.set(row.buildId, row.machineId);
   const stored = await readRevokedBuilds(database);
   const machineIds = accepted.flatMap((id) => machines.get(id) ?? stored.get(id)?.machineId ?? []);
   const backups = await database.template.findMany({
-    where: { ...isOriginal, versionId: null, state: { not: 'MISSING' }, machineId: { in: machineIds } },
+    where: { ...whereActsAsOriginal, versionId: null, state: { not: 'MISSING' }, machineId: { in: machineIds } },
   });
   for (const buildId of new Set([...accepted, ...[...originals, ...backups].map(getBuildKey)])) {
     const times = changeRevocation(stored.get(buildId), columns.revokedFrom, now);

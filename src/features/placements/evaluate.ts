@@ -24,6 +24,7 @@ import { findUnknownPolicyNames } from './policy/validation.ts';
 import { findRequirement, findSuccessor, groupSameNames, type RequiredOriginal } from './requirements.ts';
 import type { Catalog, ClusterSnapshot, SnapshotStep, SnapshotTemplate } from './snapshot.ts';
 import { listDisputedChannels, type DisputedChannel } from './unconfirmed.ts';
+import { getTemplateRole } from '../../lib/template-role.ts';
 
 /** An original, a link copy or a class base template. */
 export interface EvaluatedOriginal extends SnapshotTemplate {
@@ -219,7 +220,7 @@ function evaluateOriginals(
       ...row,
       tags: splitNames(row.tags),
       pool: row.pool ?? undefined,
-      isClassBase: row.isClassTemplate,
+      isClassBase: getTemplateRole(row) === 'class-base',
       storages: readCloneStorages(row),
       withdrawal,
       demand,
@@ -275,7 +276,7 @@ function listDuplicates(
         demand !== undefined ||
         aliases.some(({ family }) => family.versions.some(({ id }) => id === versionId));
       const replicas = group
-        .filter((row) => row.state === 'PRESENT' && row.integrity === 'VERIFIED' && !row.isClassTemplate)
+        .filter((row) => row.state === 'PRESENT' && row.integrity === 'VERIFIED' && getTemplateRole(row) !== 'class-base')
         .filter((row) => !hasAliases || row.sourceGeneration === null);
       return replicas.length > Math.max(1, demand?.count ?? 1) ? [replicas] : [];
     });

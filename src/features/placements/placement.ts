@@ -7,6 +7,7 @@ import type { Blocker } from './blockers.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { describeModifiedCopy, outdatedKept, type Requirement } from './requirements.ts';
 import type { SnapshotNode, SnapshotStep, SnapshotTemplate } from './snapshot.ts';
+import { getTemplateRole } from '../../lib/template-role.ts';
 
 /** The replication status of one original on one node. */
 export type PlacementStatus =
@@ -260,7 +261,7 @@ export interface PlacementCount {
 
 /** Counts a cluster's placements, with orphaned replicas and without class templates. Sorted by status. */
 export function countPlacements({ id, nodes, originals, orphans }: PlacedCluster): PlacementCount[] {
-  const isCounted = ({ isClassTemplate }: SnapshotTemplate) => !isClassTemplate;
+  const isCounted = (row: SnapshotTemplate) => getTemplateRole(row) !== 'class-base';
   const all = listPlacements({
     id,
     nodes,

@@ -5,6 +5,7 @@ import type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from './evaluat
 import { findObstacle, isSourceDelay, type NodePlacement } from './placement.ts';
 import { matchesSelector } from './policy/selection.ts';
 import type { SnapshotLink } from './snapshot.ts';
+import { actsAsOriginal, getTemplateRole } from '../../lib/template-role.ts';
 
 /** A node or cluster where an original cannot be cloned, or does not count because the policy excludes it. */
 export interface Gap {
@@ -97,7 +98,7 @@ export function listLinkGaps(
     families.flatMap((family) => family.versions.map(({ id }) => [id, family.id] as const)),
   );
   const listOriginals = ({ originals }: ClusterEvaluation) =>
-    originals.filter(({ isClassTemplate, integrity }) => !isClassTemplate && integrity !== 'UNVERIFIED');
+    originals.filter((row) => actsAsOriginal(row) && row.integrity !== 'UNVERIFIED');
   return links.flatMap((link) => {
     const [from, to] = [link.fromId, link.toId].map((id) => clusters.find((cluster) => cluster.id === id));
     if (!from || !to) return [];
@@ -117,7 +118,7 @@ export function listLinkGaps(
       .filter(
         ({ vmid, mergedWith }) => attempted.has(vmid) || !mergedWith.some((other) => attempted.has(other)),
       )
-      .filter((row) => isWanted(row) && row.sourceClusterId === null && row.withdrawal !== 'RETIRED')
+      .filter((row) => isWanted(row) && getTemplateRole(row) === 'original' && row.withdrawal !== 'RETIRED')
       .filter((row) => !transferred.has(row.buildId) && isSelected(link, row));
     const versions = new Set(sources.map(({ versionId }) => versionId));
     const sourceFamilies = new Set(sources.flatMap(({ versionId }) => familyIds.get(versionId) ?? []));

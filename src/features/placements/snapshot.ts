@@ -19,6 +19,7 @@ import { aliasRulesSchema, latestChannel, listAliases } from './aliases.ts';
 import { basisColumns, choosePolicy } from './blockers.ts';
 import { namesakesSchema, type Namesake } from './namesakes.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from './policy/policy.ts';
+import { roleColumns } from '../../lib/template-role.ts';
 
 export interface SnapshotChannel {
   readonly name: string;
@@ -83,11 +84,9 @@ const templateColumns = {
   integrity: true,
   integrityCode: true,
   integrityDetail: true,
-  isReplica: true,
-  isClassTemplate: true,
+  ...roleColumns,
   classId: true,
   sourceVmid: true,
-  sourceClusterId: true,
   sourceGeneration: true,
   versionId: true,
   buildId: true,

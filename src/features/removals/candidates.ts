@@ -18,6 +18,7 @@ import { channelTagPrefix, normalizeTag, readClusterEvaluation } from '../placem
 import type { PlannedRemoval } from '../replication/index.ts';
 import type { Candidate, CandidateVersion } from './plan/gate.ts';
 import { readRecovery } from './recovery.ts';
+import { getTemplateRole, whereActsAsOriginal } from '../../lib/template-role.ts';
 
 export interface RemovalContext {
   readonly store: Store;
@@ -49,11 +50,11 @@ export async function readCandidates<Selected extends SelectedTemplate>(
 
 async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
   const { prisma } = store;
-  const exists = { state: { not: 'MISSING' }, isClassTemplate: false } as const;
+  const exists = { state: { not: 'MISSING' } } as const;
   const [rows, originals, families, evaluation, pending, recovery] = await Promise.all([
-    prisma.template.findMany({ where: { clusterId, state: exists.state } }),
+    prisma.template.findMany({ where: { clusterId, ...exists } }),
     prisma.template.findMany({
-      where: { ...exists, isReplica: false, sourceClusterId: null, cluster: { configured: true } },
+      where: { ...exists, ...whereActsAsOriginal, sourceClusterId: null, cluster: { configured: true } },
       select: { id: true, buildId: true },
     }),
     prisma.family.findMany({ include: { versions: true, channels: true } }),
@@ -69,7 +70,7 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
       builds: parseVersionBuilds(version).accepted,
     }));
   });
-  const members = rows.filter((row) => !row.isClassTemplate && row.integrity !== 'UNVERIFIED');
+  const members = rows.filter((row) => getTemplateRole(row) !== 'class-base' && row.integrity !== 'UNVERIFIED');
   return {
     now: clock.now(),
     recovery,

@@ -28,6 +28,7 @@ import { describeRemovals, partitionRemovals, type PartitionedRemovals } from '.
 import type { ReplicationRuntime } from './runtime.ts';
 import { scanOnce } from './scan.ts';
 import type { RemovalRequest, RemovalResult, ReplicaRemoval, ReplicaSelection } from './types.ts';
+import { actsAsOriginal, getTemplateRole } from '../../lib/template-role.ts';
 
 type RequestedRemoval = RemovalTarget & ReplicaRemoval;
 
@@ -151,9 +152,9 @@ async function findMatchingReplicas(
     where: { clusterId, isClassTemplate: false, node: { not: null }, state: { not: 'MISSING' } },
     orderBy: { vmid: 'asc' },
   });
-  const replicas = rows.filter(({ isReplica, sourceVmid }) => isReplica && sourceVmid !== null);
+  const replicas = rows.filter((row) => getTemplateRole(row) === 'replica' && row.sourceVmid !== null);
   if (sourceVmids) {
-    const known = new Set(rows.map(({ isReplica, sourceVmid, vmid }) => (isReplica ? sourceVmid : vmid)));
+    const known = new Set(rows.map((row) => (actsAsOriginal(row) ? row.vmid : row.sourceVmid)));
     const unknown = sourceVmids.find((vmid) => !known.has(vmid));
     if (unknown === undefined)
       return replicas.filter((row) => sourceVmids.some((vmid) => vmid === row.sourceVmid));
@@ -203,7 +204,7 @@ function toRequestedRemoval(
   if (!row.isReplica || row.sourceVmid === null) {
     throw new JobError('NOT_A_REPLICA', `Template ${vmid} is an original; only replicas can be removed.`);
   }
-  if (row.isClassTemplate) {
+  if (getTemplateRole(row) === 'class-base') {
     const owner = row.classId === null ? 'a class' : `class ${row.classId}`;
     throw new JobError(
       'NOT_A_REPLICA',

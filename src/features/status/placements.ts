@@ -15,6 +15,7 @@ import {
 import { createRemedy, createRunRemedy, identifyCause, isCauseOf, listGrantCommands } from './causes.ts';
 import { describeInUse, isInUse } from './in-use.ts';
 import { addSentence, type Topic } from './problem.ts';
+import { actsAsOriginal } from '../../lib/template-role.ts';
 
 /**
  * Reports each online node where a required replica is missing or outdated. Unavailable nodes are reported
@@ -23,8 +24,7 @@ import { addSentence, type Topic } from './problem.ts';
 export function listCopyProblems({ id, originals, storageNames }: ClusterEvaluation): Problem[] {
   return originals
     .filter(
-      ({ isClassTemplate, integrity }) =>
-        !isClassTemplate && integrity !== 'UNVERIFIED' && integrity !== 'UNTRUSTED',
+      (row) => actsAsOriginal(row) && row.integrity !== 'UNVERIFIED' && row.integrity !== 'UNTRUSTED',
     )
     .flatMap((original) =>
       original.placements

@@ -18,6 +18,7 @@ import { findRepairExclusion } from '../replication/index.ts';
 import { createRemedy, createRunRemedy } from './causes.ts';
 import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
 import { formatGuest, type ProblemSource, type Topic } from './problem.ts';
+import { getTemplateRole, roleColumns, whereActsAsOriginal, whereReplica } from '../../lib/template-role.ts';
 
 const subject = 'templates';
 const guestColumns = { clusterId: true, node: true, vmid: true, name: true, assignedName: true } as const;
@@ -225,7 +226,7 @@ const revokedBuildAdvice = 'The build is revoked. Remove these last copies unles
 const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
   const { prisma } = store;
   const orphans = await prisma.template.findMany({
-    where: { clusterId: { in: clusterIds }, state: 'ORPHANED', isReplica: true, isClassTemplate: false },
+    where: { clusterId: { in: clusterIds }, state: 'ORPHANED', ...whereReplica },
     select: { ...guestColumns, sourceVmid: true, buildId: true, builtAt: true, integrity: true },
     orderBy: { vmid: 'asc' },
   });
@@ -236,9 +237,7 @@ const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
     select: { buildId: true },
   });
   const originals = await prisma.template.findMany({
-    where: {
-      isReplica: false,
-      isClassTemplate: false,
+    where: { ...whereActsAsOriginal,
       buildId: { not: null },
       integrity: { not: 'UNVERIFIED' },
     },
@@ -248,7 +247,7 @@ const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
       buildId: true,
       builtAt: true,
       machineId: true,
-      sourceClusterId: true,
+...roleColumns,
     },
   });
   const revoked = (await prisma.revokedBuild.findMany()).filter((build) => isRevoked(build, clock.now()));
@@ -262,7 +261,7 @@ const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
     if (!first) return [];
     const original = first.sourceVmid === null ? 'The original' : `Original ${first.sourceVmid}`;
     // An edited replica would change the build, and an adopted replica of a link copy would stop following the link.
-    const isLinked = present.some((row) => row.sourceClusterId === null && row.buildId === first.buildId);
+    const isLinked = present.some((row) => getTemplateRole(row) === 'original' && row.buildId === first.buildId);
     const isReleased = released.some(({ buildId }) => buildId === first.buildId);
     // An adopted replica takes the lost original's name, and would compete with a restored or rebuilt original.
     const isLocal = ({ clusterId }: Pick<TemplateRow, 'clusterId'>) => clusterId === first.clusterId;

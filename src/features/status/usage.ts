@@ -1,5 +1,6 @@
 import { finalPhases } from '../../jobs/index.ts';
 import type { Store } from '../../store/store.ts';
+import { getTemplateRole } from '../../lib/template-role.ts';
 
 /** Provisioned disk sizes in one cluster. Thin-provisioned disks may occupy less space. */
 export interface StorageUsage {
@@ -26,8 +27,10 @@ export async function readStorageUsage({ prisma }: Store): Promise<StorageUsage[
   ]);
   return clusters.map(({ id }) => {
     const usage = { clusterId: id, originalBytes: 0n, replicaBytes: 0n, classBytes: 0n, plannedBytes: 0n };
-    for (const { clusterId, isReplica, isClassTemplate, _sum: sum } of templates) {
-      const category = isClassTemplate ? 'classBytes' : isReplica ? 'replicaBytes' : 'originalBytes';
+    for (const { clusterId, _sum: sum, ...flags } of templates) {
+      // Link copies count as originals.
+      const role = getTemplateRole({ ...flags, sourceClusterId: null });
+      const category = role === 'class-base' ? 'classBytes' : role === 'replica' ? 'replicaBytes' : 'originalBytes';
       if (clusterId === id) usage[category] += sum.diskBytes ?? 0n;
     }
     for (const step of steps) if (step.clusterId === id) usage.plannedBytes += step.bytesTotal;

@@ -5,12 +5,13 @@
  */
 import type { ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
+import { getTemplateRole, type RoleColumns } from '../../lib/template-role.ts';
 
 /** Returns whether a template has replaced a lost original, which gives it the build ID of another guest. */
 export function isAdoptedOriginal(
-  row: Pick<TemplateRow, 'isReplica' | 'isClassTemplate' | 'sourceClusterId' | 'buildId' | 'generation'>,
+  row: RoleColumns & Pick<TemplateRow, 'buildId' | 'generation'>,
 ): boolean {
-  if (row.isReplica || row.isClassTemplate || row.sourceClusterId !== null) return false;
+  if (getTemplateRole(row) !== 'original') return false;
   return row.buildId !== null && row.generation !== null && row.buildId !== row.generation;
 }
 

@@ -11,6 +11,7 @@ import {
   type MarkerTransfer,
 } from './marker.ts';
 import { isPublished } from './publication.ts';
+import { getTemplateRole } from '../../lib/template-role.ts';
 
 /** The lineage columns of a `Template` row. */
 export type LineageRow = Pick<TemplateRow, 'vmid' | 'name' | 'isReplica' | 'isClassTemplate' | 'classId'> &
@@ -292,8 +293,9 @@ function lineageFromRow({
     classId: classId ?? undefined,
     marked: false,
   };
-  if (isClassTemplate) return { role: 'class-base', ...origin };
-  if (isReplica && sourceVmid !== null && sourceVmid !== vmid) return { role: 'replica', ...origin };
+  const role = getTemplateRole({ isReplica, isClassTemplate, sourceClusterId });
+  if (role === 'class-base') return { role, ...origin };
+  if (role === 'replica' && sourceVmid !== null && sourceVmid !== vmid) return { role, ...origin };
   return { role: 'original', marked: false };
 }
 

@@ -11,6 +11,7 @@ import {
 import { isPublished } from '../lineage/publication.ts';
 import type { LineageProof } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
+import { getTemplateRole, roleColumns } from '../../lib/template-role.ts';
 
 /** A guest and the unverified lineage indicated by its notes and name. */
 export interface Claim {
@@ -37,11 +38,9 @@ export const evidenceColumns = {
   buildId: true,
   imported: true,
   copiedAt: true,
-  isReplica: true,
-  isClassTemplate: true,
+  ...roleColumns,
   sourceVmid: true,
   sourceGeneration: true,
-  sourceClusterId: true,
 } as const;
 
 export type EvidenceRow = Pick<TemplateRow, keyof typeof evidenceColumns>;
@@ -184,8 +183,8 @@ function matchesRow({ kind, source, generation, transfer }: Marker, row: Evidenc
   return source === row.sourceVmid && (transfer?.from ?? null) === row.sourceClusterId;
 }
 
-export function isCopy({ isReplica, isClassTemplate, sourceClusterId }: EvidenceRow): boolean {
-  return isReplica || isClassTemplate || sourceClusterId !== null;
+export function isCopy(row: EvidenceRow): boolean {
+  return getTemplateRole(row) !== 'original';
 }
 
 function isOriginal(row: EvidenceRow): boolean {

@@ -4,6 +4,7 @@ import type { Lineage } from '../lineage/lineage.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
 import { areShared, listCloneStorages, readCloneStorages } from '../shared-storage.ts';
 import { toRowKind, type TemplateRow } from '../template-rows.ts';
+import { getTemplateRole } from '../../lib/template-role.ts';
 
 /** The columns of a `Template` row that may be set from scan results. */
 export type ScannedColumns = Omit<
@@ -66,7 +67,7 @@ function toLineageColumns(
     return { ...originalColumns, sourceClusterId, sourceVmid: vmid, sourceGeneration: generation };
   }
   if (role === 'original') {
-    const isPlain = !row || (!row.isReplica && !row.isClassTemplate && row.sourceClusterId === null);
+    const isPlain = !row || getTemplateRole(row) === 'original';
     return isPlain ? {} : { ...originalColumns, sourceVmid: null, sourceNode: null, sourceGeneration: null };
   }
   // A deleted class keeps only the templates that were created for it.

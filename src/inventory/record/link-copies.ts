@@ -29,6 +29,7 @@ import type { LinkedOriginal, LinkedOriginals, ObservedTemplate } from '../obser
 import type { TemplateRow } from '../template-rows.ts';
 import { findChangedColumns, type ScannedColumns } from './columns.ts';
 import { listStateChanges } from './state-changes.ts';
+import { getTemplateRole } from '../../lib/template-role.ts';
 
 /**
  * Returns `Template.comparedSettings` for a scanned template.
@@ -67,7 +68,7 @@ export function compareLinkCopies(
 ): { row: TemplateRow; columns: Columns }[] {
   const replicas = Map.groupBy(
     rows.filter(
-      ({ isReplica, isClassTemplate, state }) => isReplica && !isClassTemplate && state !== 'ORPHANED',
+      (row) => getTemplateRole(row) === 'replica' && row.state !== 'ORPHANED',
     ),
     ({ sourceVmid }) => sourceVmid,
   );

@@ -13,6 +13,7 @@ import type { TemplateRow } from '../template-rows.ts';
 import { findChangedColumns, toTemplateColumns, type RowContext, type ScannedColumns } from './columns.ts';
 import { toComparedSettings } from './link-copies.ts';
 import { listStateChanges } from './state-changes.ts';
+import { getTemplateRole } from '../../lib/template-role.ts';
 
 /** A change history entry. `rowId` is undefined if the template's row does not exist yet. */
 export interface RowChange {
@@ -201,7 +202,7 @@ function computeState({
   if (
     role === 'class-base' &&
     row?.state === 'ORPHANED' &&
-    row.isClassTemplate &&
+    getTemplateRole(row) === 'class-base' &&
     !templatesByVmid.has(sourceVmid ?? 0)
   )
     return 'ORPHANED';
@@ -252,9 +253,9 @@ function updateUnobservedRow(
   }: Omit<StateInput, 'lineage' | 'row'> & { result: TemplateChanges; sourceReused?: boolean },
 ): void {
   if (row.state === 'MISSING') return;
-  const { isReplica, isClassTemplate, sourceVmid, sourceGeneration } = row;
+  const { sourceVmid, sourceGeneration } = row;
   const lineage: Lineage = {
-    role: isReplica && !isClassTemplate ? 'replica' : 'original',
+    role: getTemplateRole(row) === 'replica' ? 'replica' : 'original',
     marked: false,
     sourceReused,
     sourceVmid: sourceVmid ?? undefined,

@@ -1,5 +1,6 @@
 import { whereListed } from '../../store/clusters.ts';
 import type { Store } from '../../store/store.ts';
+import { whereActsAsOriginal } from '../../lib/template-role.ts';
 
 /** The VMID and node to use in example queries if the database has no templates. */
 const defaultExample: GraphiqlExample = { vmid: 9000, node: 'pve1' };
@@ -7,10 +8,7 @@ const defaultExample: GraphiqlExample = { vmid: 9000, node: 'pve1' };
 /** Picks an existing template and a target node to use in the example queries. */
 export async function findGraphiqlExample({ prisma }: Store): Promise<GraphiqlExample> {
   const original = await prisma.template.findFirst({
-    where: {
-      ...whereListed,
-      isReplica: false,
-      isClassTemplate: false,
+    where: { ...whereListed, ...whereActsAsOriginal,
       state: 'PRESENT',
       clusterId: { not: null },
     },

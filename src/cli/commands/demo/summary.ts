@@ -1,6 +1,7 @@
 import type { TemplateHub } from '../../../app/main.ts';
 import type { PlanPreview } from '../../../features/replication/index.ts';
 import { demoInputs } from './examples.ts';
+import { whereActsAsOriginal, whereReplica } from '../../../lib/template-role.ts';
 
 /** Placement states in which a required replica does not exist. */
 const missingStates = new Set(['PLANNED', 'IN_PROGRESS', 'FAILED', 'BLOCKED']);
@@ -26,9 +27,9 @@ export async function countDemo(hub: TemplateHub, plan: readonly PlanPreview[]) 
     clusters: await prisma.cluster.count(),
     nodes: await prisma.node.count(),
     originals: await prisma.template.count({
-      where: { ...present, isReplica: false, isClassTemplate: false },
+      where: { ...present, ...whereActsAsOriginal },
     }),
-    replicas: await prisma.template.count({ where: { ...present, isReplica: true, isClassTemplate: false } }),
+    replicas: await prisma.template.count({ where: { ...present, ...whereReplica } }),
     /** Number of required replicas that are missing from online nodes. */
     missing: missing.length,
   };

@@ -4,14 +4,16 @@ import { FormSheet } from '../../actions/sheets.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, mutation } from '../../live/graphql.ts';
 import type { LineageRow } from './lineage-tree.ts';
+import { getTemplateRole } from '../../../lib/template-role.ts';
 
 const adoptDocument = graphql(mutation('adoptTemplate', '__typename'));
 
 /** Returns the problem that adopting the template would resolve, if any. */
-export function findAdoptionCause({ state, integrity, isReplica, isClassTemplate }: LineageRow) {
+export function findAdoptionCause(row: LineageRow) {
+  const { state, integrity } = row;
   if (state === 'MISSING') return undefined;
   if (integrity === 'UNVERIFIED' || integrity === 'MODIFIED') return integrity;
-  return state === 'ORPHANED' && isReplica && !isClassTemplate ? state : undefined;
+  return state === 'ORPHANED' && getTemplateRole(row) === 'replica' ? state : undefined;
 }
 
 const roleLabels = {

@@ -1,4 +1,5 @@
 import { graphql, type FragmentOf } from '../../live/graphql.ts';
+import { getTemplateRole } from '../../../lib/template-role.ts';
 
 export const lineageFields = graphql(`
   fragment Lineage on Template {
@@ -60,7 +61,7 @@ export function buildLineage(rows: readonly LineageRow[]): Branch[] {
     const { sourceVmid } = base ?? row;
     const branch = find(clusterId, sourceVmid) ?? create(clusterId, sourceVmid);
     if (row.class) branch.classes.set(row.class.databaseId, row.class.name);
-    else if (!row.isClassTemplate) branch.replicas.push(row);
+    else if (getTemplateRole(row) === 'replica') branch.replicas.push(row);
   }
   const roots: Branch[] = [];
   for (const branch of branches) {
@@ -74,8 +75,8 @@ export function buildLineage(rows: readonly LineageRow[]): Branch[] {
   return roots;
 }
 
-function isSource({ isReplica, isClassTemplate, sourceClusterId }: LineageRow): boolean {
-  return sourceClusterId !== null || !(isReplica || isClassTemplate);
+function isSource(row: LineageRow): boolean {
+  return row.sourceClusterId !== null || getTemplateRole(row) === 'original';
 }
 
 function contains(root: Branch, branch: Branch): boolean {

@@ -11,6 +11,7 @@ import { canOpen } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { compareNames, formatBytes } from '../../texts/format.ts';
 import { getTemplatePath, TemplateTag } from './template-tag.tsx';
+import { getTemplateRole } from '../../../lib/template-role.ts';
 
 const listDocument = graphql(`
   query TemplateList($after: String, $where: TemplateWhere, $order: TemplateOrder!) {
@@ -148,9 +149,10 @@ function listColumns(clusterNames: Readonly<Record<string, string>>): ListColumn
 type ListRow = ResultOf<typeof listDocument>['templates']['nodes'][number];
 
 function describeKind(row: ListRow): string {
-  if (row.isClassTemplate) return 'Class base template';
+  const role = getTemplateRole(row);
+  if (role === 'class-base') return 'Class base template';
   if (row.sourceClusterId !== null)
     return `Copied from ${row.sourceVmid ? `template ${row.sourceVmid} in ` : ''}cluster ${row.sourceClusterId}`;
-  if (!row.isReplica) return 'Original';
+  if (role === 'original') return 'Original';
   return row.sourceVmid === null ? 'Replica' : `Replica of ${row.sourceVmid}`;
 }

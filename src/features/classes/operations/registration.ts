@@ -25,6 +25,7 @@ import { ClassError } from '../errors.ts';
 import { parseClassInput, registerClassTemplateSchema, type RegisterClassTemplateInput } from '../input.ts';
 import type { ClassRow, TemplateRow } from '../model.ts';
 import { findOriginal } from '../source.ts';
+import { getTemplateRole } from '../../../lib/template-role.ts';
 
 type RegistrationRequest = z.output<typeof registerClassTemplateSchema>;
 type Registration = RegistrationRequest & { clusterId: string; node: string };
@@ -202,7 +203,7 @@ async function rejectFamilyMember(database: Database, { clusterId, vmid }: Regis
     state: { notIn: ['MISSING' as const, 'ORPHANED' as const] },
   };
   const rows = await database.template.findMany({ where: { ...existing, vmid } });
-  const originals = rows.flatMap((row) => (row.isReplica ? (row.sourceVmid ?? []) : row.vmid));
+  const originals = rows.flatMap((row) => (getTemplateRole(row) === 'replica' ? (row.sourceVmid ?? []) : row.vmid));
   const members = await database.template.count({
     where: { ...existing, vmid: { in: originals }, versionId: { not: null } },
   });

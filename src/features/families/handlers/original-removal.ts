@@ -19,6 +19,7 @@ import { computeRemovalDate } from '../plan/retention.ts';
 import { reconcileFamilies } from '../reconciler.ts';
 import { lockFamilies } from '../repository.ts';
 import { parseStoredFamily } from '../spec.ts';
+import { whereActsAsOriginal } from '../../../lib/template-role.ts';
 
 /**
  * Authorizes and audits the removal of a retired original, after evaluating its family and reading the guest
@@ -178,10 +179,9 @@ export async function readPendingOriginals(
   database: Pick<Database, 'pendingOriginalRemoval'>,
   clusterId: string,
 ): Promise<PendingOriginalRemoval[]> {
-  const isOriginal = { clusterId, state: 'PRESENT', isReplica: false, isClassTemplate: false } as const;
   const version = { retiredAt: { not: null }, channels: { none: {} } };
   const rows = await database.pendingOriginalRemoval.findMany({
-    where: { template: { ...isOriginal, version } },
+    where: { template: { ...whereActsAsOriginal, clusterId, state: 'PRESENT', version } },
     include: { template: { include: { version: { include: { family: true } } } } },
     orderBy: { templateId: 'asc' },
   });

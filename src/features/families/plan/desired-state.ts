@@ -10,6 +10,7 @@ import { chooseLatest, findChannelVersion, latestChannel } from './channels.ts';
 import { parseVersionBuilds, type BuildClaim } from './claims.ts';
 import { findRetired, listRetirementWarnings } from './retention.ts';
 import { compareVersions, isValidVersion, type VersionFacts } from './versions.ts';
+import { getTemplateRole } from '../../../lib/template-role.ts';
 
 export interface DesiredVersion extends VersionFacts {
   /** The database ID, or undefined if the version has not been stored yet. */
@@ -48,7 +49,7 @@ export interface Coverage {
 export function computeCoverage(evaluation: Evaluation): Coverage {
   const all = evaluation.clusters.flatMap(({ originals }) => originals);
   const byId = new Map(all.map((original) => [original.id, original]));
-  const gaps = listGaps(evaluation, ({ isClassTemplate }) => !isClassTemplate);
+  const gaps = listGaps(evaluation, (row) => getTemplateRole(row) !== 'class-base');
   const byTemplate = Map.groupBy(gaps, ({ templateId }) => templateId);
   const aliases = evaluation.clusters.flatMap(({ aliasPlacements }) => aliasPlacements);
   const unconfirmed = evaluation.clusters.flatMap((cluster) => cluster.unconfirmed);
@@ -82,7 +83,7 @@ export function computeCoverage(evaluation: Evaluation): Coverage {
       evaluation.clusters
         .flatMap(({ orphans, carriers }) => [...orphans, ...carriers])
         .flatMap((row) =>
-          row.isClassTemplate || findCloneRefusal({ ...row, isCarrier: true }) ? [] : getBuildKey(row),
+          getTemplateRole(row) === 'class-base' || findCloneRefusal({ ...row, isCarrier: true }) ? [] : getBuildKey(row),
         ),
     ).intersection(evaluation.built),
   };

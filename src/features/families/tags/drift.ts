@@ -29,6 +29,7 @@ import {
   type TagFacts,
   type TaggedGuest,
 } from '../plan/tags.ts';
+import { actsAsOriginal, getTemplateRole, roleColumns } from '../../../lib/template-role.ts';
 
 /** A cluster whose template tags are managed. */
 export interface TaggedCluster {
@@ -200,11 +201,9 @@ const columns = {
   integrity: true,
   integrityCode: true,
   tags: true,
-  isReplica: true,
-  isClassTemplate: true,
+  ...roleColumns,
   classId: true,
   sourceVmid: true,
-  sourceClusterId: true,
   sourceGeneration: true,
   versionId: true,
 } as const;
@@ -294,7 +293,7 @@ function computeReleaseTags(
     return { wanted: [], own: guest.tags.filter((tag) => normalizeTag(tag).startsWith(channelTagPrefix)) };
   const revocation = computeRevocationTags(
     guest,
-    row.isClassTemplate ? undefined : revocations.get(getBuildKey(row)),
+    getTemplateRole(row) === 'class-base' ? undefined : revocations.get(getBuildKey(row)),
   );
   if (!original?.versionId || !family) {
     const { wanted, own } = revocation;
@@ -309,7 +308,7 @@ function computeReleaseTags(
 }
 
 function isCopyOf(row: Row, original: Row): boolean {
-  return row !== original && row.sourceVmid === original.vmid && !row.isClassTemplate && exists(original);
+  return row !== original && row.sourceVmid === original.vmid && getTemplateRole(row) !== 'class-base' && exists(original);
 }
 
 function exists({ state }: Row): boolean {
@@ -324,7 +323,7 @@ function findOriginal(row: Row, byVmid: ReadonlyMap<number, Row>): Row | undefin
   let found: Row | undefined = row;
   for (let depth = 0; found && depth <= maxLineageDepth; depth += 1) {
     // A replica that carries a version takes the place of its original.
-    if (found.versionId !== null || (!found.isReplica && !found.isClassTemplate)) return found;
+    if (found.versionId !== null || actsAsOriginal(found)) return found;
     const source: Row | undefined = found.sourceVmid === null ? undefined : byVmid.get(found.sourceVmid);
     // An orphan's source is gone, so any template that now has the source's VMID is unrelated.
     if (found.state === 'ORPHANED' && source && exists(source)) return undefined;

@@ -8,6 +8,7 @@ import { JobError } from '../../../jobs/index.ts';
 import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import { isOwnTag } from '../../placements/index.ts';
 import type { AdoptionRequest } from '../types.ts';
+import { actsAsOriginal, getTemplateRole } from '../../../lib/template-role.ts';
 
 interface AdoptionInput extends Pick<AdoptionRequest, 'asOriginal' | 'asCopy' | 'confirm'> {
   row: TemplateRow;
@@ -71,9 +72,9 @@ export function planAdoption(input: AdoptionInput): Adoption {
 
 /** Returns whether a template is or was a class base that was registered or imported, rather than cloned. */
 function isRegisteredBase({ row, claim: { marker } }: AdoptionInput): boolean {
-  if (marker?.token === registeredToken)
-    return row.isClassTemplate || (!row.isReplica && row.integrity !== 'UNVERIFIED');
-  return row.isClassTemplate && marker?.kind !== 'class-base';
+  const isRegistered = marker?.token === registeredToken;
+  if (getTemplateRole(row) === 'class-base') return isRegistered || marker?.kind !== 'class-base';
+  return isRegistered && actsAsOriginal(row) && row.integrity !== 'UNVERIFIED';
 }
 
 function acceptClaim({ row, claim, rows, asCopy, confirm, token, now }: AdoptionInput): Adoption {
@@ -119,7 +120,7 @@ function acceptClaim({ row, claim, rows, asCopy, confirm, token, now }: Adoption
 
 function replaceOriginal({ row, claim, rows }: AdoptionInput): Adoption {
   const { vmid, sourceVmid: source, sourceGeneration, buildId } = row;
-  if (!row.isReplica || row.isClassTemplate || row.classId !== null || source === null)
+  if (getTemplateRole(row) !== 'replica' || row.classId !== null || source === null)
     rejectAdoption(
       row,
       'Only a replica can replace an original, and the replica must not belong to a class.',
@@ -130,7 +131,7 @@ function replaceOriginal({ row, claim, rows }: AdoptionInput): Adoption {
       `${row.integrityDetail}, and the other replicas would follow it. Choose another replica, or accept the edits first.`,
     );
   const originals = rows.filter(
-    (other) => !other.isReplica && !other.isClassTemplate && other.buildId === buildId,
+    (other) => actsAsOriginal(other) && other.buildId === buildId,
   );
   const existing = originals.find(({ state }) => state !== 'MISSING');
   if (existing || row.state === 'PRESENT')

@@ -4,6 +4,7 @@ import { compareStrings } from '../../../lib/compare.ts';
 import { builder } from '../builder.ts';
 import { clusterArguments, requireCluster } from '../clusters/arguments.ts';
 import { TemplateState } from '../enums.ts';
+import { getTemplateRole, type TemplateRole } from '../../../lib/template-role.ts';
 
 interface TemplateCount {
   readonly count: number;
@@ -77,16 +78,16 @@ const Stats = builder.objectRef<TemplateCounts>('Stats').implement({
     originalTemplates: t.int({
       description: 'Number of templates that are neither class templates nor replicas.',
       resolve: ({ present }) =>
-        sumCounts(present.filter((group) => !group.isClassTemplate && !group.isReplica)).count,
+        countRole(present, 'original'),
     }),
     replicaTemplates: t.int({
       description: 'Number of replicas, excluding class templates.',
       resolve: ({ present }) =>
-        sumCounts(present.filter((group) => !group.isClassTemplate && group.isReplica)).count,
+        countRole(present, 'replica'),
     }),
     classTemplates: t.int({
       description: 'Number of class base templates, including their replicas.',
-      resolve: ({ present }) => sumCounts(present.filter((group) => group.isClassTemplate)).count,
+      resolve: ({ present }) => countRole(present, 'class-base'),
     }),
     missingTemplates: t.int({
       description:
@@ -165,3 +166,8 @@ builder.queryField('stats', (t) =>
     },
   }),
 );
+
+/** Counts the templates that have a role. Link copies count as originals. */
+function countRole(groups: readonly TemplateGroup[], role: Exclude<TemplateRole, 'link-copy'>): number {
+  return sumCounts(groups.filter((group) => getTemplateRole({ ...group, sourceClusterId: null }) === role)).count;
+}
