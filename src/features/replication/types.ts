@@ -179,9 +179,14 @@ export interface Replicator {
    * Queues a run for each requested cluster, or extends a run that is already queued.
    *
    * @throws {JobError} `CLUSTER_NOT_FOUND`, `TEMPLATE_NOT_FOUND`, `NODE_NOT_FOUND`, `IDEMPOTENCY_CONFLICT`
+   * @throws {IdempotencyKeyError} `INVALID_INPUT` if the key is empty or too long
    */
   request(request: ReplicationRequest): Promise<RunRow[]>;
-  /** Returns the plan for a replication request without executing the plan. */
+  /**
+   * Returns the plan for a replication request without executing the plan.
+   *
+   * @throws {JobError} `CLUSTER_NOT_FOUND`, `TEMPLATE_NOT_FOUND`, `NODE_NOT_FOUND`
+   */
   plan(request: Omit<ReplicationRequest, 'trigger' | 'idempotencyKey'>): Promise<PlanPreview[]>;
   /**
    * Requests cancellation and returns immediately. The worker stops the tasks and deletes partially

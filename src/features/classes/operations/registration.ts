@@ -58,7 +58,19 @@ export interface RegistrationResult {
   readonly template: TemplateRow | null;
 }
 
-/** Registers an existing template as a base template of a class. The operation is idempotent. */
+/**
+ * Registers an existing template as a base template of a class. The operation is idempotent. Unless the server is
+ * offline, it first scans the cluster, even in a dry run.
+ *
+ * @throws {ClassError}
+ * - `INVALID_INPUT` if a value is invalid, the VMIDs are equal, the template belongs to a family, or neither the
+ *   input nor the class names a cluster
+ * - `CLASS_NOT_FOUND`, `CLUSTER_NOT_FOUND`
+ * - `GUEST_NOT_FOUND`, `NOT_A_TEMPLATE` or `BELONGS_TO_ANOTHER_CLASS` for `vmid`
+ * - `SOURCE_NOT_USABLE` if `vmid` is not verified or was published from a teacher VM
+ * - `SOURCE_NOT_FOUND` or `CLASS_TEMPLATE_AS_SOURCE` for `sourceVmid`
+ * @throws {ProxmoxError} If a request fails. The class service converts it to `PROXMOX_FAILURE`.
+ */
 export async function registerClassTemplate(
   context: ClassServiceOptions,
   input: RegisterClassTemplateInput,

@@ -69,10 +69,17 @@ defineMutation('replicate', {
   type: ReplicatePayload,
   args: inputArgument(ReplicateInput, 'The original templates to replicate and the nodes to copy them to.'),
   description:
-    'Creates missing replicas in the background and returns immediately. Subscribe to `replicationRun` for progress.',
+    'Creates missing replicas in the background and returns immediately. Subscribe to `replicationRun` for progress.\n\nUser errors: `INVALID_INPUT`, `CLUSTER_NOT_FOUND`, `TEMPLATE_NOT_FOUND` (also for the VMID of a replica), `NODE_NOT_FOUND`, `IDEMPOTENCY_CONFLICT` and `OFFLINE`. An unreachable cluster or a failed copy is reported in the run or plan instead.',
   run: ({ input }, context) => replicate(input, context),
 });
 
+/**
+ * Queues a run for each requested cluster or, in a dry run, returns the plans.
+ *
+ * @throws {MutationError} `OFFLINE`, or `INVALID_INPUT` from `validatePlacements`
+ * @throws {JobError} `CLUSTER_NOT_FOUND`, `TEMPLATE_NOT_FOUND`, `NODE_NOT_FOUND`, `IDEMPOTENCY_CONFLICT`
+ * @throws {IdempotencyKeyError} `INVALID_INPUT` if the key is empty or too long
+ */
 async function replicate(
   input: typeof ReplicateInput.$inferInput,
   context: GraphqlContext,
