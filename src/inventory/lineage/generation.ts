@@ -1,7 +1,7 @@
-import { hash } from 'node:crypto';
 import type { GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
+import { digest } from '../../lib/digest.ts';
 
 type HashedConfig = Pick<GuestConfig, 'options' | 'disks'>;
 
@@ -56,9 +56,6 @@ function hashContent(
   return digest(content);
 }
 
-function digest(value: unknown): string {
-  return hash('sha256', JSON.stringify(value)).slice(0, 16);
-}
 
 /**
  * Hashes the identifiers that survive a restore from backup or a disk change, but not cloning: a VM's UUID and
