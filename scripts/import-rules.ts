@@ -37,7 +37,13 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   proxmox: base,
   telemetry: ['lib'],
   lib: [],
-  dashboard: ['lib/mutation.ts', 'lib/shell.ts', 'lib/template-role.ts', 'lib/text-decoding.ts', 'lib/webhook-format.ts'],
+  dashboard: [
+    'lib/mutation.ts',
+    'lib/shell.ts',
+    'lib/template-role.ts',
+    'lib/text-decoding.ts',
+    'lib/webhook-format.ts',
+  ],
   simulator: ['lib'],
 };
 

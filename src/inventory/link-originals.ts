@@ -4,13 +4,13 @@
  */
 import { z } from 'zod';
 import { mapName } from '../lib/name-map.ts';
+import { getTemplateRole } from '../lib/template-role.ts';
 import type { Database } from '../store/database.ts';
 import { isReopenedSince, type CopyTimes } from './lineage/generation.ts';
 import { isSuccessor, type FamilyLookup, type RemoteOrigin } from './lineage/lineage.ts';
 import type { LinkedOriginal, LinkedOriginals, ObservedTemplate } from './observation.ts';
 import { withBridges } from './settings.ts';
 import type { TemplateRow } from './template-rows.ts';
-import { getTemplateRole } from '../lib/template-role.ts';
 
 const comparedSchema = z.object({
   settings: z.record(z.string(), z.string()),

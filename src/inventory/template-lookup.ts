@@ -1,12 +1,12 @@
 /** Lookups that tell clients which template to clone. They return only templates that are safe to clone. */
 import type { Prisma, Template } from '../../prisma/generated/sqlite/client.ts';
+import { whereActsAsOriginal, whereReplica } from '../lib/template-role.ts';
 import { whereListed } from '../store/clusters.ts';
 import type { Database } from '../store/database.ts';
 import { findCloneRefusal, readRevocations } from './cloneable.ts';
 import { wherePublished } from './lineage/publication.ts';
 import { isSameCluster, listCopyConditions } from './lineage/relatives.ts';
 import { areShared, readCloneStorages } from './shared-storage.ts';
-import { whereActsAsOriginal, whereReplica } from '../lib/template-role.ts';
 
 /** Identifies a cluster. As in the REST API, `clusterId` takes precedence over `clusterIp`. */
 export interface ClusterFilter {
@@ -48,9 +48,7 @@ async function findServable(prisma: Database, where: Prisma.TemplateWhereInput):
 }
 
 /** An orphaned replica has lost its original, so an original that now has the same VMID is unrelated. */
-const attachedReplica: Prisma.TemplateWhereInput = { ...whereReplica,
-  state: { not: 'ORPHANED' },
-};
+const attachedReplica: Prisma.TemplateWhereInput = { ...whereReplica, state: { not: 'ORPHANED' } };
 
 /**
  * Lists the templates that have a name in Proxmox or as their regular name, and the replicas of originals with that

@@ -1,6 +1,6 @@
 import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
-import type { Table } from './tables.ts';
 import { whereActsAsOriginal } from '../lib/template-role.ts';
+import type { Table } from './tables.ts';
 
 /** The clusters and global resources that a caller may access. */
 export interface AccessScope {

@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { actsAsOriginal, getTemplateRole, whereActsAsOriginal, whereReplica } from '../../src/lib/template-role.ts';
+import {
+  actsAsOriginal,
+  getTemplateRole,
+  whereActsAsOriginal,
+  whereReplica,
+} from '../../src/lib/template-role.ts';
 
 describe.each([
   [false, false, null, 'original', true],
@@ -10,17 +15,21 @@ describe.each([
   [true, false, 'alpha', 'class-base', false],
   [true, true, null, 'class-base', false],
   [true, true, 'alpha', 'class-base', false],
-])('isClassTemplate %s, isReplica %s, sourceClusterId %s', (isClassTemplate, isReplica, sourceClusterId, role, acts) => {
-  const row = { isClassTemplate, isReplica, sourceClusterId };
+])(
+  'isClassTemplate %s, isReplica %s, sourceClusterId %s',
+  (isClassTemplate, isReplica, sourceClusterId, role, acts) => {
+    const row = { isClassTemplate, isReplica, sourceClusterId };
 
-  it(`has the role ${role}`, () => {
-    expect(getTemplateRole(row)).toBe(role);
-    expect(actsAsOriginal(row)).toBe(acts);
-  });
+    it(`has the role ${role}`, () => {
+      expect(getTemplateRole(row)).toBe(role);
+      expect(actsAsOriginal(row)).toBe(acts);
+    });
 
-  it('matches only the query condition of its role', () => {
-    const matches = (where: object) => Object.entries(where).every(([column, value]) => Reflect.get(row, column) === value);
-    expect(matches(whereActsAsOriginal)).toBe(acts);
-    expect(matches(whereReplica)).toBe(role === 'replica');
-  });
-});
+    it('matches only the query condition of its role', () => {
+      const matches = (where: object) =>
+        Object.entries(where).every(([column, value]) => Reflect.get(row, column) === value);
+      expect(matches(whereActsAsOriginal)).toBe(acts);
+      expect(matches(whereReplica)).toBe(role === 'replica');
+    });
+  },
+);

@@ -1,5 +1,6 @@
 import { InvalidArgumentError, type Command } from 'commander';
 import { compareStrings } from '../../lib/compare.ts';
+import { getTemplateRole } from '../../lib/template-role.ts';
 import { collectPages, type ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
 import { graphql, type ResultOf, type VariablesOf } from '../api/graphql.ts';
@@ -12,7 +13,6 @@ import { writeBlocks, writeJson, writeLine, type Block } from '../output/writer.
 import { registerAdopt, registerRestore } from './adoption.ts';
 import { assertClusterAndNodeExist } from './clusters/view.ts';
 import { registerHistory } from './template-history.ts';
-import { getTemplateRole } from '../../lib/template-role.ts';
 
 interface ListOptions extends ClusterOptions {
   readonly node?: string;
@@ -282,7 +282,12 @@ function formatProblem({ state, integrity }: TemplateView): Cell {
 }
 
 function summarizeTemplates(templates: readonly TemplateView[]): string {
-  const labels = { original: 'original', 'link-copy': 'original', replica: 'replica', 'class-base': 'class template' };
+  const labels = {
+    original: 'original',
+    'link-copy': 'original',
+    replica: 'replica',
+    'class-base': 'class template',
+  };
   const parts = [...new Set(Object.values(labels))].flatMap((label) => {
     const amount = templates.filter((template) => labels[getTemplateRole(template)] === label).length;
     return amount === 0 ? [] : [pluralize(amount, label)];

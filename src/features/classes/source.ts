@@ -3,6 +3,7 @@ import { findCloneRefusal, readRevocations } from '../../inventory/cloneable.ts'
 import { fingerprintGeneration, isCopiedDisk, isReopenedSince } from '../../inventory/lineage/generation.ts';
 import { readSettings } from '../../inventory/settings.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
+import { getTemplateRole, whereReplica } from '../../lib/template-role.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getGuestConfig, hasCloneFeature } from '../../proxmox/endpoints/guest-config.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
@@ -15,7 +16,6 @@ import type { TemplateRow } from './model.ts';
 import { listStaticAddresses } from './plan/addresses.ts';
 import type { DriveUse, SourceDrive, SourceFacts } from './plan/facts.ts';
 import { findLogin } from './plan/login.ts';
-import { getTemplateRole, whereReplica } from '../../lib/template-role.ts';
 
 const mebibyte = 1024 ** 2;
 

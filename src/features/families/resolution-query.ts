@@ -2,11 +2,11 @@ import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { findCloneRefusal, readRevocations } from '../../inventory/cloneable.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
 import { findTemplatesByName } from '../../inventory/template-lookup.ts';
+import { whereReplica } from '../../lib/template-role.ts';
 import { whereListed } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import type { ResolutionFacts, ResolutionRequest, VersionInstance } from './plan/resolution.ts';
-import { whereReplica } from '../../lib/template-role.ts';
 
 /** Reads the data needed to resolve a channel to a template, within the caller's access scope. */
 export async function readResolutionFacts(

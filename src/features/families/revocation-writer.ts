@@ -1,9 +1,9 @@
 import type { FamilyVersion } from '../../../prisma/generated/sqlite/client.ts';
 import { changeRevocation, getBuildKey, readRevokedBuilds } from '../../inventory/revocations.ts';
+import { getTemplateRole, whereActsAsOriginal } from '../../lib/template-role.ts';
 import type { Database } from '../../store/database.ts';
 import { parseVersionBuilds } from './plan/claims.ts';
 import type { DesiredFamily } from './plan/desired-state.ts';
-import { getTemplateRole, whereActsAsOriginal } from '../../lib/template-role.ts';
 
 type RevocationColumns = Pick<FamilyVersion, 'revokedFrom'> &
   Partial<Pick<FamilyVersion, 'revokedReason' | 'revokedBy' | 'revokedByAdmin' | 'retiredAt'>>;
@@ -26,7 +26,12 @@ export async function writeRevocation(
   const stored = await readRevokedBuilds(database);
   const machineIds = accepted.flatMap((id) => machines.get(id) ?? stored.get(id)?.machineId ?? []);
   const backups = await database.template.findMany({
-    where: { ...whereActsAsOriginal, versionId: null, state: { not: 'MISSING' }, machineId: { in: machineIds } },
+    where: {
+      ...whereActsAsOriginal,
+      versionId: null,
+      state: { not: 'MISSING' },
+      machineId: { in: machineIds },
+    },
   });
   for (const buildId of new Set([...accepted, ...[...originals, ...backups].map(getBuildKey)])) {
     const times = changeRevocation(stored.get(buildId), columns.revokedFrom, now);

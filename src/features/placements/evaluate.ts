@@ -4,6 +4,7 @@ import { inheritsVersion } from '../../inventory/lineage/relatives.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
 import { readCloneStorages } from '../../inventory/shared-storage.ts';
 import { compareStrings } from '../../lib/compare.ts';
+import { getTemplateRole } from '../../lib/template-role.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { AbandonedBuild } from './abandoned.ts';
 import {
@@ -24,7 +25,6 @@ import { findUnknownPolicyNames } from './policy/validation.ts';
 import { findRequirement, findSuccessor, groupSameNames, type RequiredOriginal } from './requirements.ts';
 import type { Catalog, ClusterSnapshot, SnapshotStep, SnapshotTemplate } from './snapshot.ts';
 import { listDisputedChannels, type DisputedChannel } from './unconfirmed.ts';
-import { getTemplateRole } from '../../lib/template-role.ts';
 
 /** An original, a link copy or a class base template. */
 export interface EvaluatedOriginal extends SnapshotTemplate {
@@ -276,7 +276,10 @@ function listDuplicates(
         demand !== undefined ||
         aliases.some(({ family }) => family.versions.some(({ id }) => id === versionId));
       const replicas = group
-        .filter((row) => row.state === 'PRESENT' && row.integrity === 'VERIFIED' && getTemplateRole(row) !== 'class-base')
+        .filter(
+          (row) =>
+            row.state === 'PRESENT' && row.integrity === 'VERIFIED' && getTemplateRole(row) !== 'class-base',
+        )
         .filter((row) => !hasAliases || row.sourceGeneration === null);
       return replicas.length > Math.max(1, demand?.count ?? 1) ? [replicas] : [];
     });

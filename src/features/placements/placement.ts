@@ -3,11 +3,11 @@ import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import { parseCause, type Cause, type Reason } from '../../lib/reason.ts';
+import { getTemplateRole } from '../../lib/template-role.ts';
 import type { Blocker } from './blockers.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { describeModifiedCopy, outdatedKept, type Requirement } from './requirements.ts';
 import type { SnapshotNode, SnapshotStep, SnapshotTemplate } from './snapshot.ts';
-import { getTemplateRole } from '../../lib/template-role.ts';
 
 /** The replication status of one original on one node. */
 export type PlacementStatus =

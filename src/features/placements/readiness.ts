@@ -1,11 +1,11 @@
 /** Decides whether a version is ready, and explains where it cannot be cloned. */
 import { compareStrings } from '../../lib/compare.ts';
+import { actsAsOriginal, getTemplateRole } from '../../lib/template-role.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from './evaluate.ts';
 import { findObstacle, isSourceDelay, type NodePlacement } from './placement.ts';
 import { matchesSelector } from './policy/selection.ts';
 import type { SnapshotLink } from './snapshot.ts';
-import { actsAsOriginal, getTemplateRole } from '../../lib/template-role.ts';
 
 /** A node or cluster where an original cannot be cloned, or does not count because the policy excludes it. */
 export interface Gap {

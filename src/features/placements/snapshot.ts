@@ -13,13 +13,13 @@ import type {
 import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
 import { listHomeClusters } from '../../lib/alias-scope.ts';
 import { parseJson } from '../../lib/json.ts';
+import { roleColumns } from '../../lib/template-role.ts';
 import type { Database } from '../../store/database.ts';
 import { findAbandonedBuilds, type AbandonedBuild } from './abandoned.ts';
 import { aliasRulesSchema, latestChannel, listAliases } from './aliases.ts';
 import { basisColumns, choosePolicy } from './blockers.ts';
 import { namesakesSchema, type Namesake } from './namesakes.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from './policy/policy.ts';
-import { roleColumns } from '../../lib/template-role.ts';
 
 export interface SnapshotChannel {
   readonly name: string;

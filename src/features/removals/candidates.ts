@@ -2,6 +2,7 @@ import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts'
 import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { Clock } from '../../lib/clock.ts';
+import { getTemplateRole, whereActsAsOriginal } from '../../lib/template-role.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Store } from '../../store/store.ts';
 import { listOperatorBuilds } from '../builds/index.ts';
@@ -18,7 +19,6 @@ import { channelTagPrefix, normalizeTag, readClusterEvaluation } from '../placem
 import type { PlannedRemoval } from '../replication/index.ts';
 import type { Candidate, CandidateVersion } from './plan/gate.ts';
 import { readRecovery } from './recovery.ts';
-import { getTemplateRole, whereActsAsOriginal } from '../../lib/template-role.ts';
 
 export interface RemovalContext {
   readonly store: Store;
@@ -70,7 +70,9 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
       builds: parseVersionBuilds(version).accepted,
     }));
   });
-  const members = rows.filter((row) => getTemplateRole(row) !== 'class-base' && row.integrity !== 'UNVERIFIED');
+  const members = rows.filter(
+    (row) => getTemplateRole(row) !== 'class-base' && row.integrity !== 'UNVERIFIED',
+  );
   return {
     now: clock.now(),
     recovery,

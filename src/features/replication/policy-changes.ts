@@ -5,6 +5,7 @@ import {
   type EngineCluster,
   type JobRuntime,
 } from '../../jobs/index.ts';
+import { whereActsAsOriginal } from '../../lib/template-role.ts';
 import {
   findUnknownPolicyNames,
   validatePolicy,
@@ -15,7 +16,6 @@ import { applyFilePause, applyPause, readPolicies } from './effective-policy.ts'
 import { previewPlan } from './plan-preview.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import type { PolicyChange, PolicyChangeResult } from './types.ts';
-import { whereActsAsOriginal } from '../../lib/template-role.ts';
 
 /**
  * Stores a policy that replaces the one in the clusters file, but cannot lift a pause in that file. A dry run
@@ -88,9 +88,7 @@ async function checkPolicyNames(
   const where = { where: { clusterId }, select: { name: true } } as const;
   const [nodes, storages] = await Promise.all([prisma.node.findMany(where), prisma.storage.findMany(where)]);
   const listNames = (rows: readonly { name: string }[]) => [...new Set(rows.map(({ name }) => name))];
-  const originals = { clusterId, ...whereActsAsOriginal,
-    state: { not: 'MISSING' },
-  } as const;
+  const originals = { clusterId, ...whereActsAsOriginal, state: { not: 'MISSING' } } as const;
   const templates = await prisma.template.findMany({ where: originals, select: { vmid: true, name: true } });
   return findUnknownPolicyNames(policy, {
     nodes: listNames(nodes),

@@ -16,6 +16,7 @@ import {
   type EngineCluster,
   type RunHandler,
 } from '../../jobs/index.ts';
+import { actsAsOriginal, getTemplateRole } from '../../lib/template-role.ts';
 import { createToken } from '../../lib/token.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import { listLostNames } from '../placements/index.ts';
@@ -28,7 +29,6 @@ import { describeRemovals, partitionRemovals, type PartitionedRemovals } from '.
 import type { ReplicationRuntime } from './runtime.ts';
 import { scanOnce } from './scan.ts';
 import type { RemovalRequest, RemovalResult, ReplicaRemoval, ReplicaSelection } from './types.ts';
-import { actsAsOriginal, getTemplateRole } from '../../lib/template-role.ts';
 
 type RequestedRemoval = RemovalTarget & ReplicaRemoval;
 

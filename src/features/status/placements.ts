@@ -2,6 +2,7 @@
 import { stagingContent, stagingStorage } from '../../guests/index.ts';
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
+import { actsAsOriginal } from '../../lib/template-role.ts';
 import {
   findObstacle,
   isDerivable,
@@ -15,7 +16,6 @@ import {
 import { createRemedy, createRunRemedy, identifyCause, isCauseOf, listGrantCommands } from './causes.ts';
 import { describeInUse, isInUse } from './in-use.ts';
 import { addSentence, type Topic } from './problem.ts';
-import { actsAsOriginal } from '../../lib/template-role.ts';
 
 /**
  * Reports each online node where a required replica is missing or outdated. Unavailable nodes are reported
@@ -23,9 +23,7 @@ import { actsAsOriginal } from '../../lib/template-role.ts';
  */
 export function listCopyProblems({ id, originals, storageNames }: ClusterEvaluation): Problem[] {
   return originals
-    .filter(
-      (row) => actsAsOriginal(row) && row.integrity !== 'UNVERIFIED' && row.integrity !== 'UNTRUSTED',
-    )
+    .filter((row) => actsAsOriginal(row) && row.integrity !== 'UNVERIFIED' && row.integrity !== 'UNTRUSTED')
     .flatMap((original) =>
       original.placements
         .flatMap((placement) => {

@@ -7,6 +7,7 @@ import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { createProblem, type Problem, type Remedy } from '../../lib/problem.ts';
 import type { Reason } from '../../lib/reason.ts';
 import { onNode } from '../../lib/shell.ts';
+import { getTemplateRole, roleColumns, whereActsAsOriginal, whereReplica } from '../../lib/template-role.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import {
   findTemplateExclusion,
@@ -18,7 +19,6 @@ import { findRepairExclusion } from '../replication/index.ts';
 import { createRemedy, createRunRemedy } from './causes.ts';
 import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
 import { formatGuest, type ProblemSource, type Topic } from './problem.ts';
-import { getTemplateRole, roleColumns, whereActsAsOriginal, whereReplica } from '../../lib/template-role.ts';
 
 const subject = 'templates';
 const guestColumns = { clusterId: true, node: true, vmid: true, name: true, assignedName: true } as const;
@@ -237,17 +237,14 @@ const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
     select: { buildId: true },
   });
   const originals = await prisma.template.findMany({
-    where: { ...whereActsAsOriginal,
-      buildId: { not: null },
-      integrity: { not: 'UNVERIFIED' },
-    },
+    where: { ...whereActsAsOriginal, buildId: { not: null }, integrity: { not: 'UNVERIFIED' } },
     select: {
       ...guestColumns,
       state: true,
       buildId: true,
       builtAt: true,
       machineId: true,
-...roleColumns,
+      ...roleColumns,
     },
   });
   const revoked = (await prisma.revokedBuild.findMany()).filter((build) => isRevoked(build, clock.now()));
@@ -261,7 +258,9 @@ const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
     if (!first) return [];
     const original = first.sourceVmid === null ? 'The original' : `Original ${first.sourceVmid}`;
     // An edited replica would change the build, and an adopted replica of a link copy would stop following the link.
-    const isLinked = present.some((row) => getTemplateRole(row) === 'original' && row.buildId === first.buildId);
+    const isLinked = present.some(
+      (row) => getTemplateRole(row) === 'original' && row.buildId === first.buildId,
+    );
     const isReleased = released.some(({ buildId }) => buildId === first.buildId);
     // An adopted replica takes the lost original's name, and would compete with a restored or rebuilt original.
     const isLocal = ({ clusterId }: Pick<TemplateRow, 'clusterId'>) => clusterId === first.clusterId;

@@ -1,6 +1,6 @@
 import { finalPhases } from '../../jobs/index.ts';
-import type { Store } from '../../store/store.ts';
 import { getTemplateRole } from '../../lib/template-role.ts';
+import type { Store } from '../../store/store.ts';
 
 /** Provisioned disk sizes in one cluster. Thin-provisioned disks may occupy less space. */
 export interface StorageUsage {
@@ -30,7 +30,8 @@ export async function readStorageUsage({ prisma }: Store): Promise<StorageUsage[
     for (const { clusterId, _sum: sum, ...flags } of templates) {
       // Link copies count as originals.
       const role = getTemplateRole({ ...flags, sourceClusterId: null });
-      const category = role === 'class-base' ? 'classBytes' : role === 'replica' ? 'replicaBytes' : 'originalBytes';
+      const category =
+        role === 'class-base' ? 'classBytes' : role === 'replica' ? 'replicaBytes' : 'originalBytes';
       if (clusterId === id) usage[category] += sum.diskBytes ?? 0n;
     }
     for (const step of steps) if (step.clusterId === id) usage.plannedBytes += step.bytesTotal;

@@ -1,3 +1,4 @@
+import { getTemplateRole, type RoleColumns } from '../../lib/template-role.ts';
 /**
  * When an administrator adopts a replica as the new original, the replica receives a marker of kind
  * `original`. That marker identifies the lost original, so a single write redirects all other replicas,
@@ -5,12 +6,9 @@
  */
 import type { ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
-import { getTemplateRole, type RoleColumns } from '../../lib/template-role.ts';
 
 /** Returns whether a template has replaced a lost original, which gives it the build ID of another guest. */
-export function isAdoptedOriginal(
-  row: RoleColumns & Pick<TemplateRow, 'buildId' | 'generation'>,
-): boolean {
+export function isAdoptedOriginal(row: RoleColumns & Pick<TemplateRow, 'buildId' | 'generation'>): boolean {
   if (getTemplateRole(row) !== 'original') return false;
   return row.buildId !== null && row.generation !== null && row.buildId !== row.generation;
 }

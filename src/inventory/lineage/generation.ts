@@ -1,7 +1,7 @@
+import { digest } from '../../lib/digest.ts';
 import type { GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
-import { digest } from '../../lib/digest.ts';
 
 type HashedConfig = Pick<GuestConfig, 'options' | 'disks'>;
 
@@ -55,7 +55,6 @@ function hashContent(
   };
   return digest(content);
 }
-
 
 /**
  * Hashes the identifiers that survive a restore from backup or a disk change, but not cloning: a VM's UUID and

@@ -1,3 +1,4 @@
+import { getTemplateRole } from '../../lib/template-role.ts';
 import { isTrusted, type TrustRule } from '../../lib/trust.ts';
 import type { ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
@@ -11,7 +12,6 @@ import {
   type MarkerTransfer,
 } from './marker.ts';
 import { isPublished } from './publication.ts';
-import { getTemplateRole } from '../../lib/template-role.ts';
 
 /** The lineage columns of a `Template` row. */
 export type LineageRow = Pick<TemplateRow, 'vmid' | 'name' | 'isReplica' | 'isClassTemplate' | 'classId'> &

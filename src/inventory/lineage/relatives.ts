@@ -1,6 +1,6 @@
 import type { Prisma, Template } from '../../../prisma/generated/sqlite/client.ts';
-import { isPublished, wherePublished } from './publication.ts';
 import { getTemplateRole, type RoleColumns } from '../../lib/template-role.ts';
+import { isPublished, wherePublished } from './publication.ts';
 
 /** The columns that relate a replica to its source. The two have no foreign key, because VMIDs are reused. */
 type Relative = Pick<
@@ -28,9 +28,7 @@ export function isReplicaOf(replica: Relative, source: Relative): boolean {
 }
 
 /** Returns whether a template belongs to the family version of its original, rather than to its own or to none. */
-export function inheritsVersion(
-  row: RoleColumns & Pick<Template, 'versionId' | 'state'>,
-): boolean {
+export function inheritsVersion(row: RoleColumns & Pick<Template, 'versionId' | 'state'>): boolean {
   return getTemplateRole(row) === 'replica' && row.versionId === null && row.state === 'PRESENT';
 }
 

@@ -1,5 +1,6 @@
 /** Decides which lineage claims are proven. A guest's owner can write any name and any notes. */
 import { createHash } from 'node:crypto';
+import { getTemplateRole, roleColumns } from '../../lib/template-role.ts';
 import { formatOriginalToken } from '../lineage/adoption.ts';
 import {
   formatMarker,
@@ -11,7 +12,6 @@ import {
 import { isPublished } from '../lineage/publication.ts';
 import type { LineageProof } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
-import { getTemplateRole, roleColumns } from '../../lib/template-role.ts';
 
 /** A guest and the unverified lineage indicated by its notes and name. */
 export interface Claim {

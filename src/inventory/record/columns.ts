@@ -1,10 +1,10 @@
 import type { Class } from '../../../prisma/generated/sqlite/client.ts';
+import { getTemplateRole } from '../../lib/template-role.ts';
 import { listStorageNames } from '../lineage/generation.ts';
 import type { Lineage } from '../lineage/lineage.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
 import { areShared, listCloneStorages, readCloneStorages } from '../shared-storage.ts';
 import { toRowKind, type TemplateRow } from '../template-rows.ts';
-import { getTemplateRole } from '../../lib/template-role.ts';
 
 /** The columns of a `Template` row that may be set from scan results. */
 export type ScannedColumns = Omit<

@@ -3,6 +3,7 @@
  * of that cluster applies the same rules to what it reads, so the order of the scans does not matter.
  */
 import { compareStrings } from '../../lib/compare.ts';
+import { getTemplateRole } from '../../lib/template-role.ts';
 import type { Store } from '../../store/store.ts';
 import {
   compareSettings,
@@ -29,7 +30,6 @@ import type { LinkedOriginal, LinkedOriginals, ObservedTemplate } from '../obser
 import type { TemplateRow } from '../template-rows.ts';
 import { findChangedColumns, type ScannedColumns } from './columns.ts';
 import { listStateChanges } from './state-changes.ts';
-import { getTemplateRole } from '../../lib/template-role.ts';
 
 /**
  * Returns `Template.comparedSettings` for a scanned template.
@@ -67,9 +67,7 @@ export function compareLinkCopies(
   findFamily?: FamilyLookup,
 ): { row: TemplateRow; columns: Columns }[] {
   const replicas = Map.groupBy(
-    rows.filter(
-      (row) => getTemplateRole(row) === 'replica' && row.state !== 'ORPHANED',
-    ),
+    rows.filter((row) => getTemplateRole(row) === 'replica' && row.state !== 'ORPHANED'),
     ({ sourceVmid }) => sourceVmid,
   );
   const results = rows.flatMap((row) => {

@@ -1,4 +1,5 @@
 import type { ChangeKind } from '../../../prisma/generated/sqlite/enums.ts';
+import { getTemplateRole } from '../../lib/template-role.ts';
 import { getProxmoxName } from '../assigned-name.ts';
 import { toDriftColumns } from '../drift.ts';
 import { assessIntegrity } from '../integrity.ts';
@@ -13,7 +14,6 @@ import type { TemplateRow } from '../template-rows.ts';
 import { findChangedColumns, toTemplateColumns, type RowContext, type ScannedColumns } from './columns.ts';
 import { toComparedSettings } from './link-copies.ts';
 import { listStateChanges } from './state-changes.ts';
-import { getTemplateRole } from '../../lib/template-role.ts';
 
 /** A change history entry. `rowId` is undefined if the template's row does not exist yet. */
 export interface RowChange {

@@ -1,6 +1,6 @@
+import { whereActsAsOriginal } from '../../lib/template-role.ts';
 import { whereListed } from '../../store/clusters.ts';
 import type { Store } from '../../store/store.ts';
-import { whereActsAsOriginal } from '../../lib/template-role.ts';
 
 /** The VMID and node to use in example queries if the database has no templates. */
 const defaultExample: GraphiqlExample = { vmid: 9000, node: 'pve1' };
@@ -8,10 +8,7 @@ const defaultExample: GraphiqlExample = { vmid: 9000, node: 'pve1' };
 /** Picks an existing template and a target node to use in the example queries. */
 export async function findGraphiqlExample({ prisma }: Store): Promise<GraphiqlExample> {
   const original = await prisma.template.findFirst({
-    where: { ...whereListed, ...whereActsAsOriginal,
-      state: 'PRESENT',
-      clusterId: { not: null },
-    },
+    where: { ...whereListed, ...whereActsAsOriginal, state: 'PRESENT', clusterId: { not: null } },
     orderBy: { id: 'asc' },
     select: { vmid: true, node: true, clusterId: true },
   });

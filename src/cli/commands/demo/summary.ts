@@ -1,7 +1,7 @@
 import type { TemplateHub } from '../../../app/main.ts';
 import type { PlanPreview } from '../../../features/replication/index.ts';
-import { demoInputs } from './examples.ts';
 import { whereActsAsOriginal, whereReplica } from '../../../lib/template-role.ts';
+import { demoInputs } from './examples.ts';
 
 /** Placement states in which a required replica does not exist. */
 const missingStates = new Set(['PLANNED', 'IN_PROGRESS', 'FAILED', 'BLOCKED']);

@@ -1,10 +1,10 @@
 import { useState } from 'preact/hooks';
+import { getTemplateRole } from '../../../lib/template-role.ts';
 import { SelectField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, mutation } from '../../live/graphql.ts';
 import type { LineageRow } from './lineage-tree.ts';
-import { getTemplateRole } from '../../../lib/template-role.ts';
 
 const adoptDocument = graphql(mutation('adoptTemplate', '__typename'));
 

@@ -1,5 +1,5 @@
-import { graphql, type FragmentOf } from '../../live/graphql.ts';
 import { getTemplateRole } from '../../../lib/template-role.ts';
+import { graphql, type FragmentOf } from '../../live/graphql.ts';
 
 export const lineageFields = graphql(`
   fragment Lineage on Template {

@@ -1,4 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
+import { getTemplateRole } from '../../../lib/template-role.ts';
 import { DataTable, type Column } from '../../components/data-table.tsx';
 import { useSearchParams } from '../../components/hooks.ts';
 import { EmptyState } from '../../components/page.tsx';
@@ -11,7 +12,6 @@ import { canOpen } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { compareNames, formatBytes } from '../../texts/format.ts';
 import { getTemplatePath, TemplateTag } from './template-tag.tsx';
-import { getTemplateRole } from '../../../lib/template-role.ts';
 
 const listDocument = graphql(`
   query TemplateList($after: String, $where: TemplateWhere, $order: TemplateOrder!) {

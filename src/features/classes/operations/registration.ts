@@ -12,6 +12,7 @@ import {
 import { isPublished } from '../../../inventory/lineage/publication.ts';
 import { signMarker } from '../../../inventory/proof/signature.ts';
 import { toRowKind } from '../../../inventory/template-rows.ts';
+import { getTemplateRole } from '../../../lib/template-role.ts';
 import { isTrusted, type TrustRule } from '../../../lib/trust.ts';
 import type { Vault } from '../../../lib/vault.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
@@ -25,7 +26,6 @@ import { ClassError } from '../errors.ts';
 import { parseClassInput, registerClassTemplateSchema, type RegisterClassTemplateInput } from '../input.ts';
 import type { ClassRow, TemplateRow } from '../model.ts';
 import { findOriginal } from '../source.ts';
-import { getTemplateRole } from '../../../lib/template-role.ts';
 
 type RegistrationRequest = z.output<typeof registerClassTemplateSchema>;
 type Registration = RegistrationRequest & { clusterId: string; node: string };
@@ -215,7 +215,9 @@ async function rejectFamilyMember(database: Database, { clusterId, vmid }: Regis
     state: { notIn: ['MISSING' as const, 'ORPHANED' as const] },
   };
   const rows = await database.template.findMany({ where: { ...existing, vmid } });
-  const originals = rows.flatMap((row) => (getTemplateRole(row) === 'replica' ? (row.sourceVmid ?? []) : row.vmid));
+  const originals = rows.flatMap((row) =>
+    getTemplateRole(row) === 'replica' ? (row.sourceVmid ?? []) : row.vmid,
+  );
   const members = await database.template.count({
     where: { ...existing, vmid: { in: originals }, versionId: { not: null } },
   });

@@ -10,6 +10,7 @@ import {
 import { StepFailure, type StepContext, type StepRow } from '../../../jobs/index.ts';
 import type { Clock } from '../../../lib/clock.ts';
 import type { Reason } from '../../../lib/reason.ts';
+import { whereActsAsOriginal } from '../../../lib/template-role.ts';
 import type { GuestAddress } from '../../../proxmox/guests/address.ts';
 import type { Database } from '../../../store/database.ts';
 import type { Store } from '../../../store/store.ts';
@@ -19,7 +20,6 @@ import { computeRemovalDate } from '../plan/retention.ts';
 import { reconcileFamilies } from '../reconciler.ts';
 import { lockFamilies } from '../repository.ts';
 import { parseStoredFamily } from '../spec.ts';
-import { whereActsAsOriginal } from '../../../lib/template-role.ts';
 
 /**
  * Authorizes and audits the removal of a retired original, after evaluating its family and reading the guest

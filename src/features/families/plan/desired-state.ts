@@ -2,6 +2,7 @@ import { findCloneRefusal } from '../../../inventory/cloneable.ts';
 import { findEarliest, getBuildKey, type RevocationTimes } from '../../../inventory/revocations.ts';
 import { isInFuture } from '../../../lib/clock.ts';
 import { compareStrings } from '../../../lib/compare.ts';
+import { getTemplateRole } from '../../../lib/template-role.ts';
 import { computeReadiness, listGaps, type Evaluation, type Readiness } from '../../placements/index.ts';
 import type { StoredFamily, StoredOriginal } from '../repository.ts';
 import { validateVersionPattern, type FamilySpec } from '../spec.ts';
@@ -10,7 +11,6 @@ import { chooseLatest, findChannelVersion, latestChannel } from './channels.ts';
 import { parseVersionBuilds, type BuildClaim } from './claims.ts';
 import { findRetired, listRetirementWarnings } from './retention.ts';
 import { compareVersions, isValidVersion, type VersionFacts } from './versions.ts';
-import { getTemplateRole } from '../../../lib/template-role.ts';
 
 export interface DesiredVersion extends VersionFacts {
   /** The database ID, or undefined if the version has not been stored yet. */
@@ -83,7 +83,9 @@ export function computeCoverage(evaluation: Evaluation): Coverage {
       evaluation.clusters
         .flatMap(({ orphans, carriers }) => [...orphans, ...carriers])
         .flatMap((row) =>
-          getTemplateRole(row) === 'class-base' || findCloneRefusal({ ...row, isCarrier: true }) ? [] : getBuildKey(row),
+          getTemplateRole(row) === 'class-base' || findCloneRefusal({ ...row, isCarrier: true })
+            ? []
+            : getBuildKey(row),
         ),
     ).intersection(evaluation.built),
   };

@@ -9,6 +9,7 @@ import {
 } from '../../../inventory/revocations.ts';
 import { finalPhases } from '../../../jobs/index.ts';
 import { isWaitingUntil } from '../../../lib/clock.ts';
+import { actsAsOriginal, getTemplateRole, roleColumns } from '../../../lib/template-role.ts';
 import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../../store/database.ts';
 import {
@@ -29,7 +30,6 @@ import {
   type TagFacts,
   type TaggedGuest,
 } from '../plan/tags.ts';
-import { actsAsOriginal, getTemplateRole, roleColumns } from '../../../lib/template-role.ts';
 
 /** A cluster whose template tags are managed. */
 export interface TaggedCluster {
@@ -308,7 +308,12 @@ function computeReleaseTags(
 }
 
 function isCopyOf(row: Row, original: Row): boolean {
-  return row !== original && row.sourceVmid === original.vmid && getTemplateRole(row) !== 'class-base' && exists(original);
+  return (
+    row !== original &&
+    row.sourceVmid === original.vmid &&
+    getTemplateRole(row) !== 'class-base' &&
+    exists(original)
+  );
 }
 
 function exists({ state }: Row): boolean {

@@ -5,10 +5,10 @@ import { isPublished } from '../../../inventory/lineage/publication.ts';
 import type { Claim } from '../../../inventory/proof/rules.ts';
 import { releasedBaseColumns, type TemplateRow } from '../../../inventory/template-rows.ts';
 import { JobError } from '../../../jobs/index.ts';
+import { actsAsOriginal, getTemplateRole } from '../../../lib/template-role.ts';
 import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import { isOwnTag } from '../../placements/index.ts';
 import type { AdoptionRequest } from '../types.ts';
-import { actsAsOriginal, getTemplateRole } from '../../../lib/template-role.ts';
 
 interface AdoptionInput extends Pick<AdoptionRequest, 'asOriginal' | 'asCopy' | 'confirm'> {
   row: TemplateRow;
@@ -130,9 +130,7 @@ function replaceOriginal({ row, claim, rows }: AdoptionInput): Adoption {
       row,
       `${row.integrityDetail}, and the other replicas would follow it. Choose another replica, or accept the edits first.`,
     );
-  const originals = rows.filter(
-    (other) => actsAsOriginal(other) && other.buildId === buildId,
-  );
+  const originals = rows.filter((other) => actsAsOriginal(other) && other.buildId === buildId);
   const existing = originals.find(({ state }) => state !== 'MISSING');
   if (existing || row.state === 'PRESENT')
     rejectAdoption(

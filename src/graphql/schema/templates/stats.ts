@@ -1,10 +1,10 @@
 import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
 import { whereCluster } from '../../../inventory/template-lookup.ts';
 import { compareStrings } from '../../../lib/compare.ts';
+import { getTemplateRole, type TemplateRole } from '../../../lib/template-role.ts';
 import { builder } from '../builder.ts';
 import { clusterArguments, requireCluster } from '../clusters/arguments.ts';
 import { TemplateState } from '../enums.ts';
-import { getTemplateRole, type TemplateRole } from '../../../lib/template-role.ts';
 
 interface TemplateCount {
   readonly count: number;
@@ -77,13 +77,11 @@ const Stats = builder.objectRef<TemplateCounts>('Stats').implement({
     }),
     originalTemplates: t.int({
       description: 'Number of templates that are neither class templates nor replicas.',
-      resolve: ({ present }) =>
-        countRole(present, 'original'),
+      resolve: ({ present }) => countRole(present, 'original'),
     }),
     replicaTemplates: t.int({
       description: 'Number of replicas, excluding class templates.',
-      resolve: ({ present }) =>
-        countRole(present, 'replica'),
+      resolve: ({ present }) => countRole(present, 'replica'),
     }),
     classTemplates: t.int({
       description: 'Number of class base templates, including their replicas.',
@@ -169,5 +167,6 @@ builder.queryField('stats', (t) =>
 
 /** Counts the templates that have a role. Link copies count as originals. */
 function countRole(groups: readonly TemplateGroup[], role: Exclude<TemplateRole, 'link-copy'>): number {
-  return sumCounts(groups.filter((group) => getTemplateRole({ ...group, sourceClusterId: null }) === role)).count;
+  return sumCounts(groups.filter((group) => getTemplateRole({ ...group, sourceClusterId: null }) === role))
+    .count;
 }
