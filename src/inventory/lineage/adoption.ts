@@ -1,9 +1,9 @@
-import { getTemplateRole, type RoleColumns } from '../../lib/template-role.ts';
 /**
  * When an administrator adopts a replica as the new original, the replica receives a marker of kind
  * `original`. That marker identifies the lost original, so a single write redirects all other replicas,
  * including those on nodes that are offline.
  */
+import { getTemplateRole, type RoleColumns } from '../../lib/template-role.ts';
 import type { ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 
