@@ -34,7 +34,7 @@ const keyComments: Readonly<Record<string, readonly string[]>> = {
   ],
   paused: ['Nothing is copied while "paused" is true.'],
   mode: ['ALL_NODES, SELECTED (requires templates.include) or ON_DEMAND.'],
-  names: ['Template names, with the wildcards * and ?. Cloud image builds match *-20??????.*'],
+  names: ['Template names, with the wildcards * and ?. Cloud images match *-20??????.*'],
   vmidRange: ['VMIDs for new replicas.'],
   sharedStorage: ['"skip" or "replicate" templates that nodes reach on shared storage.'],
 };

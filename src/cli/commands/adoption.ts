@@ -81,7 +81,7 @@ export function registerAdopt(group: Command, context: CliContext): void {
     .argument('<vmid>', 'VMID', parseVmidArgument)
     .option('--cluster <id>', 'cluster that hosts the template')
     .option('--as-original', 'make the template an original')
-    .option('--as-copy', 'make an unverified template a replica, which is served and deleted like any other')
+    .option('--as-copy', 'make an unverified template a replica, which is used and deleted like any other')
     .option('--yes', 'skip confirmation (required without a terminal)')
     .addHelpText('after', '\nExample:\n  template-hub template adopt 100 --as-original\n');
   addApiOptions(adopt).action((vmid: number, options: AdoptOptions) => adoptTemplate(vmid, options, context));

@@ -70,7 +70,7 @@ export async function writePendingRevocations(
       const revokedByAdmin = isKnown && version.revokedByAdmin;
       await writeRevocation(database, version, { revokedFrom, revokedReason, revokedByAdmin, now });
       if (isKnown) continue;
-      const message = `Version ${name} of ${family.name} is revoked because its build was revoked earlier`;
+      const message = `Version ${name} of ${family.name} is revoked because its disk content was revoked earlier`;
       await database.hubEvent.create({
         data: { at: new Date(now), kind: 'VERSION_REVOKED', family: family.name, version: name, message },
       });

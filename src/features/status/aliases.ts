@@ -81,7 +81,7 @@ export function listAliasProblems({ id: clusterId, nodes, aliasPlacements }: Clu
         code: holder ? 'ALIAS_BEHIND' : 'ALIAS_MISSING',
         subject: `family ${family}`,
         discriminator: channel,
-        title: holder ? 'Previous version still served' : 'Name to clone missing',
+        title: holder ? 'Previous version still in use' : 'Name to clone missing',
         message: `${family}@${channel} ${wanted ? `is version ${wanted}` : 'does not exist'}. ${describeAliases(group).join('. ')}`,
         waitsFor,
         remedy: isBlocked ? { commands: [`template-hub family show ${family}`] } : null,

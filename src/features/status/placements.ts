@@ -76,7 +76,7 @@ const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'ti
   OUTDATED: {
     kind: 'DRIFTED',
     title: 'Copy outdated',
-    message: 'The replica is a copy of an earlier build',
+    message: 'The replica was copied before its original changed',
   },
   MISSING: { kind: 'PENDING', title: 'Copy missing', message: 'The node has no replica' },
   WAITING: { kind: 'PENDING', title: 'Copy queued', message: 'The copy is queued' },

@@ -40,7 +40,7 @@ function suggest({ family, channel, claims }: DisputedChannel): { text: string; 
   const storedId = family.channels.find(({ name }) => name === channel)?.versionId;
   const stored = usable.find(({ id }) => id === storedId);
   const version = claimed[0] ?? stored;
-  const shown = claimed.map(({ name }) => name).join(' and ') || 'a build without a version';
+  const shown = claimed.map(({ name }) => name).join(' and ') || 'a template without a version';
   // The version may have been retired meanwhile, or may still be on its way to a node.
   const flags = channel === 'stable' ? '--force' : '--force --yes';
   return {

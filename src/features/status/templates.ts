@@ -220,7 +220,7 @@ function isRestoredFrom(row: Machine, lost: Machine): boolean {
   return row.name === lost.name && row.builtAt !== null && row.builtAt.getTime() === lost.builtAt?.getTime();
 }
 
-const revokedBuildAdvice = 'The build is revoked. Remove these last copies unless you may want it back';
+const revokedBuildAdvice = 'The version is revoked. Remove these last copies unless you may want it back';
 
 /** Reports each build that has replicas but no original. This is an error if a channel points to the build. */
 const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {

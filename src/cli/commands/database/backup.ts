@@ -60,7 +60,7 @@ async function restore(file: string, options: SettingOptions, context: CliContex
     ...(kept === undefined ? [] : [`Moved the previous database to ${kept}`]),
     ...(pending === 0 ? [] : [`${pluralize(pending, 'migration')} will be applied on the next start.`]),
     'Promotions made after the backup are lost. Grace periods restart, and the',
-    'removal of existing builds needs approval. See: template-hub removal list',
+    'removal of existing templates needs approval. See: template-hub removal list',
     'Tokens and webhooks were restored from the backup. The next scan will detect',
     `any changes on the clusters. Start the server with: ${start}`,
   ];

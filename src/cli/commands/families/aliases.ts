@@ -223,7 +223,7 @@ async function waitForRenames(
   }
   if (delays.length === 0) return;
   const lines = [
-    `${target.family}@${target.channel} was moved, but not every node serves it.`,
+    `${target.family}@${target.channel} was moved, but not every node can clone it.`,
     ...describeDelays(delays),
     'See: template-hub status',
   ];

@@ -101,7 +101,10 @@ function addMoveOptions(command: Command): Command {
 }
 
 function addWaitOptions(command: Command): Command {
-  command.option('--wait', 'create missing copies now and wait until every online node serves the version');
+  command.option(
+    '--wait',
+    'create missing copies now and wait until every online node can clone the version',
+  );
   return addMoveOptions(addWatchOptions(command));
 }
 
@@ -174,7 +177,7 @@ async function moveChannel(
     if (json) return writeJson(context.stdout, moved);
     if (dryRun) return;
     writeBlocks(context, [
-      ...(runsJobs ? [`Every online node serves ${toVersion}.`] : []),
+      ...(runsJobs ? [`Every online node can clone ${toVersion}.`] : []),
       ...describeAlias(await fetchChannel(api, { family, channel })),
     ]);
   });

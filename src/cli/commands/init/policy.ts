@@ -141,12 +141,12 @@ export async function chooseTrustedCopies(
     createTable(['vmid', 'template', 'node', 'pool', 'copy of'], rows),
     'Only their names or notes say so, and the owner of a guest can forge both.',
   ]);
-  const isAccepted = await promptChoice(context, 'Trust these templates and serve them as copies?', [
+  const isAccepted = await promptChoice(context, 'Trust these templates and use them as copies?', [
     [false, 'No, leave them unverified and make new copies'],
     [true, 'Yes, Template Hub or the legacy application created all of them'],
   ]);
   if (isAccepted) return Object.fromEntries(claims.map((claim) => [claim.vmid, hashClaim(claim)]));
-  writeBlocks(context, ['They are not trusted, so they will not be served, copied or deleted.']);
+  writeBlocks(context, ['They are not trusted, so they will not be used, copied or deleted.']);
   return {};
 }
 

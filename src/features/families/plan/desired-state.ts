@@ -242,7 +242,7 @@ function listMemberWarnings(
     ];
   if (heldAs)
     return [
-      `${name} remains version ${version} because its build was ${heldAs}. To create another version, clone the template`,
+      `${name} remains version ${version} because it was ${heldAs}. To create another version, clone the template`,
     ];
   const claimed =
     others.length === 0

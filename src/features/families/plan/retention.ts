@@ -121,7 +121,7 @@ export function listRetirementWarnings(
   const kept = builds.find(({ version }) => !retired.has(version));
   if (!newest || !kept || kept.builtAt >= newest.builtAt) return [];
   return [
-    `${describeOriginal(newest)} is the most recent build, but it is retired while the older build ${describeOriginal(kept)} is kept. Check that ${family.version.order} is the intended version.order`,
+    `${describeOriginal(newest)} is the most recent original, but it is retired while the older ${describeOriginal(kept)} is kept. Check that ${family.version.order} is the intended version.order`,
   ];
 }
 

@@ -96,13 +96,13 @@ function findProtection(candidate: Candidate): Reason<DeferralCode> | undefined 
   if (candidate.alias)
     return keep('STILL_WANTED', `it is the only template named ${candidate.alias} on ${node}`);
   if (candidate.isReplacedBySameBuild) return undefined;
-  if (channels.length > 0) return keep('STILL_WANTED', `its build is in use by ${channels.join(', ')}`);
+  if (channels.length > 0) return keep('STILL_WANTED', `its version is in use by ${channels.join(', ')}`);
   // The remaining rules protect the channels and versions that were removed with the family.
   if (candidate.isDiscarded) return undefined;
   if (unknownTags.length > 0)
     return keep(
       'UNKNOWN_CHANNEL_TAG',
-      `its build is tagged ${unknownTags.join(', ')} and the database has no such channel. Promote a version to that channel or remove the tag`,
+      `it, its original or a copy is tagged ${unknownTags.join(', ')} and the database has no such channel. Promote a version to that channel or remove the tag`,
     );
   // The policy settings `outdated: replace` and `orphans: remove` explicitly cover the last copy of a build.
   if (cause === 'REPLACED' || cause === 'ORPHANED') return undefined;
@@ -115,7 +115,7 @@ function findProtection(candidate: Candidate): Reason<DeferralCode> | undefined 
   if (cause === 'RETIRED' && candidate.isLastCopy && !version.mayLoseLastCopy)
     return keep(
       'LAST_COPY',
-      'its original no longer exists. The last copy of a build is removed only with removeOriginals, after the grace period',
+      'its original no longer exists. The last copy of a version is removed only with removeOriginals, after the grace period',
     );
   return undefined;
 }
@@ -133,7 +133,7 @@ function findApprovalReason(candidate: Candidate, isBulk: boolean): Reason<Defer
   if (formerChannels.length > 0)
     return wait(
       'RULES_CHANGED',
-      `its build was in use by ${formerChannels.join(', ')} until that family was renamed or removed`,
+      `its version was in use by ${formerChannels.join(', ')} until that family was renamed or removed`,
     );
   if (cause === 'REPLACED' || candidate.isDiscarded) return undefined;
   if (version?.revokedBy === 'OPERATOR')
@@ -152,7 +152,10 @@ function findApprovalReason(candidate: Candidate, isBulk: boolean): Reason<Defer
       `an operator retired ${version.family} ${version.name} by changing a channel or forcing a build`,
     );
   if (isBulk || previous === 'MANY_BUILDS')
-    return wait('MANY_BUILDS', `more than ${maxRoutineBuilds} builds were selected for removal at once`);
+    return wait(
+      'MANY_BUILDS',
+      `more than ${maxRoutineBuilds} versions or unrelated templates were selected for removal at once`,
+    );
   return undefined;
 }
 

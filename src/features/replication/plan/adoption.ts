@@ -107,7 +107,7 @@ function acceptClaim({ row, claim, rows, asCopy, confirm, token, now }: Adoption
   if (confirm !== String(vmid))
     throw new JobError(
       'CONFIRMATION_NEEDED',
-      `As a copy, ${getProxmoxName(row)} (${vmid}) is served in place of template ${source} and deleted without approval when that template changes or is retired. To confirm, set "confirm" to "${vmid}".`,
+      `As a copy, ${getProxmoxName(row)} (${vmid}) is used in place of template ${source} and deleted without approval when that template changes or is retired. To confirm, set "confirm" to "${vmid}".`,
     );
   const generation =
     claimed?.generation ?? rows.find((other) => other.vmid === source)?.generation ?? unknownGeneration;

@@ -37,7 +37,7 @@ const ImageBuildState = defineEnum<stored.ImageBuildState>('ImageBuildState', {
 });
 
 const BootTestResult = defineEnum<stored.BootTestResult>('BootTestResult', {
-  description: 'Result of booting a throwaway clone of a build.',
+  description: 'Result of booting a throwaway clone of a new template.',
   values: {
     PASSED: 'The clone booted and cloud-init finished without errors.',
     FAILED: 'The clone did not signal success within the time limit.',

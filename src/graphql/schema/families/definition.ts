@@ -81,7 +81,7 @@ const ImageSource = defineOptionTypes('ImageSource', imageSourceSchema, {
       inputNote: 'An object or YAML text. `{ "redacted": true }` keeps the stored value.',
     },
     buildAddress: { description: "Static address of the build's guests, in the format of `ipconfig0`." },
-    bootTest: { description: 'Whether a clone must boot before the build becomes a version.' },
+    bootTest: { description: 'Whether a clone must boot before the template becomes a version.' },
     timeoutMinutes: { description: 'Time limit for each boot, in minutes.' },
     schedule: { description: 'Cron schedule of the checks for a new image. If not set, they run daily.' },
     staleAfterDays: { description: 'Image age in days at which the family is reported as stale.' },

@@ -137,7 +137,7 @@ defineMutation('unrevokeVersion', {
   type: UnrevokePayload,
   args: inputArgument(UnrevokeInput, 'The revoked version.'),
   description:
-    'Undoes the revocation of a version, or cancels a scheduled revocation. The version is replicated and served again, and can become `latest`.',
+    'Undoes the revocation of a version, or cancels a scheduled revocation. The version is replicated and returned by lookups again, and can become `latest`.',
   run: ({ input }, context) => requireFamilies(context).unrevoke({ ...input, dryRun: input.dryRun ?? false }),
 });
 

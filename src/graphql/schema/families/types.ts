@@ -130,7 +130,7 @@ builder.prismaNode('FamilyVersion', {
     clones: t.field({
       type: [VersionCloneRef],
       description:
-        'Guests that were cloned from this version, according to their configuration. The list is empty unless the version is revoked. The server builds the list after the first scan that follows the revocation and refreshes it hourly.',
+        'Guests that were cloned from this version, recognized by their base disk, inherited marker or creation time. Full clones can be missed. The list is empty unless the version is revoked. The server creates the list after the first scan that follows the revocation and refreshes it hourly.',
       resolve: ({ id }, _args, { loaders }) =>
         loaders.cloneList.load({
           parent: { versionId: id },
@@ -152,7 +152,7 @@ builder.prismaNode('FamilyVersion', {
 });
 
 const AliasPlacementStatus = defineEnum('AliasPlacementStatus', {
-  description: "Whether an alias serves its channel's version on a node.",
+  description: "Whether an alias is on its channel's version on a node.",
   values: {
     CURRENT: "An up-to-date template of the channel's version has the name.",
     RENAMING: 'The node has a template of that version, which has not been renamed yet.',
@@ -163,7 +163,7 @@ const AliasPlacementStatus = defineEnum('AliasPlacementStatus', {
 });
 
 const AliasPlacementRef = builder.objectRef<AliasStatus>('AliasPlacement').implement({
-  description: "What a channel's alias serves on one node.",
+  description: "Which template has a channel's alias on one node.",
   fields: (t) => ({
     clusterId: t.exposeString('clusterId', { description: 'Cluster ID.' }),
     node: t.exposeString('node', { description: 'Name of the node.' }),
@@ -210,7 +210,7 @@ builder.prismaObject('FamilyChannel', {
       type: [AliasPlacementRef],
       complexity: { field: 2, multiplier: 4 },
       description:
-        'What the alias serves on each node that has it or should have it, in the clusters that the caller can access. A node keeps the previous version under the alias until it has the new one.',
+        'Which template has the alias on each node that has it or should have it, in the clusters that the caller can access. A node keeps the previous version under the alias until it has the new one.',
       select: { family: true },
       resolve: ({ family, name }, _args, { loaders }) =>
         loaders.aliasPlacements.load(`${family.name}@${name}`),

@@ -127,7 +127,7 @@ const RemoveReplicasInput = builder.inputType('RemoveReplicasInput', {
     }),
     excluded: t.boolean({
       description:
-        'Removes the replicas that the replication policy no longer requires, because their template or node is excluded, the original is on shared storage, or another original with the same name serves the node.',
+        'Removes the replicas that the replication policy no longer requires, because their template or node is excluded, the original is on shared storage, or another original with the same name is used on the node.',
     }),
     all: t.boolean({
       description: 'Removes every replica in the cluster, except the base templates of classes.',

@@ -18,7 +18,7 @@ builder.queryFields((t) => ({
     },
     complexity: { field: 1, multiplier: 20 },
     description:
-      'Lists the templates with a given name, and the replicas of originals with that name. Revoked builds, outdated replicas and templates that are not verified are excluded.',
+      'Lists the templates with a given name, and the replicas of originals with that name. Revoked versions, outdated replicas and templates that are not verified are excluded.',
     resolve: async (query, _parent, args, { prisma }) => {
       const ids = (await findTemplatesByName(prisma, args)).map(({ id }) => id);
       return prisma.template.findMany({ ...query, where: { id: { in: ids } }, orderBy: { id: 'asc' } });
@@ -33,7 +33,7 @@ builder.queryFields((t) => ({
       ...clusterArguments,
     },
     description:
-      'Returns the template (original or replica) that is the best source for a clone on the given node, or null if none exists. Revoked builds, outdated replicas and templates that are not verified are excluded.',
+      'Returns the template (original or replica) that is the best source for a clone on the given node, or null if none exists. Revoked versions, outdated replicas and templates that are not verified are excluded.',
     resolve: async (query, _parent, args, { prisma }) => {
       await requireCluster(prisma, args);
       const found = await findNearestTemplate(prisma, args);
@@ -143,7 +143,7 @@ builder.queryField('nodeDistribution', (t) =>
       ...clusterArguments,
     },
     description:
-      'Returns the nodes that host an original template or its replicas, or null if the original is not found. If the VMID exists in several clusters, the original with the oldest database record is used. Revoked builds, outdated replicas and templates that are not verified are excluded.',
+      'Returns the nodes that host an original template or its replicas, or null if the original is not found. If the VMID exists in several clusters, the original with the oldest database record is used. Revoked versions, outdated replicas and templates that are not verified are excluded.',
     resolve: (_parent, args, { prisma }) => findDistribution(prisma, args),
   }),
 );

@@ -9,11 +9,11 @@ const AdoptInput = defineInput('adoptTemplate', (t) => ({
   vmid: t.int({ required: true, description: 'VMID of the template.' }),
   asOriginal: t.boolean({
     description:
-      'Makes the template an original. A replica takes the place of its lost original; an unverified template becomes an independent build. Defaults to false.',
+      'Makes the template an original. A replica takes the place of its lost original; an unverified template becomes an independent original. Defaults to false.',
   }),
   asCopy: t.boolean({
     description:
-      'Makes an unverified template the replica that it claims to be. It is then served in place of its original and deleted like any replica. Requires `confirm`, and is rejected while the replica that its marker names exists. Defaults to false.',
+      'Makes an unverified template the replica that it claims to be. Lookups then return it in place of its original, and it is deleted like any replica. Requires `confirm`, and is rejected while the replica that its marker names exists. Defaults to false.',
   }),
   confirm: t.string({ description: 'The VMID of the template. Required with `asCopy`.' }),
 }));
