@@ -28,7 +28,7 @@ const hints = {
   UNVERIFIED:
     'The origin of this template could not be verified. Adopt it only if you trust its contents. A customized clone is an independent original.',
   MODIFIED:
-    'The settings of this copy were edited by hand. If you accept the edits, it is served in place of its original again.',
+    'The settings of this copy were edited by hand. If you accept the edits, it is used in place of its original again.',
   ORPHANED: 'The original of this replica no longer exists. The replica will become the new original.',
 };
 
@@ -48,7 +48,7 @@ export function AdoptSheet({ template, onClose }: { template: LineageRow; onClos
       start={cause === 'MODIFIED' ? 'Accept edits' : startLabels[role]}
       warning={
         asCopy
-          ? 'A copy is served in place of its original, and deleted without approval when the original changes or is retired.'
+          ? 'A copy is used in place of its original, and deleted without approval when the original changes or is retired.'
           : undefined
       }
       isIncomplete={cause === 'UNVERIFIED' && !asOriginal && !(asCopy && confirm === String(vmid))}
