@@ -1,18 +1,33 @@
+/**
+ * Decides the names of templates in Proxmox, so that tools which select by name agree with the lookups.
+ *
+ * Proxmox shows a template's regular name, such as `deb-1`, unless Template Hub has assigned it another one: a
+ * channel's alias, such as `deb`, or a name that ends with its VMID, such as `deb-1-revoked-900`. A template that
+ * has an alias is its holder.
+ *
+ * `computeNames` asks three questions about each template. Each has a table, whose first matching row decides.
+ * 1. `findWithdrawalReason`: must it give up its name, so that nobody clones it?
+ * 2. `chooseName`: which name should it have in the end?
+ * 3. `decideTiming`: does it get that name now, or keep its current name until a later call?
+ *
+ * The examples are about VMID 900, a replica that Template Hub made with the regular name `deb-1`.
+ */
 import type { Template } from '../../../prisma/generated/sqlite/client.ts';
-/** Decides the names of templates in Proxmox, so that tools which select by name agree with the lookups. */
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
+import { getTemplateRole, type RoleColumns } from '../../lib/template-role.ts';
 import { expandAlias } from './aliases.ts';
 import { formatReplicaName, type NameParts } from './policy/replica-name.ts';
 
+/** A template as it is now. `name` is its regular name, and its current name is `assignedName ?? name`. */
 export interface NamedGuest extends Pick<
   Template,
   'vmid' | 'name' | 'assignedName' | 'isReplica' | 'state' | 'integrity' | 'versionId' | 'onSharedStorage'
 > {
   readonly node: string;
-  /** Who created the template. Users' originals and class templates are `other`. */
+  /** Template Hub, the legacy application, or `other` for users' originals and class templates. */
   readonly creator: 'hub' | 'legacy' | 'other';
-  /** The name that the policy gives a replica. */
+  /** The regular name that the policy gives a replica. It applies only if the creator is `hub`. */
   readonly policyName?: string;
   readonly isRevoked: boolean;
   /** The aliases of the channels that point to the template's version. */
@@ -36,28 +51,267 @@ export interface NameContext {
   readonly followed: ReadonlySet<string>;
   /** Returns whether a node needs no holder of its own for a name, because it clones from shared storage. */
   readonly isShared: (name: string, node: string) => boolean;
+  /** Whether a replication run is in progress. */
   readonly isReplicating: boolean;
 }
 
-/** Returns who created a template. `built` holds the build IDs of the cloud images that Template Hub built. */
+interface NamePlan {
+  readonly guest: NamedGuest;
+  /** Why the template is withdrawn, if it is. */
+  readonly reason: string | undefined;
+  readonly wanted: DesiredName;
+  readonly current: string;
+}
+
+interface TimingContext extends NameContext {
+  /** The aliases that a template on shared storage both has and should have. */
+  readonly sharedAliases: ReadonlySet<string>;
+}
+
+type Timing = 'rename' | 'keep';
+
+/**
+ * Computes the names that a cluster's templates should have now, by VMID. An alias moves in two calls, so that a
+ * node is never without it: the first gives it to the new holder too, and the second takes it from the old one.
+ */
+export function computeNames(guests: readonly NamedGuest[], context: NameContext): Map<number, DesiredName> {
+  const plansByNode = [...Map.groupBy(guests, ({ node }) => node).values()].map((onNode) =>
+    planNames(onNode, context),
+  );
+  const sharedHolders = plansByNode
+    .flat()
+    .filter((plan) => plan.guest.onSharedStorage && plan.wanted.role === 'alias' && hasWantedName(plan));
+  const timingContext = { ...context, sharedAliases: new Set(sharedHolders.map(({ current }) => current)) };
+  return new Map(
+    plansByNode.flatMap((onNode) =>
+      onNode.map((plan): [number, DesiredName] => {
+        const { vmid, name, assignedName } = plan.guest;
+        const isKept = !hasWantedName(plan) && decideTiming(plan, onNode, timingContext) === 'keep';
+        return [vmid, isKept ? { regular: name, assigned: assignedName, role: 'kept' } : plan.wanted];
+      }),
+    ),
+  );
+}
+
+/**
+ * Answers questions 1 and 2 for one node, where each alias goes to one template. Templates that already have an
+ * alias of their version choose first. Originals and then replicas follow, as in a lookup. Ties go by VMID.
+ */
+function planNames(onNode: readonly NamedGuest[], { reserved }: NameContext): NamePlan[] {
+  const taken = new Set<string>();
+  const rank = (guest: NamedGuest) => {
+    if (listNodeAliases(guest).includes(getProxmoxName(guest))) return 0;
+    return guest.isReplica ? 2 : 1;
+  };
+  return onNode
+    .toSorted((a, b) => rank(a) - rank(b) || a.vmid - b.vmid)
+    .map((guest) => {
+      const reason = findWithdrawalReason(guest, onNode);
+      const wanted = chooseName(guest, reason, { taken, reserved });
+      if (wanted.role === 'alias') taken.add(toShown(wanted));
+      return { guest, reason, wanted, current: getProxmoxName(guest) };
+    });
+}
+
+/**
+ * Question 1: returns the word for the name of a withdrawn template, or undefined if it is not withdrawn.
+ * A carrier is a replica with its own `versionId`: it stands in for an original that was rebuilt or lost.
+ *
+ * | Case       | Condition                                 | Example                        | Reason     |
+ * | ---------- | ----------------------------------------- | ------------------------------ | ---------- |
+ * | Not ours   | The creator is `other`                    | A user has adopted 900         | none       |
+ * | Revoked    | `isRevoked`                               | Its version was revoked        | `revoked`  |
+ * | Legacy     | `legacy`, no `assignedName`, no `aliases` | A script clones it by name     | none       |
+ * | Refused    | Integrity DISK_MISSING                    | Its disk was deleted           | `damaged`  |
+ * |            | Integrity UNVERIFIED                      | It came from a backup          | `restored` |
+ * |            | Integrity MODIFIED                        | Someone added memory to it     | `modified` |
+ * |            | Integrity DRIFTED                         | Its original got more memory   | `outdated` |
+ * |            | An OUTDATED replica that is no carrier    | Its original was rebuilt       | `outdated` |
+ * | Current    | The state is not OUTDATED                 | Its original is unchanged      | none       |
+ * | In channel | A carrier with `aliases`                  | `stable` points to its version | none       |
+ * | Replaced   | A template on its node `replaces` it      | A new `deb-1` has arrived      | `outdated` |
+ * | Last copy  | Any other OUTDATED carrier or link copy   | No new `deb-1` has arrived     | none       |
+ */
+function findWithdrawalReason(guest: NamedGuest, onNode: readonly NamedGuest[]): string | undefined {
+  if (guest.creator === 'other') return undefined; // Not ours
+  const isCarrier = guest.isReplica && guest.versionId !== null;
+  const hasAliases = guest.aliases.length > 0;
+  const refusal = findCloneRefusal({ ...guest, isCarrier });
+  if (refusal === 'REVOKED') return 'revoked'; // Revoked
+  if (guest.creator === 'legacy' && guest.assignedName === null && !hasAliases) return undefined; // Legacy
+  if (refusal) return refusalWords[refusal] ?? refusal.toLowerCase(); // Refused
+  if (guest.state !== 'OUTDATED') return undefined; // Current
+  if (isCarrier && hasAliases) return undefined; // In channel
+  if (onNode.some((other) => replaces(other, guest))) return 'outdated'; // Replaced
+  return undefined; // Last copy
+}
+
+const refusalWords: Partial<Record<NonNullable<ReturnType<typeof findCloneRefusal>>, string>> = {
+  DISK_MISSING: 'damaged',
+  UNVERIFIED: 'restored',
+  DRIFTED: 'outdated',
+};
+
+/** A replacement must be in all channels of the outdated copy, because their lookups still return that copy otherwise. */
+function replaces(other: NamedGuest, outdated: NamedGuest): boolean {
+  return (
+    other.name === outdated.name &&
+    other.state === 'PRESENT' &&
+    outdated.aliases.every((alias) => other.aliases.includes(alias))
+  );
+}
+
+/**
+ * Question 2: chooses the name that a template should have in the end. Of several free aliases, it gets the one
+ * that it has, or else the first.
+ *
+ * | Case       | Condition                               | Example                  | Name                |
+ * | ---------- | --------------------------------------- | ------------------------ | ------------------- |
+ * | Withdrawn  | Question 1 gave a reason                | `damaged`                | `deb-1-damaged-900` |
+ * | Holder     | Not `other`, and an alias is not taken  | `deb-<node>`, on pve3    | `deb-pve3`          |
+ * | In the way | `hub`, and its regular name is reserved | `deb-1` is also an alias | `deb-1-copy-900`    |
+ * | Regular    | Otherwise                               | 901 has taken its alias  | `deb-1`             |
+ */
+function chooseName(
+  guest: NamedGuest,
+  reason: string | undefined,
+  { taken, reserved }: Record<'taken' | 'reserved', ReadonlySet<string>>,
+): DesiredName {
+  const { name, creator } = guest;
+  if (reason) {
+    const assigned = formatReplicaName(`<name>-${reason}-<vmid>`, guest);
+    return { regular: name, assigned, role: 'withdrawn' }; // Withdrawn
+  }
+  const regular = creator === 'hub' ? (guest.policyName ?? name) : name;
+  const free = listNodeAliases(guest).filter((candidate) => !taken.has(candidate));
+  const alias = free.find((candidate) => candidate === guest.assignedName) ?? free[0];
+  if (alias !== undefined) return { regular, assigned: alias, role: 'alias' }; // Holder
+  // The suffix is only assigned, because a link copy's regular name determines its family.
+  if (creator === 'hub' && reserved.has(regular))
+    return { regular, assigned: avoidAliases('<name>', guest, reserved), role: 'regular' }; // In the way
+  return { regular, assigned: null, role: 'regular' }; // Regular
+}
+
+/** Lists the aliases that a template may be given, with `<node>` replaced. */
+function listNodeAliases({ creator, aliases, node }: NamedGuest): string[] {
+  return creator === 'other' ? [] : aliases.map((alias) => expandAlias(alias, node));
+}
+
+/**
+ * Question 3: decides when a template whose current name is not the wanted one is renamed, whoever created it.
+ * Its successor is the template on the same node that should have that current name.
+ *
+ * | Case        | Condition                                   | Example                       | Timing     |
+ * | ----------- | ------------------------------------------- | ----------------------------- | ---------- |
+ * | Unsafe      | Revoked, or any reason except `outdated`    | `deb` has lost its disk       | rename     |
+ * | Disposable  | Its current name is `disposable`            | `deb-1-damaged-900`, repaired | rename     |
+ * | Promoted    | From a regular name to an alias             | `deb-1` becomes `deb`         | rename     |
+ * | Handed over | Its successor already has the name          | 900 and 901 are both `deb`    | rename     |
+ * | Swap        | The chain of successors leads back to it    | `deb` and `deb-qa` swap       | rename     |
+ * | Handover    | It has a successor                          | 901 has yet to become `deb`   | keep       |
+ * | Last holder | Its current name is an alias                | No other `deb` is on the node | next table |
+ * | During run  | `isReplicating`: a successor may yet arrive | `deb-1` is being copied again | keep       |
+ * | After run   | Otherwise                                   | That copy has failed          | rename     |
+ */
+function decideTiming(plan: NamePlan, onNode: readonly NamePlan[], context: TimingContext): Timing {
+  const { guest, reason, wanted } = plan;
+  if (guest.isRevoked || (reason !== undefined && reason !== 'outdated')) return 'rename'; // Unsafe
+  const kind = classifyCurrentName(guest, context);
+  if (kind === 'disposable') return 'rename'; // Disposable
+  if (kind === 'regular' && wanted.role === 'alias') return 'rename'; // Promoted
+  const successor = findSuccessor(plan, onNode);
+  if (successor && hasWantedName(successor)) return 'rename'; // Handed over
+  if (successor && isSwap(plan, onNode)) return 'rename'; // Swap
+  if (successor) return 'keep'; // Handover
+  if (kind === 'alias') return decideLastHolderTiming(plan, context); // Last holder
+  return context.isReplicating ? 'keep' : 'rename'; // During run, After run
+}
+
+/**
+ * Decides whether a holder without a successor gives up its alias.
+ *
+ * | Case       | Condition                                    | Example                                | Timing |
+ * | ---------- | -------------------------------------------- | -------------------------------------- | ------ |
+ * | Shared     | Its node gets the alias from shared storage  | The new `deb` is on Ceph               | rename |
+ * | Behind     | The alias is `followed`                      | The node has no room for the new `deb` | keep   |
+ * | New alias  | It should have another alias                 | `deb` was changed to `debian`          | rename |
+ * | Unrecorded | Not `isRecorded`, so its channel may be lost | The database was deleted               | keep   |
+ * | Removed    | Otherwise                                    | Someone removed the channel of `deb`   | rename |
+ */
+function decideLastHolderTiming({ guest, wanted, current }: NamePlan, context: TimingContext): Timing {
+  if (context.sharedAliases.has(current) && context.isShared(current, guest.node)) return 'rename'; // Shared
+  if (context.followed.has(current)) return 'keep'; // Behind
+  if (wanted.role === 'alias') return 'rename'; // New alias
+  if (!guest.isRecorded) return 'keep'; // Unrecorded
+  return 'rename'; // Removed
+}
+
+/**
+ * Tools may depend on an alias or a regular name. Two kinds of names are not worth keeping: a regular name that
+ * collides with an alias, and an assigned name that is no alias.
+ */
+function classifyCurrentName(
+  { name, assignedName, vmid }: NamedGuest,
+  { reserved }: NameContext,
+): 'alias' | 'regular' | 'disposable' {
+  if (assignedName === null) return reserved.has(name) ? 'disposable' : 'regular';
+  return reserved.has(assignedName) || isAliasName(assignedName, vmid) ? 'alias' : 'disposable';
+}
+
+function hasWantedName({ current, wanted }: NamePlan): boolean {
+  return current === toShown(wanted);
+}
+
+/** Finds the template that should have another one's current name. A user's template of that name does not count. */
+function findSuccessor({ current }: NamePlan, onNode: readonly NamePlan[]): NamePlan | undefined {
+  return onNode.find(
+    ({ guest, wanted }) =>
+      toShown(wanted) === current && (wanted.role === 'alias' || guest.creator === 'hub'),
+  );
+}
+
+/** Returns whether holders wait for each other's aliases, so that one of them has to go first. */
+function isSwap(plan: NamePlan, onNode: readonly NamePlan[]): boolean {
+  let next = findSuccessor(plan, onNode);
+  for (let hops = 0; next && next !== plan && hops < onNode.length; hops += 1)
+    next = findSuccessor(next, onNode);
+  return next === plan;
+}
+
+/** Returns the name that Proxmox should show. */
+export function toShown({ regular, assigned }: DesiredName): string {
+  return assigned ?? regular;
+}
+
+/**
+ * Returns who created a template. The first matching row decides.
+ *
+ * | Case      | Example                                              | Creator  |
+ * | --------- | ---------------------------------------------------- | -------- |
+ * | Restored  | A backup of 900 was restored                         | `hub`    |
+ * | Class     | A class base, or a template that a teacher published | `other`  |
+ * | Unproven  | A user's clone has inherited the notes of 900        | `other`  |
+ * | Replica   | The legacy application recorded no generation for it | `legacy` |
+ * |           | The marker of 900 names its original's generation    | `hub`    |
+ * | Link copy | A link brought `deb-1` from another cluster          | `hub`    |
+ * | Original  | Template Hub built it from a cloud image             | `hub`    |
+ * |           | A user converted a VM                                | `other`  |
+ *
+ * @param built - The build IDs of the templates that Template Hub built from cloud images. A build ID (`buildId`)
+ *   identifies disk content: an original and its copies share one.
+ */
 export function findCreator(
-  row: Pick<
-    Template,
-    | 'isReplica'
-    | 'isClassTemplate'
-    | 'classId'
-    | 'sourceClusterId'
-    | 'sourceGeneration'
-    | 'buildId'
-    | 'integrity'
-    | 'integrityCode'
-  >,
+  row: RoleColumns &
+    Pick<Template, 'classId' | 'sourceGeneration' | 'buildId' | 'integrity' | 'integrityCode'>,
   built: ReadonlySet<string>,
 ): NamedGuest['creator'] {
-  if (row.integrityCode === 'RESTORED') return 'hub';
-  if (row.isClassTemplate || row.classId !== null || row.integrity === 'UNVERIFIED') return 'other';
-  if (row.isReplica) return row.sourceGeneration === null ? 'legacy' : 'hub';
-  return row.sourceClusterId !== null || built.has(row.buildId ?? '') ? 'hub' : 'other';
+  const role = getTemplateRole(row);
+  if (row.integrityCode === 'RESTORED') return 'hub'; // Restored
+  if (role === 'class-base' || row.classId !== null) return 'other'; // Class
+  if (row.integrity === 'UNVERIFIED') return 'other'; // Unproven
+  if (role === 'replica') return row.sourceGeneration === null ? 'legacy' : 'hub'; // Replica
+  if (role === 'link-copy') return 'hub'; // Link copy
+  return built.has(row.buildId ?? '') ? 'hub' : 'other'; // Original
 }
 
 /** Expands a pattern for a copy's name. Adds a suffix if the result is an alias, which only a channel's version gets. */
@@ -75,7 +329,13 @@ export function isAliasName(assigned: string, vmid: number): boolean {
   return !assigned.endsWith(`-${vmid}`);
 }
 
-/** Lists the names that tools clone and that nodes lose with some replicas: aliases, and their originals' names. */
+/**
+ * Lists the names that tools can no longer clone on a node once some replicas are removed. A replica's name counts
+ * if it is an alias or its original's name, and if no remaining template on the node has it. Removing the only
+ * `deb` on pve3 gives `[{ name: 'deb', nodes: ['pve3'] }]`.
+ *
+ * @param removed - The VMIDs of the replicas.
+ */
 export function listLostNames(
   templates: readonly Pick<Template, 'vmid' | 'node' | 'name' | 'assignedName' | 'sourceVmid'>[],
   removed: ReadonlySet<number>,
@@ -93,150 +353,4 @@ export function listLostNames(
     name,
     nodes: [...new Set(rows.flatMap(({ node }) => node ?? []))].sort(),
   }));
-}
-
-interface NamePlan {
-  readonly guest: NamedGuest;
-  /** The word that tells why the template must not be cloned. */
-  readonly reason: string | undefined;
-  readonly wanted: DesiredName;
-  readonly current: string;
-}
-
-/** Computes the names of a cluster's templates by VMID. */
-export function computeNames(guests: readonly NamedGuest[], context: NameContext): Map<number, DesiredName> {
-  const nodes = [...Map.groupBy(guests, ({ node }) => node).values()].map((onNode) =>
-    planNames(onNode, context),
-  );
-  const held = new Set(
-    nodes
-      .flat()
-      .flatMap(({ guest, wanted, current }) =>
-        guest.onSharedStorage && wanted.role === 'alias' && toShown(wanted) === current ? current : [],
-      ),
-  );
-  return new Map(
-    nodes.flatMap((plans) =>
-      plans.map((plan): [number, DesiredName] => {
-        const { vmid, name, assignedName } = plan.guest;
-        const isKept = mustWait(plan, plans, { ...context, held });
-        return [vmid, isKept ? { regular: name, assigned: assignedName, role: 'kept' } : plan.wanted];
-      }),
-    ),
-  );
-}
-
-/** Chooses the names that the templates on a node should have in the end. */
-function planNames(guests: readonly NamedGuest[], { reserved }: NameContext): NamePlan[] {
-  const taken = new Set<string>();
-  // Current holders keep their aliases. Otherwise, this is the lookup's order of preference.
-  const rank = (guest: NamedGuest) => (holdsAlias(guest) ? 0 : 1 + Number(guest.isReplica));
-  return guests
-    .toSorted((a, b) => rank(a) - rank(b) || a.vmid - b.vmid)
-    .map((guest) => {
-      const reason = findWithdrawalReason(guest, guests);
-      const wanted = chooseName(guest, reason, { taken, reserved });
-      if (wanted.role === 'alias') taken.add(toShown(wanted));
-      return { guest, reason, wanted, current: getProxmoxName(guest) };
-    });
-}
-
-/**
- * Returns whether a template keeps its current name for now. An unsafe one never does. Otherwise it keeps an alias until
- * its successor has it, however long that takes, and a regular name until then or until the replication run ends.
- *
- * @param context.held - The aliases that an up-to-date template on shared storage has.
- */
-function mustWait(
-  plan: NamePlan,
-  onNode: readonly NamePlan[],
-  { reserved, followed, held, isShared, isReplicating }: NameContext & { held: ReadonlySet<string> },
-): boolean {
-  const { guest, reason, wanted, current } = plan;
-  const isUnsafe = guest.isRevoked || (reason !== undefined && reason !== 'outdated');
-  if (current === toShown(wanted) || isUnsafe) return false;
-  // Of the reserved names, a template may wait only with one that it got as an alias.
-  const isAlias = guest.assignedName !== null && (reserved.has(current) || isAliasName(current, guest.vmid));
-  if (!isAlias && (guest.assignedName !== null || reserved.has(current) || wanted.role === 'alias'))
-    return false;
-  const successor = findSuccessor(plan, onNode);
-  if (successor) return successor.current !== current && !isSwap(plan, onNode);
-  if (!isAlias) return isReplicating;
-  if (held.has(current) && isShared(current, guest.node)) return false;
-  // Until a channel claims the template, an alias that this database did not assign may be that of a lost channel.
-  return followed.has(current) || (!guest.isRecorded && wanted.role !== 'alias');
-}
-
-/** Finds the template that is to get another one's name. A user's template of that name succeeds nothing. */
-function findSuccessor({ current }: NamePlan, onNode: readonly NamePlan[]): NamePlan | undefined {
-  return onNode.find(
-    ({ guest, wanted }) =>
-      toShown(wanted) === current && (wanted.role === 'alias' || guest.creator === 'hub'),
-  );
-}
-
-/** Returns whether holders wait for each other's aliases, so that one of them has to go first. */
-function isSwap(plan: NamePlan, onNode: readonly NamePlan[]): boolean {
-  let next = findSuccessor(plan, onNode);
-  for (let hops = 0; next && next !== plan && hops < onNode.length; hops += 1)
-    next = findSuccessor(next, onNode);
-  return next === plan;
-}
-
-function listNodeAliases({ creator, aliases, node }: NamedGuest): string[] {
-  return creator === 'other' ? [] : aliases.map((alias) => expandAlias(alias, node));
-}
-
-function holdsAlias(guest: NamedGuest): boolean {
-  return listNodeAliases(guest).includes(getProxmoxName(guest));
-}
-
-function chooseName(
-  guest: NamedGuest,
-  reason: string | undefined,
-  { taken, reserved }: Record<'taken' | 'reserved', ReadonlySet<string>>,
-): DesiredName {
-  const { name, creator } = guest;
-  if (reason)
-    return {
-      regular: name,
-      assigned: formatReplicaName(`<name>-${reason}-<vmid>`, guest),
-      role: 'withdrawn',
-    };
-  const regular = (creator === 'hub' ? guest.policyName : undefined) ?? name;
-  const free = listNodeAliases(guest).filter((candidate) => !taken.has(candidate));
-  const alias = free.find((candidate) => candidate === guest.assignedName) ?? free[0];
-  if (alias !== undefined) return { regular, assigned: alias, role: 'alias' };
-  // A link copy's regular name is that of its original, and determines its family.
-  const isInTheWay = creator === 'hub' && reserved.has(regular);
-  return { regular, assigned: isInTheWay ? avoidAliases('<name>', guest, reserved) : null, role: 'regular' };
-}
-
-/** Returns the word that tells why a copy must not be cloned, if it must not. */
-function findWithdrawalReason(guest: NamedGuest, onNode: readonly NamedGuest[]): string | undefined {
-  const { creator, state, name } = guest;
-  if (creator === 'other') return undefined;
-  const isCarrier = guest.isReplica && guest.versionId !== null;
-  const refusal = findCloneRefusal({ ...guest, isCarrier });
-  // Scripts may depend on a legacy replica's name, so it changes only to give up an alias.
-  const keepsName = creator === 'legacy' && guest.assignedName === null && guest.aliases.length === 0;
-  if (keepsName && refusal !== 'REVOKED') return undefined;
-  if (refusal === 'DISK_MISSING') return 'damaged';
-  if (refusal === 'UNVERIFIED') return 'restored';
-  if (refusal) return refusal === 'DRIFTED' ? 'outdated' : refusal.toLowerCase();
-  if (state !== 'OUTDATED' || (isCarrier && guest.aliases.length > 0)) return undefined;
-  // Without an alias a carrier keeps its name, like an outdated link copy, until a replacement needs that name.
-  // A namesake outside the channel's version replaces nothing, because the lookup still returns this copy.
-  const isReplaced = onNode.some(
-    (other) =>
-      other.name === name &&
-      other.state === 'PRESENT' &&
-      guest.aliases.every((alias) => other.aliases.includes(alias)),
-  );
-  return isReplaced ? 'outdated' : undefined;
-}
-
-/** Returns the name that Proxmox should show. */
-export function toShown({ regular, assigned }: DesiredName): string {
-  return assigned ?? regular;
 }

@@ -1,6 +1,22 @@
-/** Finds the promotions that a lost or restored database, or a renamed family, may lack. They are reported, and never inferred. */
+/**
+ * Finds the promotions that a lost or restored database, or a renamed family, may lack. They are reported, and
+ * never inferred.
+ *
+ * A promotion leaves traces in Proxmox: the channel's alias, and the tag `channel-<name>`. A template with either
+ * one claims the channel for its disk content. A build ID (`buildId`) identifies disk content: an original and its
+ * copies share one. The version of a claim is that of the cluster's original with the same build ID, if any.
+ *
+ * `listDisputedChannels` asks three questions. Each has a table, whose first matching row decides.
+ * 1. `mayClaim`: can a template's name and tags be trusted?
+ * 2. `listClaims`: which channels of a family does the template claim?
+ * 3. `findDispute`: do a channel's claims contradict the database?
+ *
+ * In the examples, the family `deb` gives `stable` the alias `deb`. The database was backed up with `stable` on
+ * version 11, and restored after 12 was promoted. Version 13 was built after the restore.
+ */
 import { getBuildKey } from '../../inventory/revocations.ts';
 import { compareStrings } from '../../lib/compare.ts';
+import { getTemplateRole, type RoleColumns } from '../../lib/template-role.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import { expandAlias, isAtHome, latestChannel } from './aliases.ts';
 import { channelTagPrefix, normalizeTag } from './policy/replica-tags.ts';
@@ -18,15 +34,15 @@ type Claimant = Pick<
   | 'assignedName'
   | 'tags'
   | 'integrity'
-  | 'isReplica'
-  | 'isClassTemplate'
+  | keyof RoleColumns
   | 'classId'
 >;
 
 /** A template that has the alias or the tag of a channel. */
 export interface ChannelClaim {
+  /** The build ID of the template's content. */
   readonly build: string;
-  /** Null if the build has no original in the cluster, or no version. */
+  /** Null if the content has no original in the cluster, or no version. */
   readonly versionId: number | null;
 }
 
@@ -38,11 +54,15 @@ export interface DisputedChannel {
   readonly claims: readonly ChannelClaim[];
 }
 
-/**
- * Lists the channels whose alias or tag is on a build that the channel does not point to, if that build existed when
- * the database was lost or restored, or was promoted in a former family. A channel that someone has set or removed
- * since then is not disputed.
- */
+interface FamilyClaim extends ChannelClaim {
+  readonly channel: string;
+  /** Whether a version or an alias ties the claim to the family. A tag alone names no family. */
+  readonly isOwn: boolean;
+}
+
+type History = Pick<ClusterSnapshot, 'recoveredBuilds'> & Pick<Catalog, 'formerlyPromoted'>;
+
+/** Lists a cluster's disputed channels, in the order of the families and then by name. */
 export function listDisputedChannels(
   {
     id: clusterId,
@@ -52,63 +72,146 @@ export function listDisputedChannels(
   { families, revoked, formerlyPromoted }: Pick<Catalog, 'families' | 'revoked' | 'formerlyPromoted'>,
 ): DisputedChannel[] {
   if (!recoveredBuilds?.size && !formerlyPromoted?.size) return [];
-  const mayBeLost = (channel: string, { build, versionId }: ChannelClaim) =>
-    recoveredBuilds?.has(build) || (versionId !== null && formerlyPromoted?.has(`${channel} ${build}`));
-  const members = templates.filter(({ isReplica, versionId }) => !isReplica && versionId !== null);
-  const versionIds = new Map(members.map((row) => [getBuildKey(row), row.versionId]));
-  const marked = templates.filter(
-    (row) =>
-      (row.assignedName !== null || row.tags.includes(channelTagPrefix)) &&
-      mayClaim(row) &&
-      !revoked.has(getBuildKey(row)),
-  );
-  const natives = families.filter((family) => isAtHome(family, clusterId));
+  const history = { recoveredBuilds, formerlyPromoted };
+  const originals = templates.filter(({ isReplica, versionId }) => !isReplica && versionId !== null);
+  const versionIds = new Map(originals.map((row) => [getBuildKey(row), row.versionId]));
+  const claimants = templates.filter((row) => mayClaim(row, revoked));
+  // A family is at home in its `homeClusters`, or everywhere if that is undefined. Links bring it to the others.
+  const homeFamilies = families.filter((family) => isAtHome(family, clusterId));
   return families.flatMap((family) => {
-    const own = new Set(family.versions.map(({ id }) => id));
-    const claims = marked.flatMap((row) => {
-      const build = getBuildKey(row);
-      const versionId = versionIds.get(build) ?? null;
-      if (versionId !== null && !own.has(versionId)) return [];
-      // A holder without a version is taken for one of the cluster's own family, if that has the alias too.
-      const isNativeAlias =
-        versionId === null && natives.some((other) => listAliasChannels(row, other).length > 0);
-      const aliased = isNativeAlias && !isAtHome(family, clusterId) ? [] : listAliasChannels(row, family);
-      const tagged = versionId !== null || row.isReplica ? listTagChannels(row, family) : [];
-      return [...new Set([...aliased, ...tagged])].map((channel) => ({
-        channel,
-        build,
-        versionId,
-        isOwn: versionId !== null || aliased.includes(channel),
-      }));
-    });
-    // The tag of a replica without a version names no family. It counts unless a build of that time shows the channel.
-    const shown = new Set(
-      claims.flatMap((claim) => (claim.isOwn && mayBeLost(claim.channel, claim) ? claim.channel : [])),
-    );
-    const counted = claims.filter(({ channel, isOwn }) => isOwn || !shown.has(channel));
-    return [...Map.groupBy(counted, ({ channel }) => channel)]
-      .filter(([channel, group]) => {
-        const wanted = family.channels.find(({ name }) => name === channel)?.versionId ?? undefined;
-        const isOpen = !family.confirmedChannels?.includes(channel);
-        return isOpen && group.some((claim) => claim.versionId !== wanted && mayBeLost(channel, claim));
-      })
-      .toSorted(([a], [b]) => compareStrings(a, b))
-      .map(([channel, group]) => ({ family, channel, claims: group }));
+    const ownVersionIds = new Set(family.versions.map(({ id }) => id));
+    const facts = { family, ownVersionIds, versionIds, homeFamilies };
+    const claims = claimants.flatMap((row) => listClaims(row, facts));
+    return [...Map.groupBy(claims, ({ channel }) => channel)]
+      .flatMap(([channel, group]) => findDispute(family, channel, group, history) ?? [])
+      .toSorted((a, b) => compareStrings(a.channel, b.channel));
   });
 }
 
-/** An unsafe template loses its alias and tags in any case, and the owner of a class template may edit its tags. */
-function mayClaim({ integrity, isClassTemplate, classId }: Claimant): boolean {
-  return (integrity === 'VERIFIED' || integrity === 'DRIFTED') && !isClassTemplate && classId === null;
+/**
+ * Question 1: returns whether a template's name and tags count. A revoked or unsafe template loses them in any case.
+ *
+ * | Case     | Condition                            | Example                          | Counts |
+ * | -------- | ------------------------------------ | -------------------------------- | ------ |
+ * | Unmarked | No assigned name and no channel tag  | A user named a template `deb`    | no     |
+ * | Class    | A class base, or it has a `classId`  | A teacher added `channel-stable` | no     |
+ * | Revoked  | Its build ID is in `revoked`         | 12 was revoked                   | no     |
+ * | Intact   | Its integrity is VERIFIED or DRIFTED | An untouched replica of 12       | yes    |
+ * | Unsafe   | Otherwise                            | That replica has lost its disk   | no     |
+ */
+function mayClaim(row: Claimant, revoked: Catalog['revoked']): boolean {
+  if (row.assignedName === null && !row.tags.includes(channelTagPrefix)) return false; // Unmarked
+  if (getTemplateRole(row) === 'class-base' || row.classId !== null) return false; // Class
+  if (revoked.has(getBuildKey(row))) return false; // Revoked
+  return row.integrity === 'VERIFIED' || row.integrity === 'DRIFTED'; // Intact, Unsafe
 }
 
+interface ClaimFacts {
+  readonly family: SnapshotFamily;
+  /** The IDs of the family's versions. */
+  readonly ownVersionIds: ReadonlySet<number>;
+  /** The version of each original in the cluster, by build ID. */
+  readonly versionIds: ReadonlyMap<string, number | null>;
+  readonly homeFamilies: readonly SnapshotFamily[];
+}
+
+/**
+ * Question 2: lists a template's claims in one family, at most one for each channel.
+ *
+ * | Case         | Example                    | Its alias counts     | Its tags count                        |
+ * | ------------ | -------------------------- | -------------------- | ------------------------------------- |
+ * | Other family | A replica of Ubuntu 24.04  | no                   | no                                    |
+ * | This family  | A replica of 12            | yes                  | yes                                   |
+ * | No version   | The original of 12 is gone | unless `yieldsAlias` | only on a replica, and not as `isOwn` |
+ */
+function listClaims(row: Claimant, facts: ClaimFacts): FamilyClaim[] {
+  const { family, ownVersionIds, versionIds } = facts;
+  const build = getBuildKey(row);
+  const versionId = versionIds.get(build) ?? null;
+  if (versionId !== null && !ownVersionIds.has(versionId)) return []; // Other family
+  const toClaims = (own: string[], others: string[] = []) =>
+    [...new Set([...own, ...others])].map((channel) => ({
+      channel,
+      build,
+      versionId,
+      isOwn: own.includes(channel),
+    }));
+  const byAlias = listAliasChannels(row, family);
+  const byTag = listTagChannels(row, family);
+  if (versionId !== null) return toClaims([...byAlias, ...byTag]); // This family
+  return toClaims(yieldsAlias(row, facts) ? [] : byAlias, getTemplateRole(row) === 'replica' ? byTag : []); // No version
+}
+
+/** Returns whether a family that a link brings in leaves a template to a home family that also has its alias. */
+function yieldsAlias(row: Claimant, { family, homeFamilies }: ClaimFacts): boolean {
+  return (
+    !homeFamilies.includes(family) && homeFamilies.some((home) => listAliasChannels(row, home).length > 0)
+  );
+}
+
+/**
+ * Question 3: returns the dispute about a channel, if any. It considers and returns the claims that `selectClaims`
+ * leaves. A claim agrees with the database only if it has a version and the channel points to that version.
+ *
+ * | Case      | Condition                          | Example                                    | Disputed |
+ * | --------- | ---------------------------------- | ------------------------------------------ | -------- |
+ * | Confirmed | It is in `confirmedChannels`       | Someone set `stable` after the restore     | no       |
+ * | Agreed    | Every claim agrees                 | `qa` and its tags are still on 11          | no       |
+ * | Lost      | A claim that disagrees `mayBeLost` | `deb` is on 12                             | yes      |
+ * | Later     | Otherwise                          | Only 13 has `channel-stable`, from a clone | no       |
+ */
+function findDispute(
+  family: SnapshotFamily,
+  channel: string,
+  allClaims: readonly FamilyClaim[],
+  history: History,
+): DisputedChannel | undefined {
+  if (family.confirmedChannels?.includes(channel)) return undefined; // Confirmed
+  const claims = selectClaims(allClaims, history);
+  const storedId = family.channels.find(({ name }) => name === channel)?.versionId;
+  const disagreeing = claims.filter(({ versionId }) => versionId === null || versionId !== storedId);
+  if (disagreeing.length === 0) return undefined; // Agreed
+  if (disagreeing.some((claim) => mayBeLost(claim, history))) return { family, channel, claims }; // Lost
+  return undefined; // Later
+}
+
+/**
+ * Selects the claims to a channel that count. If one of the family's own claims `mayBeLost`, that shows where the
+ * channel was, and only its own claims count. Otherwise all do. For example, while `deb` is on 12, the tag
+ * `channel-stable` on a replica without a version is left out, because it may be another family's.
+ */
+function selectClaims(claims: readonly FamilyClaim[], history: History): readonly FamilyClaim[] {
+  const own = claims.filter(({ isOwn }) => isOwn);
+  return own.some((claim) => mayBeLost(claim, history)) ? own : claims;
+}
+
+/**
+ * Returns whether the database could have forgotten a promotion of the claim's content, wherever the channel is now.
+ *
+ * | Case      | Condition                                                    | Example                 | Result |
+ * | --------- | ------------------------------------------------------------ | ----------------------- | ------ |
+ * | Recovered | The content existed at the loss or restore                   | 11 and 12               | yes    |
+ * | Renamed   | It has a version, and a former family had it in that channel | 13 was `old-deb@stable` | yes    |
+ * | Known     | Otherwise                                                    | 13                      | no     |
+ */
+function mayBeLost({ channel, build, versionId }: FamilyClaim, history: History): boolean {
+  if (history.recoveredBuilds?.has(build)) return true; // Recovered
+  if (versionId !== null && history.formerlyPromoted?.has(`${channel} ${build}`)) return true; // Renamed
+  return false; // Known
+}
+
+/** Lists the channels whose alias is the template's assigned name. On pve3, `deb-<node>` matches `deb-pve3`. */
 function listAliasChannels({ assignedName, node }: Claimant, { aliases }: SnapshotFamily): string[] {
   return Object.entries(aliases).flatMap(([channel, alias]) =>
     expandAlias(alias, node ?? '') === assignedName ? channel : [],
   );
 }
 
-/** Proxmox may change the case of a tag, so the family's own spelling of a channel takes precedence. */
+/**
+ * Lists the channels that a template's tags name, known to the family or not, except `latest`. Proxmox may change
+ * the case of a tag, so the family's spelling takes precedence: `web;channel-beta` gives `Beta` if the family has
+ * that channel, and otherwise `beta`.
+ */
 function listTagChannels({ tags }: Claimant, family: SnapshotFamily): string[] {
   if (!family.hasChannelTags) return [];
   const known = [

@@ -6,7 +6,8 @@ import { describeUnconfirmedPromotions } from '../../../src/features/status/prom
 type Template = Parameters<typeof listDisputedChannels>[0]['templates'][number];
 
 function original(version: number, changes: Partial<Template> = {}): Template {
-  const flags = { isReplica: false, isClassTemplate: false, classId: null, integrity: 'VERIFIED' } as const;
+  const role = { isReplica: false, isClassTemplate: false, sourceClusterId: null };
+  const flags = { ...role, classId: null, integrity: 'VERIFIED' } as const;
   const names = { node: 'pve1', assignedName: null, tags: '' };
   return { id: version, versionId: version, buildId: `build-${version}`, ...flags, ...names, ...changes };
 }
