@@ -4,7 +4,8 @@
 name: template-hub
 services:
   hub:
-    # To use a released image instead, load it with "docker load" and replace "build" with "image: template-hub:<version>".
+    # To use the image of "npm run package" instead, load it with "docker load"
+    # and replace "build" with "image: template-hub:<version>".
     platform: linux/amd64
     build:
       context: ../..

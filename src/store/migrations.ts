@@ -88,7 +88,7 @@ function squashHistory(
     return [initial, ...applied.filter(({ name }) => name > last)];
   throw new MigrationError(
     'DATABASE_TOO_OLD',
-    'The database is from a version before 0.3.0 and was not changed.\nInstall version 0.3.0 and start its server once, which upgrades the database.\nThen install this version again. Restore an old backup with 0.3.0, too.',
+    'The database is from a version before 0.3.0 and was not changed.\nCheck out commit 3e34a67f (0.3.0) and start its server once to upgrade it.\nRestore an old backup there, too. See docs/operations/upgrading.md.',
   );
 }
 
