@@ -1,7 +1,7 @@
 import type { PendingOriginalRemoval } from '../../../../prisma/generated/sqlite/client.ts';
 import { isRevoked } from '../../../inventory/revocations.ts';
 import { digest } from '../../../lib/digest.ts';
-import type { Original, StoredFamily } from '../repository.ts';
+import type { StoredFamily, StoredOriginal } from '../repository.ts';
 import type { FamilySpec } from '../spec.ts';
 import { describeOriginal } from './builds.ts';
 import { latestChannel } from './channels.ts';
@@ -108,7 +108,7 @@ interface DesiredRetention {
 /** Warns if the most recent build is retired in favor of older builds, which suggests a wrong version order. */
 export function listRetirementWarnings(
   { family, versions, now }: Omit<RetiredSearch, 'pointedTo'>,
-  members: readonly { original: Original; version: string | undefined }[],
+  members: readonly { original: StoredOriginal; version: string | undefined }[],
   retired: ReadonlySet<string>,
 ): string[] {
   const usable = new Set(versions.flatMap((version) => (isRevoked(version, now) ? [] : version.name)));
