@@ -33,7 +33,7 @@ try {
   const url = await start('serve --port 0', /(http:\/\/127\.0\.0\.1:\d+)/);
 
   const page = await browser.newPage({
-    viewport: { width: 1400, height: 680 },
+    viewport: { width: 1400, height: 620 },
     deviceScaleFactor: 1.5,
     extraHTTPHeaders: { authorization: `Bearer ${token}` },
   });
@@ -41,12 +41,13 @@ try {
   await page.goto(`${url}/templates`);
   await page.getByText('3 of 3').nth(3).waitFor();
   await page.getByRole('grid').getByText('latest').waitFor();
+  await page.getByRole('link', { name: 'debian-13', exact: true }).waitFor();
   await page.getByText(/\d+ runs?\b/).waitFor({ state: 'hidden' });
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme });
     await page.reload();
     await page.getByText('3 of 3').nth(3).waitFor();
-    await page.getByText('Name to clone').waitFor();
+    await page.getByText('Online', { exact: true }).waitFor();
     await page.getByText('Live', { exact: true }).waitFor();
     await page.screenshot({ path: join(root, 'docs', `dashboard-${colorScheme}.png`) });
   }

@@ -43,9 +43,11 @@ test('creates a family from a preset and follows its builds', async () => {
   };
 
   await press('Add cloud image');
+  await page.getByText('Use another name or a mirror').click();
   await page.getByLabel('Mirror URL').fill(mirror.url);
   await page.getByLabel('Distribution').selectOption('debian-13');
-  expect(await page.getByLabel('Versions to keep').inputValue()).toBe('3');
+  expect(await page.getByLabel('Versions to keep').count()).toBe(0);
+  expect(await page.getByRole('link', { name: 'Links' }).count()).toBe(0);
   await page.getByLabel('Login user').fill('admin');
   await page.getByLabel('SSH public keys').fill('-----BEGIN OPENSSH PRIVATE KEY-----');
   await page.locator('.field-error').waitFor();
@@ -63,6 +65,9 @@ test('creates a family from a preset and follows its builds', async () => {
   dashboard.speedUp(200);
   await builds.getByText('Succeeded').waitFor();
   await source.getByText('Stale').waitFor();
+  expect(await page.getByRole('region', { name: 'Settings' }).innerText()).toMatch(
+    /admin[^]*newest 3 versions/,
+  );
   await press('Provenance');
   await page.getByRole('dialog').getByText(first.digest).waitFor();
   await expectAccessible('provenance');
@@ -125,9 +130,9 @@ test('shows the commands that fix a blocked build as a code block', async () => 
   const dashboard = await openDashboard({ world: { ...world, clusters }, speed: 200 });
   onTestFinished(() => dashboard.close());
   const page = await dashboard.open('/families?new=image');
+  await page.getByText('Use another name or a mirror').click();
   await page.getByLabel('Mirror URL').fill(mirror.url);
   await page.getByLabel('Distribution').selectOption('debian-13');
-  await page.getByLabel('Cluster', { exact: true }).selectOption('lab');
   await page.getByRole('button', { name: 'Create family' }).last().click();
 
   const source = page.getByRole('region', { name: 'Source' });

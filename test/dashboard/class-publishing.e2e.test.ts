@@ -42,6 +42,7 @@ beforeAll(async () => {
 afterAll(() => dashboard.close());
 
 const sheet = () => page.getByRole('dialog');
+const loginWarning = () => page.getByText('no cloud-init password');
 const press = (name: string) => page.getByRole('button', { name, exact: true }).first().click();
 const rows = (hasText: string) =>
   page.getByRole('table', { name: 'Students' }).getByRole('row').filter({ hasText });
@@ -73,6 +74,7 @@ async function editAndPublish(vmid: number, image: string): Promise<void> {
   await dashboard.simulator.control({ do: 'write-data', vmid, disk: 'scsi0', image });
   await press('Publish to students');
   await sheet().getByText('machine ID').waitFor();
+  expect(await loginWarning().count()).toBe(0);
   await confirm('Shut down and publish');
 }
 
@@ -90,10 +92,11 @@ test('creates a class from the export and starts the teacher VM', async () => {
   await page.getByLabel('Drop the email domain').check();
   await page.getByText('Anna Berg (s1@pve)').waitFor();
   await page.getByText('guests would be created').waitFor();
-  await page.getByText('no cloud-init password').waitFor();
+  expect(await loginWarning().count()).toBe(0);
   await press('Create class');
 
   await press('Deploy teacher VM');
+  await loginWarning().waitFor();
   await confirm('Deploy');
   await page.getByText('Waiting to be published').waitFor();
   await page.locator('.page-header').getByText('Teacher only').waitFor();

@@ -41,6 +41,10 @@ describe('family page', () => {
     await page.getByText('tests are green').waitFor();
   });
 
+  test('does not call a version ready while an offline node lacks it', async () => {
+    expect(await version('in beta').first().innerText()).toMatch(/Partly ready[^]*2 of 3/);
+  });
+
   test('updates without a reload when another client promotes a version', async () => {
     const request = async (query: string) => {
       const headers = { 'content-type': 'application/json' };

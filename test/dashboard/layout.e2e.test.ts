@@ -74,6 +74,33 @@ describe('the dashboard layout', () => {
     expect(page.url()).toBe(`${dashboard.url}/classes/1`);
   });
 
+  test('shows idle runs only on request, and no card without active runs', async () => {
+    const { id } = await dashboard.hub().store.prisma.replicationRun.create({
+      data: { clusterId: 'alpha', trigger: 'TIMER', status: 'FINISHED', outcome: 'SUCCEEDED' },
+    });
+    const idle = page.getByText(`run ${id}`, { exact: true });
+    await go('/runs');
+    await page.getByRole('table', { name: 'History' }).waitFor();
+    expect(await idle.count()).toBe(0);
+    await page.getByRole('region', { name: 'Active runs' }).waitFor({ state: 'detached' });
+    await page.getByLabel('Show idle runs').click();
+    await idle.waitFor();
+  });
+
+  test('keeps the icon and VMID of a matrix cell on one line in a narrow window', async () => {
+    await page.setViewportSize({ width: 1000, height: 800 });
+    await go('/templates');
+    const cell = page.getByRole('button', { name: 'debian-12 on alpha2: Synced' });
+    const height = await cell.evaluate((element) => {
+      const content = new Range();
+      content.selectNodeContents(element);
+      return content.getBoundingClientRect().height;
+    });
+    expect(height).toBeGreaterThan(10);
+    expect(height).toBeLessThan(20);
+    await page.setViewportSize({ width: 1400, height: 800 });
+  });
+
   test('lets the user change the format of a webhook', async () => {
     await go('/settings?view=webhooks');
     await press('New webhook');

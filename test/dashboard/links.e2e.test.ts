@@ -34,7 +34,8 @@ describe('links in the dashboard', () => {
   });
 
   test('show their rules and can be paused and resumed', async () => {
-    const page = await dashboard.open('/links');
+    const page = await dashboard.open('/');
+    await page.getByRole('navigation').getByRole('link', { name: 'Links' }).click();
     await page.getByRole('button', { name: 'Pause' }).click();
     await page.getByText('Paused', { exact: true }).waitFor();
     await page.getByRole('button', { name: 'Resume' }).click();

@@ -14,6 +14,7 @@ const outlines: Readonly<Record<DisplayState, string>> = {
   OUTDATED: 'M13 8.5a5 5 0 1 1-1.4-4M13 1.8v3.4H9.6',
   FAILED: 'M4 4l8 8M12 4l-8 8',
   BLOCKED: `${circle}M4.1 4.1l7.8 7.8`,
+  ON_DEMAND: 'M4.5 8h7M8 4.5v7',
   EXCLUDED: 'M4.5 8h7',
   UNKNOWN: 'M5.7 5.9a2.3 2.3 0 1 1 3.4 2c-.8.5-1.1 1-1.1 1.9M8 12.4v.2',
   ORPHANED: warning,

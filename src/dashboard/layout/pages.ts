@@ -9,7 +9,7 @@ import {
   Server,
   Settings,
 } from 'lucide-preact';
-import { canOpen } from '../live/session.ts';
+import { canOpen, hasSeveralClusters } from '../live/session.ts';
 
 /** The dashboard's top-level pages. Pressing `g` and then a page's `letter` key opens that page. */
 export const pages = [
@@ -24,7 +24,7 @@ export const pages = [
   { path: '/settings', name: 'Administration', letter: 's', Icon: Settings, group: 'System' },
 ] as const;
 
-/** Lists the pages that the user may open. */
+/** Lists the pages to offer to the user. A link needs two clusters. */
 export function listPages() {
-  return pages.filter(({ path }) => canOpen(path));
+  return pages.filter(({ path }) => canOpen(path) && (path !== '/links' || hasSeveralClusters.value));
 }

@@ -6,7 +6,7 @@ import { useAllPages, useQuery } from '../live/queries.ts';
 import { canOpen } from '../live/session.ts';
 import { withBasePath } from '../live/urls.ts';
 import { nameRun } from '../texts/states.ts';
-import { pages } from './pages.ts';
+import { listPages } from './pages.ts';
 
 const searchDocument = graphql(`
   query Find($text: String!, $number: Int!, $id: ID!) {
@@ -93,7 +93,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }) {
   const matchesText = ({ name, versionedName = '' }: SearchResult) =>
     `${name} ${versionedName}`.toLowerCase().includes(text.toLowerCase());
   const candidates: SearchResult[] = [
-    ...pages,
+    ...listPages(),
     ...(lastData.current && text ? toSearchResults(lastData.current) : []),
     ...(index && text ? listIndexedItems(index, classes) : []),
   ];

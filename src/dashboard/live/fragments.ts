@@ -133,6 +133,7 @@ export const templateFields = graphql(`
       required
       original
       vmid
+      reasonCode
       reason
       step {
         id

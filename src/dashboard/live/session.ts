@@ -19,6 +19,9 @@ const sessionDocument = graphql(`
       mode
       nextRunAt
     }
+    clusters {
+      id
+    }
   }
 `);
 
@@ -43,6 +46,8 @@ export function canActAs(role: Role): boolean {
 export function canActEverywhereAs(role: Role): boolean {
   return canActAs(role) && sessionData.value?.viewer.clusterIds === null;
 }
+
+export const hasSeveralClusters = computed(() => (sessionData.value?.clusters.length ?? 0) > 1);
 
 export const isTeacher = computed(() => sessionData.value?.viewer.role === 'TEACHER');
 

@@ -19,6 +19,7 @@ export const placementLabels = {
   OFFLINE: 'Offline',
   FAILED: 'Failed',
   BLOCKED: 'Blocked',
+  ON_DEMAND: 'On demand',
   EXCLUDED: 'Excluded',
   UNKNOWN: 'Unknown',
   ORPHANED: 'Orphaned',

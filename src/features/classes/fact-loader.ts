@@ -114,10 +114,7 @@ async function readBuild({ prisma, vault }: Store, { sourceBuildId: buildId }: D
   const [family] = build ? await readFamilies(prisma, [build.family]) : [];
   const source = family?.spec.source;
   if (!build || !source) return undefined;
-  return {
-    family: build.family,
-    cloudConfig: isBuiltFrom(vault, build, source) ? source.cloudConfig : undefined,
-  };
+  return { cloudConfig: isBuiltFrom(vault, build, source) ? source.cloudConfig : undefined };
 }
 
 function toClassSpec(classRow: DeployableClass): ClassSpec {

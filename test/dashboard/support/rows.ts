@@ -132,6 +132,7 @@ export function createOriginal(
       required: true,
       original: false,
       vmid: null,
+      reasonCode: null,
       reason: null,
       step: null,
       ...placement,

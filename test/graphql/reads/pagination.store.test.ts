@@ -154,6 +154,26 @@ test('pagination of runs, changes and deliveries continues after the row at the 
   expect(listIds(await readDeliveries(first.pageInfo.endCursor))).toHaveLength(2);
 });
 
+test('only automatic runs that succeeded without steps are left out as idle', async () => {
+  const { prisma } = hub.store;
+  await prisma.cluster.create({ data: { id: 'calm', name: 'Calm', host: '127.0.0.1' } });
+  const idle = { clusterId: 'calm', trigger: 'TIMER', status: 'FINISHED', outcome: 'SUCCEEDED' } as const;
+  await prisma.replicationRun.createMany({ data: [idle, { ...idle, trigger: 'BOOT' }] });
+  const changes = [
+    { stepsTotal: 1 },
+    { outcome: 'BLOCKED' },
+    { trigger: 'COMMAND' },
+    { status: 'QUEUED', outcome: null },
+  ] as const;
+  const ids: number[] = [];
+  for (const change of changes)
+    ids.unshift((await prisma.replicationRun.create({ data: { ...idle, ...change } })).id);
+  const read = (all?: boolean) =>
+    readPage('replicationRuns(clusterId: "calm", includeIdle: $all)', '$all: Boolean', { all });
+  expect(listIds(await read(false))).toEqual(ids);
+  expect((await read()).totalCount).toBe(6);
+});
+
 async function expectPagingContinues(list: string, remove: (id: number) => Promise<unknown>): Promise<void> {
   const read = (after: string | null) =>
     readPage(`${list}(first: 2, after: $after)`, '$after: String', { after });

@@ -1,4 +1,5 @@
 import { parseList, parseVmidRange } from '../../actions/input-parsers.ts';
+import type { TemplateRow } from '../../live/fragments.ts';
 import type { VariablesOf } from '../../live/graphql.ts';
 import type { createClassDocument } from './documents.ts';
 
@@ -51,6 +52,29 @@ export const emptyClass: ClassForm = {
   'vmids.first': '',
   'vmids.last': '',
 };
+
+/**
+ * Lists what a class can be created from, with one entry for each template that is not revoked. A template that
+ * channels point to is offered as one of them, preferably one that is promoted by hand.
+ *
+ * @param hideOldVersions - Whether to leave out a version without a channel, if the cluster has one with a channel.
+ */
+export function listSources(originals: readonly TemplateRow[], hideOldVersions: boolean) {
+  const usable = originals.filter(({ version }) => version?.state !== 'REVOKED');
+  const current = usable.filter(({ channels }) => channels.length > 0);
+  const isOld = ({ family, clusterId, channels }: TemplateRow) =>
+    channels.length === 0 &&
+    current.some((other) => other.clusterId === clusterId && other.family?.name === family?.name);
+  return usable
+    .filter((row) => !(hideOldVersions && isOld(row)))
+    .map(({ id, name, vmid, family, channels, ...row }) => {
+      const clusterId = row.clusterId ?? '';
+      const preferred = channels.find((channel) => channel.name !== 'latest') ?? channels[0];
+      const channel = preferred && `${family?.name}@${preferred.name}`;
+      const detail = preferred?.name ?? vmid;
+      return { id: channel ? `${channel} ${clusterId}` : id, name, detail, clusterId, vmid, channel };
+    });
+}
 
 /** Converts the form values and source template to the `createClass` input. */
 export function toClassInput(

@@ -1,4 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
+import { loginWarningPhrase } from '../../../lib/login-warning.ts';
 import { CheckField } from '../../actions/fields.tsx';
 import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
 import { formatGuest, Lines } from '../../components/plan-lines.tsx';
@@ -115,7 +116,9 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
       nameToConfirm={(plan) =>
         kind === 'delete' || (plan && plan.remove.length > confirmationThreshold) ? classView.name : undefined
       }
-      describe={(plan) => plan && <ClassPlanLines plan={plan} />}
+      describe={(plan) =>
+        plan && <ClassPlanLines plan={plan} isFirstDeployment={classView.state === 'DRAFT'} />
+      }
       onClose={onClose}
     >
       {kind === 'add' && (
@@ -170,8 +173,16 @@ const roleLabels: Readonly<Record<ClassPlan['create'][number]['role'], string>> 
 };
 
 /** Lists the guests that a class operation would reset, create, remove or keep. */
-export function ClassPlanLines({ plan }: { plan: ClassPlan }) {
-  const { keep, rollBack, warnings } = plan;
+export function ClassPlanLines({
+  plan,
+  isFirstDeployment,
+}: {
+  plan: ClassPlan;
+  isFirstDeployment?: boolean;
+}) {
+  const { keep, rollBack } = plan;
+  // The login warning is shown once, just before the VMs exist that need the password.
+  const warnings = plan.warnings.filter((text) => isFirstDeployment || !text.includes(loginWarningPhrase));
   // A reset is planned as the removal and creation of the same VM.
   const reset = plan.remove.filter(({ name }) =>
     plan.create.some((guest) => guest.role !== 'BASE' && guest.name === name),

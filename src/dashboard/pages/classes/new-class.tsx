@@ -20,7 +20,14 @@ import { withBasePath } from '../../live/urls.ts';
 import { useClusterNames, useClusters } from '../../live/use-clusters.ts';
 import { originalsQuery } from '../templates/originals.ts';
 import { NoTemplates } from '../templates/template-list.tsx';
-import { classFieldTexts, emptyClass, toClassInput, type ClassForm, type ClassInput } from './class-form.ts';
+import {
+  classFieldTexts,
+  emptyClass,
+  listSources,
+  toClassInput,
+  type ClassForm,
+  type ClassInput,
+} from './class-form.ts';
 import { ClassPlanLines } from './class-sheet.tsx';
 import { createClassDocument, type ClassPlan } from './documents.ts';
 import { RosterField } from './roster-field.tsx';
@@ -41,28 +48,18 @@ export function NewClass() {
   );
 }
 
-/** Returns the templates, followed by the channels, that a class can be created from. */
-function useSources(originals: readonly TemplateRow[]) {
-  const clusterNames = useClusterNames();
-  const toSource = ({ id, name, vmid, ...row }: TemplateRow, channel?: string) => {
-    const clusterId = row.clusterId ?? '';
-    const label = `${channel ?? name} (${channel ? name : vmid}, ${clusterNames[clusterId] ?? clusterId})`;
-    return { id: channel ? `${channel} ${clusterId}` : id, label, clusterId, vmid, channel };
-  };
-  const channels = originals.flatMap((row) =>
-    row.channels.map(({ name }) => toSource(row, `${row.family?.name}@${name}`)),
-  );
-  return [...originals.map((row) => toSource(row)), ...channels];
-}
-
 function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
-  const sources = useSources(originals);
+  const sources = listSources(originals, isTeacher.value);
+  const clusterNames = useClusterNames();
   const { route } = useLocation();
   const [form, setForm] = useState<ClassForm>(emptyClass);
   const { isBusy, errors, run, clear } = useAction();
   const bind = bindForm(form, setForm, classFieldTexts);
-  const source = sources.find(({ id }) => id === form.source) ?? sources[0];
-  const names = sources.map(({ id, label }) => [id, label]);
+  const source = form.source === '' ? sources[0] : sources.find(({ id }) => id === form.source);
+  const names = sources.map(({ id, name, detail, clusterId }) => [
+    id,
+    `${name} (${detail}, ${clusterNames[clusterId] ?? clusterId})`,
+  ]);
   const cluster = useClusters()?.clusters.find(({ clusterId }) => clusterId === source?.clusterId);
   const nodes = cluster?.nodes.map(({ name }) => [name, name]) ?? [];
 
@@ -125,7 +122,7 @@ function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
         <aside class="card">
           <ClassPreview {...preview} />
           <UserErrors errors={fieldErrors} />
-          <button class="primary" disabled={isBusy}>
+          <button class="primary" disabled={isBusy || !source}>
             Create class
           </button>
         </aside>

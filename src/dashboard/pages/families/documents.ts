@@ -107,12 +107,6 @@ export const familiesDocument = graphql(`
   query Families {
     families {
       name
-      definition {
-        keep {
-          versions
-          days
-        }
-      }
       source {
         image
         publishedAt
@@ -128,6 +122,8 @@ export const familiesDocument = graphql(`
         originals {
           placements {
             status
+            cloneable
+            required
           }
         }
       }

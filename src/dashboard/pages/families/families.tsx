@@ -11,7 +11,6 @@ import { withBasePath } from '../../live/urls.ts';
 import { ImageAge } from './builds.tsx';
 import { buildRefreshOptions, familiesDocument } from './documents.ts';
 import { canEditFamilies, FamilyEditor } from './family-editor.tsx';
-import { describeRetention } from './family-form.ts';
 import { VersionTag } from './versions.tsx';
 import './families.css';
 
@@ -144,11 +143,6 @@ const columns: readonly Column<FamilyRow>[] = [
         ))}
       </div>
     ),
-  },
-  {
-    name: 'Retention',
-    value: ({ definition }) => describeRetention(definition.keep),
-    isMinor: true,
   },
   { name: 'Versions', value: ({ versions }) => versions.length, isNumeric: true, isMinor: true },
 ];

@@ -86,7 +86,7 @@ export function FamilyEditor({ stored, origin, takenNames = [], onSaved }: Famil
           <p>Saving builds a new version, unless the newest image was revoked. Existing VMs do not change.</p>
         )}
         <UserErrors errors={fieldErrors} />
-        <button class="primary" disabled={isBusy}>
+        <button class="primary" disabled={isBusy || (isBuilt && !isComplete)}>
           {stored === undefined ? 'Create family' : 'Save family'}
         </button>
       </aside>
@@ -130,6 +130,14 @@ function RuleFields({ form, isNew, change }: RuleFieldsProps) {
   const bind = bindForm(form, change, ruleFieldTexts);
   const order = form['version.order'];
   const isBuilt = form.origin === 'image';
+  if (isBuilt && isNew)
+    return (
+      <div class="family-rules">
+        <Card title="Image and login">
+          <SourceFields form={form} isNew change={change} />
+        </Card>
+      </div>
+    );
   return (
     <div class="family-rules">
       <Card title="Templates">

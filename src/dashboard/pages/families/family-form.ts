@@ -122,6 +122,13 @@ function parseOptional(text: string): number | undefined {
   return /^\s*\d{1,9}\s*$/.test(text) ? Number(text) : -1;
 }
 
+/** Names each public key, given one per line, by its comment or else by its last characters. */
+export function nameSshKeys(keys: string): string[] {
+  return [...keys.matchAll(/ (AAAA\S*)(.*)/g)].map(
+    ([, key = '', comment = '']) => comment.trim() || `…${key.slice(-8)}`,
+  );
+}
+
 export const describeRetention = ({ versions, days }: NonNullable<Definition['keep']>) => {
   const limits = [
     versions && `the newest ${pluralize(versions, 'version')}`,

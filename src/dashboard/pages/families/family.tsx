@@ -7,7 +7,7 @@ import { Fact } from '../../components/fact.tsx';
 import { useSearchParams } from '../../components/hooks.ts';
 import { Card, PageHeader } from '../../components/page.tsx';
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
-import { Age, createAgeColumn } from '../../components/time.tsx';
+import { createAgeColumn } from '../../components/time.tsx';
 import { mutate } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
@@ -24,6 +24,7 @@ import {
 import { canEditFamilies, FamilyEditor } from './family-editor.tsx';
 import {
   describeRetention,
+  nameSshKeys,
   orderLabels,
   ruleFieldTexts,
   toRulesForm,
@@ -36,7 +37,7 @@ import { SourcePreview } from './source-editor.tsx';
 import { describeCoverage, VersionTable, VersionTag } from './versions.tsx';
 import './families.css';
 
-/** Shows the channels, versions, rules and channel history of a family. */
+/** Shows the channels, settings, versions and channel history of a family. */
 export function FamilyPage() {
   const name = useRoute().params['name'] ?? '';
   const result = useQuery(familyDocument, { name }, buildRefreshOptions);
@@ -98,21 +99,21 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
         </p>
       ))}
       <div class="grid">
-        {source && (
-          <SourceCard family={name} source={source} check={<SourcePreview input={{ family: name }} />} />
-        )}
         {channels.map((channel) => (
           <ChannelCard key={channel.name} family={family} channel={channel} start={setAction} />
         ))}
+      </div>
+      <div class="grid">
+        {source && (
+          <SourceCard family={name} source={source} check={<SourcePreview input={{ family: name }} />} />
+        )}
+        <Settings family={family} />
       </div>
       <Card title="Versions">
         <VersionTable family={family} start={setAction} />
       </Card>
       {builds.length > 0 && <BuildTable builds={builds} />}
-      <div class="grid">
-        <Rules family={family} />
-        <TemplateResolver family={family} />
-      </div>
+      <TemplateResolver family={family} />
       {moves.length > 0 && (
         <Card title="Channel history">
           <DataTable
@@ -181,38 +182,28 @@ interface ChannelCardProps {
 function ChannelCard({ family, channel, start }: ChannelCardProps) {
   const { name: subject } = channel;
   const version = family.versions.find(({ name }) => name === channel.version);
-  const recent = family.moves.filter((move) => move.channel === subject).slice(0, 3);
+  const coverage = version && describeCoverage(version);
+  const actions = canActEverywhereAs('OPERATOR') && (
+    <>
+      {subject !== 'latest' && (
+        <button type="button" class="danger" onClick={() => start({ kind: 'removeChannel', subject })}>
+          Remove channel
+        </button>
+      )}
+      <button type="button" onClick={() => start({ kind: 'rollback', subject })}>
+        Roll back
+      </button>
+    </>
+  );
   return (
-    <Card
-      title={`${family.name}@${subject}`}
-      class="channel"
-      actions={version && <VersionTag version={version} />}
-    >
-      <strong class="channel-version">{channel.version ?? 'None yet'}</strong>
-      <span>{version && describeCoverage(version)}</span>
+    <Card title={`${family.name}@${subject}`} class="channel" actions={actions}>
+      <div class="tags">
+        <strong class="channel-version">{channel.version ?? 'None yet'}</strong>
+        {version && <VersionTag version={version} />}
+        {coverage && <small>Coverage: {coverage}</small>}
+      </div>
       {channel.alias !== null && <Alias channel={channel} />}
-      <ul class="lines">
-        {recent.map(({ at, fromVersion, toVersion, actor }) => (
-          <li key={`${at} ${toVersion}`}>
-            {`${fromVersion ?? 'none'} → ${toVersion ?? 'none'}`} · {actor ?? 'Automatic'} · <Age at={at} />
-          </li>
-        ))}
-      </ul>
-      {subject === 'latest' && (
-        <small>This channel automatically points to the newest version that is ready.</small>
-      )}
-      {canActEverywhereAs('OPERATOR') && (
-        <div class="actions">
-          <button type="button" onClick={() => start({ kind: 'rollback', subject })}>
-            Roll back
-          </button>
-          {subject !== 'latest' && (
-            <button type="button" class="danger" onClick={() => start({ kind: 'removeChannel', subject })}>
-              Remove channel
-            </button>
-          )}
-        </div>
-      )}
+      {subject === 'latest' && <small>Follows the newest version that is ready.</small>}
     </Card>
   );
 }
@@ -250,30 +241,44 @@ const patternFields = [
   'version.pattern',
 ] as const;
 
-const sourceFields = ['source.mirror', 'source.packages'] as const;
-
 const describeOriginalRemoval = ({ removeOriginals, graceDays }: RulesForm) =>
   removeOriginals ? `Deleted after ${pluralize(Number(graceDays), 'day')}` : 'Kept';
 
-function Rules({ family: { definition, source } }: { family: Family }) {
-  const form = toRulesForm(definition);
+function ImageSettings({ form }: { form: RulesForm }) {
+  return (
+    <>
+      <Fact name="Login user">{form['source.options.ciuser'] || 'Default of the image'}</Fact>
+      <Fact name="SSH keys">{nameSshKeys(form['source.options.sshkeys']).join(', ') || 'None'}</Fact>
+      <Fact name="Packages">{form['source.packages'] || 'None added'}</Fact>
+      {form['source.options.net0'] && <Fact name="Network bridge">{form['source.options.net0']}</Fact>}
+      {form['source.mirror'] && <Fact name="Mirror URL">{form['source.mirror']}</Fact>}
+    </>
+  );
+}
+
+function SelectionSettings({ form }: { form: RulesForm }) {
   const order = form['version.order'];
   return (
-    <Card title="Rules">
+    <>
+      {patternFields
+        .filter((field) => form[field])
+        .map((field) => (
+          <Fact key={field} name={ruleFieldTexts[field][0]}>
+            <code>{form[field]}</code>
+          </Fact>
+        ))}
+      <Fact name={ruleFieldTexts['version.from'][0]}>{versionSourceLabels[form['version.from']]}</Fact>
+      <Fact name={ruleFieldTexts['version.order'][0]}>{orderLabels[order] ?? order}</Fact>
+    </>
+  );
+}
+
+function Settings({ family: { definition, source } }: { family: Family }) {
+  const form = toRulesForm(definition);
+  return (
+    <Card title="Settings">
       <dl class="facts">
-        {(source ? sourceFields : patternFields)
-          .filter((field) => form[field])
-          .map((field) => (
-            <Fact key={field} name={ruleFieldTexts[field][0]}>
-              <code>{form[field]}</code>
-            </Fact>
-          ))}
-        {!source && (
-          <>
-            <Fact name={ruleFieldTexts['version.from'][0]}>{versionSourceLabels[form['version.from']]}</Fact>
-            <Fact name={ruleFieldTexts['version.order'][0]}>{orderLabels[order] ?? order}</Fact>
-          </>
-        )}
+        {source ? <ImageSettings form={form} /> : <SelectionSettings form={form} />}
         <Fact name="Retention">{describeRetention(definition.keep)}</Fact>
         <Fact name="Retired originals">{describeOriginalRemoval(form)}</Fact>
       </dl>

@@ -1,7 +1,7 @@
 /** The parts of the family editor for a family that is built from a cloud image. */
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { UserErrors } from '../../actions/action.tsx';
-import { bindForm, SelectField, TextField } from '../../actions/fields.tsx';
+import { bindForm, CheckField, SelectField, TextField } from '../../actions/fields.tsx';
 import { usePreview } from '../../actions/use-preview.ts';
 import { Commands, ErrorNotice } from '../../components/snippet.tsx';
 import { mutate } from '../../live/client.ts';
@@ -52,27 +52,55 @@ export function SourceFields({ form, isNew, change }: SourceFieldsProps) {
             )}
           />
         )}
-        <SelectField
-          {...bind('source.cluster')}
-          labels={toLabels(
-            cluster,
-            clusters.map(({ clusterId, name }) => [clusterId, name]),
-          )}
-        />
+        {cluster !== onlyCluster && (
+          <SelectField
+            {...bind('source.cluster')}
+            labels={toLabels(
+              cluster,
+              clusters.map(({ clusterId, name }) => [clusterId, name]),
+            )}
+          />
+        )}
       </div>
       <div class="columns">
         <TextField {...bind('source.options.ciuser')} />
         <TextField {...bind('source.options.net0')} />
       </div>
       <TextField {...bind('source.options.sshkeys')} isMultiline />
-      {hasPreset && <TextField {...bind('source.mirror')} type="url" />}
-      <TextField {...bind('source.packages')} />
-      {!isNew && (
-        <small>
-          Other settings are kept. To see them, run{' '}
-          <code>template-hub family show {form.name} --definition</code>
-        </small>
+      {isNew ? (
+        <NewSourceFields form={form} change={change} />
+      ) : (
+        <>
+          {hasPreset && <TextField {...bind('source.mirror')} type="url" />}
+          <TextField {...bind('source.packages')} />
+          <small>
+            Other settings are kept. To see them, run{' '}
+            <code>template-hub family show {form.name} --definition</code>
+          </small>
+        </>
       )}
+    </>
+  );
+}
+
+/** Completes the questions of the setup. The name and mirror are offered because the first build depends on them. */
+function NewSourceFields({ form, change }: Omit<SourceFieldsProps, 'isNew'>) {
+  const bind = bindForm(form, change, ruleFieldTexts);
+  const packages = bind('source.packages');
+  return (
+    <>
+      <CheckField
+        name={packages.name}
+        label="Install the guest agent"
+        hint="It reports IP addresses and shuts VMs down. The build then needs DHCP and the package mirrors."
+        value={packages.value !== ''}
+        change={(isWanted) => packages.change(isWanted ? 'qemu-guest-agent' : '')}
+      />
+      <details>
+        <summary>Use another name or a mirror</summary>
+        <TextField {...bind('name')} />
+        <TextField {...bind('source.mirror')} />
+      </details>
     </>
   );
 }

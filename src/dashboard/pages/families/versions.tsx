@@ -107,8 +107,9 @@ const describeBlocker = ({ clusterId, node, reason }: Version['blockers'][number
 function VersionState({ version }: { version: Version }) {
   const { revokedReason, clones, blockers } = version;
   return (
-    <>
-      <VersionTag version={version} /> {revokedReason}
+    <div class="version-state">
+      <VersionTag version={version} />
+      {revokedReason && <small>{revokedReason}</small>}
       {blockers.length > 0 && (
         <details>
           <summary>Waiting for {pluralize(blockers.length, 'target')}</summary>
@@ -123,7 +124,7 @@ function VersionState({ version }: { version: Version }) {
           {clones.map(({ vmid, name, node }) => `${name} (${vmid} on ${node})`).join(', ')}
         </details>
       )}
-    </>
+    </div>
   );
 }
 
@@ -142,8 +143,7 @@ function Channels({ channels }: Pick<Family, 'channels'>) {
 /** Formats how many of a version's required copies can be cloned. Returns null if no copies are required. */
 export function describeCoverage({ originals }: Version): string | null {
   const coverage = sumCoverage(originals.flatMap(({ placements }) => placements));
-  if (coverage.unknown > 0) return formatCoverage(coverage);
-  return coverage.required === 0 ? null : `${formatCoverage(coverage)} required copies`;
+  return coverage.required + coverage.unknown === 0 ? null : formatCoverage(coverage);
 }
 
 interface VersionButtonsProps {
@@ -173,13 +173,17 @@ function VersionButtons({ version: { name, state }, start }: VersionButtonsProps
 }
 
 interface VersionProgress extends Pick<Version, 'state'> {
-  readonly originals: readonly { readonly placements: readonly Pick<Placement, 'status'>[] }[];
+  readonly originals: readonly {
+    readonly placements: readonly Pick<Placement, 'status' | 'cloneable' | 'required'>[];
+  }[];
 }
 
 export function VersionTag({ version: { state, originals } }: { version: VersionProgress }) {
+  const placements = originals.flatMap((original) => original.placements);
+  const { cloneable, required } = sumCoverage(placements);
+  // A version becomes READY without the nodes that are offline or blocked.
+  if (state === 'READY' && cloneable < required) return <span class="tag warn">Partly ready</span>;
   // A version is also REPLICATING while it waits for the next run.
-  const isCopying = originals.some(({ placements }) =>
-    placements.some(({ status }) => status === 'IN_PROGRESS'),
-  );
+  const isCopying = placements.some(({ status }) => status === 'IN_PROGRESS');
   return <StateTag state={state === 'REPLICATING' && !isCopying ? 'PENDING' : state} />;
 }

@@ -1,4 +1,5 @@
 import { RefreshCw } from 'lucide-preact';
+import { Checkbox } from '../../actions/fields.tsx';
 import { isOption } from '../../actions/input-parsers.ts';
 import { DataTable } from '../../components/data-table.tsx';
 import { useSearchParams } from '../../components/hooks.ts';
@@ -22,6 +23,8 @@ export function RunsPage() {
   const [query, change] = useSearchParams();
   const filter = readRunFilter(query);
   const { cluster, kind, status } = filter;
+  const includeIdle = Boolean(query['idle']);
+  const hasHistory = status === undefined || status === 'FINISHED';
   return (
     <>
       <PageHeader title="Runs" />
@@ -39,35 +42,40 @@ export function RunsPage() {
           choices={Object.entries(runStateLabels)}
           change={(status) => change({ status })}
         />
+        <Checkbox
+          label="Show idle runs"
+          value={includeIdle}
+          change={(isShown) => change({ idle: isShown ? 'yes' : undefined })}
+        />
       </search>
-      {status !== 'FINISHED' && (
-        <Card title="Active runs" class="active-runs">
-          <QueryResult result={{ ...activeRuns.state.value, refetch: activeRuns.refetch }}>
-            {(runs) => {
-              const shown = runs.filter((run) => matchesRun(run, filter));
-              return shown.length === 0 ? (
-                <EmptyState
-                  title="No active runs"
-                  icon={RefreshCw}
-                  action={<ReplicateLink />}
-                  docs="guides/replication-policies.md"
-                />
-              ) : (
-                <RunCards runs={shown} />
-              );
-            }}
-          </QueryResult>
-        </Card>
-      )}
-      {(status === undefined || status === 'FINISHED') && <FinishedRuns cluster={cluster} kind={kind} />}
+      <QueryResult result={{ ...activeRuns.state.value, refetch: activeRuns.refetch }}>
+        {(runs) => {
+          const shown = runs.filter((run) => matchesRun(run, filter));
+          if (shown.length === 0)
+            return !hasHistory && <EmptyState title="No runs match the filters." icon={RefreshCw} />;
+          return (
+            <Card title="Active runs" class="active-runs">
+              <RunCards runs={shown} />
+            </Card>
+          );
+        }}
+      </QueryResult>
+      {hasHistory && <FinishedRuns cluster={cluster} kind={kind} includeIdle={includeIdle} />}
     </>
   );
 }
 
 const finishedRunsDocument = graphql(
   `
-    query FinishedRuns($after: String, $clusterId: String, $kind: RunKind) {
-      replicationRuns(status: FINISHED, first: 25, after: $after, clusterId: $clusterId, kind: $kind) {
+    query FinishedRuns($after: String, $clusterId: String, $kind: RunKind, $includeIdle: Boolean) {
+      replicationRuns(
+        status: FINISHED
+        first: 25
+        after: $after
+        clusterId: $clusterId
+        kind: $kind
+        includeIdle: $includeIdle
+      ) {
         totalCount
         pageInfo {
           hasNextPage
@@ -82,9 +90,9 @@ const finishedRunsDocument = graphql(
   [runFields],
 );
 
-function FinishedRuns({ cluster, kind }: Pick<RunFilter, 'cluster' | 'kind'>) {
-  const pagination = usePagination(`${cluster} ${kind}`);
-  const variables = { after: pagination.after, clusterId: cluster ?? null, kind: kind ?? null };
+function FinishedRuns({ cluster, kind, includeIdle }: RunFilter & { includeIdle: boolean }) {
+  const pagination = usePagination(`${cluster} ${kind} ${includeIdle}`);
+  const variables = { after: pagination.after, clusterId: cluster ?? null, kind: kind ?? null, includeIdle };
   const result = useQuery(finishedRunsDocument, variables, { kinds: ['runs'], patch: ignoreRunProgress });
   return (
     <Card title="History">
@@ -92,17 +100,21 @@ function FinishedRuns({ cluster, kind }: Pick<RunFilter, 'cluster' | 'kind'>) {
         {({ replicationRuns: page }) =>
           page.totalCount === 0 ? (
             <EmptyState
-              title={(cluster ?? kind) ? 'No runs match the filters.' : 'No finished runs yet'}
+              title={(cluster ?? kind) ? 'No runs match the filters.' : 'No finished runs to show'}
               action={
                 (cluster ?? kind) ? (
                   <a class="button" href="/runs">
                     Clear filters
                   </a>
                 ) : (
-                  <ReplicateLink />
+                  <a class="button" href="/templates">
+                    Choose templates to replicate
+                  </a>
                 )
               }
-            />
+            >
+              {!includeIdle && 'Automatic runs that had nothing to do are hidden.'}
+            </EmptyState>
           ) : (
             <>
               <RunTable runs={page.nodes} />
@@ -112,14 +124,6 @@ function FinishedRuns({ cluster, kind }: Pick<RunFilter, 'cluster' | 'kind'>) {
         }
       </QueryResult>
     </Card>
-  );
-}
-
-function ReplicateLink() {
-  return (
-    <a class="button" href="/templates">
-      Choose templates to replicate
-    </a>
   );
 }
 

@@ -32,3 +32,9 @@ export function listAliases(families: FamilyAliases, row: TemplateRow) {
     .flatMap(({ alias, aliasPlacements }) => aliasPlacements.map((placement) => ({ ...placement, alias })))
     .filter(({ clusterId, version }) => clusterId === row.clusterId && version === row.version?.name);
 }
+
+/** Lists the aliases of a template that differ from its own name. */
+export function listOtherNames(families: FamilyAliases, row: TemplateRow): string[] {
+  const aliases = new Set(listAliases(families, row).flatMap(({ alias }) => alias ?? []));
+  return [...aliases].filter((alias) => alias !== row.name);
+}

@@ -12,7 +12,8 @@ export type Filter = Partial<Record<FilterName | 'text', string>>;
 /** Returns the state to show for a template on a node. Only what can be cloned is shown as in order. */
 export function getDisplayState(placement: Placement): DisplayState {
   const { original, status, nodeState, integrity, cloneable, required } = placement;
-  if (nodeState === 'OFFLINE' && status !== 'EXCLUDED') return 'OFFLINE';
+  if (status === 'EXCLUDED') return placement.reasonCode === 'ON_DEMAND' ? 'ON_DEMAND' : status;
+  if (nodeState === 'OFFLINE') return 'OFFLINE';
   if (status !== 'PRESENT' && status !== 'SHARED' && status !== 'OUTDATED') return status;
   if (integrity !== null && integrity !== 'VERIFIED') return integrity === 'DRIFTED' ? 'OUTDATED' : integrity;
   if (status === 'OUTDATED') return status;

@@ -13,7 +13,7 @@ import { canActAs } from '../../live/session.ts';
 import { useClusters } from '../../live/use-clusters.ts';
 import { formatBytes, pluralize } from '../../texts/format.ts';
 import { osLabels, placementLabels } from '../../texts/states.ts';
-import { listAliases, useAliases, type FamilyAliases } from './aliases.ts';
+import { listOtherNames, useAliases, type FamilyAliases } from './aliases.ts';
 import { getDisplayState } from './filter.ts';
 import { MatrixCell, PlacementList, PlacementSheet } from './placements.tsx';
 import { RemoveSheet } from './replica-sheets.tsx';
@@ -145,7 +145,7 @@ function ClusterMatrix({ clusterId, rows, first, aliases, selected, select }: Cl
                 activeColumn={active.row === index ? active.column : undefined}
                 isFirst={first.has(row.id)}
                 isSelected={selected.has(row.id)}
-                alias={[...new Set(listAliases(aliases, row).map(({ alias }) => alias))].join(', ')}
+                alias={listOtherNames(aliases, row).join(', ')}
                 select={select}
                 open={openPlacement}
               />
@@ -214,7 +214,8 @@ function measureColumns(rows: readonly TemplateRow[], { nodes, isCompact, summar
   const longest = (labels: readonly string[]) => Math.max(0, ...labels.map(({ length }) => length));
   const name = Math.min(longest(rows.map((row) => row.name)) + 24, 48);
   const vmids = rows.map(({ placements }) => String(Math.max(...placements.map(({ vmid }) => vmid ?? 0))));
-  const node = isCompact ? 3.5 : Math.max(longest([...nodes, ...vmids]) + 1.5, 7);
+  // A cell has an icon before its VMID, and a heading may have the Offline tag.
+  const node = isCompact ? 3.5 : Math.max(longest(nodes) + 1.5, longest(vmids) + 5, 8);
   const toLength = (characters: number) => `${characters / 2}rem`;
   return { '--name': toLength(name), '--nodes': toLength(summarized ? 40 : nodes.length * node) };
 }
@@ -230,7 +231,7 @@ interface MatrixRowProps {
   /** Whether the row is included in the initial render. */
   readonly isFirst: boolean;
   readonly isSelected: boolean;
-  /** Comma-separated aliases under which the template can be cloned. */
+  /** Comma-separated names, other than its own, under which the template can be cloned. */
   readonly alias: string;
   readonly select: MatrixProps['select'];
   /** Opens the details of a placement, or of the whole row if no placement is given. */
@@ -261,23 +262,22 @@ const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
             aria-label={`Select ${name}`}
           />
         )}
-        {/* The tag precedes the name, which may be truncated. The columns show the state of the nodes. */}
-        <TemplateTag template={{ ...row, clusterNode: null }} isQuiet />
-        <a href={getTemplatePath(row)} title={name}>
-          {name}
-        </a>{' '}
-        <small>{vmid}</small>
-        {alias && (
-          <small class="clone-name">
-            Name to clone: <code>{alias}</code>
-          </small>
-        )}
+        <div>
+          {/* The columns show the state of the nodes. */}
+          <TemplateTag template={{ ...row, clusterNode: null }} isQuiet />
+          <a href={getTemplatePath(row)}>{name}</a> <small>{vmid}</small>
+          {alias && (
+            <small class="clone-name">
+              Name to clone: <code>{alias}</code>
+            </small>
+          )}
+        </div>
       </th>
       <td class="detail detail-size">{diskBytes !== null && formatBytes(diskBytes)}</td>
       <td class="detail detail-os" title={os}>
         {os?.split(' ')[0]}
       </td>
-      <td class="detail" title={channels}>
+      <td class="detail detail-channel" title={channels}>
         {channels}
       </td>
       {summarized ? (

@@ -85,6 +85,8 @@ export function describePlacement(placement: Placement): string {
   return vmid === null ? label : `${label}, VMID ${vmid}`;
 }
 
+const copyableStates = ['MISSING', 'FAILED', 'OUTDATED', 'ON_DEMAND', 'EXCLUDED', 'BLOCKED', 'DISK_MISSING'];
+
 interface PlacementSheetProps {
   readonly row: TemplateRow;
   readonly placement: Placement;
@@ -106,7 +108,7 @@ export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps)
   if (dialog === 'restore' && vmid !== null) {
     return <RestoreSheet clusterId={row.clusterId} vmid={vmid} onClose={onClose} />;
   }
-  const canCopy = ['MISSING', 'FAILED', 'OUTDATED', 'EXCLUDED', 'BLOCKED', 'DISK_MISSING'].includes(state);
+  const canCopy = copyableStates.includes(state);
   const actions = canActAs('OPERATOR') && (
     <>
       {replica !== undefined && canActAs('ADMIN') && (

@@ -125,7 +125,7 @@ export interface ClassFacts {
   spec: ClassSpec;
   source: SourceFacts;
   /** Set if the class's original was built from a cloud image. */
-  build?: { family: string; cloudConfig?: unknown };
+  build?: { cloudConfig?: unknown };
   nodes: readonly NodeFacts[];
   cluster: ClusterFacts;
   policy: SpacePolicy & { copyFrom?: 'any' | 'originals' };

@@ -1,3 +1,4 @@
+import { loginWarningPhrase } from '../../../lib/login-warning.ts';
 import type { ClassFacts, SourceFacts } from './facts.ts';
 import type { PlannedGuest } from './types.ts';
 
@@ -26,20 +27,11 @@ export function listLoginWarnings(
   )
     return [];
   if (create.length === 0 || (bases.length > 0 && publication !== 'NEW')) return [];
-  const lack =
-    login === 'NONE'
-      ? 'or SSH key, so nobody can log in'
-      : 'but only SSH keys, so nobody can log in at the console';
+  const where = login === 'SSH_KEY' ? ' at the console' : '';
   const hasTeacherVm = teacher !== undefined || create.some(({ role }) => role === 'TEACHER');
   const onVm = hasTeacherVm ? 'the teacher VM before you publish it' : 'each student VM';
   const onTemplate = publication || build ? '' : `, or of template ${vmid} before you deploy`;
-  const warning = `${name} has no cloud-init password ${lack}, unless a login is set up on its disk. Set a password in Proxmox, on the Cloud-Init tab of ${onVm}${onTemplate}.`;
-  if (publication || !build) return [warning];
-  const keys =
-    login === 'NONE'
-      ? `, or add an SSH key on the family's page or with "template-hub family add ${build.family} --user USER --ssh-key FILE"`
-      : '';
   return [
-    `${warning} For later classes, an administrator can set cloudConfig.password in the source of family ${build.family}${keys}.`,
+    `${name} ${loginWarningPhrase}, so students may be unable to log in${where}. Set one in Proxmox, on the Cloud-Init tab of ${onVm}${onTemplate}.`,
   ];
 }

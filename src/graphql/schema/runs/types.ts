@@ -1,3 +1,4 @@
+import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
 import { readRemoveOptions } from '../../../guests/index.ts';
 import { parseId, parseRowId } from '../../ids.ts';
 import { newestFirst, pageComplexity, resolvePage } from '../../reads/pagination.ts';
@@ -77,6 +78,14 @@ export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
   }),
 });
 
+/** The status keeps the negation true for an active run, whose outcome is NULL. */
+const idleRun = {
+  status: 'FINISHED',
+  outcome: 'SUCCEEDED',
+  stepsTotal: 0,
+  trigger: { in: ['BOOT', 'TIMER'] },
+} satisfies Prisma.ReplicationRunWhereInput;
+
 builder.queryFields((t) => ({
   replicationRun: t.prismaField({
     type: 'ReplicationRun',
@@ -97,6 +106,10 @@ builder.queryFields((t) => ({
         clusterId: t.arg.string({ description: 'Filter by cluster ID.' }),
         status: t.arg({ type: RunStatus, description: 'Filter by status.' }),
         kind: t.arg({ type: RunKind, description: 'Filter by kind.' }),
+        includeIdle: t.arg.boolean({
+          defaultValue: true,
+          description: 'Whether to include idle runs: automatic runs that succeeded without any steps.',
+        }),
       },
       description: 'Lists runs, newest first.',
       resolve: (_parent, args, context, info) => {
@@ -104,6 +117,7 @@ builder.queryFields((t) => ({
           clusterId: args.clusterId ?? undefined,
           status: args.status ?? undefined,
           kind: args.kind ?? undefined,
+          ...(args.includeIdle === false && { NOT: idleRun }),
         };
         return resolvePage({ model: 'ReplicationRun', where, orders: newestFirst }, { args, context, info });
       },

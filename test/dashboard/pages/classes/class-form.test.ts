@@ -2,8 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSchema, isInputObjectType } from 'graphql';
 import { describe, expect, it } from 'vitest';
-import { emptyClass, toClassInput } from '../../../../src/dashboard/pages/classes/class-form.ts';
+import { emptyClass, listSources, toClassInput } from '../../../../src/dashboard/pages/classes/class-form.ts';
 import { createClassSchema } from '../../../../src/features/classes/input.ts';
+import { createOriginal } from '../../support/rows.ts';
 
 const source = { clusterId: 'lab', vmid: 9000 };
 
@@ -33,4 +34,25 @@ describe('new class form', () => {
       vmids: { first: 20_000, last: 0 },
     });
   });
+});
+
+const createVersion = (vmid: number, channels: string[], state: 'READY' | 'REVOKED' = 'READY') => ({
+  ...createOriginal({ vmid }),
+  family: { name: 'os' },
+  version: { name: String(vmid), state },
+  channels: channels.map((name) => ({ name })),
+});
+
+it.each([
+  [true, [100, 'os@stable', 104]],
+  [false, [100, 101, 'os@stable', 104]],
+])('offers each template once (old versions hidden: %s)', (hideOldVersions, expected) => {
+  const rows = [
+    createOriginal({ vmid: 100 }),
+    createVersion(101, []),
+    createVersion(102, ['latest', 'stable']),
+    createVersion(103, [], 'REVOKED'),
+    { ...createVersion(104, []), clusterId: 'edge' },
+  ];
+  expect(listSources(rows, hideOldVersions).map(({ channel, vmid }) => channel ?? vmid)).toEqual(expected);
 });

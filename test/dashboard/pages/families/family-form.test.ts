@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { definitionFields } from '../../../../src/dashboard/pages/families/documents.ts';
 import {
   toRulesForm,
+  nameSshKeys,
   toDefinition,
   withOrigin,
 } from '../../../../src/dashboard/pages/families/family-form.ts';
@@ -82,4 +83,11 @@ describe('family form', () => {
       { path: ['keep', 'days'] },
     ]);
   });
+});
+
+it('names SSH keys by their comment, or else by their end', () => {
+  expect(nameSshKeys('ssh-rsa AAAA0123456789\nssh-ed25519 AAAAC3 Ada at home\n')).toEqual([
+    '…23456789',
+    'Ada at home',
+  ]);
 });

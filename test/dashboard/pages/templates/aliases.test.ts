@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listAliases } from '../../../../src/dashboard/pages/templates/aliases.ts';
+import { listAliases, listOtherNames } from '../../../../src/dashboard/pages/templates/aliases.ts';
 import { createOriginal } from '../../support/rows.ts';
 
 test('a template has an alias only where the alias serves its version', () => {
@@ -11,4 +11,6 @@ test('a template has an alias only where the alias serves its version', () => {
   expect(listAliases(families, row)).toEqual([]);
   const release = { family: { name: 'os' }, version: { name: '1', state: 'READY' } } as const;
   expect(listAliases(families, { ...row, ...release })).toMatchObject([served]);
+  expect(listOtherNames(families, { ...row, ...release })).toEqual(['os']);
+  expect(listOtherNames(families, { ...row, ...release, name: 'os' })).toEqual([]);
 });

@@ -14,6 +14,8 @@ test.each<[Partial<Placement>, string]>([
   [{ nodeState: 'OFFLINE', original: true }, 'OFFLINE'],
   [{ nodeState: 'OFFLINE', status: 'BLOCKED' }, 'OFFLINE'],
   [{ nodeState: 'OFFLINE', status: 'EXCLUDED' }, 'EXCLUDED'],
+  [{ status: 'EXCLUDED', reasonCode: 'ON_DEMAND' }, 'ON_DEMAND'],
+  [{ status: 'OUTDATED', reasonCode: 'ON_DEMAND' }, 'OUTDATED'],
   [{ status: 'OUTDATED' }, 'OUTDATED'],
   [{ status: 'OUTDATED', integrity: 'DRIFTED' }, 'OUTDATED'],
   [{ status: 'OUTDATED', integrity: 'MODIFIED' }, 'MODIFIED'],

@@ -4,7 +4,7 @@ import type { ClassFacts } from '../../../../src/features/classes/plan/facts.ts'
 import { findLogin } from '../../../../src/features/classes/plan/login.ts';
 import { createClassFacts } from '../support/facts.ts';
 
-const built = (cloudConfig?: object) => ({ build: { family: 'trixie', cloudConfig } });
+const built = (cloudConfig?: object) => ({ build: { cloudConfig } });
 const bases = [{ vmid: 10_000, node: 'pve1', name: 'base', removable: true }];
 
 test.each<[string, Record<string, string>, Partial<ClassFacts>, string[]]>([
@@ -13,13 +13,13 @@ test.each<[string, Record<string, string>, Partial<ClassFacts>, string[]]>([
   ['a password', { cipassword: '**********' }, {}, []],
   ['custom user data', { cicustom: 'user=local:snippets/a.yaml' }, {}, []],
   ['custom network data', { cicustom: 'network=local:snippets/a.yaml' }, {}, ['9000']],
-  ['a cloud image', {}, built(), ['family add trixie']],
+  ['a cloud image', {}, built(), ['before you publish it.']],
   ['a built-in password', {}, built({ password: 'secret' }), []],
   [
     'other password settings',
     {},
     built({ chpasswd: { expire: false }, user: { lock_passwd: true } }),
-    ['trixie'],
+    ['teacher VM'],
   ],
   ['a deployed class', {}, { bases }, []],
 ])('the login warning for %s', (...[, options, change, expected]) => {
