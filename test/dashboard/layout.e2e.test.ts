@@ -88,7 +88,7 @@ describe('the dashboard layout', () => {
   });
 
   test('keeps the icon and VMID of a matrix cell on one line in a narrow window', async () => {
-    await page.setViewportSize({ width: 1000, height: 800 });
+    await page.setViewportSize({ width: 800, height: 800 });
     await go('/templates');
     const cell = page.getByRole('button', { name: 'debian-12 on alpha2: Synced' });
     const height = await cell.evaluate((element) => {
