@@ -81,6 +81,17 @@ describe('a teacher', () => {
     expect(await row('Anna').getByRole('link').getAttribute('href')).toContain('console=kvm');
   });
 
+  test('shows whether some or all students are selected', async () => {
+    const all = page.getByLabel('Select all');
+    const isPartial = () => all.evaluate((box) => box.matches(':indeterminate'));
+    await page.getByLabel('Select Ben').check();
+    await expect.poll(isPartial).toBe(true);
+    await all.check();
+    await expect.poll(isPartial).toBe(false);
+    await all.uncheck();
+    await expect.poll(() => page.getByLabel('Select Ben').isChecked()).toBe(false);
+  });
+
   test('shuts down only the selected VM', async () => {
     await page.getByLabel('Select Ben').check();
     await press('Shut down VM');

@@ -1,12 +1,19 @@
 import {
-  createTable,
+  columnFilteringFeature,
+  constructTable,
+  createFilteredRowModel,
+  createSortedRowModel,
   functionalUpdate,
-  getCoreRowModel,
-  getFilteredRowModel,
-  getSortedRowModel,
+  globalFilteringFeature,
+  rowSelectionFeature,
+  rowSortingFeature,
+  tableFeatures,
   type ColumnDef,
+  type RowData,
+  type SortingState,
   type Table,
 } from '@tanstack/table-core';
+import { storeReactivityBindings } from '@tanstack/table-core/store-reactivity-bindings';
 import { ArrowDown, ArrowUp, ChevronsUpDown } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
@@ -15,6 +22,17 @@ import { Pager, usePagination } from './pager.tsx';
 
 /** Maximum number of rows rendered at once. Lists that the server paginates must not use larger pages. */
 const pageSize = 50;
+
+const features = tableFeatures({
+  coreReactivityFeature: storeReactivityBindings(),
+  columnFilteringFeature,
+  globalFilteringFeature,
+  rowSelectionFeature,
+  rowSortingFeature,
+  filteredRowModel: createFilteredRowModel(),
+  sortedRowModel: createSortedRowModel(),
+});
+type Features = typeof features;
 
 export interface Column<Row> {
   /** Column header. Must be unique within the table. */
@@ -60,7 +78,7 @@ interface DataTableProps<Row> {
 }
 
 /** Renders a sortable, filterable and paginated table. On phones, each row is a title above its details. */
-export function DataTable<Row>(props: DataTableProps<Row>) {
+export function DataTable<Row extends RowData>(props: DataTableProps<Row>) {
   const { label, columns, hasFilter, toolbar, empty, selection } = props;
   const table = useTable(props);
   const { rows, page, pagination } = usePage(table);
@@ -74,7 +92,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
               type="search"
               aria-label={`Filter ${label}`}
               placeholder="Filter…"
-              value={table.getState().globalFilter ?? ''}
+              value={table.store.state.globalFilter}
               onInput={({ currentTarget }) => table.setGlobalFilter(currentTarget.value)}
             />
           )}
@@ -122,9 +140,9 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
 }
 
 /** Returns the current page of the sorted and filtered rows. The cursor is a row offset. */
-function usePage<Row>(table: Table<Row>) {
+function usePage<Row extends RowData>(table: Table<Features, Row>) {
   const { rows } = table.getRowModel();
-  const { sorting, globalFilter } = table.getState();
+  const { sorting, globalFilter } = table.store.state;
   const pagination = usePagination(JSON.stringify([sorting, globalFilter]));
   // A live update can remove all rows of the current page.
   const lastStart = Math.max(0, Math.ceil(rows.length / pageSize) - 1) * pageSize;
@@ -135,46 +153,43 @@ function usePage<Row>(table: Table<Row>) {
 }
 
 /** Connects a TanStack table to the component's state and props. */
-function useTable<Row>({
+function useTable<Row extends RowData>({
   rows,
   columns,
   getKey,
   sort,
   changeSort,
   selection,
-}: DataTableProps<Row>): Table<Row> {
+}: DataTableProps<Row>): Table<Features, Row> {
   const [table] = useState(() =>
-    createTable<Row>({
+    constructTable<Features, Row>({
+      features,
       data: [],
       columns: [],
-      state: {},
-      initialState: { sorting: sort ? [{ id: sort.column, desc: sort.isDescending ?? false }] : [] },
-      onStateChange: () => undefined,
-      renderFallbackValue: null,
       // Live updates replace the rows, which must not reset the state.
       autoResetAll: false,
       sortDescFirst: false,
       getColumnCanGlobalFilter: () => true,
-      getCoreRowModel: getCoreRowModel(),
-      getFilteredRowModel: getFilteredRowModel(),
-      getSortedRowModel: getSortedRowModel(),
     }),
   );
-  const [state, setState] = useState(table.initialState);
-  const rowSelection = Object.fromEntries([...(selection?.keys ?? [])].map((key) => [key, true]));
+  const [sorting, setSorting] = useState<SortingState>(
+    sort ? [{ id: sort.column, desc: sort.isDescending ?? false }] : [],
+  );
+  const [globalFilter, setGlobalFilter] = useState('');
+  const rowSelection = Object.fromEntries([...(selection?.keys ?? [])].map((key) => [key, true] as const));
   table.setOptions((options) => ({
     ...options,
     data: [...rows],
     columns: columns.map(defineColumn),
-    state: { ...state, rowSelection },
+    state: { sorting, globalFilter, rowSelection },
     getRowId: (row) => String(getKey(row)),
     enableRowSelection: ({ original }) => selection?.canSelect?.(original) ?? true,
-    onStateChange: setState,
+    onGlobalFilterChange: setGlobalFilter,
     manualSorting: changeSort !== undefined,
     onSortingChange: (update) => {
-      const sorting = functionalUpdate(update, state.sorting);
-      setState({ ...state, sorting });
-      changeSort?.(sorting[0] && { column: sorting[0].id, isDescending: sorting[0].desc });
+      const next = functionalUpdate(update, sorting);
+      setSorting(next);
+      changeSort?.(next[0] && { column: next[0].id, isDescending: next[0].desc });
     },
     onRowSelectionChange: (update) =>
       selection?.change(new Set(Object.keys(functionalUpdate(update, rowSelection)))),
@@ -182,13 +197,13 @@ function useTable<Row>({
   return table;
 }
 
-function defineColumn<Row>({ name, value }: Column<Row>): ColumnDef<Row> {
+function defineColumn<Row extends RowData>({ name, value }: Column<Row>): ColumnDef<Features, Row> {
   if (!value) return { id: name };
   return {
     id: name,
     accessorFn: (row) => value(row) ?? undefined,
     sortUndefined: 'last',
-    sortingFn: (first, second) => {
+    sortFn: (first, second) => {
       const [left, right] = [value(first.original), value(second.original)];
       if (typeof left === 'number' && typeof right === 'number') return left - right;
       return compareNames(String(left), String(right));
@@ -196,14 +211,14 @@ function defineColumn<Row>({ name, value }: Column<Row>): ColumnDef<Row> {
   };
 }
 
-function SelectAll<Row>({ table }: { table: Table<Row> }) {
+function SelectAll<Row extends RowData>({ table }: { table: Table<Features, Row> }) {
   return (
     <th scope="col" class="select">
       <label>
         <input
           type="checkbox"
           checked={table.getIsAllRowsSelected()}
-          indeterminate={table.getIsSomePageRowsSelected()}
+          indeterminate={table.getIsSomePageRowsSelected() && !table.getIsAllRowsSelected()}
           onChange={() => table.toggleAllRowsSelected()}
         />
         <span class="hidden">Select all</span>
@@ -218,7 +233,13 @@ const directions = {
   none: { name: undefined, Icon: ChevronsUpDown },
 } as const;
 
-function ColumnHeader<Row>({ table, column }: { table: Table<Row>; column: Column<Row> }) {
+function ColumnHeader<Row extends RowData>({
+  table,
+  column,
+}: {
+  table: Table<Features, Row>;
+  column: Column<Row>;
+}) {
   const model = table.getColumn(column.name);
   const { name, Icon } = directions[model?.getIsSorted() || 'none'];
   return (
