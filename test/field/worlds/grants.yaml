@@ -3,7 +3,9 @@ clusters:
   - id: lab
     name: lab
     version: 9.2.11
-    nodes: [{ name: pve1 }, { name: pve2 }]
+    nodes:
+      - { name: pve1, ip: 127.0.0.11, host: 127.0.0.11 }
+      - { name: pve2, ip: 127.0.0.12, host: 127.0.0.12 }
     storages: [{ id: local-lvm, type: lvmthin }]
     users: [{ id: root@pam, password: secret }, { id: hub@pve }, { id: tool@pve }]
     tokens:

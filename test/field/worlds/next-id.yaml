@@ -3,7 +3,10 @@ clusters:
   - id: lab
     name: lab
     version: 9.2.11
-    nodes: [{ name: pve1, ip: 127.0.0.11 }, { name: pve2, ip: 127.0.0.12 }, { name: pve3, ip: 127.0.0.13 }]
+    nodes:
+      - { name: pve1, ip: 127.0.0.11, host: 127.0.0.11 }
+      - { name: pve2, ip: 127.0.0.12, host: 127.0.0.12 }
+      - { name: pve3, ip: 127.0.0.13, host: 127.0.0.13 }
     storages:
       - { id: local, type: dir, path: /var/lib/vz, content: [iso, vztmpl, backup] }
       - { id: local-lvm, type: lvmthin }
