@@ -7,29 +7,24 @@ import {
 } from '../../src/lib/template-role.ts';
 
 describe.each([
-  [false, false, null, 'original', true],
-  [false, false, 'alpha', 'link-copy', true],
-  [false, true, null, 'replica', false],
-  [false, true, 'alpha', 'replica', false],
-  [true, false, null, 'class-base', false],
-  [true, false, 'alpha', 'class-base', false],
-  [true, true, null, 'class-base', false],
-  [true, true, 'alpha', 'class-base', false],
-])(
-  'isClassTemplate %s, isReplica %s, sourceClusterId %s',
-  (isClassTemplate, isReplica, sourceClusterId, role, acts) => {
-    const row = { isClassTemplate, isReplica, sourceClusterId };
+  [{ isClassTemplate: false, isReplica: false, sourceClusterId: null }, 'original', true],
+  [{ isClassTemplate: false, isReplica: false, sourceClusterId: 'alpha' }, 'link-copy', true],
+  [{ isClassTemplate: false, isReplica: true, sourceClusterId: null }, 'replica', false],
+  [{ isClassTemplate: false, isReplica: true, sourceClusterId: 'alpha' }, 'replica', false],
+  [{ isClassTemplate: true, isReplica: false, sourceClusterId: null }, 'class-base', false],
+  [{ isClassTemplate: true, isReplica: false, sourceClusterId: 'alpha' }, 'class-base', false],
+  [{ isClassTemplate: true, isReplica: true, sourceClusterId: null }, 'class-base', false],
+  [{ isClassTemplate: true, isReplica: true, sourceClusterId: 'alpha' }, 'class-base', false],
+])('%j', (row, role, acts) => {
+  it(`has the role ${role}`, () => {
+    expect(getTemplateRole(row)).toBe(role);
+    expect(actsAsOriginal(row)).toBe(acts);
+  });
 
-    it(`has the role ${role}`, () => {
-      expect(getTemplateRole(row)).toBe(role);
-      expect(actsAsOriginal(row)).toBe(acts);
-    });
-
-    it('matches only the query condition of its role', () => {
-      const matches = (where: object) =>
-        Object.entries(where).every(([column, value]) => Reflect.get(row, column) === value);
-      expect(matches(whereActsAsOriginal)).toBe(acts);
-      expect(matches(whereReplica)).toBe(role === 'replica');
-    });
-  },
-);
+  it('matches only the query condition of its role', () => {
+    const matches = (where: object) =>
+      Object.entries(where).every(([column, value]) => Reflect.get(row, column) === value);
+    expect(matches(whereActsAsOriginal)).toBe(acts);
+    expect(matches(whereReplica)).toBe(role === 'replica');
+  });
+});
