@@ -262,7 +262,7 @@ function hasWantedName({ current, wanted }: NamePlan): boolean {
   return current === toShown(wanted);
 }
 
-/** Finds the template that should have another one's current name. A user's template of that name does not count. */
+/** Finds the template that should have another one's current name: as its alias, or because Template Hub made it. */
 function findSuccessor({ current }: NamePlan, onNode: readonly NamePlan[]): NamePlan | undefined {
   return onNode.find(
     ({ guest, wanted }) =>

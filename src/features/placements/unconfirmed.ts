@@ -4,7 +4,7 @@
  *
  * A promotion leaves traces in Proxmox: the channel's alias, and the tag `channel-<name>`. A template with either
  * one claims the channel for its disk content. A build ID (`buildId`) identifies disk content: an original and its
- * copies share one. The version of a claim is that of the cluster's original with the same build ID, if any.
+ * copies share one. The version of a claim is that of the cluster's original or link copy with that ID, if any.
  *
  * `listDisputedChannels` asks three questions. Each has a table, whose first matching row decides.
  * 1. `mayClaim`: can a template's name and tags be trusted?
@@ -50,7 +50,7 @@ export interface ChannelClaim {
 export interface DisputedChannel {
   readonly family: SnapshotFamily;
   readonly channel: string;
-  /** Includes the claims that agree with the database. */
+  /** The claims that `selectClaims` leaves, including those that agree with the database. */
   readonly claims: readonly ChannelClaim[];
 }
 
@@ -139,7 +139,9 @@ function listClaims(row: Claimant, facts: ClaimFacts): FamilyClaim[] {
   const byAlias = listAliasChannels(row, family);
   const byTag = listTagChannels(row, family);
   if (versionId !== null) return toClaims([...byAlias, ...byTag]); // This family
-  return toClaims(yieldsAlias(row, facts) ? [] : byAlias, getTemplateRole(row) === 'replica' ? byTag : []); // No version
+  const own = yieldsAlias(row, facts) ? [] : byAlias;
+  const others = getTemplateRole(row) === 'replica' ? byTag : [];
+  return toClaims(own, others); // No version
 }
 
 /** Returns whether a family that a link brings in leaves a template to a home family that also has its alias. */

@@ -5,8 +5,9 @@
  *   resize gives new content. A version stores the build IDs that it has **accepted**.
  * - A version is **pinned** if it is revoked, or promoted to a channel other than `latest`.
  * - A **claim** is the version that a template appears to have (`claims.ts`). An original claims the version in its
- *   name, tag or creation time. A link copy claims that of its original or, if that is gone, the one it last had.
- *   The content of a pinned version goes on claiming it after a rename.
+ *   name, tag or creation time. The content of a pinned version goes on claiming it after a rename.
+ * - A **link copy** was brought from another cluster. It claims the version of its original. If that is gone, it claims
+ *   the version that stores its content as `accepted` or `displaced`, or else the one in its own name, tag or time.
  *
  * A claim proves nothing: any guest owner can write a name or tag, and clones inherit tags and creation times. So for
  * each version, `listCandidates` groups the claims by content, `judgeCandidates` gives each group a verdict,
@@ -216,9 +217,9 @@ function canCoexist(a: Candidate, b: Candidate, { isRetired }: StoredFacts): boo
  * | Field     | Holds                                                                                  |
  * | --------- | -------------------------------------------------------------------------------------- |
  * | accepted  | the members' build IDs, and the earlier ones if the version is closed or has no member |
- * | machines  | the machine IDs of their originals                                                     |
+ * | machines  | the machine IDs of their originals, by which a revocation recognizes restored backups  |
  * | excluded  | the build IDs with the verdict `clone`                                                 |
- * | displaced | the build IDs that are not members and have only link copies                           |
+ * | displaced | the build IDs that are not members and have only link copies, so that they claim again |
  *
  * For example, an original with content A is rebuilt with content B. An open version then stores only B as accepted,
  * and a closed one only A.
