@@ -51,8 +51,9 @@ export interface ClassService {
    * Registers an existing template as a class base, after verifying it in Proxmox unless the server is in
    * offline mode. Deleting the class keeps the template.
    *
-   * @throws {ClassError} `INVALID_INPUT`, `CLASS_NOT_FOUND`, `CLUSTER_NOT_FOUND`, `GUEST_NOT_FOUND`, `NOT_A_TEMPLATE`,
-   * `BELONGS_TO_ANOTHER_CLASS`, `SOURCE_NOT_USABLE`, `SOURCE_NOT_FOUND`, `CLASS_TEMPLATE_AS_SOURCE`, `PROXMOX_FAILURE`
+   * @throws {ClassError} `INVALID_INPUT`, `CLASS_NOT_FOUND`, `CLASS_DELETED`, `CLUSTER_NOT_FOUND`, `GUEST_NOT_FOUND`,
+   * `NOT_A_TEMPLATE`, `BELONGS_TO_ANOTHER_CLASS`, `SOURCE_NOT_USABLE`, `SOURCE_NOT_FOUND`, `CLASS_TEMPLATE_AS_SOURCE`,
+   * `PROXMOX_FAILURE`
    */
   registerClassTemplate(input: RegisterClassTemplateInput): Promise<RegistrationResult>;
   /** Attaches an existing guest to a class. Deleting the class keeps the guest. */

@@ -21,7 +21,7 @@ import { updateGuestConfig, type GuestConfig } from '../../../proxmox/endpoints/
 import type { GuestAddress } from '../../../proxmox/guests/address.ts';
 import { explainUnknownCluster, readTrustRule } from '../../../store/clusters.ts';
 import type { Database } from '../../../store/database.ts';
-import { findClass, getRetryingClient, type ClassServiceOptions } from '../context.ts';
+import { findLiveClass, getRetryingClient, type ClassServiceOptions } from '../context.ts';
 import { ClassError } from '../errors.ts';
 import { parseClassInput, registerClassTemplateSchema, type RegisterClassTemplateInput } from '../input.ts';
 import type { ClassRow, TemplateRow } from '../model.ts';
@@ -63,9 +63,9 @@ export interface RegistrationResult {
  * offline, it first scans the cluster, even in a dry run.
  *
  * @throws {ClassError}
- * - `INVALID_INPUT` if a value is invalid, the VMIDs are equal, the template belongs to a family, or neither the
- *   input nor the class names a cluster
- * - `CLASS_NOT_FOUND`, `CLUSTER_NOT_FOUND`
+ * - `INVALID_INPUT` if a value is invalid, the VMIDs are equal, the template belongs to a family, its marker
+ *   must be replaced but `writeMarker` is false, or neither the input nor the class names a cluster
+ * - `CLASS_NOT_FOUND`, `CLASS_DELETED`, `CLUSTER_NOT_FOUND`
  * - `GUEST_NOT_FOUND`, `NOT_A_TEMPLATE` or `BELONGS_TO_ANOTHER_CLASS` for `vmid`
  * - `SOURCE_NOT_USABLE` if `vmid` is not verified or was published from a teacher VM
  * - `SOURCE_NOT_FOUND` or `CLASS_TEMPLATE_AS_SOURCE` for `sourceVmid`
@@ -117,7 +117,7 @@ async function validateRegistration(
 ): Promise<RegistrationFacts> {
   const { classId, vmid, sourceVmid } = request;
   const { prisma } = context.store;
-  const owner = await findClass(prisma, classId);
+  const owner = await findLiveClass(prisma, classId);
   const clusterId = request.clusterId ?? owner.clusterId;
   if (clusterId === null) {
     const message = `Class "${owner.name}" was imported without a cluster. Specify the cluster of the template.`;
@@ -167,7 +167,24 @@ async function validateRegistration(
     const command = existingRow ? `template-hub template show ${vmid}` : 'template-hub scan';
     throw new ClassError('SOURCE_NOT_USABLE', message, { field: ['vmid'] }).suggest(command);
   }
+  if (!request.writeMarker) rejectConflictingMarker(confirmed?.marker, request);
   return { registration, owner, original, existingRow, host: cluster.host, confirmed };
+}
+
+/**
+ * Rejects a template whose marker states another role or source. A scan prefers the marker to the database, and
+ * would undo the registration. It ignores the marker of a former teacher or student VM.
+ *
+ * @throws {ClassError} `INVALID_INPUT`
+ */
+function rejectConflictingMarker(
+  marker: Marker | undefined,
+  { vmid, sourceVmid }: RegistrationRequest,
+): void {
+  if (marker === undefined || marker.kind === 'teacher' || marker.kind === 'student') return;
+  if (marker.kind === 'class-base' && marker.source === sourceVmid) return;
+  const message = `Cannot register template ${vmid}: the lineage marker in its notes states another role or source. To replace the marker, set writeMarker (--write-marker).`;
+  throw new ClassError('INVALID_INPUT', message, { field: ['writeMarker'] });
 }
 
 /** Looks up the node of a guest in Proxmox or, in offline mode, in the database. */
@@ -238,6 +255,7 @@ async function recordRegistration(
     versionId: null,
     classId,
     sourceVmid,
+    sourceClusterId: null,
     sourceNode: original.node,
     sourceGeneration: original.generation,
     buildId: original.buildId,

@@ -372,6 +372,6 @@ defineMutation('registerClassTemplate', {
   authScopes: { admin: true },
   args: inputArgument(RegisterClassTemplateInput, 'The template to register and its class.'),
   description:
-    'Registers an existing, verified template as the base template of a class. Proxmox is modified only if `writeMarker` is true. To undo a registration, delete the class or call `adoptTemplate` with `asOriginal`.\n\nUser errors: `INVALID_INPUT` (also if the template belongs to a family), `CLASS_NOT_FOUND`, `CLUSTER_NOT_FOUND` and `PROXMOX_FAILURE`. For `vmid`: `GUEST_NOT_FOUND`, `NOT_A_TEMPLATE`, `BELONGS_TO_ANOTHER_CLASS` and `SOURCE_NOT_USABLE` (not verified, or published from a teacher VM). For `sourceVmid`: `SOURCE_NOT_FOUND` and `CLASS_TEMPLATE_AS_SOURCE`.',
+    'Registers an existing, verified template as the base template of a class. Proxmox is modified only if `writeMarker` is true. To undo a registration, delete the class or call `adoptTemplate` with `asOriginal`.\n\nUser errors: `INVALID_INPUT` (also if the template belongs to a family, or has a conflicting lineage marker and `writeMarker` is false), `CLASS_NOT_FOUND`, `CLASS_DELETED`, `CLUSTER_NOT_FOUND` and `PROXMOX_FAILURE`. For `vmid`: `GUEST_NOT_FOUND`, `NOT_A_TEMPLATE`, `BELONGS_TO_ANOTHER_CLASS` and `SOURCE_NOT_USABLE` (not verified, or published from a teacher VM). For `sourceVmid`: `SOURCE_NOT_FOUND` and `CLASS_TEMPLATE_AS_SOURCE`.',
   run: ({ input }, context) => requireService(context, 'classes').registerClassTemplate(dropNulls(input)),
 });

@@ -202,6 +202,25 @@ describe('registerClassTemplate', () => {
     await expect(register(other.id)).rejects.toMatchObject({ code: 'BELONGS_TO_ANOTHER_CLASS' });
   });
 
+  it('rejects a deleted class, which would never release the template', async () => {
+    const { id } = await open();
+    await environment.drive(environment.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
+    await expect(register(id)).rejects.toMatchObject({ code: 'CLASS_DELETED' });
+  });
+
+  it('changes the source of a marked base only together with its marker', async () => {
+    const { id } = await open();
+    const sourceVmid = 9200;
+    const guest = { ...createGuestInput(sourceVmid, { storage: 'data', bytes: 2 ** 20 }), template: true };
+    await environment.simulator.control({ do: 'add-guest', guest });
+    await environment.simulator.control({ do: 'broadcast' });
+    await register(id, { writeMarker: true });
+    await expect(register(id, { sourceVmid })).rejects.toMatchObject({ field: ['writeMarker'] });
+    await register(id, { sourceVmid, writeMarker: true });
+    await scan();
+    expect(await findBase()).toMatchObject({ classId: id, sourceVmid });
+  });
+
   it('registers a template in offline mode', async () => {
     const { id } = await open();
     const { store, clock } = environment;
