@@ -87,8 +87,11 @@ export function scanOnce(options: ScanOptions): Promise<ScanResult> {
 }
 
 /**
- * Scans a cluster, records the result and brings its stored blockers up to date, without starting any work. Only
- * this kind of scan stops early if nothing has changed.
+ * Scans a cluster, records the result and brings its stored blockers up to date, without starting any work.
+ *
+ * Only this kind of scan can **stop early**. If neither Proxmox nor the database has changed, it reuses the last proof
+ * and does not compare the templates with their rows. It still reads Proxmox, records the times, nodes and storages, and
+ * runs the later stages of `processScan`.
  */
 export function scanAndRefresh(options: ScanOptions): Promise<ScanResult> {
   const { engine, cluster, signal } = options;
@@ -154,7 +157,8 @@ async function planScan(
     await updateDatabase(unconfirmed);
     const plan = await computeFinalPlan(options, { observation: unconfirmed, policy });
     if (!hasWork(plan)) return { observation: unconfirmed, policy, plan };
-    // The update has revealed work, for example because a template has been a regular guest in the meantime.
+    // Unlike the draft, this plan saw the updated rows and found work, which must be confirmed like any other.
+    // For example, recording a new version of a family can retire the old one, whose replicas are then removed.
   }
   const observation = await confirm(options, unconfirmed, draft);
   await updateDatabase(observation);
@@ -232,7 +236,10 @@ async function computeDraft(options: ScanOptions, { observation, policy }: PlanS
   return (await computePlan(options, optimistic)).plan;
 }
 
-/** Plans a recorded scan. Stores the pending removals, unless the cluster is blocked or another policy is previewed. */
+/**
+ * Plans a recorded scan and stores the pending removals. Stores nothing if the cluster is blocked, or if the caller has
+ * passed any `options.policy`, as a dry run does to try one out.
+ */
 async function computeFinalPlan(options: ScanOptions, sources: PlanSources): Promise<Plan> {
   const { plan, gate } = await computePlan(options, sources);
   if (gate !== undefined && options.policy === undefined) await gate.save(getGuardedStore(options));
@@ -260,6 +267,8 @@ const refreshed = new WeakSet<ClusterEvaluation>();
 /**
  * Replaces the stored blockers with those of a new plan. If a Proxmox request fails, or if anything but a pause blocks
  * the whole cluster, they stay as they are and the next scan tries again.
+ *
+ * @param beforePlan - Updates the families' versions and channels, which a plan reads. Awaited before each final plan.
  */
 async function refreshBlockers(
   options: ScanOptions,
@@ -312,7 +321,7 @@ function awaitsCopy({ lack, exclusion, nodeState }: NodePlacement): boolean {
   return isOpen && !exclusion && nodeState === 'ONLINE';
 }
 
-/** Replaces the cluster's blockers, except those of links, unless a newer scan has been recorded. */
+/** Replaces the cluster's blockers, except those of links. If a newer scan is recorded, drops the write without an error. */
 async function storeBlockers(
   options: ScanOptions,
   evaluation: ClusterEvaluation,
@@ -320,8 +329,10 @@ async function storeBlockers(
 ): Promise<void> {
   const { cluster, signal } = options;
   const removals = await partitionPlannedRemovals({ client: cluster.client, signal }, plan.removals);
+  // DEGRADED marks a warning about a copy that can proceed. Only a run stores those.
   const blockedCopies = listPlanBlockers(plan).filter(({ kind }) => kind !== 'DEGRADED');
   const failedCopies = evaluation.originals.flatMap(({ failedSteps }) => failedSteps);
+  // A failure is lifted once its cause, such as a lock, is gone. Status then shows the copy as pending, not as failed.
   const pendingRetries = listLiftedFailures(failedCopies, plan, observation);
   const found = [...blockedCopies, ...pendingRetries, ...removals.keep.map(toRemovalBlocker)];
   await unlessScanSuperseded(getGuardedStore(options), observation, (store) =>
@@ -370,7 +381,8 @@ async function readCluster(context: ReadContext, options: ReadOptions): Promise<
  * | The cluster is not reached | yes      | no                  | `reached: false` | The token sees no guests     |
  * | Otherwise                  | yes      | yes                 | `reached: true`  | One of three nodes is off    |
  *
- * "Newer" compares start times. Once a newer scan is recorded, the listeners of this one can no longer write.
+ * "Newer" compares start times. If a newer scan is recorded while the listeners of this one run, their next transaction
+ * is rolled back and the remaining listeners are skipped. The caller gets no error in either case.
  */
 function processScan(options: ScanOptions, scan: ProvenScan, purpose: PendingScan['purpose']) {
   const { observation } = scan;
@@ -393,7 +405,10 @@ function getGuardedStore({ engine, lease }: ScanOptions): Store {
   return lease ? guardStore(engine.store, lease) : engine.store;
 }
 
-/** Records a scan, unless a newer scan has already been recorded. */
+/**
+ * Records a scan, or returns `isRecorded: false` if a newer one is already recorded. `unchangedIds` is set only if the
+ * scan stops early. These template rows just get a new `lastVerifiedAt`, so no family has to be looked up.
+ */
 async function record({ engine, cluster }: ScanOptions, store: Store, scan: ProvenScan) {
   const { observation, unchangedIds } = scan;
   const { host, name } = await readClusterKey(engine, cluster.id);
