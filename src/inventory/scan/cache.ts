@@ -15,8 +15,8 @@ export interface TemplateCache {
   /** Start of the last scan that read the configurations that were due, in epoch milliseconds. */
   scannedAt?: number;
   listings: VolumeListings;
-  /** VMIDs of the templates about whose volumes the database and the cache disagreed before the last scan. */
-  disputed: ReadonlySet<number>;
+  /** The findings in the database that contradicted the cached volume checks before the last scan. */
+  disputed: ReadonlySet<string>;
   /** VMIDs that Proxmox confirmed as unused. A VMID is not checked again until a guest has used it. */
   free: Set<number>;
   /** VMIDs that are in use but absent from the cluster's resource list. */

@@ -85,12 +85,14 @@ function expireChanged({ known, cache }: ObserveOptions): void {
       configDigest !== undefined && configDigest !== guests.get(vmid)?.details?.digest,
   );
   guests.expire(changed.map(({ vmid }) => vmid));
-  // Integrity depends on more than volumes, so a disagreement can last. It is checked only when it begins.
-  const disputed = known
-    .filter((row) => isDisputed(row, guests.get(row.vmid)?.details))
-    .map(({ vmid }) => vmid);
-  guests.expire(disputed.filter((vmid) => !cache.disputed.has(vmid)));
-  cache.disputed = new Set(disputed);
+  // Integrity depends on more than volumes, so a disagreement can last. Each finding is checked only once.
+  const disputed = known.filter((row) => isDisputed(row, guests.get(row.vmid)?.details));
+  guests.expire(disputed.filter((row) => !cache.disputed.has(toFindingKey(row))).map(({ vmid }) => vmid));
+  cache.disputed = new Set(disputed.map(toFindingKey));
+}
+
+function toFindingKey({ vmid, integrity, diskCreatedAt }: TrackedTemplate): string {
+  return JSON.stringify([vmid, integrity, diskCreatedAt]);
 }
 
 /** Returns whether a row contradicts the cached volume check, as it does after a newer check by another process. */

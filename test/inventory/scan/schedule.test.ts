@@ -55,7 +55,7 @@ async function openLab() {
   const first = await scan();
   const name = first.templates[1]?.details?.disks[0]?.volume?.split(':')[1] ?? '';
   await simulator.control({ do: 'remove-volume', storage: 'san', name });
-  return { simulator, cache, failing, scan, first };
+  return { simulator, cache, failing, scan, first, name };
 }
 
 type Lab = Awaited<ReturnType<typeof openLab>>;
@@ -123,6 +123,16 @@ test('the finding of another process is checked once, instead of being overwritt
   const known = [100, 101].map((vmid) => ({ vmid, integrity: 'DISK_MISSING' as const }));
   expect(await scan(1, known)).toMatchObject({ missing: ['scsi0'] });
   expect(await scan(1, known)).toMatchObject({ listings: [] });
+});
+
+test('a repair that another process finds right after the damage is not overwritten from the cache', async () => {
+  const { simulator, scan, name } = await openLab();
+  expect(await scan(1, [{ vmid: 101, integrity: 'DISK_MISSING' }])).toMatchObject({ missing: ['scsi0'] });
+  await simulator.control({
+    do: 'add-volume',
+    volume: { storage: 'san', name, format: 'raw', content: 'images', size: '1G' },
+  });
+  expect(await scan(1, [{ vmid: 101, integrity: 'VERIFIED' }])).toMatchObject({ missing: [] });
 });
 
 test('a template with an unavailable storage does not make each scan list its other storage', async () => {
