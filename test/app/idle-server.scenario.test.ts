@@ -7,7 +7,11 @@ import { linkRulesSchema } from '../../src/features/links/index.ts';
 import { buildCluster, openBuildLab } from '../features/builds/support/build-lab.ts';
 import { approveAllRemovals } from '../features/removals/support.ts';
 import { buildTemplate, buildWorld, machine, user } from '../features/replication/support/small-world.ts';
-import { createTestEnvironment, silentLogger } from '../support/environment/environment.ts';
+import {
+  createTestEnvironment,
+  silentLogger,
+  type EnvironmentOptions,
+} from '../support/environment/environment.ts';
 
 const minute = 60_000;
 const intervals = { pollMs: minute, leaseMs: 4 * minute, scanMs: 5 * minute, runMs: 15 * minute };
@@ -77,12 +81,10 @@ test('a server with a built family, a link, a class and blocked copies lists no 
   expect(select('/content')).not.toEqual([]);
 });
 
-test.each([
-  ['removes an old version', false, [9001]],
-  ['keeps an old version whose successor has lost its disk since the last listing', true, [9000, 9001]],
-])('an automatic run %s', async (_, isLost, expected) => {
+/** Version 9000 is due for removal. The volumes of its successor, 9001, were listed a minute ago. */
+async function openDueRemoval(options: Partial<EnvironmentOptions> = {}) {
   const world = buildWorld({ nodes: 1, local: 2, shared: 0, bytes: 2 ** 20, foreign: [] });
-  const environment = await createTestEnvironment({ world });
+  const environment = await createTestEnvironment({ world, ...options });
   onTestFinished(() => environment.close());
   const { clock, simulator, drive } = environment;
   const server = environment.boot();
@@ -94,15 +96,54 @@ test.each([
   await clock.advance(25 * 60 * minute);
   await drive(server.replicator.scan());
   await clock.advance(minute);
-  if (isLost)
-    await simulator.control({
-      do: 'remove-volume',
-      storage: 'local-lvm',
-      node: 'pve1',
-      name: 'base-9001-disk-0',
-    });
+  return {
+    clock,
+    server,
+    loseDisk: () =>
+      simulator.control({
+        do: 'remove-volume',
+        storage: 'local-lvm',
+        node: 'pve1',
+        name: 'base-9001-disk-0',
+      }),
+    /** Returns the VMIDs that are left after an automatic run. */
+    run: async () => {
+      await environment.settle(server);
+      return simulator.state().clusters[0]?.guests.map(({ vmid }) => vmid);
+    },
+  };
+}
 
-  await environment.settle(server);
+test('an automatic run removes an old version', async () => {
+  const { run } = await openDueRemoval();
+  expect(await run()).toEqual([9001]);
+});
 
-  expect(simulator.state().clusters[0]?.guests.map(({ vmid }) => vmid)).toEqual(expected);
+test.each([0, -30])(
+  'an old version stays if its successor has lost its disk since the last listing (clock moved by %i minutes)',
+  async (minutes) => {
+    const { clock, loseDisk, run } = await openDueRemoval();
+    await loseDisk();
+    clock.skip(minutes * minute);
+    expect(await run()).toEqual([9000, 9001]);
+  },
+);
+
+test('a run lists volumes before a removal even if someone requests a scan while it plans', async () => {
+  const afterRecording: (() => void)[] = [];
+  const beforeRequest: (() => Promise<void>)[] = [];
+  const { server, loseDisk, run } = await openDueRemoval({
+    scanListeners: () => [async () => afterRecording.shift()?.()],
+    injectFaults: (transport) => async (request) => {
+      if (request.path.endsWith('/cluster/status')) await beforeRequest.shift()?.();
+      return transport(request);
+    },
+  });
+  await loseDisk();
+  afterRecording.push(() => {
+    // The requested scan is too slow to report the lost disk in time.
+    beforeRequest.push(() => server.clock.sleep(10 * minute));
+    void server.replicator.scan();
+  });
+  expect(await run()).toEqual([9000, 9001]);
 });

@@ -113,20 +113,21 @@ export function scanAndRefresh(options: ScanOptions): Promise<ScanResult> {
  * | Case                        | Scans                  | Example                                             |
  * | --------------------------- | ---------------------- | --------------------------------------------------- |
  * | Not a run                   | once                   | A dry run                                           |
- * | The scan listed all volumes | once                   | A manual run, whose request expires the cache       |
+ * | No listing can be reused    | once                   | A manual run, whose request expires the cache       |
  * | No executable work          | once                   | Linked clones block the only planned removal        |
  * | Otherwise                   | again, listing volumes | A timer's run is about to replace a deleted replica |
  */
 export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
-  const { cluster, request, isRun } = options;
+  const { engine, cluster, request, isRun } = options;
   if (request !== undefined) expireCache(cluster.cache);
   const attempt = async () =>
     planScan(options, await observe(options), (observation) =>
       processScan(options, { observation }, isRun ? 'run' : 'preview'),
     );
+  // Decided before the scan, because a concurrent scan can expire or renew the listings that this one has used.
+  const reusesListings = cluster.cache.listings.hasReusable(engine.clock.now());
   const first = await attempt();
-  if (!isRun) return first;
-  if (!cluster.cache.listings.hasOlderThan(first.observation.at)) return first;
+  if (!isRun || !reusesListings) return first;
   if (!(await hasExecutableWork(options, first.plan))) return first;
   cluster.cache.listings.expire();
   return attempt();

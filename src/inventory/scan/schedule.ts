@@ -55,8 +55,9 @@ export class VolumeListings {
     return due;
   }
 
-  hasOlderThan(time: number): boolean {
-    return [...this.#listedAt.values()].some((at) => at < time);
+  /** Returns whether a scan that starts now would rely on a listing from another time. The clock may have gone back. */
+  hasReusable(now: number): boolean {
+    return [...this.#listedAt.values()].some((at) => at !== now && isRecent(at, now));
   }
 
   /** Makes every storage due. */
