@@ -117,7 +117,7 @@ export function selectPendingMigrations(
     if (migration.checksum !== checksum) {
       throw new MigrationError(
         'MIGRATION_CHANGED',
-        `The checksum of applied migration ${name} does not match this build. Run the build that migrated the database, or restore a backup.`,
+        `The checksum of applied migration ${name} does not match this version. Run the version that migrated the database, or restore a backup.`,
       );
     }
   }

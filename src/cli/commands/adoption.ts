@@ -93,7 +93,7 @@ async function adoptTemplate(vmid: number, options: AdoptOptions, context: CliCo
     const input = { clusterId, vmid, asOriginal: options.asOriginal, asCopy: options.asCopy };
     let response = await api.request(adoptDocument, { input });
     if (response.adoptTemplate.userErrors[0]?.code === 'CONFIRMATION_NEEDED') {
-      const action = `serve template ${vmid} in place of its original, and delete it without approval when the original changes or is retired`;
+      const action = `use template ${vmid} in place of its original, and delete it without approval when the original changes or is retired`;
       const confirm = String(vmid);
       await confirmByName({ options, action, names: [confirm] }, context);
       response = await api.request(adoptDocument, { input: { ...input, confirm } });

@@ -66,7 +66,7 @@ export async function writePendingRevocations(
       const where = { familyId_name: { familyId: family.id, name } };
       const version = await database.familyVersion.findUniqueOrThrow({ where });
       const isKnown = version.revokedFrom?.getTime() === revokedFrom?.getTime();
-      const revokedReason = version.revokedReason ?? 'Its build was revoked earlier';
+      const revokedReason = version.revokedReason ?? 'Its disk content was revoked earlier';
       const revokedByAdmin = isKnown && version.revokedByAdmin;
       await writeRevocation(database, version, { revokedFrom, revokedReason, revokedByAdmin, now });
       if (isKnown) continue;

@@ -64,7 +64,7 @@ const hints = {
   rollback: 'The channel will point to its previous version, skipping revoked versions.',
   revoke:
     'Template lookups will no longer return this version, even if a channel points to it. Only an administrator can undo this.',
-  unrevoke: 'The version will be replicated and served again, and can become the latest version.',
+  unrevoke: 'The version will be replicated and used again, and can become the latest version.',
   removeChannel:
     'Lookups of this channel will fail, and retention rules can retire the version that the channel points to.',
 };
