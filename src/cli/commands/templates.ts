@@ -312,7 +312,7 @@ function describeTemplateDetails(template: TemplateView, now: number): Block[] {
     ['state', formatEnum(template.state)],
     ['integrity', formatEnum(template.integrity)],
     ['reason', template.integrityDetail],
-    ['build', template.buildId],
+    ['disk content', template.buildId],
     ['kind', template.kind === 'LXC' ? 'container' : 'VM'],
     ['disks', size],
     ['storages', template.storages.join(', ') || null],

@@ -182,7 +182,7 @@ function Facts({ template }: { template: Template }) {
     ['VMID', String(template.vmid)],
     ['Type', kindLabels[kind]],
     ['Integrity', formatEnum(template.integrity)],
-    ['Build', template.buildId],
+    ['Disk content', template.buildId],
     ['OS', osType && (osLabels[osType] ?? osType)],
     ['Cores', cores === null ? null : String(cores)],
     ['Memory', memoryBytes === null ? null : formatBytes(memoryBytes)],
