@@ -29,5 +29,7 @@ test('the overview claims no success while the database is not writable', async 
   vi.spyOn(store, 'canWrite').mockResolvedValue(false);
   const page = await dashboard.open('/');
   await page.locator('.problems').getByText('Database not writable').waitFor();
+  const problem = page.locator('.problems > li', { hasText: 'Database not writable' });
+  expect(await problem.getByRole('link').getAttribute('href')).toBe('/settings');
   expect(await page.locator('.verdict.bad').count()).toBe(1);
 });

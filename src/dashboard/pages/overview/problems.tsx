@@ -176,8 +176,11 @@ function locateProblem({ subject, clusterId, vmid, commands }: Problem): { href:
       label: subject === 'runs' ? 'View run' : 'View class',
     };
   if (subject === 'link') return { href: '/links', label: 'View links' };
-  if (clusterId === null || subject.startsWith('family '))
+  if (subject === 'families') return { href: '/families', label: 'View families' };
+  if (subject.startsWith('family '))
     return { href: `/families/${encodeURIComponent(subject.split(' ')[1] ?? '')}`, label: 'View family' };
+  if (subject === 'webhooks') return { href: '/settings?view=webhooks', label: 'View webhooks' };
+  if (clusterId === null) return { href: '/settings', label: 'View server' };
   const cluster = encodeURIComponent(clusterId);
   if (vmid === null || subject === 'removals' || subject === 'leftovers')
     return { href: `/clusters/${cluster}`, label: 'View cluster' };
