@@ -1,5 +1,5 @@
 import { parseList, parseVmidRange } from '../../actions/input-parsers.ts';
-import type { TemplateRow } from '../../live/fragments.ts';
+import type { ClusterRow, TemplateRow } from '../../live/fragments.ts';
 import type { VariablesOf } from '../../live/graphql.ts';
 import type { createClassDocument } from './documents.ts';
 
@@ -67,13 +67,33 @@ export function listSources(originals: readonly TemplateRow[], hideOldVersions: 
     current.some((other) => other.clusterId === clusterId && other.family?.name === family?.name);
   return usable
     .filter((row) => !(hideOldVersions && isOld(row)))
-    .map(({ id, name, vmid, family, channels, ...row }) => {
+    .map(({ id, name, vmid, node, kind, version, family, channels, ...row }) => {
       const clusterId = row.clusterId ?? '';
       const preferred = channels.find((channel) => channel.name !== 'latest') ?? channels[0];
       const channel = preferred && `${family?.name}@${preferred.name}`;
       const detail = preferred?.name ?? vmid;
-      return { id: channel ? `${channel} ${clusterId}` : id, name, detail, clusterId, vmid, channel };
+      const key = channel ? `${channel} ${clusterId}` : id;
+      const group = channel ? id : [clusterId, kind, name, version?.name].join();
+      return { id: key, group, name, detail, clusterId, node, vmid, channel };
     });
+}
+
+type Source = ReturnType<typeof listSources>[number];
+
+/**
+ * Groups the sources that look like copies made by hand on several nodes. Each group starts with the lowest VMID on
+ * an online node. Teachers cannot read whether the policy merges them, so the others must remain selectable.
+ */
+export function groupSources(sources: readonly Source[], clusters: readonly ClusterRow[]): Source[][] {
+  const isOnline = (source: Source) =>
+    clusters
+      .flatMap(({ clusterId, nodes }) => (clusterId === source.clusterId ? nodes : []))
+      .some(({ name, state }) => name === source.node && state === 'ONLINE');
+  return [...Map.groupBy(sources, ({ group }) => group).values()].flatMap((group) =>
+    group.every(({ node }) => node === group[0]?.node)
+      ? group.map((source) => [source])
+      : [group.sort((a, b) => Number(isOnline(b)) - Number(isOnline(a)) || a.vmid - b.vmid)],
+  );
 }
 
 /** Converts the form values and source template to the `createClass` input. */

@@ -23,6 +23,7 @@ import { NoTemplates } from '../templates/template-list.tsx';
 import {
   classFieldTexts,
   emptyClass,
+  groupSources,
   listSources,
   toClassInput,
   type ClassForm,
@@ -48,18 +49,31 @@ export function NewClass() {
   );
 }
 
-function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
-  const sources = listSources(originals, isTeacher.value);
+/** Returns the selected source, the options by ID, and the options for the group that the selected one stands for. */
+function useSources(originals: readonly TemplateRow[], selected: string) {
   const clusterNames = useClusterNames();
+  const clusters = useClusters()?.clusters ?? [];
+  const all = listSources(originals, isTeacher.value);
+  const groups = isTeacher.value ? groupSources(all, clusters) : all.map((source) => [source]);
+  const offered = groups.flatMap((group) => group.find(({ id }) => id === selected) ?? group.slice(0, 1));
+  const source = selected === '' ? offered[0] : offered.find(({ id }) => id === selected);
+  const namesakes = groups.find((group) => source && group.includes(source)) ?? [];
+  return {
+    source,
+    labels: offered.map(({ id, name, detail, clusterId }) => [
+      id,
+      `${name} (${detail}, ${clusterNames[clusterId] ?? clusterId})`,
+    ]),
+    namesakes: namesakes.map(({ id, name, vmid, node }) => [id, `${name} (${vmid}) on ${node}`]),
+  };
+}
+
+function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
   const { route } = useLocation();
   const [form, setForm] = useState<ClassForm>(emptyClass);
   const { isBusy, errors, run, clear } = useAction();
   const bind = bindForm(form, setForm, classFieldTexts);
-  const source = form.source === '' ? sources[0] : sources.find(({ id }) => id === form.source);
-  const names = sources.map(({ id, name, detail, clusterId }) => [
-    id,
-    `${name} (${detail}, ${clusterNames[clusterId] ?? clusterId})`,
-  ]);
+  const { source, labels, namesakes } = useSources(originals, form.source);
   const cluster = useClusters()?.clusters.find(({ clusterId }) => clusterId === source?.clusterId);
   const nodes = cluster?.nodes.map(({ name }) => [name, name]) ?? [];
 
@@ -94,7 +108,7 @@ function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
               {...bind('source')}
               value={source?.id ?? ''}
               change={(id) => setForm({ ...form, source: id, nodes: [] })}
-              labels={Object.fromEntries(names)}
+              labels={Object.fromEntries(labels)}
             />
             <TextField {...bind('teacher')} />
           </div>
@@ -105,6 +119,7 @@ function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
           <CheckField {...bind('dhcp')} />
           <details>
             <summary>Advanced options</summary>
+            <NamesakeField {...bind('source')} value={source?.id ?? ''} options={namesakes} />
             <TextField {...bind('description')} />
             <ChecksField {...bind('nodes')} labels={Object.fromEntries(nodes)} />
             <CheckField {...bind('allowFullClones')} />
@@ -128,6 +143,28 @@ function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
         </aside>
       </FieldErrorsContext.Provider>
     </form>
+  );
+}
+
+function NamesakeField({
+  value,
+  options,
+  change,
+}: {
+  value: string;
+  options: string[][];
+  change: (id: string) => void;
+}) {
+  if (options.length < 2) return null;
+  return (
+    <SelectField
+      name="namesake"
+      label="Copy to use"
+      hint="Several nodes have their own template with this name."
+      value={value}
+      change={change}
+      labels={Object.fromEntries(options)}
+    />
   );
 }
 

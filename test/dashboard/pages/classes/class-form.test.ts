@@ -2,9 +2,14 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSchema, isInputObjectType } from 'graphql';
 import { describe, expect, it } from 'vitest';
-import { emptyClass, listSources, toClassInput } from '../../../../src/dashboard/pages/classes/class-form.ts';
+import {
+  emptyClass,
+  groupSources,
+  listSources,
+  toClassInput,
+} from '../../../../src/dashboard/pages/classes/class-form.ts';
 import { createClassSchema } from '../../../../src/features/classes/input.ts';
-import { createOriginal } from '../../support/rows.ts';
+import { createCluster, createOriginal } from '../../support/rows.ts';
 
 const source = { clusterId: 'lab', vmid: 9000 };
 
@@ -55,4 +60,18 @@ it.each([
     { ...createVersion(104, []), clusterId: 'edge' },
   ];
   expect(listSources(rows, hideOldVersions).map(({ channel, vmid }) => channel ?? vmid)).toEqual(expected);
+});
+
+it.each([
+  ['on two nodes', {}, 'ONLINE', [[100, 200]]],
+  ['with the first node offline', {}, 'OFFLINE', [[200, 100]]],
+  ['on one node', { node: 'lab1' }, 'ONLINE', [[200], [100]]],
+  ['in two clusters', { clusterId: 'edge' }, 'ONLINE', [[200], [100]]],
+  ['of two guest types', { kind: 'LXC' }, 'ONLINE', [[200], [100]]],
+  ['of two versions', { version: { name: '2', state: 'READY' } }, 'ONLINE', [[200], [100]]],
+] as const)('groups templates with the same name %s', (_, difference, lab1, expected) => {
+  const other = { ...createOriginal({ vmid: 200 }), node: 'lab2', ...difference };
+  const sources = listSources([other, createOriginal({ vmid: 100 })], true);
+  const groups = groupSources(sources, [createCluster({}, { lab1, lab2: 'ONLINE' })]);
+  expect(groups.map((group) => group.map(({ vmid }) => vmid))).toEqual(expected);
 });
