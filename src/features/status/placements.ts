@@ -6,6 +6,7 @@ import { actsAsOriginal } from '../../lib/template-role.ts';
 import {
   findObstacle,
   isDerivable,
+  listLinkGaps,
   type Blocker,
   type ClusterEvaluation,
   type EvaluatedOriginal,
@@ -44,18 +45,17 @@ export function listCopyProblems({ id, originals, storageNames }: ClusterEvaluat
 }
 
 /**
- * Returns whether a missing copy needs nobody's attention, because a newer version takes its place. That is not so
- * where the newer version is blocked too: a rollback is then a way out, and needs the older one.
+ * Returns whether a missing copy needs nobody's attention, because a newer version takes its place: the cluster
+ * has that version, and nothing keeps it from the same target. Otherwise a rollback is a way out, and needs the copy.
  */
 function isReplaced(
   { supersededBy }: EvaluatedOriginal,
   originals: readonly EvaluatedOriginal[],
   isBlocked: (successor: EvaluatedOriginal) => boolean,
 ): boolean {
-  return (
-    supersededBy !== undefined &&
-    !originals.some((other) => other.versionId === supersededBy && isBlocked(other))
-  );
+  if (supersededBy === undefined) return false;
+  const successors = originals.filter(({ versionId }) => versionId === supersededBy);
+  return successors.length > 0 && !successors.some(isBlocked);
 }
 
 /** A build chooses a node with ZFS once the staging storage can convert its disk for the other nodes. */
@@ -167,9 +167,10 @@ function listPlanProblems({ id, blockers, policyWarnings }: ClusterEvaluation): 
  */
 export function listLinkProblems(
   { id, blockers, originals }: ClusterEvaluation,
-  { links, clusters }: Evaluation,
+  evaluation: Evaluation,
   findings: readonly Problem[],
 ): Problem[] {
+  const { links, clusters } = evaluation;
   const visible = links.filter(
     ({ fromId, toId }) => fromId === id && clusters.some((other) => other.id === toId),
   );
@@ -198,9 +199,8 @@ export function listLinkProblems(
     const found = findings.find((finding) => isCauseOf(finding, problem));
     const source = originals.find((original) => original.id === blocker.templateId);
     const isBlocked = (successor: EvaluatedOriginal) =>
-      blockers.some(
-        ({ templateId, linkTo, kind }) =>
-          templateId === successor.id && linkTo === link.toId && (kind === 'BLOCKED' || kind === 'FAILED'),
+      listLinkGaps({ ...evaluation, links: [link] }, (original) => original.id === successor.id).some(
+        ({ kind }) => kind === 'BLOCKED',
       );
     if (source && isReplaced(source, originals, isBlocked)) return { ...problem, severity: 'INFO' as const };
     if (!found) return { ...problem, ...waitForSource(blocker.code, source?.node) };

@@ -43,7 +43,7 @@ export interface World extends Partial<Pick<ClusterSnapshot, 'namesakes' | 'used
   /** Whether Template Hub built the originals, so that it may rename them. */
   readonly isBuilt?: boolean;
   readonly blockers?: readonly WorldBlocker[];
-  readonly step?: Pick<SnapshotStep, 'sourceVmid' | 'targetNode' | 'phase'>;
+  readonly step?: Pick<SnapshotStep, 'sourceVmid' | 'targetNode' | 'phase'> & Partial<SnapshotStep>;
 }
 
 type Change = Partial<SnapshotTemplate>;

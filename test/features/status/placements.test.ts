@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest';
-import { placementTopic } from '../../../src/features/status/placements.ts';
-import { evaluate } from '../placements/world.ts';
+import {
+  listCopyProblems,
+  listLinkProblems,
+  placementTopic,
+} from '../../../src/features/status/placements.ts';
+import { evaluate, original, replica } from '../placements/world.ts';
 
 test('the warnings about grants have titles of their own', () => {
   const blockers = ['GRANT_NOT_INHERITED', 'REPLICA_EXPOSED', 'ISO_EJECTED'].map(
@@ -10,4 +14,47 @@ test('the warnings about grants have titles of their own', () => {
   const { cluster } = evaluate({ templates: [] });
   const problems = placementTopic.rules?.flatMap((rule) => rule({ ...cluster, blockers }));
   expect(new Set(problems?.map(({ title }) => title)).size).toBe(3);
+});
+
+test.each([
+  ['is on the node', [original(2), replica(2, 2)], true],
+  ['is on its way from another node', [original(2)], true],
+  ['has not reached the cluster', [], false],
+])('the blocked copy of an old version whose successor %s', (_title, successors, isNote) => {
+  const { cluster } = evaluate({
+    templates: [original(1), ...successors],
+    channels: { latest: 2 },
+    blockers: [{ original: original(1), node: 'pve2' }],
+  });
+  const blocked = listCopyProblems(cluster).filter(({ code }) => code === 'NO_SPACE');
+  expect(blocked.map(({ severity }) => severity === 'INFO')).toEqual([isNote]);
+});
+
+test.each([
+  ['is on its way', {}, true],
+  ['is blocked too', { blocked: [100, 200] }, false],
+  ['failed to transfer', { failedTo: 'edge' }, false],
+  ['failed to transfer over another link', { failedTo: 'other' }, true],
+  ['is not in the source cluster', { versions: [1] }, false],
+])('the blocked transfer of an old version whose successor %s', (_title, change, isNote) => {
+  const { versions, blocked, failedTo } = { versions: [1, 2], blocked: [100], failedTo: null, ...change };
+  const { cluster, evaluation } = evaluate({
+    templates: versions.map((version) => original(version)),
+    channels: { latest: 2 },
+    step: { sourceVmid: 200, targetNode: 'pve2', phase: 'FAILED', remoteClusterId: failedTo },
+  });
+  const noSpace = {
+    subject: 'link',
+    kind: 'BLOCKED',
+    code: 'NO_SPACE',
+    message: '',
+    linkTo: 'edge',
+  } as const;
+  const source = { ...cluster, blockers: blocked.map((vmid) => ({ ...noSpace, vmid, templateId: vmid })) };
+  const clusters = [source, { ...evaluate({ templates: [] }).cluster, id: 'edge' }];
+  const links = [{ fromId: 'lab', toId: 'edge', paused: false, templates: cluster.policy.templates }];
+  const old = listLinkProblems(source, { ...evaluation, clusters, links }, []).filter(
+    ({ vmid }) => vmid === 100,
+  );
+  expect(old.map(({ severity }) => severity === 'INFO')).toEqual([isNote]);
 });

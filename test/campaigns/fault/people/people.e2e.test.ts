@@ -25,6 +25,10 @@ test.each([
     'stage-build:0 stage-build:2',
   ],
   ['a blocked copy neither holds latest back nor outlives its cause', 'zfs block-node:0 block-node:2'],
+  [
+    'a failed copy of an old version matters where its successor has not arrived',
+    'block-node:7 fill-pool:25',
+  ],
   ['a scan withdraws the link copies of an edited original', 'edit-original:2 scan'],
   ['the alias survives a namesake, a schedule and an outage', 'add-namesake change-policy:1 node-outage:6'],
 ])('%s', async (_title, sequence) => {
