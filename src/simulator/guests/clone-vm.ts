@@ -112,11 +112,12 @@ function activateSources({ cluster, node }: StorageCall, { drives }: ClonePlan):
   }
 }
 
-/** Copies the source configuration, except for options that a clone does not inherit. */
-function composeConfig({ source, config }: ClonePlan, request: CloneRequest): Map<string, string> {
+/** Copies the options that a clone inherits. As in Proxmox's `clone_vm`, a drive is absent until it is cloned. */
+function composeConfig({ source, config, drives }: ClonePlan, request: CloneRequest): Map<string, string> {
   const excluded =
     /^(?:unused\d+|parent|snaptime|vmstate|runningmachine|runningcpu|lock|template|digest|pending)$/;
   const copy = new Map([...config].filter(([key]) => !excluded.test(key)));
+  for (const { drive } of drives) copy.delete(drive.key);
   copy.set('name', request.name ?? `Copy-of-VM-${source.config.get('name') ?? source.vmid}`);
   if (request.description) copy.set('description', request.description);
   return copy;
