@@ -126,17 +126,21 @@ function isCloneStub({ stub, config, marker }: PresentGuest): boolean {
 }
 
 /**
- * Returns whether a clone has every disk of its source. Proxmox adds each disk to the configuration once it
- * is copied.
+ * Returns whether a clone has its own volume for every disk and cloud-init drive of its source. Proxmox adds
+ * them to the configuration one by one.
  */
 export function isComplete(copy: GuestConfig, source: GuestConfig): boolean {
-  // A drive that still refers to the source's volume has not been copied yet.
   const originals = new Set(source.disks.map(({ volume }) => volume));
-  const copied = copy.disks.filter((disk) => isCopiedDisk(disk) && !originals.has(disk.volume));
-  const sizes = new Map(copied.map((disk) => [disk.drive, disk.size]));
-  return source.disks
-    .filter(isCopiedDisk)
-    .every(({ drive, size }) => sizes.has(drive) && (size === undefined || sizes.get(drive) === size));
+  const own = copy.disks.filter((disk) => !originals.has(disk.volume));
+  return source.disks.every((disk) => {
+    const cloned = own.find(({ drive }) => drive === disk.drive);
+    // A cloud-init drive is created anew, so its size may differ.
+    if (disk.cloudinit) return cloned?.cloudinit === true;
+    if (!isCopiedDisk(disk)) return true;
+    return (
+      cloned !== undefined && isCopiedDisk(cloned) && (disk.size === undefined || cloned.size === disk.size)
+    );
+  });
 }
 
 /**

@@ -71,3 +71,17 @@ test('a copy is complete if it has every source disk at full size', () => {
     isComplete(buildGuestConfig({ ...half, scsi1: 'data:100/vm-100-disk-1.qcow2,size=512M' }), source),
   ).toBe(false);
 });
+
+test.each([
+  ['is missing', {}, false],
+  ["is the source's", { scsi1: 'data:vm-9000-cloudinit,media=cdrom' }, false],
+  ['has been created', { scsi1: 'data:vm-100-cloudinit,media=cdrom,size=4M' }, true],
+  ['has been created with another size', { scsi1: 'data:vm-100-cloudinit,media=cdrom,size=8M' }, true],
+])('judges the completeness of a clone whose cloud-init drive %s', (_, drives, expected) => {
+  const source = buildGuestConfig({
+    scsi0: 'data:base-9000-disk-0,size=2G',
+    scsi1: 'data:vm-9000-cloudinit,media=cdrom,size=4M',
+  });
+  const copy = buildGuestConfig({ scsi0: 'data:vm-100-disk-0,size=2G', ...drives });
+  expect(isComplete(copy, source)).toBe(expected);
+});

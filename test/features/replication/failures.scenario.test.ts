@@ -82,6 +82,33 @@ test('a killed clone task is retried only after the locked guest is removed', as
   expect(guestsOn(lab, 'pve2').map(({ template }) => template)).toEqual([true]);
 });
 
+test('a clone that was interrupted before its cloud-init drive is made again', async () => {
+  const world = buildWorld({ nodes: 2, local: 1, shared: 0 });
+  // Drives are cloned in alphabetical order, so this one follows the system disk, as in a built template.
+  const drive = { key: 'scsi1', storage: 'local-lvm', size: '4M', cloudinit: true };
+  world.clusters[0]?.guests?.[0]?.disks?.push(drive);
+  const lab = await open(world);
+  const { control } = lab.simulator;
+  const server = lab.boot();
+  const findPartial = () => guestsOn(lab, 'pve1').find(({ lock, config }) => lock && 'scsi0' in config);
+  const work = server.replicator.start().then(() => server.replicator.settled());
+  await lab.drive(work, () => findPartial() !== undefined);
+  await control({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve1' } });
+  await control({ do: 'fault-off', kind: 'node-off' });
+  await lab.drive(work);
+  const { vmid = 0, config } = findPartial() ?? {};
+  expect(config).not.toHaveProperty('scsi1');
+
+  await control({ do: 'set-guest', vmid, config: { lock: null } });
+  expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED' });
+  const [replica] = guestsOn(lab, 'pve2');
+  expect(replica).toMatchObject({
+    template: true,
+    config: { scsi1: expect.stringContaining(`vm-${replica?.vmid}-cloudinit`) },
+  });
+  expect(guestsOn(lab, 'pve1')).toHaveLength(2);
+});
+
 test('replication chooses another VMID if a different client takes the allocated VMID first', async () => {
   const lab = await open(buildWorld({ nodes: 2, local: 0, shared: 1 }));
   const fault = { kind: 'vmid-taken', where: 'other-node', times: 1 } as const;
