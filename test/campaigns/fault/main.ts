@@ -126,7 +126,13 @@ for (const [index, scenario] of names.entries()) {
 }
 plan.runs.push(...sourceRuns, ...publishingRuns);
 const chosen = plan.runs.filter((_, index) => values.only === undefined || index === Number(values.only));
-const processes = chosen.filter(({ kind }) => kind === 'process').length;
+const shares = Object.entries({
+  process: 'with a separate server process',
+  source: 'with a disrupted source',
+})
+  .map(([kind, label]) => ({ label, count: chosen.filter((run) => run.kind === kind).length }))
+  .filter(({ count }) => count > 0)
+  .map(({ label, count }) => `, ${count} ${label}`);
 const aims = plan.runs.flatMap((run) =>
   (run.kind === 'builds' ? run.stages : 'killAt' in run ? [run] : []).flatMap(({ killAt }) =>
     killAt.flatMap(({ site }) => site ?? []),
@@ -134,7 +140,7 @@ const aims = plan.runs.flatMap((run) =>
 );
 const covered = new Set(aims).size;
 printLine(
-  `scenario ${campaign ?? names.join(' and ')}, seed ${seed}: ${chosen.length} runs, ${processes} of them killed processes, ${chosen.filter(({ kind }) => kind === 'source').length} disrupted a source`,
+  `scenario ${campaign ?? names.join(' and ')}, seed ${seed}: ${chosen.length} runs${shares.join('')}`,
 );
 if (names.length > 0) {
   const used = Map.groupBy(chosen, (run) => ('scenario' in run ? run.scenario : run.kind));
