@@ -128,6 +128,9 @@ describe('the dashboard', () => {
     await go('/clusters/beta');
     await press('Approve removals');
     await sheet().getByText('old-7001').waitFor();
+    // The card that contains the dialog must not move it off center.
+    const { y = 0, height = 0 } = (await sheet().boundingBox()) ?? {};
+    expect(2 * y + height).toBeCloseTo(page.viewportSize()?.height ?? NaN, -2);
     await defer(7002);
     await store.prisma.cluster.update({ where: { id: 'beta' }, data: { lastScanAt: new Date() } });
     await waitForText('old-7002');
