@@ -128,7 +128,8 @@ function checkSpace({ key, uses, code, balance, used, policy }: SpaceCheckInput)
       reason: { code, message: `${needs}. ${advice}`, cause: { type: 'storage', ...parseStorageKey(key) } },
     };
   };
-  if (!thin || isTooFull) return block();
+  // A pool that has reached its reserve takes no copy, even if the source reports no data.
+  if (!thin || isTooFull || free === 0) return block();
   // Data that fits twice leaves room for the error of an estimate, and needs no warning.
   const accept = (message: string): SpaceCheckResult => ({
     warnings: 2 * (total('data') + total('unknown')) <= free ? [] : [{ code: 'OVERCOMMITTED', message }],

@@ -72,6 +72,10 @@ describe.each(['lvmthin', 'zfspool'])('the reserve on %s storage', (type) => {
     expect(check(801, 800)?.code).toBe('NO_SPACE_ON_SOURCE');
   });
 
+  it.each([900, 950])('blocks a copy from an empty pool if %i GiB of the target are used', (used) => {
+    expect(check(0, used)?.code).toBe('NO_SPACE');
+  });
+
   it('cannot be overcommitted', () => {
     expect(check(800, 900, 1000)?.code).toBe('NO_SPACE');
   });
