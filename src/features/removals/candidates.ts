@@ -55,7 +55,7 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
     prisma.template.findMany({ where: { clusterId, ...exists } }),
     prisma.template.findMany({
       where: { ...exists, ...whereActsAsOriginal, sourceClusterId: null, cluster: { configured: true } },
-      select: { id: true, buildId: true },
+      select: { id: true, buildId: true, integrity: true },
     }),
     prisma.family.findMany({ include: { versions: true, channels: true } }),
     readClusterEvaluation({ store, clock }, clusterId),
@@ -82,7 +82,7 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
     templates: new Map(rows.map((row) => [row.vmid, row])),
     byBuild: Map.groupBy(members, getBuildKey),
     byVersion: Map.groupBy(members, ({ versionId }) => versionId),
-    originalBuilds: new Set(originals.map(getBuildKey)),
+    originalBuilds: new Set(originals.filter(hasDisks).map(getBuildKey)),
     exclusions: new Set(
       evaluation?.originals.flatMap(({ vmid, placements }) =>
         placements.flatMap(({ node, exclusion }) =>
@@ -122,13 +122,17 @@ function describeCandidate(
     isVerified: !['UNVERIFIED', 'UNTRUSTED', 'MODIFIED'].includes(row.integrity),
     alias: facts.aliases.get(vmid),
     isReplacedBySameBuild: replacement?.buildId === build,
-    isLastCopy: !facts.originalBuilds.has(build) && source?.buildId !== build,
+    isLastCopy: !facts.originalBuilds.has(build) && !(source?.buildId === build && hasDisks(source)),
     ...listChannels(build, version, facts),
     unknownTags: listUnknownTags(buildTags, { version, replacement }, facts),
     isDiscarded: facts.abandoned?.get(vmid)?.isDiscarded,
     isRecovered: facts.recovery.includes(build),
     previous: findPreviousDecision(facts.pending.get(vmid), basis),
   };
+}
+
+function hasDisks({ integrity }: Pick<TemplateRow, 'integrity'>): boolean {
+  return integrity !== 'DISK_MISSING';
 }
 
 function findVersion(rows: readonly (TemplateRow | undefined)[], { versions }: Facts): Version | undefined {

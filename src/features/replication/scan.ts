@@ -108,13 +108,14 @@ export function scanAndRefresh(options: ScanOptions): Promise<ScanResult> {
 /**
  * Scans a cluster, records the result and computes a plan. Volume listings are cached for up to an hour, but a run acts
  * only on volumes that it has listed itself: a source, or the replacement of a template, may have lost a disk since.
- * The first matching row applies.
+ * So may the original of a retired link copy, which is then the last copy. The first matching row applies.
  *
  * | Case                        | Scans                  | Example                                             |
  * | --------------------------- | ---------------------- | --------------------------------------------------- |
  * | Not a run                   | once                   | A dry run                                           |
- * | No listing can be reused    | once                   | A manual run, whose request expires the cache       |
  * | No executable work          | once                   | Linked clones block the only planned removal        |
+ * | A link copy is retired      | its source, then again | The copy may go only if its original is intact      |
+ * | No listing can be reused    | once                   | A manual run, whose request expires the cache       |
  * | Otherwise                   | again, listing volumes | A timer's run is about to replace a deleted replica |
  */
 export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
@@ -127,10 +128,29 @@ export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
   // Decided before the scan, because a concurrent scan can expire or renew the listings that this one has used.
   const reusesListings = cluster.cache.listings.hasReusable(engine.clock.now());
   const first = await attempt();
-  if (!isRun || !reusesListings) return first;
+  if (!isRun) return first;
+  const sources = await listSourceClusters(options, first.plan);
+  if (!reusesListings && sources.length === 0) return first;
   if (!(await hasExecutableWork(options, first.plan))) return first;
+  for (const source of sources) {
+    source.cache.listings.expire();
+    await scanOnce({ engine, cluster: source, signal: options.signal });
+  }
   cluster.cache.listings.expire();
   return attempt();
+}
+
+/** Lists the other clusters that have the originals of the retired copies that a plan removes. */
+async function listSourceClusters({ engine, cluster }: ScanOptions, plan: Plan): Promise<EngineCluster[]> {
+  const vmids = plan.removals.flatMap(({ cause, vmid, sourceVmid }) =>
+    cause === 'RETIRED' ? [vmid, sourceVmid] : [],
+  );
+  if (vmids.length === 0) return [];
+  const rows = await engine.store.prisma.template.findMany({
+    where: { clusterId: cluster.id, vmid: { in: vmids } },
+    select: { sourceClusterId: true },
+  });
+  return [...engine.clusters.values()].filter(({ id }) => rows.some((row) => row.sourceClusterId === id));
 }
 
 /** Returns whether a plan would change anything. A removal can be planned but blocked for months. */

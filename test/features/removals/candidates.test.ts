@@ -189,6 +189,7 @@ const approved: Change = async (gate) => {
   await approveRemovals(gate.store, { clusterId, vmids: [100] });
 };
 const lostOriginal = [template(9000, { state: 'MISSING' }), template(100, { versionId: 1 })];
+const damagedOriginal = template(9000, { integrity: 'DISK_MISSING' });
 const noSuccessor = template(101, { state: 'MISSING' });
 const linkCopy = template(100, { isReplica: false, sourceClusterId: 'former' });
 const revoked = version(1, { revokedFrom: longAgo });
@@ -203,6 +204,7 @@ test.each<[string, ...Change[]]>([
   ['a replica that the same build replaces', because('REPLACED'), channel('stable', 1)],
   ['a tag of a known channel', tagged, channel('qa', 2)],
   ['the last copy after the grace period', ...lostOriginal, rules({ removeOriginals: true })],
+  ['a copy of a damaged original after the grace period', damagedOriginal, rules({ removeOriginals: true })],
   ['a version that an administrator revoked', noSuccessor, revoked, version(1, { revokedByAdmin: true })],
   ['a removal in a new installation', emptied, scanned],
 ])('the gate passes %s', async (_name, ...changes) => {
@@ -272,6 +274,8 @@ test.each<[string, string, ...Change[]]>([
   ['SUCCESSOR_NOT_READY', 'a revoked successor', version(2, { revokedFrom: longAgo })],
   ['SUCCESSOR_NOT_READY', 'too few successors', rules({ keep: { versions: 2 } })],
   ['LAST_COPY', 'a copy without an original', ...lostOriginal],
+  ['LAST_COPY', 'a replica whose original has lost a disk', damagedOriginal],
+  ['LAST_COPY', 'a link copy whose original has lost a disk', linkCopy, damagedOriginal],
   [
     'LAST_COPY',
     'a copy in the grace period',

@@ -35,7 +35,7 @@ export interface Candidate extends Pick<PlannedRemoval, 'vmid' | 'node' | 'cause
   readonly alias?: string;
   /** Whether a new copy of the same build takes the template's place. */
   readonly isReplacedBySameBuild: boolean;
-  /** Whether no original of the build would remain. */
+  /** Whether no original of the build would remain with all its disks. */
   readonly isLastCopy: boolean;
   /** The channels that point to the build, as `family@channel`. */
   readonly channels: readonly string[];
@@ -115,7 +115,7 @@ function findProtection(candidate: Candidate): Reason<DeferralCode> | undefined 
   if (cause === 'RETIRED' && candidate.isLastCopy && !version.mayLoseLastCopy)
     return keep(
       'LAST_COPY',
-      'its original no longer exists. The last copy of a version is removed only with removeOriginals, after the grace period',
+      'its original is gone or has lost a disk. The last copy of a version is removed only with removeOriginals, after the grace period',
     );
   return undefined;
 }
