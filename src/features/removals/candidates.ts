@@ -82,7 +82,7 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
     templates: new Map(rows.map((row) => [row.vmid, row])),
     byBuild: Map.groupBy(members, getBuildKey),
     byVersion: Map.groupBy(members, ({ versionId }) => versionId),
-    originalBuilds: new Set(originals.filter(hasDisks).map(getBuildKey)),
+    originalsByBuild: Map.groupBy(originals, getBuildKey),
     exclusions: new Set(
       evaluation?.originals.flatMap(({ vmid, placements }) =>
         placements.flatMap(({ node, exclusion }) =>
@@ -122,7 +122,7 @@ function describeCandidate(
     isVerified: !['UNVERIFIED', 'UNTRUSTED', 'MODIFIED'].includes(row.integrity),
     alias: facts.aliases.get(vmid),
     isReplacedBySameBuild: replacement?.buildId === build,
-    isLastCopy: !facts.originalBuilds.has(build) && !(source?.buildId === build && hasDisks(source)),
+    isLastCopy: isLastCopy({ build, source, version }, facts),
     ...listChannels(build, version, facts),
     unknownTags: listUnknownTags(buildTags, { version, replacement }, facts),
     isDiscarded: facts.abandoned?.get(vmid)?.isDiscarded,
@@ -131,8 +131,21 @@ function describeCandidate(
   };
 }
 
-function hasDisks({ integrity }: Pick<TemplateRow, 'integrity'>): boolean {
-  return integrity !== 'DISK_MISSING';
+/** A family that keeps its originals relies on them as its archive, so only one with all its disks counts there. */
+function isLastCopy(
+  {
+    build,
+    source,
+    version,
+  }: { build: string; source: TemplateRow | undefined; version: Version | undefined },
+  facts: Facts,
+): boolean {
+  const originals = [
+    ...(facts.originalsByBuild.get(build) ?? []),
+    ...(source?.buildId === build ? [source] : []),
+  ];
+  if (version?.family.spec.removeOriginals) return originals.length === 0;
+  return originals.every(({ integrity }) => integrity === 'DISK_MISSING');
 }
 
 function findVersion(rows: readonly (TemplateRow | undefined)[], { versions }: Facts): Version | undefined {

@@ -205,6 +205,12 @@ test.each<[string, ...Change[]]>([
   ['a tag of a known channel', tagged, channel('qa', 2)],
   ['the last copy after the grace period', ...lostOriginal, rules({ removeOriginals: true })],
   ['a copy of a damaged original after the grace period', damagedOriginal, rules({ removeOriginals: true })],
+  [
+    'a copy of a damaged original that is due for removal itself',
+    damagedOriginal,
+    rules({ removeOriginals: true }),
+    version(1, { retiredAt: now }),
+  ],
   ['a version that an administrator revoked', noSuccessor, revoked, version(1, { revokedByAdmin: true })],
   ['a removal in a new installation', emptied, scanned],
 ])('the gate passes %s', async (_name, ...changes) => {

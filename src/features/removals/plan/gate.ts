@@ -35,7 +35,7 @@ export interface Candidate extends Pick<PlannedRemoval, 'vmid' | 'node' | 'cause
   readonly alias?: string;
   /** Whether a new copy of the same build takes the template's place. */
   readonly isReplacedBySameBuild: boolean;
-  /** Whether no original of the build would remain with all its disks. */
+  /** Whether no original of the build would remain or, in a family that keeps its originals, no intact one. */
   readonly isLastCopy: boolean;
   /** The channels that point to the build, as `family@channel`. */
   readonly channels: readonly string[];
