@@ -293,6 +293,16 @@ test('a configuration change that cannot be hotplugged stays pending until the V
   expect(await config('?current=1')).toMatchObject({ memory: '128', cores: 2 });
 });
 
+test('any edit of a stopped guest applies its pending changes', async () => {
+  const guests = [
+    { vmid: 100, node: 'pve1', config: { cores: '2' }, pending: { memory: '128', cores: null } },
+  ];
+  const lab = new Lab(createCluster({ guests }));
+  await lab.call('PUT', '/nodes/pve1/qemu/100/config', { body: { tags: 'edited' } });
+  expect(lab.guest(100)?.config).toMatchObject({ memory: '128', tags: 'edited' });
+  expect(lab.guest(100)?.config).not.toHaveProperty('cores');
+});
+
 describe('the asynchronous configuration API', () => {
   const post = (lab: Lab, body: Record<string, string>) =>
     lab.call('POST', '/nodes/pve1/qemu/100/config', { body });

@@ -46,6 +46,8 @@ export const controlStepSchema = z.discriminatedUnion('do', [
     cluster,
     vmid,
     config: z.record(z.string(), z.string().nullable()).default({}),
+    /** Changes to defer, as Proxmox does for hardware that cannot be hotplugged. */
+    pending: z.record(z.string(), z.string().nullable()).optional(),
     running: z.boolean().optional(),
     /** The guest's uptime in seconds. */
     uptime: z.int().optional(),

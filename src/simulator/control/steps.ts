@@ -161,8 +161,9 @@ type StepByAction<D extends ControlStep['do']> = Extract<ControlStep, { do: D }>
 
 function setGuest(cluster: Cluster, step: StepByAction<'set-guest'>): void {
   const guest = requireGuest(cluster, step.vmid);
-  cluster.guests.change(guest, ({ config }) => {
+  cluster.guests.change(guest, ({ config, pending }) => {
     applyChanges(config, Object.entries(step.config));
+    for (const [key, value] of Object.entries(step.pending ?? {})) pending.set(key, value ?? undefined);
     guest.node = step.node ?? guest.node;
     if (step.ha !== undefined) guest.ha = step.ha ?? undefined;
   });

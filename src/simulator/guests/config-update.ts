@@ -12,7 +12,7 @@ import { describeConfigPath, digestGuest, requireUnprotected, type Guest } from 
 import { splitList } from '../engine/property-string.ts';
 import { serverError } from '../errors.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
-import { setOption, type ConfigChange } from './config-change.ts';
+import { applyPending, setOption, type ConfigChange } from './config-change.ts';
 import { detachDrive, attachDrive } from './drives.ts';
 import { requireUnlocked } from './guest-lock.ts';
 import { renewMac } from './identity.ts';
@@ -65,6 +65,7 @@ export async function applyChange(call: StorageCall, guest: Guest, change: Confi
     for (const key of change.remove) setOption(guest, key, undefined);
     if (readBootOrder(change.set.get('boot') ?? '').length > 0) setOption(guest, 'bootdisk', undefined);
     for (const [key, value] of values) setOption(guest, key, value === '' ? undefined : value);
+    if (!guest.running) applyPending(guest);
   });
   const hasNewCloudinit = [...values].some(
     ([key, value]) => isDriveKey(key) && isCloudinit(parseDrive(key, value)),
