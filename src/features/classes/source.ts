@@ -188,14 +188,18 @@ function describeTemplate(client: ProxmoxClient, row: PlacedRow) {
   return describeGuest(client, toAddress(row), row);
 }
 
-/** Reads what a plan needs to know about the guest that it copies. */
+/**
+ * Reads what a plan needs to know about the guest that it copies.
+ *
+ * @param row.withPending - Whether Proxmox will apply the guest's pending changes before the copy.
+ */
 export async function describeGuest(
   client: ProxmoxClient,
   guest: GuestAddress,
-  row: Pick<TemplateRow, 'name' | 'generation'>,
+  row: Pick<TemplateRow, 'name' | 'generation'> & { withPending?: boolean },
 ): Promise<SourceFacts & { generation: string }> {
   const { kind } = guest;
-  const config = await getGuestConfig(client, guest);
+  const config = await getGuestConfig(client, guest, { withPending: row.withPending });
   const has = await hasCloneFeature(client, guest);
   const copied = config.disks.filter(isCopiedDisk);
   return {

@@ -67,13 +67,19 @@ const configResponse = z
     return z.NEVER;
   });
 
-/** Fetches a guest's configuration, including pending changes. Requires VM.Audit. */
+/**
+ * Fetches the configuration that a guest has now and that a clone would get. Requires VM.Audit.
+ *
+ * @param options.withPending - Includes the pending changes, which a clone drops. Proxmox applies them when it
+ * starts a guest, stops a VM or edits a stopped guest, but not when a guest powers itself off or is converted.
+ */
 export function getGuestConfig(
   client: ProxmoxClient,
   guest: GuestAddress,
-  options?: CallOptions,
+  { withPending = false, ...options }: CallOptions & { withPending?: boolean } = {},
 ): Promise<GuestConfig> {
-  return client.call(get(guestPath(guest, 'config'), configResponse, options));
+  const parameters = { current: !withPending };
+  return client.call(get(guestPath(guest, 'config'), configResponse, { parameters, ...options }));
 }
 
 export interface GuestConfigChange {

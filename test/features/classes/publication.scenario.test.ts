@@ -139,6 +139,19 @@ describe('publishing the teacher VM', () => {
     expect(steps.map(({ method }) => method)).toEqual(['FULL_CLONE', 'LINKED_MIGRATE']);
   });
 
+  it('plans with the pending changes that its shutdown applies', async () => {
+    const room = await openClass();
+    const { control } = room.simulator;
+    const node = room.teacher()?.node;
+    const iso = { storage: 'data', node, name: 'iso/tools.iso', format: 'iso', content: 'iso', size: '1G' };
+    await control({ do: 'add-volume', volume: iso });
+    const pending = { memory: '3072', ide0: 'data:iso/tools.iso,media=cdrom' };
+    await control({ do: 'set-guest', vmid: room.vmid, pending });
+    expect(await room.publish()).toBe('SUCCEEDED');
+    const published = { config: { memory: '3072', ide0: 'none,media=cdrom' } };
+    expect(room.bases()).toMatchObject([published, published]);
+  });
+
   it.each(sources)('gives each revision of a $type guest on $storage to the students', async (source) => {
     const room = await openClass(source);
     const { classes, request, simulator, vmid } = room;

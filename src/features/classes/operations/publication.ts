@@ -82,8 +82,10 @@ async function readTeacherSource(context: ClassContext, classRow: DeployableClas
   if (config.lock !== undefined)
     throw refuse(`The teacher VM is locked (${config.lock}). Try again when it is unlocked.`);
   const revision = (parsePublishedRevision(parseClassSettings(classRow).publication) ?? 0) + 1;
+  // The shutdown before the copy applies the pending changes of a VM. Those of a container wait for its next start.
+  const withPending = address.kind === 'qemu' && (await getGuestStatus(client, address)).status === 'running';
   return {
-    ...(await describeGuest(client, address, { name: config.name ?? '', generation: null })),
+    ...(await describeGuest(client, address, { name: config.name ?? '', generation: null, withPending })),
     vmid: sourceVmid,
     generation: formatPublishedGeneration(revision, createToken(context.random)),
     substitute: address,

@@ -44,7 +44,7 @@ beforeEach(async () => {
 afterEach(() => environment.close());
 
 function recordChange({ method, path }: SimulatorRequest): void {
-  if (!path.endsWith('/config')) return;
+  if (!/\/config(?:\?|$)/.test(path)) return;
   if (method === 'PUT') changes.push(path.replace(/^.*\/(\d+)\/config$/, '$1'));
   if (!suspension) return;
   server.lifetime.suspend({ ms: suspension.ms, clock: environment.clock });
