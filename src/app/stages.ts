@@ -9,7 +9,7 @@ import {
   createTagReconciler,
 } from '../features/families/index.ts';
 import { refreshLinkBlockers, type LinkContext, type LinksOptions } from '../features/links/index.ts';
-import { recordNamesakes } from '../features/placements/index.ts';
+import { recordNamesakes, recordRoomAfterRollbacks } from '../features/placements/index.ts';
 import { recordRecovery } from '../features/removals/index.ts';
 import {
   createBlockerFollower,
@@ -98,6 +98,7 @@ function createScanListeners(options: ScanStageOptions): ScanListener[] {
     (scan) => reconcileUntrackedGuests(scan, now(), random),
     syncScannedMachines,
     recordNamesakes,
+    recordRoomAfterRollbacks,
     createRevokedCloneTracker({ clock }),
     createReadinessMonitor({
       readPolicy: (clusterId) => readPolicy(options, clusterId),

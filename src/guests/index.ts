@@ -170,7 +170,7 @@ export {
   readTaskHistory,
 } from './tasks.ts';
 export { describePoolShortage, findPoolShortage, listTargetStorages, PoolWatch } from './thin-pools.ts';
-export { createUpdateStepHandler, readRejectedUpdates, type RemoteCopyAccess } from './update-step.ts';
+export { createUpdateStepHandler, type RemoteCopyAccess } from './update-step.ts';
 export {
   addLeftVolumes,
   findLeftoverVolumes,

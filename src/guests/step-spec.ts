@@ -40,10 +40,7 @@ export interface CloneStepSpec {
   replacesVmid?: number;
   /** Bytes to copy, used for progress and scheduling. */
   bytes?: bigint;
-  /**
-   * The planning inputs, serialized by `formatBasis`. If Proxmox rejects the copy, it is not attempted again
-   * until these inputs change.
-   */
+  /** What the attempt was planned from, serialized by `formatBasis`. */
   basis?: string;
   recipe: CloneOptionsInput;
 }
@@ -65,14 +62,12 @@ export interface RemoveStepSpec {
 export interface UpdateStepSpec extends Required<
   Pick<
     CloneStepSpec,
-    'token' | 'guestKind' | 'name' | 'sourceVmid' | 'sourceNode' | 'sourceGeneration' | 'targetNode'
+    'token' | 'guestKind' | 'name' | 'sourceVmid' | 'sourceNode' | 'sourceGeneration' | 'targetNode' | 'basis'
   >
 > {
   kind: 'UPDATE';
   remoteClusterId?: string;
   remoteNode?: string;
-  /** Identifies the copy and the wanted settings. If the step fails, the same update is not planned again. */
-  basis: string;
   recipe: UpdateOptions;
 }
 

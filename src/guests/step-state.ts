@@ -93,8 +93,6 @@ export const cloneOptionsSchema = z.object({
       bridge: z.string().optional(),
       /** The VMID range of the target cluster. */
       vmids: vmidRangeSchema.optional(),
-      /** Fingerprint of the planning inputs. A rejected transfer is not retried until the inputs change. */
-      basis: z.string(),
       /** Maximum number of concurrent transfers to the target cluster. */
       concurrency: z.int().positive().default(2),
     })

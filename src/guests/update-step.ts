@@ -26,7 +26,6 @@ import {
   type GuestConfig,
   type GuestConfigChange,
 } from '../proxmox/endpoints/guest-config.ts';
-import type { Database } from '../store/database.ts';
 import { readSource } from './clone-source.ts';
 import { completeStep } from './phases/register.ts';
 import { readUpdateOptions } from './step-state.ts';
@@ -146,16 +145,4 @@ function computeUpdate(
 function keepMacAddress(card: string, current = ''): string {
   const pattern = new RegExp(`=${macAddress.source}(?=,|$)`, 'i');
   return card.replace(pattern, pattern.exec(current)?.[0] ?? '');
-}
-
-/** Returns the `basis` of each update that Proxmox rejected. These copies are replaced instead. */
-export async function readRejectedUpdates(
-  { replicationStep }: Pick<Database, 'replicationStep'>,
-  clusterId: string,
-): Promise<ReadonlySet<string>> {
-  const steps = await replicationStep.findMany({
-    where: { clusterId, kind: 'UPDATE', phase: 'FAILED', errorCode: { not: 'SOURCE_CHANGED' } },
-    select: { basis: true },
-  });
-  return new Set(steps.flatMap(({ basis }) => basis ?? []));
 }

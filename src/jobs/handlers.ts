@@ -51,8 +51,6 @@ export interface StepHandler {
   isDetached?(step: StepRow): boolean;
   /** Resets the handler's state before a failed step returns to PLANNED. The step fails if `rounds` exceeds the limit. */
   restart?(step: StepRow, failure: StepFailure): { rounds: number; change: StepChange };
-  /** Returns the columns that record a permanent rejection by Proxmox. By default, only the time is recorded. */
-  describeRejection?(context: StepContext, step: StepRow): Promise<RejectionRecord>;
 }
 
 /**
@@ -127,12 +125,6 @@ export interface RunContext {
 export interface PlanFailure extends Reason {
   /** Whether planning must not be retried, for example because an administrator must intervene. */
   final?: boolean;
-}
-
-/** Step columns that record that Proxmox permanently rejected a copy, so that later runs do not retry it. */
-export interface RejectionRecord {
-  rejectedAt?: Date;
-  basis?: string;
 }
 
 /** The dependencies of a phase handler. */

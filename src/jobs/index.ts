@@ -16,7 +16,6 @@ export {
   type JobHandlers,
   type PhaseHandler,
   type PlanFailure,
-  type RejectionRecord,
   type RunContext,
   type RunHandler,
   type StepContext,

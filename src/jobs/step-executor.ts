@@ -2,10 +2,10 @@ import { computeBackoff } from '../lib/backoff.ts';
 import { formatCause } from '../lib/reason.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { getRetryAfterMs, isProxmoxError, ProxmoxError } from '../proxmox/errors.ts';
-import type { RejectionRecord, StepContext, StepHandler } from './handlers.ts';
+import type { StepContext, StepHandler } from './handlers.ts';
 import { isDue } from './queue.ts';
 import { isFinal, type StepRow } from './rows.ts';
-import { isRejection, isRepeatedFailure, StepFailure, toFailure } from './step-failure.ts';
+import { isRepeatedFailure, StepFailure, toFailure } from './step-failure.ts';
 import { formatAdvice, type RollbackOutcome, updateRollbackState, readRollbackState } from './step-state.ts';
 
 export interface StepRun {
@@ -128,12 +128,9 @@ async function recover(
   const { journal, settings, clock, random, logger } = context;
   const attempts = step.attempts + 1;
   const last = isLastAttempt(context, step, { failure, attempts });
-  const rejection = isRejected(step, failure)
-    ? ((await handler.describeRejection?.(context, step)) ?? { rejectedAt: new Date(clock.now()) })
-    : {};
   const { code: errorCode, message: errorMessage, detail: errorDetail = null } = failure;
   const errorCause = formatCause(failure.reason.cause);
-  const reason = { errorCode, errorMessage, errorDetail, errorCause, ...rejection };
+  const reason = { errorCode, errorMessage, errorDetail, errorCause };
   logger.warn({ stepId: step.id, phase: step.phase, attempts, code: failure.code }, failure.message);
   const delayMs = Math.max(
     computeBackoff(attempts, settings.backOff, random),
@@ -171,13 +168,7 @@ export function isLastAttempt(
   return isNodeOffline || attempts >= settings.attempts || isRepeatedFailure(failure, step);
 }
 
-/** Returns whether Proxmox would reject another attempt in the same way. */
-function isRejected(step: StepRow, failure: StepFailure): boolean {
-  const final = failure.action === 'give-up' || isRepeatedFailure(failure, step);
-  return final && isRejection(failure) && step.phase !== 'ROLLING_BACK';
-}
-
-interface ErrorColumns extends RejectionRecord {
+interface ErrorColumns {
   errorCode: string;
   errorMessage: string;
   errorDetail?: string | null;
@@ -190,8 +181,7 @@ function beginRollback(
   step: StepRow,
   { verdict, reason }: { verdict: RollbackOutcome; reason: ErrorColumns },
 ): Promise<StepRow> {
-  const { rejectedAt: _rejectedAt, ...because } = reason;
-  const parameters = updateRollbackState(step, { verdict, because });
+  const parameters = updateRollbackState(step, { verdict, because: reason });
   return journal.writeStep(step, { phase: 'ROLLING_BACK', attempts: 0, parameters, ...reason });
 }
 

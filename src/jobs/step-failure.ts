@@ -102,32 +102,13 @@ function isReadRequest({ method, path }: ProxmoxError): boolean {
   return method === 'GET' || path === '/access/ticket';
 }
 
-/** Codes of errors that can clear up on their own and therefore never count as permanent rejections. */
-const circumstantialCodes: ReadonlySet<StepFailureCode> = new Set<StepFailureCode>([
-  'TLS_UNTRUSTED',
-  'SAME_CLUSTER',
-  'NODE_UNKNOWN',
-  'NO_FREE_VMID',
-  'VMID_TAKEN',
-  'SOURCE_GONE',
-  'SOURCE_CHANGED',
-  // Transient errors that exhausted their retries.
-  'INTERRUPTED',
-  'NODE_UNREACHABLE',
-  'TASK_UNEXPECTED',
-  'MIGRATION_PROBLEMS',
-]);
-
-/** Returns whether a failure is permanent, meaning that the same request would fail again. */
-export function isRejection({ code }: Pick<StepFailure, 'code'>): boolean {
-  return !circumstantialCodes.has(code);
-}
-
 /**
  * Converts a request error to a step failure. Retrying is safe because each phase inspects the guest first.
  */
 export function toFailure(error: ProxmoxError): StepFailure {
-  const action = error.retryable !== 'never' || isTransient(error) ? 'retry' : 'give-up';
+  // A failed read is no verdict on the step's work.
+  const mayPass = error.retryable !== 'never' || isTransient(error) || isReadRequest(error);
+  const action = mayPass ? 'retry' : 'give-up';
   const { code, message, clusterId, serverMessage } = error;
   const cause = findCause(code, serverMessage);
   return new StepFailure(action, { code, message, cause: cause && { ...cause, clusterId } }, error);

@@ -47,6 +47,8 @@ export interface Problem extends Reason {
   readonly remedy: Remedy | null;
   /** The obstacles that the problem only waits for, each with the node on which it is. */
   readonly waitsFor?: readonly (Omit<Reason, 'message'> & { readonly node: string })[];
+  /** When the work failed and when it is tried again, in epoch milliseconds. Status turns this into a sentence. */
+  readonly retry?: { readonly failedAt: number; readonly dueAt: number };
   /** When the problem was first recorded. Null if it has not been recorded. */
   readonly since: Date | null;
   readonly acknowledged: boolean;

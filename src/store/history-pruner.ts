@@ -83,6 +83,7 @@ export async function pruneHistory(
 export const hasLeftVolumes = { parameters: { contains: '"leftVolumes":[{' } } as const;
 
 const stepFields = {
+  id: true,
   runId: true,
   kind: true,
   phase: true,
@@ -154,16 +155,15 @@ function selectNeededSteps(steps: readonly Step[], guests: ReadonlySet<string>):
     steps.filter((step) => guests.has(targetKey(step))),
     (step) => `${targetKey(step)}/${step.kind}/${step.phase}`,
   );
-  // A copy that Proxmox rejected permanently is not repeated, unless a later attempt succeeded.
+  // The latest attempt at work that has failed holds the count of failures, or shows that the failures have ended.
   const attempts = Map.groupBy(
-    steps.filter(
-      (step) =>
-        guests.has(guestKey(step.clusterId, step.sourceVmid)) && (step.phase === 'DONE' || isRejected(step)),
-    ),
+    steps.filter((step) => step.kind !== 'REMOVE' && guests.has(guestKey(step.clusterId, step.sourceVmid))),
     (step) => `${step.kind}/${step.sourceVmid}/${step.remoteClusterId ?? step.targetNode}`,
   );
-  const rejections = [...attempts.values()].filter((group) => group.some(isRejected));
-  const latest = [...ownership.values(), ...rejections].flatMap((group) => group.slice(-1));
+  const failures = [...attempts.values()]
+    .filter((group) => group.some(hasFailed))
+    .map((group) => group.toSorted((a, b) => a.id - b.id));
+  const latest = [...ownership.values(), ...failures].flatMap((group) => group.slice(-1));
   return [...steps.filter(hasPendingWork), ...latest];
 }
 
@@ -173,8 +173,8 @@ function hasPendingWork({ kind, phase, vmid }: Step): boolean {
   return phase !== 'DONE';
 }
 
-function isRejected({ rejectedAt }: Step): boolean {
-  return rejectedAt !== null;
+function hasFailed({ phase, rejectedAt }: Step): boolean {
+  return phase === 'FAILED' || rejectedAt !== null;
 }
 
 /** Identifies the guest that a step creates or removes. */

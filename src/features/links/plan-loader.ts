@@ -1,10 +1,7 @@
 import {
   lacksGuestPrivilege,
   defaultVmidRange,
-  readCloneState,
-  readFailureCode,
   readLastVmid,
-  readRejectedUpdates,
   readReservedVmids,
   updateLeftoverReports,
 } from '../../guests/index.ts';
@@ -21,13 +18,12 @@ import { finalPhases } from '../../jobs/index.ts';
 import type { NodeEndpoint } from '../../lib/endpoint.ts';
 import { describeError } from '../../lib/hub-error.ts';
 import { mapName } from '../../lib/name-map.ts';
-import { parseCause } from '../../lib/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getPermissions, readAccountAccess, type Permissions } from '../../proxmox/endpoints/access.ts';
 import { getClusterStatus } from '../../proxmox/endpoints/cluster.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import { requiredTo, roles } from '../../proxmox/privileges.ts';
-import { readVersionFacts, type PlanRequest } from '../replication/index.ts';
+import { readFailures, readVersionFacts, type PlanRequest } from '../replication/index.ts';
 import {
   confirmLinkedCluster,
   expireLinkedClusters,
@@ -39,7 +35,7 @@ import {
 import { type Link } from './link.ts';
 import { planLink } from './plan/planner.ts';
 import { toNetworkPath } from './plan/privileges.ts';
-import type { EndpointFacts, LinkPlan, LinkPlanInput, RejectedTransfer } from './plan/types.ts';
+import type { EndpointFacts, LinkPlan, LinkPlanInput } from './plan/types.ts';
 
 export interface LinkPlanOptions {
   /** The current state of the source cluster, as read from Proxmox. */
@@ -111,14 +107,14 @@ async function loadPlanInput(
   );
   const cluster = await prisma.cluster.findUnique({ where: { id: link.to }, select: { paused: true } });
   const leftovers = await prisma.leftoverGuest.findMany({ where: { clusterId: link.to, role: 'TRANSFER' } });
-  const [source, targetSide, endpoints, facts, claimed, running, rejections, unwanted] = await Promise.all([
+  const [source, targetSide, endpoints, facts, claimed, running, failures, unwanted] = await Promise.all([
     loadLinkSide(context, observation),
     loadLinkSide(context, target),
     probeEndpoints(context, { link, paths, signal }),
     readFacts(context, { link, target, options }),
     readReservedVmids(prisma, link.to),
     readRunning(context, link),
-    readRejectedTransfers(context, link),
+    readFailures(context, link.from),
     readVersionFacts(context, link.from),
   ]);
   // The transfer checks its VMID again when it starts.
@@ -130,8 +126,7 @@ async function loadPlanInput(
     target: { ...targetSide, endpoints, facts: facts.target, vmids, claimed, paused: cluster?.paused },
     leftovers: leftovers.flatMap(({ reason }) => reason ?? []),
     running,
-    rejections,
-    rejectedUpdates: await readRejectedUpdates(prisma, link.from),
+    failures,
     retired: unwanted.retired,
     revoked: unwanted.revoked,
     request,
@@ -178,30 +173,6 @@ async function readRunning({ store }: LinkContext, { from, to }: Link): Promise<
     select: { sourceVmid: true },
   });
   return new Set(steps.map(({ sourceVmid }) => sourceVmid));
-}
-
-/**
- * Returns the transfers that Proxmox rejected permanently, considering only the latest transfer of each
- * original.
- */
-async function readRejectedTransfers(
-  { store }: LinkContext,
-  { from, to }: Link,
-): Promise<RejectedTransfer[]> {
-  const steps = await store.prisma.replicationStep.findMany({
-    where: { clusterId: from, remoteClusterId: to, kind: 'TRANSFER', phase: { in: ['DONE', 'FAILED'] } },
-    orderBy: { id: 'asc' },
-  });
-  const last = new Map(steps.map((step) => [step.sourceVmid, step]));
-  return [...last.values()].flatMap((step) => {
-    const { sourceVmid, runId, errorMessage, rejectedAt, phase } = step;
-    const basis = readCloneState(step).recipe.crossing?.basis;
-    // STORAGE_FULL is not remembered, because the planner checks free space itself.
-    const isResolved = phase !== 'FAILED' || readFailureCode(step) === 'STORAGE_FULL';
-    if (isResolved || rejectedAt === null || basis === undefined) return [];
-    const message = errorMessage ?? 'Proxmox rejected the transfer';
-    return [{ sourceVmid, runId, message, cause: parseCause(step.errorCause), basis }];
-  });
 }
 
 interface ProbeOptions {

@@ -23,7 +23,8 @@ import { computePlacement, type NodePlacement } from './placement.ts';
 import { findNodeExclusion } from './policy/selection.ts';
 import { findUnknownPolicyNames } from './policy/validation.ts';
 import { findRequirement, findSuccessor, groupSameNames, type RequiredOriginal } from './requirements.ts';
-import type { Catalog, ClusterSnapshot, SnapshotStep, SnapshotTemplate } from './snapshot.ts';
+import { findFailure, type FailedAttempt } from './retries.ts';
+import type { Catalog, ClusterSnapshot, SnapshotTemplate } from './snapshot.ts';
 import { listDisputedChannels, type DisputedChannel } from './unconfirmed.ts';
 
 /** An original, a link copy or a class base template. */
@@ -40,8 +41,8 @@ export interface EvaluatedOriginal extends SnapshotTemplate {
   readonly mergedWith: readonly number[];
   /** One for each node, sorted by node name. */
   readonly placements: readonly NodePlacement[];
-  /** The last copy to each node and the last transfer to each other cluster, if it has failed. */
-  readonly failedSteps: readonly SnapshotStep[];
+  /** The last copy and update on each node and over each link, if it has failed. See `findRetryTime`. */
+  readonly failures: readonly FailedAttempt[];
 }
 
 export interface ClusterEvaluation extends Pick<ClusterSnapshot, 'id' | 'policy' | 'isAvailable' | 'nodes'> {
@@ -191,7 +192,7 @@ function evaluateOriginals(
     replicas: ReadonlyMap<string, readonly SnapshotTemplate[]>;
   },
 ): EvaluatedOriginal[] {
-  const { policy, nodes, templates, steps, copiedInPlace } = cluster;
+  const { policy, nodes, templates, steps, failures, copiedInPlace } = cluster;
   const rows = templates.filter(({ isReplica }) => !isReplica);
   const releases = new Map(
     families.flatMap((family) =>
@@ -199,11 +200,7 @@ function evaluateOriginals(
     ),
   );
   const stepMap = Map.groupBy(steps, ({ sourceVmid }) => sourceVmid);
-  // A failure concerns one build, and not the next template that gets its source's VMID.
-  const listSteps = ({ vmid, generation }: SnapshotTemplate) =>
-    (stepMap.get(vmid) ?? []).filter(
-      (step) => step.phase !== 'FAILED' || (step.sourceGeneration ?? generation) === generation,
-    );
+  const failureMap = Map.groupBy(failures, ({ sourceVmid }) => sourceVmid);
   const copyBlockers = facts.blockers.filter(({ subject }) => subject === 'replicas');
   const blockerMap = new Map(copyBlockers.map((item) => [`${item.templateId} ${item.node}`, item]));
   const context = createRequirementContext(cluster, facts.replicas);
@@ -234,7 +231,11 @@ function evaluateOriginals(
   return described.map(({ row, release, original }) => {
     const sameNames = listSameNames(original);
     const ownContext = { ...context, sameNames };
-    const ownSteps = listSteps(row);
+    // A failure concerns one build, and not the next template that gets its source's VMID.
+    const isOwn = ({ sourceGeneration }: Pick<FailedAttempt, 'sourceGeneration'>) =>
+      (sourceGeneration ?? row.generation) === row.generation;
+    const ownSteps = (stepMap.get(row.vmid) ?? []).filter((step) => step.phase !== 'FAILED' || isOwn(step));
+    const ownFailures = (failureMap.get(row.vmid) ?? []).filter(isOwn);
     const placements = nodes.map((node) =>
       computePlacement({
         original: row,
@@ -246,6 +247,7 @@ function evaluateOriginals(
         step: ownSteps.find(
           ({ targetNode, remoteClusterId }) => targetNode === node.name && !remoteClusterId,
         ),
+        failure: findFailure(ownFailures, { kind: 'REPLICA', sourceVmid: row.vmid, node: node.name }),
         blocker: blockerMap.get(`${row.id} ${node.name}`),
       }),
     );
@@ -257,7 +259,7 @@ function evaluateOriginals(
       demand: original.demand,
       mergedWith: policy.sameName === 'merge' ? sameNames.map(({ vmid }) => vmid) : [],
       placements,
-      failedSteps: ownSteps.filter(({ phase }) => phase === 'FAILED'),
+      failures: ownFailures,
     };
   });
 }

@@ -18,6 +18,7 @@
  * - `unconfirmed.ts`: after a database loss or restore, or a family's rename, a channel that Proxmox shows on another
  *   version counts as empty until someone promotes a version, so its alias stays where it is.
  * - `abandoned.ts`: what a removed family built counts as retired, but is deleted only on request.
+ * - `retries.ts`: failed work waits longer each time, up to a day, unless its inputs change.
  * - `blockers.ts`: a stored blocker is ignored once its basis differs. The next scan refreshes it.
  *
  * Invariants:
@@ -82,6 +83,7 @@ export {
   type SelectableTemplate,
 } from './policy/selection.ts';
 export {
+  findNextCronTime,
   findNextRunTime,
   findNextScanTime,
   findQuietEnd,
@@ -115,5 +117,20 @@ export {
   outdatedKept,
   type RequiredOriginal,
 } from './requirements.ts';
+export {
+  decideRetry,
+  describeFailure,
+  findFailure,
+  findRetryTime,
+  formatBasis,
+  formatTime,
+  hasBasisChanged,
+  listRooms,
+  parseBasis,
+  type FailedAttempt,
+  type PlanBasis,
+  type RetryDecision,
+} from './retries.ts';
 export type { SnapshotTemplate } from './snapshot.ts';
+export { recordRoomAfterRollbacks } from './steps.ts';
 export { channelName, type DisputedChannel } from './unconfirmed.ts';

@@ -7,7 +7,9 @@ import { getTemplateRole } from '../../lib/template-role.ts';
 import type { Blocker } from './blockers.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { describeModifiedCopy, outdatedKept, type Requirement } from './requirements.ts';
-import type { SnapshotNode, SnapshotStep, SnapshotTemplate } from './snapshot.ts';
+import { describeFailure, type FailedAttempt } from './retries.ts';
+import type { SnapshotNode, SnapshotTemplate } from './snapshot.ts';
+import type { SnapshotStep } from './steps.ts';
 
 /** The replication status of one original on one node. */
 export type PlacementStatus =
@@ -54,6 +56,8 @@ export interface Lack extends Explained {
   readonly cause?: Cause;
   /** Whether the node cannot receive the replica until something changes. */
   readonly isBlocked: boolean;
+  /** Whether the reason is the failure of the last copy or update. */
+  readonly isFailure?: boolean;
   /** The replica that is there but must not be cloned. */
   readonly unusable: PlacementGuest | undefined;
 }
@@ -82,6 +86,8 @@ export interface PlacementFacts {
   readonly replicas: readonly PlacementGuest[];
   /** The latest step that copies the original to the node, if it is unfinished or has failed. */
   readonly step?: Pick<SnapshotStep, 'id' | 'phase' | 'vmid' | 'errorCode' | 'errorMessage' | 'errorCause'>;
+  /** Set if that step has failed. */
+  readonly failure?: FailedAttempt;
   readonly blocker?: Pick<Blocker, 'kind' | 'code' | 'message' | 'cause'>;
 }
 
@@ -167,7 +173,7 @@ function describeLack(facts: PlacementFacts, unusable: PlacementGuest | undefine
   const error = step?.errorCode
     ? {
         code: step.errorCode,
-        message: step.errorMessage ?? step.errorCode,
+        message: facts.failure ? describeFailure(facts.failure) : (step.errorMessage ?? step.errorCode),
         cause: parseCause(step.errorCause),
       }
     : undefined;
@@ -191,11 +197,12 @@ function describeLack(facts: PlacementFacts, unusable: PlacementGuest | undefine
   // A plan has found that the cause of the last failure is gone.
   if (facts.blocker?.kind === 'PENDING') return report(unusable ? 'OUTDATED' : 'MISSING', undefined, false);
   const blocker = findLocalBlocker(facts, unusable);
-  // A rejection is best explained by the step that met it.
+  // A wait after a failure is best explained by the step that failed.
   const reason = facts.blocker?.kind === 'FAILED' ? (failure ?? blocker) : (blocker ?? failure);
   if (!reason) return report(unusable ? 'OUTDATED' : 'MISSING', undefined, false);
   const status = reason === failure || facts.blocker?.kind === 'FAILED' ? 'FAILED' : 'BLOCKED';
-  return report(unusable ? 'OUTDATED' : status, reason, !isSourceDelay(reason.code));
+  const lack = report(unusable ? 'OUTDATED' : status, reason, !isSourceDelay(reason.code));
+  return status === 'FAILED' ? { ...lack, isFailure: true } : lack;
 }
 
 function findLocalBlocker({ blocker, outdated }: PlacementFacts, unusable: PlacementGuest | undefined) {

@@ -5,6 +5,7 @@ import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from './evaluate.ts';
 import { findObstacle, isSourceDelay, type NodePlacement } from './placement.ts';
 import { matchesSelector } from './policy/selection.ts';
+import { describeFailure } from './retries.ts';
 import type { SnapshotLink } from './snapshot.ts';
 
 /** A node or cluster where an original cannot be cloned, or does not count because the policy excludes it. */
@@ -159,9 +160,8 @@ function explainTransfer(
   );
   const blocker = planned.find(({ kind, code }) => kind !== 'PENDING' && !isSourceDelay(code));
   if (blocker) return { kind: 'BLOCKED', reason: blocker.message };
-  const failure = original.failedSteps.find(({ remoteClusterId }) => remoteClusterId === toId);
-  if (failure && planned.length === 0)
-    return { kind: 'BLOCKED', reason: failure.errorMessage ?? 'The transfer failed' };
+  const failure = original.failures.find(({ kind, linkTo }) => kind === 'TRANSFER' && linkTo === toId);
+  if (failure && planned.length === 0) return { kind: 'BLOCKED', reason: describeFailure(failure) };
   const reason = `The link from cluster ${fromId} has not transferred the version yet (see: template-hub link plan)`;
   return { kind: 'PENDING', reason };
 }

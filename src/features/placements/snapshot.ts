@@ -6,7 +6,6 @@ import type {
   Node,
   PlanBlocker,
   RecoveryState,
-  ReplicationStep,
   Storage,
   Template,
 } from '../../../prisma/generated/sqlite/client.ts';
@@ -20,6 +19,7 @@ import { aliasRulesSchema, latestChannel, listAliases } from './aliases.ts';
 import { basisColumns, choosePolicy } from './blockers.ts';
 import { namesakesSchema, type Namesake } from './namesakes.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from './policy/policy.ts';
+import { readOpenSteps, type OpenSteps } from './steps.ts';
 
 export interface SnapshotChannel {
   readonly name: string;
@@ -53,7 +53,10 @@ export interface SnapshotFamily {
   readonly confirmedChannels?: readonly string[];
 }
 
-export interface SnapshotLink extends Pick<ReplicationPolicy, 'paused' | 'templates'> {
+export interface SnapshotLink
+  extends
+    Pick<ReplicationPolicy, 'paused' | 'templates'>,
+    Partial<Pick<ReplicationPolicy, 'schedule' | 'quietHours' | 'timezone'>> {
   /** False if the clusters file pauses the link, or if resuming it would discard edited rules. */
   readonly canResume?: boolean;
   readonly fromId: string;
@@ -101,25 +104,8 @@ export type SnapshotTemplate = Pick<Template, keyof typeof templateColumns>;
 
 export type SnapshotNode = Pick<Node, 'name' | 'state' | 'lastErrorCode' | 'lastErrorMessage'>;
 
-const stepColumns = {
-  id: true,
-  clusterId: true,
-  sourceVmid: true,
-  sourceGeneration: true,
-  targetNode: true,
-  remoteClusterId: true,
-  vmid: true,
-  phase: true,
-  errorCode: true,
-  errorMessage: true,
-  errorCause: true,
-  rejectedAt: true,
-} as const;
-
-export type SnapshotStep = Pick<ReplicationStep, keyof typeof stepColumns>;
-
 /** The state of one cluster. Its lists may be in any order. */
-export interface ClusterSnapshot {
+export interface ClusterSnapshot extends OpenSteps {
   readonly id: string;
   readonly policy: ReplicationPolicy;
   /** False if the last scan found the cluster unreachable or without quorum. */
@@ -127,8 +113,6 @@ export interface ClusterSnapshot {
   readonly nodes: readonly SnapshotNode[];
   readonly storages: readonly Pick<Storage, 'node' | 'name' | 'shared' | 'active'>[];
   readonly templates: readonly SnapshotTemplate[];
-  /** The latest step that copies each original to a node or to another cluster, if it is unfinished or has failed. */
-  readonly steps: readonly SnapshotStep[];
   /** The VMIDs of the originals that were ever copied within their own node, which only an alias requires. */
   readonly copiedInPlace: ReadonlySet<number>;
   readonly isReplicating: boolean;
@@ -143,7 +127,9 @@ export interface ClusterSnapshot {
   readonly recoveredBuilds?: ReadonlySet<string>;
 }
 
-const linkRules = replicationPolicySchema.pick({ paused: true, templates: true }).strip();
+const linkRules = replicationPolicySchema
+  .pick({ paused: true, templates: true, schedule: true, quietHours: true, timezone: true })
+  .strip();
 
 /**
  * Reads the catalog at `now` (epoch milliseconds).
@@ -200,11 +186,11 @@ export async function readCatalog(prisma: Database, now: number, databaseId: str
       })),
     })),
     links: links.map(({ fromId, toId, fileRules, editedRules, pausedAt }) => {
-      const { paused, templates } = linkRules.parse(JSON.parse(fileRules ?? '{}'));
+      const { paused, ...rules } = linkRules.parse(JSON.parse(fileRules ?? '{}'));
       return {
         fromId,
         toId,
-        templates,
+        ...rules,
         paused: paused || pausedAt !== null,
         canResume: !paused && editedRules === null,
       };
@@ -250,7 +236,7 @@ export async function readClusterSnapshots(
 ): Promise<ClusterSnapshot[]> {
   const where = { clusterId: { in: [...clusterIds] } };
   // Steps are read before the templates, so that a copy that finishes in between is not taken for a missing one.
-  const steps = Map.groupBy(await readOpenSteps(prisma, clusterIds), ({ clusterId }) => clusterId);
+  const steps = await readOpenSteps(prisma, clusterIds);
   const clusters = await prisma.cluster.findMany({
     where: { id: where.clusterId },
     select: {
@@ -285,7 +271,7 @@ export async function readClusterSnapshots(
     policy: choosePolicy(cluster),
     isAvailable: cluster.status !== 'UNREACHABLE' && cluster.quorate !== false,
     templates: templates.get(id) ?? [],
-    steps: steps.get(id) ?? [],
+    ...(steps.get(id) ?? { steps: [], failures: [] }),
     copiedInPlace: new Set(cluster.steps.map(({ sourceVmid }) => sourceVmid)),
     isReplicating: cluster.runs.length > 0,
     blockers: cluster.planBlockers,
@@ -308,20 +294,4 @@ function listRecoveredBuilds(
 ) {
   const isCurrent = state?.databaseId === databaseId;
   return new Set(isCurrent ? z.array(z.string()).parse(parseJson(state.builds)) : templates.map(getBuildKey));
-}
-
-async function readOpenSteps({ replicationStep }: Database, ids: readonly string[]): Promise<SnapshotStep[]> {
-  const where = { clusterId: { in: [...ids] }, kind: { in: ['REPLICA' as const, 'TRANSFER' as const] } };
-  const open = await replicationStep.findMany({
-    where: { ...where, phase: { notIn: ['DONE', 'CANCELLED'] } },
-    select: stepColumns,
-  });
-  if (open.length === 0) return [];
-  const latest = await replicationStep.groupBy({
-    by: ['clusterId', 'sourceVmid', 'targetNode', 'remoteClusterId'],
-    where: { ...where, id: { gte: open.reduce((first, { id }) => Math.min(first, id), Infinity) } },
-    _max: { id: true },
-  });
-  const latestIds = new Set(latest.map(({ _max: { id } }) => id));
-  return open.filter(({ id }) => latestIds.has(id));
 }

@@ -1,7 +1,6 @@
 /** Selects what a plan has found out from Proxmox, so that status can report it without calling Proxmox. */
-import type { ClusterObservation } from '../../inventory/observation.ts';
-import { parseCause, type Reason } from '../../lib/reason.ts';
-import { isDerivable, type EvaluatedOriginal, type FoundBlocker } from '../placements/index.ts';
+import type { Reason } from '../../lib/reason.ts';
+import { isDerivable, type FoundBlocker } from '../placements/index.ts';
 import type { Plan, PlannedRemoval, PlanRequest } from './plan/types.ts';
 
 /** Omits the warnings that a template's integrity status reports. */
@@ -26,26 +25,11 @@ export function listPlanBlockers({ placements }: Plan): FoundBlocker[] {
   });
 }
 
-/**
- * Lists the copies that failed for a cause that is now gone, so that they are merely pending. A failure without a
- * known cause stands until the copy is tried again.
- */
-export function listLiftedFailures(
-  failedSteps: EvaluatedOriginal['failedSteps'],
-  { steps }: Pick<Plan, 'steps'>,
-  { guests }: Pick<ClusterObservation, 'guests'>,
-): FoundBlocker[] {
-  return failedSteps.flatMap(
-    ({ sourceVmid: vmid, targetNode: node, remoteClusterId, rejectedAt, errorCause }) => {
-      const cause = parseCause(errorCause);
-      const isPlanned =
-        !remoteClusterId && steps.some((step) => step.sourceVmid === vmid && step.targetNode === node);
-      const isLocked =
-        cause?.type === 'lock' && guests.some((guest) => guest.vmid === cause.vmid && guest.lock);
-      if (!isPlanned || isLocked || !(cause ?? rejectedAt)) return [];
-      const message = 'The next run will try the copy again';
-      return { subject: 'replicas', kind: 'PENDING', code: 'RETRY_PENDING', message, vmid, node };
-    },
+/** Lists the copies whose failure is lifted, so that status shows them as pending. Other failures stand until repeated. */
+export function listLiftedFailures({ placements }: Pick<Plan, 'placements'>): FoundBlocker[] {
+  const message = 'The next run will try the copy again';
+  return placements.flatMap(({ sourceVmid: vmid, node, isLifted }) =>
+    isLifted ? { subject: 'replicas', kind: 'PENDING', code: 'RETRY_PENDING', message, vmid, node } : [],
   );
 }
 

@@ -9,6 +9,7 @@ export { listOverrideWarnings, readPolicy } from './effective-policy.ts';
 export { listLastingWarnings } from './findings.ts';
 export { replicaStepHandler } from './handlers/replica-step.ts';
 export { createReplicationRunHandler } from './handlers/replication-run.ts';
+export { digestPrivileges } from './plan/basis.ts';
 export {
   buildClusterModel,
   isObserved,
@@ -17,7 +18,6 @@ export {
   type PlanTemplate,
 } from './plan/cluster-model.ts';
 export { findSourceBlocker, isRequested } from './plan/placement-rules.ts';
-export { digestPrivileges } from './plan/rejections.ts';
 export { findRoute } from './plan/routes.ts';
 export { planReplication } from './plan/planner.ts';
 export type {
@@ -44,7 +44,7 @@ export {
   type ReplicatorOptions,
 } from './runtime.ts';
 export { queueReplication, requestUnlessScheduled } from './requests.ts';
-export { readClusterKey, readVersionFacts } from './plan-input.ts';
+export { readClusterKey, readFailures, readVersionFacts } from './plan-input.ts';
 export { observeAndProve, scanOnce } from './scan.ts';
 export { createReplicator } from './service.ts';
 export type {
@@ -58,5 +58,11 @@ export type {
   Replicator,
   Schedule,
 } from './types.ts';
-export { findRepairExclusion, listRepairWarnings, needsRepair } from './plan/drift.ts';
+export {
+  draftUpdate,
+  findRepairExclusion,
+  listRepairWarnings,
+  needsRepair,
+  type UpdateDraft,
+} from './plan/drift.ts';
 export { removalRunHandler } from './removal-requests.ts';

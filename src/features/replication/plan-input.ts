@@ -1,32 +1,28 @@
 /** Reads what the replication planner needs from the database. */
 
-import { readFailureCode, readRejectedUpdates } from '../../guests/index.ts';
 import { readTemplateRows } from '../../inventory/template-rows.ts';
 import { finalPhases, type EngineCluster } from '../../jobs/index.ts';
-import { parseCause } from '../../lib/reason.ts';
-import type { Database } from '../../store/database.ts';
-import { readClusterEvaluation } from '../placements/index.ts';
-import { formatPlacementKey } from './plan/cluster-model.ts';
-import type { PastRejection, PlanInput, PlanRequest } from './plan/types.ts';
+import { readClusterEvaluation, type FailedAttempt } from '../placements/index.ts';
+import type { PlanInput, PlanRequest } from './plan/types.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 
 /** The planning inputs that do not come from the database. */
 export interface PlanSources extends Pick<PlanInput, 'observation' | 'policy' | 'facts'> {
-  /** Whether to plan copies that Proxmox has rejected before. */
-  ignoreRejections?: boolean;
+  /** Whether to plan work as if it had never failed. */
+  ignoreFailures?: boolean;
 }
 
 /** Combines a scan and a policy with the planning inputs from the database. */
 export async function readPlanInput(
   { engine, cluster, request }: { engine: ReplicationRuntime; cluster: EngineCluster; request?: PlanRequest },
-  { ignoreRejections = false, ...basis }: PlanSources,
+  { ignoreFailures = false, ...basis }: PlanSources,
 ): Promise<PlanInput> {
   const { prisma } = engine.store;
   const unfinished = { clusterId: cluster.id, phase: { notIn: [...finalPhases] } };
-  const [rows, running, rejections, versions, pendingRemovals, findFamily] = await Promise.all([
+  const [rows, running, failures, versions, pendingRemovals, findFamily] = await Promise.all([
     readTemplateRows(prisma, await readClusterKey(engine, cluster.id)),
     prisma.replicationStep.findMany({ where: unfinished }),
-    ignoreRejections ? [] : readRejections(prisma, cluster.id),
+    ignoreFailures ? [] : readFailures(engine, cluster.id),
     readVersionFacts(engine, cluster.id),
     engine.planning.listOriginalRemovals(cluster.id),
     engine.planning.loadFamilyLookup(cluster.id),
@@ -35,8 +31,7 @@ export async function readPlanInput(
     ...basis,
     rows,
     running,
-    rejections,
-    rejectedUpdates: await readRejectedUpdates(prisma, cluster.id),
+    failures,
     ...versions,
     pendingRemovals,
     findFamily,
@@ -50,36 +45,13 @@ export function readClusterKey({ store }: Pick<ReplicationRuntime, 'store'>, id:
   return store.prisma.cluster.findUniqueOrThrow({ where: { id }, select });
 }
 
-/**
- * Returns, for each placement, the latest copy that Proxmox rejected permanently, unless a later copy
- * succeeded.
- */
-async function readRejections(
-  database: Pick<Database, 'replicationStep'>,
+/** Lists a cluster's copies, updates and transfers whose last attempt has failed. */
+export async function readFailures(
+  context: Pick<ReplicationRuntime, 'store' | 'clock'>,
   clusterId: string,
-): Promise<PastRejection[]> {
-  const rejected = await database.replicationStep.findMany({
-    where: { clusterId, kind: 'REPLICA', rejectedAt: { not: null }, basis: { not: null } },
-    orderBy: { id: 'asc' },
-  });
-  if (rejected.length === 0) return [];
-  const sources = [...new Set(rejected.map(({ sourceVmid }) => sourceVmid))];
-  const completed = await database.replicationStep.groupBy({
-    by: ['sourceVmid', 'targetNode'],
-    where: { clusterId, kind: 'REPLICA', phase: 'DONE', sourceVmid: { in: sources } },
-    _max: { id: true },
-  });
-  const lastCompleted = new Map(
-    completed.map((row) => [formatPlacementKey(row.sourceVmid, row.targetNode), row._max.id ?? 0]),
-  );
-  const last = new Map(rejected.map((row) => [formatPlacementKey(row.sourceVmid, row.targetNode), row]));
-  return [...last].flatMap(([pair, row]) => {
-    const { id, sourceVmid, targetNode, runId, errorMessage, basis } = row;
-    if (basis === null || id < (lastCompleted.get(pair) ?? 0)) return [];
-    const message = errorMessage ?? 'Proxmox rejected the copy';
-    const code = readFailureCode(row) ?? 'TASK_FAILED';
-    return [{ sourceVmid, targetNode, runId, code, message, cause: parseCause(row.errorCause), basis }];
-  });
+): Promise<FailedAttempt[]> {
+  const { originals = [] } = (await readClusterEvaluation(context, clusterId)) ?? {};
+  return originals.flatMap(({ failures }) => failures);
 }
 
 /** Returns the planning inputs that depend on the versions and aliases of families. */

@@ -121,7 +121,7 @@ export const storedRequestSchema = z.object({
   places: z.array(z.object({ vmid: z.int(), node: z.string() })).optional(),
   /** Whether a user requested the run. Only such runs copy templates in ON_DEMAND mode. */
   asked: z.boolean().default(false),
-  /** Whether to retry previously rejected copies. */
+  /** Whether to skip the wait after a failure. */
   retry: z.boolean().default(false),
 });
 

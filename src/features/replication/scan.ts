@@ -249,11 +249,11 @@ async function addCopyFacts(
 }
 
 /**
- * A draft is an optimistic plan that stores nothing. It includes copies that Proxmox has rejected before or that may
+ * A draft is an optimistic plan that stores nothing. It includes copies that wait after a failure or that may
  * not fit, such as a thin 100 GiB disk for 20 GiB of free space, because only `addCopyFacts` shows what is possible.
  */
 async function computeDraft(options: ScanOptions, { observation, policy }: PlanSources): Promise<Plan> {
-  const optimistic = { observation: assumeSmallestSizes(observation), policy, ignoreRejections: true };
+  const optimistic = { observation: assumeSmallestSizes(observation), policy, ignoreFailures: true };
   return (await computePlan(options, optimistic)).plan;
 }
 
@@ -307,7 +307,7 @@ async function refreshBlockers(
     const result = await planScan(options, observation, beforePlan);
     const { blocker } = result.plan;
     if (blocker !== undefined && blocker.code !== 'PAUSED') return;
-    await storeBlockers(options, evaluation, result);
+    await storeBlockers(options, result);
     refreshed.add(evaluation);
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
@@ -343,19 +343,12 @@ function awaitsCopy({ lack, exclusion, nodeState }: NodePlacement): boolean {
 }
 
 /** Replaces the cluster's blockers, except those of links. If a newer scan is recorded, drops the write without an error. */
-async function storeBlockers(
-  options: ScanOptions,
-  evaluation: ClusterEvaluation,
-  { plan, observation }: ClusterPlan,
-): Promise<void> {
+async function storeBlockers(options: ScanOptions, { plan, observation }: ClusterPlan): Promise<void> {
   const { cluster, signal } = options;
   const removals = await partitionPlannedRemovals({ client: cluster.client, signal }, plan.removals);
   // DEGRADED marks a warning about a copy that can proceed. Only a run stores those.
   const blockedCopies = listPlanBlockers(plan).filter(({ kind }) => kind !== 'DEGRADED');
-  const failedCopies = evaluation.originals.flatMap(({ failedSteps }) => failedSteps);
-  // A failure is lifted once its cause, such as a lock, is gone. Status then shows the copy as pending, not as failed.
-  const pendingRetries = listLiftedFailures(failedCopies, plan, observation);
-  const found = [...blockedCopies, ...pendingRetries, ...removals.keep.map(toRemovalBlocker)];
+  const found = [...blockedCopies, ...listLiftedFailures(plan), ...removals.keep.map(toRemovalBlocker)];
   await unlessScanSuperseded(getGuardedStore(options), observation, (store) =>
     store.transaction((database) =>
       savePlanBlockers(database, cluster.id, found, ({ subject }) => subject !== 'link'),

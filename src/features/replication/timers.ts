@@ -1,14 +1,17 @@
 import type { Cluster } from '../../../prisma/generated/sqlite/client.ts';
 import { clusterLeaseName, LeaseLostError, type EngineCluster } from '../../jobs/index.ts';
+import { isInFuture } from '../../lib/clock.ts';
 import type { Limiter } from '../../lib/concurrency.ts';
 import {
   findNextRunTime,
   findNextScanTime,
   findQuietEnd,
+  findRetryTime,
   inQuietHours,
   type ReplicationPolicy,
 } from '../placements/index.ts';
 import { readPolicies, readPolicy } from './effective-policy.ts';
+import { readFailures } from './plan-input.ts';
 import { queueReplication } from './requests.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import { scanAndRefresh } from './scan.ts';
@@ -134,7 +137,25 @@ async function readNextRunTime(
   const last = await readLastRun(store, clusterId);
   const now = clock.now();
   const lastStartedAt = last?.createdAt.getTime() ?? startedAt;
-  return findNextRunTime(policy, { lastStartedAt, now, intervalMs: intervals.runMs });
+  const regular = findNextRunTime(policy, { lastStartedAt, now, intervalMs: intervals.runMs });
+  if (policy.schedule !== undefined) return regular;
+  return findEarliest([regular, await readNextRetryTime({ store, clock }, clusterId)]);
+}
+
+/** Returns the earliest end of a wait after a failure that no automatic run has followed, so each starts one run at most. */
+async function readNextRetryTime(
+  { store, clock }: Pick<ReplicationRuntime, 'store' | 'clock'>,
+  clusterId: string,
+): Promise<number | undefined> {
+  const failures = await readFailures({ store, clock }, clusterId);
+  const times = failures.filter(({ failedAt }) => !isInFuture(failedAt, clock.now())).map(findRetryTime);
+  if (times.length === 0) return undefined;
+  const last = await store.prisma.replicationRun.findFirst({
+    where: { clusterId, kind: 'REPLICATION', trigger: { notIn: ['MUTATION', 'COMMAND'] } },
+    orderBy: { id: 'desc' },
+    select: { createdAt: true },
+  });
+  return findEarliest(times.filter((time) => time > (last?.createdAt.getTime() ?? 0)));
 }
 
 function findEarliest(times: readonly (number | undefined)[]): number | undefined {

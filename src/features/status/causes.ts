@@ -50,6 +50,14 @@ export function createRunRemedy(clusterId: string | null, label: string, vmid?: 
   return createRemedy(formatRunCommand(action.input, vmid ? [vmid] : []), action);
 }
 
+/** Makes the run of a remedy skip the wait after a failure. */
+export function skipWait({ commands, action }: Remedy): Remedy {
+  if (!action) return { commands };
+  const input: Record<string, unknown> = { ...action.input, retry: true };
+  const run = formatRunCommand(input, [input['vmids'] ?? []].flat().map(Number));
+  return { commands: [...commands.slice(0, -1), run], action: { ...action, input } };
+}
+
 /** Lists a remedy's commands for all of `vmids`. The last command of a run's remedy is the run itself. */
 function widenCommands({ commands, action }: Remedy, vmids: readonly number[]): string[] {
   if (action?.mutation !== 'replicate' || action.input['vmids'] === undefined) return [...commands];

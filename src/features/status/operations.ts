@@ -209,8 +209,8 @@ const readFailedRuns: ProblemSource = async ({ prisma }, clusterIds) => {
     include: { steps: { where: { phase: 'FAILED' }, select: { kind: true, errorMessage: true } } },
   });
   return runs.flatMap(({ steps, ...run }) => {
-    // A failed replica is a problem of its placement.
-    const failure = steps.find(({ kind }) => kind !== 'REPLICA');
+    // A failed copy, update or transfer is a problem of its placement or link.
+    const failure = steps.find(({ kind }) => !['REPLICA', 'UPDATE', 'TRANSFER'].includes(kind));
     if (steps.length > 0 ? !failure : availabilityCodes.has(run.errorCode)) return [];
     const { id, clusterId } = run;
     const { errorMessage } = failure ?? run;

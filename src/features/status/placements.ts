@@ -4,6 +4,8 @@ import { getProxmoxName } from '../../inventory/assigned-name.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import { actsAsOriginal } from '../../lib/template-role.ts';
 import {
+  describeFailure,
+  findFailure,
   findObstacle,
   isDerivable,
   listLinkGaps,
@@ -11,10 +13,12 @@ import {
   type ClusterEvaluation,
   type EvaluatedOriginal,
   type Evaluation,
+  type FailedAttempt,
   type NodePlacement,
   type PlacementStatus,
 } from '../placements/index.ts';
 import { createRemedy, createRunRemedy, identifyCause, isCauseOf, listGrantCommands } from './causes.ts';
+import { planNextAttempt } from './failures.ts';
 import { describeInUse, isInUse } from './in-use.ts';
 import { addSentence, type Topic } from './problem.ts';
 
@@ -22,13 +26,13 @@ import { addSentence, type Topic } from './problem.ts';
  * Reports each online node where a required replica is missing or outdated. Unavailable nodes are reported
  * separately.
  */
-export function listCopyProblems({ id, originals, storageNames }: ClusterEvaluation): Problem[] {
+export function listCopyProblems({ id, policy, originals, storageNames }: ClusterEvaluation): Problem[] {
   return originals
     .filter((row) => actsAsOriginal(row) && row.integrity !== 'UNVERIFIED' && row.integrity !== 'UNTRUSTED')
     .flatMap((original) =>
       original.placements
         .flatMap((placement) => {
-          const problem = describeCopy(id, original, placement);
+          const problem = describeCopy({ id, policy }, original, placement);
           if (!problem) return [];
           const isBlocked = ({ placements }: EvaluatedOriginal) =>
             placements.some((item) => item.node === placement.node && !item.isUsable && findObstacle(item));
@@ -70,6 +74,8 @@ function suggestRebuild(
   return { commands: [prepare, `template-hub family build ${builtBy} --force`] };
 }
 
+const updateProblem = { kind: 'DRIFTED', title: 'Update failed', message: 'The update failed' } as const;
+
 const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'title' | 'message'>>> = {
   FAILED: { kind: 'FAILED', title: 'Copy failed', message: 'The copy failed' },
   BLOCKED: { kind: 'BLOCKED', title: 'Copy blocked', message: 'The replica cannot be created' },
@@ -83,22 +89,37 @@ const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'ti
   IN_PROGRESS: { kind: 'PENDING', title: 'Copy in progress', message: 'The copy is in progress' },
 };
 
+/** Returns the failure that keeps a node from having its replica, unless it is lifted or something else is in the way. */
+function findCopyFailure(
+  { vmid: sourceVmid, failures }: EvaluatedOriginal,
+  { node, lack }: NodePlacement,
+): FailedAttempt | undefined {
+  const copy = findFailure(failures, { kind: 'REPLICA', sourceVmid, node });
+  const update = findFailure(failures, { kind: 'UPDATE', sourceVmid, node });
+  if (lack?.isFailure && copy) return copy;
+  const isUpdatable = lack?.status === 'OUTDATED' && lack.unusable?.integrity === 'DRIFTED';
+  return isUpdatable ? update : undefined;
+}
+
 function describeCopy(
-  clusterId: string,
-  { vmid, name, assignedName, node: sourceNode }: EvaluatedOriginal,
-  { node, nodeState, lack, isUsable }: NodePlacement,
+  { id: clusterId, policy }: Pick<ClusterEvaluation, 'id' | 'policy'>,
+  original: EvaluatedOriginal,
+  placement: NodePlacement,
 ): Problem | undefined {
-  const problem = lack && statusProblems[lack.status];
-  // A replica that differs from its original is reported as an integrity problem instead.
-  if (!lack || !problem || nodeState !== 'ONLINE' || lack.unusable?.state === 'PRESENT') return undefined;
+  const { vmid, name, assignedName, node: sourceNode } = original;
+  const { node, nodeState, lack, isUsable, exclusion } = placement;
+  const failure = findCopyFailure(original, placement);
+  const problem = failure?.kind === 'UPDATE' ? updateProblem : lack && statusProblems[lack.status];
+  if (!lack || !problem || nodeState !== 'ONLINE') return undefined;
+  // A replica that differs from its original is reported as an integrity problem, which does not mention failures.
+  if (lack.unusable?.state === 'PRESENT' && !failure) return undefined;
   // A further replica that is on its way is reported with the alias that waits for it.
   if (isUsable && problem.kind === 'PENDING') return undefined;
   const { status } = lack;
-  const { reasonCode, reason, cause } = problem.kind === 'PENDING' ? noReason : lack;
+  const { reasonCode, reason, cause } = problem.kind === 'PENDING' ? noReason : explainLack(lack, failure);
   const code = reasonCode ?? `REPLICA_${status}`;
   const grant = listGrantCommands(code, clusterId);
-  // A change of privileges lifts a rejection by itself.
-  const retry = status === 'FAILED' && grant.length === 0;
+  const retry = status === 'FAILED' || failure !== undefined;
   // Under ON_DEMAND, a run that names no template would copy all of them.
   const run = `template-hub replicate run --cluster ${clusterId}${retry ? ' --retry' : ''} --vmid ${vmid}`;
   const input = { clusterId, retry, vmids: [vmid] };
@@ -107,7 +128,7 @@ function describeCopy(
   const isRuledOut = code !== 'ON_DEMAND' && isDerivable({ code, message });
   const helps = status !== 'WAITING' && status !== 'IN_PROGRESS' && !isRuledOut;
   const label = problem.kind === 'BLOCKED' || retry ? 'Retry' : 'Replicate now';
-  return createProblem(
+  const described = createProblem(
     { clusterId, node, vmid },
     {
       ...identifyCause(code, { node, vmid }, problem.title),
@@ -120,12 +141,26 @@ function describeCopy(
       remedy: helps ? { commands: [...grant, run], action: { label, mutation: 'replicate', input } } : null,
     },
   );
+  if (!failure) return described;
+  if (exclusion && failure.kind === 'REPLICA')
+    return { ...described, message: addSentence(message, 'It is tried again only on request') };
+  return { ...described, retry: planNextAttempt(failure, policy) };
+}
+
+function explainLack(
+  lack: Lack,
+  failure: FailedAttempt | undefined,
+): Pick<Lack, 'reasonCode' | 'reason' | 'cause'> {
+  if (failure?.kind !== 'UPDATE') return lack;
+  return { reasonCode: failure.code, reason: describeFailure(failure), cause: failure.cause };
 }
 
 /** A copy or transfer whose source cannot be read waits for the source's node. */
 function waitForSource(code: string, node: string | null | undefined): Pick<Problem, 'waitsFor'> {
   return code === 'SOURCE_UNAVAILABLE' && node ? { waitsFor: [{ node, code: 'NODE_OFFLINE' }] } : {};
 }
+
+type Lack = NonNullable<NodePlacement['lack']>;
 
 const noReason = { reasonCode: null, reason: null, cause: undefined };
 
@@ -166,10 +201,11 @@ function listPlanProblems({ id, blockers, policyWarnings }: ClusterEvaluation): 
  * @param findings - What scans have found in all clusters. One that is the reason for a blocker takes its place.
  */
 export function listLinkProblems(
-  { id, blockers, originals }: ClusterEvaluation,
+  cluster: ClusterEvaluation,
   evaluation: Evaluation,
   findings: readonly Problem[],
 ): Problem[] {
+  const { id, policy, originals } = cluster;
   const { links, clusters } = evaluation;
   const visible = links.filter(
     ({ fromId, toId }) => fromId === id && clusters.some((other) => other.id === toId),
@@ -192,10 +228,15 @@ export function listLinkProblems(
       remedy,
     };
   });
-  const blocked = blockers.flatMap((blocker) => {
+  const failed = visible.flatMap((link) => listLinkFailures(cluster, link, evaluation));
+  const hasFailed = ({ templateId, linkTo, kind }: Blocker) =>
+    kind === 'FAILED' && failed.some((other) => other.templateId === templateId && other.linkTo === linkTo);
+  const blockers: LinkBlocker[] = [...cluster.blockers.filter((blocker) => !hasFailed(blocker)), ...failed];
+  const blocked = blockers.flatMap(({ failure, ...blocker }) => {
     const link = visible.find(({ toId }) => toId === blocker.linkTo);
     if (!link) return [];
-    const problem = describeBlocker(id, blocker);
+    const retry = failure && planNextAttempt(failure, policy, link);
+    const problem = { ...describeBlocker(id, blocker), ...(retry && { retry }) };
     const found = findings.find((finding) => isCauseOf(finding, problem));
     const source = originals.find((original) => original.id === blocker.templateId);
     const isBlocked = (successor: EvaluatedOriginal) =>
@@ -207,6 +248,35 @@ export function listLinkProblems(
     return problem.severity === 'ERROR' ? { ...found, severity: problem.severity } : found;
   });
   return [...paused, ...blocked];
+}
+
+type LinkBlocker = Blocker & { readonly failure?: FailedAttempt };
+
+/** Lists the failed transfers and updates that a link still has to make, and that nothing else blocks. */
+function listLinkFailures(
+  { id, originals, blockers }: ClusterEvaluation,
+  link: Evaluation['links'][number],
+  evaluation: Evaluation,
+): LinkBlocker[] {
+  const linkTo = link.toId;
+  const copies = evaluation.clusters.find((cluster) => cluster.id === linkTo)?.originals ?? [];
+  return originals.flatMap((original) => {
+    const { id: templateId, vmid } = original;
+    const own = original.failures.filter((failure) => failure.linkTo === linkTo);
+    if (own.length === 0 || link.paused || original.withdrawal) return [];
+    const stored = blockers.filter((item) => item.linkTo === linkTo && item.templateId === templateId);
+    if (stored.some(({ kind }) => kind === 'BLOCKED')) return [];
+    const copy = copies.find((row) => row.sourceClusterId === id && row.buildId === original.buildId);
+    const gaps = listLinkGaps({ ...evaluation, links: [link] }, (row) => row === original);
+    const isOutstanding = ({ kind }: FailedAttempt) =>
+      copy?.integrity === 'DRIFTED' ||
+      (kind === 'TRANSFER' && (gaps.length > 0 || copy?.integrity === 'DISK_MISSING'));
+    const [failure] = own.filter(isOutstanding).sort((a, b) => b.failedAt - a.failedAt);
+    if (!failure) return [];
+    const message = `${getProxmoxName(original)} (${vmid}) to ${linkTo}: ${describeFailure(failure)}`;
+    const reason = { code: 'PREVIOUSLY_REJECTED', message, cause: failure.cause };
+    return { ...reason, subject: 'link', kind: 'FAILED', templateId, vmid, linkTo, failure };
+  });
 }
 
 /** Describes a blocker of a removal or, if `linkTo` is set, of a transfer. */
@@ -226,7 +296,8 @@ function describeBlocker(
   const commands = [...check, command];
   // Transfers that wait for one cause become one problem, whose remedy then names all their templates.
   const isShared = linkTo !== undefined && blocker.vmid && discriminator !== blocker.vmid;
-  const run = isShared ? createRunRemedy(clusterId, 'Retry', blocker.vmid) : undefined;
+  const run =
+    isShared || blocker.kind === 'FAILED' ? createRunRemedy(clusterId, 'Retry', blocker.vmid) : undefined;
   // The plan would only repeat the message about one guest.
   const isComplete = linkTo === undefined && discriminator === blocker.vmid;
   return createProblem(

@@ -11,6 +11,7 @@ import { attributeToCauses, groupProblems, omitFutileRuns } from './causes.ts';
 import { addChannelProblems } from './channels.ts';
 import { readEditedRuleProblems } from './edited-link-rules.ts';
 import { readExpiryProblems } from './expiry.ts';
+import { addRetries } from './failures.ts';
 import { readForeignHosts } from './hosts.ts';
 import { readHubProblems } from './hub.ts';
 import { omitDriftInUse } from './in-use.ts';
@@ -79,7 +80,7 @@ export async function listProblems(
     ...describeUnconfirmedPromotions(clusters.flatMap(({ unconfirmed }) => unconfirmed)),
     ...recorded.flat(),
   ]);
-  const causes = attributeToCauses(omitFutileRuns(omitDriftInUse(all)));
+  const causes = attributeToCauses(omitFutileRuns(omitDriftInUse(addRetries(all, clusters, clock.now()))));
   return addStates(store, groupProblems(causes.sort(compareProblems)), clock.now());
 }
 

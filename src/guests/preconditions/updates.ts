@@ -13,8 +13,6 @@ interface UpdateRequest {
   expected: Settings;
   /** The permissions of the account that would update the copy. If undefined, they are assumed to suffice. */
   permissions: Permissions | undefined;
-  /** The `basis` of each update that Proxmox has rejected. */
-  rejected: ReadonlySet<string> | undefined;
 }
 
 /** Plans the in-place update of a drifted copy. Returns undefined if the copy must be replaced instead. */
@@ -23,13 +21,11 @@ export function planUpdate({
   copy,
   expected,
   permissions,
-  rejected,
-}: UpdateRequest): PlannedUpdate | undefined {
+}: UpdateRequest): Omit<PlannedUpdate, 'basis'> | undefined {
   const { vmid, node, kind, name, details } = copy;
   const { generation } = details;
-  const basis = `${generation}:${digestSettings(expected)}`;
   // The masked password may have changed together with the visible settings, and only cloning copies it.
-  if ('cipassword' in expected || rejected?.has(basis)) return undefined;
+  if ('cipassword' in expected) return undefined;
   const keys = listDifferences(details, expected);
   const granted = permissions && (permissions[`/vms/${vmid}`] ?? permissions['/vms'] ?? {});
   const canSet = (key: string) =>
@@ -43,7 +39,6 @@ export function planUpdate({
     sourceNode: source.node,
     sourceGeneration: source.details.generation,
     targetNode: node,
-    basis,
     recipe: { vmid, node, generation, keys, baseline: digestSettings(details.settings) },
   };
 }

@@ -1,13 +1,5 @@
-import type { ReplicationRequest } from '../../../src/features/replication/types.ts';
-import {
-  buildWorld,
-  clusterId,
-  machine,
-  type LocalStorage,
-} from '../../features/replication/support/small-world.ts';
-import type { TestServer } from '../../support/environment/environment.ts';
+import { buildWorld, machine, type LocalStorage } from '../../features/replication/support/small-world.ts';
 import { audit, labelDisks } from './support/audit.ts';
-import { injectedErrors } from './support/injector.ts';
 import type { Scenario } from './support/scenario.ts';
 
 const mebibyte = 1024 ** 2;
@@ -33,26 +25,9 @@ export function replicationScenario(storage: LocalStorage): Scenario {
       }),
     ),
     submit: async ({ replicator }) => {
-      const requests = await findInjectedRejections(replicator);
       const runs = await replicator.request({ trigger: 'COMMAND' });
-      for (const request of requests)
-        runs.push(...(await replicator.request({ ...request, trigger: 'COMMAND' })));
       for (const { id } of runs) await replicator.finished(id);
     },
     audit,
   };
 }
-
-/**
- * Finds placements that injected errors have blocked. They need an explicit retry, because nothing in the
- * cluster will change. Placements blocked by user interference must recover automatically.
- */
-async function findInjectedRejections(replicator: TestServer['replicator']): Promise<RetryRequest[]> {
-  const [plan] = await replicator.plan({ clusterId });
-  const rejected = (plan?.lines ?? []).filter(({ reasonCode }) => reasonCode === 'PREVIOUSLY_REJECTED');
-  return rejected
-    .filter(({ reason = '' }) => injectedErrors.some((message) => reason.includes(message)))
-    .map(({ sourceVmid, targetNode }) => ({ vmids: [sourceVmid], nodes: [targetNode], retry: true }));
-}
-
-type RetryRequest = Pick<ReplicationRequest, 'vmids' | 'nodes' | 'retry'>;

@@ -15,6 +15,7 @@ import { withLowVmids } from '../../support/low-vmids.ts';
 import { createScaledClock } from '../../support/scaled-clock.ts';
 import { findScenario } from './scenarios.ts';
 import { createFaultInjector } from './support/injector.ts';
+import { waitForRetries } from './support/retries.ts';
 
 const optionsSchema = z.object({
   scenario: z.string(),
@@ -73,6 +74,7 @@ process.send?.('settled');
 
 async function handleMessage(message: unknown): Promise<void> {
   if (message === 'submit') {
+    await waitForRetries(server);
     await scenario.submit(server, { random });
     process.send?.('settled');
   }

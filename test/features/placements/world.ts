@@ -14,9 +14,10 @@ import {
 import type {
   Catalog,
   ClusterSnapshot,
-  SnapshotStep,
   SnapshotTemplate,
 } from '../../../src/features/placements/snapshot.ts';
+import type { SnapshotStep } from '../../../src/features/placements/steps.ts';
+import { failedAttempt } from '../../support/failed-attempt.ts';
 
 export const clusterId = 'lab';
 export const nodeNames = ['pve1', 'pve2', 'pve3'];
@@ -106,7 +107,6 @@ export function buildSnapshot(world: World): { cluster: ClusterSnapshot; catalog
     errorCode: null,
     errorMessage: null,
     errorCause: null,
-    rejectedAt: null,
   };
   const cluster: ClusterSnapshot = {
     id: clusterId,
@@ -121,6 +121,19 @@ export function buildSnapshot(world: World): { cluster: ClusterSnapshot; catalog
     storages: nodeNames.flatMap((node) =>
       ['lvm', 'nas'].map((name) => ({ node, name, shared: name === 'nas', active: true })),
     ),
+    failures:
+      step?.phase === 'FAILED'
+        ? [
+            failedAttempt({
+              sourceVmid: step.sourceVmid,
+              sourceGeneration: step.sourceGeneration ?? `guest-${step.sourceVmid}`,
+              message: step.errorMessage ?? '',
+              ...(step.remoteClusterId
+                ? { kind: 'TRANSFER', linkTo: step.remoteClusterId }
+                : { node: step.targetNode }),
+            }),
+          ]
+        : [],
     steps: step
       ? [{ id: 1, clusterId, sourceGeneration: `guest-${step.sourceVmid}`, ...unset, ...step }]
       : [],

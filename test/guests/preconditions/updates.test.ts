@@ -11,7 +11,7 @@ function observe(vmid: number, config: Config) {
 }
 
 /** Plans the update of a copy after `change` was made to its original. */
-function plan(change: Config, privilege: string, rejected?: ReadonlySet<string>) {
+function plan(change: Config, privilege: string) {
   const source = observe(9000, change);
   const permissions = { '/vms': { [`VM.Config.${privilege}`]: true } };
   return planUpdate({
@@ -19,7 +19,6 @@ function plan(change: Config, privilege: string, rejected?: ReadonlySet<string>)
     copy: observe(100, {}),
     expected: source.details.settings,
     permissions,
-    rejected,
   });
 }
 
@@ -35,10 +34,4 @@ test.each<[Config, string, string[] | undefined]>([
   [{}, 'Memory', undefined],
 ])('after the change %j, an account with VM.Config.%s updates %j in place', (change, privilege, keys) => {
   expect(plan(change, privilege)?.recipe.keys).toEqual(keys);
-});
-
-test('a rejected update is planned again only for other settings', () => {
-  const rejected = new Set([plan({ memory: '2048' }, 'Memory')?.basis ?? '']);
-  expect(plan({ memory: '2048' }, 'Memory', rejected)).toBeUndefined();
-  expect(plan({ memory: '4096' }, 'Memory', rejected)).toBeDefined();
 });

@@ -36,7 +36,7 @@ Examples:
 export function registerReplicate(group: Command, context: CliContext): void {
   registerPlan(group, context);
   const run = addRequestOptions(group.command('run').description('create missing replicas and show progress'))
-    .option('--retry', 'retry copy operations that Proxmox previously rejected')
+    .option('--retry', 'repeat failed copies now, without waiting')
     .option('--no-wait', 'queue the run and exit, leaving a server to execute it')
     .addHelpText('after', runExamples);
   addApiOptions(addWatchOptions(run)).action((options: RunOptions) => startRun(options, context));

@@ -34,7 +34,7 @@ export function registerPlan(group: Command, context: CliContext): void {
       .description('show what a replication run would do and which replicas cannot be created'),
   )
     .option('--all', 'also list replicas that are already synced or are excluded from replication')
-    .option('--retry', 'include copy operations that Proxmox previously rejected');
+    .option('--retry', 'include failed copies that are still waiting');
   addApiOptions(command).action((options: PlanOptions) => printPlan(options, context));
 }
 

@@ -16,12 +16,13 @@ import type { Reason } from '../../../lib/reason.ts';
 import { createToken } from '../../../lib/token.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Store } from '../../../store/store.ts';
-import { createAliasAvoider, readClusterEvaluation } from '../../placements/index.ts';
+import { createAliasAvoider, formatBasis, readClusterEvaluation } from '../../placements/index.ts';
 import type { PlannerContext, PlannedStepSpec, PlannerResult } from '../../replication/index.ts';
 import { getClient, type LinkContext } from '../context.ts';
 import type { Link } from '../link.ts';
 import { loadLinkPlan } from '../plan-loader.ts';
 import { isOutage, listLinkFindings, toLinkFinding } from '../plan/findings.ts';
+import { decideTransferRetry } from '../plan/transfer.ts';
 import type { LinkPlan, PlannedTransfer } from '../plan/types.ts';
 import { readLinks } from '../repository.ts';
 import { isSlotComplete, findDueSlot, recordSlot } from '../schedule.ts';
@@ -102,7 +103,7 @@ async function planStepsForLink(
   const slot = request === undefined ? await findDueSlot(context, link) : undefined;
   const isDue = !link.paused && (request !== undefined || slot !== undefined);
   try {
-    const { plan, target } = await loadLinkPlan(context, link, { observation, request, signal });
+    const { plan, target, input } = await loadLinkPlan(context, link, { observation, request, signal });
     logPlan(context, plan);
     const client = getClient(context, link.to);
     const targetScan = { client, store, observation: target, signal };
@@ -112,10 +113,12 @@ async function planStepsForLink(
       ({ marker }) => marker.kind === 'link-copy' && marker.transfer.from === link.from,
     );
     const canStart = plan.blocker === undefined && isDue;
-    // Copies that have already arrived are converted regardless of blockers and schedule.
-    const conversions = targetCopies.filter(isUnlocked).map((guest) => {
+    // Copies that have already arrived are converted regardless of blockers and schedule, but wait after a failure.
+    const conversions = targetCopies.filter(isUnlocked).flatMap((guest) => {
       const transfer = canStart ? plan.steps.find((step) => isCloneFor(guest, step)) : undefined;
-      return toConversionSpec(guest, link, transfer);
+      const attempt = transfer ?? { sourceVmid: guest.marker.source, basis: {} };
+      const { wait, basis } = decideTransferRetry(attempt, input);
+      return wait ? [] : { ...toConversionSpec(guest, link, transfer), basis: formatBasis(basis) };
     });
     const findings =
       plan.blocker && isOutage(plan.blocker)
@@ -181,10 +184,11 @@ function toTransferSpec(step: PlannedTransfer, link: Link, token: string): Clone
     method: 'REMOTE_MIGRATE',
     name,
     bytes: BigInt(step.bytes),
+    basis: formatBasis(basis),
     remote: { clusterId: link.to, node, vmid },
     recipe: {
       ...clone,
-      crossing: { storage, bridge, basis, vmids, concurrency: link.concurrency },
+      crossing: { storage, bridge, vmids, concurrency: link.concurrency },
     },
   };
 }
@@ -257,7 +261,7 @@ function toConversionSpec(
   { address, config, marker }: LeftoverTransfer,
   link: Link,
   transfer: PlannedTransfer | undefined,
-): PlannedStepSpec {
+): PlannedStepSpec & CloneStepSpec {
   const { source: sourceVmid, generation: sourceGeneration, token } = marker;
   if (transfer?.node === address.node)
     return { ...toTransferSpec({ ...transfer, vmid: address.vmid }, link, token), adoptedIn: 'CONVERTING' };

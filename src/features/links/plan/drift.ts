@@ -1,8 +1,7 @@
-import { planUpdate, type PlannedUpdate } from '../../../guests/index.ts';
 import { compareCopy, describeExpectation, type Expectation } from '../../../inventory/drift.ts';
 import { withBridges } from '../../../inventory/settings.ts';
 import { mapName } from '../../../lib/name-map.ts';
-import type { PlanTemplate } from '../../replication/index.ts';
+import { draftUpdate, type PlanTemplate, type UpdateDraft } from '../../replication/index.ts';
 import { mapNetworkDevices, type Link } from '../link.ts';
 import { formatMapping } from './transfer.ts';
 import type { LinkPlanInput } from './types.ts';
@@ -30,29 +29,28 @@ export function compareWithOriginal(copy: PlanTemplate, original: PlanTemplate, 
  * affected settings.
  */
 export function planCopyUpdate(
-  { observed, expected, integrity }: ComparedCopy,
+  copy: ComparedCopy,
   original: PlanTemplate,
-  { link, target, rejectedUpdates }: LinkPlanInput,
-): PlannedUpdate | undefined {
+  { link, source, target, failures, request }: LinkPlanInput,
+): UpdateDraft | undefined {
+  const { observed, expected, integrity } = copy;
   if (integrity !== 'DRIFTED' || !observed || !expected || !original.observed) return undefined;
   const bridges = original.observed.details.needs.networkDevices.map(({ bridge }) => bridge);
   // Planning a transfer reports the missing bridge.
   const visible = target.facts.bridges.get(observed.node);
   if (visible?.size && bridges.some((name) => !visible.has(mapName(link.bridge, name)))) return undefined;
-  const update = planUpdate({
-    source: original.observed,
-    copy: observed,
-    expected: expected.settings,
-    permissions: target.endpoints.find(({ node }) => node !== undefined)?.permissions,
-    rejected: rejectedUpdates,
-  });
-  return (
-    update && {
-      ...update,
-      targetNode: update.sourceNode,
-      remoteClusterId: link.to,
-      remoteNode: observed.node,
-      recipe: { ...update.recipe, bridges: formatMapping(bridges, link.bridge) },
-    }
+  const permissions = target.endpoints.find(({ node }) => node !== undefined)?.permissions;
+  const draft = draftUpdate(
+    { source: original.observed, copy: observed, expected: expected.settings, permissions },
+    { copy, linkTo: link.to, failures, request, now: source.observation.at },
   );
+  if (!draft) return undefined;
+  const step = {
+    ...draft.step,
+    targetNode: draft.step.sourceNode,
+    remoteClusterId: link.to,
+    remoteNode: observed.node,
+    recipe: { ...draft.step.recipe, bridges: formatMapping(bridges, link.bridge) },
+  };
+  return { ...draft, step };
 }

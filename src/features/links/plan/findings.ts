@@ -53,7 +53,7 @@ export function listLinkFindings(
     const findings = listLastingWarnings(warnings).map((warning) => report('DEGRADED', warning));
     const isExcluded = status === 'EXCLUDED' || (status === 'OUTDATED' && withheldCodes.has(reason?.code));
     if (reason && !isExcluded && reason.code !== 'NOT_REQUESTED' && !isRecorded(reason))
-      findings.push(report(status === 'FAILED' ? status : 'BLOCKED', reason));
+      findings.push(report(reason.code === 'PREVIOUSLY_REJECTED' ? 'FAILED' : 'BLOCKED', reason));
     if (bytes !== undefined && !isStarting)
       findings.push(
         report('PENDING', {

@@ -86,12 +86,15 @@ function planOriginal(
   const reason = blocker ?? findExclusion(original, { input, hasCopy: false });
   const update =
     reason || input.running.has(original.vmid) ? undefined : planCopyUpdate(compared, original, input);
-  if (update) return { update, line: { ...line, status: 'OUTDATED' } };
-  const planned = planNewCopy({ original, copy }, context, blocker);
-  return {
-    ...planned,
-    line: { ...planned.line, warnings: [...warnings, ...planned.line.warnings] },
+  const replace = (): OriginalPlan => {
+    const planned = planNewCopy({ original, copy }, context, blocker);
+    return { ...planned, line: { ...planned.line, warnings: [...warnings, ...planned.line.warnings] } };
   };
+  if (!update) return replace();
+  const replacement = update.prefersReplacement ? replace() : undefined;
+  if (replacement?.step) return replacement;
+  if (update.wait) return { line: { ...line, status: 'OUTDATED', reason: update.wait } };
+  return { update: update.step, line: { ...line, status: 'OUTDATED' } };
 }
 
 /** Plans the transfer of an original that has no usable copy. `copy` is the copy to replace, if any. */

@@ -17,7 +17,15 @@ import { mapName } from '../../../lib/name-map.ts';
 import type { Reason } from '../../../lib/reason.ts';
 import { quoteShell } from '../../../lib/shell.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
-import { computeInitialTags, type ReplicationPolicy } from '../../placements/index.ts';
+import {
+  computeInitialTags,
+  decideRetry,
+  findFailure,
+  listRooms,
+  type PlanBasis,
+  type RetryDecision,
+  type ReplicationPolicy,
+} from '../../placements/index.ts';
 import {
   digestPrivileges,
   type ClusterModel,
@@ -61,12 +69,15 @@ export function planTransfer(original: ObservedPlanTemplate, context: TransferCo
     return { reason: { code: 'NO_FREE_VMID', message } };
   }
   const step = toPlannedTransfer(original, { copy, destination, vmid: free, pool: location.pool, input });
-  const repeated = findPreviousRejection(step, input);
-  if (repeated) return { reason: repeated };
+  const { wait, basis } = decideTransferRetry(step, input);
+  if (wait) return { reason: wait };
   const reservation = reserveSpace(copy, destination, context);
   return 'reason' in reservation
     ? reservation
-    : { step, warnings: [...reservation.warnings, ...destination.warnings, ...listPoolWarnings(input)] };
+    : {
+        step: { ...step, basis },
+        warnings: [...reservation.warnings, ...destination.warnings, ...listPoolWarnings(input)],
+      };
 }
 
 /** The clone leaves the cluster, so it joins a pool only if the account's privileges depend on that. */
@@ -155,6 +166,8 @@ function toPlannedTransfer(
   );
   // The chosen endpoint varies with the free space, so the basis covers all endpoints.
   const endpoints = link.endpoints.map(({ host, port }) => `${host}:${port}`).sort();
+  const via = destination.conversion?.via ? [destination.conversion.via] : [];
+  const targetNames = destination.disks.map((disk) => disk.storage.name);
   const ranges = [input.source.policy.vmidRange, target.policy.vmidRange];
   return {
     guestKind: kind,
@@ -172,7 +185,20 @@ function toPlannedTransfer(
       ...planClone(copy, destination, { ...input.source.policy, pool }),
       set: { tags: planTags(observed.tags, input) },
     },
-    basis: digest([details.digest, storage, bridge, endpoints, privileges, ranges]),
+    basis: {
+      template: details.digest,
+      policy: digest(ranges),
+      rights: digest(privileges),
+      method: digest([storage, bridge, endpoints]),
+      rooms: [
+        ...listRooms(link.from, [...new Set([...copy.disks.map((disk) => disk.storage), ...via])]),
+        // The destination varies with the free space too.
+        ...listRooms(
+          link.to,
+          target.observation.storages.filter((item) => targetNames.includes(item.name)),
+        ),
+      ],
+    },
   };
 }
 
@@ -204,11 +230,13 @@ export function formatMapping(names: readonly string[], map: Readonly<Record<str
   return names.map((name) => `${name}:${mapName(map, name)}`).join(',');
 }
 
-function findPreviousRejection(step: PlannedTransfer, { rejections = [], request, link }: LinkPlanInput) {
-  const previous = rejections.find(({ sourceVmid }) => sourceVmid === step.sourceVmid);
-  if (previous === undefined || previous.basis !== step.basis || request?.retry) return undefined;
-  const message = `${previous.message.replace(/\.$/, '')} (run ${previous.runId}). The transfer is not retried until the template, the link or the token's privileges change. To retry now, run: template-hub replicate run --retry --cluster ${link.from} --vmid ${step.sourceVmid}`;
-  return { code: 'PREVIOUSLY_REJECTED', message, cause: previous.cause } as const;
+/** Decides whether the transfer of an original may be attempted now. */
+export function decideTransferRetry(
+  { sourceVmid, basis }: { sourceVmid: number; basis: PlanBasis },
+  { failures, request, link, source }: LinkPlanInput,
+): RetryDecision {
+  const failure = findFailure(failures, { kind: 'TRANSFER', sourceVmid, linkTo: link.to });
+  return decideRetry(failure, { basis, now: source.observation.at, isForced: request?.retry });
 }
 
 /** Reserves temporary space in the source cluster and permanent space in the target cluster. */

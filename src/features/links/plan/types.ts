@@ -5,7 +5,7 @@ import type { Reason } from '../../../lib/reason.ts';
 import type { VmidRange } from '../../../lib/vmid.ts';
 import type { AccountAccess, Permissions } from '../../../proxmox/endpoints/access.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
-import type { ReplicationPolicy } from '../../placements/index.ts';
+import type { PlanBasis, ReplicationPolicy } from '../../placements/index.ts';
 import type { PlanInput, PlannedPlacementStatus } from '../../replication/index.ts';
 import type { Link } from '../link.ts';
 
@@ -35,20 +35,7 @@ export interface EndpointFacts {
   error?: string;
 }
 
-/** A transfer that Proxmox rejected with a permanent error. */
-export interface RejectedTransfer {
-  sourceVmid: number;
-  runId: number;
-  message: string;
-  cause?: Reason['cause'];
-  /** A digest of the planning inputs. The transfer is retried if the digest changes. */
-  basis: string;
-}
-
-export interface LinkPlanInput extends Pick<
-  PlanInput,
-  'rejectedUpdates' | 'retired' | 'revoked' | 'request'
-> {
+export interface LinkPlanInput extends Pick<PlanInput, 'failures' | 'retired' | 'revoked' | 'request'> {
   link: Link;
   source: LinkSide & { facts: ClusterFacts };
   target: LinkSide & {
@@ -64,7 +51,6 @@ export interface LinkPlanInput extends Pick<
   leftovers?: readonly string[];
   /** VMIDs of the originals with a transfer in progress. */
   running: ReadonlySet<number>;
-  rejections?: readonly RejectedTransfer[];
 }
 
 /** The status of one original template's transfer to the target cluster. */
@@ -100,7 +86,7 @@ export interface PlannedTransfer {
   vmids?: ReplicationPolicy['vmidRange'];
   /** The options of the temporary clone in the source cluster. */
   clone: CloneOptionsInput;
-  basis: string;
+  basis: PlanBasis;
 }
 
 export interface LinkPlan {

@@ -11,8 +11,13 @@ import { isPublished } from '../../../inventory/lineage/publication.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { StepChange, StepRow } from '../../../jobs/index.ts';
 import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
-import { formatReplicaName, type ReplicationPolicy } from '../../placements/index.ts';
-import { formatBasis, hasBasisChanged, parseBasis } from '../plan/rejections.ts';
+import {
+  formatBasis,
+  formatReplicaName,
+  hasBasisChanged,
+  parseBasis,
+  type ReplicationPolicy,
+} from '../../placements/index.ts';
 import type { Plan, PlannedStep, PlanRequest } from '../plan/types.ts';
 import type { ReplicationRunContext } from '../runtime.ts';
 
@@ -187,8 +192,9 @@ function resumeStep(
   // If the copy method has changed, only roll back. The newly planned step creates the replica.
   const shouldRetry = demand === 'PLANNED' && !hasMethodChanged(step, plan);
   const parameters = formatCloneState({ ...state, verdict: shouldRetry ? 'RETRY' : 'CANCEL', rounds: 0 });
-  // A step that only rolls back keeps its rejection record and copies no data.
-  const retained = shouldRetry ? renew(step, plan) : { rejectedAt: step.rejectedAt, bytesTotal: 0n };
+  // A step that only rolls back keeps the time of its failure, from which the wait counts, and copies no data.
+  const failedAt = step.rejectedAt ?? (step.phase === 'FAILED' ? step.finishedAt : null);
+  const retained = shouldRetry ? renew(step, plan) : { rejectedAt: failedAt, bytesTotal: 0n };
   const change = { ...reset, ...retained, phase: 'ROLLING_BACK', parameters } as const;
   return { step, change, active: shouldRetry || demand !== 'PLANNED' };
 }
@@ -219,7 +225,9 @@ function findDemand(step: StepRow, { steps, placements }: Plan): 'PLANNED' | 'EX
   );
   if (placement === undefined) return 'EXCLUDED';
   const settled = placement.status === 'PRESENT' || placement.status === 'EXCLUDED';
-  return settled || placement.reason?.code === 'PREVIOUSLY_REJECTED' ? 'EXCLUDED' : 'UNKNOWN';
+  // A rollback does not wait for the next attempt, because its guest may take the very space that the attempt needs.
+  const isHeldBack = placement.reason !== undefined && placement.reason.code !== 'NOT_REQUESTED';
+  return settled || (isHeldBack && readCloneState(step).verdict !== undefined) ? 'EXCLUDED' : 'UNKNOWN';
 }
 
 const doneColumns = { phase: 'DONE', errorCode: null, errorMessage: null, errorDetail: null } as const;

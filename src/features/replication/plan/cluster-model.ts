@@ -12,6 +12,7 @@ import type { PlanInput, PlanRow, RunningStep } from './types.ts';
 
 /** The planner's indexed view of a cluster, which joins the scan with the database rows. */
 export interface ClusterModel {
+  clusterId: string;
   nodes: ObservedNode[];
   storages: StorageMap;
   /** The original templates and class base templates, sorted by VMID. */
@@ -62,6 +63,7 @@ export function buildClusterModel({
   const sources = items.filter(({ lineage }) => lineage.role !== 'replica');
   const replicas = items.filter(({ lineage }) => lineage.role === 'replica');
   return {
+    clusterId: observation.clusterId,
     nodes,
     storages: createStorageMap(observation.storages),
     sources,

@@ -1,9 +1,20 @@
 import { planUpdate, type PlannedUpdate, type ReasonCode, type WarningCode } from '../../../guests/index.ts';
 import type { IntegrityResult } from '../../../inventory/integrity.ts';
+import { digestSettings } from '../../../inventory/settings.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';
+import { digest } from '../../../lib/digest.ts';
 import type { Reason } from '../../../lib/reason.ts';
-import { findVersionExclusion, type ClusterEvaluation } from '../../placements/index.ts';
+import {
+  decideRetry,
+  findFailure,
+  findVersionExclusion,
+  formatBasis,
+  type ClusterEvaluation,
+  type RetryDecision,
+} from '../../placements/index.ts';
+import { digestPrivileges } from './basis.ts';
 import type { PlanContext, PlanTemplate } from './cluster-model.ts';
+import type { PlanInput } from './types.ts';
 
 /** Returns whether a run must update or replace a copy. */
 export function needsRepair({ integrity }: Pick<IntegrityResult, 'integrity'>): boolean {
@@ -62,7 +73,7 @@ export function planReplicaUpdate(
   replica: PlanTemplate,
   source: PlanTemplate,
   { input }: PlanContext,
-): PlannedUpdate | undefined {
+): UpdateDraft | undefined {
   if (
     replica.integrity !== 'DRIFTED' ||
     source.integrity !== 'VERIFIED' ||
@@ -70,11 +81,47 @@ export function planReplicaUpdate(
     !source.observed
   )
     return undefined;
-  return planUpdate({
+  const request = {
     source: source.observed,
     copy: replica.observed,
     expected: source.observed.details.settings,
     permissions: input.facts?.permissions,
-    rejected: input.rejectedUpdates,
-  });
+  };
+  return draftUpdate(request, { ...input, now: input.observation.at, copy: replica });
+}
+
+/** An update in place, which may have to wait after a failure. */
+export interface UpdateDraft extends Omit<RetryDecision, 'basis'> {
+  step: PlannedUpdate;
+  copy: PlanTemplate;
+  /** Whether the update has failed so often that a new copy takes its place, as long as one is possible. */
+  prefersReplacement: boolean;
+}
+
+/** Proxmox can refuse for good to set an option that a clone inherits, such as one that only root may set. */
+const failuresBeforeReplacement = 2;
+
+interface UpdateContext extends Pick<PlanInput, 'failures' | 'request'> {
+  copy: PlanTemplate;
+  /** The cluster of a link copy. */
+  linkTo?: string;
+  now: number;
+}
+
+/** Plans the update of a replica or link copy. Returns undefined if only a new copy can have the settings. */
+export function draftUpdate(
+  update: Parameters<typeof planUpdate>[0],
+  { copy, linkTo, failures, request, now }: UpdateContext,
+): UpdateDraft | undefined {
+  const step = planUpdate(update);
+  if (!step) return undefined;
+  const { vmid, node, generation, baseline } = step.recipe;
+  const inputs = {
+    template: digest([generation, baseline, digestSettings(update.expected)]),
+    rights: update.permissions && digestPrivileges(update.permissions, [vmid]),
+  };
+  const failure = findFailure(failures, { ...step, ...(linkTo === undefined ? { node } : { linkTo }) });
+  const { basis, ...decision } = decideRetry(failure, { basis: inputs, now, isForced: request?.retry });
+  const prefersReplacement = (basis.failures ?? 0) >= failuresBeforeReplacement;
+  return { ...decision, step: { ...step, basis: formatBasis(basis) }, copy, prefersReplacement };
 }

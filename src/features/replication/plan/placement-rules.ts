@@ -1,10 +1,4 @@
-import {
-  createSpaceLedger,
-  findBlocker,
-  type PlannedUpdate,
-  type ReasonCode,
-  type WarningCode,
-} from '../../../guests/index.ts';
+import { createSpaceLedger, findBlocker, type ReasonCode, type WarningCode } from '../../../guests/index.ts';
 import { getProxmoxName } from '../../../inventory/assigned-name.ts';
 import { listCloneStorages, readCloneStorages } from '../../../inventory/shared-storage.ts';
 import type { Reason } from '../../../lib/reason.ts';
@@ -26,10 +20,10 @@ import {
 } from './cluster-model.ts';
 import {
   findRepeatedDiskLoss,
-  listRepairWarnings,
   needsRepair,
   permitsUpdate,
   planReplicaUpdate,
+  type UpdateDraft,
 } from './drift.ts';
 import { listCopies, listSubstitutes } from './sources.ts';
 import { draftStep } from './step-draft.ts';
@@ -46,7 +40,7 @@ export interface CopyCandidate {
 export interface PlacementEvaluation {
   placement: PlannedPlacement;
   candidate?: CopyCandidate;
-  update?: PlannedUpdate;
+  update?: UpdateDraft;
 }
 
 /** Decides whether a node needs a replica of a template. Storage and free space are checked later. */
@@ -98,12 +92,11 @@ function evaluateOutdated(
   const mayUpdate =
     isSameBuild(outdated, source) && permitsUpdate(reason) && isRequested(input.request, candidate);
   const update = mayUpdate ? planReplicaUpdate(outdated, source, { input, model }) : undefined;
-  if (update)
-    return { placement: { ...placement, method: 'UPDATE', warnings: listRepairWarnings(outdated) }, update };
-  if (reason) return { placement: { ...placement, reason } };
-  if (input.policy.outdated === 'replace' || outdated.integrity === 'DISK_MISSING')
-    return { placement, candidate };
-  return { placement: { ...placement, reason: outdatedKept } };
+  const mayReplace =
+    !reason && (input.policy.outdated === 'replace' || outdated.integrity === 'DISK_MISSING');
+  if (mayReplace) return { placement, candidate, update };
+  if (update) return { placement, update };
+  return { placement: { ...placement, reason: reason ?? outdatedKept } };
 }
 
 /** Describes a template for the requirement rule, from the scan or, failing that, from the database. */

@@ -1,7 +1,12 @@
-import { createSpaceLedger, type ReasonCode, type SpaceLedger } from '../../../guests/index.ts';
+import {
+  createSpaceLedger,
+  type PlannedUpdate,
+  type ReasonCode,
+  type SpaceLedger,
+} from '../../../guests/index.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import type { Reason } from '../../../lib/reason.ts';
-import { findUnknownPolicyNames } from '../../placements/index.ts';
+import { decideRetry, findFailure, findUnknownPolicyNames } from '../../placements/index.ts';
 import { buildClusterModel, type PlanContext } from './cluster-model.ts';
 import { listRepairWarnings } from './drift.ts';
 import {
@@ -11,7 +16,6 @@ import {
   listSameNameWarnings,
   type PlacementEvaluation,
 } from './placement-rules.ts';
-import { findRejectionBlocker } from './rejections.ts';
 import { planOriginalRemovals, planReplicaRemovals } from './removals.ts';
 import { listCopies, planSources } from './sources.ts';
 import { draftStep, type StepDraft } from './step-draft.ts';
@@ -40,7 +44,7 @@ export function planReplication(input: PlanInput): Plan {
     placements: results.map(({ placement }) => placement).sort(bySourceAndNode),
     steps,
     storageUse: sumStorageUse(drafts),
-    updates: blocker ? [] : evaluations.flatMap(({ update }) => update ?? []),
+    updates: blocker ? [] : results.flatMap(({ update }) => update ?? []),
     warnings: findUnknownPolicyNames(policy, {
       nodes: observation.nodes.map(({ name }) => name),
       storages: [...new Set(observation.storages.map(({ name }) => name))],
@@ -75,11 +79,35 @@ interface PlanningContext extends PlanContext {
   ledger: SpaceLedger;
 }
 
+interface PlacementPlan {
+  placement: PlannedPlacement;
+  draft?: StepDraft;
+  update?: PlannedUpdate;
+}
+
+/** Chooses between the update and the copy of a placement, if either is needed and possible now. */
+function planPlacement(evaluation: PlacementEvaluation, context: PlanningContext): PlacementPlan {
+  const { placement, update } = evaluation;
+  if (!update) return planCopy(evaluation, context);
+  const replacement = update.prefersReplacement ? planCopy(evaluation, context) : undefined;
+  if (replacement?.draft) return replacement;
+  if (update.wait) return { placement: blockPlacement(placement, update.wait) };
+  const warnings = listRepairWarnings(update.copy);
+  return {
+    placement: { ...placement, method: 'UPDATE', warnings, ...markLifted(update) },
+    update: update.step,
+  };
+}
+
+function markLifted({ isLifted }: { isLifted: boolean }): Pick<PlannedPlacement, 'isLifted'> {
+  return isLifted ? { isLifted } : {};
+}
+
 /** Plans the step for a needed copy, provided that a suitable storage has enough free space. */
-function planPlacement(
+function planCopy(
   { placement, candidate }: PlacementEvaluation,
   { input, model, ledger }: PlanningContext,
-): { placement: PlannedPlacement; draft?: StepDraft } {
+): PlacementPlan {
   const copies = candidate ? listCopies(candidate.source, { input, model }) : [];
   const [reference] = copies;
   if (!candidate || !reference) return { placement };
@@ -103,23 +131,25 @@ function planPlacement(
   const { step } = result;
   const warnings = [...listRepairWarnings(candidate.outdated), ...result.warnings];
   const optionalWarnings = warnings.length === 0 ? {} : { warnings };
-  return { placement: { ...placement, method: step.method, ...optionalWarnings }, draft: result };
+  return {
+    placement: { ...placement, method: step.method, ...optionalWarnings, ...markLifted(result) },
+    draft: result,
+  };
 }
 
 /**
- * Accepts a drafted step and reserves space for it, unless Proxmox rejected the same copy earlier or there is
- * not enough space.
+ * Accepts a drafted step and reserves space for it, unless it must wait after a failure or there is not enough
+ * space.
  */
 function admitDraft(
   draft: StepDraft,
   { input, model, ledger }: PlanningContext,
-): StepDraft | { reason: Reason<ReasonCode> } {
+): (StepDraft & { isLifted: boolean }) | { reason: Reason<ReasonCode> } {
   const { step } = draft;
-  const past = input.rejections?.find(
-    ({ sourceVmid, targetNode }) => sourceVmid === step.sourceVmid && targetNode === step.targetNode,
-  );
-  const repeated = input.request?.retry ? undefined : findRejectionBlocker(past, step);
-  if (repeated) return { reason: repeated };
+  const failure = findFailure(input.failures, { ...step, node: step.targetNode });
+  const query = { basis: step.basis, now: input.observation.at, isForced: input.request?.retry };
+  const { wait, isLifted, basis } = decideRetry(failure, query);
+  if (wait) return { reason: wait };
   const reservation = ledger.reserve(draft.route);
   if ('reason' in reservation) return reservation;
   const source = model.sources.find(({ vmid }) => vmid === step.sourceVmid);
@@ -127,7 +157,8 @@ function admitDraft(
     source && input.policy.sameName !== 'merge'
       ? listSameNameWarnings({ source, others: model.listSameNames(source) })
       : [];
-  return { ...draft, warnings: [...draft.warnings, ...reservation.warnings, ...nameWarnings] };
+  const warnings = [...draft.warnings, ...reservation.warnings, ...nameWarnings];
+  return { ...draft, step: { ...step, basis }, warnings, isLifted };
 }
 
 function blockPlacement(placement: PlannedPlacement, reason: Reason<ReasonCode>): PlannedPlacement {

@@ -24,8 +24,8 @@ import {
   getTargetStorage,
   type ReplicationPolicy,
 } from '../../placements/index.ts';
+import { computeBasis } from './basis.ts';
 import type { ClusterModel, ObservedPlanTemplate, PlanTemplate } from './cluster-model.ts';
-import { computeBasis } from './rejections.ts';
 import { findRoute, type CopyRoute } from './routes.ts';
 import { methodsByCost, type PlannedStep } from './types.ts';
 
@@ -127,8 +127,8 @@ function buildDraft(
     pool: choice.pool,
     expected: estimateCopy(route, layout, model),
   };
-  const { facts, storages } = model;
-  const basis = computeBasis({ step, source: reference, copy, policy, storages, facts });
+  const { clusterId, facts, storages } = model;
+  const basis = computeBasis({ clusterId, step, source: reference, copy, policy, storages, facts });
   return {
     step: { ...step, basis },
     route,

@@ -1,4 +1,3 @@
-import { z } from 'zod';
 import type { ReplicationStep, Template } from '../../../../prisma/generated/sqlite/client.ts';
 import type {
   CopyPreparation,
@@ -16,7 +15,13 @@ import type { FamilyLookup, LineageRow } from '../../../inventory/lineage/lineag
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { Reason } from '../../../lib/reason.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
-import type { AbandonedBuild, AliasDemand, ReplicationPolicy } from '../../placements/index.ts';
+import type {
+  AbandonedBuild,
+  AliasDemand,
+  FailedAttempt,
+  PlanBasis,
+  ReplicationPolicy,
+} from '../../placements/index.ts';
 
 /**
  * How a replica reaches its node:
@@ -67,6 +72,8 @@ export interface PlannedPlacement {
   method?: CopyMethod | 'UPDATE';
   /** The reason no copy is planned. */
   reason?: Reason<ReasonCode>;
+  /** Whether the last attempt has failed, but something has changed that may have been the cause. */
+  isLifted?: boolean;
   /** Problems that do not prevent the planned copy. */
   warnings?: Reason<WarningCode>[];
 }
@@ -84,27 +91,6 @@ export interface MigrateParameters {
   target: string;
   targetStorage?: string;
 }
-
-/**
- * Fingerprints of a copy's planning inputs, stored as JSON. A rejected copy is not retried until one of them
- * changes.
- */
-export const basisSchema = z.object({
-  /** A hash of the configurations of the source template and the guest being cloned. */
-  template: z.string(),
-  /** A hash of the policy settings that affect copying. */
-  policy: z.string(),
-  /** A hash of the storage definitions on the source and target nodes. */
-  storages: z.string(),
-  /** A hash of the account's privileges, or undefined if they could not be read. */
-  rights: z.string().optional(),
-  /** A hash of the copy method and its parameters. */
-  method: z.string(),
-  /** The free space, in bytes, on whichever of the step's storages has the least available. */
-  room: z.number().optional(),
-});
-
-export type PlanBasis = z.output<typeof basisSchema>;
 
 /** A replica to create. */
 export interface PlannedStep {
@@ -237,18 +223,6 @@ export interface PlanRow extends LineageRow, Omit<IntegrityRow, keyof CopyTimes>
 /** An unfinished step. Its `vmid` is null until it has claimed one. */
 export type RunningStep = Pick<ReplicationStep, 'kind' | 'sourceVmid' | 'targetNode' | 'vmid'>;
 
-/** A copy that Proxmox rejected with a permanent error. */
-export interface PastRejection {
-  sourceVmid: number;
-  targetNode: string;
-  runId: number;
-  code: string;
-  message: string;
-  cause?: Reason['cause'];
-  /** The planning inputs, serialized by `formatBasis`. */
-  basis: string;
-}
-
 export interface PlanInput {
   findFamily?: FamilyLookup;
   observation: ClusterObservation;
@@ -272,10 +246,8 @@ export interface PlanInput {
   pendingRemovals?: readonly (PendingOriginalRemoval & { readonly blocker?: Reason<DeferralCode> })[];
   /** The account's privileges and each node's resources. If omitted, the related checks are skipped. */
   facts?: ClusterFacts;
-  /** For each placement, the latest copy that Proxmox rejected with a permanent error. */
-  rejections?: readonly PastRejection[];
-  /** The `basis` of each in-place update that failed. */
-  rejectedUpdates?: ReadonlySet<string>;
+  /** The copies, updates and transfers whose last attempt has failed. */
+  failures?: readonly FailedAttempt[];
   /** Limits the plan's steps to the requested placements. In ON_DEMAND mode, copies require a request. */
   request?: PlanRequest;
 }
@@ -293,7 +265,7 @@ export interface PlanRequest {
   nodes?: readonly string[];
   /** The specific template and node pairs to replicate. Defaults to all pairs. */
   places?: readonly PlacementKey[];
-  /** Whether to retry rejected copies even if their planning inputs have not changed. */
+  /** Whether to skip the wait after a failure. */
   retry?: boolean;
 }
 

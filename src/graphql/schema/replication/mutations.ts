@@ -55,7 +55,7 @@ const ReplicateInput = builder.inputType('ReplicateInput', {
     retry: t.boolean({
       defaultValue: false,
       description:
-        'Whether to retry copies that Proxmox rejected earlier, even if the cause appears to be unchanged.',
+        'Whether to repeat failed copies, updates and transfers now, without waiting for their next attempt.',
     }),
     dryRun: t.boolean({
       defaultValue: false,

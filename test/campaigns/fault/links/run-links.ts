@@ -7,7 +7,8 @@ import {
   type TestServer,
 } from '../../../support/environment/environment.ts';
 import { isClean } from '../support/audit.ts';
-import { createFaultInjector, injectedErrors, type FaultInjector } from '../support/injector.ts';
+import { createFaultInjector, type FaultInjector } from '../support/injector.ts';
+import { waitForRetries } from '../support/retries.ts';
 import { noticeMs, waitForTasks, type FaultRunResult } from '../support/run-in-process.ts';
 import { followLinkAdvice } from './advice.ts';
 import { auditLinks, findUnreported } from './audit-links.ts';
@@ -19,11 +20,6 @@ const maxRounds = 25;
 /** Pause between rounds, matching the default replication interval. */
 const pauseMs = 30 * 60_000;
 const longestCutMs = 20 * 60_000;
-/**
- * Errors caused by injected faults, which need an explicit retry. An interrupted transfer ends with
- * "migration aborted".
- */
-const injectedMessages = [...injectedErrors, 'migration aborted'];
 
 /**
  * Kills servers and breaks transfers during cross-cluster replication. Then stops the faults, checks that all
@@ -144,23 +140,12 @@ async function runUntilKilled(
   return server;
 }
 
-/**
- * Runs one replication round on both clusters, and explicitly retries transfers that injected errors have
- * blocked.
- */
-async function runRound(environment: TestEnvironment, { replicator, links }: TestServer): Promise<void> {
+/** Runs one replication round on both clusters, once the failed transfers are due again. */
+async function runRound(environment: TestEnvironment, server: TestServer): Promise<void> {
+  const { replicator } = server;
   const work = async (): Promise<void> => {
-    const plans = (await links?.plan({})) ?? [];
-    const rejected = plans
-      .flatMap(({ plan }) => plan.lines)
-      .filter(({ reason }) => reason?.code === 'PREVIOUSLY_REJECTED')
-      .filter(({ reason }) => injectedMessages.some((message) => reason?.message.includes(message)));
+    await waitForRetries(server);
     const runs = await replicator.request({ trigger: 'TIMER' });
-    const vmids = rejected.map(({ sourceVmid }) => sourceVmid);
-    if (vmids.length > 0)
-      runs.push(
-        ...(await replicator.request({ clusterId: 'north', vmids, retry: true, trigger: 'COMMAND' })),
-      );
     for (const { id } of runs) await replicator.finished(id);
   };
   await environment.drive(work());

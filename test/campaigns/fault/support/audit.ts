@@ -188,29 +188,3 @@ export async function findUntrackedGuests(
   const named = new Set(rows.flat().map(({ vmid }) => vmid));
   return marked.filter(({ vmid }) => !named.has(vmid)).map(({ vmid, node }) => `guest ${vmid} on ${node}`);
 }
-
-/**
- * Counts copies that were started again after a rejection, although their inputs were unchanged and no retry
- * was requested. The count should be zero.
- */
-export async function countRepeatedCopies({ prisma }: Pick<Store, 'prisma'>): Promise<number> {
-  const steps = await prisma.replicationStep.findMany({
-    where: { kind: 'REPLICA', rejectedAt: { not: null } },
-    orderBy: { id: 'asc' },
-    include: { run: { select: { request: true } } },
-  });
-  const seen = new Set<string>();
-  let repeated = 0;
-  for (const { clusterId, sourceVmid, targetNode, basis, errorCode, startedAt, run } of steps) {
-    const key = JSON.stringify([clusterId, sourceVmid, targetNode, errorCode, withoutFreeSpace(basis)]);
-    const isRetry = /"retry":true/.test(run.request);
-    if (seen.has(key) && !isRetry && startedAt !== null) repeated += 1;
-    seen.add(key);
-  }
-  return repeated;
-}
-
-/** Removes free space from the inputs. It fluctuates, and justifies a retry only if the storage was full. */
-function withoutFreeSpace(basis: string | null): string {
-  return (basis ?? '').replace(/,?"room":\d+/, '');
-}

@@ -33,15 +33,6 @@ export interface FaultInjector {
   readonly counts: Map<string, number>;
 }
 
-/** Injected error messages that the server may treat as permanent rejections. */
-export const injectedErrors = [
-  'unable to write log',
-  'interrupted by signal',
-  "Can't connect to destination address using public key",
-  'malformed JSON string',
-  'got no worker upid',
-];
-
 type Fault = (request: TransportRequest, next: Transport) => Promise<TransportResponse>;
 
 /** Creates a transport wrapper that fails a fraction of requests, before or after they take effect. */

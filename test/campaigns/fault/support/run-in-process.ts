@@ -12,6 +12,7 @@ import { isClean, type Audit, type Violations } from './audit.ts';
 import { CopyTracker } from './copy-tracker.ts';
 import { createFaultInjector } from './injector.ts';
 import { InterferenceInjector } from './interference.ts';
+import { waitForRetries } from './retries.ts';
 import type { Scenario } from './scenario.ts';
 
 export interface FaultRun {
@@ -98,6 +99,8 @@ export async function runInProcess(options: FaultRun): Promise<FaultRunResult> {
     let passes = 1;
     await endRound();
     for (; (interference.isActive || !isClean(violations)) && passes < maxRounds; passes += 1) {
+      // While interference lasts, a repeated copy counts as waste.
+      if (!interference.isActive) await environment.drive(waitForRetries(last));
       await environment.drive(scenario.submit(last, environment));
       violations = await check();
       await endRound();

@@ -5,6 +5,7 @@ import type { LinkPlanInput } from '../../../../src/features/links/plan/types.ts
 import { defaultPolicy } from '../../../../src/features/placements/index.ts';
 import { unknownFacts } from '../../../../src/inventory/cluster-facts.ts';
 import type { ObservedGuest, ObservedTemplate } from '../../../../src/inventory/observation.ts';
+import { failedAttempt } from '../../../support/failed-attempt.ts';
 import {
   cluster,
   gibibyte,
@@ -177,19 +178,24 @@ describe('planLink', () => {
     expect(findReason(plan([huge]))).toMatch(/^NO_SPACE/);
   });
 
-  it('repeats a rejected transfer only if conditions have changed or a retry was requested', () => {
-    const basis = plan([original]).steps[0]?.basis ?? '';
-    const rejections = [{ sourceVmid: 9000, runId: 7, message: 'No.', basis }];
-    expect(plan([original], [], { rejections }).lines[0]).toMatchObject({
+  it('repeats a failed transfer after its wait, after a change or on request', () => {
+    const basis = plan([original]).steps[0]?.basis ?? {};
+    const failedAt = cluster(original).at;
+    const failure = failedAttempt({
+      kind: 'TRANSFER',
+      sourceVmid: 9000,
+      linkTo: plan([]).to,
+      failedAt,
+      basis,
+    });
+    const failures = [failure];
+    expect(plan([original], [], { failures }).lines[0]).toMatchObject({
       status: 'FAILED',
       reason: { code: 'PREVIOUSLY_REJECTED' },
     });
-    expect(plan([original], [], { rejections, request: { retry: true } }).steps).toHaveLength(1);
-    expect(
-      plan([original], [], {
-        rejections: [{ ...rejections[0], basis: 'x', sourceVmid: 9000, runId: 7, message: '' }],
-      }).steps,
-    ).toHaveLength(1);
+    expect(plan([original], [], { failures, request: { retry: true } }).steps).toHaveLength(1);
+    for (const change of [{ basis: { template: 'other' } }, { failedAt: failedAt - 5 * 60_000 }])
+      expect(plan([original], [], { failures: [{ ...failure, ...change }] }).steps).toHaveLength(1);
   });
 
   it('does not retry a rejected transfer if only the order of privileges changed', () => {
@@ -201,7 +207,7 @@ describe('planLink', () => {
       return plan([original], [], { target }).steps[0]?.basis;
     });
     expect(first).toBeDefined();
-    expect(second).toBe(first);
+    expect(second).toEqual(first);
   });
 
   it('uses another endpoint while a node is in maintenance mode', () => {

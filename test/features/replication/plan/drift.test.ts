@@ -20,5 +20,5 @@ test.each([
     { ...source, integrity: ofSource },
     { input: given, model },
   );
-  expect(update?.recipe.keys).toEqual(keys);
+  expect(update?.step.recipe.keys).toEqual(keys);
 });

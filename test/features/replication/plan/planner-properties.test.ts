@@ -5,10 +5,10 @@ import {
   findTemplateExclusion,
 } from '../../../../src/features/placements/policy/selection.ts';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
-import { formatBasis } from '../../../../src/features/replication/plan/rejections.ts';
 import type { PlanInput, PlannedStep } from '../../../../src/features/replication/plan/types.ts';
 import { isThinStorage } from '../../../../src/guests/preconditions/storage.ts';
 import { unknownFacts } from '../../../../src/inventory/cluster-facts.ts';
+import { failedAttempt } from '../../../support/failed-attempt.ts';
 import { propertyRuns } from '../../../support/property-runs.ts';
 import { applyPlan } from './support/apply-plan.ts';
 import { names, planInput } from './support/plan-input.ts';
@@ -192,24 +192,21 @@ describe('planReplication', () => {
     });
   });
 
-  it('does not plan a rejected copy again unless conditions have changed or a retry was requested', () => {
+  it('does not plan a failed copy again at once unless conditions have changed or a retry was requested', () => {
     check((planned) => {
       const { steps } = planReplication(planned);
-      const rejections = steps.map(({ sourceVmid, targetNode, basis }) => ({
-        sourceVmid,
-        targetNode,
-        runId: 1,
-        code: 'FORBIDDEN',
-        message: 'no',
-        basis: formatBasis(basis),
-      }));
+      const failures = steps.map(({ sourceVmid, targetNode: node, basis }) =>
+        failedAttempt({ sourceVmid, node, basis, failedAt: planned.observation.at }),
+      );
       // Skipped copies leave free space, so other steps may appear.
       const pairs = new Set(steps.map(toPair));
-      const again = planReplication({ ...planned, rejections }).steps;
+      const again = planReplication({ ...planned, failures }).steps;
       expect(again.filter((step) => pairs.has(toPair(step)))).toEqual([]);
       const retry = { ...planned.request, retry: true };
       if (planned.request)
-        expect(planReplication({ ...planned, rejections, request: retry }).steps).toEqual(steps);
+        expect(planReplication({ ...planned, failures, request: retry }).steps).toEqual(
+          steps.map((step) => ({ ...step, basis: { ...step.basis, failures: 1 } })),
+        );
     });
   });
 

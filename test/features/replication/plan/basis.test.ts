@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import type { FailedAttempt } from '../../../../src/features/placements/index.ts';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
-import { formatBasis } from '../../../../src/features/replication/plan/rejections.ts';
-import type { PastRejection, PlanInput } from '../../../../src/features/replication/plan/types.ts';
+import type { PlanInput } from '../../../../src/features/replication/plan/types.ts';
 import { unknownFacts } from '../../../../src/inventory/cluster-facts.ts';
+import { failedAttempt } from '../../../support/failed-attempt.ts';
 import { cluster, gibibyte, input, template } from './support/observed.ts';
 
 const disk = (size: string) => ({ scsi0: `thin:base-100-disk-0,size=${size}`, smbios1: 'uuid=100' });
@@ -20,32 +21,24 @@ function original(more: { digest?: string; config?: Record<string, string> } = {
   return item.details ? { ...item, details: { ...item.details, digest: more.digest ?? 'd' } } : item;
 }
 
-/** Builds the rejection record for the first planned step. */
-function buildRejection(planned: PlanInput, code = 'FORBIDDEN'): PastRejection {
+/** Builds a failure of the first planned step. */
+function buildFailure(planned: PlanInput, code = 'FORBIDDEN'): FailedAttempt {
   const [step] = planReplication(planned).steps;
   if (step === undefined) throw new Error('The plan has no steps');
   const { sourceVmid, targetNode, basis } = step;
-  return {
-    sourceVmid,
-    targetNode,
-    runId: 12,
-    code,
-    message: 'The clone on pve1 failed: no.',
-    basis: formatBasis(basis),
-  };
+  return failedAttempt({ sourceVmid, node: targetNode, code, basis, failedAt: planned.observation.at });
 }
 
-function retries(now: PlanInput, past = buildRejection(buildInput())): boolean {
-  return planReplication({ ...now, rejections: [past] }).steps.length > 0;
+function retries(now: PlanInput, past = buildFailure(buildInput())): boolean {
+  return planReplication({ ...now, failures: [past] }).steps.length > 0;
 }
 
-describe('a rejected copy', () => {
+describe('a copy that has just failed', () => {
   it('is not retried if nothing has changed', () => {
-    const plan = planReplication({ ...buildInput(), rejections: [buildRejection(buildInput())] });
+    const plan = planReplication({ ...buildInput(), failures: [buildFailure(buildInput())] });
     expect(plan.steps).toEqual([]);
     const [, placement] = plan.placements;
     expect(placement).toMatchObject({ status: 'FAILED', reason: { code: 'PREVIOUSLY_REJECTED' } });
-    expect(placement?.reason?.message).toMatch(/failed: no \(run 12\).*--retry --vmid 100 --node pve2/);
   });
 
   it('is retried on explicit request', () => {
@@ -78,7 +71,7 @@ describe('a rejected copy', () => {
   });
 
   it('is retried after STORAGE_FULL once 1 GiB has been freed', () => {
-    const past = buildRejection(buildInput(), 'STORAGE_FULL');
+    const past = buildFailure(buildInput(), 'STORAGE_FULL');
     const { storages, ...observation } = cluster(original());
     const withExtraSpace = (bytes: number) =>
       storages.map((item) => ({ ...item, available: 900 * gibibyte + bytes }));
@@ -86,7 +79,7 @@ describe('a rejected copy', () => {
     expect(retries(now(gibibyte - 1), past)).toBe(false);
     expect(retries(now(gibibyte), past)).toBe(true);
     expect(retries(now(2 * gibibyte), past)).toBe(true);
-    expect(retries(now(2 * gibibyte), buildRejection(buildInput(), 'FORBIDDEN'))).toBe(false);
+    expect(retries(now(2 * gibibyte), buildFailure(buildInput(), 'FORBIDDEN'))).toBe(false);
   });
 
   it('is not retried after STORAGE_FULL if the previous or current free space is unknown', () => {
@@ -95,13 +88,13 @@ describe('a rejected copy', () => {
       {},
       { ...observation, storages: storages.map((item) => ({ ...item, available: undefined })) },
     );
-    expect(retries(silent, buildRejection(buildInput(), 'STORAGE_FULL'))).toBe(false);
-    expect(retries(buildInput(), buildRejection(silent, 'STORAGE_FULL'))).toBe(false);
+    expect(retries(silent, buildFailure(buildInput(), 'STORAGE_FULL'))).toBe(false);
+    expect(retries(buildInput(), buildFailure(silent, 'STORAGE_FULL'))).toBe(false);
   });
 
   it('does not block copies to other nodes', () => {
     const both = buildInput({ policy: {} });
-    const { steps } = planReplication({ ...both, rejections: [buildRejection(both)] });
+    const { steps } = planReplication({ ...both, failures: [buildFailure(both)] });
     expect(steps.map(({ targetNode }) => targetNode)).toEqual(['pve3']);
   });
 });

@@ -1,6 +1,5 @@
-/** Tests that permanent Proxmox rejections are recorded and not retried until a relevant change occurs. */
+/** Tests that a failed copy waits before it is tried again, and what ends the wait. */
 import { afterEach, describe, expect, test } from 'vitest';
-import { countRepeatedCopies } from '../../campaigns/fault/support/audit.ts';
 import {
   createTestEnvironment,
   type TestEnvironment,
@@ -64,7 +63,7 @@ describe('a migration that fails with an unrecognized error', () => {
     expect(counts(lab)).toEqual({ clones: 1, migrations: 1 });
     const line = await planLine(lab, server);
     expect(line).toMatchObject({ state: 'FAILED', reasonCode: 'PREVIOUSLY_REJECTED' });
-    expect(line?.reason).toContain('the flux capacitor is not charged (run 1)');
+    expect(line?.reason).toContain('the flux capacitor is not charged');
     expect(lab.simulator.state().clusters[0]?.guests.some(({ vmid }) => vmid === 100)).toBe(false);
   });
 
@@ -78,7 +77,7 @@ describe('a migration that fails with an unrecognized error', () => {
     const again = await lab.drive(server.replicator.retry(2, 'MUTATION'));
     await lab.drive(server.replicator.finished(again?.id ?? 0));
     expect(await planLine(lab, server)).toBeUndefined();
-    expect(await countRepeatedCopies(lab.store)).toBe(0);
+    expect(counts(lab)).toEqual({ clones: 3, migrations: 3 });
   });
 
   test('is retried automatically if the privileges of the Proxmox account change', async () => {
@@ -119,7 +118,7 @@ test('a migration that failed because its target went down is retried when the n
   });
   expect(await lab.drive(server.replicator.finished(1))).toMatchObject({ outcome: 'FAILED' });
   await lab.simulator.control({ do: 'fault-off', cluster: clusterId });
-  await lab.clock.advance(60_000);
+  await lab.clock.advance(5 * 60_000);
   expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED' });
   expect(await planLine(lab, server)).toBeUndefined();
 });

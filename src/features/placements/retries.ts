@@ -1,0 +1,185 @@
+/** Decides when a failed copy, update or transfer is tried again. No failure is final. Everything here is pure. */
+import { z } from 'zod';
+import type { ObservedStorage } from '../../inventory/observation.ts';
+import { computeBackoff } from '../../lib/backoff.ts';
+import { isWaitingUntil } from '../../lib/clock.ts';
+import { parseJson } from '../../lib/json.ts';
+import type { Reason } from '../../lib/reason.ts';
+
+const roomSchema = z.object({
+  clusterId: z.string(),
+  node: z.string(),
+  storage: z.string(),
+  /** The free space in bytes: at planning time, until `settleRooms` has seen the storage after a rollback. */
+  bytes: z.number(),
+  isSettled: z.boolean().optional(),
+});
+
+export type Room = z.output<typeof roomSchema>;
+
+/** What an attempt was planned from, stored as JSON with its step. An input that is unknown is omitted. */
+const basisSchema = z.object({
+  /** A hash of the configurations of the templates involved. */
+  template: z.string().optional(),
+  /** A hash of the policy settings that affect copying. */
+  policy: z.string().optional(),
+  /** A hash of the storage definitions on the source and target nodes. */
+  storages: z.string().optional(),
+  /** A hash of the privileges of the accounts involved. */
+  rights: z.string().optional(),
+  /** A hash of the copy method and its parameters. */
+  method: z.string().optional(),
+  /** The storages that the attempt uses. */
+  rooms: z.array(roomSchema).optional(),
+  /** How many attempts in a row had failed before this one. The count thus needs no older steps. */
+  failures: z.int().optional(),
+});
+
+export type PlanBasis = z.output<typeof basisSchema>;
+
+export function formatBasis(basis: PlanBasis): string {
+  return JSON.stringify(basis);
+}
+
+/** Reads a step's `basis`. Transfers and updates of release 0.5 have none in this form, so their inputs are unknown. */
+export function parseBasis(text: string | null): PlanBasis {
+  return basisSchema.safeParse(parseJson(text ?? '')).data ?? {};
+}
+
+const inputs = ['template', 'policy', 'storages', 'rights', 'method'] as const;
+
+/** Returns whether an input has changed. One whose old or new value is unknown counts as unchanged. */
+export function hasBasisChanged(before: PlanBasis, now: PlanBasis): boolean {
+  return inputs.some((input) => {
+    const [previous, current] = [before[input], now[input]];
+    return previous !== undefined && current !== undefined && previous !== current;
+  });
+}
+
+/** The last attempt at a copy, update or transfer, if it has failed. */
+export interface FailedAttempt extends Reason {
+  readonly kind: 'REPLICA' | 'UPDATE' | 'TRANSFER';
+  readonly sourceVmid: number;
+  readonly sourceGeneration: string | null;
+  /** The node of the replica. Undefined for work over a link. */
+  readonly node?: string;
+  /** The target cluster of a link. */
+  readonly linkTo?: string;
+  readonly runId: number;
+  /** In epoch milliseconds. */
+  readonly failedAt: number;
+  readonly basis: PlanBasis;
+}
+
+/** Finds the failure of the same work. */
+export function findFailure(
+  failures: readonly FailedAttempt[] | undefined,
+  { kind, sourceVmid, node, linkTo }: Pick<FailedAttempt, 'kind' | 'sourceVmid' | 'node' | 'linkTo'>,
+): FailedAttempt | undefined {
+  return failures?.find(
+    (other) =>
+      other.kind === kind &&
+      other.sourceVmid === sourceVmid &&
+      other.node === node &&
+      other.linkTo === linkTo,
+  );
+}
+
+const backoff = { firstMs: 5 * 60_000, factor: 4, maxMs: 24 * 3_600_000 };
+
+/** Returns when the wait after a failure ends, in epoch milliseconds. Schedules and quiet hours may add to it. */
+export function findRetryTime({ code, failedAt, basis }: FailedAttempt): number {
+  // Each attempt at a full pool endangers the other guests in it.
+  return failedAt + (code === 'STORAGE_FULL' ? backoff.maxMs : computeBackoff(countFailures(basis), backoff));
+}
+
+function countFailures({ failures = 0 }: PlanBasis): number {
+  return failures + 1;
+}
+
+export interface RetryQuery {
+  /** What the new attempt would be planned from. */
+  readonly basis: PlanBasis;
+  /** In epoch milliseconds. */
+  readonly now: number;
+  /** Whether someone has asked to skip the wait. */
+  readonly isForced?: boolean;
+}
+
+export interface RetryDecision {
+  /** Set if the attempt must wait. */
+  readonly wait?: Reason<'PREVIOUSLY_REJECTED'>;
+  /** Whether something has changed that may have caused the failure. */
+  readonly isLifted: boolean;
+  /** The basis to store with the new attempt. */
+  readonly basis: PlanBasis;
+}
+
+/** Decides whether work may be attempted now, given the failure of its last attempt, if any. */
+export function decideRetry(
+  failure: FailedAttempt | undefined,
+  { basis, now, isForced = false }: RetryQuery,
+): RetryDecision {
+  if (failure === undefined) return { isLifted: false, basis };
+  if (hasBasisChanged(failure.basis, basis)) return { isLifted: true, basis };
+  const isLifted = failure.code === 'STORAGE_FULL' && hasMoreRoom(failure, basis);
+  const decision = { isLifted, basis: { ...basis, failures: countFailures(failure.basis) } };
+  const retryAt = findRetryTime(failure);
+  const isWaiting = isWaitingUntil(new Date(retryAt), now, retryAt - failure.failedAt);
+  if (isLifted || isForced || !isWaiting) return decision;
+  const message = `${describeFailure(failure)}. Unless something changes or --retry is passed, it is not tried again before ${formatTime(retryAt)}`;
+  return { ...decision, wait: { code: 'PREVIOUSLY_REJECTED', message, cause: failure.cause } };
+}
+
+/** Smaller gains are the everyday fluctuation of a storage. */
+const significantBytes = 2 ** 30;
+
+/** Compares the storage that was full or, if Proxmox did not name it, each of the attempt's storages. */
+function hasMoreRoom({ basis: { rooms = [] }, cause }: FailedAttempt, current: PlanBasis): boolean {
+  const wasFull = ({ storage, node }: Room) =>
+    cause?.type !== 'storage' || (cause.storage === storage && (cause.node ?? node) === node);
+  return rooms.filter(wasFull).some((before) => {
+    const now = current.rooms?.find((room) => isSameStorage(room, before));
+    return now !== undefined && now.bytes - before.bytes >= significantBytes;
+  });
+}
+
+function isSameStorage(a: Room, b: Room): boolean {
+  return a.clusterId === b.clusterId && a.node === b.node && a.storage === b.storage;
+}
+
+/** Lists the free space of those of a cluster's storages that report it. */
+export function listRooms(clusterId: string, storages: readonly ObservedStorage[]): Room[] {
+  return storages.flatMap(({ node, name: storage, active, available: bytes }) =>
+    active && bytes !== undefined ? { clusterId, node, storage, bytes } : [],
+  );
+}
+
+/** Proxmox shows a pool's usage up to 30 s late, and its cluster-wide list lags by another 10 s. */
+export const usageDelayMs = 45_000;
+
+/**
+ * Records the room that a rollback has left, once for each storage. Room beyond that at planning time was not made by
+ * the rollback, so it is left to count as a gain.
+ *
+ * @param seen - Must have been read at least `usageDelayMs` after the rollback.
+ */
+export function settleRooms(rooms: readonly Room[], seen: readonly Room[]): Room[] {
+  return rooms.map((room) => {
+    const current = room.isSettled ? undefined : seen.find((other) => isSameStorage(other, room));
+    return current ? { ...room, bytes: Math.min(room.bytes, current.bytes), isSettled: true } : room;
+  });
+}
+
+const workNames = { REPLICA: 'copy', UPDATE: 'update', TRANSFER: 'transfer' };
+
+/** Says what failed and when, so that figures in the error are not taken for current ones. Has no final period. */
+export function describeFailure({ kind, failedAt, runId, basis, message }: FailedAttempt): string {
+  const attempt = countFailures(basis) > 1 ? `, attempt ${countFailures(basis)}` : '';
+  return `The ${workNames[kind]} failed at ${formatTime(failedAt)} (run ${runId}${attempt}): ${message.replace(/\.$/, '')}`;
+}
+
+/** Formats epoch milliseconds as `2026-12-30 14:05 UTC`. */
+export function formatTime(time: number): string {
+  return `${new Date(time).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
+}

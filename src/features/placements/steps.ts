@@ -1,0 +1,137 @@
+/** Reads the latest step of each copy, update and transfer, and keeps what `retries.ts` needs from it up to date. */
+import { isDeepStrictEqual } from 'node:util';
+import type { Prisma, ReplicationStep } from '../../../prisma/generated/sqlite/client.ts';
+import type { ClusterObservation } from '../../inventory/observation.ts';
+import { rollbackStateSchema } from '../../jobs/index.ts';
+import { parseJson } from '../../lib/json.ts';
+import { parseCause } from '../../lib/reason.ts';
+import type { Database } from '../../store/database.ts';
+import type { Store } from '../../store/store.ts';
+import {
+  formatBasis,
+  listRooms,
+  parseBasis,
+  settleRooms,
+  usageDelayMs,
+  type FailedAttempt,
+} from './retries.ts';
+
+const stepColumns = {
+  id: true,
+  kind: true,
+  clusterId: true,
+  sourceVmid: true,
+  sourceGeneration: true,
+  targetNode: true,
+  remoteClusterId: true,
+  vmid: true,
+  phase: true,
+  errorCode: true,
+  errorMessage: true,
+  errorCause: true,
+} as const;
+
+export type SnapshotStep = Omit<Pick<ReplicationStep, keyof typeof stepColumns>, 'kind'>;
+
+/** A failed step ends as CANCELLED if a later run only finishes its rollback. */
+const hasFailed = {
+  OR: [{ phase: 'FAILED' }, { phase: 'CANCELLED', rejectedAt: { not: null } }],
+} satisfies Prisma.ReplicationStepWhereInput;
+
+export interface OpenSteps {
+  /** The latest step that copies each original to a node or to another cluster, if it is unfinished or has failed. */
+  readonly steps: readonly SnapshotStep[];
+  /** The latest copy, update and transfer of each original to each target, if it has failed. */
+  readonly failures: readonly FailedAttempt[];
+}
+
+/** Reads the open steps of some clusters, by cluster ID. */
+export async function readOpenSteps(
+  { replicationStep }: Database,
+  clusterIds: readonly string[],
+): Promise<Map<string, OpenSteps>> {
+  const kinds: FailedAttempt['kind'][] = ['REPLICA', 'UPDATE', 'TRANSFER'];
+  const where = { clusterId: { in: [...clusterIds] }, kind: { in: kinds } };
+  const open = await replicationStep.findMany({
+    where: { ...where, OR: [{ phase: { notIn: ['DONE', 'CANCELLED'] } }, hasFailed] },
+    select: stepColumns,
+  });
+  if (open.length === 0) return new Map();
+  const groups = await replicationStep.groupBy({
+    by: ['clusterId', 'kind', 'sourceVmid', 'targetNode', 'remoteClusterId'],
+    where: { ...where, id: { gte: open.reduce((first, { id }) => Math.min(first, id), Infinity) } },
+    _max: { id: true },
+  });
+  const byWork = Map.groupBy(groups, ({ clusterId, kind, sourceVmid, targetNode, remoteClusterId }) =>
+    JSON.stringify([clusterId, kind, sourceVmid, remoteClusterId, remoteClusterId ?? targetNode]),
+  );
+  const latestIds = new Set(
+    [...byWork.values()].map((group) => Math.max(...group.map(({ _max: { id } }) => id ?? 0))),
+  );
+  const latest = open.filter(({ id }) => latestIds.has(id));
+  const ended = latest.filter(({ phase }) => phase === 'FAILED' || phase === 'CANCELLED');
+  const first = ended.reduce((lowest, { id }) => Math.min(lowest, id), Infinity);
+  const failed =
+    ended.length === 0
+      ? []
+      : await replicationStep.findMany({ where: { ...where, ...hasFailed, id: { gte: first } } });
+  return new Map(
+    [...Map.groupBy(latest, ({ clusterId }) => clusterId)].map(([clusterId, own]) => [
+      clusterId,
+      {
+        steps: own.flatMap(({ kind, phase, ...step }) =>
+          kind === 'UPDATE' ? [] : { ...step, phase: phase === 'CANCELLED' ? 'FAILED' : phase },
+        ),
+        failures: failed
+          .filter((step) => step.clusterId === clusterId && latestIds.has(step.id))
+          .map(toFailedAttempt),
+      },
+    ]),
+  );
+}
+
+function toFailedAttempt(step: ReplicationStep): FailedAttempt {
+  const { kind, sourceVmid, sourceGeneration, remoteClusterId, runId } = step;
+  // The columns describe the rollback if that has failed too. Their message covers both errors.
+  const because = rollbackStateSchema.safeParse(parseJson(step.parameters)).data?.because;
+  return {
+    kind: kind === 'UPDATE' || kind === 'TRANSFER' ? kind : 'REPLICA',
+    sourceVmid,
+    sourceGeneration,
+    ...(remoteClusterId === null ? { node: step.targetNode } : { linkTo: remoteClusterId }),
+    runId,
+    failedAt: (step.rejectedAt ?? step.finishedAt ?? step.createdAt).getTime(),
+    code: because?.errorCode ?? step.errorCode ?? 'STEP_FAILED',
+    message: step.errorMessage ?? 'The step failed',
+    cause: parseCause(because?.errorCause ?? step.errorCause),
+    basis: parseBasis(step.basis),
+  };
+}
+
+/** Records how much room a scanned cluster's storages have after the rollbacks of copies that ran out of space. */
+export async function recordRoomAfterRollbacks({
+  store,
+  observation: { clusterId, at, storages },
+}: {
+  store: Store;
+  observation: ClusterObservation;
+}): Promise<void> {
+  const steps = await store.prisma.replicationStep.findMany({
+    where: {
+      phase: { in: ['FAILED', 'CANCELLED'] },
+      errorCode: 'STORAGE_FULL',
+      vmid: null,
+      // After a day, the copy is tried again anyway.
+      finishedAt: { lte: new Date(at - usageDelayMs), gte: new Date(at - 24 * 3_600_000) },
+    },
+    select: { id: true, basis: true },
+  });
+  const seen = listRooms(clusterId, storages);
+  for (const step of steps) {
+    const { rooms = [], ...rest } = parseBasis(step.basis);
+    const settled = settleRooms(rooms, seen);
+    if (isDeepStrictEqual(settled, rooms)) continue;
+    const data = { basis: formatBasis({ ...rest, rooms: settled }) };
+    await store.transaction(({ replicationStep }) => replicationStep.updateMany({ where: step, data }));
+  }
+}

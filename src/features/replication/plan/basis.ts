@@ -1,0 +1,64 @@
+/** Hashes the inputs of a copy, so that a change to them can end the wait after a failure. */
+import { getStorageKey, type StorageMap } from '../../../guests/index.ts';
+import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
+import type { ObservedStorage } from '../../../inventory/observation.ts';
+import { compareStrings } from '../../../lib/compare.ts';
+import { digest } from '../../../lib/digest.ts';
+import type { Permissions } from '../../../proxmox/endpoints/access.ts';
+import { listRooms, type PlanBasis, type ReplicationPolicy } from '../../placements/index.ts';
+import type { ObservedPlanTemplate } from './cluster-model.ts';
+import type { PlannedStep } from './types.ts';
+
+export interface BasisInput {
+  clusterId: string;
+  step: Omit<PlannedStep, 'basis'>;
+  source: ObservedPlanTemplate;
+  copy: ObservedPlanTemplate;
+  policy: ReplicationPolicy;
+  storages: StorageMap;
+  facts?: ClusterFacts;
+}
+
+/** Hashes the inputs used to plan a step, so that later changes to those inputs can be detected. */
+export function computeBasis({
+  clusterId,
+  step,
+  source,
+  copy,
+  policy,
+  storages,
+  facts,
+}: BasisInput): PlanBasis {
+  const { cloneSourceNode, targetNode } = step;
+  const { storage, namePattern, vmidRange, bandwidthLimit, fullCloneOnly, overcommit } = policy;
+  const nodeStorages = [cloneSourceNode, targetNode].flatMap((node) => storages.all(node));
+  const used = nodeStorages.filter((storage) => step.storages.includes(getStorageKey(storage)));
+  const { method, clone, migrate, prepare, cloneSourceVmid, storages: storageKeys } = step;
+  return {
+    template: digest([source.observed.details.digest, copy.observed.details.digest]),
+    policy: digest([storage, namePattern, vmidRange, bandwidthLimit, fullCloneOnly, overcommit]),
+    storages: digestStorages(nodeStorages),
+    rights: facts?.permissions && digestPrivileges(facts.permissions, [source.vmid, cloneSourceVmid]),
+    method: digest([method, clone, migrate, prepare, cloneSourceVmid, cloneSourceNode, storageKeys]),
+    rooms: listRooms(clusterId, used),
+  };
+}
+
+/**
+ * Hashes storage definitions. Pass the source node's storages, then the target node's, each sorted by name.
+ */
+function digestStorages(storages: readonly ObservedStorage[]): string {
+  return digest(storages.map(({ node, name, type, shared, content }) => [node, name, type, shared, content]));
+}
+
+/** Hashes the account's privileges, ignoring those on guests other than `vmids`. */
+export function digestPrivileges(permissions: Permissions, vmids: readonly number[]): string {
+  const chosen = Object.entries(permissions)
+    .filter(([path]) => {
+      const vmid = /^\/vms\/(\d+)$/.exec(path)?.[1];
+      return vmid === undefined || vmids.includes(Number(vmid));
+    })
+    .map(([path, granted]) => [path, Object.entries(granted).map(String).toSorted()] as const)
+    .sort(([a], [b]) => compareStrings(a, b));
+  return digest(chosen);
+}

@@ -1,0 +1,62 @@
+/** Says when failed work is tried again, and how to skip the wait. */
+import { isInFuture } from '../../lib/clock.ts';
+import type { Problem } from '../../lib/problem.ts';
+import {
+  findNextCronTime,
+  findQuietEnd,
+  findRetryTime,
+  formatTime,
+  type ClusterEvaluation,
+  type FailedAttempt,
+  type ReplicationPolicy,
+} from '../placements/index.ts';
+import { skipWait } from './causes.ts';
+import { addSentence } from './problem.ts';
+
+type Schedule = Partial<Pick<ReplicationPolicy, 'schedule' | 'quietHours' | 'timezone'>>;
+
+/** Returns when a run can repeat failed work, given the cluster's policy and, for work over a link, its schedule. */
+export function planNextAttempt(
+  failure: FailedAttempt,
+  policy: ReplicationPolicy,
+  link: Schedule = {},
+): Problem['retry'] {
+  return { failedAt: failure.failedAt, dueAt: alignWith(policy, alignWith(link, findRetryTime(failure))) };
+}
+
+function alignWith({ schedule, quietHours = [], timezone = 'UTC' }: Schedule, time: number): number {
+  const scheduledAt = findNextCronTime({ schedule, timezone }, time - 1) ?? time;
+  return findQuietEnd({ quietHours, timezone }, scheduledAt) ?? scheduledAt;
+}
+
+/** Adds the time of the next attempt to each problem that has one, and `--retry` to each run that would have to wait. */
+export function addRetries(
+  problems: readonly Problem[],
+  clusters: readonly ClusterEvaluation[],
+  now: number,
+): Problem[] {
+  const failed = new Map<unknown, number[]>(
+    clusters.map(({ id, originals }) => [
+      id,
+      originals.flatMap(({ vmid, failures }) => (failures.length > 0 ? vmid : [])),
+    ]),
+  );
+  return problems.map(({ retry, ...problem }) => {
+    const { remedy } = problem;
+    const input = remedy?.action?.mutation === 'replicate' ? remedy.action.input : {};
+    const vmids = input['vmids'];
+    const mayWait = failed
+      .get(input['clusterId'])
+      ?.some((vmid) => !Array.isArray(vmids) || vmids.includes(vmid));
+    return {
+      ...problem,
+      message: addSentence(problem.message, retry && describeNextAttempt(retry, now)),
+      remedy: remedy && mayWait ? skipWait(remedy) : remedy,
+    };
+  });
+}
+
+function describeNextAttempt({ failedAt, dueAt }: NonNullable<Problem['retry']>, now: number): string {
+  const isDue = dueAt <= now || isInFuture(failedAt, now);
+  return isDue ? 'The next run tries again' : `The next attempt is due at ${formatTime(dueAt)}`;
+}

@@ -1,0 +1,90 @@
+import { describe, expect, test } from 'vitest';
+import {
+  decideRetry,
+  findRetryTime,
+  parseBasis,
+  settleRooms,
+  type FailedAttempt,
+} from '../../../src/features/placements/retries.ts';
+import { failedAttempt } from '../../support/failed-attempt.ts';
+
+const minute = 60_000;
+const day = 24 * 60 * minute;
+const gibibyte = 2 ** 30;
+const basis = { template: 'a', rights: 'b' };
+const failure = failedAttempt({ basis });
+
+test('the wait starts at 5 minutes and grows fourfold, up to a day', () => {
+  const waits: number[] = [];
+  let last = failure;
+  while (waits.length < 7) {
+    const now = findRetryTime(last);
+    waits.push((now - last.failedAt) / minute);
+    expect(decideRetry(last, { basis, now: now - 1 }).wait?.code).toBe('PREVIOUSLY_REJECTED');
+    const due = decideRetry(last, { basis, now });
+    expect(due.wait).toBeUndefined();
+    last = failedAttempt({ failedAt: now, basis: due.basis });
+  }
+  expect(waits).toEqual([5, 20, 80, 320, 1280, 1440, 1440]);
+});
+
+test('a changed input skips the wait and restarts the count, but an unknown one does not', () => {
+  const third = failedAttempt({ basis: { ...basis, failures: 2 } });
+  const changed = { ...basis, rights: 'c' };
+  expect(decideRetry(third, { basis: changed, now: 0 })).toEqual({ isLifted: true, basis: changed });
+  expect(decideRetry(third, { basis: { template: 'a' }, now: 0 }).wait).toBeDefined();
+});
+
+test('a request skips the wait, and its attempt is counted', () => {
+  expect(decideRetry(failure, { basis, now: 0, isForced: true })).toEqual({
+    isLifted: false,
+    basis: { ...basis, failures: 1 },
+  });
+});
+
+test('a failure that a clock recorded while it was ahead holds nothing up', () => {
+  expect(decideRetry({ ...failure, failedAt: 365 * day }, { basis, now: 0 }).wait).toBeUndefined();
+});
+
+test.each([
+  [null, {}],
+  ['5f3a:9c1e', {}],
+  [
+    '{"template":"a","policy":"b","storages":"c","method":"d","room":7}',
+    { template: 'a', policy: 'b', storages: 'c', method: 'd' },
+  ],
+])('the basis %s of release 0.5 can be read', (text, expected) => {
+  expect(parseBasis(text)).toEqual(expected);
+});
+
+describe('a copy that ran out of space', () => {
+  const rooms = (source: number, target: number) => [
+    { clusterId: 'lab', node: 'pve1', storage: 'thin', bytes: source * gibibyte },
+    { clusterId: 'lab', node: 'pve2', storage: 'thin', bytes: target * gibibyte },
+  ];
+  const cause = { type: 'storage', storage: 'thin', node: 'pve2' } as const;
+  const full = (settled = settleRooms(rooms(100, 300), rooms(100, 20))) =>
+    failedAttempt({ code: 'STORAGE_FULL', cause, basis: { rooms: settled } });
+  const waits = (past: FailedAttempt, now: number, current: ReturnType<typeof rooms>) =>
+    decideRetry(past, { basis: { rooms: current }, now }).wait !== undefined;
+
+  test('waits a day', () => {
+    expect(waits(full(), day - 1, rooms(100, 20.5))).toBe(true);
+    expect(waits(full(), day, rooms(100, 20))).toBe(false);
+  });
+
+  test('is tried again once the full storage has more room than after the rollback', () => {
+    expect(waits(full(), minute, rooms(100, 21))).toBe(false);
+    expect(waits(full(), minute, rooms(500, 20))).toBe(true);
+    expect(waits(full(), minute, [])).toBe(true);
+  });
+
+  test('does not take the room that its own rollback has made for a gain', () => {
+    expect(waits(full(rooms(100, 300)), 1000, rooms(100, 300))).toBe(true);
+  });
+
+  test('measures that room only once', () => {
+    const settled = settleRooms(rooms(100, 300), rooms(100, 20));
+    expect(settleRooms(settled, rooms(90, 5))).toEqual(settled);
+  });
+});
