@@ -62,7 +62,7 @@ export {
 } from './phases/allocate.ts';
 export { clonePhase } from './phases/clone.ts';
 export { configurePhase } from './phases/configure.ts';
-export { convertPhase } from './phases/convert.ts';
+export { convertPhase, requireConverted } from './phases/convert.ts';
 export {
   completeStep,
   createRegisterPhase,

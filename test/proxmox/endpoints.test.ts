@@ -65,7 +65,7 @@ const calls: Readonly<Record<string, (client: ProxmoxClient) => Promise<unknown>
     }),
   'migrateGuest of a container': (client) =>
     guestTasks.migrateGuest(client, ct, { target: 'b', targetStorage: 's', bwlimit: 9 }),
-  'convertToTemplate of a VM': (client) => guestTasks.convertToTemplate(client, vm, { disk: 'scsi0' }),
+  'convertToTemplate of a VM': (client) => guestTasks.convertToTemplate(client, vm),
   'convertToTemplate of a container': (client) => guestTasks.convertToTemplate(client, ct),
   'deleteGuest of a VM': (client) => guestTasks.deleteGuest(client, vm),
   'deleteGuest of a container': (client) => guestTasks.deleteGuest(client, ct),

@@ -1,4 +1,5 @@
 /** Finds incomplete clones that no step tracks, so that a run can resume or remove them. */
+import { listPlainDisks } from '../../inventory/lineage/conversion.ts';
 import { isIncompleteName, toRegularName } from '../../inventory/lineage/incomplete-name.ts';
 import type { Marker } from '../../inventory/lineage/marker.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
@@ -23,7 +24,7 @@ export interface LeftoverScan {
   signal?: AbortSignal;
 }
 
-/** A guest that has a lineage marker and is not a template. */
+/** A guest that has a lineage marker and is not a finished template. */
 export interface MarkedClone extends PresentGuest {
   marker: Marker;
 }
@@ -119,7 +120,9 @@ async function findAbandonedClones(
 }
 
 function isMarkedClone(guest: GuestInspection | undefined): guest is MarkedClone {
-  return guest?.state === 'present' && !guest.config.template && guest.marker !== undefined;
+  if (guest?.state !== 'present' || guest.marker === undefined) return false;
+  const { template, name, disks } = guest.config;
+  return !template || (isIncompleteName(name) && listPlainDisks(disks).length > 0);
 }
 
 export function isTransferClone(guest: GuestInspection): guest is TransferClone {
@@ -138,6 +141,8 @@ async function wasFinished(
   { client, observation, signal }: LeftoverScan,
   { address, config, marker }: MarkedClone,
 ): Promise<boolean> {
+  // The conversion of this clone has failed halfway.
+  if (config.template) return false;
   if (config.parent !== undefined || hasOwnBase(config.disks, address.vmid)) return true;
   if (config.protection && !inheritsProtection(marker.source, observation)) return true;
   const { starts, conversions } = await readTaskHistory(client, address, { signal });

@@ -1,19 +1,21 @@
 import { writeNameNote } from '../../inventory/assigned-name.ts';
 import { readCopiedBuildId } from '../../inventory/lineage/builds.ts';
-import { fingerprintIdentity, isCopiedDisk } from '../../inventory/lineage/generation.ts';
+import { findUnconvertedDisk, listPlainDisks } from '../../inventory/lineage/conversion.ts';
+import { fingerprintIdentity } from '../../inventory/lineage/generation.ts';
 import { isIncompleteName } from '../../inventory/lineage/incomplete-name.ts';
 import { formatMarker, markDescription } from '../../inventory/lineage/marker.ts';
 import { signMarker } from '../../inventory/proof/signature.ts';
 import { StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
-import { getGuestConfig, hasCloneFeature, updateGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
+import { getGuestConfig, updateGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { convertToTemplate } from '../../proxmox/endpoints/guest-tasks.ts';
+import { listStorageDefinitions } from '../../proxmox/endpoints/storages.ts';
+import { listNodeTasks, type TaskStatus } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
-import type { TaskResult } from '../../proxmox/tasks/polling.ts';
 import { withResult } from '../clone-source.ts';
 import type { PresentGuest } from '../inspection.ts';
 import { findOwnGuest } from '../ownership.ts';
 import { nextPhase, readCloneState } from '../step-state.ts';
-import { awaitTask, failWithoutEffect, findRunningTasks, isSuccess } from '../tasks.ts';
+import { awaitTask, describeTaskFailure, earliestTask, failWithoutEffect, isSuccess } from '../tasks.ts';
 
 export interface Naming {
   /** Returns the name that a template must have in place of its regular name, if any. */
@@ -22,10 +24,7 @@ export interface Naming {
 
 const convertTypes = ['qmtemplate', 'vztemplate'];
 
-/**
- * Handles the CONVERTING phase: converts the guest to a template. An interrupted conversion is completed one
- * disk at a time.
- */
+/** Handles the CONVERTING phase: converts the guest to a template. */
 export async function convertPhase(context: StepContext & Naming, step: StepRow): Promise<StepRow> {
   const { recipe } = readCloneState(step);
   const done = { phase: nextPhase('CONVERTING', recipe), upid: null, attempts: 0 };
@@ -33,14 +32,41 @@ export async function convertPhase(context: StepContext & Naming, step: StepRow)
   const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid);
   const guest = await findOwnGuest(context, step, convertTypes);
   if (guest === undefined) return step;
-  if (result !== undefined && !guest.config.template)
-    failWithoutEffect(result, { missing: `guest ${guest.address.vmid} is not a template` });
-  if (result === undefined && (await isConverting(context, guest))) return step;
-  if (!guest.config.template) await bindMarker(context, step, guest);
-  const drive = guest.config.template ? await findPlainDrive(context, guest, result) : undefined;
-  if (!guest.config.template || drive !== undefined) return startConversion(context, step, { guest, drive });
-  const finished = await publishName(context, guest, step.name);
+  const missing = `guest ${guest.address.vmid} is not a template`;
+  if (result === undefined) {
+    // A conversion takes no visible lock, so only the task list shows one whose UPID was lost.
+    const earlier = await findLastConversion(context, step, guest);
+    if (earlier?.running) return context.journal.writeStep(step, { upid: earlier.upid });
+    if (!guest.config.template) return startConversion(context, step, guest);
+  } else if (!guest.config.template) failWithoutEffect(result, { missing });
+  const finished = await publishName(context, await requireConverted(context, step, guest), step.name);
   return context.journal.writeStep(step, { ...done, parameters: withResult(step, finished) });
+}
+
+/**
+ * Returns a template whose conversion has ended, if every disk that can be a base volume is one.
+ *
+ * @throws {StepFailure} `INCOMPLETE_COPY` with the error of the conversion's task. The step is rolled back.
+ */
+export async function requireConverted(
+  context: StepContext,
+  step: StepRow,
+  guest: PresentGuest,
+): Promise<PresentGuest> {
+  const { client, signal } = context;
+  if (listPlainDisks(guest.config.disks).length === 0) return guest;
+  const task = await findLastConversion(context, step, guest);
+  const result = task && (await awaitTask(context, step, task.upid));
+  // The task may have ended since the guest was inspected.
+  const { disks } = await getGuestConfig(client, guest.address, { signal });
+  const definitions = await listStorageDefinitions(client, { signal });
+  const storages = definitions.map(({ storage, type }) => ({ name: storage, type }));
+  const failure = result && !isSuccess(result) ? describeTaskFailure(result) : undefined;
+  const plain = findUnconvertedDisk(disks, storages, { hasSucceeded: failure === undefined });
+  if (plain === undefined) return guest;
+  const summary = `Disk ${plain.drive} of guest ${guest.address.vmid} did not become a base volume.`;
+  const message = failure ? `${summary} ${failure.message}` : summary;
+  throw new StepFailure('roll-back', { ...failure, code: 'INCOMPLETE_COPY', message });
 }
 
 /** Gives a finished template its name. If that is forbidden, a later run tries again. */
@@ -84,42 +110,25 @@ async function bindMarker(
   await ignoreProxmoxError(updateGuestConfig(client, address, change), 'FORBIDDEN');
 }
 
-/**
- * Returns whether the guest is already being converted to a template. A conversion takes no visible lock, so
- * this function searches the node's task list.
- */
-async function isConverting(context: StepContext, { address }: PresentGuest): Promise<boolean> {
-  const { client, clock, signal, settings } = context;
-  const type = address.kind === 'qemu' ? 'qmtemplate' : 'vztemplate';
-  const running = await findRunningTasks(client, { node: address.node, type, vmid: address.vmid, signal });
-  if (running.length > 0) await clock.sleep(settings.guestPollMs, signal);
-  return running.length > 0;
-}
-
-/**
- * Finds a template disk that must still be converted to a base volume. If the conversion task succeeded, any
- * remaining disk is on a storage that does not support base volumes. Proxmox skips such disks silently.
- */
-async function findPlainDrive(
-  context: StepContext,
-  { address, config }: PresentGuest,
-  result: TaskResult | undefined,
-): Promise<string | undefined> {
-  const plain = config.disks.find((disk) => isCopiedDisk(disk) && !disk.base);
-  if (plain === undefined || (result !== undefined && isSuccess(result))) return undefined;
-  const has = await hasCloneFeature(context.client, address, { signal: context.signal });
-  return has ? undefined : plain.drive;
-}
-
-async function startConversion(
-  context: StepContext,
+/** Finds the newest task that has converted the guest, or tried to, since the step started. */
+async function findLastConversion(
+  { client, signal }: StepContext,
   step: StepRow,
-  { guest, drive }: { guest: PresentGuest; drive: string | undefined },
-): Promise<StepRow> {
+  { address: { node, vmid } }: PresentGuest,
+): Promise<TaskStatus | undefined> {
+  const tasks = await listNodeTasks(client, node, { source: 'all', vmid, since: earliestTask(step), signal });
+  const conversions = tasks.filter(({ type }) => convertTypes.includes(type));
+  return (
+    conversions.find(({ running }) => running) ?? conversions.toSorted((a, b) => b.startTime - a.startTime)[0]
+  );
+}
+
+async function startConversion(context: StepContext, step: StepRow, guest: PresentGuest): Promise<StepRow> {
   const { client, journal, signal } = context;
+  await bindMarker(context, step, guest);
   try {
-    const upid = await convertToTemplate(client, guest.address, { disk: drive, signal });
-    return await journal.writeStep(step, { upid: upid ?? (await findWorker(context, guest)) });
+    const upid = await convertToTemplate(client, guest.address, { signal });
+    return await journal.writeStep(step, { upid: upid ?? (await findWorker(context, step, guest)) });
   } catch (error) {
     // An earlier request may have converted the guest since the inspection, so inspect it again.
     if (isProxmoxError(error, 'ALREADY_TEMPLATE'))
@@ -130,17 +139,17 @@ async function startConversion(
 
 /**
  * Finds the UPID of a container conversion, which Proxmox does not return. Returns null if the conversion has
- * completed.
+ * completed without a visible task.
  *
  * @throws {StepFailure} `NO_EFFECT`
  */
-async function findWorker(context: StepContext, { address }: PresentGuest): Promise<string | null> {
+async function findWorker(context: StepContext, step: StepRow, guest: PresentGuest): Promise<string | null> {
   const { client, clock, settings, signal } = context;
-  const { node, vmid } = address;
+  const { node, vmid } = guest.address;
   await clock.sleep(settings.guestPollMs, signal);
-  const [running] = await findRunningTasks(client, { node, type: 'vztemplate', vmid, signal });
-  if (running !== undefined) return running.upid;
-  const { template } = await getGuestConfig(client, address, { signal });
+  const task = await findLastConversion(context, step, guest);
+  if (task !== undefined) return task.upid;
+  const { template } = await getGuestConfig(client, guest.address, { signal });
   if (template) return null;
   const message = `Proxmox accepted the conversion of guest ${vmid} on ${node}, but the guest is still not a template`;
   throw new StepFailure('retry', { code: 'NO_EFFECT', message });

@@ -2,6 +2,7 @@ import type { Reason } from '../../lib/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listGuests, type GuestRow } from '../../proxmox/endpoints/guests.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
+import { isHalfConverted } from '../lineage/conversion.ts';
 import {
   toScanFailure,
   type ClusterObservation,
@@ -55,10 +56,19 @@ async function confirmNode(node: string, options: ConfirmOptions): Promise<LiveN
     const rows = lists.flat();
     // Per-node lists omit the pool and creation time.
     const previous = new Map(observation.guests.map(({ vmid, pool, builtAt }) => [vmid, { pool, builtAt }]));
-    const templates = await Promise.all(
+    const read = await Promise.all(
       rows.filter(({ template }) => template).map((row) => readTemplate(row, options)),
     );
-    const guests = rows.map((row) => ({ ...toGuest(row), ...previous.get(row.vmid) }));
+    const names = new Map(rows.map(({ vmid, name }) => [vmid, name]));
+    const templates = read.filter(
+      ({ vmid, details }) =>
+        !isHalfConverted({ name: names.get(vmid), disks: details?.disks }, observation.storages),
+    );
+    const finished = new Set(templates.map(({ vmid }) => vmid));
+    const guests = rows.map((row) => ({
+      ...toGuest({ ...row, template: row.template && finished.has(row.vmid) }),
+      ...previous.get(row.vmid),
+    }));
     const withPools = templates.map((template) => ({ ...template, pool: previous.get(template.vmid)?.pool }));
     return { node, guests, templates: withPools, failure: templates.find(({ failure }) => failure)?.failure };
   } catch (error) {

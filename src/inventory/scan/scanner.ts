@@ -5,11 +5,13 @@ import type { TrustRule } from '../../lib/trust.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { ClusterResources, GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
+import { isHalfConverted } from '../lineage/conversion.ts';
 import { isIncompleteName, toRegularName } from '../lineage/incomplete-name.ts';
 import type {
   ClusterObservation,
   ObservedGuest,
   ObservedNode,
+  ObservedStorage,
   ObservedTemplate,
   TemplateDetails,
 } from '../observation.ts';
@@ -204,7 +206,9 @@ export interface ScanData {
 
 /** Builds the result of a cluster scan from the raw data that the scan collected. */
 export function assembleObservation(collected: ScanData): ClusterObservation {
-  const { clusterId, at, lists, resources, guestReads, offline, cache, unconfirmed } = collected;
+  const { clusterId, at, lists, resources, offline, cache, unconfirmed } = collected;
+  const storages = observeStorages(resources);
+  const guestReads = collected.guestReads.map((result) => hideHalfConverted(result, storages));
   const { guestsHidden, storagesHidden } = lists.visibility ?? {};
   const nodes = collected.nodes.map((node) => applyNodeFailures(node, collected));
   const observed = guestReads.flatMap((result) => toObservedTemplate(result, collected.known));
@@ -222,7 +226,7 @@ export function assembleObservation(collected: ScanData): ClusterObservation {
     certificateEnd: lists.certificateEnd,
     pveName: lists.status?.name,
     nodes,
-    storages: observeStorages(resources),
+    storages,
     guests: toObservedGuests(resources.guests, guestReads),
     templates,
     gone: [...collected.free, ...findFormerTemplates(guestReads)].sort((a, b) => a - b),
@@ -231,6 +235,13 @@ export function assembleObservation(collected: ScanData): ClusterObservation {
       guestReads.every(({ failure }) => !failure) &&
       unconfirmed.length === 0,
   };
+}
+
+function hideHalfConverted(result: GuestReadResult, storages: readonly ObservedStorage[]): GuestReadResult {
+  const { row, read } = result;
+  return read && isHalfConverted({ name: row.name, disks: read.details?.disks }, storages)
+    ? { ...result, read: { ...read, details: undefined } }
+    : result;
 }
 
 /** Finds guests that are not templates according to both the resource list and their configuration. */

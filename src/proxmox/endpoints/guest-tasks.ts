@@ -101,21 +101,15 @@ export function migrateGuest(
 
 /**
  * Starts converting a guest to a template. Returns the UPID, or null for a container, whose `vztemplate` task
- * must be looked up in the node's task list. Pass `disk` to finish an interrupted conversion.
+ * must be looked up in the node's task list.
  */
 export function convertToTemplate(
   client: ProxmoxClient,
   guest: GuestAddress,
-  { disk, ...options }: CallOptions & { disk?: string } = {},
+  options?: CallOptions,
 ): Promise<string | null> {
   const path = guestPath(guest, 'template');
-  return client.call({
-    method: 'POST',
-    path,
-    parameters: { disk },
-    schema: upidSchema.nullable(),
-    ...options,
-  });
+  return client.call({ method: 'POST', path, schema: upidSchema.nullable(), ...options });
 }
 
 /**

@@ -50,7 +50,8 @@ test.for([
       { node: 'pve2', name: 'linux', config },
     ];
     expect(lab.state().guests).toMatchObject(templates);
-    expect(lab.countTasks('qmstart')).toBe(2);
+    // The half-converted template was rolled back, so the VM was built and booted twice.
+    expect(lab.countTasks('qmstart')).toBe(4);
 
     // A migration writes the size of the variable store, and `qm rescan` that of the volume.
     for (const {
@@ -67,7 +68,7 @@ test.for([
 
     expect(await lab.served()).toEqual(['first', 'first']);
     expect(lab.state()).toMatchObject({ guests: templates, counts: { clones } });
-    expect(lab.countTasks('qmcreate')).toBe(1);
+    expect(lab.countTasks('qmcreate')).toBe(2);
     expect(lab.leftovers()).toEqual([]);
   },
 );

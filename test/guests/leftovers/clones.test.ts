@@ -57,7 +57,12 @@ test.each<[string, number, Change, Listed?]>([
   ['an unmarked guest', 0, unmarked],
   ['a guest with a forged marker', 0, forged],
   ['a student VM', 0, withMarker({ kind: 'student', classId: 1 })],
-  ['a clone that has become a template', 0, withConfig({ template: '1' })],
+  ['a clone whose conversion failed halfway', 1, withConfig({ template: '1' })],
+  [
+    'a clone that has become a template',
+    0,
+    withConfig({ template: '1', scsi0: 'data:100/base-100-disk-0.qcow2' }),
+  ],
   ['a clone with a snapshot', 0, (lab) => lab.control({ do: 'snapshot-guest', vmid, name: 'work' })],
   ['a guest with base volumes', 0, withConfig({ scsi0: 'data:100/base-100-disk-0.qcow2' })],
   ['a clone that was started', 0, withTask('qmstart')],

@@ -17,10 +17,11 @@ import {
   readCloneState,
   readFailureCode,
   recordCreatedOriginal,
+  requireConverted,
   requireVmid,
   type PresentGuest,
 } from '../../../guests/index.ts';
-import { fingerprintGeneration, isCopiedDisk } from '../../../inventory/lineage/generation.ts';
+import { fingerprintGeneration } from '../../../inventory/lineage/generation.ts';
 import { toIncompleteName } from '../../../inventory/lineage/incomplete-name.ts';
 import { formatProvenance, hasProvenance, readProvenance } from '../../../inventory/proof/provenance.ts';
 import { StepFailure, type PhaseHandler, type StepHandler, type StepRow } from '../../../jobs/index.ts';
@@ -284,11 +285,7 @@ async function convert(job: BuildJob): Promise<StepRow> {
         signal,
       });
     await setBootOrder(job, guest);
-  }
-  // Proxmox sets the template flag first, so an interrupted conversion must be completed for each disk.
-  const plain = config.disks.filter((disk) => isCopiedDisk(disk) && !disk.base).map(({ drive }) => drive);
-  for (const disk of config.template ? plain : [undefined]) {
-    const upid = await convertToTemplate(client, address, { disk, signal });
+    const upid = await convertToTemplate(client, address, { signal });
     if (upid !== null) await runTask(job, upid);
   }
   const template = await requireVm(job);
@@ -297,6 +294,7 @@ async function convert(job: BuildJob): Promise<StepRow> {
       code: 'NO_EFFECT',
       message: `VM ${address.vmid} is not a template after its conversion.`,
     });
+  await requireConverted(job, job.step, template);
   const provenance = formatProvenance(store.vault, { ...job.build, ...describeResult(job, template) });
   const description = `${provenance}\n${formatOwnerLine(job, address.vmid)}`;
   // The digest ensures that the signed configuration is the one that was checked.

@@ -7,6 +7,7 @@ import {
   type GuestInspection,
   type MarkedClone,
 } from '../../../guests/index.ts';
+import { findUnconvertedDisk } from '../../../inventory/lineage/conversion.ts';
 import { isPublished } from '../../../inventory/lineage/publication.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { StepChange, StepRow } from '../../../jobs/index.ts';
@@ -162,7 +163,14 @@ export function reopenStep(
     plan,
     request,
     offline,
-  }: { runId: number; plan: Plan; request?: PlanRequest; offline?: ReadonlySet<string | null> },
+    storages = [],
+  }: {
+    runId: number;
+    plan: Plan;
+    request?: PlanRequest;
+    offline?: ReadonlySet<string | null>;
+    storages?: ClusterObservation['storages'];
+  },
 ): Reopening {
   // Block the placement until the guest can be inspected. A hidden guest may never become readable, so an
   // explicit retry creates a copy with another VMID. If the source node is offline, another source takes over.
@@ -171,7 +179,11 @@ export function reopenStep(
   const ownership = classifyOwnership(inspection, step);
   if (ownership === 'ABSENT' || ownership === 'FOREIGN')
     return { step, change: { vmid: null }, active: false };
-  const finished = ownership === 'OURS' && inspection.state === 'present' && inspection.config.template;
+  const finished =
+    ownership === 'OURS' &&
+    inspection.state === 'present' &&
+    inspection.config.template &&
+    findUnconvertedDisk(inspection.config.disks, storages) === undefined;
   // A scan never assigns a published base to a class, so one that its step did not register is rolled back.
   if (finished && inspection.address.node === step.targetNode && !isPublished(step))
     return { step, change: { ...doneColumns, bytesDone: step.bytesTotal }, active: false };

@@ -89,7 +89,13 @@ async function planRun(context: ReplicationRunContext, run: RunRow): Promise<Pla
   const request = readManualRequest(run);
   const offline = listOfflineNodes(scan.observation);
   const reopened = leftovers.map((leftover) =>
-    reopenStep(leftover, { runId: run.id, plan: scan.plan, request, offline }),
+    reopenStep(leftover, {
+      runId: run.id,
+      plan: scan.plan,
+      request,
+      offline,
+      storages: scan.observation.storages,
+    }),
   );
   const drafted = await buildStepSpecs(context, scan, reopened);
   const contributions = [

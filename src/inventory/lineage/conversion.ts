@@ -1,0 +1,41 @@
+/**
+ * Recognizes a conversion that stopped halfway. Proxmox sets a VM's template flag first and then turns each disk into
+ * a base volume, so any storage error in between leaves a template with plain disks.
+ */
+import type { Disk } from '../../proxmox/guests/disks.ts';
+import { getLinkedCloneSupport } from '../../proxmox/storage-types.ts';
+import { isCopiedDisk } from './generation.ts';
+import { isIncompleteName } from './incomplete-name.ts';
+
+/** Lists the disks of a template that are not base volumes. */
+export function listPlainDisks(disks: readonly Disk[]): Disk[] {
+  return disks.filter((disk) => isCopiedDisk(disk) && !disk.base);
+}
+
+/**
+ * Finds a plain disk that a conversion must have turned into a base volume. Proxmox silently skips the disks on
+ * storages without base volumes, such as thick LVM.
+ *
+ * @param options.hasSucceeded - Whether the conversion's task succeeded. It decides for a storage of an unknown type.
+ */
+export function findUnconvertedDisk(
+  disks: readonly Disk[],
+  storages: readonly { name: string; type: string }[],
+  { hasSucceeded = true } = {},
+): Disk | undefined {
+  return listPlainDisks(disks).find((disk) => {
+    const type = storages.find(({ name }) => name === disk.storage)?.type ?? 'unknown';
+    return getLinkedCloneSupport(type, 'qemu') ?? !hasSucceeded;
+  });
+}
+
+/**
+ * Returns whether a template is a copy whose conversion is running or has failed. Scans treat it as the incomplete
+ * guest that it still is.
+ */
+export function isHalfConverted(
+  { name, disks = [] }: { name?: string; disks?: readonly Disk[] },
+  storages: readonly { name: string; type: string }[],
+): boolean {
+  return isIncompleteName(name) && findUnconvertedDisk(disks, storages) !== undefined;
+}
