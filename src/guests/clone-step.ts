@@ -41,12 +41,12 @@ function avoidId(step: StepRow, { code, message }: StepFailure): { vmid: null; p
   return { vmid: null, parameters: formatCloneState({ ...state, avoid, advice }) };
 }
 
-/** Phases after the clone has completed. Restarting from these phases repeats the whole copy. */
-const copied: readonly StepPhase[] = ['PREPARING', 'MIGRATING', 'CONVERTING', 'STARTING'];
+/** The phases whose restarts count as attempts. Entering a later phase resets that count. */
+const firstPhases: readonly StepPhase[] = ['PLANNED', 'CLONING'];
 
-/** Increments the step's restart count if restarting would discard a completed clone. */
+/** Increments the step's restart count if restarting would discard completed work. */
 function nextRound(step: StepRow): { rounds: number; change: { parameters?: string } } {
-  if (!copied.includes(step.phase)) return { rounds: 0, change: {} };
+  if (firstPhases.includes(step.phase)) return { rounds: 0, change: {} };
   const state = readCloneState(step);
   const rounds = state.rounds + 1;
   return {

@@ -48,11 +48,11 @@ export async function inspectAfterBackup(
   context: StepContext,
   lookup: GuestLookup,
 ): Promise<GuestInspection> {
-  const { client, clock, settings, signal } = context;
+  const { client, signal } = context;
   for (;;) {
     const guest = await inspectVmid(client, lookup, signal);
     if (guest.state !== 'present' || !backupLocks.has(guest.config.lock)) return guest;
     if (await hasStaleLock(context, guest)) return guest;
-    await clock.sleep(settings.guestPollMs, signal);
+    await context.waitFor(`the backup of guest ${guest.address.vmid} on ${guest.address.node}`);
   }
 }

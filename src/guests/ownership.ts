@@ -248,7 +248,7 @@ export async function ensureMarked(
  */
 export async function awaitUnlock(context: StepContext, step: StepRow, holders: TaskFilter): Promise<void> {
   const wasRunning = await hasRunningTask(context, holders);
-  await context.clock.sleep(context.settings.guestPollMs, context.signal);
+  await context.waitFor(`the task that has locked guest ${requireVmid(step)}`);
   if (wasRunning || (await hasRunningTask(context, holders))) return;
   // The task may have finished and released the lock since the guest was inspected.
   const inspection = await inspectVmid(context.client, expectOwnGuest(step), context.signal);

@@ -1,5 +1,6 @@
 import {
   isTransient,
+  repeatedWriteCode,
   StepFailure,
   type FailureAction,
   type FailureReason,
@@ -58,9 +59,13 @@ export async function awaitTask(
   }
 }
 
-/** Stops a task, unless it no longer exists or the account may not stop it. */
+/** Stops a task, unless it no longer exists, the account may not stop it, or this attempt has already done so. */
 export async function abortTask({ client, signal }: StepContext, upid: string): Promise<void> {
-  await ignoreProxmoxError(stopTask(client, upid, { signal }), 'TASK_NOT_FOUND', 'FORBIDDEN');
+  try {
+    await ignoreProxmoxError(stopTask(client, upid, { signal }), 'TASK_NOT_FOUND', 'FORBIDDEN');
+  } catch (error) {
+    if (!(error instanceof StepFailure) || error.code !== repeatedWriteCode) throw error;
+  }
 }
 
 /** Converts the bytes that a task has copied to the step's total progress and transfer rate. */

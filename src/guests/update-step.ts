@@ -86,7 +86,8 @@ async function updateCopy(context: StepContext, step: StepRow, remote: RemoteCop
       context.lease.assertHeld();
       return updateGuestConfig(writer, address, change);
     };
-    await (step.remoteClusterId === null ? write(client) : remote.withLinkClient(step, signal, write));
+    if (step.remoteClusterId === null) await write(client);
+    else await remote.withLinkClient(step, signal, (writer) => write(context.guardClient(writer)));
     copy = await getGuestConfig(client, address, { signal });
   }
   if (isPending(copy)) {

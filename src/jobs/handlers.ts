@@ -18,7 +18,7 @@ export interface JobHandlers {
 /**
  * Advances a step and returns its updated row. After a crash, the engine calls the handler of the stored
  * phase again. A handler must therefore check the state in Proxmox before it acts, and record its intent
- * before each request.
+ * before each request. Sending a write again uses an attempt (see `Attempt`).
  *
  * @throws {StepFailure} Its `action` determines whether the engine retries, rolls back or fails the step.
  */
@@ -127,8 +127,8 @@ export interface PlanFailure extends Reason {
   final?: boolean;
 }
 
-/** The dependencies of a phase handler. */
-export interface StepContext extends Pick<ClusterScheduler, 'readReservePercent'> {
+/** The dependencies of a step, from which each `Attempt` creates a `StepContext`. */
+export interface StepResources extends Pick<ClusterScheduler, 'readReservePercent'> {
   client: ProxmoxClient;
   store: Store;
   journal: Journal;
@@ -140,6 +140,22 @@ export interface StepContext extends Pick<ClusterScheduler, 'readReservePercent'
   settings: StepSettings;
   /** Aborted on shutdown or loss of the lease, and on cancellation if the phase is interruptible. */
   signal: AbortSignal;
+}
+
+/** The dependencies of a phase handler. Its client is already guarded. */
+export interface StepContext extends StepResources {
+  /**
+   * Wraps the client of another cluster. A write then fails if the lease may have expired, or with
+   * `REQUEST_REPEATED` if this attempt has already sent it.
+   */
+  readonly guardClient: (client: ProxmoxClient) => ProxmoxClient;
+  /**
+   * Sleeps until the next poll, and shows the reason as what the run is waiting for.
+   *
+   * @param subject - Completes "is waiting for", as in "the backup of guest 100".
+   * @param ms - Default: `settings.guestPollMs`.
+   */
+  readonly waitFor: (subject: string, ms?: number) => Promise<void>;
 }
 
 /** The abort reason when a run is cancelled. */

@@ -5,6 +5,7 @@
  * and is registered in `app/job-services.ts`.
  */
 
+export { repeatedWriteCode } from './attempt.ts';
 export { JobError } from './errors.ts';
 export { JobEvents, type ClusterScanned } from './events.ts';
 export {

@@ -49,7 +49,10 @@ export function createJournal(options: { store: Store; lease: Lease; events: Job
     writeStep: async ({ id }, data, afterWrite) => {
       const { step, run } = await transaction(async (database) => {
         const change = endsCopy(data) ? { ...data, bytesPerSecond: null, progressAt: null } : data;
-        const updated = await database.replicationStep.update({ where: { id }, data: change });
+        const updated = await database.replicationStep.update({
+          where: { id },
+          data: { waitingFor: null, ...change },
+        });
         await afterWrite?.(database, updated);
         return {
           step: updated,
@@ -93,7 +96,7 @@ async function writeProgress(
 ): Promise<{ steps: StepRow[]; runs: RunRow[] }> {
   const steps: StepRow[] = [];
   for (const { id, runId: _runId, ...data } of entries)
-    steps.push(await database.replicationStep.update({ where: { id }, data }));
+    steps.push(await database.replicationStep.update({ where: { id }, data: { ...data, waitingFor: null } }));
   const runs: RunRow[] = [];
   const progressAt = entries.map((entry) => entry.progressAt).reduce((a, b) => (a > b ? a : b));
   for (const runId of new Set(entries.map((entry) => entry.runId)))

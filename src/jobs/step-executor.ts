@@ -2,14 +2,15 @@ import { computeBackoff } from '../lib/backoff.ts';
 import { formatCause } from '../lib/reason.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { getRetryAfterMs, isProxmoxError, ProxmoxError } from '../proxmox/errors.ts';
-import type { StepContext, StepHandler } from './handlers.ts';
+import { Attempt } from './attempt.ts';
+import type { StepContext, StepHandler, StepResources } from './handlers.ts';
 import { isDue } from './queue.ts';
 import { isFinal, type StepRow } from './rows.ts';
 import { isRepeatedFailure, StepFailure, toFailure } from './step-failure.ts';
 import { formatAdvice, type RollbackOutcome, updateRollbackState, readRollbackState } from './step-state.ts';
 
 export interface StepRun {
-  context: StepContext;
+  context: StepResources;
   step: StepRow;
   /** Aborted with `Cancelled` when the run is cancelled. */
   cancelled: AbortSignal;
@@ -23,20 +24,28 @@ export interface StepRun {
 export async function runStep(run: StepRun): Promise<StepRow> {
   const { context, step } = run;
   let current = step;
+  let attempt = new Attempt(step);
   for (let first = true; !isFinal(current) && (first || !isWaiting(context, current)); first = false) {
-    current = await advance({ ...run, step: current });
+    const next = await advance({ ...run, step: current }, attempt);
+    if (next.phase !== current.phase || next.attempts > current.attempts) attempt = new Attempt(next);
+    current = next;
   }
   return current;
 }
 
-function isWaiting({ clock }: StepContext, step: StepRow): boolean {
+function isWaiting({ clock }: StepResources, step: StepRow): boolean {
   return step.phase === 'PLANNED' || !isDue(step, clock.now());
 }
 
-async function advance({ context, step, cancelled, handler }: StepRun): Promise<StepRow> {
+async function advance(
+  { context: resources, step, cancelled, handler }: StepRun,
+  attempt: Attempt,
+): Promise<StepRow> {
+  const context = attempt.createContext(resources);
   const ignoresCancellation = isUninterruptible(handler, step);
   const signal = ignoresCancellation ? context.signal : AbortSignal.any([context.signal, cancelled]);
-  const interruptible = { ...context, signal, client: completeSentWrites(context, signal) };
+  const client = completeSentWrites(resources, signal);
+  const interruptible = attempt.createContext({ ...resources, signal, client });
   try {
     signal.throwIfAborted();
     await awaitBackoff(interruptible, step);
@@ -54,7 +63,7 @@ async function advance({ context, step, cancelled, handler }: StepRun): Promise<
  * response contains the UPID, without which the rollback could not stop the task and would wait for the whole
  * copy. A shutdown or a lost lease still aborts the request.
  */
-function completeSentWrites({ client, signal }: StepContext, cancellable: AbortSignal): ProxmoxClient {
+function completeSentWrites({ client, signal }: StepResources, cancellable: AbortSignal): ProxmoxClient {
   return {
     ...client,
     call: (call) => {
@@ -141,12 +150,12 @@ async function recover(
   const task = failure.cause instanceof ProxmoxError ? {} : { upid: null };
   const retry = { attempts, notBefore, ...task, ...reason };
   if (failure.action === 'leave') return failStep(context, step, reason);
-  if (failure.action === 'roll-back') return beginRollback(context, step, { verdict: 'RETRY', reason });
+  if (failure.action === 'roll-back') return rollBackFailure(context, step, { verdict: 'RETRY', reason });
   if (failure.action === 'give-up' || last) {
     // If the rollback itself failed, the VMID stays in the row for the next run.
     if (!handler.createsGuest || step.vmid === null || step.phase === 'ROLLING_BACK')
       return failStep(context, step, reason);
-    return beginRollback(context, step, { verdict: 'FAIL', reason });
+    return rollBackFailure(context, step, { verdict: 'FAIL', reason });
   }
   if (failure.action === 'retry') return journal.writeStep(step, retry);
   const round = handler.restart?.(step, failure) ?? { rounds: 0, change: {} };
@@ -175,14 +184,32 @@ interface ErrorColumns {
   errorCause?: string | null;
 }
 
+/**
+ * Begins the rollback after a failure. A rollback may hand a nearly finished guest back to a later phase. If the step
+ * then fails again, it has used a round and waits. After the last round it fails, and the guest stays for a later run.
+ */
+async function rollBackFailure(
+  context: StepContext,
+  step: StepRow,
+  rollback: { verdict: RollbackOutcome; reason: ErrorColumns },
+): Promise<StepRow> {
+  const { clock, random, settings } = context;
+  const { verdict, rounds } = readRollbackState(step);
+  if (verdict === undefined) return beginRollback(context, step, rollback);
+  if (rounds >= settings.rounds) return failStep(context, step, rollback.reason);
+  const notBefore = new Date(clock.now() + computeBackoff(rounds + 1, settings.backOff, random));
+  const parameters = updateRollbackState(step, { rounds: rounds + 1 });
+  return beginRollback(context, { ...step, parameters }, { ...rollback, notBefore });
+}
+
 /** Moves the step to ROLLING_BACK and records whether to retry, fail or cancel the step afterwards. */
 function beginRollback(
   { journal }: StepContext,
   step: StepRow,
-  { verdict, reason }: { verdict: RollbackOutcome; reason: ErrorColumns },
+  { verdict, reason, notBefore }: { verdict: RollbackOutcome; reason: ErrorColumns; notBefore?: Date },
 ): Promise<StepRow> {
   const parameters = updateRollbackState(step, { verdict, because: reason });
-  return journal.writeStep(step, { phase: 'ROLLING_BACK', attempts: 0, parameters, ...reason });
+  return journal.writeStep(step, { phase: 'ROLLING_BACK', attempts: 0, parameters, notBefore, ...reason });
 }
 
 function failStep(

@@ -5,9 +5,8 @@ import {
   type ConcurrencyLimits,
   type JobHandlers,
   type RunContext,
-  type StepContext,
+  type StepResources,
 } from './handlers.ts';
-import { guardClient } from './lease.ts';
 import { maxBackoffMs, findNextRun, isDue, mustYield, runPriorities } from './queue.ts';
 import { isFinal, type RunRow, type StepRow } from './rows.ts';
 import { runStep } from './step-executor.ts';
@@ -211,7 +210,7 @@ function traceStep({ context, cancelled, signal }: Execution, step: StepRow): Pr
   return withSpan({ name: `step ${kind}`, about: { step: id, vmid }, details }, async (annotate) => {
     const handler = context.engine.handlers.steps[kind];
     const ended = await runStep({
-      context: { ...toStepContext(context), signal },
+      context: { ...toStepResources(context), signal },
       step,
       cancelled,
       handler,
@@ -220,12 +219,11 @@ function traceStep({ context, cancelled, signal }: Execution, step: StepRow): Pr
   });
 }
 
-function toStepContext({ engine, cluster, lease, journal, progress, signal }: RunContext): StepContext {
+function toStepResources({ engine, cluster, lease, journal, progress, signal }: RunContext): StepResources {
   const { store, clock, random, logger, step: settings } = engine;
-  const client = guardClient(cluster.client, lease);
   const readReservePercent = (clusterId: string) => engine.scheduler.readReservePercent(clusterId);
   return {
-    client,
+    client: cluster.client,
     store,
     journal,
     progress,

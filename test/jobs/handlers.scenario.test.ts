@@ -2,13 +2,12 @@ import { expect, expectTypeOf, onTestFinished, test } from 'vitest';
 import type { StepHandler, ConcurrencyGroup, Engine, JobHandlers } from '../../src/jobs/handlers.ts';
 import type { StepKind } from '../../src/jobs/rows.ts';
 import { waitForRun, cancelRun } from '../../src/jobs/run-control.ts';
-import { createJobRuntime } from '../../src/jobs/runtime.ts';
 import { StepFailure } from '../../src/jobs/step-failure.ts';
 import { submitRun } from '../../src/jobs/submission.ts';
 import { startWorkers } from '../../src/jobs/worker.ts';
-import type { Random } from '../../src/lib/clock.ts';
 import { buildWorld, clusterId } from '../features/replication/support/small-world.ts';
-import { type TestServer, silentLogger, createTestEnvironment } from '../support/environment/environment.ts';
+import { createTestEnvironment } from '../support/environment/environment.ts';
+import { createEngine } from './support/engine.ts';
 
 /** Prisma rejects values outside the schema's enum, so the new handler is registered under an existing value. */
 const kind: StepKind = 'REPLICA';
@@ -48,42 +47,6 @@ function createBuildHandler(calls: string[], onStarted: () => void): StepHandler
 }
 
 const unlimited: ConcurrencyGroup = ({ ready }) => ready;
-
-function createEngine({ store, clients, clock }: TestServer, random: Random, step: StepHandler): Engine {
-  const run = {};
-  return {
-    ...createJobRuntime({ store, clients, clock, random, logger: silentLogger }),
-    handlers: {
-      steps: {
-        REPLICA: step,
-        TRANSFER: step,
-        UPDATE: step,
-        CLASS_BASE: step,
-        CLASS_TEACHER: step,
-        CLASS_STUDENT: step,
-        REMOVE: step,
-        BUILD: step,
-      },
-      runs: {
-        REPLICATION: run,
-        REMOVAL: run,
-        CLASS_DEPLOY: run,
-        CLASS_STUDENTS: run,
-        CLASS_PUBLISH: run,
-        CLASS_RESET: run,
-        CLASS_DELETE: run,
-        BUILD: run,
-      },
-    },
-    scheduler: {
-      isPaused: async () => false,
-      readLimits: async () => ({ perCluster: 1, perSource: 1, perTarget: 1, perStorage: 1 }),
-      readReservePercent: async () => 0,
-      runTimers: async () => Infinity,
-      onPolicyChanged: async () => undefined,
-    },
-  };
-}
 
 /** Submits a build and kills its server while the build's task is running. */
 async function crashDuringBuild() {

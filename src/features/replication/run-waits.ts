@@ -8,6 +8,7 @@ import {
   type StepRow,
 } from '../../jobs/index.ts';
 import type { Clock } from '../../lib/clock.ts';
+import { parseUpid } from '../../proxmox/tasks/upid.ts';
 import type { Store } from '../../store/store.ts';
 import {
   findQuietEnd,
@@ -95,6 +96,7 @@ export type RunWaitReason =
   | 'OTHER_SERVER'
   | 'NO_SERVER'
   | 'NOT_CONFIGURED'
+  | 'PROXMOX'
   | 'RETRY_BACKOFF';
 
 /** The reason a run is not progressing. Times are in epoch milliseconds. */
@@ -124,17 +126,24 @@ export interface RunWaitFacts {
   /** The most recent holder of the cluster's lease. */
   worker?: { name: string; expiresAt: number; own: boolean };
   /** The run's unfinished steps. */
-  steps: readonly Pick<StepRow, 'name' | 'targetNode' | 'phase' | 'notBefore' | 'errorMessage'>[];
+  steps: readonly WaitingStep[];
 }
+
+type WaitingStep = Pick<
+  StepRow,
+  'name' | 'targetNode' | 'phase' | 'notBefore' | 'errorMessage' | 'waitingFor' | 'upid' | 'progressAt'
+>;
 
 /** Returns the reason a run is waiting, or undefined if it is finished, progressing or about to start. */
 export function findRunWait(facts: RunWaitFacts): RunWait | undefined {
   const { run, steps, now } = facts;
-  if (run.status === 'FINISHED' || run.cancelRequestedAt !== null) return undefined;
+  if (run.status === 'FINISHED') return undefined;
+  const active = steps.filter(({ phase, notBefore }) => phase !== 'PLANNED' && !isLater(notBefore, now));
+  // The rollback of a cancelled run can wait, too.
+  if (run.cancelRequestedAt !== null) return findProxmoxWait(active, now);
   const dead = findDeadServer(facts);
   if (dead !== undefined) return dead;
-  const isMoving = steps.some(({ phase, notBefore }) => phase !== 'PLANNED' && !isLater(notBefore, now));
-  if (isMoving) return undefined;
+  if (active.length > 0) return findProxmoxWait(active, now);
   return (
     findPause(facts) ?? (run.status === 'QUEUED' ? findQueue(facts) : undefined) ?? findRetryBackoff(facts)
   );
@@ -142,6 +151,29 @@ export function findRunWait(facts: RunWaitFacts): RunWait | undefined {
 
 function isLater(notBefore: Date | null, now: number): boolean {
   return notBefore !== null && notBefore.getTime() > now;
+}
+
+/** How long a task may run without reporting progress before it is shown as a wait, in milliseconds. */
+const maxSilenceMs = 5 * 60_000;
+
+/** Detects a run whose active steps all wait for something in Proxmox. */
+function findProxmoxWait(active: readonly WaitingStep[], now: number): RunWait | undefined {
+  const waits = active.map((step) => findStepWait(step, now));
+  return waits.includes(undefined) ? undefined : waits[0];
+}
+
+function findStepWait(
+  { name, targetNode, waitingFor, upid, progressAt }: WaitingStep,
+  now: number,
+): RunWait | undefined {
+  const prefix = `${name} → ${targetNode} is waiting for`;
+  if (waitingFor !== null) return { reason: 'PROXMOX', message: `${prefix} ${waitingFor}` };
+  if (upid === null) return undefined;
+  const { type, node, startTime } = parseUpid(upid);
+  const since = progressAt?.getTime() ?? startTime * 1000;
+  if (now - since < maxSilenceMs) return undefined;
+  const message = `${prefix} task ${type} on ${node}, which has reported no progress since ${describeTime(since)}`;
+  return { reason: 'PROXMOX', since, message };
 }
 
 /** Detects a run whose server stopped before finishing it. */

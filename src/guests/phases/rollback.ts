@@ -90,7 +90,7 @@ async function removeOwn(context: StepContext, step: StepRow, guest: PresentGues
 /** Waits for a running task to unlock the guest. Fails if no running task can release the lock. */
 async function awaitLock(context: StepContext, step: StepRow): Promise<void> {
   if (await hasRunningTask(context, cloneTaskFilter(step)))
-    return context.clock.sleep(context.settings.guestPollMs, context.signal);
+    return context.waitFor(`the clone task that has locked guest ${requireVmid(step)}`);
   const nodes = [...new Set([...cloneSourceNodes(step), step.targetNode])];
   await awaitUnlock(context, step, { types: lockingTaskTypes, nodes, vmid: requireVmid(step) });
 }

@@ -151,7 +151,7 @@ async function recordLeftoverVolumes(
  */
 async function awaitLock(context: StepContext, guest: PresentGuest): Promise<boolean> {
   for (let polls = 0; polls < maxLockPolls; polls += 1) {
-    await context.clock.sleep(context.settings.guestPollMs, context.signal);
+    await context.waitFor(`the task that has locked guest ${guest.address.vmid}`);
     if (!(await hasStaleLock(context, guest))) return true;
   }
   return false;

@@ -147,3 +147,17 @@ test('the computed start and end of quiet hours match the configured window exac
     { numRuns: 50 },
   );
 });
+
+test('a run waits for Proxmox if each active step waits for a lock or a silent task', () => {
+  const started = Math.floor((now - 10 * minute) / 1000)
+    .toString(16)
+    .toUpperCase();
+  const upid = `UPID:pve1:00000001:00000001:${started}:qmclone:9000:hub@pve:`;
+  const silent = buildStep({ phase: 'CLONING', upid });
+  const copying = buildStep({ phase: 'CLONING', upid, progressAt: new Date(now - minute) });
+  const locked = buildStep({ phase: 'PREPARING', waitingFor: 'the backup of guest 100' });
+  const find = (...steps: RunWaitFacts['steps']) => findWait({ run: running, worker: ours, steps });
+  expect(find(silent)).toMatchObject({ reason: 'PROXMOX', since: now - 10 * minute });
+  expect(find(locked, silent)).toMatchObject({ reason: 'PROXMOX' });
+  expect(find(locked, copying)).toBeUndefined();
+});

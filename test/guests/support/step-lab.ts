@@ -50,6 +50,8 @@ export async function openStepLab({ template = true } = {}) {
     journal: { writeStep: async (row: StepRow, change: Partial<StepRow>) => ({ ...row, ...change }) },
     progress: { close: async () => undefined },
     lease: { assertHeld: () => undefined },
+    guardClient: (other: unknown) => other,
+    waitFor: () => clock.sleep(1000),
     logger: { warn: () => undefined },
     readReservePercent: async () => 0,
   } as unknown as StepContext;

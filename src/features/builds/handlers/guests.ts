@@ -168,7 +168,7 @@ export async function bootWithSeed(job: BuildJob, { role, guest, seed, timeout }
       await assertIntact(job, role);
       throw new StepFailure('give-up', timeout);
     }
-    await clock.sleep(bootPollMs, signal);
+    await job.waitFor(`VM ${address.vmid} to power itself off`, bootPollMs);
   }
   const cause = await findInterruption(job, { role, guest, startedAt });
   if (cause === undefined) return assertIntact(job, role);

@@ -143,15 +143,17 @@ export async function awaitSuccess(
  * Proxmox and do whatever is missing.
  */
 export async function awaitOwnTasks(job: BuildJob): Promise<void> {
-  const { client, clock, settings, signal, step, plan, state } = job;
+  const { client, signal, step, plan, state } = job;
   if (step.upid !== null) await awaitTask(job, step, step.upid, job.watch.poll);
   const ids = [plan.imageFile, String(state.vm?.vmid), String(state.clone?.vmid)];
   for (;;) {
     const tasks = await listNodeTasks(client, step.targetNode, { source: 'active', signal });
     // An open console is a task, too, but changes nothing.
-    if (!tasks.some(({ running, id = '', type }) => running && ids.includes(id) && !type.endsWith('proxy')))
-      return;
+    const task = tasks.find(
+      ({ running, id = '', type }) => running && ids.includes(id) && !type.endsWith('proxy'),
+    );
+    if (task === undefined) return;
     await job.watch.poll();
-    await clock.sleep(settings.guestPollMs, signal);
+    await job.waitFor(`task ${task.upid}`);
   }
 }

@@ -168,7 +168,7 @@ async function requireTeacher(context: StepContext, step: StepRow): Promise<Pres
  * been lost in a crash or a timeout.
  */
 async function findIdleTeacher(context: StepContext, step: StepRow): Promise<PresentGuest | undefined> {
-  const { clock, settings, signal, store } = context;
+  const { store } = context;
   for (;;) {
     const guest = await inspectAfterBackup(context, expectSource(step));
     if (guest.state !== 'present' || !(await isOwnTeacher(store.prisma, step.classId ?? 0, guest)))
@@ -176,7 +176,7 @@ async function findIdleTeacher(context: StepContext, step: StepRow): Promise<Pre
     const { kind, node, vmid } = guest.address;
     const types = taskTypes.map((type) => `${kind === 'qemu' ? 'qm' : 'vz'}${type}`);
     if (!(await hasRunningTask(context, { types, nodes: [node], vmid }))) return guest;
-    await clock.sleep(settings.guestPollMs, signal);
+    await context.waitFor(`a task of teacher VM ${vmid} on ${node}`);
   }
 }
 

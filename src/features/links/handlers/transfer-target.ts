@@ -12,7 +12,7 @@ import {
   type GuestInspection,
   type Ownership,
 } from '../../../guests/index.ts';
-import { guardClient, StepFailure, type StepContext, type StepRow } from '../../../jobs/index.ts';
+import { StepFailure, type StepContext, type StepRow } from '../../../jobs/index.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { addPoolMember } from '../../../proxmox/endpoints/access.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
@@ -45,7 +45,7 @@ export function openTransferTarget(
     throw new StepFailure('leave', { code: 'SOURCE_GONE', message });
   }
   const nodes = { targetNode: node, cloneSourceNode: null, sourceNode: null };
-  const guarded = guardClient(client, context.lease);
+  const guarded = context.guardClient(client);
   return { context: { ...context, client: guarded }, step: { ...step, ...nodes, vmid }, vmid, node };
 }
 
@@ -112,7 +112,9 @@ export async function allocateTargetVmid(
  */
 export async function joinTargetPool(target: TransferTarget, poolId: string): Promise<void> {
   const { client, signal } = target.context;
-  if ((await inspectTransferTarget(target)).ownership !== 'OURS') return;
+  const { inspection, ownership } = await inspectTransferTarget(target);
+  // The guest joins before its conversion.
+  if (ownership !== 'OURS' || (inspection.state === 'present' && inspection.config.template)) return;
   try {
     await addPoolMember(client, { poolId, vmid: target.vmid, signal });
   } catch (error) {

@@ -101,6 +101,7 @@ const RunWaitReasonRef = defineEnum('RunWaitReason', {
       'Another Template Hub server holds the lease (an exclusive, time-limited lock) required to execute runs on the cluster.',
     NO_SERVER: 'The run has started, but no server currently manages its cluster.',
     NOT_CONFIGURED: 'The cluster is not configured on this server.',
+    PROXMOX: 'The active steps are waiting for a lock, a guest or a silent task in Proxmox.',
     RETRY_BACKOFF: 'The remaining steps failed and will be retried after a delay.',
   },
 });

@@ -46,6 +46,7 @@ export function buildStep(overrides: Partial<StepRow> = {}, recipe: CloneOptions
     errorCode: null,
     errorMessage: null,
     errorDetail: null,
+    waitingFor: null,
     errorCause: null,
     createdAt: at,
     startedAt: null,
