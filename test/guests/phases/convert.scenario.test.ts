@@ -121,7 +121,7 @@ describe('a conversion that leaves a convertible disk plain', () => {
 
 test('plain disks on a storage without base volumes are accepted, even if the response is lost', async () => {
   const lab = await openLab(
-    { ...interruptConversions(Infinity, { status: 596 }), policy: { storage: { pve2: 'thick' } } },
+    { ...interruptConversions(Infinity, { status: 596 }), policy: { fullCloneOnly: 'replicate' } },
     'thick',
   );
   await lab.settle(lab.boot());
