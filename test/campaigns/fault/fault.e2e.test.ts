@@ -40,6 +40,14 @@ test('a new server process finishes the work of a process that was killed by SIG
   );
 });
 
+test('the earliest SIGKILL comes after the first request', async () => {
+  const run = { kind: 'process', scenario: 'replication', share: 0, seed: 1, killAfterMs: 0 } as const;
+  expect(await executePlannedRun(run)).toMatchObject({
+    clean: true,
+    killedAt: [expect.stringMatching(/at request [1-9]/)],
+  });
+});
+
 test.each([1, 2, 3, 4, 5, 6, 7, 8])(
   'two servers that share a database and a cluster create no duplicates (seed %i)',
   async (seed) => {

@@ -34,7 +34,7 @@ export interface PlanOptions {
 
 /** A tenth of the runs use real processes, up to this limit. */
 const maxProcesses = 50;
-/** Approximate real time that a server process needs for its work. */
+/** Approximate real time that a server process needs for its work, from its first request. */
 const processLifeMs = 4_000;
 
 /**

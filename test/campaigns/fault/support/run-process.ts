@@ -21,7 +21,7 @@ export interface ProcessRun {
   scenario: string;
   seed: number;
   share: number;
-  /** Real time after which the first server is killed. Omit to skip the kill. */
+  /** Real time from the first server's first request until it is killed. Omit to skip the kill. */
   killAfterMs?: number;
 }
 
@@ -44,11 +44,15 @@ export async function runProcess({
   const scenario = findScenario(name);
   const clock = createScaledClock(speed);
   const tracker = new CopyTracker(() => simulator.state());
+  const firstRequest = Promise.withResolvers<void>();
+  let requests = 0;
   const { simulator, addresses, close } = await startSimulator({
     world: scenario.world,
     clock,
     random: createRandom(seed),
     onRequest: (request, response) => {
+      requests += 1;
+      firstRequest.resolve();
       tracker.note(request, response);
       void interference.tick();
     },
@@ -94,8 +98,13 @@ export async function runProcess({
   };
   try {
     await interference.tick();
-    const killedAt =
-      killAfterMs === undefined ? 'not killed' : await runUntilKilled(start(options), killAfterMs);
+    let killedAt = 'not killed';
+    if (killAfterMs !== undefined) {
+      // A server that is killed while it loads has done nothing from which the next one must recover.
+      const killTime = firstRequest.promise.then(() => delay(killAfterMs));
+      await runUntilKilled(start(options), killTime);
+      killedAt = `SIGKILL after ${killAfterMs} ms, at request ${requests}`;
+    }
     tracker.excuseAll();
     const last = start({ ...options, seed: seed + 1 });
     await settled(last);
@@ -125,12 +134,11 @@ export async function runProcess({
   }
 }
 
-async function runUntilKilled(child: ChildProcess, killAfterMs: number): Promise<string> {
+async function runUntilKilled(child: ChildProcess, killTime: Promise<void>): Promise<void> {
   const ended = once(child, 'exit');
-  await Promise.race([delay(killAfterMs), ended]);
+  await Promise.race([killTime, ended]);
   child.kill('SIGKILL');
   await ended;
-  return `SIGKILL after ${killAfterMs} ms`;
 }
 
 function boot(options: ServerProcessOptions): ChildProcess {
