@@ -36,9 +36,7 @@ export function listCopyProblems({ id, policy, originals, storageNames }: Cluste
           if (!problem) return [];
           const isBlocked = ({ placements }: EvaluatedOriginal) =>
             placements.some((item) => item.node === placement.node && !item.isUsable && findObstacle(item));
-          return isReplaced(original, originals, isBlocked)
-            ? { ...problem, severity: 'INFO' as const }
-            : problem;
+          return isReplaced(original, originals, isBlocked) ? excuse(problem) : problem;
         })
         .map((problem) =>
           problem.cause?.type === 'needs-zfs'
@@ -49,7 +47,7 @@ export function listCopyProblems({ id, policy, originals, storageNames }: Cluste
 }
 
 /**
- * Returns whether a missing copy needs nobody's attention, because a newer version takes its place: the cluster
+ * Returns whether nobody needs a missing copy, because a newer version takes its place: the cluster
  * has that version, and nothing keeps it from the same target. Otherwise a rollback is a way out, and needs the copy.
  */
 function isReplaced(
@@ -60,6 +58,14 @@ function isReplaced(
   if (supersededBy === undefined) return false;
   const successors = originals.filter(({ versionId }) => versionId === supersededBy);
   return successors.length > 0 && !successors.some(isBlocked);
+}
+
+/**
+ * Turns the problem of a copy that nobody needs into a note, but only if the copy is blocked. One that was attempted
+ * and failed may have left something behind, such as a locked guest, which only this problem reports.
+ */
+function excuse(problem: Problem): Problem {
+  return problem.kind === 'BLOCKED' ? { ...problem, severity: 'INFO' } : problem;
 }
 
 /** A build chooses a node with ZFS once the staging storage can convert its disk for the other nodes. */
@@ -243,7 +249,7 @@ export function listLinkProblems(
       listLinkGaps({ ...evaluation, links: [link] }, (original) => original.id === successor.id).some(
         ({ kind }) => kind === 'BLOCKED',
       );
-    if (source && isReplaced(source, originals, isBlocked)) return { ...problem, severity: 'INFO' as const };
+    if (source && isReplaced(source, originals, isBlocked)) return excuse(problem);
     if (!found) return { ...problem, ...waitForSource(blocker.code, source?.node) };
     return problem.severity === 'ERROR' ? { ...found, severity: problem.severity } : found;
   });

@@ -345,6 +345,22 @@ test.each([
   expect(await summarizeProblems()).toEqual([`ERROR NO_STORAGE ${vmid} pve2`]);
 });
 
+test('a failed copy of an old version matters, because it may have left a guest behind', async () => {
+  await change(101, { state: 'MISSING' });
+  const { id: runId } = await store.prisma.replicationRun.create({ data: { clusterId, trigger: 'TIMER' } });
+  const copy = {
+    sourceVmid: 100,
+    targetNode: 'pve2',
+    method: 'FULL_CLONE',
+    name: 'copy',
+    token: 't',
+  } as const;
+  await store.prisma.replicationStep.create({
+    data: { ...copy, runId, clusterId, phase: 'FAILED', errorCode: 'STALE_LOCK' },
+  });
+  expect(await summarizeProblems()).toEqual([expect.stringMatching(/^(WARNING|ERROR) STALE_LOCK 100 pve2$/)]);
+});
+
 test('a blocked copy of an old version matters on a node that cannot receive its successor', async () => {
   for (const vmid of [101, 201]) await change(vmid, { state: 'MISSING' });
   const blocker = { subject: 'replicas', kind: 'BLOCKED', node: 'pve2', message: 'None' } as const;
