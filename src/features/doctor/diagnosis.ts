@@ -17,6 +17,7 @@ import { checkClocks, readNodeTimes } from './checks/clocks.ts';
 import { listRequirements, listTemplateRequirements } from './checks/privilege-requirements.ts';
 import { checkPrivileges } from './checks/privileges.ts';
 import { checkReplicaNames, checkVmids, diagnosePlan, scanForDoctor } from './checks/replicas.ts';
+import { checkSharedStorages } from './checks/shared-storages.ts';
 import {
   checkStorages,
   checkThinPools,
@@ -81,7 +82,11 @@ async function runChecks(context: DiagnosisContext): Promise<CheckResult[]> {
     runCheck('time', async () => checkClocks(await readNodeTimes(client, nodes))),
     runCheck('storages', async () => {
       const definitions = unwrap(context.definitions);
-      return checkStorages(definitions, nodes, await checkThinPools(client, definitions, nodes));
+      const findings = await Promise.all([
+        checkThinPools(client, definitions, nodes),
+        checkSharedStorages(client, observation),
+      ]);
+      return checkStorages(definitions, nodes, findings.flat());
     }),
     ...(observation.reachable
       ? [

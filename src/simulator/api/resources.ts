@@ -6,6 +6,7 @@ import type { GuestStatistics } from '../engine/statistics-cache.ts';
 import { findStatistics, hasStatistics } from '../engine/statistics.ts';
 import { ApiResult } from '../http/envelope.ts';
 import { isUsable, measureReportedSpace, type Space } from '../storage/access.ts';
+import { hasSharedContent } from '../storage/kinds.ts';
 import type { ApiCall } from './call.ts';
 
 /** Handles `GET /cluster/resources`. Metrics come from each node's most recent status broadcast. */
@@ -96,7 +97,7 @@ function listStorageRows(call: ApiCall): object[] {
   );
   return visible.flatMap((storage) => {
     // A shared storage has the same usage on every node, so measure it once.
-    const shared = storage.shared ? measureReportedSpace(cluster, storage, '') : undefined;
+    const shared = hasSharedContent(storage) ? measureReportedSpace(cluster, storage, '') : undefined;
     return [...cluster.nodes.keys()]
       .filter((node) => isUsable(storage, node))
       .map((node) => describeStorage(call, storage, node, shared));

@@ -1,6 +1,7 @@
 import type { Cluster, Storage } from '../engine/cluster.ts';
 import type { Volume } from '../engine/volumes.ts';
 import { serverError } from '../errors.ts';
+import { hasSharedContent } from './kinds.ts';
 
 /** Returns whether the storage is enabled and configured for the node. */
 export function isUsable(storage: Storage, node: string): boolean {
@@ -63,7 +64,7 @@ function addUpSpace(
   node: string,
   measure: (volume: Volume) => number,
 ): Space {
-  const volumes = cluster.volumes.listOn(storage.id, storage.shared ? undefined : node);
+  const volumes = cluster.volumes.listOn(storage.id, hasSharedContent(storage) ? undefined : node);
   const taken = volumes.reduce((sum, volume) => sum + measure(volume), 0);
   const isFull = cluster.faults.affectsStorage('storage-full', storage.id, node);
   if (isFull) return { total: storage.total, used: storage.total - storage.reserved, available: 0 };

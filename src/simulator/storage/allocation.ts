@@ -3,7 +3,7 @@ import type { Cluster, Storage } from '../engine/cluster.ts';
 import type { Volume } from '../engine/volumes.ts';
 import { serverError } from '../errors.ts';
 import { describePath, measureSpace, requireActive } from './access.ts';
-import { findKind, roundSize } from './kinds.ts';
+import { findKind, hasSharedContent, roundSize } from './kinds.ts';
 import { withStorageLock, type StorageCall } from './storage-lock.ts';
 import { chooseSuffix, formatVolumeName } from './volume-names.ts';
 
@@ -90,7 +90,7 @@ function createVolume(
   storage: Storage,
   spec: VolumeSpec & { readonly node: string; readonly parent?: string | undefined },
 ): Volume {
-  const node = storage.shared ? undefined : spec.node;
+  const node = hasSharedContent(storage) ? undefined : spec.node;
   const names = cluster.volumes.listOn(storage.id, spec.node).map((volume) => volume.name);
   const keepName = spec.name !== undefined && !names.includes(spec.name);
   const suffix = spec.suffix ?? chooseSuffix(spec.vmid, names);

@@ -5,6 +5,7 @@ import { serverError, WorkerStopped } from '../errors.ts';
 import { explainInvalidImage, inspectFile } from '../images.ts';
 import { type Download, type Hop, readPort, visit } from '../web.ts';
 import { describePath, measureSpace, requireActive } from './access.ts';
+import { hasSharedContent } from './kinds.ts';
 import type { StorageCall } from './storage-lock.ts';
 
 /** The file that a task writes. */
@@ -93,7 +94,8 @@ interface Received {
 
 function storeFile({ cluster, node }: StorageCall, target: FileTarget, { bytes, size }: Received): void {
   const { name, format, content } = target;
-  const { id: storage, shared } = requireActive(cluster, target.storage.id, node);
+  const storage = target.storage.id;
+  const shared = hasSharedContent(requireActive(cluster, storage, node));
   const place = { storage, node: shared ? undefined : node, name, vmid: undefined, parent: undefined };
   const details = { format, content, size, data: size, createdAt: cluster.nowSeconds() };
   cluster.volumes.add({ ...place, ...details, ...inspectFile(bytes, format) });

@@ -1,4 +1,4 @@
-import type { StorageType } from '../world/schema.ts';
+import type { StorageType, WorldStorage } from '../world/schema.ts';
 
 export type Feature = 'snapshot' | 'clone' | 'copy' | 'template';
 type State = 'base' | 'current' | 'snap';
@@ -135,4 +135,9 @@ export function explainNoTransfer(
   const isBlock = findKind(target).layout === 'block';
   if (isBlock) return `cannot migrate from storage type '${source.type}' to '${target}'`;
   return `unsupported format '${source.format}' for storage type ${target}`;
+}
+
+/** Returns whether all nodes see the same volumes, whatever the storage's definition claims. */
+export function hasSharedContent({ type, shared, mislabelled }: WorldStorage): boolean {
+  return findKind(type).alwaysShared || (shared && !mislabelled);
 }

@@ -4,6 +4,7 @@ import { createGuest } from '../engine/guests.ts';
 import { broadcast, broadcastInterval, refreshStatistics } from '../engine/statistics.ts';
 import { parseUpid, restoreTask, type UpidParts } from '../engine/tasks.ts';
 import { ControlError } from '../errors.ts';
+import { hasSharedContent } from '../storage/kinds.ts';
 import { formatBaseName, formatVolumeName } from '../storage/volume-names.ts';
 import {
   formatSize,
@@ -160,7 +161,7 @@ interface DiskSlot {
 }
 
 function createVolume(guest: WorldGuest, { disk, storage, number }: DiskSlot, context: Context): WorldVolume {
-  const isShared = storage.shared || ['nfs', 'cifs', 'rbd'].includes(storage.type);
+  const isShared = hasSharedContent(storage);
   const base = disk.base === undefined ? undefined : context.templates.get(disk.base);
   const isFile = ['dir', 'nfs', 'cifs', 'btrfs'].includes(storage.type);
   const format =

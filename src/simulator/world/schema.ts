@@ -86,6 +86,8 @@ export const storageSchema = z.object({
   path: z.string().optional(),
   /** Whether all nodes share the storage. NFS, CIFS and RBD storages are always shared. */
   shared: z.boolean().default(false),
+  /** Whether each node has its own content although `shared` is set, which Proxmox does not check. */
+  mislabelled: z.boolean().optional(),
   content: z.array(z.string()).default(['images', 'rootdir']),
   /** Restricts the storage to these nodes. Defaults to all nodes. */
   nodes: z.array(z.string()).optional(),

@@ -93,6 +93,38 @@ function diagnose(lab: Lab, replication: object = {}) {
   return drive(lab.clock, diagnoseCluster(cluster, client));
 }
 
+describe('a storage that is marked as shared', () => {
+  async function diagnoseStorage(
+    type: 'dir' | 'lvm' | 'btrfs',
+    mislabelled: boolean,
+    role = 'Administrator',
+  ) {
+    const disks = [{ key: 'scsi0', storage: 'data', size: '1G' }];
+    const cluster = buildCluster({
+      storages: [{ id: 'data', type, shared: true, mislabelled }],
+      guests: [{ vmid: 9000, node: 'pve1', template: true, disks }],
+      volumes: [],
+      acl: [
+        { path: '/', type: 'user', id: user, role },
+        { path: '/', type: 'token', id: tokenId, role },
+      ],
+    });
+    const checks = await diagnose(new Lab(cluster));
+    return checks.filter((check) => check.severity !== 'OK' && check.code === 'STORAGE_NOT_SHARED');
+  }
+
+  it.each(['dir', 'lvm', 'btrfs'] as const)('is reported only if each node has its own %s', async (type) => {
+    expect(await diagnoseStorage(type, true)).toMatchObject([
+      { severity: 'WARNING', remedy: { commands: ['pvesm set data --shared 0'] } },
+    ]);
+    expect(await diagnoseStorage(type, false)).toEqual([]);
+  });
+
+  it('is not reported because the account cannot see its volumes', async () => {
+    expect(await diagnoseStorage('dir', false, 'PVEAuditor')).toEqual([]);
+  });
+});
+
 it.each(['storage-full', 'metadata-full'] as const)('reports a thin pool with the fault %s', async (kind) => {
   const { storages = [] } = createCluster();
   const thin = { id: 'thin', type: 'lvmthin', options: { vgname: 'pve', thinpool: 'data' } } as const;

@@ -55,12 +55,12 @@ export async function checkThinPools(
 /**
  * Checks that every node has an image storage and that each image storage supports linked clones.
  *
- * @param poolChecks - The result of `checkThinPools`.
+ * @param findings - The problems that other storage checks have found on the nodes.
  */
 export function checkStorages(
   definitions: readonly StorageDefinition[],
   nodes: readonly string[],
-  poolChecks: readonly CheckResult[] = [],
+  findings: readonly CheckResult[] = [],
 ): CheckResult[] {
   const usable = listImageStorages(definitions);
   // Every node has at least one storage, so an empty list means missing privileges.
@@ -70,7 +70,7 @@ export function checkStorages(
     ];
   const fullCloneOnly = usable.filter((storage) => !supportsLinkedClones(storage));
   const checks: CheckResult[] = [
-    ...poolChecks,
+    ...findings,
     ...fullCloneOnly.map(({ storage, type }) => {
       const message = `${storage} (${type}) does not support linked clones: templates stored there allow only full clones`;
       return warn('STORAGE_CANNOT_HOLD_BASES', message);

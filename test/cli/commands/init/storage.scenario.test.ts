@@ -82,6 +82,18 @@ test("local replicas of a template on a NAS go to the storage of each node's gue
   expect(readFile()).toMatchObject({ clusters: [{ replication: { sharedStorage: 'replicate', storage } }] });
 });
 
+test('the setup and doctor name a local storage that is marked as shared', async () => {
+  const { flags, options } = await openCluster(
+    [{ id: 'data', type: 'dir', path: '/data', content: ['images'], shared: true, mislabelled: true }],
+    [{ vmid: 9000, node: 'pve1', template: true, disks: [{ key: 'scsi0', storage: 'data', size: '1G' }] }],
+  );
+  for (const command of [[...flags, '--yes'], ['doctor']]) {
+    const { code, stdout } = await runHubInProcess(command, options);
+    expect(code).toBe(0);
+    expect(stdout).toContain('pvesm set data --shared 0');
+  }
+});
+
 test('a node without guest storage does not stop an unattended setup, which names it', async () => {
   const { flags, options } = await openCluster([
     { id: 'local-lvm', type: 'lvmthin', nodes: ['pve1', 'pve2'] },
