@@ -65,12 +65,14 @@ export const faultSchema = z.discriminatedUnion('kind', [
     node: z.string().optional(),
     storage: z.string().optional(),
   }),
-  /** Makes matching tasks fail with `message`, before (`start`) or after (`end`) doing their work. */
+  /** Makes matching tasks fail with `message`, before (`start`), while (`midway`) or after (`end`) doing their work. */
   z.object({
     kind: z.literal('task-fails'),
     ...tasks,
     message: z.string(),
-    when: z.enum(['start', 'end']).default('start'),
+    when: z.enum(['start', 'midway', 'end']).default('start'),
+    /** How long a task works before it fails `midway`. It cleans up as if it had been stopped. */
+    afterMs: z.int().default(1000),
   }),
   /** Kills matching tasks after `afterMs`, leaving their guests locked. */
   z.object({ kind: z.literal('worker-killed'), ...tasks, afterMs: z.int().default(1000) }),

@@ -155,6 +155,20 @@ describe('the simulator', () => {
     expect(lab.guest(101)).toBeDefined();
   });
 
+  test('cleans up after a clone that fails part of the way through', async () => {
+    await lab.fault({
+      kind: 'task-fails',
+      type: 'qmclone',
+      message: 'halfway',
+      when: 'midway',
+      afterMs: 1500,
+    });
+    const { exit, log } = await lab.finish(await cloneOverHttps());
+    expect(exit).toBe('halfway');
+    expect(log).toContainEqual(expect.stringMatching(/^transferred/));
+    expect(lab.guest(101)).toBeUndefined();
+  });
+
   test('leaves the guest on the source node if a migration fails early', async () => {
     const migrate = () => lab.run('POST', '/nodes/pve1/qemu/100/migrate', { body: { target: 'pve2' } });
     await lab.fault({ kind: 'migration-breaks', when: 'early', times: 1 });

@@ -1,6 +1,6 @@
 import { sleepUnlessAborted } from '../../lib/clock.ts';
 import type { Identity } from '../access/permissions.ts';
-import { serverError } from '../errors.ts';
+import { serverError, WorkerStopped } from '../errors.ts';
 import type { Cluster } from './cluster.ts';
 import { spawnTask, type Task, type UpidParts, type Worker } from './tasks.ts';
 
@@ -22,19 +22,24 @@ export async function startTask(cluster: Cluster, request: TaskRequest): Promise
   await clock.sleep(forkTime);
   const matches = (fault: { type: string; vmid?: number | undefined }): boolean =>
     fault.type === request.type && (fault.vmid === undefined || String(fault.vmid) === request.id);
-  const early = faults.trigger('task-fails', (fault) => fault.when === 'start' && matches(fault));
-  const late = early
-    ? undefined
-    : faults.trigger('task-fails', (fault) => fault.when === 'end' && matches(fault));
+  const trigger = (when: string) =>
+    faults.trigger('task-fails', (fault) => fault.when === when && matches(fault));
+  const failure = trigger('start') ?? trigger('midway') ?? trigger('end');
   const kill = faults.trigger('worker-killed', matches);
   const { node, type, id, identity } = request;
   const user = identity.token ? `${identity.user}!${identity.token}` : identity.user;
   const task = spawnOnNode(cluster, { node, type, id, user }, async (worker) => {
-    if (early) throw serverError(early.message);
-    await request.run(worker);
-    if (late) throw serverError(late.message);
+    if (failure?.when === 'start') throw serverError(failure.message);
+    try {
+      await request.run(worker);
+    } catch (error) {
+      const isInjected = failure?.when === 'midway' && worker.signal?.reason instanceof WorkerStopped;
+      if (!isInjected) throw error;
+    }
+    if (failure) throw serverError(failure.message);
   });
-  if (kill) void killLater(cluster, task, kill.afterMs);
+  if (failure?.when === 'midway') void stopLater(cluster, task, { how: 'term', afterMs: failure.afterMs });
+  if (kill) void stopLater(cluster, task, { how: 'kill', afterMs: kill.afterMs });
   return task;
 }
 
@@ -51,9 +56,13 @@ export function spawnOnNode(
   return spawnTask({ clock, registry, parts, run });
 }
 
-async function killLater(cluster: Cluster, task: Task, afterMs: number): Promise<void> {
+async function stopLater(
+  cluster: Cluster,
+  task: Task,
+  { how, afterMs }: { how: 'term' | 'kill'; afterMs: number },
+): Promise<void> {
   const ended = new AbortController();
   void task.ended.then(() => ended.abort());
   await sleepUnlessAborted(cluster.clock, afterMs, ended.signal);
-  if (!ended.signal.aborted) task.stop('kill');
+  if (!ended.signal.aborted) task.stop(how);
 }

@@ -18,6 +18,8 @@ import { planSourceRuns } from './sources/run.ts';
 import { createFailedReport, sumReports, type RunReport } from './support/execute-run.ts';
 import { planRuns, planTwoServers, type PlannedRun, type RunPlan } from './support/plan-runs.ts';
 import { executeInPool } from './support/pool.ts';
+import { runSweep } from './sweep/campaign.ts';
+import { operations } from './sweep/operations.ts';
 import { runYearCampaign } from './year/campaign.ts';
 
 const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] [--classes] [--two-servers] [--scenario NAME] [--only INDEX]
@@ -28,6 +30,7 @@ const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] 
        npm run -s fault -- --people [--runs 200] [--seed 1] [--shrink 3] [--replay ACTIONS]
        npm run -s fault -- --shapes [--runs 100] [--seed 1] [--replay SEED:INDEX]
        npm run -s fault -- --year [--runs 3] [--seed 1] [--weeks 52] [--only INDEX]
+       npm run -s fault -- --sweep [--only OPERATION] [--replay CASE]
        npm run -s fault -- --server [--kills 100] [--seed 1]
        npm run -s fault -- --servers 3 [--runs 100] [--seed 1]
 --server       kill servers while clients write, and check that acknowledged writes survive
@@ -39,12 +42,15 @@ const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] 
 --people       mix human actions with runs and crashes, and check what is served and deleted
 --shapes       run the quick start on generated clusters, and clone by name on every node
 --year         leave a server unattended with weekly images, and check the nodes and the status
+--sweep        fail each request and task of each operation in turn, once and then lastingly
 --shrink N     with --people, shrink the first N failing sequences; 0 skips shrinking
 --replay ACTIONS  with --people, repeat a sequence from a failure report and print each action
 --replay SEED:INDEX  with --shapes, repeat a run from a failure report and print each command
+--replay CASE  with --sweep and --only, repeat a case from a failure report and print each request
 --two-servers  run two stalling servers on one database and cluster, instead of killing one
 --verbose      print a line for each run
---only INDEX   repeat a single run, using the index from its failure report`;
+--only INDEX   repeat a single run, using the index from its failure report
+--only OPERATION  with --sweep, one of: ${Object.keys(operations).join(', ')}`;
 
 const { values } = parseArgs({
   options: {
@@ -60,6 +66,7 @@ const { values } = parseArgs({
     people: { type: 'boolean', default: false },
     shapes: { type: 'boolean', default: false },
     year: { type: 'boolean', default: false },
+    sweep: { type: 'boolean', default: false },
     weeks: { type: 'string', default: '52' },
     shrink: { type: 'string', default: '3' },
     replay: { type: 'string' },
@@ -89,6 +96,7 @@ if (
 if (values.people) process.exit(await reportPeople(Number(values.shrink)));
 if (values.shapes) process.exit(await reportShapes());
 if (values.year) process.exit(await reportYear(Number(values.weeks)));
+if (values.sweep) process.exit(await reportSweep());
 if (values.server) process.exit(await reportServerKills(Number(values.kills)));
 if (values.servers !== undefined) process.exit(await reportMultiServer(Number(values.servers)));
 
@@ -223,6 +231,14 @@ async function reportYear(weeks: number): Promise<number> {
   const isVerbose = values.verbose || only !== undefined;
   const years = indexes.map((index) => ({ seed: seed ?? 1, index, weeks, isVerbose }));
   return (await runYearCampaign(years, { workers: workers ?? 1, log: printLine })) ? 0 : 1;
+}
+
+/** Runs the sweep and returns the exit code. */
+async function reportSweep(): Promise<number> {
+  const { only, replay } = values;
+  const selected = Object.keys(operations).filter((name) => name === (only ?? name));
+  if (selected.length === 0 || (replay !== undefined && only === undefined)) fail(usage);
+  return (await runSweep(selected, { replay, workers: workers ?? 1, log: printLine })) ? 0 : 1;
 }
 
 /** Runs the SIGKILL campaign and returns the exit code. */

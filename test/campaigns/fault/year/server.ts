@@ -87,7 +87,7 @@ export async function startServer(site: Site, random: Random, log: Log) {
 const databasePolls = /webhooks.sender|jobs.membership|watchRequests/;
 
 /** Polls the database once a minute. Doing so every few seconds would cost more than the work itself. */
-function slowPolls(clock: Clock): Clock {
+export function slowPolls(clock: Clock): Clock {
   const isPoll = (ms: number) => ms <= 5000 && databasePolls.test(new Error('Caller').stack ?? '');
   return { now: () => clock.now(), sleep: (ms, signal) => clock.sleep(isPoll(ms) ? 60_000 : ms, signal) };
 }

@@ -1,0 +1,221 @@
+/** The operations of the sweep: how each begins, and what users must get from it. */
+import { z } from 'zod';
+import type { ControlStepInput } from '../../../../src/simulator/control/schema.ts';
+import { createSimulatedImage } from '../../../../src/simulator/images.ts';
+import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
+import type { Mirror } from '../../../features/builds/support/mirror.ts';
+import { otherIdentity } from '../../../support/environment/request-watch.ts';
+import { dayMs, hourMs } from '../year/server.ts';
+import type { Lab } from './lab.ts';
+import {
+  buildCluster,
+  buildTemplate,
+  configureCluster,
+  original,
+  token,
+  type GuestInput,
+  type StorageKind,
+} from './world.ts';
+
+/** A guest that the API gives to users. */
+export interface Offer {
+  readonly clusterId: string;
+  readonly vmid: number;
+}
+
+export interface Operation {
+  readonly world: WorldInput;
+  readonly buildClustersFile: (mirror: Mirror) => object;
+  /** The kinds of steps whose requests are failed. `SCAN` is nearly the same everywhere, so few operations have it. */
+  readonly steps: readonly string[];
+  /** The work that precedes the operation, without faults. */
+  prepare?(lab: Lab): Promise<void>;
+  /** Starts the operation and lets the server work on it. */
+  begin(lab: Lab): Promise<void>;
+  /** What a person may do after the fault has ended. */
+  repeat?(lab: Lab): Promise<void>;
+  listOffers(lab: Lab): Promise<Offer[]>;
+  /** The failures that users are shown outside `problems`. */
+  listFailures?(lab: Lab): Promise<string[]>;
+  /** What each offered guest must hold, by disk. */
+  readonly images: Readonly<Record<string, string | undefined>>;
+  /** Settings that each offered guest must have. */
+  readonly settings?: Readonly<Record<string, string>>;
+  /** The node of each guest that must be offered in the end. */
+  readonly nodes: readonly string[];
+}
+
+const vmidShape = z.object({ vmid: z.int().nullable() });
+
+export async function findNearest(lab: Lab, { clusterId, vmid }: Offer, node: string): Promise<Offer[]> {
+  const query = `{ result: nearestTemplate(clusterId: "${clusterId}", vmid: ${vmid}, node: "${node}") { vmid } }`;
+  return toOffers(clusterId, [await lab.query(query, vmidShape.nullable())]);
+}
+
+function toOffers(clusterId: string, guests: readonly (z.output<typeof vmidShape> | null)[]): Offer[] {
+  return guests.flatMap((guest) => (guest?.vmid ? { clusterId, vmid: guest.vmid } : []));
+}
+
+/** Changes the cluster, and has the server scan it, so that lookups cannot be excused as not knowing. */
+async function change(lab: Lab, ...steps: ControlStepInput[]): Promise<void> {
+  for (const step of [...steps, { do: 'broadcast' } as const]) await lab.simulator.control(step);
+  await lab.query(
+    'mutation { result: scanCluster(input: { clusterId: "lab" }) { __typename } }',
+    z.unknown(),
+  );
+}
+
+function listImages({ disks = [] }: GuestInput): Operation['images'] {
+  return Object.fromEntries(disks.map(({ key, image }) => [key, image]));
+}
+
+function replicate(kind: StorageKind, type: 'qemu' | 'lxc' = 'qemu'): Operation {
+  const guest = buildTemplate(original, { type, storage: kind === 'shared' ? 'nas' : 'data' });
+  return {
+    world: { clusters: [buildCluster('lab', kind, [guest])] },
+    buildClustersFile: () => ({ clusters: [configureCluster('lab')] }),
+    steps: ['REPLICA'],
+    begin: (lab) => lab.start(),
+    listOffers: (lab) => findNearest(lab, { clusterId: 'lab', vmid: original.vmid }, 'pve2'),
+    images: listImages(guest),
+    nodes: ['pve2'],
+  };
+}
+
+/** An operation that begins with a replica, whose original then changes. */
+function changeOriginal(...steps: ControlStepInput[]): Operation {
+  const replica = replicate('lvmthin');
+  return {
+    ...replica,
+    prepare: async (lab) => {
+      await replica.begin(lab);
+      await change(lab, ...steps);
+    },
+    begin: (lab) => lab.wait(hourMs),
+  };
+}
+
+function update(): Operation {
+  const settings = { memory: '2048' };
+  return {
+    ...changeOriginal({ do: 'set-guest', vmid: original.vmid, config: settings }),
+    settings,
+    steps: ['SCAN', 'UPDATE'],
+  };
+}
+
+function replace(): Operation {
+  const rebuilt = buildTemplate(original, { image: 'rebuilt' });
+  const guest = { ...rebuilt, config: { ...rebuilt.config, ...otherIdentity } };
+  return {
+    ...changeOriginal({ do: 'remove-guest', vmid: original.vmid, task: true }, { do: 'add-guest', guest }),
+    steps: ['REPLICA', 'REMOVE'],
+    images: listImages(guest),
+  };
+}
+
+/** For the operations in which only the bystander is replicated. */
+const labEntry = configureCluster('lab', [original.name]);
+
+function deployClass(): Operation {
+  const classShape = z.object({
+    id: z.string(),
+    failures: z.array(z.object({ message: z.string() })),
+    state: z.string(),
+    baseTemplates: z.array(vmidShape),
+    students: z.array(vmidShape.extend({ state: z.string() })),
+  });
+  const readClass = async (lab: Lab) => {
+    const query =
+      '{ result: classes { nodes { id state failures { message } baseTemplates { vmid } students { vmid state } } } }';
+    return (await lab.query(query, z.object({ nodes: z.tuple([classShape]) }))).nodes[0];
+  };
+  const deploy = async (lab: Lab) => {
+    const { id, state } = await readClass(lab);
+    // A class is ready even if its VMs could not be started. It then tells the teacher to start them.
+    const mutation =
+      state === 'READY'
+        ? 'setClassPower(input: { classId: 1, action: START })'
+        : `deployClass(input: { id: "${id}" })`;
+    await lab.query(`mutation { result: ${mutation} { __typename } }`, z.unknown());
+    await lab.settle();
+  };
+  return {
+    ...replicate('lvmthin'),
+    buildClustersFile: () => ({ clusters: [labEntry] }),
+    steps: ['CLASS_BASE', 'CLASS_STUDENT'],
+    prepare: async (lab) => {
+      await lab.start();
+      const input = `name: "Linux", clusterId: "lab", sourceVmid: ${original.vmid}, students: 1, nodes: ["pve2"], teacherMachine: false, start: true`;
+      const mutation = `mutation { result: createClass(input: { ${input} }) { userErrors { message } } }`;
+      await lab.query(mutation, z.object({ userErrors: z.tuple([]) }));
+    },
+    begin: deploy,
+    repeat: deploy,
+    listFailures: async (lab) => (await readClass(lab)).failures.map(({ message }) => message),
+    listOffers: async (lab) => {
+      const { baseTemplates, students } = await readClass(lab);
+      return toOffers('lab', [...baseTemplates, ...students.filter(({ state }) => state === 'PRESENT')]);
+    },
+    nodes: ['pve2', 'pve2'],
+  };
+}
+
+function build(): Operation {
+  const image = 'debian-13';
+  const source = { image, cluster: 'lab', node: 'pve1', packages: ['qemu-guest-agent'], bootTest: true };
+  const resolve = (lab: Lab, node: string) =>
+    lab.query(
+      `{ result: resolveTemplate(family: "debian", clusterId: "lab", node: "${node}") { vmid } }`,
+      vmidShape,
+    );
+  return {
+    world: { clusters: [buildCluster('lab', 'lvmthin')] },
+    buildClustersFile: ({ url }) => ({
+      clusters: [configureCluster('lab')],
+      families: [{ name: 'debian', source: { ...source, mirror: url } }],
+    }),
+    steps: ['BUILD'],
+    prepare: async ({ mirror, clock }) => {
+      await mirror.publish(image, {
+        image: createSimulatedImage({ name: 'cloud' }),
+        date: new Date(clock.now() - 10 * dayMs),
+      });
+    },
+    begin: (lab) => lab.start(),
+    listOffers: async (lab) => toOffers('lab', [await resolve(lab, 'pve1'), await resolve(lab, 'pve2')]),
+    images: { scsi0: 'cloud' },
+    nodes: ['pve1', 'pve2'],
+  };
+}
+
+function transfer(): Operation {
+  const link = { from: 'lab', to: 'edge', token, templates: { include: { names: [original.name] } } };
+  return {
+    ...replicate('lvmthin'),
+    world: {
+      clusters: [buildCluster('lab', 'lvmthin', [buildTemplate(original)]), buildCluster('edge', 'lvmthin')],
+    },
+    buildClustersFile: () => ({ clusters: [labEntry, configureCluster('edge')], links: [link] }),
+    listOffers: async (lab) => {
+      const query = `{ result: templatesByName(clusterId: "edge", name: "${original.name}") { vmid } }`;
+      const [copy] = toOffers('edge', await lab.query(query, z.array(vmidShape)));
+      return copy ? findNearest(lab, copy, 'edge1') : [];
+    },
+    nodes: ['edge1'],
+    steps: ['SCAN', 'TRANSFER'],
+  };
+}
+
+export const operations: Readonly<Record<string, Operation>> = {
+  'replica-lvmthin': replicate('lvmthin'),
+  'replica-zfs': replicate('zfs'),
+  'replica-directory': replicate('directory'),
+  'replica-shared': replicate('shared'),
+  container: replicate('lvmthin', 'lxc'),
+  update: update(),
+  replacement: replace(),
+  class: deployClass(),
+  build: build(),
+  link: transfer(),
+};

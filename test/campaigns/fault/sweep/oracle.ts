@@ -1,0 +1,226 @@
+/** Judges a case by the simulator's state and by what the API tells users. */
+import { z } from 'zod';
+import type { SimulatorState } from '../../../../src/simulator/state.ts';
+import { findOrphanedVolumes } from '../support/audit.ts';
+import type { Lab } from './lab.ts';
+import { findNearest, type Offer, type Operation } from './operations.ts';
+import { bystander, describeGuest, listDisks, listGuests, original, type Guest } from './world.ts';
+
+export const counters = ['unbounded', 'blocking', 'silent', 'stuck', 'wrong'] as const;
+export type Counter = (typeof counters)[number];
+
+const problemSchema = z.object({
+  code: z.string(),
+  severity: z.string(),
+  message: z.string(),
+  vmid: z.int().nullable(),
+  commands: z.array(z.string()),
+});
+const runsSchema = z.object({
+  nodes: z.array(
+    z.object({
+      databaseId: z.int(),
+      status: z.string(),
+      waitingFor: z.object({ message: z.string() }).nullable(),
+    }),
+  ),
+});
+
+type Problem = z.output<typeof problemSchema>;
+
+/** A guest, volume or file that the operation has left and that nobody is offered. */
+export interface Leftover {
+  readonly description: string;
+  /** A problem reports the leftover if it contains one of these. */
+  readonly names: readonly string[];
+  /** Whether it is a lock or a volume without a guest, which Proxmox lets only root remove. */
+  readonly needsRoot: boolean;
+}
+
+/** What users have while the server is at rest. */
+export interface Outcome {
+  /** The parts of the operation that are not done. */
+  readonly missing: readonly string[];
+  readonly leftovers: readonly Leftover[];
+  /** Warnings and errors. */
+  readonly alarms: readonly Problem[];
+}
+
+export class Oracle {
+  /** The first reason for each counter. */
+  readonly findings: Partial<Record<Counter, string>> = {};
+  readonly #lab: Lab;
+  readonly #operation: Operation;
+  readonly #before: SimulatorState;
+
+  /** Create the oracle just before the operation begins. */
+  constructor(lab: Lab, operation: Operation) {
+    this.#lab = lab;
+    this.#operation = operation;
+    this.#before = lab.simulator.state();
+  }
+
+  report(counter: Counter, reason: string): void {
+    this.findings[counter] ??= reason;
+  }
+
+  /** Checks every guest that users are offered, and returns these guests. */
+  async checkOffers(): Promise<Guest[]> {
+    const offers = await this.#operation.listOffers(this.#lab);
+    const state = this.#lab.simulator.state();
+    return offers.flatMap((offer) => {
+      const guest = findGuest(state, offer);
+      const defect = guest ? findDefect(state, guest, this.#operation) : 'does not exist';
+      if (defect !== undefined) this.report('wrong', `${offer.vmid} is offered, but ${defect}`);
+      return guest ?? [];
+    });
+  }
+
+  /** Checks that each run has ended or says what it waits for. Returns the runs that have not ended. */
+  async #checkRuns(): Promise<string[]> {
+    const query = '{ result: replicationRuns { nodes { databaseId status waitingFor { message } } } }';
+    const open = (await this.#lab.query(query, runsSchema)).nodes.filter(
+      ({ status }) => status !== 'FINISHED',
+    );
+    for (const { databaseId, waitingFor } of open)
+      if (!waitingFor) this.report('unbounded', `run ${databaseId} neither ends nor says what it waits for`);
+    return open.map(
+      ({ databaseId, waitingFor }) => `run ${databaseId} has not ended (${waitingFor?.message})`,
+    );
+  }
+
+  /** Checks the offers, the runs and other people's guests. */
+  async inspect(): Promise<Outcome> {
+    const offered = await this.checkOffers();
+    const openRuns = await this.#checkRuns();
+    const problems = await this.#lab.query(
+      '{ result: problems { code severity message vmid commands } }',
+      z.array(problemSchema),
+    );
+    const state = this.#lab.simulator.state();
+    for (const guest of listGuests(this.#before).filter(isSomeoneElses)) {
+      const now = findGuest(state, guest);
+      if (!now || fingerprint(state, now) !== fingerprint(this.#before, guest))
+        this.report('wrong', `${describeGuest(guest)} was changed or deleted`);
+    }
+    const nodes = offered.filter((guest) => !isSomeoneElses(guest)).map(({ node }) => node);
+    const isComplete = nodes.join() === this.#operation.nodes.join();
+    const unused = listGuests(state).filter((guest) => !offered.some((other) => isSame(guest, other)));
+    const replaced = unused.filter((guest) => !isSomeoneElses(guest) && this.#existedBefore(guest));
+    return {
+      missing: [
+        ...(isComplete ? [] : [`offered on [${nodes.join()}] instead of [${this.#operation.nodes.join()}]`]),
+        ...offered
+          .filter(({ template, running }) => !template && !running)
+          .map((guest) => `${describeGuest(guest)} is not running`),
+        ...replaced.map((guest) => `the outdated ${describeGuest(guest)} remains`),
+        ...openRuns,
+      ],
+      leftovers: [...this.#listLeftGuests(state, unused), ...this.#listLeftVolumes(state)],
+      alarms: problems.filter(({ severity }) => severity !== 'INFO'),
+    };
+  }
+
+  /** Call this only after the server has had a scan in which to notice the leftovers. */
+  checkReported({ leftovers, alarms }: Outcome): void {
+    const text = alarms
+      .map(({ vmid, message, commands }) => [vmid, message, ...commands].join(' '))
+      .join('\n');
+    for (const { description, names } of leftovers)
+      if (!names.some((name) => text.includes(name)))
+        this.report('wrong', `no problem reports ${description}; ${describeAlarms(alarms)}`);
+  }
+
+  /** A fault that has no consequence needs no problem. */
+  async checkExplained({ missing, leftovers, alarms }: Outcome, causes: readonly RegExp[]): Promise<void> {
+    const failures = (await this.#operation.listFailures?.(this.#lab)) ?? [];
+    const messages = [...alarms.map(({ message }) => message), ...failures];
+    const [consequence] = [...missing, ...leftovers.map(({ description }) => description)];
+    if (consequence !== undefined && !messages.some((message) => causes.some((cause) => cause.test(message))))
+      this.report('silent', `${consequence}; ${describeAlarms(alarms)}`);
+  }
+
+  /** @param isUnaffected - False if every template needs the failing request, so that runs only have to end. */
+  async checkBystander(isUnaffected: boolean): Promise<void> {
+    const [offer] = await findNearest(this.#lab, { clusterId: 'lab', vmid: bystander.vmid }, 'pve2');
+    if (offer && findGuest(this.#lab.simulator.state(), offer)?.node === 'pve2') return;
+    const openRuns = await this.#checkRuns();
+    if (isUnaffected || openRuns.length > 0)
+      this.report('blocking', ['another template got no replica', ...openRuns].join('; '));
+  }
+
+  #existedBefore(guest: Guest): boolean {
+    const earlier = findGuest(this.#before, guest);
+    return earlier !== undefined && earlier.config['smbios1'] === guest.config['smbios1'];
+  }
+
+  #listLeftGuests(state: SimulatorState, unused: readonly Guest[]): Leftover[] {
+    const isBystander = ({ name, template }: Guest) => template && name.startsWith(bystander.name);
+    const left = unused.filter((guest) => !this.#existedBefore(guest) && !isBystander(guest));
+    const locked = listGuests(state).filter(({ lock }) => lock !== undefined);
+    return [...locked, ...left.filter(({ lock }) => lock === undefined)].map((guest) => ({
+      description: describeGuest(guest),
+      names: [String(guest.vmid)],
+      needsRoot: guest.lock !== undefined,
+    }));
+  }
+
+  #listLeftVolumes({ clusters }: SimulatorState): Leftover[] {
+    return clusters.flatMap((cluster) =>
+      findOrphanedVolumes(cluster, { volumes: [] }).map((description) => {
+        const [, volid = ''] = description.split(' ');
+        const { vmid } = cluster.volumes.find((volume) => volume.volid === volid) ?? {};
+        // Removing a guest that a problem reports also removes its volumes.
+        const owners = cluster.guests.filter((guest) => guest.vmid === vmid).map(() => String(vmid));
+        return { description, names: [volid, ...owners], needsRoot: vmid !== undefined };
+      }),
+    );
+  }
+}
+
+/** Lists what keeps a case from having converged. */
+export function listRemainders({ missing, leftovers, alarms }: Outcome): string[] {
+  return [
+    ...missing,
+    ...leftovers.map(({ description }) => `${description} is left`),
+    ...(alarms.length > 0 ? [describeAlarms(alarms)] : []),
+  ];
+}
+
+function describeAlarms(alarms: readonly Problem[]): string {
+  return `problems: ${alarms.map(({ code, message, commands }) => `${code} "${message}" [${commands.join('; ')}]`).join(', ') || 'none'}`;
+}
+
+function findDefect(
+  state: SimulatorState,
+  guest: Guest,
+  { images, settings = {} }: Operation,
+): string | undefined {
+  const disks = listDisks(state, guest);
+  for (const [key, image] of Object.entries(images)) {
+    const volume = disks.find((disk) => disk.key === key)?.volume;
+    if (!volume || volume.image !== image) return `${key} holds ${volume?.image} instead of ${image}`;
+    if (guest.template && !/[:/]base(?:vol)?-/.test(volume.volid)) return `${volume.volid} is not converted`;
+    if (volume.seeded === 'started') return `the first boot of ${key} is unfinished`;
+  }
+  const [key] = Object.entries(settings).find(([name, value]) => guest.config[name] !== value) ?? [];
+  return key === undefined ? undefined : `it has the former ${key}`;
+}
+
+function isSomeoneElses({ name, vmid, clusterId }: Guest): boolean {
+  return name.startsWith('machine-') || (clusterId === 'lab' && vmid === original.vmid);
+}
+
+/** Omits the lock, which counts as a leftover. */
+function fingerprint(state: SimulatorState, guest: Guest): string {
+  const options = Object.entries(guest.config).filter(([key]) => key !== 'lock');
+  return JSON.stringify([guest.node, guest.running, options.map(String).toSorted(), listDisks(state, guest)]);
+}
+
+function isSame(left: Offer, right: Offer): boolean {
+  return left.clusterId === right.clusterId && left.vmid === right.vmid;
+}
+
+function findGuest(state: SimulatorState, offer: Offer): Guest | undefined {
+  return listGuests(state).find((guest) => isSame(guest, offer));
+}
