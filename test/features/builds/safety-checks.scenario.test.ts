@@ -302,3 +302,14 @@ test('a step sends no further write once its lease may have expired', async () =
 
   expect(lab.listWrites()).toHaveLength(1);
 });
+
+test("a VM is discarded once the build's own edit has applied someone's pending change", async () => {
+  const lab = await openBuild();
+  await lab.runUntil('CONVERTING');
+  await lab.control({ do: 'set-guest', vmid: 100, pending: { ciuser: 'student' } });
+  await lab.runUntil();
+  const step = await lab.environment.store.prisma.replicationStep.findFirstOrThrow();
+  expect(step.phase).not.toBe('DONE');
+  const guests = lab.environment.simulator.state().clusters[0]?.guests ?? [];
+  expect(guests.filter(({ config }) => config['ciuser'] === 'student')).toEqual([]);
+});
