@@ -161,6 +161,7 @@ export {
   awaitTask,
   describeTaskFailure,
   earliestTask,
+  describeSurvival,
   failWithoutEffect,
   findRunningTasks,
   hasCloned,

@@ -15,7 +15,14 @@ import { describeHidden, inspectVmid, type GuestInspection, type PresentGuest } 
 import { hasStaleLock } from './locks.ts';
 import { readClassKey } from './marked-class.ts';
 import { readCloneState, requireVmid } from './step-state.ts';
-import { earliestTask, hasRunningTask, readTaskHistory, type TaskFilter, type TaskHistory } from './tasks.ts';
+import {
+  describeLastFailure,
+  earliestTask,
+  hasRunningTask,
+  readTaskHistory,
+  type TaskFilter,
+  type TaskHistory,
+} from './tasks.ts';
 import { findUnreferencedVolumes, type UnreferencedVolume } from './volumes.ts';
 
 /**
@@ -254,7 +261,7 @@ export async function awaitUnlock(context: StepContext, step: StepRow, holders: 
   const inspection = await inspectVmid(context.client, expectOwnGuest(step), context.signal);
   if (inspection.state !== 'present' || !(await hasStaleLock(context, inspection))) return;
   const volumes = inspection.stub ? await findUnreferencedVolumes(context, step) : [];
-  throw staleLock(inspection, volumes);
+  throw staleLock(inspection, volumes, await describeLastFailure(context, holders));
 }
 
 /**
@@ -273,6 +280,7 @@ export function formatUnlockCommand({ kind, vmid }: Pick<GuestAddress, 'kind' | 
 function staleLock(
   { address, config, stub }: PresentGuest,
   volumes: readonly UnreferencedVolume[],
+  taskFailure: string | undefined,
 ): StepFailure {
   const { vmid, node, kind } = address;
   const tool = kind === 'qemu' ? 'qm' : 'pct';
@@ -283,6 +291,7 @@ function staleLock(
   const command = [formatUnlockCommand(address, config.lock), ...(stub ? removal : [])].join(' && ');
   const message =
     `Guest ${vmid} on ${node} has a stale "${config.lock ?? ''}" lock from a task that is no longer running. ` +
+    (taskFailure === undefined ? '' : `${taskFailure.replace(/\.$/, '')}. `) +
     `Run "${command}" as root on ${node}; the next run will then continue automatically.`;
   return new StepFailure('leave', { code: 'STALE_LOCK', message, cause: { type: 'lock', vmid } });
 }

@@ -133,6 +133,12 @@ export function failWithoutEffect(
   throw new StepFailure(isRetryableTask(result) ? 'retry' : otherwise, reason);
 }
 
+/** Says that a guest has survived its removal, and why, if the task reported an error. */
+export function describeSurvival(vmid: number, result: TaskResult | undefined): string {
+  const reason = result && !isSuccess(result) ? ` ${describeTaskFailure(result).message}` : '';
+  return `Guest ${vmid} still exists after an attempt to remove it.${reason}`;
+}
+
 /** Returns whether repeating the task later may succeed. */
 export function isRetryableTask({ failure }: TaskResult): boolean {
   return failure === undefined || isTransient(failure);
@@ -189,6 +195,24 @@ export async function hasRunningTask(
   const searches = nodes.flatMap((node) => types.map((type) => ({ node, type, vmid, signal })));
   const found = await Promise.all(searches.map((search) => findRunningTasks(client, search)));
   return found.flat().length > 0;
+}
+
+/** Describes the error of the last task that matches the filter. Returns undefined if it succeeded or is unknown. */
+export async function describeLastFailure(
+  { client, signal }: StepContext,
+  { types, nodes, vmid }: TaskFilter,
+): Promise<string | undefined> {
+  const lists = await Promise.all(
+    nodes.map((node) => ignoreProxmoxError(listNodeTasks(client, node, { vmid, signal }))),
+  );
+  const last = lists
+    .flatMap((tasks) => tasks ?? [])
+    .filter(({ type }) => types.includes(type))
+    .toSorted((a, b) => a.startTime - b.startTime)
+    .at(-1);
+  if (last === undefined || hasSucceeded(last)) return undefined;
+  const result = await ignoreProxmoxError(waitForTask(client, { upid: last.upid, signal }));
+  return result && describeTaskFailure(result).message;
 }
 
 const destroyTypes: ReadonlySet<string> = new Set(['qmdestroy', 'vzdestroy']);

@@ -3,6 +3,7 @@ import { formatAdvice, StepFailure, type StepContext, type StepRow } from '../..
 import { computeBackoff } from '../../lib/backoff.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
+import type { TaskResult } from '../../proxmox/tasks/polling.ts';
 import { parseUpid } from '../../proxmox/tasks/upid.ts';
 import { describeHidden, inspectVmid, type PresentGuest } from '../inspection.ts';
 import { awaitUnlock, classifyOwnership, detectManualStart } from '../ownership.ts';
@@ -12,6 +13,7 @@ import {
   abortTask,
   awaitTask,
   cloneSourceNodes,
+  describeSurvival,
   hasCloned,
   hasRunningTask,
   cloneTaskFilter,
@@ -26,13 +28,13 @@ const lockingTaskTypes = ['qmigrate', 'vzmigrate', 'qmtemplate', 'vztemplate', '
  * started it. The stored rollback outcome then determines whether the step restarts, fails or is cancelled.
  */
 export async function rollbackPhase(context: StepContext, step: StepRow): Promise<StepRow> {
-  if (step.upid !== null) await endTask(context, step, step.upid);
+  const result = step.upid === null ? undefined : await endTask(context, step, step.upid);
   const inspection = await inspectVmid(context.client, requireVmid(step), context.signal);
   if (inspection.state === 'hidden') throw new StepFailure('leave', describeHidden(requireVmid(step)));
   const ownership = isHolder(inspection, step) ? 'OURS' : classifyOwnership(inspection, step);
   if (ownership === 'OURS' && inspection.state === 'present') {
     const manualStart = await detectManualStart(context, step, inspection);
-    if (manualStart === undefined) return removeOwn(context, step, inspection);
+    if (manualStart === undefined) return removeOwn(context, step, { guest: inspection, result });
     const state = readCloneState(step);
     const advice = { ...state.advice, [`kept ${step.vmid}`]: manualStart.message };
     return finishRollback(context, step, { ...state, advice });
@@ -52,12 +54,12 @@ export async function rollbackPhase(context: StepContext, step: StepRow): Promis
  * Aborts the step's task and waits for Proxmox to clean up. Create, delete and stop tasks and nearly complete
  * migrations are allowed to finish instead.
  */
-async function endTask(context: StepContext, step: StepRow, upid: string): Promise<void> {
+async function endTask(context: StepContext, step: StepRow, upid: string): Promise<TaskResult> {
   const { type } = parseUpid(upid);
   const mustFinish =
     /(?:create|destroy|stop)$/.test(type) || (type.endsWith('migrate') && (await hasArrived(context, step)));
   if (!mustFinish) await abortTask(context, upid);
-  await awaitTask(context, step, upid);
+  return awaitTask(context, step, upid);
 }
 
 /**
@@ -71,13 +73,17 @@ async function hasArrived({ client, signal }: StepContext, step: StepRow): Promi
   return (await ignoreProxmoxError(getGuestConfig(client, guest, { signal }))) !== undefined;
 }
 
-async function removeOwn(context: StepContext, step: StepRow, guest: PresentGuest): Promise<StepRow> {
+async function removeOwn(
+  context: StepContext,
+  step: StepRow,
+  { guest, result }: { guest: PresentGuest; result: TaskResult | undefined },
+): Promise<StepRow> {
   if (step.upid !== null && parseUpid(step.upid).type.endsWith('destroy')) {
     // The guest survived its destroy task. Count this as a failure so that the backoff grows.
     await context.journal.writeStep(step, { upid: null });
     throw new StepFailure('retry', {
       code: 'TASK_FAILED',
-      message: `Guest ${guest.address.vmid} still exists after an attempt to remove it.`,
+      message: describeSurvival(guest.address.vmid, result),
     });
   }
   // Protection is inherited from the source until PREPARING clears it. After that, only a user can have set

@@ -8,6 +8,7 @@ import {
   configurePhase,
   convertPhase,
   createRegisterPhase,
+  describeSurvival,
   expectOwnGuest,
   finishRollback,
   formatCloneState,
@@ -277,10 +278,9 @@ async function discardTransfer(
   const deleting = await beginDeletion(target.context, { ...target.step, upid: null }, deletion);
   // The next call of this phase looks for the step's task in the source cluster.
   const next = await context.journal.writeStep(step, { upid: null });
-  if (deleting.upid !== null) await awaitTask(target.context, next, deleting.upid);
+  const result = deleting.upid === null ? undefined : await awaitTask(target.context, next, deleting.upid);
   if ((await inspectTransferTarget(target)).ownership !== 'OURS') return next;
-  const message = `Guest ${target.vmid} still exists after an attempt to remove it.`;
-  throw new StepFailure('retry', { code: 'NO_EFFECT', message });
+  throw new StepFailure('retry', { code: 'NO_EFFECT', message: describeSurvival(target.vmid, result) });
 }
 
 async function removeSourceClone(context: StepContext, step: StepRow): Promise<StepRow> {
