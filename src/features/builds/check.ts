@@ -96,6 +96,7 @@ export async function checkSource(context: BuildContext, request: CheckRequest):
     recipeHash,
     clusterId: cluster.id,
     builds,
+    now: engine.clock.now(),
     unconfirmedVersion: unconfirmed.get(family),
     unreadNode:
       preflight.placement && (await findUnreadNode(engine, observation, { builds, ...preflight.placement })),

@@ -22,6 +22,9 @@ const holdCodes: ReadonlySet<string | null> = new Set(['IMAGE_REVOKED', 'DEFINIT
 
 const backoff = { firstMs: 15 * 60_000, maxMs: 4 * 3_600_000 };
 
+/** No failure is final: even one that seems to need a change is tried again daily, whatever the schedule. */
+const lastingRetryMs = 24 * 3_600_000;
+
 /** With `backoff`, the next failure comes about four hours after the first. */
 const maxToleratedFailures = 4;
 
@@ -37,7 +40,8 @@ export function assessFailures(runs: readonly Pick<RunRow, 'errorCode'>[]): Fail
   const codes = runs.map(({ errorCode }) => errorCode);
   const failures = codes.slice(codes.findLastIndex((code) => holdCodes.has(code)) + 1);
   const temporary = failures.slice(failures.findLastIndex((code) => !temporaryCodes.has(code)) + 1).length;
-  if (temporary === 0) return { retryDelayMs: Infinity, isTolerated: false };
+  if (failures.length === 0) return { retryDelayMs: Infinity, isTolerated: false };
+  if (temporary === 0) return { retryDelayMs: lastingRetryMs, isTolerated: false };
   return {
     retryDelayMs: computeBackoff(temporary, backoff),
     isTolerated: temporary === failures.length && temporary <= maxToleratedFailures,

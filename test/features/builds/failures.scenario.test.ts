@@ -239,7 +239,7 @@ describe('if the publisher releases another image during a build', () => {
   });
 });
 
-test('an input that failed its boot test is built again only on request', async () => {
+test('an input that failed its boot test is built again on the same day only on request', async () => {
   const lab = await openBuildLab();
   await lab.publish('broken', { behavior: 'cloud-init-error' });
   await lab.settle();

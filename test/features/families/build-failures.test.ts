@@ -9,8 +9,9 @@ test.each([
   [['NODE_UNAVAILABLE', 'NO_SPACE', 'STORAGE_FULL', 'BOOT_INTERRUPTED'], 120, true],
   [repeat(5), 240, false],
   [repeat(50), 240, false],
-  [['SIGNATURE_INVALID'], Infinity, false],
-  [['NO_SPACE', 'BOOT_TEST_FAILED'], Infinity, false],
+  [['SIGNATURE_INVALID'], 1440, false],
+  [['NO_SPACE', 'BOOT_TEST_FAILED'], 1440, false],
+  [['NO_SPACE', 'IMAGE_REVOKED'], Infinity, false],
   [['BOOT_TEST_FAILED', 'MIRROR_UNREACHABLE'], 15, false],
   [[...repeat(5), 'IMAGE_REVOKED', 'MIRROR_UNREACHABLE'], 15, true],
 ])('after %o, the next attempt follows in %d minutes', (codes, minutes, isTolerated) => {

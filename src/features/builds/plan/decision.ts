@@ -1,5 +1,6 @@
 /** Decides whether a discovered image must be built, and what its version is called. */
 import type { ImageBuild } from '../../../../prisma/generated/sqlite/client.ts';
+import { isWaitingUntil } from '../../../lib/clock.ts';
 import { compareVersions, describeUnconfirmed, findImageFormat, sortBuilds } from '../../families/index.ts';
 import { sanitizeGuestName } from '../../placements/index.ts';
 import { findDowngrade, type ImageRelease } from '../discovery/release.ts';
@@ -17,6 +18,8 @@ export interface DecisionInput {
   readonly recipeHash: string;
   readonly clusterId: string;
   readonly builds: readonly PastBuild[];
+  /** In epoch milliseconds. */
+  readonly now: number;
   /** The newest version, if it may come from a later definition than the database has (see `readUnconfirmedVersions`). */
   readonly unconfirmedVersion?: string;
   /** A node that could not be read, and may have a build that `builds` lacks. */
@@ -36,6 +39,9 @@ export type BuildDecision =
 
 /** The failures that the image or the recipe causes. Other failures may clear up before the next check. */
 const inputFailures: readonly unknown[] = ['CUSTOMIZATION_FAILED', 'BOOT_TEST_FAILED'];
+
+/** How long such an input is not built again. Less than a day, so that the next daily check tries it. */
+const inputFailureWaitMs = 20 * 3_600_000;
 
 export function decideBuild({
   release,
@@ -86,7 +92,9 @@ export function decideBuild({
     .slice(current ? builds.indexOf(current) : 0)
     .findLast((build) => hasSameInput(build) && inputFailures.includes(build.errorCode));
   if (failed === undefined || retry) return { action: 'BUILD' };
-  const message = `Version ${failed.version} failed with the same image and settings: ${failed.errorMessage} To try again anyway, run: template-hub family build ${failed.family} --force`;
+  const waitEnd = new Date(failed.startedAt.getTime() + inputFailureWaitMs);
+  if (!isWaitingUntil(waitEnd, input.now, inputFailureWaitMs)) return { action: 'BUILD' };
+  const message = `Version ${failed.version} failed with the same image and settings: ${failed.errorMessage} It is tried again daily. To try now, run: template-hub family build ${failed.family} --force`;
   return { action: 'BLOCKED', code: 'PREVIOUSLY_FAILED', message };
 }
 

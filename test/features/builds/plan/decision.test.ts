@@ -62,6 +62,7 @@ test.each([
       release: { ...describeImage(image), format: 'qcow2' },
       recipeHash: 'recipe',
       clusterId: 'lab',
+      now: 0,
       builds: [describeBuild(1, 41), describeBuild(2, 9999, revocation)],
       ...request,
     });
@@ -75,7 +76,9 @@ test.each([
 ])('%s settings after a rollback to a version of the same image', (recipeHash, expected) => {
   const builds = [describeBuild(1, 41), { ...describeBuild(2, 41, 'IN_EFFECT'), recipeHash: 'faulty' }];
   const release = { ...describeImage(41), format: 'qcow2' } as const;
-  expect(decideBuild({ release, recipeHash, clusterId: 'lab', builds, force: true })).toMatchObject(expected);
+  expect(decideBuild({ release, recipeHash, clusterId: 'lab', now: 0, builds, force: true })).toMatchObject(
+    expected,
+  );
 });
 
 test.each([
@@ -87,9 +90,9 @@ test.each([
 ])('image %i with a database that may be outdated: %o', (image, request, expected) => {
   const release = { ...describeImage(image), format: 'qcow2' } as const;
   const builds = [describeBuild(1, 41)];
-  expect(decideBuild({ release, recipeHash: 'recipe', clusterId: 'lab', builds, ...request })).toMatchObject(
-    expected,
-  );
+  expect(
+    decideBuild({ release, recipeHash: 'recipe', clusterId: 'lab', now: 0, builds, ...request }),
+  ).toMatchObject(expected);
 });
 
 test.each([
@@ -102,6 +105,19 @@ test.each([
 ])('the fallback after a rollback with %s', (_name, request, inUse, digest) => {
   const builds = [{ ...describeBuild(1, 41), ...inUse }, describeBuild(2, 42, 'IN_EFFECT')];
   const release = { ...describeImage(42), format: 'qcow2' } as const;
-  const input = { release, recipeHash: 'recipe', clusterId: 'lab', builds, ...request };
+  const input = { release, recipeHash: 'recipe', clusterId: 'lab', now: 0, builds, ...request };
   expect(findFallbackRelease(input)?.digest).toBe(digest);
+});
+
+test.each([
+  [1, { code: 'PREVIOUSLY_FAILED' }],
+  [23, { action: 'BUILD' }],
+  [-100, { action: 'BUILD' }],
+])('an input that failed its boot test %i hours ago', (hours, expected) => {
+  const failed = { ...describeBuild(1, 41), state: 'FAILED', errorCode: 'BOOT_TEST_FAILED' } as const;
+  const release = { ...describeImage(41), format: 'qcow2' } as const;
+  const now = failed.startedAt.getTime() + hours * 3_600_000;
+  expect(
+    decideBuild({ release, recipeHash: 'recipe', clusterId: 'lab', now, builds: [failed] }),
+  ).toMatchObject(expected);
 });
