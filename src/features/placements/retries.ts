@@ -1,6 +1,6 @@
 /** Decides when a failed copy, update or transfer is tried again. No failure is final. Everything here is pure. */
 import { z } from 'zod';
-import type { ObservedStorage } from '../../inventory/observation.ts';
+import type { ClusterObservation, ObservedStorage } from '../../inventory/observation.ts';
 import { computeBackoff } from '../../lib/backoff.ts';
 import { isWaitingUntil } from '../../lib/clock.ts';
 import { parseJson } from '../../lib/json.ts';
@@ -65,6 +65,8 @@ export interface FailedAttempt extends Reason {
   readonly node?: string;
   /** The target cluster of a link. */
   readonly linkTo?: string;
+  /** The node from which the step cloned in the end, which need not be the planned one. */
+  readonly cloneSourceNode?: string;
   readonly runId: number;
   /** In epoch milliseconds. */
   readonly failedAt: number;
@@ -102,6 +104,8 @@ export interface RetryQuery {
   readonly basis: PlanBasis;
   /** In epoch milliseconds. */
   readonly now: number;
+  /** The cluster that makes the attempt and, for a link, its target. */
+  readonly clusters?: readonly Pick<ClusterObservation, 'nodes' | 'guests'>[];
   /** Whether someone has asked to skip the wait. */
   readonly isForced?: boolean;
 }
@@ -118,17 +122,31 @@ export interface RetryDecision {
 /** Decides whether work may be attempted now, given the failure of its last attempt, if any. */
 export function decideRetry(
   failure: FailedAttempt | undefined,
-  { basis, now, isForced = false }: RetryQuery,
+  { basis, now, clusters, isForced = false }: RetryQuery,
 ): RetryDecision {
   if (failure === undefined) return { isLifted: false, basis };
   if (hasBasisChanged(failure.basis, basis)) return { isLifted: true, basis };
-  const isLifted = failure.code === 'STORAGE_FULL' && hasMoreRoom(failure, basis);
+  const isLifted = isCauseGone(failure, { basis, clusters });
   const decision = { isLifted, basis: { ...basis, failures: countFailures(failure.basis) } };
   const retryAt = findRetryTime(failure);
   const isWaiting = isWaitingUntil(new Date(retryAt), now, retryAt - failure.failedAt);
   if (isLifted || isForced || !isWaiting) return decision;
   const message = `${describeFailure(failure)}. Unless something changes or --retry is passed, it is not tried again before ${formatTime(retryAt)}`;
   return { ...decision, wait: { code: 'PREVIOUSLY_REJECTED', message, cause: failure.cause } };
+}
+
+/** Returns whether the attempt can do without what it failed on: a full storage, a stale lock or a node that went off. */
+function isCauseGone(
+  failure: FailedAttempt,
+  { basis, clusters = [] }: Pick<RetryQuery, 'basis' | 'clusters'>,
+): boolean {
+  const { code, cause, cloneSourceNode } = failure;
+  const [own] = clusters;
+  if (code === 'STORAGE_FULL') return hasMoreRoom(failure, basis);
+  if (own === undefined) return false;
+  if (cause?.type === 'lock')
+    return clusters.every(({ guests }) => !guests.some(({ vmid, lock }) => vmid === cause.vmid && lock));
+  return own.nodes.some(({ name, state }) => name === cloneSourceNode && state === 'OFFLINE');
 }
 
 /** Smaller gains are the everyday fluctuation of a storage. */

@@ -99,11 +99,12 @@ function toFailedAttempt(step: ReplicationStep): FailedAttempt {
     sourceVmid,
     sourceGeneration,
     ...(remoteClusterId === null ? { node: step.targetNode } : { linkTo: remoteClusterId }),
+    cloneSourceNode: step.cloneSourceNode ?? undefined,
     runId,
     failedAt: (step.rejectedAt ?? step.finishedAt ?? step.createdAt).getTime(),
     code: because?.errorCode ?? step.errorCode ?? 'STEP_FAILED',
     message: step.errorMessage ?? 'The step failed',
-    cause: parseCause(because?.errorCause ?? step.errorCause),
+    cause: parseCause(step.errorCause ?? because?.errorCause),
     basis: parseBasis(step.basis),
   };
 }

@@ -211,3 +211,26 @@ test('a node in maintenance mode receives replicas only after the maintenance en
   });
   expect(await runOnce(environment, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
 });
+
+test('a storage that filled during a copy gets it again once it has more room than after the rollback', async () => {
+  const { lab, server } = await open();
+  const resize = async (gibibytes: number) => {
+    const storage = {
+      id: 'data',
+      type: 'dir' as const,
+      content: ['images' as const],
+      total: gibibytes * 2 ** 30,
+    };
+    await lab.simulator.control({ do: 'set-storage', cluster: clusterId, storage });
+    await lab.clock.advance(60_000);
+  };
+  await resize(5000);
+  const fault = { kind: 'copy-fails', node: 'pve1' } as const;
+  await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
+  expect(await startupRun(lab, server)).toMatchObject({ errorCode: 'STORAGE_FULL' });
+  await lab.simulator.control({ do: 'fault-off', cluster: clusterId });
+  await resize(1000);
+  expect(await runOnce(lab, server)).toMatchObject({ stepsTotal: 0 });
+  await resize(2000);
+  expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
+});

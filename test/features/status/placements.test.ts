@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { addRetries } from '../../../src/features/status/failures.ts';
 import {
   listCopyProblems,
   listLinkProblems,
@@ -57,4 +58,19 @@ test.each([
     ({ vmid }) => vmid === 100,
   );
   expect(old.map(({ severity }) => severity === 'INFO')).toEqual([isNote]);
+});
+
+test("a failed transfer is reported at once, with the first time that the link's schedule allows", () => {
+  const { cluster, evaluation } = evaluate({
+    templates: [original(1)],
+    step: { sourceVmid: 100, targetNode: 'pve1', phase: 'FAILED', remoteClusterId: 'edge' },
+  });
+  const clusters = [cluster, { ...evaluate({ templates: [] }).cluster, id: 'edge' }];
+  const { templates } = cluster.policy;
+  const links = [{ fromId: 'lab', toId: 'edge', paused: false, templates, schedule: '0 2 * * *' }];
+  const problems = listLinkProblems(cluster, { ...evaluation, clusters, links }, []);
+  expect(problems).toMatchObject([{ kind: 'FAILED', retry: { dueAt: 2 * 3_600_000 } }]);
+  expect(addRetries(problems, clusters, 0)[0]?.remedy?.commands).toContain(
+    'template-hub replicate run --cluster lab --retry --vmid 100',
+  );
 });

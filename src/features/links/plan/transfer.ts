@@ -233,10 +233,11 @@ export function formatMapping(names: readonly string[], map: Readonly<Record<str
 /** Decides whether the transfer of an original may be attempted now. */
 export function decideTransferRetry(
   { sourceVmid, basis }: { sourceVmid: number; basis: PlanBasis },
-  { failures, request, link, source }: LinkPlanInput,
+  { failures, request, link, source, target }: LinkPlanInput,
 ): RetryDecision {
   const failure = findFailure(failures, { kind: 'TRANSFER', sourceVmid, linkTo: link.to });
-  return decideRetry(failure, { basis, now: source.observation.at, isForced: request?.retry });
+  const clusters = [source.observation, target.observation];
+  return decideRetry(failure, { basis, clusters, now: source.observation.at, isForced: request?.retry });
 }
 
 /** Reserves temporary space in the source cluster and permanent space in the target cluster. */

@@ -147,7 +147,8 @@ function admitDraft(
 ): (StepDraft & { isLifted: boolean }) | { reason: Reason<ReasonCode> } {
   const { step } = draft;
   const failure = findFailure(input.failures, { ...step, node: step.targetNode });
-  const query = { basis: step.basis, now: input.observation.at, isForced: input.request?.retry };
+  const { observation, request } = input;
+  const query = { basis: step.basis, now: observation.at, clusters: [observation], isForced: request?.retry };
   const { wait, isLifted, basis } = decideRetry(failure, query);
   if (wait) return { reason: wait };
   const reservation = ledger.reserve(draft.route);
