@@ -185,6 +185,33 @@ const readBuildLeftovers: ProblemSource = async ({ prisma }, clusterIds) => {
   });
 };
 
+/** Notes the staging files that each family's last build could not delete. Each check of the source tries again. */
+const readStagingFiles: ProblemSource = async ({ prisma }, clusterIds) => {
+  const latest = await prisma.imageBuild.groupBy({
+    by: ['family', 'clusterId'],
+    where: { clusterId: { in: clusterIds } },
+    _max: { id: true },
+  });
+  const code = 'STAGING_FILES_LEFT';
+  const builds = await prisma.imageBuild.findMany({
+    where: { id: { in: latest.flatMap(({ _max: { id } }) => id ?? []) }, errorCode: code },
+    select: { family: true, clusterId: true, errorMessage: true },
+  });
+  return builds.map(({ family, clusterId, errorMessage }) =>
+    createProblem(
+      { clusterId },
+      {
+        kind: 'PENDING',
+        code,
+        subject: `family ${family}`,
+        title: 'Staging files left',
+        message: errorMessage ?? '',
+        remedy: { commands: [`template-hub family check ${family}`] },
+      },
+    ),
+  );
+};
+
 /**
  * Reports the aliases that built templates keep after their family was lost with the database. Builds are recognized
  * by their version, because the key that proves them may be lost too.
@@ -215,5 +242,5 @@ function listLostFamilies({ id: clusterId, nodes, names, aliases }: ClusterEvalu
 
 export const buildTopic: Topic = {
   rules: [listLostFamilies],
-  sources: [readSourceProblems, readBuildLeftovers],
+  sources: [readSourceProblems, readBuildLeftovers, readStagingFiles],
 };

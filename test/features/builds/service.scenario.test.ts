@@ -3,6 +3,7 @@ import { Secret } from '../../../src/config/secret.ts';
 import { publishRecipeHash } from '../../../src/features/builds/index.ts';
 import { listBuilds } from '../../../src/features/families/index.ts';
 import { linkRulesSchema } from '../../../src/features/links/index.ts';
+import { listProblems } from '../../../src/features/status/index.ts';
 import { writeNameNote } from '../../../src/inventory/assigned-name.ts';
 import { buildTemplate } from '../replication/support/small-world.ts';
 import { buildCluster, buildPrivileges, dayMs, openBuildLab } from './support/build-lab.ts';
@@ -271,6 +272,20 @@ test('a build succeeds and reports its staging files if the account cannot delet
       remedy: { commands: expect.arrayContaining(commands.map((command) => `${command} # as root on pve1`)) },
     },
   ]);
+});
+
+test('a later check deletes the staging files that a build has left, which are a problem until then', async () => {
+  const lab = await openBuildLab();
+  const { simulator, store, clock } = lab.environment;
+  const listCodes = async () => (await listProblems(store, clock)).map(({ code }) => code);
+  await simulator.control({ do: 'fault-on', fault: { kind: 'task-fails', type: 'imgdel', message: 'no' } });
+  await lab.settle();
+  expect(await listCodes()).toContain('STAGING_FILES_LEFT');
+
+  await simulator.control({ do: 'fault-off' });
+  await lab.build();
+  expect(lab.leftovers()).toEqual([]);
+  expect(await listCodes()).not.toContain('STAGING_FILES_LEFT');
 });
 
 test('a family that gains a source serves its earlier version until a build succeeds, and keeps it', async () => {

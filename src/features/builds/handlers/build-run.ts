@@ -30,7 +30,7 @@ import { checkSource, type BuildContext, type SourceCheck } from '../check.ts';
 import { nameTemplate, nameVersion } from '../plan/decision.ts';
 import { parseBuildRequest } from '../requests.ts';
 import { dropCloudConfig, type BuildPlan } from './job.ts';
-import { nameImageFile } from './staging.ts';
+import { nameImageFile, retryStagingRemoval } from './staging.ts';
 
 /** @param retry - Queues another run for the same family. */
 export function createBuildRunHandler(context: BuildContext, retry: RunHandler['retry']): RunHandler {
@@ -77,6 +77,7 @@ async function planBuild(
       final: !isTransient,
     };
   }
+  if (decision.action === 'UP_TO_DATE') await retryStagingRemoval(runContext, family);
   if (decision.action === 'BUILD')
     await runContext.journal.transaction(async (database) => {
       const builds = await database.imageBuild.findMany({ where: { family }, select: { version: true } });

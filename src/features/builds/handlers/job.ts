@@ -40,9 +40,13 @@ const planSchema = z.object({
 /** The instructions for a build, fixed when the run is planned. */
 export type BuildPlan = z.output<typeof planSchema>;
 
+export function parseBuildPlan(json: string): BuildPlan {
+  return planSchema.parse(JSON.parse(json));
+}
+
 /** Empties the cloud-config in a stored plan, which a later rollback can still use. */
 export function dropCloudConfig(json: string): string {
-  const { recipe, ...plan } = planSchema.parse(JSON.parse(json));
+  const { recipe, ...plan } = parseBuildPlan(json);
   return JSON.stringify({ ...plan, recipe: { ...recipe, cloudConfig: recipe.cloudConfig && {} } });
 }
 

@@ -1,5 +1,6 @@
 /** The files that a build stores in Proxmox temporarily: the downloaded image and the cloud-init seed. */
-import { isLastAttempt, StepFailure, toFailure } from '../../../jobs/index.ts';
+import { isSuccess } from '../../../guests/index.ts';
+import { guardClient, isLastAttempt, StepFailure, toFailure, type RunContext } from '../../../jobs/index.ts';
 import { quoteShell } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import {
@@ -8,13 +9,14 @@ import {
   listStorageContent,
   uploadIso,
 } from '../../../proxmox/endpoints/storages.ts';
-import { isProxmoxError } from '../../../proxmox/errors.ts';
+import { ignoreProxmoxError, isProxmoxError } from '../../../proxmox/errors.ts';
 import { TransportError, withTimeout } from '../../../proxmox/http/transport.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
+import { waitForTask } from '../../../proxmox/tasks/polling.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
 import type { ImageRelease } from '../discovery/release.ts';
 import { createBootTestSeed } from '../seed/cloud-init.ts';
-import { awaitSuccess, runTask, type BuildJob, type BuildPlan } from './job.ts';
+import { awaitSuccess, parseBuildPlan, runTask, type BuildJob, type BuildPlan } from './job.ts';
 
 /** The name includes part of the digest, because Proxmox rejects a download over a file with another digest. */
 export function nameImageFile(
@@ -134,12 +136,14 @@ export async function removeStagingFiles(job: BuildJob): Promise<string | undefi
   const node = step.targetNode;
   if (await isStagingInUse(job)) return undefined;
   const remaining: string[] = [];
+  let refusal = '';
   try {
     for (const file of await listStagingFiles(job, { ...plan, family: build.family, node })) {
       try {
         await runTask(job, await deleteVolume(client, file, { signal }));
       } catch (error) {
         if (!isProxmoxError(error, 'FORBIDDEN')) throw error;
+        refusal = error.message;
         remaining.push(`pvesm free ${quoteShell(file.volume)}`);
         // The user's cloud-config may contain secrets, and overwriting a file needs no further privilege.
         if (file.volume.endsWith('.iso') && plan.recipe.cloudConfig)
@@ -151,10 +155,44 @@ export async function removeStagingFiles(job: BuildJob): Promise<string | undefi
     if (!(failure instanceof StepFailure)) throw error;
     if (failure.action === 'retry' && !isLastAttempt(job, step, { failure, attempts: step.attempts + 1 }))
       throw error;
-    return `Staging files may remain on node ${node}; the next build deletes them. ${failure.message}`;
+    const volumes = [
+      `${plan.importStorage}:import/${plan.imageFile}`,
+      ...(plan.seedStorage ? [getSeedVolume(job)] : []),
+    ];
+    return `Staging files may remain on node ${node} (${volumes.join(', ')}), and will be deleted later. ${failure.message}`;
   }
   if (remaining.length === 0) return undefined;
-  return `Staging files were kept because the Proxmox account lacks ${requiredTo.manageVolumes}. To delete them, run on ${node}: ${remaining.join(' && ')}`;
+  return `Staging files were kept because deleting them needs ${requiredTo.manageVolumes} (${refusal}). To delete them, run on ${node}: ${remaining.join(' && ')}`;
+}
+
+/**
+ * Tries again to delete the staging files of a family's last build, and withdraws its warning once they are gone.
+ * After a Proxmox error, the warning stays for the next check.
+ */
+export async function retryStagingRemoval(
+  { engine, cluster, lease, journal, signal }: RunContext,
+  family: string,
+): Promise<void> {
+  const { imageBuild, replicationStep } = engine.store.prisma;
+  const build = await imageBuild.findFirst({
+    where: { family, clusterId: cluster.id },
+    orderBy: { id: 'desc' },
+  });
+  if (build?.errorCode !== 'STAGING_FILES_LEFT') return;
+  const step = await replicationStep.findFirst({ where: { token: build.token } });
+  if (step === null) return;
+  const client = guardClient(cluster.client, lease);
+  const removeAll = async () => {
+    const location = { ...parseBuildPlan(build.plan), family, node: step.targetNode };
+    for (const file of await listStagingFiles({ client, signal }, location)) {
+      const upid = await deleteVolume(client, file, { signal });
+      if (!isSuccess(await waitForTask(client, { upid, signal }))) return false;
+    }
+    return true;
+  };
+  if (!(await ignoreProxmoxError(removeAll()))) return;
+  const data = { errorCode: null, errorMessage: null };
+  await journal.transaction((database) => database.imageBuild.update({ where: { id: build.id }, data }));
 }
 
 /** The delayed rollback of a failed build can overlap with the family's next build, which then deletes the files. */
