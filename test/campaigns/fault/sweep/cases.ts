@@ -4,7 +4,7 @@ import { ManualClock } from '../../../support/manual-clock.ts';
 import { listRootCommands } from '../people/remedies.ts';
 import { cleanupCommandPattern, runCommand } from '../support/administrator.ts';
 import { hourMs } from '../year/server.ts';
-import { getCausePattern, isRollback, isSpecific, listFaults, type Fault, type Point } from './faults.ts';
+import { getCausePattern, isRollback, listFaults, type Fault, type Point } from './faults.ts';
 import { Lab, Unbounded, type Log } from './lab.ts';
 import { operations, type Operation } from './operations.ts';
 import { listRemainders, Oracle, type Outcome } from './oracle.ts';
@@ -98,8 +98,8 @@ interface Experiment {
 async function endure({ lab, oracle }: Experiment, { fault, provocation }: Case): Promise<Outcome> {
   await lab.simulator.control({ do: 'add-guest', guest: buildTemplate(bystander) });
   await lab.wait(hourMs);
-  await oracle.checkBystander(isSpecific(fault.point));
   const outcome = await oracle.inspect();
+  await oracle.checkBystander(!lab.interceptor.hasFailedScan, outcome);
   oracle.checkReported(outcome);
   // If the rollback has succeeded despite the fault, only the provocation has consequences.
   const causes = provocation && outcome.leftovers.length === 0 ? [fault, provocation] : [fault];
@@ -142,9 +142,9 @@ async function awaitConvergence({ lab, operation, oracle }: Experiment, initial:
 /** Returns whether the problems had any such command. */
 async function runRootCommands(
   { lab: { simulator }, remedies }: Experiment,
-  { alarms }: Outcome,
+  { problems }: Outcome,
 ): Promise<boolean> {
-  const printed = alarms.flatMap(({ commands, message }) => [
+  const printed = problems.flatMap(({ commands, message }) => [
     ...listRootCommands(commands),
     ...[...message.matchAll(cleanupCommandPattern)].map(([, command = '', node = '']) => ({ command, node })),
   ]);

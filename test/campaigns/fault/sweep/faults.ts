@@ -52,11 +52,6 @@ export function isRollback({ phase }: Pick<Point, 'phase'>): boolean {
   return phase.endsWith('.ROLLING_BACK');
 }
 
-/** Returns whether a request concerns a single guest, task or file, so that other templates do not need it. */
-export function isSpecific({ request }: Point): boolean {
-  return /\/(?:qemu|lxc|tasks|content)\/|^(?!GET)/.test(request);
-}
-
 function nameRequest({ method, path, body }: Request): string {
   const route = decodeURIComponent(path.replace('/api2/json', '').replace(/\?.*/, ''))
     .replace(/UPID(?::[^:]*){4}:([^:]*):[^/]*/, '{$1}')
@@ -81,6 +76,8 @@ interface InterceptorOptions {
 export class Interceptor implements RequestHandler {
   /** The faults that have failed a request. */
   readonly triggered = new Set<Fault>();
+  /** Whether a fault has hit a scan or a plan, which all templates share. */
+  hasFailedScan = false;
   readonly openRuns = new Set<number>();
   /** When a run or a step last changed, in epoch milliseconds. */
   changedAt = 0;
@@ -141,6 +138,7 @@ export class Interceptor implements RequestHandler {
     this.#options.log?.(
       `  ${request.method} ${request.path.slice(10)}${fault ? ` FAULT ${fault.kind}` : ''}`,
     );
+    if (fault && !step) this.hasFailedScan = true;
     return fault ? this.#fail(request, fault) : this.#pass(request, point);
   }
 

@@ -42,8 +42,7 @@ export interface Outcome {
   /** The parts of the operation that are not done. */
   readonly missing: readonly string[];
   readonly leftovers: readonly Leftover[];
-  /** Warnings and errors. */
-  readonly alarms: readonly Problem[];
+  readonly problems: readonly Problem[];
 }
 
 export class Oracle {
@@ -117,36 +116,39 @@ export class Oracle {
         ...openRuns,
       ],
       leftovers: [...this.#listLeftGuests(state, unused), ...this.#listLeftVolumes(state)],
-      alarms: problems.filter(({ severity }) => severity !== 'INFO'),
+      problems,
     };
   }
 
   /** Call this only after the server has had a scan in which to notice the leftovers. */
-  checkReported({ leftovers, alarms }: Outcome): void {
-    const text = alarms
+  checkReported({ leftovers, problems }: Outcome): void {
+    const text = problems
       .map(({ vmid, message, commands }) => [vmid, message, ...commands].join(' '))
       .join('\n');
     for (const { description, names } of leftovers)
       if (!names.some((name) => text.includes(name)))
-        this.report('wrong', `no problem reports ${description}; ${describeAlarms(alarms)}`);
+        this.report('wrong', `no problem reports ${description}; ${describeProblems(problems)}`);
   }
 
   /** A fault that has no consequence needs no problem. */
-  async checkExplained({ missing, leftovers, alarms }: Outcome, causes: readonly RegExp[]): Promise<void> {
+  async checkExplained({ missing, leftovers, problems }: Outcome, causes: readonly RegExp[]): Promise<void> {
     const failures = (await this.#operation.listFailures?.(this.#lab)) ?? [];
-    const messages = [...alarms.map(({ message }) => message), ...failures];
+    const messages = [...problems.map(({ message }) => message), ...failures];
     const [consequence] = [...missing, ...leftovers.map(({ description }) => description)];
     if (consequence !== undefined && !messages.some((message) => causes.some((cause) => cause.test(message))))
-      this.report('silent', `${consequence}; ${describeAlarms(alarms)}`);
+      this.report('silent', `${consequence}; ${describeProblems(problems)}`);
   }
 
-  /** @param isUnaffected - False if every template needs the failing request, so that runs only have to end. */
-  async checkBystander(isUnaffected: boolean): Promise<void> {
+  /** @param isUnaffected - False if the fault also hits scans. Runs then only have to end. */
+  async checkBystander(isUnaffected: boolean, { problems }: Outcome): Promise<void> {
     const [offer] = await findNearest(this.#lab, { clusterId: 'lab', vmid: bystander.vmid }, 'pve2');
     if (offer && findGuest(this.#lab.simulator.state(), offer)?.node === 'pve2') return;
     const openRuns = await this.#checkRuns();
     if (isUnaffected || openRuns.length > 0)
-      this.report('blocking', ['another template got no replica', ...openRuns].join('; '));
+      this.report(
+        'blocking',
+        ['another template got no replica', ...openRuns, describeProblems(problems)].join('; '),
+      );
   }
 
   #existedBefore(guest: Guest): boolean {
@@ -179,16 +181,16 @@ export class Oracle {
 }
 
 /** Lists what keeps a case from having converged. */
-export function listRemainders({ missing, leftovers, alarms }: Outcome): string[] {
+export function listRemainders({ missing, leftovers, problems }: Outcome): string[] {
   return [
     ...missing,
     ...leftovers.map(({ description }) => `${description} is left`),
-    ...(alarms.length > 0 ? [describeAlarms(alarms)] : []),
+    ...(problems.some(({ severity }) => severity !== 'INFO') ? [describeProblems(problems)] : []),
   ];
 }
 
-function describeAlarms(alarms: readonly Problem[]): string {
-  return `problems: ${alarms.map(({ code, message, commands }) => `${code} "${message}" [${commands.join('; ')}]`).join(', ') || 'none'}`;
+function describeProblems(problems: readonly Problem[]): string {
+  return `problems: ${problems.map(({ code, message, commands }) => `${code} "${message}" [${commands.join('; ')}]`).join(', ') || 'none'}`;
 }
 
 function findDefect(
