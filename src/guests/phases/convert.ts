@@ -114,10 +114,17 @@ async function bindMarker(
 async function findLastConversion(
   { client, signal }: StepContext,
   step: StepRow,
-  { address: { node, vmid } }: PresentGuest,
+  { address: { kind, node, vmid } }: PresentGuest,
 ): Promise<TaskStatus | undefined> {
-  const tasks = await listNodeTasks(client, node, { source: 'all', vmid, since: earliestTask(step), signal });
-  const conversions = tasks.filter(({ type }) => convertTypes.includes(type));
+  const typefilter = kind === 'qemu' ? 'qmtemplate' : 'vztemplate';
+  const tasks = await listNodeTasks(client, node, {
+    source: 'all',
+    typefilter,
+    vmid,
+    since: earliestTask(step),
+    signal,
+  });
+  const conversions = tasks.filter(({ type }) => type === typefilter);
   return (
     conversions.find(({ running }) => running) ?? conversions.toSorted((a, b) => b.startTime - a.startTime)[0]
   );
