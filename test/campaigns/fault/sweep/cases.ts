@@ -77,7 +77,7 @@ export function executeCase(item: Case, log?: Log): Promise<CaseReport> {
       if (!lab.interceptor.triggered.has(item.fault)) throw new Error('The point was not reached');
       let outcome = await oracle.inspect();
       if (item.fault.isLasting && listRemainders(outcome).length > 0)
-        outcome = await endure(experiment, item);
+        outcome = await endure(experiment, item, outcome);
       lab.interceptor.inject({});
       log?.('the fault has ended');
       await recover(experiment, outcome);
@@ -95,12 +95,16 @@ interface Experiment {
 }
 
 /** Lets the fault last through the next run, which has another template to replicate. */
-async function endure({ lab, oracle }: Experiment, { fault, provocation }: Case): Promise<Outcome> {
+async function endure(
+  { lab, oracle }: Experiment,
+  { fault, provocation }: Case,
+  previous: Outcome,
+): Promise<Outcome> {
   await lab.simulator.control({ do: 'add-guest', guest: buildTemplate(bystander) });
   await lab.wait(hourMs);
   const outcome = await oracle.inspect();
   await oracle.checkBystander(!lab.interceptor.hasFailedScan, outcome);
-  oracle.checkReported(outcome);
+  oracle.checkReported(previous, outcome);
   // If the rollback has succeeded despite the fault, only the provocation has consequences.
   const causes = provocation && outcome.leftovers.length === 0 ? [fault, provocation] : [fault];
   await oracle.checkExplained(
@@ -133,8 +137,9 @@ async function awaitConvergence({ lab, operation, oracle }: Experiment, initial:
     dueAt += hours * hourMs;
     await lab.wait(Math.max(0, dueAt - lab.clock.now()));
     await operation.repeat?.(lab);
+    const previous = outcome;
     outcome = await oracle.inspect();
-    oracle.checkReported(outcome);
+    oracle.checkReported(previous, outcome);
   }
   return outcome;
 }

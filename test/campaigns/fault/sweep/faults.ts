@@ -45,7 +45,7 @@ export function listFaults(point: Point): Fault[] {
 /** Returns what a problem must contain to give the cause of a fault. */
 export function getCausePattern(kind: FaultKind): RegExp {
   if (kind === '403') return /Permission check failed|VM\.Audit/;
-  return new RegExp(kind === 'lost' ? 'ECONNRESET' : unknownError);
+  return new RegExp(kind === 'lost' ? 'ECONNRESET|connection reset' : unknownError);
 }
 
 export function isRollback({ phase }: Pick<Point, 'phase'>): boolean {

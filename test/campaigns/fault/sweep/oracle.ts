@@ -120,13 +120,14 @@ export class Oracle {
     };
   }
 
-  /** Call this only after the server has had a scan in which to notice the leftovers. */
-  checkReported({ leftovers, problems }: Outcome): void {
+  /** Checks the leftovers that already existed at the `previous` inspection, because only a later scan can find some. */
+  checkReported(previous: Outcome, { leftovers, problems }: Outcome): void {
+    const known = new Set(previous.leftovers.map(({ description }) => description));
     const text = problems
       .map(({ vmid, message, commands }) => [vmid, message, ...commands].join(' '))
       .join('\n');
     for (const { description, names } of leftovers)
-      if (!names.some((name) => text.includes(name)))
+      if (known.has(description) && !names.some((name) => text.includes(name)))
         this.report('wrong', `no problem reports ${description}; ${describeProblems(problems)}`);
   }
 
