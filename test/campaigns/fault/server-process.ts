@@ -73,8 +73,8 @@ await scenario.submit(server, { random });
 process.send?.('settled');
 
 async function handleMessage(message: unknown): Promise<void> {
-  if (message === 'submit') {
-    await waitForRetries(server);
+  if (message === 'submit' || message === 'wait-and-submit') {
+    if (message === 'wait-and-submit') await waitForRetries(server);
     await scenario.submit(server, { random });
     process.send?.('settled');
   }

@@ -115,7 +115,8 @@ export async function runProcess({
     };
     await endRound();
     for (; (interference.isActive || !isClean(violations)) && passes < maxRounds; passes += 1) {
-      last.send('submit');
+      // While interference lasts, a repeated copy counts as waste.
+      last.send(interference.isActive ? 'submit' : 'wait-and-submit');
       await settled(last);
       violations = await check();
       await endRound();
