@@ -237,6 +237,7 @@ function includeAdvice<Change extends ErrorColumns>(step: StepRow, change: Chang
 function includeRollbackCause<Change extends ErrorColumns>(step: StepRow, change: Change): Change {
   const { because } = readRollbackState(step);
   if (because === undefined) return change;
-  const errorMessage = `${because.errorMessage} (rollback also failed, so the incomplete guest remains: ${change.errorMessage})`;
+  const guest = step.vmid === null ? 'guest' : `guest ${step.vmid}`;
+  const errorMessage = `${because.errorMessage} (rollback also failed, so the incomplete ${guest} remains: ${change.errorMessage})`;
   return { ...change, errorMessage, errorDetail: change.errorDetail ?? because.errorDetail };
 }

@@ -26,3 +26,13 @@ test('a stale lock gives the error of the task that has left it', async () => {
   const step = await replicateWith({ kind: 'migration-breaks', when: 'late', message });
   expect(step).toMatchObject({ errorCode: 'STALE_LOCK', errorMessage: expect.stringContaining(message) });
 });
+
+test('a failed rollback names the guest that remains', async () => {
+  const step = await replicateWith({
+    kind: 'refuse',
+    status: 403,
+    reason: 'Permission check failed',
+    path: '/pve1/tasks\\?',
+  });
+  expect(step).toMatchObject({ phase: 'FAILED', vmid: 100, errorMessage: expect.stringContaining(' 100 ') });
+});
