@@ -261,7 +261,10 @@ export async function awaitUnlock(context: StepContext, step: StepRow, holders: 
   const inspection = await inspectVmid(context.client, expectOwnGuest(step), context.signal);
   if (inspection.state !== 'present' || !(await hasStaleLock(context, inspection))) return;
   const volumes = inspection.stub ? await findUnreferencedVolumes(context, step) : [];
-  throw staleLock(inspection, volumes, await describeLastFailure(context, holders));
+  // A resumed step may be in another phase than the one whose task left the lock. A clone is listed under its source.
+  const { node, vmid } = inspection.address;
+  const tasks = inspection.stub ? holders : { nodes: [...new Set([node, ...holders.nodes])], vmid };
+  throw staleLock(inspection, volumes, await describeLastFailure(context, tasks));
 }
 
 /**

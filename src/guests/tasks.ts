@@ -197,17 +197,17 @@ export async function hasRunningTask(
   return found.flat().length > 0;
 }
 
-/** Describes the error of the last task that matches the filter. Returns undefined if it succeeded or is unknown. */
+/** Describes the error of a VMID's last task, other than a console. Returns undefined if it succeeded or is unknown. */
 export async function describeLastFailure(
   { client, signal }: StepContext,
-  { types, nodes, vmid }: TaskFilter,
+  { nodes, vmid }: Omit<TaskFilter, 'types'>,
 ): Promise<string | undefined> {
   const lists = await Promise.all(
     nodes.map((node) => ignoreProxmoxError(listNodeTasks(client, node, { vmid, signal }))),
   );
   const last = lists
     .flatMap((tasks) => tasks ?? [])
-    .filter(({ type }) => types.includes(type))
+    .filter(({ type }) => !type.endsWith('proxy'))
     .toSorted((a, b) => a.startTime - b.startTime)
     .at(-1);
   if (last === undefined || hasSucceeded(last)) return undefined;

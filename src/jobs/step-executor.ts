@@ -218,13 +218,26 @@ function failStep(
   change: ErrorColumns & { vmid?: null },
 ): Promise<StepRow> {
   const finishedAt = new Date(clock.now());
-  const columns = step.phase === 'ROLLING_BACK' ? includeRollbackCause(step, change) : change;
+  const columns =
+    step.phase === 'ROLLING_BACK' ? includeRollbackCause(step, change) : includeArrivedGuest(step, change);
   return journal.writeStep(step, {
     phase: 'FAILED',
     upid: null,
     finishedAt,
     ...includeAdvice(step, columns),
   });
+}
+
+/** Names the unfinished guest of a transfer that fails after its arrival, and is therefore not rolled back. */
+function includeArrivedGuest<Change extends ErrorColumns>(
+  { phase, remoteVmid }: StepRow,
+  change: Change,
+): Change {
+  if (remoteVmid === null || (phase !== 'CONVERTING' && phase !== 'REGISTERING')) return change;
+  return {
+    ...change,
+    errorMessage: `${change.errorMessage} (guest ${remoteVmid} remains unfinished in the target cluster)`,
+  };
 }
 
 /** Adds the warnings of earlier attempts, which may name volumes that they left behind. */

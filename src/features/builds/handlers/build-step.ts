@@ -51,7 +51,7 @@ import {
   wasStartedManually,
 } from './guests.ts';
 import { advanceTo, awaitOwnTasks, beginWrite, loadJob, runTask, saveState, type BuildJob } from './job.ts';
-import { removeStagingFiles, stageImage } from './staging.ts';
+import { namingStagingFiles, removeStagingFiles, stageImage } from './staging.ts';
 
 export const buildStepHandler: StepHandler = {
   phases: {
@@ -67,7 +67,7 @@ export const buildStepHandler: StepHandler = {
     TESTING: whenIdle(testBoot),
     CONVERTING: whenIdle(convert),
     REGISTERING: whenIdle(register),
-    ROLLING_BACK: async (context, step) => rollBack(await loadJob(context, step)),
+    ROLLING_BACK: async (context, step) => namingStagingFiles(rollBack)(await loadJob(context, step)),
   },
   uninterruptible: ['CONVERTING', 'REGISTERING'],
   createsGuest: true,

@@ -97,6 +97,26 @@ export function getSeedVolume({ plan, build }: BuildJob): string {
   return `${plan.seedStorage ?? plan.importStorage}:iso/${nameSeedFile(build.family)}`;
 }
 
+function describeStagingFiles(job: BuildJob): string {
+  const { plan, step } = job;
+  const volumes = [
+    `${plan.importStorage}:import/${plan.imageFile}`,
+    ...(plan.seedStorage ? [getSeedVolume(job)] : []),
+  ];
+  return `Staging files may remain on node ${step.targetNode} (${volumes.join(', ')}), and will be deleted later.`;
+}
+
+/** Wraps the rollback, so that its failure also names the staging files, which it deletes last. */
+export function namingStagingFiles<Result>(rollBack: (job: BuildJob) => Promise<Result>) {
+  return (job: BuildJob): Promise<Result> =>
+    rollBack(job).catch((error: unknown) => {
+      const failure = isProxmoxError(error) ? toFailure(error) : error;
+      if (!(failure instanceof StepFailure)) throw error;
+      const message = `${failure.message.replace(/\.$/, '')}. ${describeStagingFiles(job)}`;
+      throw new StepFailure(failure.action, { ...failure.reason, message }, failure.cause);
+    });
+}
+
 interface StagingLocation extends Pick<BuildPlan, 'importStorage' | 'seedStorage'> {
   readonly family: string;
   readonly node: string;
@@ -155,11 +175,8 @@ export async function removeStagingFiles(job: BuildJob): Promise<string | undefi
     if (!(failure instanceof StepFailure)) throw error;
     if (failure.action === 'retry' && !isLastAttempt(job, step, { failure, attempts: step.attempts + 1 }))
       throw error;
-    const volumes = [
-      `${plan.importStorage}:import/${plan.imageFile}`,
-      ...(plan.seedStorage ? [getSeedVolume(job)] : []),
-    ];
-    return `Staging files may remain on node ${node} (${volumes.join(', ')}), and will be deleted later. ${failure.message}`;
+
+    return `${describeStagingFiles(job)} ${failure.message}`;
   }
   if (remaining.length === 0) return undefined;
   return `Staging files were kept because deleting them needs ${requiredTo.manageVolumes} (${refusal}). To delete them, run on ${node}: ${remaining.join(' && ')}`;
