@@ -47,7 +47,11 @@ export async function findLeftoverReplicas(
   scan: LeftoverScan,
   names: ReadonlySet<string>,
 ): Promise<MarkedClone[]> {
-  const clones = await findAbandonedClones(scan, (name) => name === undefined || names.has(name));
+  const clones = await findAbandonedClones(
+    scan,
+    (name) => name === undefined || names.has(name),
+    ignoreProxmoxError,
+  );
   const replicas = clones.filter(({ marker }) => marker.kind === 'replica');
   const finished = await Promise.all(replicas.map((guest) => ignoreProxmoxError(wasFinished(scan, guest))));
   return replicas.filter((_guest, index) => finished[index] === false);
@@ -56,12 +60,18 @@ export async function findLeftoverReplicas(
 /**
  * Finds guests with one of the `names` that unfinished transfers left behind: clones that were not migrated, and
  * copies that were not converted to templates.
+ *
+ * @throws {ProxmoxError} If such a guest cannot be read. No step tracks it, so each new transfer would leave another.
  */
 export async function findLeftoverTransfers(
   scan: LeftoverScan,
   names: ReadonlySet<string>,
 ): Promise<LeftoverTransfer[]> {
-  const clones = await findAbandonedClones(scan, (name) => name !== undefined && names.has(name));
+  const clones = await findAbandonedClones(
+    scan,
+    (name) => name !== undefined && names.has(name),
+    (inspection) => inspection,
+  );
   return Promise.all(
     clones
       .filter(isTransferClone)
@@ -90,10 +100,15 @@ export function toCloneRemoval({ address, config, marker }: MarkedClone, random:
   return toRemoveStepSpec(guest, createToken(random), { halfMade: true });
 }
 
-/** Finds stopped clones with a proven marker that no step tracks. An unreadable guest waits for the next run. */
+/**
+ * Finds stopped clones with a proven marker that no step tracks.
+ *
+ * @param settle - Decides what the failed inspection of an incomplete guest means. Other unreadable guests are skipped.
+ */
 async function findAbandonedClones(
   scan: LeftoverScan,
   isCandidate: (name: string | undefined) => boolean,
+  settle: (inspection: Promise<GuestInspection>) => Promise<GuestInspection | undefined>,
 ): Promise<MarkedClone[]> {
   const online = new Set(listOnlineNodes(scan.observation));
   const inspections = await Promise.all(
@@ -102,7 +117,10 @@ async function findAbandonedClones(
         ({ template, running, name, node }) =>
           !template && !running && online.has(node) && (isIncompleteName(name) || isCandidate(name)),
       )
-      .map(({ kind, node, vmid }) => ignoreProxmoxError(inspectProvenVmid(scan, { kind, node, vmid }))),
+      .map(({ kind, node, vmid, name }) => {
+        const inspection = inspectProvenVmid(scan, { kind, node, vmid });
+        return isIncompleteName(name) ? settle(inspection) : ignoreProxmoxError(inspection);
+      }),
   );
   const clones = inspections.filter(isMarkedClone);
   const steps = await scan.store.prisma.replicationStep.findMany({

@@ -14,7 +14,7 @@ import type { Random } from '../../../lib/clock.ts';
 import { describeError } from '../../../lib/hub-error.ts';
 import type { Reason } from '../../../lib/reason.ts';
 import { createToken } from '../../../lib/token.ts';
-import { isProxmoxError } from '../../../proxmox/errors.ts';
+import { ignoreProxmoxError, isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Store } from '../../../store/store.ts';
 import { createAliasAvoider, formatBasis, readClusterEvaluation } from '../../placements/index.ts';
 import type { PlannerContext, PlannedStepSpec, PlannerResult } from '../../replication/index.ts';
@@ -37,12 +37,12 @@ export async function planTransferSteps(
   const links = allLinks.filter(({ from }) => from === planner.clusterId);
   const names = await readTemplateNames(store, observation);
   await releaseClones(store, planner.clusterId);
-  const clones = await findLeftoverTransfers(planner, names);
+  const leftovers = findLeftoverTransfers(planner, names);
+  // Each link reports the error itself.
+  const clones = (await ignoreProxmoxError(leftovers)) ?? [];
   const planned: PlannerResult[] = [];
-  for (const link of links) {
-    const sourceClones = clones.filter(({ marker }) => marker.transfer.to === link.to);
-    planned.push(await planStepsForLink(context, link, { planner, sourceClones, names }));
-  }
+  for (const link of links)
+    planned.push(await planStepsForLink(context, link, { planner, leftovers, names }));
   // A copy that arrived over an existing link is finished by a run of its source cluster.
   const orphaned = clones
     .filter(isUnlocked)
@@ -86,7 +86,8 @@ async function releaseClones(store: Store, clusterId: string): Promise<void> {
 
 interface LinkRunInput {
   planner: PlannerContext;
-  sourceClones: readonly LeftoverTransfer[];
+  /** The leftover clones in the source cluster. */
+  leftovers: Promise<readonly LeftoverTransfer[]>;
   names: ReadonlySet<string>;
 }
 
@@ -97,12 +98,13 @@ interface LinkRunInput {
 async function planStepsForLink(
   context: LinkContext,
   link: Link,
-  { planner, sourceClones, names }: LinkRunInput,
+  { planner, leftovers, names }: LinkRunInput,
 ): Promise<PlannerResult> {
   const { observation, request, signal, random, store } = planner;
   const slot = request === undefined ? await findDueSlot(context, link) : undefined;
   const isDue = !link.paused && (request !== undefined || slot !== undefined);
   try {
+    const sourceClones = (await leftovers).filter(({ marker }) => marker.transfer.to === link.to);
     const { plan, target, input } = await loadLinkPlan(context, link, { observation, request, signal });
     logPlan(context, plan);
     const client = getClient(context, link.to);

@@ -287,7 +287,8 @@ function findLinkBlocker(input: LinkPlanInput, existing: ClusterModel): Reason<L
   const unlistedNode = existing.nodes.find(({ state, listed }) => state === 'ONLINE' && !listed);
   if (unread ?? unlistedNode) {
     const subject = unread ? `template ${unread.vmid} on ${unread.node}` : `node ${unlistedNode?.name}`;
-    const message = `Transfers to cluster ${link.to} are blocked because ${subject} cannot be read, so Template Hub cannot determine which copies already exist`;
+    const { failure } = unread ?? unlistedNode ?? {};
+    const message = `Transfers to cluster ${link.to} are blocked because ${subject} cannot be read, so Template Hub cannot determine which copies already exist${failure ? `: ${failure.message}` : ''}`;
     return { code: 'TARGET_NOT_LISTED', message };
   }
   if (leftovers.length >= maxLeftovers) {
