@@ -218,27 +218,27 @@ function failStep(
   change: ErrorColumns & { vmid?: null },
 ): Promise<StepRow> {
   const finishedAt = new Date(clock.now());
-  const columns =
-    step.phase === 'ROLLING_BACK' ? includeRollbackCause(step, change) : includeArrivedGuest(step, change);
+  const columns = step.phase === 'ROLLING_BACK' ? includeRollbackCause(step, change) : change;
   return journal.writeStep(step, {
     phase: 'FAILED',
     upid: null,
     finishedAt,
-    ...includeAdvice(step, columns),
+    ...includeAdvice(step, includeRemoteGuest(step, columns)),
   });
 }
 
-/** Names the unfinished guest of a transfer that fails after its arrival, and is therefore not rolled back. */
-function includeArrivedGuest<Change extends ErrorColumns>(
+/** Names the guest that a failed transfer may have left in its target cluster, where no step tracks it. */
+function includeRemoteGuest<Change extends ErrorColumns>(
   { phase, remoteVmid }: StepRow,
   change: Change,
 ): Change {
-  if (remoteVmid === null || (phase !== 'CONVERTING' && phase !== 'REGISTERING')) return change;
-  return {
-    ...change,
-    errorMessage: `${change.errorMessage} (guest ${remoteVmid} remains unfinished in the target cluster)`,
-  };
+  if (remoteVmid === null || !remotePhases.includes(phase)) return change;
+  const errorMessage = `${change.errorMessage} (incomplete guest ${remoteVmid} may remain in the target cluster)`;
+  return { ...change, errorMessage };
 }
+
+/** The phases in which a transfer's guest can be in the target cluster. */
+const remotePhases: readonly StepRow['phase'][] = ['MIGRATING', 'CONVERTING', 'REGISTERING', 'ROLLING_BACK'];
 
 /** Adds the warnings of earlier attempts, which may name volumes that they left behind. */
 function includeAdvice<Change extends ErrorColumns>(step: StepRow, change: Change): Change {
