@@ -14,7 +14,7 @@ import { StepFailure } from './step-failure.ts';
 export const repeatedWriteCode = 'REQUEST_REPEATED';
 
 /** Identifies a write. The digest only guards against concurrent edits, so it does not make a write a new one. */
-export function identifyWrite(clusterId: string, { method, path, parameters }: Call<unknown>): string {
+function identifyWrite(clusterId: string, { method, path, parameters }: Call<unknown>): string {
   return `${clusterId} ${method} ${path}?${encodeForm({ ...parameters, digest: undefined })}`;
 }
 
