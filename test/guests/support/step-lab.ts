@@ -5,9 +5,9 @@ import { inspectVmid } from '../../../src/guests/inspection.ts';
 import { fingerprintIdentity } from '../../../src/inventory/lineage/generation.ts';
 import { formatMarker, type Marker } from '../../../src/inventory/lineage/marker.ts';
 import { signMarker } from '../../../src/inventory/proof/signature.ts';
-import type { StepContext, StepRow } from '../../../src/jobs/index.ts';
+import { guardClient, type StepContext, type StepRow } from '../../../src/jobs/index.ts';
 import { HubError } from '../../../src/lib/hub-error.ts';
-import { createProxmoxClient } from '../../../src/proxmox/client.ts';
+import { createProxmoxClient, type ProxmoxClient } from '../../../src/proxmox/client.ts';
 import type { Transport } from '../../../src/proxmox/http/transport.ts';
 import type { ControlStepInput } from '../../../src/simulator/control/schema.ts';
 import { createSimulator } from '../../../src/simulator/simulator.ts';
@@ -40,7 +40,7 @@ export async function openStepLab({ template = true } = {}) {
   const proxmox = connect({ ...buildTemplate(vmid, 'pve2', { storage: 'data', bytes: 2 ** 20 }), template });
   const { clock, client, writes } = proxmox;
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- A phase reads only these members.
-  const context = {
+  const context: StepContext = {
     clock,
     client,
     store,
@@ -50,7 +50,7 @@ export async function openStepLab({ template = true } = {}) {
     journal: { writeStep: async (row: StepRow, change: Partial<StepRow>) => ({ ...row, ...change }) },
     progress: { close: async () => undefined },
     lease: { assertHeld: () => undefined },
-    guardClient: (other: unknown) => other,
+    guardClient: (other: ProxmoxClient) => guardClient(other, context.lease),
     waitFor: () => clock.sleep(1000),
     logger: { warn: () => undefined },
     readReservePercent: async () => 0,

@@ -61,7 +61,12 @@ describe('planReplication', () => {
         storages: expect.any(String),
         rights: undefined,
         method: expect.any(String),
-        room: 900 * gibibyte,
+        rooms: ['pve1', 'pve2'].map((node) => ({
+          clusterId: 'lab',
+          node,
+          storage: 'local',
+          bytes: 900 * gibibyte,
+        })),
       },
     });
   });
