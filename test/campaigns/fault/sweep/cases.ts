@@ -105,10 +105,12 @@ async function endure(
   const outcome = await oracle.inspect();
   await oracle.checkBystander(!lab.interceptor.hasFailedScan, outcome);
   oracle.checkReported(previous, outcome);
+  // No rollback can remove a lock that the provocation has left, so the rollback's fault is not its cause.
+  const leftovers = outcome.leftovers.filter(({ isLocked }) => !(provocation && isLocked));
   // If the rollback has succeeded despite the fault, only the provocation has consequences.
-  const causes = provocation && outcome.leftovers.length === 0 ? [fault, provocation] : [fault];
+  const causes = provocation && leftovers.length === 0 ? [fault, provocation] : [fault];
   await oracle.checkExplained(
-    outcome,
+    { ...outcome, leftovers },
     causes.map(({ kind }) => getCausePattern(kind)),
   );
   return outcome;

@@ -35,6 +35,7 @@ export interface Leftover {
   readonly names: readonly string[];
   /** Whether it is a lock or a volume without a guest, which Proxmox lets only root remove. */
   readonly needsRoot: boolean;
+  readonly isLocked?: boolean;
 }
 
 /** What users have while the server is at rest. */
@@ -165,6 +166,7 @@ export class Oracle {
       description: describeGuest(guest),
       names: [String(guest.vmid)],
       needsRoot: guest.lock !== undefined,
+      isLocked: guest.lock !== undefined,
     }));
   }
 
