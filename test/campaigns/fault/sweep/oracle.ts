@@ -35,7 +35,8 @@ export interface Leftover {
   readonly names: readonly string[];
   /** Whether it is a lock or a volume without a guest, which Proxmox lets only root remove. */
   readonly needsRoot: boolean;
-  readonly isLocked?: boolean;
+  /** Whether it is a locked guest, or a volume of one. */
+  readonly isLocked: boolean;
 }
 
 /** What users have while the server is at rest. */
@@ -177,7 +178,8 @@ export class Oracle {
         const { vmid } = cluster.volumes.find((volume) => volume.volid === volid) ?? {};
         // Removing a guest that a problem reports also removes its volumes.
         const owners = cluster.guests.filter((guest) => guest.vmid === vmid).map(() => String(vmid));
-        return { description, names: [volid, ...owners], needsRoot: vmid !== undefined };
+        const isLocked = cluster.guests.some((guest) => guest.vmid === vmid && guest.lock !== undefined);
+        return { description, names: [volid, ...owners], needsRoot: vmid !== undefined, isLocked };
       }),
     );
   }
