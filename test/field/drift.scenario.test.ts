@@ -72,11 +72,12 @@ describe('a change to the original', () => {
     expect(scenario.config(100)).toMatchObject({ memory: '4096' });
   });
 
-  test('is applied by recreating the replica if Proxmox rejects an in-place update', async () => {
+  test('is applied by recreating the replica if Proxmox rejects an in-place update twice', async () => {
     const scenario = await openReplicated('one', { change: allowUpdates });
     await scenario.set(9000, { balloon: 'invalid' });
     expect((await scenario.run()).code).toBe(1);
-    await scenario.run();
+    expect((await scenario.run('--retry')).code).toBe(1);
+    await scenario.run('--retry');
     expect(await scenario.served()).toBe(101);
   });
 
