@@ -24,7 +24,13 @@ import {
 import { fingerprintGeneration } from '../../../inventory/lineage/generation.ts';
 import { toIncompleteName } from '../../../inventory/lineage/incomplete-name.ts';
 import { formatProvenance, hasProvenance, readProvenance } from '../../../inventory/proof/provenance.ts';
-import { StepFailure, type PhaseHandler, type StepHandler, type StepRow } from '../../../jobs/index.ts';
+import {
+  StepFailure,
+  toFailure,
+  type PhaseHandler,
+  type StepHandler,
+  type StepRow,
+} from '../../../jobs/index.ts';
 import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import {
   cloneGuest,
@@ -51,7 +57,7 @@ import {
   wasStartedManually,
 } from './guests.ts';
 import { advanceTo, awaitOwnTasks, beginWrite, loadJob, runTask, saveState, type BuildJob } from './job.ts';
-import { namingStagingFiles, removeStagingFiles, stageImage } from './staging.ts';
+import { describeStagingFiles, removeStagingFiles, stageImage } from './staging.ts';
 
 export const buildStepHandler: StepHandler = {
   phases: {
@@ -67,7 +73,12 @@ export const buildStepHandler: StepHandler = {
     TESTING: whenIdle(testBoot),
     CONVERTING: whenIdle(convert),
     REGISTERING: whenIdle(register),
-    ROLLING_BACK: async (context, step) => namingStagingFiles(rollBack)(await loadJob(context, step)),
+    ROLLING_BACK: async (context, step) => {
+      const job = await loadJob(context, step);
+      return rollBack(job).catch((error: unknown) => {
+        throw addRemainders(error, job);
+      });
+    },
   },
   uninterruptible: ['CONVERTING', 'REGISTERING'],
   createsGuest: true,
@@ -366,6 +377,15 @@ async function rollBack(job: BuildJob): Promise<StepRow> {
     ...(staging && { staging }),
   };
   return finishRollback(job, job.step, { ...state, advice });
+}
+
+/** Adds what a failed rollback leaves besides the step's own VM, which the engine names. */
+function addRemainders(error: unknown, job: BuildJob): unknown {
+  const failure = isProxmoxError(error) ? toFailure(error) : error;
+  if (!(failure instanceof StepFailure)) return error;
+  const clone = job.state.clone ? ` Test clone ${job.state.clone.vmid} may remain.` : '';
+  const message = `${failure.message.replace(/\.$/, '')}.${clone} ${describeStagingFiles(job)}`;
+  return new StepFailure(failure.action, { ...failure.reason, message }, failure.cause);
 }
 
 /** Returns whether a signed record proves that this build has finished this template. */

@@ -97,24 +97,14 @@ export function getSeedVolume({ plan, build }: BuildJob): string {
   return `${plan.seedStorage ?? plan.importStorage}:iso/${nameSeedFile(build.family)}`;
 }
 
-function describeStagingFiles(job: BuildJob): string {
+/** Names the files that the build may have staged. */
+export function describeStagingFiles(job: BuildJob): string {
   const { plan, step } = job;
   const volumes = [
     `${plan.importStorage}:import/${plan.imageFile}`,
     ...(plan.seedStorage ? [getSeedVolume(job)] : []),
   ];
   return `Staging files may remain on node ${step.targetNode} (${volumes.join(', ')}), and will be deleted later.`;
-}
-
-/** Wraps the rollback, so that its failure also names the staging files, which it deletes last. */
-export function namingStagingFiles<Result>(rollBack: (job: BuildJob) => Promise<Result>) {
-  return (job: BuildJob): Promise<Result> =>
-    rollBack(job).catch((error: unknown) => {
-      const failure = isProxmoxError(error) ? toFailure(error) : error;
-      if (!(failure instanceof StepFailure)) throw error;
-      const message = `${failure.message.replace(/\.$/, '')}. ${describeStagingFiles(job)}`;
-      throw new StepFailure(failure.action, { ...failure.reason, message }, failure.cause);
-    });
 }
 
 interface StagingLocation extends Pick<BuildPlan, 'importStorage' | 'seedStorage'> {
