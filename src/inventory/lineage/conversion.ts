@@ -5,7 +5,6 @@
 import type { Disk } from '../../proxmox/guests/disks.ts';
 import { getLinkedCloneSupport } from '../../proxmox/storage-types.ts';
 import { isCopiedDisk } from './generation.ts';
-import { isIncompleteName } from './incomplete-name.ts';
 
 /** Lists the disks of a template that are not base volumes. */
 export function listPlainDisks(disks: readonly Disk[]): Disk[] {
@@ -27,15 +26,4 @@ export function findUnconvertedDisk(
     const type = storages.find(({ name }) => name === disk.storage)?.type ?? 'unknown';
     return getLinkedCloneSupport(type, 'qemu') ?? !hasSucceeded;
   });
-}
-
-/**
- * Returns whether a template is a copy whose conversion is running or has failed. Scans treat it as the incomplete
- * guest that it still is.
- */
-export function isHalfConverted(
-  { name, disks = [] }: { name?: string; disks?: readonly Disk[] },
-  storages: readonly { name: string; type: string }[],
-): boolean {
-  return isIncompleteName(name) && findUnconvertedDisk(disks, storages) !== undefined;
 }

@@ -69,6 +69,14 @@ export function hasProvenance(description = ''): boolean {
   return recordLine.test(description);
 }
 
+/** Starts the line with which a build marks its guests in their notes. */
+export const buildOwnerPrefix = 'template-hub-build: ';
+
+/** Returns whether a guest's notes show that a build has created it, but has not added its record. */
+export function isUnsignedBuild(description: string): boolean {
+  return description.includes(buildOwnerPrefix) && !hasProvenance(description);
+}
+
 /** Returns the provenance record in a guest's notes, if its signature is valid. */
 export function readProvenance(vault: Vault, description = ''): Provenance | undefined {
   const [, record, signature] = recordLine.exec(description) ?? [];

@@ -2,7 +2,6 @@ import type { Reason } from '../../lib/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listGuests, type GuestRow } from '../../proxmox/endpoints/guests.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
-import { isHalfConverted } from '../lineage/conversion.ts';
 import {
   toScanFailure,
   type ClusterObservation,
@@ -11,6 +10,7 @@ import {
 } from '../observation.ts';
 import { fingerprintRow, type TemplateCache } from './cache.ts';
 import { readGuest } from './guests.ts';
+import { isUnfinished } from './unfinished.ts';
 import { checkTemplateVolumes } from './volumes.ts';
 
 export interface ConfirmOptions {
@@ -61,8 +61,7 @@ async function confirmNode(node: string, options: ConfirmOptions): Promise<LiveN
     );
     const names = new Map(rows.map(({ vmid, name }) => [vmid, name]));
     const templates = read.filter(
-      ({ vmid, details }) =>
-        !isHalfConverted({ name: names.get(vmid), disks: details?.disks }, observation.storages),
+      ({ vmid, details }) => !isUnfinished({ vmid, name: names.get(vmid) }, details, observation.storages),
     );
     const finished = new Set(templates.map(({ vmid }) => vmid));
     const guests = rows.map((row) => ({

@@ -5,7 +5,6 @@ import type { TrustRule } from '../../lib/trust.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { ClusterResources, GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
-import { isHalfConverted } from '../lineage/conversion.ts';
 import { isIncompleteName, toRegularName } from '../lineage/incomplete-name.ts';
 import type {
   ClusterObservation,
@@ -21,6 +20,7 @@ import { findConnectionFailure, listCluster, requestStatus, type ClusterLists } 
 import { findFreeVmids, readGuests, type GuestReadResult } from './guests.ts';
 import { observeNodes, observeStorages, readNodeVersions } from './nodes.ts';
 import { checkStoragePlugins } from './plugins.ts';
+import { isUnfinished } from './unfinished.ts';
 import { checkTemplateVolumes, expireVolumeChecks } from './volumes.ts';
 
 /** A template in the database that is not marked MISSING. */
@@ -208,7 +208,7 @@ export interface ScanData {
 export function assembleObservation(collected: ScanData): ClusterObservation {
   const { clusterId, at, lists, resources, offline, cache, unconfirmed } = collected;
   const storages = observeStorages(resources);
-  const guestReads = collected.guestReads.map((result) => hideHalfConverted(result, storages));
+  const guestReads = collected.guestReads.map((result) => hideUnfinished(result, storages));
   const { guestsHidden, storagesHidden } = lists.visibility ?? {};
   const nodes = collected.nodes.map((node) => applyNodeFailures(node, collected));
   const observed = guestReads.flatMap((result) => toObservedTemplate(result, collected.known));
@@ -237,9 +237,9 @@ export function assembleObservation(collected: ScanData): ClusterObservation {
   };
 }
 
-function hideHalfConverted(result: GuestReadResult, storages: readonly ObservedStorage[]): GuestReadResult {
+function hideUnfinished(result: GuestReadResult, storages: readonly ObservedStorage[]): GuestReadResult {
   const { row, read } = result;
-  return read && isHalfConverted({ name: row.name, disks: read.details?.disks }, storages)
+  return read && isUnfinished(row, read.details, storages)
     ? { ...result, read: { ...read, details: undefined } }
     : result;
 }

@@ -11,6 +11,7 @@ import {
 } from '../../../guests/index.ts';
 import { fingerprintIdentity } from '../../../inventory/lineage/generation.ts';
 import { toIncompleteName } from '../../../inventory/lineage/incomplete-name.ts';
+import { buildOwnerPrefix } from '../../../inventory/proof/provenance.ts';
 import { StepFailure, type FailureReason } from '../../../jobs/index.ts';
 import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { startGuest } from '../../../proxmox/endpoints/guest-tasks.ts';
@@ -28,7 +29,7 @@ export type GuestRole = 'vm' | 'clone';
 
 /** Returns the line in a guest's notes that marks it as created by this build. Clones inherit notes, so it names the VMID. */
 export function formatOwnerLine({ build }: BuildJob, vmid: number): string {
-  return `template-hub-build: token=${build.token} vmid=${vmid}`;
+  return `${buildOwnerPrefix}token=${build.token} vmid=${vmid}`;
 }
 
 /** Returns the notes of a guest that the build is working on. */

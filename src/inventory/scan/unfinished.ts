@@ -1,0 +1,18 @@
+/** Recognizes the guests that have the template flag, but that Template Hub has not finished. Scans omit them. */
+import { findUnconvertedDisk } from '../lineage/conversion.ts';
+import { toRegularName } from '../lineage/incomplete-name.ts';
+import type { TemplateDetails } from '../observation.ts';
+import { isUnsignedBuild } from '../proof/provenance.ts';
+
+/**
+ * Returns whether a template that is still named as incomplete lacks a base volume or a build's signature. A build
+ * is signed last, and would until then pass for someone's original.
+ */
+export function isUnfinished(
+  { vmid, name = '' }: { vmid: number; name?: string },
+  details: Pick<TemplateDetails, 'disks' | 'description'> | undefined,
+  storages: readonly { name: string; type: string }[],
+): boolean {
+  if (details === undefined || toRegularName(name, vmid) === name) return false;
+  return isUnsignedBuild(details.description) || findUnconvertedDisk(details.disks, storages) !== undefined;
+}
