@@ -144,7 +144,8 @@ async function runUntilKilled(
 async function runRound(environment: TestEnvironment, server: TestServer): Promise<void> {
   const { replicator } = server;
   const work = async (): Promise<void> => {
-    await waitForRetries(server);
+    // A broken transfer reports a full storage without changing its usage.
+    await waitForRetries(server, { showsFreedSpace: false });
     const runs = await replicator.request({ trigger: 'TIMER' });
     for (const { id } of runs) await replicator.finished(id);
   };
