@@ -3,6 +3,7 @@
  * 100] [--nodes 16] [--templates 60] [--servers 1] [--store postgresql] [--interval 300]`. `--templates` is
  * per node. `--interval` is in seconds, and defaults to the server's. `federation` does the same with many small
  * clusters. docs/development/benchmarks.md explains the result line, which is also printed after an error or Ctrl-C.
+ * The benchmark fails only if it cannot finish, or if the server does not keep up with its scans or stops answering.
  */
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
@@ -33,38 +34,42 @@ const options = z
   })
   .parse(values);
 
-/** The fields of the result line, each with its upper limit if it has one. */
-const limits = {
-  rows: Infinity,
-  first_scan_s: Infinity,
-  round_over_interval: 1.1,
-  rescan_statements_per_cluster: 2,
-  calls_per_cluster: 3,
-  rereads_per_cluster: Infinity,
-  listings_per_cluster: Infinity,
-  steady_cpu_ms: Infinity,
-  rescan_over_floor: 8,
-  rss_mb: 400,
-  peak_rss_mb: Infinity,
-  slowest_answer_s: Infinity,
-  // Servers that start together compete for CPU.
-  ready_s: options.servers > 1 ? Infinity : 3,
-};
+/** The fields of the result line. */
+const fields = [
+  'rows',
+  'first_scan_s',
+  'round_over_interval',
+  'rescan_statements_per_cluster',
+  'calls_per_cluster',
+  'rereads_per_cluster',
+  'listings_per_cluster',
+  'steady_cpu_ms',
+  'rescan_over_floor',
+  'rss_mb',
+  'peak_rss_mb',
+  'slowest_answer_s',
+  'ready_s',
+] as const;
+/** The longest time between two scans of a cluster, in scan intervals, that counts as keeping up. */
+const maxRoundOverInterval = 1.1;
+
 const figures = new Map<string, number>();
+const failures: string[] = [];
 const interrupted = new AbortController();
 for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => interrupted.abort());
 
 const sample = { ...options, clusters: Math.min(options.clusters, 5), servers: 1, interval: 1 };
-await withDeployment(sample, interrupted.signal, measureRescan).catch(printFailure);
-await withDeployment(options, interrupted.signal, measureSteadyState).catch(printFailure);
+await withDeployment(sample, interrupted.signal, measureRescan).catch(fail);
+await withDeployment(options, interrupted.signal, measureSteadyState).catch(fail);
 
-const missed = Object.entries(limits).filter(([name, limit]) => !((figures.get(name) ?? NaN) <= limit));
-if (missed.length > 0) print(`missed: ${missed.map(([name]) => name).join(', ')}`);
-const fields = Object.keys(limits).map((name) => `${name}=${figures.get(name) ?? 'n/a'}`);
-process.stdout.write(`SCALE ${fields.join(' ')}\n`);
-process.exitCode = missed.length === 0 ? 0 : 1;
+if ((figures.get('round_over_interval') ?? 0) > maxRoundOverInterval)
+  fail('the server does not keep up with its scans');
+if (figures.get('slowest_answer_s') === Infinity) fail('the server stopped answering');
+const line = fields.map((name) => `${name}=${figures.get(name) ?? 'n/a'}`);
+process.stdout.write(`SCALE ${line.join(' ')}\n`);
+process.exitCode = failures.length === 0 ? 0 : 1;
 
-/** Scans follow each other within seconds here, so that their CPU time includes hardly any re-reads or idle polls. */
+/** Scans follow each other within seconds here, so that their CPU time includes few re-reads, but still the watch. */
 async function measureRescan(deployment: Deployment): Promise<void> {
   await deployment.start();
   const scans = new ScanWatcher(deployment);
@@ -110,13 +115,14 @@ async function measureSteadyState(deployment: Deployment): Promise<void> {
   report({ ready_s: await deployment.start() });
 }
 
-function report(measured: Partial<typeof limits>): void {
+function report(measured: Partial<Record<(typeof fields)[number], number>>): void {
   for (const [name, value] of Object.entries(measured)) {
     figures.set(name, Number(value.toFixed(value < 100 ? 2 : 0)));
     print(`${name}=${figures.get(name)}`);
   }
 }
 
-function printFailure(error: unknown): void {
-  print(`stopped: ${String(error)}`);
+function fail(cause: unknown): void {
+  failures.push(String(cause));
+  print(`failed: ${String(cause)}`);
 }

@@ -66,12 +66,17 @@ export class ScanWatcher {
     return { seconds: (performance.now() - startedAt) / 1000, megabytes };
   }
 
-  /** Measures `rounds` further scans of every cluster. Requests, statements and CPU time are averages per scan. */
+  /**
+   * Measures `rounds` further scans of every cluster. Requests, statements and CPU time are averages per scan, and
+   * include everything that the servers do between scans.
+   */
   async measure(label: string, rounds: number) {
     const before = await this.#readSettledCounts();
     this.keepLatest();
     const { megabytes } = await this.waitFor(label, rounds + 1);
     const after = await this.#readSettledCounts();
+    // Earlier probes may still be waiting for their timeout.
+    await this.#probe();
     const listIncreases = (field: keyof Scan) =>
       [...this.#scans.values()].flatMap((scans) =>
         scans.slice(1).map((scan, index) => scan[field] - (scans[index]?.[field] ?? 0)),
