@@ -144,7 +144,7 @@ export interface NamedTemplate {
  * Describes an alias on one node. Returns undefined if the node neither has the alias nor needs it.
  *
  * @param onNode - The templates on the node.
- * @param placement - The placement of the channel's version on the node, if that version is in the cluster.
+ * @param placement - The placement of the channel's version on the node, if the cluster has an original of it.
  */
 export function placeAlias(
   { family, channel, pattern, pointer, isWithheld }: ClusterAlias,
@@ -157,7 +157,12 @@ export function placeAlias(
   const successor = candidates.find(({ desired }) => desired.role === 'alias');
   const holders = candidates.filter(({ row }) => row.assignedName === name);
   const holder = holders.find((other) => other === successor) ?? holders[0];
-  const isDue = placement !== undefined && !placement.exclusion && !isWithheld && wanted?.isRevoked === false;
+  // A version whose original is lost has no placements, but a node that still has it is expected to serve it.
+  const hasVersion = onNode.some(
+    ({ row, versionId }) => versionId === wanted?.id && row.integrity === 'VERIFIED',
+  );
+  const isExpected = placement ? !placement.exclusion : hasVersion;
+  const isDue = isExpected && !isWithheld && wanted?.isRevoked === false;
   if (!holder && !successor && !isDue) return undefined;
   const version = family.versions.find(({ id }) => id === holder?.versionId)?.name;
   const isCurrent = holder !== undefined && (holder === successor || isOriginalOf(holder.row, wanted));
@@ -196,6 +201,6 @@ export function inheritObstacle(
 const noChannel = { code: 'NO_CHANNEL', message: 'Promote a version to the channel' };
 
 function explainAbsence(placement: NodePlacement | undefined): Reason | undefined {
-  if (!placement) return { code: 'NOT_IN_CLUSTER', message: 'The cluster does not have that version' };
+  if (!placement) return { code: 'NOT_IN_CLUSTER', message: 'The cluster has no original of that version' };
   return placement.exclusion ?? findObstacle(placement);
 }

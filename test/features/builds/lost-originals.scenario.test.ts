@@ -115,6 +115,34 @@ test('the replicas of a restored, promoted original serve both channels, and one
   await lab.endRestore(vmid);
 });
 
+test('the second alias of a lost original is reported as missing until a replica takes its place', async () => {
+  const lab = await openLab({ family: { aliases: { latest: 'linux', stable: 'linux-stable' } } });
+  await lab
+    .families()
+    .promote({ family: 'linux', channel: 'stable', version: await lab.newestVersion(), actor: 'anna' });
+  await lab.replicate();
+  await lab.replicate();
+  const listNames = () => lab.state().guests.flatMap(({ node, name }) => (node === 'pve1' ? name : []));
+  const listMissing = async () => (await lab.alarms()).filter(({ code }) => code === 'ALIAS_MISSING');
+  const original = await lab.environment.store.prisma.template.findFirstOrThrow({
+    where: { isReplica: false },
+  });
+  expect(listNames().sort()).toEqual(['linux', 'linux-stable']);
+
+  await losses.restored(lab, original.vmid);
+  expect(await listMissing()).toMatchObject([{ nodes: ['pve1'] }]);
+  await losses.deleted(lab, original.vmid);
+  expect(listNames()).toHaveLength(1);
+  expect(await listMissing()).toMatchObject([{ nodes: ['pve1'] }]);
+
+  const input = { clusterId: 'lab', vmid: lab.holder('pve2'), asOriginal: true };
+  await lab.drive(lab.server().replicator.adoptTemplate(input));
+  await lab.replicate();
+  await lab.replicate();
+  expect(listNames().sort()).toEqual(['linux', 'linux-stable']);
+  expect(await listMissing()).toEqual([]);
+});
+
 test.each([
   { node: 'pve2', as: undefined },
   { node: 'pve2', as: 777 },
