@@ -5,20 +5,23 @@ import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { findNodeExclusion, type ReplicationPolicy } from '../placements/index.ts';
 import type { RecordedScan } from '../replication/index.ts';
 import { parseScanFindings, type ScanFinding } from '../status/index.ts';
+import { createAccessCheck } from './access-monitor.ts';
 import { readGrant } from './checks/privileges.ts';
 import { findLowStorages, findMissingFeaturePrivileges, type FeatureUse } from './checks/readiness.ts';
 
 const privilegeIntervalMs = 10 * 60_000;
 
 /**
- * Creates a scan listener that stores the findings about low storages and missing privileges. Privileges cost one
- * request every ten minutes, or one per scan while any are missing, so that the next scan notices a grant.
+ * Creates a scan listener that stores the findings about low storages, missing privileges and who can use replicas.
+ * Privileges cost one request every ten minutes, or one per scan while any are missing, so that the next scan notices
+ * a grant.
  */
 export function createReadinessMonitor(sources: {
   readPolicy(clusterId: string): Promise<ReplicationPolicy>;
   readUse(clusterId: string): Promise<Omit<FeatureUse, 'replication'>>;
 }): (scan: RecordedScan) => Promise<void> {
   const checkedAt = new Map<string, number>();
+  const checkAccess = createAccessCheck();
   return async (scan) => {
     const { store, client, observation } = scan;
     const { clusterId: id, at, nodes, templates } = observation;
@@ -40,7 +43,8 @@ export function createReadinessMonitor(sources: {
         (await ignoreProxmoxError(checkPrivileges(scan, { use, pool: policy.pool }, isDue ? [] : missing))) ??
         missing;
     }
-    const findings = [...findLowStorages(observation, policy, earlier), ...missing];
+    const access = (await checkAccess(scan, policy)) ?? earlier.filter(({ subject }) => subject === 'access');
+    const findings = [...findLowStorages(observation, policy, earlier), ...missing, ...access];
     if (!isDeepStrictEqual(findings, earlier))
       await store.transaction(({ cluster }) =>
         cluster.update({ where: { id }, data: { scanFindings: JSON.stringify(findings) } }),

@@ -22,11 +22,11 @@ export function reportOn(subject: string) {
   };
 }
 
-/** The plan warnings that the `access` check reports, for existing replicas too. */
-export const accessCodes: ReadonlySet<string> = new Set([
-  'POOL_UNSAFE',
-  'GRANT_NOT_INHERITED',
-  'REPLICA_EXPOSED',
+/** The codes that the `access` check reports, with their titles in the status. */
+export const accessTitles: ReadonlyMap<string, string> = new Map([
+  ['POOL_UNSAFE', 'Replicas outside their pool'],
+  ['GRANT_NOT_INHERITED', 'Replicas lack a permission'],
+  ['REPLICA_EXPOSED', 'Replicas open to more users'],
 ]);
 
 /** Selects the recorded problems that need action. Omits hosts, availability, privileges and blocked copies, which are checked in Proxmox. */
@@ -37,7 +37,7 @@ export function checkProblems(problems: readonly Problem[]): Problem[] {
         ({ kind, severity, acknowledged }) => kind !== 'UNAVAILABLE' && severity !== 'INFO' && !acknowledged,
       )
       .filter(({ kind, subject }) => kind !== 'BLOCKED' || !/^(?:replicas|link|privileges .+)$/.test(subject))
-      .filter(({ code }) => !accessCodes.has(code) && code !== 'OTHER_CLUSTER')
+      .filter(({ code }) => !accessTitles.has(code) && code !== 'OTHER_CLUSTER')
       // The cause of an earlier failure may have been fixed since.
       .map((problem) => (problem.kind === 'FAILED' ? { ...problem, severity: 'WARNING' } : problem))
   );

@@ -3,9 +3,12 @@ import type { Reason } from '../../lib/reason.ts';
 import { isDerivable, type FoundBlocker } from '../placements/index.ts';
 import type { Plan, PlannedRemoval, PlanRequest } from './plan/types.ts';
 
-/** Omits the warnings that a template's integrity status reports. */
+/** The warnings that a template's integrity status or the readiness monitor reports, for as long as their cause lasts. */
+const reportedElsewhere: ReadonlySet<string> = new Set(['DISK_MISSING', 'SETTINGS_DRIFTED', 'POOL_UNSAFE']);
+
+/** Selects the warnings of a plan that the status must report. */
 export function listLastingWarnings(warnings: readonly Reason[]): Reason[] {
-  return warnings.filter(({ code }) => code !== 'DISK_MISSING' && code !== 'SETTINGS_DRIFTED');
+  return warnings.filter(({ code }) => !reportedElsewhere.has(code));
 }
 
 /** Lists the blocked copies of a plan, and the warnings about its planned copies. */

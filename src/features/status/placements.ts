@@ -180,17 +180,12 @@ const blockerTitles = {
   },
 };
 
-const warningTitles: Readonly<Partial<Record<string, string>>> = {
-  GRANT_NOT_INHERITED: 'Replicas lack a permission',
-  REPLICA_EXPOSED: 'Replicas open to more users',
-  POLICY_WARNING: 'Policy warning',
-};
-
 /** Reports the blocked removals of a cluster, and the warnings about its policy and its planned copies. */
 function listPlanProblems({ id, blockers, policyWarnings }: ClusterEvaluation): Problem[] {
   return [
     ...policyWarnings.map((message) => ({
       ...describeBlocker(id, { kind: 'DEGRADED', code: 'POLICY_WARNING', message }),
+      title: 'Policy warning',
       remedy: { commands: [`template-hub replicate policy ${id}`] },
     })),
     ...blockers
@@ -291,7 +286,7 @@ function describeBlocker(
   { linkTo, ...blocker }: Omit<Blocker, 'subject' | 'templateId'>,
 ): Problem {
   const subject = linkTo === undefined ? 'plan' : 'link';
-  const ownTitle = warningTitles[blocker.code] ?? blockerTitles[subject][blocker.kind];
+  const ownTitle = blockerTitles[subject][blocker.kind];
   const { title, discriminator } = identifyCause(blocker.code, blocker, ownTitle);
   const command =
     linkTo === undefined

@@ -1,4 +1,4 @@
-/** The low storages and missing privileges that scans have found (see `doctor/monitor.ts`). */
+/** The low storages, missing privileges and differences in access that scans have found (see `doctor/monitor.ts`). */
 import { z } from 'zod';
 import { formatBytes } from '../../guests/index.ts';
 import { findMeasurement } from '../../inventory/measurements.ts';
@@ -13,6 +13,7 @@ const findingSchema = z.object({
   cause: causeSchema.optional(),
   subject: z.string(),
   node: z.string().optional(),
+  vmid: z.int().optional(),
   title: z.string().optional(),
   severity: z.enum(['ERROR', 'WARNING']).optional(),
   nodes: z.array(z.string()).optional(),

@@ -1,21 +1,7 @@
 import { expect, test } from 'vitest';
 import { addRetries } from '../../../src/features/status/failures.ts';
-import {
-  listCopyProblems,
-  listLinkProblems,
-  placementTopic,
-} from '../../../src/features/status/placements.ts';
+import { listCopyProblems, listLinkProblems } from '../../../src/features/status/placements.ts';
 import { evaluate, original, replica } from '../placements/world.ts';
-
-test('the warnings about grants have titles of their own', () => {
-  const blockers = ['GRANT_NOT_INHERITED', 'REPLICA_EXPOSED', 'ISO_EJECTED'].map(
-    (code) =>
-      ({ subject: 'plan', kind: 'DEGRADED', code, message: code, vmid: 100, templateId: null }) as const,
-  );
-  const { cluster } = evaluate({ templates: [] });
-  const problems = placementTopic.rules?.flatMap((rule) => rule({ ...cluster, blockers }));
-  expect(new Set(problems?.map(({ title }) => title)).size).toBe(3);
-});
 
 test.each([
   ['is on the node', [original(2), replica(2, 2)], true],

@@ -14,7 +14,7 @@ import {
   type Plan,
   type PlannedPlacement,
 } from '../../replication/index.ts';
-import { accessCodes, reportOn, type CheckResult } from '../results.ts';
+import { accessTitles, reportOn, type CheckResult } from '../results.ts';
 import { checkSideEffects } from './side-effects.ts';
 
 const separatelyCheckedCodes: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
@@ -81,7 +81,7 @@ export function checkPlacements(placements: readonly PlannedPlacement[]): CheckR
     ...placements.flatMap(({ status, reason }) =>
       status === 'BLOCKED' && reason && !separatelyCheckedCodes.has(reason.code) ? [reason] : [],
     ),
-    ...placements.flatMap(({ warnings = [] }) => warnings).filter(({ code }) => !accessCodes.has(code)),
+    ...placements.flatMap(({ warnings = [] }) => warnings).filter(({ code }) => !accessTitles.has(code)),
   ];
   const unique = [...new Map(reasons.map(({ code, message }) => [message, warn(code, message)])).values()];
   if (unique.length === 0) {

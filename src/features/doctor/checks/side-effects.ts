@@ -1,5 +1,5 @@
 /** Says what the existing and planned replicas mean for backup jobs and permissions. */
-import { choosePool, locateOriginal, formatBytes, listAccessWarnings } from '../../../guests/index.ts';
+import { formatBytes } from '../../../guests/index.ts';
 import { unknownFacts } from '../../../inventory/cluster-facts.ts';
 import { quoteShell } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
@@ -9,13 +9,9 @@ import type { ReplicationPolicy } from '../../placements/index.ts';
 import type { ClusterModel, Plan } from '../../replication/index.ts';
 import { tryRequest } from '../client.ts';
 import { reportOn, type CheckResult } from '../results.ts';
+import { listAccessDifferences, type Replica } from './access.ts';
 
-/** A replica, which has no VMID while it is only planned. */
-interface Replica {
-  vmid?: number;
-  sourceVmid?: number;
-  node: string | null;
-  pool?: string;
+interface SizedReplica extends Replica {
   bytes: number;
 }
 
@@ -42,7 +38,10 @@ export async function checkSideEffects(
 }
 
 /** Names each enabled job that takes replicas, with their number and provisioned size. */
-export function checkBackupJobs(jobs: readonly BackupJob[], replicas: readonly Replica[]): CheckResult[] {
+export function checkBackupJobs(
+  jobs: readonly BackupJob[],
+  replicas: readonly SizedReplica[],
+): CheckResult[] {
   const { pass, note, warn } = reportOn('backups');
   const checks = jobs
     .filter(({ enabled }) => enabled)
@@ -94,16 +93,8 @@ function checkAccess(
       ),
     ];
   }
-  const bySource = Map.groupBy(replicas, ({ sourceVmid }) => sourceVmid);
-  const warnings = sources.flatMap((source) => {
-    if (!source.observed) return [];
-    const original = locateOriginal(source, policy);
-    const choice = choosePool(facts, original, policy);
-    return (bySource.get(source.vmid) ?? []).flatMap((replica) => [
-      ...('warnings' in choice && choice.pool === replica.pool ? choice.warnings : []),
-      ...listAccessWarnings(facts, original, replica),
-    ]);
-  });
+  const observed = sources.filter((source) => source.observed);
+  const warnings = listAccessDifferences(facts, { sources: observed, replicas }, policy);
   const checks = new Map(warnings.map(({ code, message }) => [message, warn(code, message)]));
   return checks.size > 0 ? [...checks.values()] : [pass('the same users can clone originals and replicas')];
 }

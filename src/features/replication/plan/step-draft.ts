@@ -5,7 +5,6 @@ import {
   digestContent,
   findBlocker,
   getStorageKey,
-  listAccessWarnings,
   planPreparation,
   resolveCopySource,
   type CopyPreparation,
@@ -139,11 +138,9 @@ function buildDraft(
 
 function planPool({ source, policy, model }: DraftRequest): ReturnType<typeof choosePool> {
   const { facts = unknownFacts } = model;
-  const original = locateOriginal(source, policy);
-  const choice = choosePool(facts, original, policy);
+  const choice = choosePool(facts, locateOriginal(source, policy), policy);
   if ('reason' in choice) return choice;
-  const { pool } = choice;
-  const warnings = [...choice.warnings, ...listAccessWarnings(facts, original, { pool })];
+  const { pool, warnings } = choice;
   return { pool, warnings: pool === undefined ? [...warnings, ...listPoolWarnings(model)] : warnings };
 }
 

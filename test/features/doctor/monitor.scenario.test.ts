@@ -1,0 +1,80 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { listProblems } from '../../../src/features/status/index.ts';
+import { createTestEnvironment } from '../../support/environment/environment.ts';
+import { buildWorld, clusterId } from '../replication/support/small-world.ts';
+
+const hourMs = 3_600_000;
+const entry = (path: string, role: string) =>
+  ({ path, id: 'tool@pve', role, type: 'user', propagate: true }) as const;
+const denial = entry('/vms/9000', 'NoAccess');
+
+/** Replicates template 9000, which is in the pool `gold`, to pve2 and pve3. */
+async function openReplicated(acl: ReturnType<typeof entry>[]) {
+  const clusters = buildWorld({ shared: 0 }).clusters.map((cluster) => ({
+    ...cluster,
+    users: [...(cluster.users ?? []), { id: 'tool@pve' }],
+    pools: [{ id: 'gold', guests: [9000] }],
+    acl: [...(cluster.acl ?? []), ...acl],
+  }));
+  const paths: string[] = [];
+  const lab = await createTestEnvironment({ world: { clusters }, onRequest: ({ path }) => paths.push(path) });
+  onTestFinished(() => lab.close());
+  const server = lab.boot();
+  await lab.settle(server);
+  return {
+    ...lab,
+    countAclRequests: () => paths.filter((path) => path.endsWith('/access/acl')).length,
+    scanAfter: async (ms: number) => {
+      await lab.clock.advance(ms);
+      await lab.drive(server.replicator.scan(clusterId));
+      const problems = await listProblems(lab.store, lab.clock);
+      return problems.filter(({ severity }) => severity !== 'INFO');
+    },
+  };
+}
+
+const exposed = [
+  { code: 'REPLICA_EXPOSED', title: 'Replicas open to more users', vmid: 9000, nodes: ['pve2', 'pve3'] },
+];
+
+test('replicas that a role on /vms exposes are reported until the cause ends', async () => {
+  const lab = await openReplicated([entry('/vms', 'PVETemplateUser'), denial]);
+  expect(await lab.scanAfter(20_000)).toMatchObject(exposed);
+  expect(await lab.scanAfter(hourMs)).toMatchObject(exposed);
+
+  await lab.simulator.control({ do: 'set-acl', acl: entry('/pool/gold', 'NoAccess') });
+  expect(await lab.scanAfter(hourMs)).toEqual([]);
+});
+
+test('replicas in the pool of a user who is denied later are reported until the cause ends', async () => {
+  const grant = entry('/pool/gold', 'PVETemplateUser');
+  const lab = await openReplicated([grant]);
+  expect(await lab.scanAfter(20_000)).toEqual([]);
+
+  await lab.simulator.control({ do: 'set-acl', acl: denial });
+  expect(await lab.scanAfter(hourMs)).toMatchObject(exposed);
+  const fault = {
+    kind: 'refuse',
+    method: 'GET',
+    path: '/access/acl',
+    status: 500,
+    reason: 'broken',
+  } as const;
+  await lab.simulator.control({ do: 'fault-on', fault });
+  expect(await lab.scanAfter(hourMs)).toMatchObject(exposed);
+
+  await lab.simulator.control({ do: 'fault-off' });
+  await lab.simulator.control({ do: 'remove-acl', acl: grant });
+  expect(await lab.scanAfter(hourMs)).toEqual([]);
+});
+
+test('the ACL is read once an hour, and when the templates change', async () => {
+  const lab = await openReplicated([entry('/vms', 'PVETemplateUser'), denial]);
+  await lab.scanAfter(20_000);
+  const before = lab.countAclRequests();
+  for (let scans = 0; scans < 4; scans += 1) await lab.scanAfter(hourMs / 3);
+  expect(lab.countAclRequests() - before).toBe(1);
+
+  await lab.simulator.control({ do: 'remove-guest', vmid: 9000 });
+  expect(await lab.scanAfter(20_000)).toMatchObject([{ code: 'ORIGINAL_MISSING' }]);
+});
