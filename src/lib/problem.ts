@@ -28,6 +28,8 @@ export interface Remedy {
     readonly mutation: string;
     readonly input: Record<string, unknown>;
   };
+  /** What to do instead, if the right answer depends on what the administrator intended. */
+  readonly alternative?: Omit<Remedy, 'alternative'>;
 }
 
 /** A difference between the actual and the desired state. The message may contain outside text. */

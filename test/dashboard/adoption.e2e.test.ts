@@ -58,3 +58,29 @@ test('an edited replica is modified on every page, and its own page restores it'
     .store.prisma.templateChange.findMany({ where: { vmid, kind: { in: ['MODIFIED', 'OUTDATED'] } } });
   expect(changes).toMatchObject([{ kind: 'MODIFIED' }]);
 });
+
+test('the replicas of a deleted original stay in the matrix until the problem removes them', async () => {
+  const dashboard = await openDashboard({
+    world: worldSchema.parse(buildWorld({ storage: 'data', nodes: 3, local: 2, shared: 0 })),
+    speed: 200,
+    config: { scanInterval: 1000 },
+  });
+  onTestFinished(() => dashboard.close());
+  await dashboard.hub().replicator?.settled();
+  const page = await dashboard.open('/templates');
+  await page.locator('.cell.state-PRESENT').first().waitFor();
+  await dashboard.simulator.control({ do: 'remove-guest', cluster: 'lab', vmid: 9000, task: true });
+  const orphans = page.locator('.cell.state-ORPHANED');
+  await expect.poll(() => orphans.count()).toBe(2);
+
+  const overview = await dashboard.open('/');
+  const answers = overview
+    .locator('.problems li', { hasText: 'Original missing' })
+    .locator('.actions button');
+  await expect
+    .poll(() => answers.allTextContents())
+    .toEqual(['Remove replicas', 'Adopt as original', 'Acknowledge']);
+  await answers.first().click();
+  await overview.getByRole('dialog').getByRole('button', { name: 'Remove replicas' }).click();
+  await expect.poll(() => orphans.count()).toBe(0);
+});

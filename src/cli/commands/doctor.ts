@@ -155,8 +155,9 @@ export function printDiagnosis({ clusterId, checks }: Diagnosis, context: CliCon
   ]);
 }
 
-function toProblem({ commands, ...view }: ProblemView): Problem {
-  return { ...view, since: null, remedy: commands.length > 0 ? { commands } : null };
+function toProblem({ commands, alternative, ...view }: ProblemView): Problem {
+  const remedy = { commands, ...(alternative && { alternative }) };
+  return { ...view, since: null, remedy: commands.length > 0 ? remedy : null };
 }
 
 /** Reads the recorded problems. A missing SQLite database is not a failure, because the first scan creates it. */

@@ -70,6 +70,9 @@ const problemsDocument = graphql(`
       title
       message
       commands
+      alternative {
+        commands
+      }
       since
       acknowledged
     }
@@ -130,13 +133,18 @@ const marks = { ERROR: styled('red', '✗'), WARNING: styled('yellow', '!'), INF
 
 /** Formats each problem as a title, a message and its commands. Commands are not wrapped, so they can be copied. */
 export function describeProblems(problems: readonly ProblemView[], showKeys = false): Block[] {
-  return problems.flatMap(({ key, severity, title, nodes, message, commands, acknowledged }) => [
+  return problems.flatMap(({ key, severity, title, nodes, message, commands, alternative, acknowledged }) => [
     createNote(
       marks[acknowledged ? 'INFO' : severity],
       `${title}${nodes.length > 0 ? ` (${nodes.join(', ')})` : ''}${acknowledged ? ', acknowledged' : ''}`,
     ),
     createNote(' ', message),
     ...describeCommands(commands),
+    ...(alternative ? describeAlternative(alternative.commands) : []),
     ...(showKeys && severity !== 'INFO' ? [['  ', styled('dim', `Key: ${key}`)]] : []),
   ]);
+}
+
+function describeAlternative(commands: readonly string[]): Block[] {
+  return ['  Or run instead:', ...commands.map((command) => ['    ', styled('cyan', command)])];
 }

@@ -109,6 +109,7 @@ export const templateFields = graphql(`
     integrity
     isReplica
     isClassTemplate
+    sourceVmid
     tags
     pool
     osType

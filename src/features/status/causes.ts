@@ -85,7 +85,10 @@ export function groupProblems(problems: readonly Problem[]): Problem[] {
         others > 0 && `There ${others === 1 ? 'is' : 'are'} ${others} more like this`,
       ),
       nodes: collect(({ nodes }) => [...nodes]).toSorted(),
-      remedy: commands.length === 0 ? null : { commands, ...(action && { action: { ...action, input } }) },
+      remedy:
+        commands.length === 0
+          ? null
+          : { ...first.remedy, commands, ...(action && { action: { ...action, input } }) },
     };
   });
 }

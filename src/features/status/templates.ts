@@ -222,6 +222,21 @@ function isRestoredFrom(row: Machine, lost: Machine): boolean {
 
 const revokedBuildAdvice = 'The version is revoked. Remove these last copies unless you may want it back';
 
+/** Only the administrator knows whether an original was deleted on purpose. Removal comes first unless it breaks a channel. */
+function suggestForDeleted(answers: { remove: Remedy; adopt: Remedy }, isReleased: boolean): Suggestion {
+  const { remove, adopt } = answers;
+  if (isReleased)
+    return {
+      advice:
+        'A channel points to it, so adopt a copy as the original. If you deleted it on purpose, remove the copies instead',
+      remedy: { ...adopt, alternative: remove },
+    };
+  return {
+    advice: 'If you deleted it on purpose, remove the copies. Otherwise, adopt one as the original',
+    remedy: { ...remove, alternative: adopt },
+  };
+}
+
 /** Reports each build that has replicas but no original. This is an error if a channel points to the build. */
 const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
   const { prisma } = store;
@@ -283,9 +298,11 @@ const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
     const removal = revoked.some(({ buildId }) => buildId === first.buildId)
       ? { advice: revokedBuildAdvice, remedy: cleanup }
       : undefined;
+    const choice =
+      successor && suggestForDeleted({ remove: cleanup, adopt: adoptAsOriginal(successor) }, isReleased);
     const suggestion = isLinked
       ? undefined
-      : (suggestForLostBuild(first.buildId, evaluation, cleanup) ?? removal);
+      : (suggestForLostBuild(first.buildId, evaluation, cleanup) ?? removal ?? choice);
     const nodes = [...new Set(replicas.flatMap(({ node }) => node ?? []))];
     return createProblem(
       { ...first, nodes },
@@ -296,7 +313,6 @@ const readLostOriginals: ProblemSource = async (store, clusterIds, clock) => {
         severity: isReleased ? 'ERROR' : 'WARNING',
         subject,
         message: `${original} no longer exists, so no more copies can be created; what remains is ${replicas.map(formatGuest).join(', ')}${suggestion ? `. ${suggestion.advice}` : advice}`,
-        remedy: successor ? adoptAsOriginal(successor) : null,
         ...suggestion,
       },
     );

@@ -116,6 +116,7 @@ export function createOriginal(
     integrity: 'VERIFIED',
     isReplica: false,
     isClassTemplate: false,
+    sourceVmid: null,
     tags: [],
     pool: null,
     osType: 'l26',
@@ -139,6 +140,12 @@ export function createOriginal(
     })),
     ...overrides,
   };
+}
+
+/** Creates a replica of the deleted original 9000. */
+export function createOrphan(vmid: number, node: string): TemplateRow {
+  const row = createOriginal({ vmid }, [{ node, vmid, status: 'ORPHANED', required: false }]);
+  return { ...row, node, isReplica: true, state: 'ORPHANED', sourceVmid: 9000 };
 }
 
 /** Creates an activity event that is empty except for the given fields. */

@@ -200,19 +200,20 @@ test('a channel whose original exists only in another cluster is an error where 
 });
 
 test.each([
-  { vmid: 100, name: 'other', mutation: 'adoptTemplate' },
-  { vmid: 100, name: 'deb-100', mutation: undefined },
-  { vmid: 200, name: 'deb-200', mutation: 'adoptTemplate' },
+  { vmid: 100, name: 'other', mutations: ['removeReplicas', 'adoptTemplate'] },
+  { vmid: 100, name: 'deb-100', mutations: [undefined, undefined] },
+  { vmid: 200, name: 'deb-200', mutations: ['adoptTemplate', 'removeReplicas'] },
 ])(
   'adoption is offered for lost original $vmid beside $name only if the name is free or a channel needs the build',
-  async ({ vmid, name, mutation }) => {
+  async ({ vmid, name, mutations }) => {
     await change(vmid, { state: 'MISSING' });
     await change(vmid + 1, { state: 'ORPHANED' });
     await store.prisma.template.create({
       data: { clusterId, clusterIp: 'lab', vmid: 300, name, node: 'pve1', buildId: 'restored' },
     });
     const lost = (await listProblems(store, clock)).filter(({ code }) => code === 'ORIGINAL_MISSING');
-    expect(lost.map(({ remedy }) => remedy?.action?.mutation)).toEqual([mutation]);
+    const answers = lost.flatMap(({ remedy }) => [remedy, remedy?.alternative]);
+    expect(answers.map((answer) => answer?.action?.mutation)).toEqual(mutations);
   },
 );
 

@@ -43,7 +43,10 @@ export function NewClass() {
     <>
       <PageHeader title="New class" breadcrumbs={[{ name: 'Classes', href: '/classes' }]} />
       <QueryResult result={{ ...state.value, refetch }}>
-        {({ rows }) => (rows.length === 0 ? <NoTemplates /> : <ClassFields originals={rows} />)}
+        {({ rows }) => {
+          const originals = rows.filter(({ isReplica }) => !isReplica);
+          return originals.length === 0 ? <NoTemplates /> : <ClassFields originals={originals} />;
+        }}
       </QueryResult>
     </>
   );

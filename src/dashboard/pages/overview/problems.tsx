@@ -34,6 +34,14 @@ export const problemFields = graphql(`
       mutation
       input
     }
+    alternative {
+      commands
+      action {
+        label
+        mutation
+        input
+      }
+    }
   }
 `);
 
@@ -84,13 +92,14 @@ export function ProblemsCard({ clusters, problems }: ProblemsProps) {
 }
 
 function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string | undefined }) {
-  const { key, severity, title, message, nodes, since, commands, action, acknowledged, acknowledgedUntil } =
-    problem;
-  const [dialog, setDialog] = useState<'action' | 'acknowledge'>();
+  const { key, severity, title, message, nodes, since, action, acknowledged, acknowledgedUntil } = problem;
+  const { alternative } = problem;
+  const [dialog, setDialog] = useState<'action' | 'alternative' | 'acknowledge'>();
+  const chosen = dialog === 'alternative' ? alternative?.action : dialog === 'action' && action;
   const [day, setDay] = useState('');
   const { href, label } = locateProblem(problem);
   const canAct = canActAs('OPERATOR');
-  const sheet = { title, onClose: () => setDialog(undefined) };
+  const close = () => setDialog(undefined);
   // Without a time, the date would be read as UTC.
   const acknowledge = () =>
     execute('acknowledgeProblem', { key, until: day ? new Date(`${day}T00:00`) : null });
@@ -112,12 +121,7 @@ function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string |
             <span>Acknowledged until {formatDateTime(Date.parse(acknowledgedUntil))}</span>
           )}
         </small>
-        {commands.length > 0 && (
-          <details open={!action && commands.length > 1}>
-            <summary>Commands</summary>
-            <Commands commands={commands} label={title} />
-          </details>
-        )}
+        <ProblemCommands problem={problem} />
       </div>
       <div class="actions">
         {action && canAct ? (
@@ -129,6 +133,11 @@ function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string |
             {label}
           </a>
         )}
+        {canAct && alternative?.action && (
+          <button type="button" onClick={() => setDialog('alternative')}>
+            {alternative.action.label}
+          </button>
+        )}
         {canAct && acknowledged && (
           <ActionButton action={() => execute('unacknowledgeProblem', { key })}>Reopen</ActionButton>
         )}
@@ -138,25 +147,53 @@ function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string |
           </button>
         )}
       </div>
-      {dialog === 'action' && action && (
-        <FormSheet
-          {...sheet}
-          start={action.label}
-          isDestructive={/remov|restore/i.test(action.mutation)}
-          success={`Requested: ${action.label}.`}
-          action={() => execute(action.mutation, action.input)}
-        >
-          <p>{message}</p>
-          <a href={href}>{label}</a>
-        </FormSheet>
-      )}
+      {chosen && <RemedySheet problem={problem} action={chosen} onClose={close} />}
       {dialog === 'acknowledge' && (
-        <FormSheet {...sheet} start="Acknowledge" action={acknowledge}>
+        <FormSheet title={title} onClose={close} start="Acknowledge" action={acknowledge}>
           <p>The problem will not affect the overall state unless it gets worse or recurs.</p>
           <TextField name="until" type="date" label="Until (optional)" value={day} change={setDay} />
         </FormSheet>
       )}
     </li>
+  );
+}
+
+function ProblemCommands({ problem: { title, commands, action, alternative } }: { problem: Problem }) {
+  if (commands.length === 0) return null;
+  return (
+    <details open={!action && (commands.length > 1 || alternative !== null)}>
+      <summary>Commands</summary>
+      <Commands commands={commands} label={title} />
+      {alternative && (
+        <>
+          <p>Or instead:</p>
+          <Commands commands={alternative.commands} label={`${title}, alternative`} />
+        </>
+      )}
+    </details>
+  );
+}
+
+interface RemedySheetProps {
+  readonly problem: Problem;
+  readonly action: NonNullable<Problem['action']>;
+  onClose(): void;
+}
+
+function RemedySheet({ problem, action, onClose }: RemedySheetProps) {
+  const { href, label } = locateProblem(problem);
+  return (
+    <FormSheet
+      title={problem.title}
+      start={action.label}
+      isDestructive={/remov|restore/i.test(action.mutation)}
+      success={`Requested: ${action.label}.`}
+      action={() => execute(action.mutation, action.input)}
+      onClose={onClose}
+    >
+      <p>{problem.message}</p>
+      <a href={href}>{label}</a>
+    </FormSheet>
   );
 }
 

@@ -29,7 +29,7 @@ export function findVmid({ vmid, integrity }: Placement): number | null {
 
 /** Returns the VMID of a template's replica on a node, if the node has a replica. */
 export function findReplica({ original, vmid, status }: Placement): number | undefined {
-  const exists = status === 'PRESENT' || status === 'OUTDATED';
+  const exists = status === 'PRESENT' || status === 'OUTDATED' || status === 'ORPHANED';
   return exists && !original ? (vmid ?? undefined) : undefined;
 }
 

@@ -32,7 +32,7 @@ interface MatrixProps {
   select?(rows: readonly TemplateRow[], isSelected: boolean): void;
 }
 
-/** Renders one grid per cluster, with a row for each original template and a column for each node. */
+/** Renders one grid per cluster, with a row for each original, existing or deleted, and a column for each node. */
 export function Matrix({ rows, ...rest }: MatrixProps) {
   const shown = useIncrementalCount(rows.length, initialRows);
   const clusters = Map.groupBy(rows.slice(0, shown), ({ clusterId }) => clusterId ?? '');
@@ -166,7 +166,8 @@ function ClusterMatrix({ clusterId, rows, first, aliases, selected, select }: Cl
 const detailLabels = { size: 'Size', os: 'OS', channel: 'Channel' };
 
 function MatrixHead({ nodes, rows, selected, select }: MatrixProps & { nodes: readonly string[] }) {
-  const isAllSelected = rows.every(({ id }) => selected.has(id));
+  const originals = rows.filter(({ isReplica }) => !isReplica);
+  const isAllSelected = originals.length > 0 && originals.every(({ id }) => selected.has(id));
   const states = new Map(rows[0]?.placements.map(({ node, nodeState }) => [node, nodeState]));
   return (
     <thead>
@@ -177,7 +178,7 @@ function MatrixHead({ nodes, rows, selected, select }: MatrixProps & { nodes: re
               type="checkbox"
               aria-label="Select all"
               checked={isAllSelected}
-              onChange={() => select(rows, !isAllSelected)}
+              onChange={() => select(originals, !isAllSelected)}
             />
           )}
           Template
@@ -258,6 +259,7 @@ const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
           <input
             type="checkbox"
             checked={isSelected}
+            disabled={row.isReplica}
             onChange={() => select([row], !isSelected)}
             aria-label={`Select ${name}`}
           />

@@ -5,16 +5,21 @@ import { graphql } from '../../live/graphql.ts';
 import { printQuery, type LiveQueryOptions } from '../../live/queries.ts';
 import { compareNames } from '../../texts/format.ts';
 
-/** The original templates loaded so far, with their status on each node. */
+/** The original templates and orphaned replicas loaded so far, with their status on each node. */
 export interface Originals {
   readonly rows: readonly TemplateRow[];
-  /** Total number of original templates, including any that have not been loaded yet. */
+  /** Total number of these templates, including any that have not been loaded yet. */
   readonly total: number;
+}
+
+/** Must agree with the filter in `originalsDocument`. */
+function isListed({ isReplica, isClassTemplate, state }: TemplateRow): boolean {
+  return !isClassTemplate && (isReplica ? state === 'ORPHANED' : state !== 'MISSING');
 }
 
 /**
  * Applies a stream event to the loaded originals. Unchanged rows and placements keep their object identity.
- * Returns undefined to request a refetch if the event contains a new original, or a family, whose revocations
+ * Returns undefined to request a refetch if the event contains a new row, or a family, whose revocations
  * decide what can be cloned.
  */
 export function patchOriginals(cached: Originals, activity: Activity): Originals | undefined {
@@ -27,8 +32,9 @@ export function patchOriginals(cached: Originals, activity: Activity): Originals
       const updated = changed.get(row.id);
       changed.delete(row.id);
       return patchSteps(updated ? reuseUnchanged(row, sortPlacements(updated)) : row, steps);
-    });
-  const isNew = [...changed.values()].some((row) => !row.isReplica && !row.isClassTemplate);
+    })
+    .filter(isListed);
+  const isNew = [...changed.values()].some(isListed);
   if (isNew || activity.families.length > 0) return undefined;
   const isSame = rows.length === cached.rows.length && rows.every((row, index) => row === cached.rows[index]);
   return isSame ? cached : { rows, total: cached.total - (cached.rows.length - rows.length) };
@@ -78,7 +84,10 @@ const originalsDocument = graphql(
         first: $first
         after: $after
         orderBy: [{ field: NAME, direction: ASC }]
-        where: { isReplica: { eq: false }, isClassTemplate: { eq: false }, state: { ne: MISSING } }
+        where: {
+          isClassTemplate: { eq: false }
+          OR: [{ isReplica: { eq: false }, state: { ne: MISSING } }, { state: { eq: ORPHANED } }]
+        }
       ) {
         totalCount
         pageInfo {

@@ -108,7 +108,7 @@ export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps)
   if (dialog === 'restore' && vmid !== null) {
     return <RestoreSheet clusterId={row.clusterId} vmid={vmid} onClose={onClose} />;
   }
-  const canCopy = copyableStates.includes(state);
+  const canCopy = !row.isReplica && copyableStates.includes(state);
   const actions = canActAs('OPERATOR') && (
     <>
       {replica !== undefined && canActAs('ADMIN') && (

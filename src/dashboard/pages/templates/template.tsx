@@ -35,7 +35,6 @@ const templateDocument = graphql(
         clusterNode {
           state
         }
-        sourceVmid
         sourceClusterId
         cluster {
           name

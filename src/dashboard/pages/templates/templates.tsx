@@ -1,4 +1,4 @@
-import { useCallback, useState } from 'preact/hooks';
+import { useCallback, useMemo, useState } from 'preact/hooks';
 import { useSearchParams, useTabs } from '../../components/hooks.ts';
 import { useRenderCache } from '../../components/memo.tsx';
 import { Card, EmptyState, PageHeader } from '../../components/page.tsx';
@@ -23,6 +23,7 @@ import {
 } from './filter.ts';
 import { Matrix } from './matrix.tsx';
 import { maxOriginals, originalsQuery, type Originals } from './originals.ts';
+import { mergeOrphans } from './orphans.ts';
 import { describePlacement } from './placements.tsx';
 import { RemoveSheet, ReplicateSheet } from './replica-sheets.tsx';
 import { NoTemplates, TemplateList } from './template-list.tsx';
@@ -67,14 +68,15 @@ function Placements({ originals, view, filter, change }: PlacementsProps) {
     const ids = new Set(rows.map(({ id }) => id));
     setSelected((before) => (isSelected ? before.union(ids) : before.difference(ids)));
   }, []);
+  const merged = useMemo(() => mergeOrphans(originals.rows), [originals.rows]);
   if (originals.total === 0) return <NoTemplates />;
-  const shown = originals.rows.filter((row) => matches(row, filter));
+  const shown = merged.filter((row) => matches(row, filter));
   const chosen = shown.filter(({ id }) => selected.has(id));
   const clusters = [...new Set(chosen.map(({ clusterId }) => clusterId))];
   const close = () => setDialog(undefined);
   return (
     <>
-      <Filters rows={originals.rows} filter={filter} change={change} />
+      <Filters rows={merged} filter={filter} change={change} />
       {originals.rows.length >= maxOriginals && originals.rows.length < originals.total && (
         <p class="notice">
           Showing {originals.rows.length} of {originals.total} templates. Use the List view to see all of

@@ -41,6 +41,19 @@ const ProblemAction = builder.objectRef<NonNullable<Remedy['action']>>('ProblemA
   }),
 });
 
+const ProblemAlternative = builder.objectRef<Remedy>('ProblemAlternative').implement({
+  description: 'Another way to resolve a problem.',
+  fields: (t) => ({
+    commands: t.exposeStringList('commands', { description: 'Commands to run on the Template Hub host.' }),
+    action: t.field({
+      type: ProblemAction,
+      nullable: true,
+      description: 'The mutation that does the same. Null if there is none.',
+      resolve: ({ action }) => action,
+    }),
+  }),
+});
+
 export const ProblemRef = builder.objectRef<Problem>('Problem').implement({
   description: 'A difference between the actual and the desired state.',
   fields: (t) => ({
@@ -73,6 +86,12 @@ export const ProblemRef = builder.objectRef<Problem>('Problem').implement({
       nullable: true,
       description: 'The mutation that resolves the problem. Null if there is none.',
       resolve: ({ remedy }) => remedy?.action,
+    }),
+    alternative: t.field({
+      type: ProblemAlternative,
+      nullable: true,
+      description: 'What to do instead of `commands` or `action`. Null if the problem has only one answer.',
+      resolve: ({ remedy }) => remedy?.alternative,
     }),
     since: t.expose('since', {
       type: 'DateTime',

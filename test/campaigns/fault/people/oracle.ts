@@ -55,7 +55,7 @@ const nearestQuery = `query ($clusterId: String, $vmid: Int!, $node: String!) {
   result: nearestTemplate(clusterId: $clusterId, vmid: $vmid, node: $node) { vmid }
 }`;
 const problemsQuery =
-  '{ result: problems { kind code severity subject clusterId nodes vmid message commands } }';
+  '{ result: problems { kind code severity subject clusterId nodes vmid message commands alternative { commands } } }';
 const versionsQuery =
   'query ($family: String!) { result: family(name: $family) { versions { name state } } }';
 

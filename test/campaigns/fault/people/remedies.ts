@@ -8,6 +8,7 @@ import { exitCodes } from '../../../../src/cli/errors.ts';
 import { runHubInProcess } from '../../../cli/support.ts';
 import { findBuild, recordApproval, recordRollback, recordStable } from './model.ts';
 import type { Session } from './session.ts';
+import type { Problem } from './view.ts';
 import { intendedRules } from './world.ts';
 
 const requestSchema = z.object({ query: z.string(), variables: z.record(z.string(), z.unknown()) });
@@ -23,6 +24,13 @@ export function listRootCommands(commands: readonly string[]): { command: string
   });
 }
 
+/** The campaign deletes originals by accident, so where the status asks, its administrator adopts a replica. */
+function chooseAnswer({ commands, alternative }: Problem): string[] {
+  return alternative?.commands.some((command) => command.includes(' adopt '))
+    ? alternative.commands
+    : commands;
+}
+
 /** A remedy can cause a problem with a remedy of its own. */
 const rounds = 2;
 
@@ -31,9 +39,7 @@ export async function runRemedies(session: Session): Promise<void> {
   const done = new Set<string>();
   for (let round = 0; round < rounds; round += 1) {
     const problems = await session.oracle.listProblems();
-    const remedies = problems.flatMap(({ commands }) =>
-      commands.filter((text) => text.startsWith('template-hub ')),
-    );
+    const remedies = problems.flatMap(chooseAnswer).filter((text) => text.startsWith('template-hub '));
     const mentions = problems.flatMap(({ message }) => message?.match(commandPattern) ?? []);
     const commands = new Set([...remedies, ...mentions].filter((command) => !done.has(command)));
     if (commands.size === 0) return;

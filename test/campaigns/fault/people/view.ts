@@ -14,6 +14,7 @@ export const problemSchema = z.object({
   vmid: z.int().nullable(),
   message: z.string(),
   commands: z.array(z.string()),
+  alternative: z.object({ commands: z.array(z.string()) }).nullish(),
 });
 
 export type Problem = z.infer<typeof problemSchema>;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { patchOriginals, reuseOriginals } from '../../../../src/dashboard/pages/templates/originals.ts';
-import { createActivity, createOriginal, createStep } from '../../support/rows.ts';
+import { createActivity, createOriginal, createOrphan, createStep } from '../../support/rows.ts';
 
 const copying = { id: 'step-1', phase: 'CLONING', percent: 10 } as const;
 const moving = createOriginal({ vmid: 9000 }, [
@@ -35,6 +35,13 @@ test('patchOriginals requests a refetch when an original template is added', () 
   ).toBeUndefined();
   const gone = patchOriginals(cached, createActivity({ removedTemplateIds: [moving.id] }));
   expect(gone).toEqual({ rows: [still], total: 1 });
+});
+
+test('patchOriginals lists a replica only while it is orphaned', () => {
+  const orphan = createOrphan(100, 'lab2');
+  expect(patchOriginals(cached, createActivity({ templates: [orphan] }))).toBeUndefined();
+  const attached = createActivity({ templates: [{ ...orphan, state: 'PRESENT' }] });
+  expect(patchOriginals({ rows: [orphan, still], total: 2 }, attached)).toEqual({ rows: [still], total: 1 });
 });
 
 test('reuseOriginals keeps the cached row objects if a refetch returns unchanged data', () => {

@@ -1,0 +1,33 @@
+/** Follows the commands that the status prints after an original has been deleted. */
+import { expect, test } from 'vitest';
+import { openScenario } from '../../field/support/scenario.ts';
+
+test.each([
+  { answer: 'first', index: 0, nodes: [] },
+  { answer: 'second', index: 1, nodes: ['pve1', 'pve2'] },
+])('the $answer answer to a deleted original leaves templates on $nodes', async ({ index, nodes }) => {
+  const lab = await openScenario('one');
+  await lab.run();
+  await lab.delete(9000);
+  await lab.hub('scan');
+
+  console.log(
+    (
+      await (
+        await import('../../cli/support.ts')
+      ).runHubInProcess(['status'], { ...lab, environment: { COLUMNS: '80' } })
+    ).stdout,
+  const answers = (await lab.hub('status')).stdout.match(/(?<=^ {4}template-hub ).+/gm) ?? [];
+  expect(answers).toHaveLength(2);
+  expect(await lab.hub(...(answers[index]?.split(' ') ?? []), '--yes')).toMatchObject({ code: 0 });
+  await lab.advance(20_000);
+  await lab.run();
+
+  expect(
+    lab
+      .guests()
+      .map(({ node }) => node)
+      .sort(),
+  ).toEqual(nodes);
+  expect(await lab.hubJson('status')).toEqual([]);
+});
