@@ -11,12 +11,6 @@ test.each([
   await lab.delete(9000);
   await lab.hub('scan');
 
-  console.log(
-    (
-      await (
-        await import('../../cli/support.ts')
-      ).runHubInProcess(['status'], { ...lab, environment: { COLUMNS: '80' } })
-    ).stdout,
   const answers = (await lab.hub('status')).stdout.match(/(?<=^ {4}template-hub ).+/gm) ?? [];
   expect(answers).toHaveLength(2);
   expect(await lab.hub(...(answers[index]?.split(' ') ?? []), '--yes')).toMatchObject({ code: 0 });
