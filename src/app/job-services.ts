@@ -55,7 +55,8 @@ import { createRemoveStepHandler, createUpdateStepHandler, type RemovalHooks } f
 import type { JobHandlers, RunHandler } from '../jobs/index.ts';
 import type { NodeEndpoint } from '../lib/endpoint.ts';
 import { createProxmoxClient, type ProxmoxClient } from '../proxmox/client.ts';
-import { createScanStages, runStage, type ScanStageOptions } from './stages.ts';
+import { createScanStages, type ScanStageOptions } from './scan-stages.ts';
+import { runStage } from './stages.ts';
 
 export interface JobServicesOptions extends ScanStageOptions, Partial<Pick<LinksOptions, 'connect'>> {
   /** Creates the clients for link targets, unless `connect` is set. */
@@ -85,7 +86,7 @@ export function createJobServices(options: JobServicesOptions): {
   });
   const runtime = createReplicationRuntime(options, {
     planning: createPlanningInputs(options, linkContext),
-    processScan: createScanStages(options, linkContext),
+    stages: createScanStages(options, linkContext),
   });
   // Builds queue their runs with the replicator, which in turn needs their handler.
   const builds = createBuildJobs({ engine: runtime, download, submit: (run) => replicator.submit(run) });

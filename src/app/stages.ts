@@ -1,24 +1,10 @@
 /** The order of the work that follows a scan, a run or a change of settings, in the server and in commands. */
-import { listSources, restoreBuilds } from '../features/builds/index.ts';
-import { reconcileUntrackedGuests, syncScannedMachines } from '../features/classes/index.ts';
-import { createReadinessMonitor } from '../features/doctor/index.ts';
 import {
   createAliasFollower,
   createFamilyReconciler,
-  createRevokedCloneTracker,
   createTagReconciler,
 } from '../features/families/index.ts';
-import { refreshLinkBlockers, type LinkContext, type LinksOptions } from '../features/links/index.ts';
-import { recordNamesakes, recordRoomAfterRollbacks } from '../features/placements/index.ts';
-import { recordRecovery } from '../features/removals/index.ts';
-import {
-  createBlockerFollower,
-  readPolicy,
-  type RecordedScan,
-  type ReplicationRuntime,
-  type Replicator,
-  type ReplicatorOptions,
-} from '../features/replication/index.ts';
+import { createBlockerFollower, type Replicator } from '../features/replication/index.ts';
 import {
   createProblemTracker,
   recordStageFailure,
@@ -26,8 +12,6 @@ import {
   type Stage,
   type StageScope,
 } from '../features/status/index.ts';
-import { updateLeftoverReports } from '../guests/index.ts';
-import { unlessScanSuperseded } from '../inventory/record/recorder.ts';
 import { LeaseLostError, type JobEvents, type JobLogger } from '../jobs/index.ts';
 import type { Clock, Random } from '../lib/clock.ts';
 import { coalesce } from '../lib/concurrency.ts';
@@ -40,79 +24,6 @@ interface StageContext {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: JobLogger;
-}
-
-export type ScanListener = (scan: RecordedScan) => Promise<void>;
-
-export interface ScanStageOptions extends ReplicatorOptions, Partial<Pick<LinksOptions, 'links'>> {
-  /** Without it, versions and channels do not change during a scan or run. */
-  readonly reconcile?: Stages['reconcile'];
-  /** Additional scan listeners, which are called after the built-in listeners. */
-  readonly scanListeners?: readonly ScanListener[];
-}
-
-/** Creates the stages of one cluster's scan. A failure ends the scan, so that no plan uses incomplete records. */
-export function createScanStages(
-  options: ScanStageOptions,
-  links: LinkContext,
-): ReplicationRuntime['processScan'] {
-  const { reconcile = async () => undefined } = options;
-  const listeners = createScanListeners(options);
-  return async (scan) => {
-    const { client, observation, purpose, signal } = scan;
-    const { clusterId } = observation;
-    // 1. The inventory follows the scan. Its templates are skipped if nothing has changed (`inventory/early-stop.ts`).
-    const summary = await scan.record();
-    const hasNewFacts = summary.isRecorded && scan.isReached;
-    // 2. The other features update their own records.
-    if (hasNewFacts)
-      await runStage(options, { stage: 'records', clusterId, signal }, () =>
-        unlessScanSuperseded(scan.store, observation, async (store) => {
-          for (const listener of listeners) await listener({ store, client, observation, signal });
-        }),
-      );
-    // 3. A standalone scan updates families, then the blockers of replicas, then those of links.
-    if (hasNewFacts && purpose === 'blockers') {
-      await reconcile('families');
-      await runStage(options, { stage: 'blockers', clusterId, signal }, async () => {
-        await scan.refreshBlockers(() => reconcile('families'));
-        await refreshLinkBlockers(links, { observation, signal });
-      });
-    }
-    // 4. Only now is the scan announced, so nobody sees new facts with old blockers. This starts `reconcile` below.
-    scan.announce(summary);
-    // 5. A plan waits for families. A run also waits for names, so that it can remove replaced holders of aliases.
-    if (purpose === 'preview') await reconcile('families');
-    if (purpose === 'run') await reconcile('names');
-    return summary;
-  };
-}
-
-function createScanListeners(options: ScanStageOptions): ScanListener[] {
-  const { store, clock, random } = options;
-  const now = () => new Date(clock.now());
-  return [
-    (scan) => restoreBuilds(options, scan),
-    (scan) => recordRecovery(scan, now()),
-    (scan) => updateLeftoverReports(scan, now()),
-    (scan) => reconcileUntrackedGuests(scan, now(), random),
-    syncScannedMachines,
-    recordNamesakes,
-    recordRoomAfterRollbacks,
-    createRevokedCloneTracker({ clock }),
-    createReadinessMonitor({
-      readPolicy: (clusterId) => readPolicy(options, clusterId),
-      readUse: async (clusterId) => ({
-        links: options.links?.some(({ from }) => from === clusterId) ?? false,
-        builds: (await listSources(store.prisma, clusterId)).length > 0,
-        classes:
-          (await store.prisma.classMachine.count({
-            where: { clusterId, managed: true, vmid: { not: null } },
-          })) > 0,
-      }),
-    }),
-    ...(options.scanListeners ?? []),
-  ];
 }
 
 export interface Stages {

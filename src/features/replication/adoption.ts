@@ -16,8 +16,7 @@ import { channelTagPrefix, isAliasName, readClusterEvaluation } from '../placeme
 import { planAdoption, rejectAdoption, type Adoption } from './plan/adoption.ts';
 import { findRepairExclusion } from './plan/drift.ts';
 import { requestReplication } from './requests.ts';
-import type { ReplicationRuntime } from './runtime.ts';
-import { scanOnce, type ScanOptions } from './scan.ts';
+import type { ReplicationRuntime, ScanOptions } from './runtime.ts';
 import type { AdoptionRequest, RestoreRequest } from './types.ts';
 
 /**
@@ -133,7 +132,7 @@ async function scanTemplate(options: ScanOptions, vmid: number) {
 
 async function scanUncached(options: ScanOptions): Promise<ClusterObservation> {
   expireCache(options.cluster.cache);
-  return (await scanOnce(options)).observation;
+  return options.engine.stages.scanOnce(options);
 }
 
 /** Writes the marker, name and tags in one request, which fails if the guest has changed since the scan. */

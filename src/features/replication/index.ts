@@ -34,6 +34,7 @@ export type {
 export { readRunWaits, type RunWait } from './run-waits.ts';
 export {
   createReplicationRuntime,
+  type ClusterPlan,
   type GateDecision,
   type PlannedStepSpec,
   type PlannerContext,
@@ -42,10 +43,24 @@ export {
   type RecordedScan,
   type ReplicationRuntime,
   type ReplicatorOptions,
+  type ScanOptions,
+  type ScanStages,
 } from './runtime.ts';
 export { queueReplication, requestUnlessScheduled } from './requests.ts';
 export { readClusterKey, readFailures, readVersionFacts } from './plan-input.ts';
-export { observeAndProve, scanOnce } from './scan.ts';
+export { announce, getGuardedStore, isReached, observe, observeAndProve, prove, record } from './scan.ts';
+export {
+  addCopyFacts,
+  computeDraft,
+  computeFinalPlan,
+  confirm,
+  hasExecutableWork,
+  hasWork,
+  listSourceClusters,
+  needsConfirmation,
+  needsRefresh,
+  storeBlockers,
+} from './scan-plans.ts';
 export { createReplicator } from './service.ts';
 export type {
   ApprovalRequest,

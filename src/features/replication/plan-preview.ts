@@ -5,8 +5,7 @@ import { isRequested } from './plan/placement-rules.ts';
 import type { PlannedPlacement, PlanRequest } from './plan/types.ts';
 import { describeRemovals, partitionPlannedRemovals } from './removals.ts';
 import { validateRequest } from './requests.ts';
-import type { ReplicationRuntime } from './runtime.ts';
-import { scanAndPlan, type ClusterPlan } from './scan.ts';
+import type { ClusterPlan, ReplicationRuntime } from './runtime.ts';
 import type { PlanLine, PlanPreview, ReplicationRequest } from './types.ts';
 
 /**
@@ -25,7 +24,7 @@ export async function previewPlan(
   await validateRequest(engine, { ...scope, clusters });
   return Promise.all(
     clusters.map(async (cluster) =>
-      toPreview(cluster, await scanAndPlan({ engine, cluster, request: scope, policy }), scope),
+      toPreview(cluster, await engine.stages.scanAndPlan({ engine, cluster, request: scope, policy }), scope),
     ),
   );
 }

@@ -27,7 +27,6 @@ import { listExcludedReplicas } from './plan/placement-rules.ts';
 import { excludeTemplates } from './policy-changes.ts';
 import { describeRemovals, partitionRemovals, type PartitionedRemovals } from './removals.ts';
 import type { ReplicationRuntime } from './runtime.ts';
-import { scanOnce } from './scan.ts';
 import type { RemovalRequest, RemovalResult, ReplicaRemoval, ReplicaSelection } from './types.ts';
 
 type RequestedRemoval = RemovalTarget & ReplicaRemoval;
@@ -143,7 +142,7 @@ async function findMatchingReplicas(
 ): Promise<Template[]> {
   const clusterId = cluster.id;
   expireCache(cluster.cache);
-  const { observation } = await scanOnce({ engine, cluster });
+  const observation = await engine.stages.scanOnce({ engine, cluster });
   if (!observation.reachable || observation.guestsHidden) {
     const cause = (observation.failure ?? observation.guestsHidden)?.message ?? 'the cluster is unreachable';
     throw new JobError('CLUSTER_UNREACHABLE', `Cannot list the replicas of cluster "${clusterId}": ${cause}`);

@@ -16,7 +16,6 @@ import type { Database } from '../../store/database.ts';
 import { coversCluster } from './findings.ts';
 import type { PlacementKey, PlanRequest } from './plan/types.ts';
 import type { ReplicationRuntime } from './runtime.ts';
-import { scanOnce } from './scan.ts';
 import type { ReplicationRequest, Replicator } from './types.ts';
 
 /** Queues a replication run for the requested cluster, or for every cluster. See `Replicator.request`. */
@@ -186,7 +185,7 @@ export async function validateRequest(engine: ReplicationRuntime, scope: NamedSc
   if (findUnknownName(stored, scope) === undefined) return;
   const scanned = await Promise.all(
     scope.clusters.map(async (cluster) =>
-      readClusterNames(engine, cluster.id, (await scanOnce({ engine, cluster })).observation),
+      readClusterNames(engine, cluster.id, await engine.stages.scanOnce({ engine, cluster })),
     ),
   );
   const error = findUnknownName(scanned, scope);

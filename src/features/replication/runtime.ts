@@ -2,12 +2,13 @@ import type { StepSpec } from '../../guests/index.ts';
 import { createEarlyStop, type EarlyStop } from '../../inventory/early-stop.ts';
 import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
-import type { RecordSummary } from '../../inventory/record/recorder.ts';
 import {
   createJobRuntime,
+  type EngineCluster,
   type JobIntervals,
   type JobRuntime,
   type JobRuntimeOptions,
+  type Lease,
   type PlanFailure,
   type RunContext,
   type StepPhase,
@@ -18,8 +19,14 @@ import type { Reason } from '../../lib/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
-import type { FoundBlocker } from '../placements/index.ts';
-import type { DeferralCode, PendingOriginalRemoval, PlanRequest, SelectedRemoval } from './plan/types.ts';
+import type { FoundBlocker, ReplicationPolicy } from '../placements/index.ts';
+import type {
+  DeferralCode,
+  PendingOriginalRemoval,
+  Plan,
+  PlanRequest,
+  SelectedRemoval,
+} from './plan/types.ts';
 
 export interface ReplicationIntervals extends JobIntervals {
   /** Interval between automatic runs if the policy has no schedule; 0 disables them. Default 15 minutes. */
@@ -71,8 +78,7 @@ export interface ReplicationRuntime extends JobRuntime {
   recordLimiter: Limiter;
   withEarlyStop: EarlyStop;
   planning: PlanningInputs;
-  /** Takes a scan through the stages in `app/stages.ts`. Rejects if it cannot be fully recorded or refreshed. */
-  processScan(scan: PendingScan): Promise<RecordSummary>;
+  stages: ScanStages;
 }
 
 export interface ReplicationRunContext extends Omit<RunContext, 'engine'> {
@@ -94,7 +100,7 @@ const maxConcurrentRecordings = 2;
 /** Creates the replication runtime, using defaults for omitted options. */
 export function createReplicationRuntime(
   options: ReplicatorOptions,
-  dependencies: Pick<ReplicationRuntime, 'planning' | 'processScan'>,
+  dependencies: Pick<ReplicationRuntime, 'planning' | 'stages'>,
 ): ReplicationRuntime {
   const runtime = createJobRuntime(options);
   const recordLimiter = createLimiter(maxConcurrentRecordings);
@@ -144,12 +150,34 @@ export interface RecordedScan extends Pick<PlannerContext, 'client'> {
   signal?: AbortSignal;
 }
 
-/** A scan that is not recorded yet, with replication's parts of the work on it. Only a lease guards its store. */
-export interface PendingScan extends RecordedScan {
-  purpose: 'inventory' | 'blockers' | 'preview' | 'run';
-  isReached: boolean;
-  record(): Promise<RecordSummary>;
-  /** @param beforePlan - Awaited before each plan, because confirming the scan takes time. */
-  refreshBlockers(beforePlan: () => Promise<void>): Promise<void>;
-  announce(summary: RecordSummary): void;
+export interface ScanOptions {
+  engine: ReplicationRuntime;
+  cluster: EngineCluster;
+  /** What someone has asked to replicate or preview. Undefined for automatic runs and scans. */
+  request?: PlanRequest;
+  /** The policy to apply. Defaults to the cluster's effective policy. */
+  policy?: ReplicationPolicy;
+  /** The lease that guards database writes. Writes fail once the lease is lost. */
+  lease?: Pick<Lease, 'guard'>;
+  /** Whether a run will execute the plan. Other plans must not change anything in Proxmox. */
+  isRun?: boolean;
+  /** Limits concurrent scans. Defaults to the engine's limiter. */
+  limiter?: Pick<Limiter, 'run'>;
+  signal?: AbortSignal;
+}
+
+export interface ClusterPlan {
+  observation: ClusterObservation;
+  policy: ReplicationPolicy;
+  plan: Plan;
+}
+
+/** The kinds of scans, which `app/scan-stages.ts` implements. Each rejects if its scan cannot be fully recorded. */
+export interface ScanStages {
+  /** Records a scan without planning, for example to check the VMIDs of a request. */
+  scanOnce(options: ScanOptions): Promise<ClusterObservation>;
+  /** Records a scan and brings the stored blockers up to date, as the scan timer does. */
+  scanAndRefresh(options: ScanOptions): Promise<ClusterObservation>;
+  /** Records a scan and computes the plan of a run or a dry run. */
+  scanAndPlan(options: ScanOptions): Promise<ClusterPlan>;
 }

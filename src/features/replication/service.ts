@@ -24,7 +24,6 @@ import { removeReplicas } from './removal-requests.ts';
 import { requestReplication } from './requests.ts';
 import { readRunWaits, type RunWait } from './run-waits.ts';
 import type { ReplicationRuntime } from './runtime.ts';
-import { scanAndRefresh } from './scan.ts';
 import { readSchedule, runTimers } from './timers.ts';
 import type { Replicator } from './types.ts';
 
@@ -83,7 +82,7 @@ function createScheduler(engine: ReplicationRuntime, parts: ReplicatorParts): Cl
     runTimers: async (cluster, signal) =>
       Math.min(await runTimers(engine, cluster, signal), await parts.runTimers(cluster.id)),
     onPolicyChanged: async ({ cluster, lease, signal }) =>
-      void (await scanAndRefresh({ engine, cluster, lease, signal })),
+      void (await engine.stages.scanAndRefresh({ engine, cluster, lease, signal })),
   };
 }
 
@@ -132,7 +131,7 @@ function scanClusters(engine: ReplicationRuntime, clusterId?: string): Promise<C
   return Promise.all(
     clusters.map(async (cluster) => {
       expireCache(cluster.cache);
-      const { observation } = await scanAndRefresh({ engine, cluster });
+      const observation = await engine.stages.scanAndRefresh({ engine, cluster });
       return {
         clusterId: cluster.id,
         reached: observation.reachable && !observation.guestsHidden,

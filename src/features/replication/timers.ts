@@ -14,7 +14,6 @@ import { readPolicies, readPolicy } from './effective-policy.ts';
 import { readFailures } from './plan-input.ts';
 import { queueReplication } from './requests.ts';
 import type { ReplicationRuntime } from './runtime.ts';
-import { scanAndRefresh } from './scan.ts';
 import type { Schedule } from './types.ts';
 
 /**
@@ -66,7 +65,13 @@ async function scanIfAssigned(
     run: (read, aborted) => engine.scanLimiter.run(() => assertAssigned().then(read), aborted),
   };
   try {
-    await scanAndRefresh({ engine, cluster, limiter, lease: { guard: assertAssigned }, signal });
+    await engine.stages.scanAndRefresh({
+      engine,
+      cluster,
+      limiter,
+      lease: { guard: assertAssigned },
+      signal,
+    });
   } catch (error) {
     if (!(error instanceof LeaseLostError)) throw error;
   }

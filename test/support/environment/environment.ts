@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createJobServices } from '../../../src/app/job-services.ts';
-import type { ScanListener } from '../../../src/app/stages.ts';
+import type { ScanListener } from '../../../src/app/scan-stages.ts';
 import type { BuildService } from '../../../src/features/builds/index.ts';
 import type { Link } from '../../../src/features/links/link.ts';
 import type { LinkService } from '../../../src/features/links/service.ts';

@@ -32,12 +32,12 @@ import type { Plan, PlannedRemoval, PlanRequest } from '../plan/types.ts';
 import { partitionPlannedRemovals } from '../removals.ts';
 import { retryReplication, storedRequestSchema } from '../requests.ts';
 import type {
+  ClusterPlan,
   PlannedStepSpec,
   PlannerResult,
   ReplicationRunContext,
   ReplicationRuntime,
 } from '../runtime.ts';
-import { scanAndPlan, type ClusterPlan } from '../scan.ts';
 import {
   assignUntrackedClones,
   findInterruptedCopies,
@@ -241,7 +241,14 @@ function loadRunPlan(
   { engine, cluster, lease, signal }: ReplicationRunContext,
   run: RunRow,
 ): Promise<ClusterPlan> {
-  return scanAndPlan({ engine, cluster, request: readManualRequest(run), lease, signal, isRun: true });
+  return engine.stages.scanAndPlan({
+    engine,
+    cluster,
+    request: readManualRequest(run),
+    lease,
+    signal,
+    isRun: true,
+  });
 }
 
 /** Returns the templates and nodes requested for a manual run, or undefined for an automatic run. */

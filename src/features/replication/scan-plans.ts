@@ -1,0 +1,196 @@
+/**
+ * Turns an observation into a plan. A **draft** decides whether the observation is good enough, or must be confirmed.
+ *
+ * A plan's **work** is its copies (`steps`), updates and removals; nothing in this file executes it. A **blocker** says
+ * why a copy or removal cannot proceed. `plan.blocker` stops the whole cluster, which is then unreachable, paused,
+ * without quorum or without visible guests. Such a plan has no work.
+ */
+import { addGuestAccess, readClusterFacts } from '../../inventory/cluster-facts.ts';
+import type { ClusterObservation } from '../../inventory/observation.ts';
+import { unlessScanSuperseded } from '../../inventory/record/recorder.ts';
+import { confirmObservation } from '../../inventory/scan/confirmation.ts';
+import { assumeSmallestSizes, countGuests, readSizes } from '../../inventory/storage-sizes.ts';
+import type { EngineCluster } from '../../jobs/index.ts';
+import { savePlanBlockers, type ClusterEvaluation, type NodePlacement } from '../placements/index.ts';
+import { coversCluster, listLiftedFailures, listPlanBlockers, toRemovalBlocker } from './findings.ts';
+import { readPlanInput, type PlanSources } from './plan-input.ts';
+import { planReplication } from './plan/planner.ts';
+import { deferRemovals, listSelectedRemovals } from './plan/removals.ts';
+import type { Plan, PlanRequest } from './plan/types.ts';
+import { partitionPlannedRemovals } from './removals.ts';
+import type { ClusterPlan, GateDecision, ScanOptions } from './runtime.ts';
+import { getGuardedStore, prove } from './scan.ts';
+
+/**
+ * A draft is an optimistic plan that stores nothing. It includes copies that wait after a failure or that may
+ * not fit, such as a thin 100 GiB disk for 20 GiB of free space, because only `addCopyFacts` shows what is possible.
+ */
+export async function computeDraft(
+  options: ScanOptions,
+  { observation, policy }: PlanSources,
+): Promise<Plan> {
+  const optimistic = { observation: assumeSmallestSizes(observation), policy, ignoreFailures: true };
+  return (await computePlan(options, optimistic)).plan;
+}
+
+/**
+ * Plans a recorded scan and stores the pending removals. Stores nothing if the cluster is blocked, or if the caller has
+ * passed any `options.policy`, as a dry run does to try one out.
+ */
+export async function computeFinalPlan(options: ScanOptions, sources: PlanSources): Promise<Plan> {
+  const { plan, gate } = await computePlan(options, sources);
+  if (gate !== undefined && options.policy === undefined) await gate.save(getGuardedStore(options));
+  return plan;
+}
+
+/** Removals that the removal gate holds back, for example until they are approved, are deferred and are not work. */
+async function computePlan(
+  options: ScanOptions,
+  sources: PlanSources,
+): Promise<{ plan: Plan; gate?: GateDecision }> {
+  const { engine, cluster, request } = options;
+  const input = await readPlanInput(options, sources);
+  const plan = planReplication(input);
+  if (plan.blocker !== undefined) return { plan };
+  // The gate sees the whole cluster, so that a series of narrow requests cannot bypass its limit.
+  const whole = coversCluster(request) ? plan : planReplication({ ...input, request: {} });
+  const gate = await engine.planning.gateRemovals(cluster.id, listSelectedRemovals(whole));
+  return { plan: deferRemovals(plan, gate.reasons), gate };
+}
+
+/**
+ * Proxmox's cluster-wide lists lag by seconds, but asking each node costs requests. The first matching row applies.
+ *
+ * | Case                   | Confirm | Example                                                   |
+ * | ---------------------- | ------- | --------------------------------------------------------- |
+ * | The draft has work     | yes     | pve2 seems to lack a replica, which may just have arrived |
+ * | The cluster is blocked | no      | There is no quorum, so nothing could start                |
+ * | Someone has asked      | yes     | `replicate` is called a second after a template was made  |
+ * | Otherwise              | no      | A timer's run finds every replica in place                |
+ */
+export function needsConfirmation(draft: Plan, request: PlanRequest | undefined): boolean {
+  if (hasWork(draft)) return true;
+  if (draft.blocker !== undefined) return false;
+  return request !== undefined;
+}
+
+/** Returns whether a plan has any work, which need not be executable. */
+export function hasWork({ steps, updates, removals }: Plan): boolean {
+  return steps.length > 0 || updates.length > 0 || removals.length > 0;
+}
+
+/** Asks each online node for its current state, and rereads the templates that the draft would copy or change. */
+export async function confirm(
+  options: ScanOptions,
+  observation: ClusterObservation,
+  draft: Plan,
+): Promise<ClusterObservation> {
+  const {
+    cluster: { client, cache },
+    signal,
+  } = options;
+  const nodes = observation.nodes.map(({ name }) => name);
+  // A replica that is about to be changed may have been edited since it was cached.
+  const sources = draft.placements.flatMap(({ method, sourceVmid, vmid }) =>
+    method ? [sourceVmid, vmid ?? sourceVmid] : [],
+  );
+  const confirmed = await confirmObservation({ client, observation, cache, nodes, sources, signal });
+  return prove(options, confirmed);
+}
+
+/** Adds the privileges, host resources and sizes that show which copies of a draft are possible, if it has any. */
+export async function addCopyFacts(
+  options: ScanOptions,
+  { observation, policy }: PlanSources,
+): Promise<PlanSources> {
+  const { cluster, signal } = options;
+  const { steps, updates } = await computeDraft(options, { observation, policy });
+  // An update becomes a copy if the account lacks a privilege.
+  const work = [...steps, ...updates.map((update) => ({ ...update, cloneSourceVmid: update.sourceVmid }))];
+  if (work.length === 0) return { observation, policy };
+  const vmids = new Set(work.flatMap(({ sourceVmid, cloneSourceVmid }) => [sourceVmid, cloneSourceVmid]));
+  const guests = observation.templates.flatMap(({ vmid, details }) =>
+    details && vmids.has(vmid) ? [details] : [],
+  );
+  const nodes = [...new Set(work.map(({ targetNode }) => targetNode))];
+  const { client } = cluster;
+  const facts = await readClusterFacts({ client, guests, nodes, storages: observation.storages, signal });
+  const { listings } = cluster.cache;
+  const sized = await readSizes(client, observation, { vmids: [...vmids], listings, signal });
+  return {
+    observation: await countGuests(client, sized, { listings, signal }),
+    policy,
+    facts: await addGuestAccess(client, facts, signal),
+  };
+}
+
+/** Lists the other clusters that have the originals of the retired copies that a plan removes. */
+export async function listSourceClusters(
+  { engine, cluster }: ScanOptions,
+  plan: Plan,
+): Promise<EngineCluster[]> {
+  const vmids = plan.removals.flatMap(({ cause, vmid, sourceVmid }) =>
+    cause === 'RETIRED' ? [vmid, sourceVmid] : [],
+  );
+  if (vmids.length === 0) return [];
+  const rows = await engine.store.prisma.template.findMany({
+    where: { clusterId: cluster.id, vmid: { in: vmids } },
+    select: { sourceClusterId: true },
+  });
+  return [...engine.clusters.values()].filter(({ id }) => rows.some((row) => row.sourceClusterId === id));
+}
+
+/** Returns whether a plan would change anything. A removal can be planned but blocked for months. */
+export async function hasExecutableWork(
+  { cluster: { client }, signal }: ScanOptions,
+  plan: Plan,
+): Promise<boolean> {
+  if (plan.blocker !== undefined) return false;
+  if (plan.steps.length > 0 || plan.updates.length > 0) return true;
+  for (const removal of plan.removals)
+    if ((await partitionPlannedRemovals({ client, signal }, [removal])).remove.length > 0) return true;
+  return false;
+}
+
+/**
+ * Returns whether a recorded scan must be planned to bring the blockers up to date. The first matching row applies.
+ *
+ * | Case                             | Plan | Example                                                       |
+ * | -------------------------------- | ---- | ------------------------------------------------------------- |
+ * | A blocker is stored              | yes  | pve2 lacked a bridge, and only Proxmox shows if it still does |
+ * | Unchanged since the last refresh | no   | A copy was found possible, and waits for the next run         |
+ * | An online node awaits a copy     | yes  | A new template has appeared                                   |
+ * | A removal is pending             | yes  | A version was retired, and may have linked clones             |
+ * | Otherwise                        | no   | Only a node that is off lacks a replica                       |
+ *
+ * @param refreshed - The evaluations that a refresh has dealt with. A cluster gets a new one when its state changes.
+ */
+export async function needsRefresh(
+  { engine, cluster }: ScanOptions,
+  evaluation: ClusterEvaluation,
+  refreshed: WeakSet<ClusterEvaluation>,
+): Promise<boolean> {
+  if (evaluation.hasStoredBlockers) return true;
+  if (refreshed.has(evaluation)) return false;
+  if (evaluation.originals.some(({ placements }) => placements.some(awaitsCopy))) return true;
+  return (await engine.store.prisma.pendingRemoval.count({ where: { clusterId: cluster.id } })) > 0;
+}
+
+function awaitsCopy({ lack, exclusion, nodeState }: NodePlacement): boolean {
+  const isOpen = lack?.status === 'MISSING' || lack?.status === 'OUTDATED' || lack?.status === 'FAILED';
+  return isOpen && !exclusion && nodeState === 'ONLINE';
+}
+
+/** Replaces the cluster's blockers, except those of links. If a newer scan is recorded, drops the write without an error. */
+export async function storeBlockers(options: ScanOptions, { plan, observation }: ClusterPlan): Promise<void> {
+  const { cluster, signal } = options;
+  const removals = await partitionPlannedRemovals({ client: cluster.client, signal }, plan.removals);
+  // DEGRADED marks a warning about a copy that can proceed. Only a run stores those.
+  const blockedCopies = listPlanBlockers(plan).filter(({ kind }) => kind !== 'DEGRADED');
+  const found = [...blockedCopies, ...listLiftedFailures(plan), ...removals.keep.map(toRemovalBlocker)];
+  await unlessScanSuperseded(getGuardedStore(options), observation, (store) =>
+    store.transaction((database) =>
+      savePlanBlockers(database, cluster.id, found, ({ subject }) => subject !== 'link'),
+    ),
+  );
+}
