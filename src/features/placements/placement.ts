@@ -197,8 +197,9 @@ function describeLack(facts: PlacementFacts, unusable: PlacementGuest | undefine
   // A plan has found that the cause of the last failure is gone.
   if (facts.blocker?.kind === 'PENDING') return report(unusable ? 'OUTDATED' : 'MISSING', undefined, false);
   const blocker = findLocalBlocker(facts, unusable);
-  // A wait after a failure is best explained by the step that failed.
-  const reason = facts.blocker?.kind === 'FAILED' ? (failure ?? blocker) : (blocker ?? failure);
+  // The step that failed is the best explanation of the wait after it, and the only report of a guest that it has left.
+  const isFailureFirst = facts.blocker?.kind === 'FAILED' || Boolean(step?.vmid);
+  const reason = isFailureFirst ? (failure ?? blocker) : (blocker ?? failure);
   if (!reason) return report(unusable ? 'OUTDATED' : 'MISSING', undefined, false);
   const status = reason === failure || facts.blocker?.kind === 'FAILED' ? 'FAILED' : 'BLOCKED';
   const lack = report(unusable ? 'OUTDATED' : status, reason, !isSourceDelay(reason.code));
