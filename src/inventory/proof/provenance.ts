@@ -4,8 +4,10 @@
  * the notes does not become a version.
  */
 import { z } from 'zod';
+import type { ImageBuild } from '../../../prisma/generated/sqlite/client.ts';
 import { BootTestResult, ImageVerification } from '../../../prisma/generated/sqlite/enums.ts';
 import type { Vault } from '../../lib/vault.ts';
+import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import type { ClusterObservation } from '../observation.ts';
 
@@ -102,7 +104,22 @@ export async function readBuiltIds(
   return new Set([...rows, ...listProvenance(vault, observation)].flatMap(({ buildId }) => buildId ?? []));
 }
 
-/** Restores the builds that have a valid record in a template's notes but no row. Returns whether there were any. */
+/** Returns whether a build was given up, for example while its node was offline, and a later build replaces it. */
+export async function isSupersededBuild(
+  { imageBuild }: Pick<Database, 'imageBuild'>,
+  { id, family, state }: Pick<ImageBuild, 'id' | 'family' | 'state'>,
+): Promise<boolean> {
+  if (state === 'BUILDING' || state === 'SUCCEEDED') return false;
+  const later = await imageBuild.count({
+    where: { family, id: { gt: id }, runId: { not: null }, state: { in: ['BUILDING', 'SUCCEEDED'] } },
+  });
+  return later > 0;
+}
+
+/**
+ * Records the builds whose success only a template's notes show: the database has lost them, or their step failed after
+ * it had signed the template. Returns whether there were any.
+ */
 export async function recoverBuilds({
   store,
   observation,
@@ -114,13 +131,16 @@ export async function recoverBuilds({
   if (builds.size === 0) return false;
   const stored = await store.prisma.imageBuild.findMany({
     where: { token: { in: [...builds.keys()] } },
-    select: { token: true },
+    select: { id: true, token: true, family: true, state: true },
   });
-  for (const { token } of stored) builds.delete(token);
+  for (const row of stored)
+    if (row.state !== 'FAILED' || (await isSupersededBuild(store.prisma, row))) builds.delete(row.token);
   for (const [token, build] of builds) {
-    const create = { ...build, state: 'SUCCEEDED', finishedAt: build.startedAt } as const;
+    const result = { state: 'SUCCEEDED', buildId: build.buildId, bootTest: build.bootTest } as const;
+    const create = { ...build, ...result, finishedAt: build.startedAt };
+    const update = { ...result, errorCode: null, errorMessage: null };
     // The scan of another cluster may find a link copy of the same build concurrently.
-    await store.transaction(({ imageBuild }) => imageBuild.upsert({ where: { token }, create, update: {} }));
+    await store.transaction(({ imageBuild }) => imageBuild.upsert({ where: { token }, create, update }));
   }
   return builds.size > 0;
 }

@@ -23,7 +23,12 @@ import {
 } from '../../../guests/index.ts';
 import { fingerprintGeneration } from '../../../inventory/lineage/generation.ts';
 import { toIncompleteName } from '../../../inventory/lineage/incomplete-name.ts';
-import { formatProvenance, hasProvenance, readProvenance } from '../../../inventory/proof/provenance.ts';
+import {
+  formatProvenance,
+  hasProvenance,
+  isSupersededBuild,
+  readProvenance,
+} from '../../../inventory/proof/provenance.ts';
 import {
   StepFailure,
   toFailure,
@@ -357,7 +362,8 @@ async function rollBack(job: BuildJob): Promise<StepRow> {
   const guest = await findBuildGuest(job, 'vm');
   // A restored database can resume a step that had finished, and its template may be in use.
   const hasFinished = guest !== undefined && isFinished(job, guest);
-  if (hasFinished && !(await isSuperseded(job))) return advanceTo(job, 'REGISTERING');
+  if (hasFinished && !(await isSupersededBuild(job.store.prisma, job.build)))
+    return advanceTo(job, 'REGISTERING');
   const isKept =
     guest !== undefined &&
     ((!hasFinished && hasProvenance(guest.config.description)) ||
@@ -392,15 +398,6 @@ function addRemainders(error: unknown, job: BuildJob): unknown {
 function isFinished(job: BuildJob, guest: PresentGuest): boolean {
   const record = readProvenance(job.store.vault, guest.config.description);
   return record?.token === job.build.token && record.buildId === describeResult(job, guest).buildId;
-}
-
-/** Returns whether the build was given up, for example while its node was offline, and a later build replaces it. */
-async function isSuperseded({ store, build: { id, family, state } }: BuildJob): Promise<boolean> {
-  if (state === 'BUILDING') return false;
-  const later = await store.prisma.imageBuild.count({
-    where: { family, id: { gt: id }, runId: { not: null }, state: { in: ['BUILDING', 'SUCCEEDED'] } },
-  });
-  return later > 0;
 }
 
 /** Stops a download, or a copy that is filling its storage. The other tasks of a build are allowed to finish. */
