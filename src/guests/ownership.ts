@@ -260,11 +260,12 @@ export async function awaitUnlock(context: StepContext, step: StepRow, holders: 
   // The task may have finished and released the lock since the guest was inspected.
   const inspection = await inspectVmid(context.client, expectOwnGuest(step), context.signal);
   if (inspection.state !== 'present' || !(await hasStaleLock(context, inspection))) return;
-  const volumes = inspection.stub ? await findUnreferencedVolumes(context, step) : [];
+  const stub = inspection.address.kind === 'lxc' ? isCloneStub(inspection) : inspection.stub;
+  const volumes = stub ? await findUnreferencedVolumes(context, step) : [];
   // A resumed step may be in another phase than the one whose task left the lock. A clone is listed under its source.
   const { node, vmid } = inspection.address;
-  const tasks = inspection.stub ? holders : { nodes: [...new Set([node, ...holders.nodes])], vmid };
-  throw staleLock(inspection, volumes, await describeLastFailure(context, tasks));
+  const tasks = stub ? holders : { nodes: [...new Set([node, ...holders.nodes])], vmid };
+  throw staleLock({ ...inspection, stub }, volumes, await describeLastFailure(context, tasks));
 }
 
 /**

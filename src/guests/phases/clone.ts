@@ -223,11 +223,12 @@ async function checkComplete(context: StepContext, step: StepRow, inspection: Pr
 }
 
 /**
- * Returns whether an unmarked clone placeholder could belong to this step. Returns false if the step's task
- * failed (Proxmox then removes the placeholder) or if the source has not been cloned since the step started.
+ * Returns whether an unmarked clone placeholder could belong to this step. Returns false if the source has not
+ * been cloned since the step started, or if a VM's task failed, because that task removes the placeholder that it made.
+ * A container's placeholder is made by the request, and outlasts a task that fails early.
  * A false positive is harmless, because the step never modifies a placeholder.
  */
 function mayOwnStub(context: StepContext, step: StepRow, result: TaskResult | undefined): Promise<boolean> {
-  if (result !== undefined) return Promise.resolve(result.outcome !== 'failed');
+  if (result !== undefined) return Promise.resolve(result.outcome !== 'failed' || step.guestKind === 'LXC');
   return hasCloned(context, step);
 }

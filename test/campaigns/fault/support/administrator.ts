@@ -4,7 +4,7 @@ import type { SimulatorState } from '../../../../src/simulator/state.ts';
 import type { Store } from '../../../../src/store/store.ts';
 
 /** Captures the command and node of a cleanup instruction in an error message. */
-export const cleanupCommandPattern = /run "([^"]+)" (?:as root )?on ([\w-]+)/gi;
+export const cleanupCommandPattern = /run "([^"]+)" (?:as root )?on (?:node )?([\w-]+)/gi;
 
 interface ClusterAccess {
   cluster: string;
