@@ -65,10 +65,21 @@ interface Scan extends ScanOptions {
 export function createScanStages(options: ScanStageOptions, links: LinkContext): ScanStages {
   const { reconcile = async () => undefined } = options;
   const shared = { listeners: createScanListeners(options), links, reconcile, refreshed: new WeakSet() };
+  const toStage =
+    <Result>(run: (scan: Scan) => Promise<Result>) =>
+    async (scan: ScanOptions) => {
+      const { cache } = scan.cluster;
+      cache.activeScans += 1;
+      try {
+        return await run({ ...scan, ...shared });
+      } finally {
+        cache.activeScans -= 1;
+      }
+    };
   return {
-    scanOnce: (scan) => scanOnce({ ...scan, ...shared }),
-    scanAndRefresh: (scan) => scanAndRefresh({ ...scan, ...shared }),
-    scanAndPlan: (scan) => scanAndPlan({ ...scan, ...shared }),
+    scanOnce: toStage(scanOnce),
+    scanAndRefresh: toStage(scanAndRefresh),
+    scanAndPlan: toStage(scanAndPlan),
   };
 }
 

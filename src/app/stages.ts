@@ -4,7 +4,7 @@ import {
   createFamilyReconciler,
   createTagReconciler,
 } from '../features/families/index.ts';
-import { createBlockerFollower, type Replicator } from '../features/replication/index.ts';
+import type { Replicator } from '../features/replication/index.ts';
 import {
   createProblemTracker,
   recordStageFailure,
@@ -55,11 +55,11 @@ export function createStages(context: StageContext, replicator?: Replicator): St
     // 1. Versions and channels follow the inventory.
     await families.run();
     if (last === 'families') return;
-    // 2. Names and tags in Proxmox follow the channels. A slow cluster must not delay the later stages.
     if (last === 'names') return names?.flush();
-    names?.trigger();
-    // 3. Work that should not wait for the timer gets a run.
+    // 2. Outstanding work gets a run, or is marked as on its way. Names depend on that.
     await runs?.run();
+    // 3. Names and tags in Proxmox follow the channels. A slow cluster must not delay the last stage.
+    names?.trigger();
     // 4. Problems that have started or ended are recorded and announced.
     problems.trigger();
   };
@@ -103,8 +103,7 @@ export function createStages(context: StageContext, replicator?: Replicator): St
 
 function createRunStarter(context: StageContext, replicator: Replicator): () => Promise<void> {
   const followAliases = createAliasFollower(context, replicator);
-  const followBlockers = createBlockerFollower(context, replicator);
-  return () => followAliases().then(followBlockers);
+  return () => followAliases().then(replicator.startOutstandingWork);
 }
 
 /** Runs a stage and stores its result, so that status reports a lasting failure in any process. Rethrows its error. */

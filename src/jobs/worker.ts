@@ -1,4 +1,5 @@
 import { computeBackoff } from '../lib/backoff.ts';
+import { sleepUnlessAborted } from '../lib/clock.ts';
 import { withSpan } from '../telemetry/tracing.ts';
 import type { Engine, RunContext } from './handlers.ts';
 import { withHeartbeat } from './heartbeat.ts';
@@ -76,10 +77,43 @@ async function processNextRun(engine: Engine, cluster: EngineCluster, signal: Ab
     // Check again under the lease: another server may have just finished the run.
     const run = await findNextRun(engine, cluster);
     if (run !== undefined)
-      await withRunContext(engine, { cluster, lease, signal }, (context) => traceRun(context, run));
+      await withTimers(engine, { cluster, signal }, () =>
+        withRunContext(engine, { cluster, lease, signal }, (context) => traceRun(context, run)),
+      );
     return run !== undefined;
   } finally {
     await lease.release();
+  }
+}
+
+/** Keeps the cluster's timers going during `work`, which can take hours. A scan that is in progress is not interrupted. */
+async function withTimers(
+  engine: Engine,
+  { cluster, signal }: Pick<RunContext, 'cluster' | 'signal'>,
+  work: () => Promise<void>,
+): Promise<void> {
+  const { clock, intervals, logger, scheduler } = engine;
+  const finished = new AbortController();
+  const runTimers = async () => {
+    for (let idleMs = maxIdleMs; ;) {
+      await sleepUnlessAborted(clock, Math.max(idleMs, intervals.pollMs), finished.signal);
+      if (finished.signal.aborted || signal.aborted) return;
+      idleMs = maxIdleMs;
+      try {
+        if (cluster.isAssigned())
+          idleMs = Math.min((await scheduler.runTimers(cluster, signal)) - clock.now(), maxIdleMs);
+      } catch (error) {
+        if (!signal.aborted)
+          logger.error({ err: error, clusterId: cluster.id }, 'A timer failed during a run; retrying');
+      }
+    }
+  };
+  const timers = runTimers();
+  try {
+    await work();
+  } finally {
+    finished.abort();
+    await timers;
   }
 }
 

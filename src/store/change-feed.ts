@@ -90,7 +90,9 @@ export const feedTriggers: readonly FeedTrigger[] = [
   {
     kind: 'Placements',
     ...clustersTable,
-    columns: { only: ['removed', 'status', 'quorate', 'file_policy', 'namesakes', 'used_aliases'] },
+    columns: {
+      only: ['removed', 'status', 'quorate', 'file_policy', 'namesakes', 'used_aliases', 'due_work'],
+    },
   },
   { kind: 'Placements', table: 'nodes', ...keyedByCluster, columns: { only: ['state', 'last_error_code'] } },
   {

@@ -1,8 +1,6 @@
 /** Determines what a build of a family would do now. Both BUILD runs and `checkFamilySource` use this. */
-import { findCloneRefusal } from '../../inventory/cloneable.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { listProvenance } from '../../inventory/proof/provenance.ts';
-import { isRevoked, readRevokedBuilds } from '../../inventory/revocations.ts';
 import { getCluster, type Lease } from '../../jobs/index.ts';
 import type { Problem } from '../../lib/problem.ts';
 import { reportOn } from '../doctor/index.ts';
@@ -23,6 +21,7 @@ import { discoverRelease } from './discovery/discover.ts';
 import type { Downloader } from './discovery/download.ts';
 import { DiscoveryError, isNotFound } from './discovery/errors.ts';
 import type { ImageRelease } from './discovery/release.ts';
+import { readPastBuilds } from './history.ts';
 import {
   decideBuild,
   findFallbackRelease,
@@ -189,37 +188,4 @@ async function findUnreadNode(
       !known.some(({ vmid }) => vmid === guest.vmid),
   );
   return nodes.find(({ name, listed }) => !listed && candidates.some(({ node }) => node === name))?.name;
-}
-
-async function readPastBuilds(
-  { store: { prisma: database }, clock }: ReplicationRuntime,
-  family: string,
-  { complete, clusterId }: ClusterObservation,
-): Promise<PastBuild[]> {
-  const builds = await database.imageBuild.findMany({
-    where: { family },
-    omit: { plan: true, progress: true },
-  });
-  const rows = await database.template.findMany({
-    where: { clusterId, sourceClusterId: null, OR: [{ isReplica: false }, { state: 'ORPHANED' }] },
-    select: { buildId: true, state: true, integrity: true, isReplica: true },
-  });
-  const hasLostOriginal = (buildId: string | null) => {
-    const known = rows.filter((row) => row.buildId === buildId);
-    // An original of which nothing is known may be on a node that could not be read.
-    return (complete || known.length > 0) && known.every((row) => row.isReplica || findCloneRefusal(row));
-  };
-  const revoked = await readRevokedBuilds(database);
-  return builds.map((build) => {
-    const { revokedFrom = null } = revoked.get(build.buildId ?? '') ?? {};
-    return {
-      ...build,
-      isLost: !revokedFrom && hasLostOriginal(build.buildId),
-      revocation: revokedFrom
-        ? isRevoked({ revokedFrom }, clock.now())
-          ? 'IN_EFFECT'
-          : 'SCHEDULED'
-        : undefined,
-    };
-  });
 }

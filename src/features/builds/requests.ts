@@ -9,8 +9,9 @@ import {
   readFamilies,
   type ImageSource,
 } from '../families/index.ts';
-import { findNextRunTime } from '../placements/index.ts';
+import { computeRetryDelay, findNextRunTime } from '../placements/index.ts';
 import { readPolicy, type ReplicationRuntime } from '../replication/index.ts';
+import { findLostVersion } from './history.ts';
 
 const requestSchema = z.object({
   /** The hash of the source when the run was queued. A changed source is checked again immediately. */
@@ -18,6 +19,8 @@ const requestSchema = z.object({
   force: z.boolean().default(false),
   retry: z.boolean().default(false),
   isAdmin: z.boolean().optional(),
+  /** The version in use that was lost when the run was queued, and how many others were lost just before it. */
+  lost: z.object({ version: z.string(), repetitions: z.int() }).optional(),
 });
 
 /** Parses the `request` column of a BUILD run. */
@@ -53,10 +56,12 @@ function findLastRun(
 export async function queueBuild(engine: ReplicationRuntime, request: BuildRequest): Promise<RunRow> {
   const { family, source, trigger, force = false, retry = false, isAdmin } = request;
   const { id: clusterId } = getCluster(engine, source.cluster);
+  const lostVersion = await findLostVersion(engine, family, clusterId);
   const run = await engine.store.transaction(async (database) => {
     const last = await findLastRun(database, request);
     const sourceHash = hashSettings(source);
-    const data = { request: JSON.stringify({ sourceHash, force, retry, isAdmin }) };
+    const lost = lostVersion === undefined ? undefined : countLoss(lostVersion, last);
+    const data = { request: JSON.stringify({ sourceHash, force, retry, isAdmin, lost }) };
     const isOutdated = last?.startedAt && parseBuildRequest(last).sourceHash !== sourceHash;
     if (last === null || last.status === 'FINISHED' || last.cancelRequestedAt !== null || isOutdated) {
       const createdAt = new Date(engine.clock.now());
@@ -70,6 +75,22 @@ export async function queueBuild(engine: ReplicationRuntime, request: BuildReque
   });
   announceRuns(engine, [run]);
   return run;
+}
+
+function countLoss(version: string, last: RunRow | null) {
+  const previous = last === null ? undefined : parseBuildRequest(last).lost;
+  if (previous === undefined) return { version, repetitions: 0 };
+  return previous.version === version ? previous : { version, repetitions: previous.repetitions + 1 };
+}
+
+/**
+ * Returns when a lost version makes a check due, in epoch milliseconds. It does so once. If its replacement is lost too,
+ * the next one waits as it would after a failure.
+ */
+export function findReplacementTime(version: string, last: Pick<RunRow, 'request' | 'finishedAt'>): number {
+  const { lost } = parseBuildRequest(last);
+  if (lost?.version === version) return Infinity;
+  return Number(last.finishedAt) + (lost ? computeRetryDelay(lost.repetitions + 1) : 0);
 }
 
 const defaultIntervalMs = 86_400_000;
@@ -110,7 +131,13 @@ export async function findNextCheck(
   // Counting from the end keeps a slow or long-paused run from being followed by another immediately.
   const timing = { lastStartedAt: last.finishedAt?.getTime(), now, intervalMs: defaultIntervalMs };
   const scheduledAt = findNextRunTime({ schedule: source.schedule, timezone }, timing) ?? Infinity;
-  if (last.outcome === 'SUCCEEDED') return scheduledAt;
+  const isAutomatic = source.schedule === undefined && engine.intervals.runMs > 0;
+  const lostVersion = isAutomatic ? await findLostVersion(engine, request.family, source.cluster) : undefined;
+  const dueAt = Math.min(
+    scheduledAt,
+    lostVersion === undefined ? Infinity : findReplacementTime(lostVersion, last),
+  );
+  if (last.outcome === 'SUCCEEDED') return dueAt;
   const { retryDelayMs } = assessFailures(await readBuildFailures(engine.store.prisma, last));
-  return Math.min(scheduledAt, (timing.lastStartedAt ?? now) + retryDelayMs);
+  return Math.min(dueAt, (timing.lastStartedAt ?? now) + retryDelayMs);
 }

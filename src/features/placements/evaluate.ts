@@ -18,8 +18,9 @@ import {
 } from './alias-rules.ts';
 import { expandAlias, latestChannel, type AliasDemand, type AliasPlacement } from './aliases.ts';
 import { listCurrentBlockers, type Blocker } from './blockers.ts';
+import { formatWorkKey } from './due-work.ts';
 import { avoidAliases, computeNames, findCreator, type DesiredName, type NamedGuest } from './names.ts';
-import { computePlacement, type NodePlacement } from './placement.ts';
+import { computePlacement, listUpdatingCopies, type NodePlacement } from './placement.ts';
 import { findNodeExclusion } from './policy/selection.ts';
 import { findUnknownPolicyNames } from './policy/validation.ts';
 import { findRequirement, findSuccessor, groupSameNames, type RequiredOriginal } from './requirements.ts';
@@ -43,9 +44,16 @@ export interface EvaluatedOriginal extends SnapshotTemplate {
   readonly placements: readonly NodePlacement[];
   /** The last copy and update on each node and over each link, if it has failed. See `findRetryTime`. */
   readonly failures: readonly FailedAttempt[];
+  /** The clusters to which a step is transferring it. */
+  readonly transfersTo: readonly string[];
 }
 
-export interface ClusterEvaluation extends Pick<ClusterSnapshot, 'id' | 'policy' | 'isAvailable' | 'nodes'> {
+export interface ClusterEvaluation extends Pick<
+  ClusterSnapshot,
+  'id' | 'policy' | 'isAvailable' | 'nodes' | 'dueWork'
+> {
+  /** The IDs of the replicas and link copies with outdated settings whose update is on its way. */
+  readonly updating: ReadonlySet<number>;
   /** The names of the storages on any node, sorted. */
   readonly storageNames: readonly string[];
   /** Sorted by VMID, like the other lists of templates. */
@@ -117,6 +125,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     ...usedAliases,
     ...aliases.flatMap(({ pattern, isUsed }) => (isUsed ? pattern : [])),
   ]);
+  const updating = listUpdatingCopies(id, originals, catalog.links);
   const storageNames = [...new Set(cluster.storages.map(({ name }) => name))].sort();
   return {
     id,
@@ -124,13 +133,15 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     policy,
     isAvailable: cluster.isAvailable,
     nodes,
+    dueWork: cluster.dueWork,
+    updating,
     originals,
     abandoned,
     orphans: templates.filter(({ state }) => state === 'ORPHANED'),
     carriers: templates.filter(({ isReplica, versionId }) => isReplica && versionId !== null),
     duplicates: listDuplicates([...replicas.values()], originals, aliases),
     aliases,
-    ...evaluateNames(cluster, catalog, { aliases, originals }),
+    ...evaluateNames(cluster, catalog, { aliases, originals, updating }),
     newUsedAliases: used.size > usedAliases.length ? [...used].sort() : undefined,
     unconfirmed,
     formerLatest: disputed.flatMap(({ channel, claims }) =>
@@ -203,6 +214,7 @@ function evaluateOriginals(
   const failureMap = Map.groupBy(failures, ({ sourceVmid }) => sourceVmid);
   const copyBlockers = facts.blockers.filter(({ subject }) => subject === 'replicas');
   const blockerMap = new Map(copyBlockers.map((item) => [`${item.templateId} ${item.node}`, item]));
+  const due = new Set(cluster.dueWork.map(formatWorkKey));
   const context = createRequirementContext(cluster, facts.replicas);
   const described = rows.map((stored) => {
     const release = releases.get(stored.versionId ?? 0);
@@ -248,6 +260,7 @@ function evaluateOriginals(
           ({ targetNode, remoteClusterId }) => targetNode === node.name && !remoteClusterId,
         ),
         failure: findFailure(ownFailures, { kind: 'REPLICA', sourceVmid: row.vmid, node: node.name }),
+        isDue: due.has(formatWorkKey({ vmid: row.vmid, node: node.name })),
         blocker: blockerMap.get(`${row.id} ${node.name}`),
       }),
     );
@@ -260,6 +273,9 @@ function evaluateOriginals(
       mergedWith: policy.sameName === 'merge' ? sameNames.map(({ vmid }) => vmid) : [],
       placements,
       failures: ownFailures,
+      transfersTo: ownSteps.flatMap(({ phase, remoteClusterId }) =>
+        phase === 'FAILED' ? [] : (remoteClusterId ?? []),
+      ),
     };
   });
 }
@@ -290,7 +306,7 @@ function listDuplicates(
 function evaluateNames(
   { policy, nodes, templates, recorded, isReplicating }: ClusterSnapshot,
   { built, revoked }: Catalog,
-  { aliases, originals }: { aliases: readonly ClusterAlias[]; originals: readonly EvaluatedOriginal[] },
+  { aliases, originals, updating }: Pick<ClusterEvaluation, 'aliases' | 'originals' | 'updating'>,
 ): Pick<ClusterEvaluation, 'names' | 'reservedNames' | 'aliasHolders' | 'aliasPlacements'> {
   const expand = (some: readonly ClusterAlias[]) =>
     new Set(some.flatMap(({ pattern }) => nodes.map(({ name }) => expandAlias(pattern, name))));
@@ -308,6 +324,7 @@ function evaluateNames(
       policyName: source && avoidAliases(policy.namePattern, { ...source, node }, reserved),
       isRevoked: revoked.has(getBuildKey(source ?? row)),
       aliases: listVersionAliases(aliases, versionId),
+      isUpdating: updating.has(row.id),
       isRecorded: recorded.has(`${row.vmid} ${row.generation}`),
     };
     return { row, versionId, guest };

@@ -19,10 +19,11 @@
  *   version counts as empty until someone promotes a version, so its alias stays where it is.
  * - `abandoned.ts`: what a removed family built counts as retired, but is deleted only on request.
  * - `retries.ts`: failed work waits longer each time, up to a day, unless its inputs change.
+ * - `due-work.ts`: a copy that is about to be updated keeps its name, and work on its way is no warning.
  * - `blockers.ts`: a stored blocker is ignored once its basis differs. The next scan refreshes it.
  *
  * Invariants:
- * - Only observations, people's decisions, steps, and blockers that need Proxmox to find are stored. No reader corrects a
+ * - Only observations, decisions, steps, and blockers that need Proxmox to find are stored. No reader corrects a
  *   stored result.
  * - The evaluation depends on the state alone, and not on the order of the events or rows that led to it.
  * - A placement is cloneable exactly if a lookup for its node succeeds.
@@ -41,6 +42,7 @@ export {
 } from './aliases.ts';
 export { savePlanBlockers, type Blocker, type FoundBlocker } from './blockers.ts';
 export { createAliasAvoider, readClusterEvaluation, readEvaluation } from './current.ts';
+export { formatWorkKey, recordDueWork, type WorkTarget } from './due-work.ts';
 export {
   listExpectingNodes,
   type ClusterEvaluation,
@@ -118,6 +120,7 @@ export {
   type RequiredOriginal,
 } from './requirements.ts';
 export {
+  computeRetryDelay,
   decideRetry,
   describeFailure,
   findFailure,

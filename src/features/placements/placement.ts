@@ -8,7 +8,7 @@ import type { Blocker } from './blockers.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { describeModifiedCopy, outdatedKept, type Requirement } from './requirements.ts';
 import { describeFailure, type FailedAttempt } from './retries.ts';
-import type { SnapshotNode, SnapshotTemplate } from './snapshot.ts';
+import type { SnapshotLink, SnapshotNode, SnapshotTemplate } from './snapshot.ts';
 import type { SnapshotStep } from './steps.ts';
 
 /** The replication status of one original on one node. */
@@ -68,6 +68,8 @@ export interface NodePlacement extends Placement {
   readonly exclusion: Requirement['exclusion'];
   readonly servedBy?: Requirement['servedBy'];
   readonly lack: Lack | undefined;
+  /** Whether the copy or update that the node lacks is in a run, or is about to start one. */
+  readonly isOnItsWay: boolean;
 }
 
 type PlacementGuest = Pick<
@@ -88,6 +90,8 @@ export interface PlacementFacts {
   readonly step?: Pick<SnapshotStep, 'id' | 'phase' | 'vmid' | 'errorCode' | 'errorMessage' | 'errorCause'>;
   /** Set if that step has failed. */
   readonly failure?: FailedAttempt;
+  /** Whether a server is about to start a run for this placement. */
+  readonly isDue?: boolean;
   readonly blocker?: Pick<Blocker, 'kind' | 'code' | 'message' | 'cause'>;
 }
 
@@ -128,7 +132,13 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
     exclusion,
     servedBy: requirement.servedBy,
     lack,
+    isOnItsWay: lack !== undefined && isUnderWay(lack, facts),
   };
+}
+
+/** An obstacle or a failure that has appeared since the work became due takes precedence. */
+function isUnderWay({ status, isBlocked }: Lack, { isDue = false }: PlacementFacts): boolean {
+  return status === 'WAITING' || status === 'IN_PROGRESS' || (isDue && !isBlocked);
 }
 
 /** Returns why a node cannot get a usable template or a further replica, if that will not change by itself. */
@@ -255,6 +265,27 @@ export function listPlacements({
       ] as const;
     }),
   ]);
+}
+
+/** Lists the IDs of a cluster's copies whose settings are outdated, and whose update is on its way. */
+export function listUpdatingCopies(
+  clusterId: string,
+  originals: readonly (SnapshotTemplate & { readonly placements: readonly NodePlacement[] })[],
+  links: readonly SnapshotLink[],
+): Set<number> {
+  const incoming = links.filter(({ toId }) => toId === clusterId);
+  const copies = originals.flatMap((original) => {
+    const link = incoming.find(({ fromId }) => fromId === original.sourceClusterId);
+    // The replicas of a link copy are updated just after it.
+    const isDue = link?.dueVmids?.includes(original.sourceVmid ?? 0) ?? false;
+    const replicas = original.placements.flatMap(({ lack, isOnItsWay }) =>
+      isDue || isOnItsWay ? (lack?.unusable ?? []) : [],
+    );
+    return isDue ? [original, ...replicas] : replicas;
+  });
+  return new Set(
+    copies.flatMap(({ id, state, integrity }) => (state === 'PRESENT' && integrity === 'DRIFTED' ? id : [])),
+  );
 }
 
 /** The number of placements in a cluster that have a particular status. */

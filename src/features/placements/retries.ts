@@ -89,10 +89,15 @@ export function findFailure(
 
 const backoff = { firstMs: 5 * 60_000, factor: 4, maxMs: 24 * 3_600_000 };
 
+/** Returns the wait after a number of failures in a row, in milliseconds. */
+export function computeRetryDelay(failures: number): number {
+  return computeBackoff(failures, backoff);
+}
+
 /** Returns when the wait after a failure ends, in epoch milliseconds. Schedules and quiet hours may add to it. */
 export function findRetryTime({ code, failedAt, basis }: FailedAttempt): number {
   // Each attempt at a full pool endangers the other guests in it.
-  return failedAt + (code === 'STORAGE_FULL' ? backoff.maxMs : computeBackoff(countFailures(basis), backoff));
+  return failedAt + (code === 'STORAGE_FULL' ? backoff.maxMs : computeRetryDelay(countFailures(basis)));
 }
 
 function countFailures({ failures = 0 }: PlanBasis): number {

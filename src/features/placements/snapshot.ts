@@ -17,6 +17,7 @@ import type { Database } from '../../store/database.ts';
 import { findAbandonedBuilds, type AbandonedBuild } from './abandoned.ts';
 import { aliasRulesSchema, latestChannel, listAliases } from './aliases.ts';
 import { basisColumns, choosePolicy } from './blockers.ts';
+import { parseDueWork, type WorkTarget } from './due-work.ts';
 import { namesakesSchema, type Namesake } from './namesakes.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from './policy/policy.ts';
 import { readOpenSteps, type OpenSteps } from './steps.ts';
@@ -61,6 +62,8 @@ export interface SnapshotLink
   readonly canResume?: boolean;
   readonly fromId: string;
   readonly toId: string;
+  /** The VMIDs of the originals whose transfer or update is about to start. */
+  readonly dueVmids?: readonly number[];
 }
 
 /** The part of the state that all clusters share. */
@@ -79,6 +82,7 @@ export interface Catalog {
 
 const templateColumns = {
   ...basisColumns,
+  configDigest: true,
   name: true,
   assignedName: true,
   clusterId: true,
@@ -116,6 +120,7 @@ export interface ClusterSnapshot extends OpenSteps {
   /** The VMIDs of the originals that were ever copied within their own node, which only an alias requires. */
   readonly copiedInPlace: ReadonlySet<number>;
   readonly isReplicating: boolean;
+  readonly dueWork: readonly WorkTarget[];
   readonly blockers: readonly PlanBlocker[];
   /** The guests that are not templates and had the name of an alias in the last scan. */
   readonly namesakes: readonly Namesake[];
@@ -162,6 +167,14 @@ export async function readCatalog(prisma: Database, now: number, databaseId: str
     moves.filter((move) => move.databaseId === databaseId),
     ({ familyId }) => familyId,
   );
+  const senders =
+    links.length > 0
+      ? await prisma.cluster.findMany({
+          where: { dueWork: { contains: '"linkTo"' } },
+          select: { id: true, dueWork: true },
+        })
+      : [];
+  const dueWork = new Map(senders.map((sender) => [sender.id, parseDueWork(sender.dueWork)]));
   const parsed = rows.map((row) => ({ ...row, rules: aliasRulesSchema.parse(JSON.parse(row.spec)) }));
   const catalog: Catalog = {
     families: parsed.map(({ id, name, dormant, rules, versions, channels }) => ({
@@ -193,6 +206,7 @@ export async function readCatalog(prisma: Database, now: number, databaseId: str
         ...rules,
         paused: paused || pausedAt !== null,
         canResume: !paused && editedRules === null,
+        dueVmids: dueWork.get(fromId)?.flatMap(({ vmid, linkTo }) => (linkTo === toId ? vmid : [])),
       };
     }),
     revoked: new Set(revocations.flatMap((row) => (isRevoked(row, now) ? row.buildId : []))),
@@ -246,6 +260,7 @@ export async function readClusterSnapshots(
       filePolicy: true,
       namesakes: true,
       usedAliases: true,
+      dueWork: true,
       policy: true,
       nodes: { select: { name: true, state: true, lastErrorCode: true, lastErrorMessage: true } },
       storages: { where: { enabled: true }, select: { node: true, name: true, shared: true, active: true } },
@@ -274,6 +289,7 @@ export async function readClusterSnapshots(
     ...(steps.get(id) ?? { steps: [], failures: [] }),
     copiedInPlace: new Set(cluster.steps.map(({ sourceVmid }) => sourceVmid)),
     isReplicating: cluster.runs.length > 0,
+    dueWork: parseDueWork(cluster.dueWork),
     blockers: cluster.planBlockers,
     namesakes: namesakesSchema.parse(parseJson(cluster.namesakes)),
     usedAliases: z.array(z.string()).parse(parseJson(cluster.usedAliases)),

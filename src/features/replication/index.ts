@@ -4,11 +4,11 @@
  * the Replicator, through which the API and other features request, inspect and cancel runs.
  */
 
-export { createBlockerFollower, readReplicatingClusters } from './cleared-blockers.ts';
 export { listOverrideWarnings, readPolicy } from './effective-policy.ts';
 export { listLastingWarnings } from './findings.ts';
 export { replicaStepHandler } from './handlers/replica-step.ts';
 export { createReplicationRunHandler } from './handlers/replication-run.ts';
+export { readReplicatingClusters } from './outstanding-work.ts';
 export { digestPrivileges } from './plan/basis.ts';
 export {
   buildClusterModel,
@@ -17,7 +17,7 @@ export {
   type ObservedPlanTemplate,
   type PlanTemplate,
 } from './plan/cluster-model.ts';
-export { findSourceBlocker, isRequested } from './plan/placement-rules.ts';
+export { findSourceBlocker, isRequested, unsettledReason } from './plan/placement-rules.ts';
 export { findRoute } from './plan/routes.ts';
 export { planReplication } from './plan/planner.ts';
 export type {

@@ -57,6 +57,8 @@ export async function requestUnlessScheduled(
 interface ClusterRequest {
   clusterId: string;
   request: ReplicationRequest;
+  /** See `storedRequestSchema`. */
+  settledOnly?: true;
 }
 
 /** Queues a replication run for one cluster and wakes its worker. */
@@ -73,7 +75,7 @@ export async function queueReplication(engine: JobRuntime, request: ClusterReque
 async function joinOrQueue(
   { clock }: JobRuntime,
   database: Database,
-  { clusterId, request }: ClusterRequest,
+  { clusterId, request, settledOnly }: ClusterRequest,
 ): Promise<RunRow> {
   const { vmids, nodes, places, trigger, retry = false } = request;
   const queued = await database.replicationRun.findFirst({
@@ -82,11 +84,16 @@ async function joinOrQueue(
     orderBy: { id: 'desc' },
   });
   const isManual = trigger === 'MUTATION' || trigger === 'COMMAND';
-  const scope = { vmids, nodes, places, asked: isManual, retry };
+  const scope = { vmids, nodes, places, asked: isManual, retry, settledOnly };
   const planned = queued === null ? undefined : storedRequestSchema.parse(JSON.parse(queued.request));
   const merged = planned?.asked === isManual ? mergeScopes(planned, scope) : undefined;
   if (queued !== null && merged !== undefined) {
-    const joined = JSON.stringify({ ...merged, asked: isManual, retry: retry || planned?.retry });
+    const joined = JSON.stringify({
+      ...merged,
+      asked: isManual,
+      retry: retry || planned?.retry,
+      settledOnly: settledOnly && planned?.settledOnly,
+    });
     // Another server may have started or extended the run since it was read.
     const asRead = { id: queued.id, startedAt: null, cancelRequestedAt: null, request: queued.request };
     const data = { request: joined };
@@ -122,6 +129,8 @@ export const storedRequestSchema = z.object({
   asked: z.boolean().default(false),
   /** Whether to skip the wait after a failure. */
   retry: z.boolean().default(false),
+  /** Set if only outstanding work has started the run. It then clones no original that has just changed. */
+  settledOnly: z.literal(true).optional(),
 });
 
 /**

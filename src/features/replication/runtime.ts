@@ -20,6 +20,7 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import type { FoundBlocker, ReplicationPolicy } from '../placements/index.ts';
+import type { TrackedWork } from './plan/outstanding.ts';
 import type {
   DeferralCode,
   PendingOriginalRemoval,
@@ -77,8 +78,16 @@ export interface ReplicationRuntime extends JobRuntime {
   scanLimiter: Pick<Limiter, 'run'>;
   recordLimiter: Limiter;
   withEarlyStop: EarlyStop;
+  /** By cluster ID. */
+  workMemories: ReadonlyMap<string, WorkMemory>;
   planning: PlanningInputs;
   stages: ScanStages;
+}
+
+/** A cluster's outstanding work, as this server has seen it change. */
+export interface WorkMemory {
+  readonly lock: Limiter;
+  tracked: readonly TrackedWork[];
 }
 
 export interface ReplicationRunContext extends Omit<RunContext, 'engine'> {
@@ -112,6 +121,9 @@ export function createReplicationRuntime(
     scanLimiter: withBackpressure(createLimiter(maxConcurrentScans), recordLimiter),
     recordLimiter,
     withEarlyStop: createEarlyStop(options.allowEarlyStop),
+    workMemories: new Map(
+      [...runtime.clusters.keys()].map((id) => [id, { lock: createLimiter(1), tracked: [] }]),
+    ),
     ...dependencies,
   };
 }
@@ -126,6 +138,8 @@ export interface PlannerContext {
   observation: ClusterObservation;
   /** The templates and nodes that a manually requested run is limited to. */
   request?: PlanRequest;
+  /** See `PlanInput`. */
+  unsettled?: ReadonlySet<string>;
   signal?: AbortSignal;
 }
 
@@ -161,6 +175,8 @@ export interface ScanOptions {
   lease?: Pick<Lease, 'guard'>;
   /** Whether a run will execute the plan. Other plans must not change anything in Proxmox. */
   isRun?: boolean;
+  /** Whether the plan leaves out the copies whose original or gap has just changed. */
+  settledOnly?: boolean;
   /** Limits concurrent scans. Defaults to the engine's limiter. */
   limiter?: Pick<Limiter, 'run'>;
   signal?: AbortSignal;

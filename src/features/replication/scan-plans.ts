@@ -13,6 +13,7 @@ import { assumeSmallestSizes, countGuests, readSizes } from '../../inventory/sto
 import type { EngineCluster } from '../../jobs/index.ts';
 import { savePlanBlockers, type ClusterEvaluation, type NodePlacement } from '../placements/index.ts';
 import { coversCluster, listLiftedFailures, listPlanBlockers, toRemovalBlocker } from './findings.ts';
+import { readUnsettledWork } from './outstanding-work.ts';
 import { readPlanInput, type PlanSources } from './plan-input.ts';
 import { planReplication } from './plan/planner.ts';
 import { deferRemovals, listSelectedRemovals } from './plan/removals.ts';
@@ -38,7 +39,9 @@ export async function computeDraft(
  * passed any `options.policy`, as a dry run does to try one out.
  */
 export async function computeFinalPlan(options: ScanOptions, sources: PlanSources): Promise<Plan> {
-  const { plan, gate } = await computePlan(options, sources);
+  const { engine, cluster, settledOnly } = options;
+  const unsettled = settledOnly ? await readUnsettledWork(engine, cluster.id) : undefined;
+  const { plan, gate } = await computePlan(options, { ...sources, unsettled });
   if (gate !== undefined && options.policy === undefined) await gate.save(getGuardedStore(options));
   return plan;
 }

@@ -18,6 +18,7 @@ import {
 import { getDefaultClusterLimit } from '../placements/index.ts';
 import { adoptTemplate, restoreTemplate } from './adoption.ts';
 import { isPausedOrQuiet, readPolicies, readPolicy } from './effective-policy.ts';
+import { startOutstandingWork } from './outstanding-work.ts';
 import { previewPlan } from './plan-preview.ts';
 import { resetPolicy, setPaused, setPolicy } from './policy-changes.ts';
 import { removeReplicas } from './removal-requests.ts';
@@ -26,6 +27,7 @@ import { readRunWaits, type RunWait } from './run-waits.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import { readSchedule, runTimers } from './timers.ts';
 import type { Replicator } from './types.ts';
+import { watchCluster } from './watch.ts';
 
 /** The parts of the replicator that other features implement. */
 interface ReplicatorParts extends Pick<Replicator, 'approveRemovals'> {
@@ -44,6 +46,10 @@ export function createReplicator(runtime: ReplicationRuntime, parts: ReplicatorP
     stop: lifecycle.stop,
     scan: (clusterId) => scanClusters(engine, clusterId),
     request: (request) => requestReplication(engine, request),
+    startOutstandingWork: async () => {
+      for (const cluster of engine.clusters.values())
+        if (cluster.isAssigned()) await startOutstandingWork(engine, cluster.id);
+    },
     plan: (request) => previewPlan(engine, request),
     cancel: (runId) => cancelRun(engine, runId),
     retry: (runId, trigger) => retryRun(engine, runId, trigger),
@@ -111,6 +117,7 @@ function createLifecycle(engine: Engine & ReplicationRuntime): Pick<Replicator, 
   const stopping = new AbortController();
   const { runAtStart } = engine;
   let joinWorkers: (() => Promise<void>) | undefined;
+  let watches: Promise<void>[] = [];
   return {
     start: async ({ shares = false } = {}) => {
       if (joinWorkers !== undefined) return;
@@ -118,9 +125,13 @@ function createLifecycle(engine: Engine & ReplicationRuntime): Pick<Replicator, 
       engine.logger.info({ clusters, trigger: 'BOOT', runAtStart }, 'Template replication startup');
       if (runAtStart) await requestAtStart(engine);
       joinWorkers = await startWorkers(engine, { shares, signal: stopping.signal });
+      watches = [...engine.clusters.values()].map((cluster) =>
+        watchCluster(engine, cluster, stopping.signal),
+      );
     },
     stop: async () => {
       stopping.abort(new Stopped('The server is shutting down'));
+      await Promise.all(watches);
       await joinWorkers?.();
     },
   };

@@ -11,13 +11,14 @@ import {
   type ReplicationPolicy,
 } from '../placements/index.ts';
 import { readPolicies, readPolicy } from './effective-policy.ts';
+import { startOutstandingWork } from './outstanding-work.ts';
 import { readFailures } from './plan-input.ts';
 import { queueReplication } from './requests.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import type { Schedule } from './types.ts';
 
 /**
- * Queues a replication run or scans the cluster if either is due.
+ * Queues a replication run or scans the cluster if either is due. Also called while a run executes.
  *
  * @returns The next due time in epoch milliseconds, or Infinity if nothing is scheduled.
  */
@@ -39,7 +40,7 @@ export async function runTimers(
   if (runAt <= now && ((await readLastRun(engine.store, cluster.id))?.status ?? 'FINISHED') === 'FINISHED') {
     await queueReplication(engine, { clusterId: cluster.id, request: { trigger: 'TIMER' } });
   } else if (scanAt <= now) await scanIfAssigned(engine, cluster, signal);
-  return Math.min(runAt, scanAt);
+  return Math.min(runAt, scanAt, await startOutstandingWork(engine, cluster.id));
 }
 
 function readLastRun({ prisma }: ReplicationRuntime['store'], clusterId: string) {
@@ -51,13 +52,15 @@ function readLastRun({ prisma }: ReplicationRuntime['store'], clusterId: string)
 }
 
 /**
- * Scans the cluster, but discards the scan if the cluster is reassigned to another server in the meantime.
+ * Scans the cluster, unless a scan is in progress. Discards the scan if the cluster is reassigned to another server in
+ * the meantime.
  */
-async function scanIfAssigned(
+export async function scanIfAssigned(
   engine: ReplicationRuntime,
   cluster: EngineCluster,
   signal: AbortSignal,
 ): Promise<void> {
+  if (cluster.cache.activeScans > 0) return;
   const assertAssigned = async () => {
     if (!cluster.isAssigned()) throw new LeaseLostError(clusterLeaseName(cluster.id));
   };

@@ -182,6 +182,8 @@ export interface Replicator {
    * @throws {IdempotencyKeyError} `INVALID_INPUT` if the key is empty or too long
    */
   request(request: ReplicationRequest): Promise<RunRow[]>;
+  /** Queues a run in each of this server's clusters that has a copy, update or transfer to make now. */
+  startOutstandingWork(): Promise<void>;
   /**
    * Returns the plan for a replication request without executing the plan.
    *

@@ -170,17 +170,22 @@ function findOutages(version: Version | undefined, facts: ChannelFacts, index: I
  * Finds the required placements of a version that cannot be cloned although their node
  * is available and no copy is under way.
  */
-function findFailures({ id, originals }: ClusterEvaluation, version: Version, index: Index) {
+function findFailures({ id, originals, updating }: ClusterEvaluation, version: Version, index: Index) {
   const failures = originals
     .filter(({ versionId }) => versionId === version.id)
     .flatMap((original) =>
-      original.placements.flatMap(({ node, nodeState, status, vmid, required, cloneable, lack }) => {
-        const isAvailable = nodeState === 'ONLINE' && lack?.reasonCode !== 'NODE_IN_MAINTENANCE';
-        if (cloneable || !required || !isAvailable || ['WAITING', 'IN_PROGRESS', 'UNKNOWN'].includes(status))
-          return [];
-        if (status === 'MISSING' && index.replicating?.has(id)) return [];
-        return { node, named: [original.vmid, vmid].flatMap((other) => index.listProblems(id, other, node)) };
-      }),
+      original.placements.flatMap(
+        ({ node, nodeState, status, vmid, required, cloneable, lack, isOnItsWay, templateId }) => {
+          const isAvailable = nodeState === 'ONLINE' && lack?.reasonCode !== 'NODE_IN_MAINTENANCE';
+          if (cloneable || !required || !isAvailable || isOnItsWay || status === 'UNKNOWN') return [];
+          if (updating.has(templateId ?? 0)) return [];
+          if (status === 'MISSING' && index.replicating?.has(id)) return [];
+          return {
+            node,
+            named: [original.vmid, vmid].flatMap((other) => index.listProblems(id, other, node)),
+          };
+        },
+      ),
     );
   return {
     nodes: [...new Set(failures.flatMap(({ node, named }) => (named.length === 0 ? node : [])))],

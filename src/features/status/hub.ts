@@ -1,7 +1,7 @@
 /** Problems of Template Hub itself. The health routes report them too. */
 import prettyMs from 'pretty-ms';
 import type { Cluster } from '../../../prisma/generated/sqlite/client.ts';
-import { clusterLeaseName, isLeaseHeld, readServers } from '../../jobs/index.ts';
+import { readServers } from '../../jobs/index.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
 import { goneStatus } from '../../webhooks/delivery.ts';
@@ -54,21 +54,17 @@ function findDelays(cluster: ScanTimes, now: number): { isLate: boolean; wasLate
   };
 }
 
-/** Reads the clusters whose scans are late. Omits those whose lease a run holds, which can take hours. */
+/** Reads the clusters whose scans are late. */
 async function readLateClusters(store: Store, clusterIds: string[], now: number): Promise<ScanTimes[]> {
   const clusters = await store.prisma.cluster.findMany({
     where: { id: { in: clusterIds }, configured: true },
     select: scanColumns,
     orderBy: { lastScanAt: 'asc' },
   });
-  const late = clusters.filter((cluster) => {
+  return clusters.filter((cluster) => {
     const { isLate, wasLate } = findDelays(cluster, now);
     return isLate || wasLate;
   });
-  if (late.length === 0) return [];
-  const leases = await (store.unscoped ?? store).prisma.lease.findMany();
-  const held = new Set(leases.filter((lease) => isLeaseHeld(lease, now)).map(({ name }) => name));
-  return late.filter(({ id }) => !held.has(clusterLeaseName(id)));
 }
 
 /** Reports each cluster whose scan is overdue, whatever the cause. */

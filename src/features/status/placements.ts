@@ -20,7 +20,7 @@ import {
 import { createRemedy, createRunRemedy, identifyCause, isCauseOf, listGrantCommands } from './causes.ts';
 import { planNextAttempt } from './failures.ts';
 import { describeInUse, isInUse } from './in-use.ts';
-import { addSentence, type Topic } from './problem.ts';
+import { addSentence, onItsWay, type Topic } from './problem.ts';
 
 /**
  * Reports each online node where a required replica is missing or outdated. Unavailable nodes are reported
@@ -147,7 +147,8 @@ function describeCopy(
       remedy: helps ? { commands: [...grant, run], action: { label, mutation: 'replicate', input } } : null,
     },
   );
-  if (!failure) return described;
+  if (!failure)
+    return status === 'OUTDATED' && placement.isOnItsWay ? { ...described, ...onItsWay } : described;
   if (exclusion && failure.kind === 'REPLICA')
     return { ...described, message: addSentence(message, 'It is tried again only on request') };
   return { ...described, retry: planNextAttempt(failure, policy) };

@@ -40,3 +40,6 @@ const finalCommand = /: (?:template-hub|qm|pct|pvesm|pvesr|pveum|ha-manager|ssh)
 export function endSentence(message: string): string {
   return /[.?!]$/.test(message) || finalCommand.test(message) ? message : `${message}.`;
 }
+
+/** Turns the problem of an outdated copy into a note, because the server is about to repair it. */
+export const onItsWay = { severity: 'INFO', title: 'Copy being updated', remedy: null } as const;

@@ -1,4 +1,4 @@
-/** Records the stages of `app/stages.ts` that fail, and reports those that keep failing. */
+/** Records the stages in `app/` that fail, and reports those that keep failing. */
 import { createProblem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
 import type { ProblemSource } from './problem.ts';

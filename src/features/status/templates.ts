@@ -18,7 +18,7 @@ import {
 import { findRepairExclusion } from '../replication/index.ts';
 import { createRemedy, createRunRemedy } from './causes.ts';
 import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
-import { formatGuest, type ProblemSource, type Topic } from './problem.ts';
+import { formatGuest, onItsWay, type ProblemSource, type Topic } from './problem.ts';
 
 const subject = 'templates';
 const guestColumns = { clusterId: true, node: true, vmid: true, name: true, assignedName: true } as const;
@@ -43,6 +43,7 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
     select: {
       ...guestColumns,
       ...lineageColumns,
+      id: true,
       kind: true,
       buildId: true,
       builtAt: true,
@@ -63,10 +64,8 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
   ]);
   return rows.flatMap(({ integrity: code, integrityCode, integrityDetail, ...guest }) => {
     if (code === 'VERIFIED') return [];
-    const exclusion = findRepairExclusion(
-      guest,
-      clusters.find(({ id }) => id === guest.clusterId),
-    );
+    const cluster = clusters.find(({ id }) => id === guest.clusterId);
+    const exclusion = findRepairExclusion(guest, cluster);
     const isLost = code === 'DISK_MISSING' && !guest.isReplica && guest.sourceClusterId === null;
     const { advice = '', ...suggestion }: Suggestion =
       (isLost ? suggestForDamagedBuild(guest, evaluation) : undefined) ??
@@ -82,6 +81,7 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
       // All copies drift when their original changes.
       discriminator: (code === 'DRIFTED' ? guest.sourceVmid : null) ?? guest.vmid,
       ...suggestion,
+      ...(cluster?.updating.has(guest.id) && onItsWay),
     });
   });
 };

@@ -9,11 +9,25 @@ export type ListedGuest = Pick<
   'kind' | 'vmid' | 'node' | 'name' | 'template' | 'tags' | 'lock' | 'cores' | 'memory' | 'diskSize'
 >;
 
+/** What a scan has seen, as far as `detectChange` compares it. */
+export interface ScanSummary {
+  /** See `fingerprintResources`. */
+  resources: string;
+  /** The VMIDs of all templates. The list shows a deletion at once, but a new template only after some seconds. */
+  vmids: number[];
+  /** The originals that the scan could read, with the digests of their configurations. */
+  originals: (Pick<GuestResource, 'kind' | 'node' | 'vmid'> & { digest: string })[];
+}
+
 /** Per-cluster state kept between scans, so that only new or changed guests are read. */
 export interface TemplateCache {
   guests: GuestCache;
   /** Start of the last scan that read the configurations that were due, in epoch milliseconds. */
   scannedAt?: number;
+  /** Undefined if no scan has reached the cluster, the last one has not, or it is known to be out of date. */
+  lastScan?: ScanSummary;
+  /** The number of scans in progress. The timer and the watch start no further one. */
+  activeScans: number;
   listings: VolumeListings;
   /** The findings in the database that contradicted the cached volume checks before the last scan. */
   disputed: ReadonlySet<string>;
@@ -30,6 +44,7 @@ export interface TemplateCache {
 export function createTemplateCache(): TemplateCache {
   return {
     guests: new GuestCache(),
+    activeScans: 0,
     listings: new VolumeListings(),
     disputed: new Set(),
     free: new Set(),

@@ -22,6 +22,7 @@ import { observeNodes, observeStorages, readNodeVersions } from './nodes.ts';
 import { checkStoragePlugins } from './plugins.ts';
 import { isUnfinished } from './unfinished.ts';
 import { checkTemplateVolumes, expireVolumeChecks } from './volumes.ts';
+import { summarizeScan } from './watch.ts';
 
 /** A template in the database that is not marked MISSING. */
 export interface TrackedTemplate extends Partial<Pick<TemplateRow, 'integrity' | 'diskCreatedAt'>> {
@@ -59,6 +60,7 @@ export async function observeCluster(options: ObserveOptions): Promise<ClusterOb
   const giveUp = (reason?: Reason) => {
     // The cluster may return with other disks.
     cache.listings.expire();
+    cache.lastScan = undefined;
     return describeUnreachable(clusterId, at, reason);
   };
   if (failure) return giveUp(failure);
@@ -71,6 +73,7 @@ export async function observeCluster(options: ObserveOptions): Promise<ClusterOb
         await observeGuests(options, { at, lists, resources: lists.resources }),
         options,
       );
+      cache.lastScan = summarizeScan(lists.resources, observation);
       return { ...(await checkStoragePlugins(observation, options)), trust: options.trust };
     } finally {
       cache.guests.pack();

@@ -68,3 +68,55 @@ test("updates continue while the node with the only template and a user's VM is 
 
   expect(await lab.build()).toMatchObject({ errorCode: null, stepsDone: 1 });
 });
+
+const minute = 60_000;
+const automatic = { pollMs: minute, leaseMs: 4 * minute, scanMs: 5 * minute, runMs: 30 * minute };
+
+async function openWatchedLab(options: Parameters<typeof openBuildLab>[0] = {}) {
+  const clusters = [buildCluster({ nodes: [{ name: 'pve1' }] })];
+  const lab = await openBuildLab({ clusters, source: { bootTest: false }, intervals: automatic, ...options });
+  const { clock, simulator, drive } = lab.environment;
+  await lab.settle();
+  return {
+    served: lab.served,
+    /** Deletes every template, and returns whether a check is queued within some minutes. Lets that check finish. */
+    isCheckedAfterLoss: async (minutes: number) => {
+      const { id } = await lab.lastRun();
+      for (const { vmid } of lab.state().guests)
+        await simulator.control({ do: 'remove-guest', vmid, task: true });
+      await drive(clock.sleep(minutes * minute));
+      await lab.settle();
+      return (await lab.lastRun()).id > id;
+    },
+  };
+}
+
+test('a lost build is replaced at once, and a lost replacement after a wait', async () => {
+  const { isCheckedAfterLoss, served } = await openWatchedLab();
+  expect([await isCheckedAfterLoss(2), await served()]).toEqual([true, ['first']]);
+  expect([await isCheckedAfterLoss(3), await isCheckedAfterLoss(3)]).toEqual([false, true]);
+});
+
+test.each([
+  ['its source has a schedule', { source: { bootTest: false, schedule: '0 0 29 2 *' } }],
+  ['timed runs are off', { intervals: { ...automatic, runMs: 0 } }],
+])('a lost build waits for the next check if %s', async (_, options) => {
+  const { isCheckedAfterLoss } = await openWatchedLab(options);
+  expect(await isCheckedAfterLoss(10)).toBe(false);
+});
+
+test('a template that was signed before its step failed counts as built', async () => {
+  let isRefusing = false;
+  const lab = await openBuildLab({
+    source: { bootTest: false },
+    injectFaults: (transport) => (request) => {
+      isRefusing ||= String(request.body).includes('template-hub-image');
+      const isRefused = isRefusing && /\/tasks(?:\?|$)/.test(request.path);
+      return transport(isRefused ? { ...request, path: '/api2/json/unknown' } : request);
+    },
+  });
+  await lab.settle();
+  expect(await lab.lastRun()).toMatchObject({ outcome: 'FAILED' });
+  await lab.drive(lab.server().replicator.scan());
+  expect(await lab.environment.store.prisma.imageBuild.findMany()).toMatchObject([{ state: 'SUCCEEDED' }]);
+});

@@ -69,6 +69,13 @@ test.each<[string, Partial<NamedGuest>[], string[], boolean?]>([
   ],
   ['a revoked holder does not wait', [{ ...holder, isRevoked: true }, next], ['v1-revoked-100', 'os'], true],
   ['a modified copy does not wait', [{ ...next, integrity: 'MODIFIED' }], ['v2-modified-100'], true],
+  ['a copy with outdated settings is withdrawn', [{ integrity: 'DRIFTED' }], ['v1-outdated-100']],
+  ['unless its update is on its way', [{ integrity: 'DRIFTED', isUpdating: true }], ['v1']],
+  [
+    'which does not save a revoked one',
+    [{ integrity: 'DRIFTED', isUpdating: true, isRevoked: true }],
+    ['v1-revoked-100'],
+  ],
   ['an outdated copy waits for the run', [outdated], ['v1'], true],
   ['an outdated copy is withdrawn after the run', [outdated], ['v1-outdated-100']],
   ['an outdated copy is withdrawn once it is replaced', [outdated, {}], ['v1-outdated-100', 'v1'], true],

@@ -181,6 +181,12 @@ test.each<[string, SnapshotNode, Records, Expected]>([
   ['an offline node with a failed step', offline, { step: failed }, ['BLOCKED', null, 7, 'NODE_OFFLINE']],
   ['a node without free space', online, { blocker: noSpace }, ['BLOCKED', null, null, 'NO_SPACE']],
 
+  [
+    'a blocked node with a guest that a failed step has left',
+    online,
+    { blocker: noSpace, step: { ...failed, vmid: 300 } },
+    ['FAILED', 300, 7, 'STORAGE_FULL'],
+  ],
   ['a failed step', online, { step: failed }, ['FAILED', null, 7, 'STORAGE_FULL']],
   [
     'a failed step without an error code',

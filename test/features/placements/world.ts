@@ -31,7 +31,9 @@ interface WorldBlocker extends Partial<Pick<PlanBlocker, 'kind' | 'code'>> {
   readonly policy?: ReplicationPolicyInput;
 }
 
-export interface World extends Partial<Pick<ClusterSnapshot, 'namesakes' | 'usedAliases' | 'isReplicating'>> {
+export interface World extends Partial<
+  Pick<ClusterSnapshot, 'namesakes' | 'usedAliases' | 'isReplicating' | 'dueWork'>
+> {
   readonly templates: readonly SnapshotTemplate[];
   readonly policy?: ReplicationPolicyInput;
   /** The nodes that are not online. */
@@ -160,6 +162,7 @@ export function buildSnapshot(world: World): { cluster: ClusterSnapshot; catalog
     isReplicating: world.isReplicating ?? false,
     namesakes: world.namesakes ?? [],
     usedAliases: world.usedAliases ?? [],
+    dueWork: world.dueWork ?? [],
     recorded: new Set(templates.map(({ vmid, generation }) => `${vmid} ${generation}`)),
   };
   const family = {

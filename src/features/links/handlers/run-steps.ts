@@ -100,12 +100,17 @@ async function planStepsForLink(
   link: Link,
   { planner, leftovers, names }: LinkRunInput,
 ): Promise<PlannerResult> {
-  const { observation, request, signal, random, store } = planner;
+  const { observation, request, unsettled, signal, random, store } = planner;
   const slot = request === undefined ? await findDueSlot(context, link) : undefined;
   const isDue = !link.paused && (request !== undefined || slot !== undefined);
   try {
     const sourceClones = (await leftovers).filter(({ marker }) => marker.transfer.to === link.to);
-    const { plan, target, input } = await loadLinkPlan(context, link, { observation, request, signal });
+    const { plan, target, input } = await loadLinkPlan(context, link, {
+      observation,
+      request,
+      unsettled,
+      signal,
+    });
     logPlan(context, plan);
     const client = getClient(context, link.to);
     const targetScan = { client, store, observation: target, signal };

@@ -8,6 +8,7 @@ import {
   describeModifiedCopy,
   describeSameName,
   findIntegrityExclusion,
+  formatWorkKey,
   matchesSelector,
 } from '../../placements/index.ts';
 import {
@@ -17,6 +18,7 @@ import {
   isRequested,
   listRepairWarnings,
   needsRepair,
+  unsettledReason,
   type ClusterModel,
   type PlanTemplate,
 } from '../../replication/index.ts';
@@ -128,6 +130,8 @@ function planNewCopy(
     });
   const draft = planTransfer(original, context);
   if ('reason' in draft) return block(draft.reason);
+  if (input.unsettled?.has(formatWorkKey({ vmid: sourceVmid, linkTo: input.link.to })))
+    return { line: { ...base, ...existing, status: 'EXCLUDED', reason: unsettledReason } };
   const { step, warnings } = draft;
   context.taken.add(step.vmid);
   const { vmid, node, bytes } = step;

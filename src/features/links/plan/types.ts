@@ -35,7 +35,10 @@ export interface EndpointFacts {
   error?: string;
 }
 
-export interface LinkPlanInput extends Pick<PlanInput, 'failures' | 'retired' | 'revoked' | 'request'> {
+export interface LinkPlanInput extends Pick<
+  PlanInput,
+  'failures' | 'retired' | 'revoked' | 'request' | 'unsettled'
+> {
   link: Link;
   source: LinkSide & { facts: ClusterFacts };
   target: LinkSide & {

@@ -26,7 +26,8 @@ import {
   savePlanBlockers,
   type FoundBlocker,
 } from '../../placements/index.ts';
-import { coversCluster, listPlanBlockers, toRemovalBlocker } from '../findings.ts';
+import { coversCluster, listLiftedFailures, listPlanBlockers, toRemovalBlocker } from '../findings.ts';
+import { readUnsettledWork } from '../outstanding-work.ts';
 import { isRequested } from '../plan/placement-rules.ts';
 import type { Plan, PlannedRemoval, PlanRequest } from '../plan/types.ts';
 import { partitionPlannedRemovals } from '../removals.ts';
@@ -100,7 +101,7 @@ async function planRun(context: ReplicationRunContext, run: RunRow): Promise<Pla
   const drafted = await buildStepSpecs(context, scan, reopened);
   const contributions = [
     await planRemovalSteps(context, scan.plan.removals),
-    ...(await runPlanners(context, scan.observation, request)),
+    ...(await runPlanners(context, scan.observation, run)),
   ];
   const specs = [...drafted, ...contributions.flatMap((part) => part.steps)];
   await writePlannedRun(context, run, {
@@ -245,6 +246,7 @@ function loadRunPlan(
     engine,
     cluster,
     request: readManualRequest(run),
+    settledOnly: parseRequest(run).settledOnly,
     lease,
     signal,
     isRun: true,
@@ -253,8 +255,12 @@ function loadRunPlan(
 
 /** Returns the templates and nodes requested for a manual run, or undefined for an automatic run. */
 function readManualRequest(run: RunRow): PlanRequest | undefined {
-  const { asked: isManual, ...request } = storedRequestSchema.parse(JSON.parse(run.request));
+  const { asked: isManual, ...request } = parseRequest(run);
   return isManual ? request : undefined;
+}
+
+function parseRequest({ request }: RunRow) {
+  return storedRequestSchema.parse(JSON.parse(request));
 }
 
 async function buildStepSpecs(
@@ -288,12 +294,14 @@ async function buildStepSpecs(
 async function runPlanners(
   { engine, cluster, lease, signal }: ReplicationRunContext,
   observation: ClusterObservation,
-  request: PlanRequest | undefined,
+  run: RunRow,
 ): Promise<PlannerResult[]> {
   const { random, planning } = engine;
   const { id: clusterId, client } = cluster;
   const store = guardStore(engine.store, lease);
-  const plannerContext = { store, random, client, clusterId, observation, request, signal };
+  const request = readManualRequest(run);
+  const unsettled = parseRequest(run).settledOnly && (await readUnsettledWork(engine, clusterId));
+  const plannerContext = { store, random, client, clusterId, observation, request, unsettled, signal };
   return Promise.all(planning.planners.map((plan) => plan(plannerContext)));
 }
 
@@ -334,7 +342,12 @@ async function writePlannedRun(
     await database.replicationStep.deleteMany({ where: { token: { in: tokens } } });
     for (const data of chunk(rows)) await database.replicationStep.createMany({ data });
     await recount(database, run.id);
-    const found = [...listPlanBlockers(plan), ...contributions.flatMap((part) => part.findings ?? [])];
+    const postponed = plan.placements.filter(({ reason }) => reason !== undefined);
+    const found = [
+      ...listPlanBlockers(plan),
+      ...listLiftedFailures({ placements: postponed }),
+      ...contributions.flatMap((part) => part.findings ?? []),
+    ];
     await savePlanBlockers(database, clusterId, found, isComplete ? () => true : isRequestedCopy(run));
     for (const part of contributions) await part.onCreated?.(database);
   });

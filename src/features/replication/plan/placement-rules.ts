@@ -207,6 +207,12 @@ export function isRequested(
   );
 }
 
+/** Why a run leaves out the work in `PlanInput.unsettled`. */
+export const unsettledReason: Reason<ReasonCode> = {
+  code: 'NOT_REQUESTED',
+  message: 'The template or its copy has just changed, so a later run copies it',
+};
+
 /** Returns the reason a source cannot currently be copied to any node, if there is one. */
 export function findSourceBlocker(source: PlanTemplate, model: ClusterModel): Reason<ReasonCode> | undefined {
   if (!source.observed || !isOnline(model, source.node)) {

@@ -6,7 +6,7 @@ import {
 } from '../../../guests/index.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import type { Reason } from '../../../lib/reason.ts';
-import { decideRetry, findFailure, findUnknownPolicyNames } from '../../placements/index.ts';
+import { decideRetry, findFailure, findUnknownPolicyNames, formatWorkKey } from '../../placements/index.ts';
 import { buildClusterModel, type PlanContext } from './cluster-model.ts';
 import { listRepairWarnings } from './drift.ts';
 import {
@@ -14,6 +14,7 @@ import {
   isRequested,
   listSameNameNotes,
   listSameNameWarnings,
+  unsettledReason,
   type PlacementEvaluation,
 } from './placement-rules.ts';
 import { planOriginalRemovals, planReplicaRemovals } from './removals.ts';
@@ -129,6 +130,8 @@ function planCopy(
   const result = 'reason' in draft ? draft : admitDraft(draft, { input, model, ledger });
   if ('reason' in result) return { placement: blockPlacement(placement, result.reason) };
   const { step } = result;
+  if (input.unsettled?.has(formatWorkKey({ vmid: step.sourceVmid, node: step.targetNode })))
+    return { placement: { ...placement, reason: unsettledReason, ...markLifted(result) } };
   const warnings = [...listRepairWarnings(candidate.outdated), ...result.warnings];
   const optionalWarnings = warnings.length === 0 ? {} : { warnings };
   return {

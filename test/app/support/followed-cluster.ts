@@ -1,0 +1,149 @@
+/** A server with default settings whose cluster people change. Template `subject` starts with a replica on each node. */
+import { onTestFinished } from 'vitest';
+import { z } from 'zod';
+import { createProxmoxClient } from '../../../src/proxmox/client.ts';
+import { migrateGuest } from '../../../src/proxmox/endpoints/guest-tasks.ts';
+import type { ControlStepInput } from '../../../src/simulator/control/schema.ts';
+import { createSimulator } from '../../../src/simulator/simulator.ts';
+import { Installation } from '../../campaigns/fault/support/installation.ts';
+import {
+  buildCluster,
+  buildTemplate,
+  configureCluster,
+  listDisks,
+  listGuests,
+  locations,
+  original,
+  token,
+} from '../../campaigns/fault/sweep/world.ts';
+import { slowPolls } from '../../campaigns/fault/year/server.ts';
+import { createRandom } from '../../features/replication/support/random.ts';
+import { createSimulatorTransport, type RequestHandler } from '../../proxmox/support/simulator-transport.ts';
+import { ManualClock } from '../../support/manual-clock.ts';
+
+export const second = 1000;
+export const minute = 60 * second;
+export const nodes = ['pve1', 'pve2', 'pve3'];
+
+const gibibyte = 1024 ** 3;
+const listSchema = z.object({
+  data: z.array(z.looseObject({ node: z.unknown(), name: z.unknown() }).partial()),
+});
+
+interface Options {
+  readonly environment?: Record<string, string>;
+  readonly replication?: object;
+  readonly families?: object[];
+  /** The entry of a link to cluster `edge`. */
+  readonly link?: object;
+}
+
+export type FollowedCluster = Awaited<ReturnType<typeof openFollowedCluster>>;
+
+export async function openFollowedCluster({ environment = {}, replication, families, link }: Options = {}) {
+  const clock = new ManualClock();
+  const random = createRandom(1);
+  const base = buildCluster('lab', 'lvmthin', [buildTemplate(original)]);
+  const lab = {
+    ...base,
+    nodes: [...base.nodes, { name: 'pve3' }, { name: 'pve4' }],
+    storages: base.storages?.map((storage) => ({ ...storage, total: 4000 * gibibyte })),
+  };
+  const simulator = createSimulator({
+    world: { clusters: [lab, ...(link ? [buildCluster('edge', 'lvmthin')] : [])] },
+    clock,
+    random,
+  });
+  const requests: { method: string; path: string; body: string }[] = [];
+  let hasJoined = false;
+  // The simulator cannot add a node, so the lists omit pve4 until it joins.
+  const handle: RequestHandler['handle'] = async (request) => {
+    const { method, path, body } = request;
+    requests.push({ method, path, body: typeof body === 'string' ? body : '' });
+    const response = await simulator.handle(request);
+    if (hasJoined || response.status !== 200 || !/\/(?:cluster\/(?:resources|status)|nodes)$/.test(path))
+      return response;
+    const { data } = listSchema.parse(JSON.parse(response.body));
+    return {
+      ...response,
+      body: JSON.stringify({ data: data.filter(({ node, name }) => (node ?? name) !== 'pve4') }),
+    };
+  };
+  let scans = 0;
+  const installation = new Installation({
+    proxmox: { handle },
+    clock,
+    random,
+    locations,
+    environment,
+    leaseMs: 280_000,
+    wrapClock: slowPolls,
+    buildClustersFile: () => ({
+      clusters: [{ ...configureCluster('lab'), replication }, ...(link ? [configureCluster('edge')] : [])],
+      families,
+      links: link && [link],
+    }),
+    observe: ({ replicator }) => replicator?.events.on('scan', () => (scans += 1)),
+  });
+  onTestFinished(() => installation.close());
+  const query = <Result>(source: string, shape: z.ZodType<Result>) => installation.query(source, {}, shape);
+  const listTemplates = (name: string) => {
+    const state = simulator.state();
+    return listGuests(state)
+      .filter((guest) => guest.template && [name, `${name}-replica`].includes(guest.name))
+      .map((guest) => ({ ...guest, image: listDisks(state, guest)[0]?.volume?.image }))
+      .toSorted((a, b) => a.node.localeCompare(b.node));
+  };
+  const readRuns = async () => {
+    const shape = z.object({ nodes: z.array(z.object({ id: z.string(), status: z.string() })) });
+    return (await query('{ result: replicationRuns { nodes { id status } } }', shape)).nodes;
+  };
+  const cluster = {
+    clock,
+    installation,
+    /** Every request of the server. Tests may empty the list. */
+    requests,
+    query,
+    readRuns,
+    /** Lists the templates that tools find under a regular name, sorted by node. */
+    listTemplates,
+    listNodes: (name = original.name) => listTemplates(name).map(({ node }) => node),
+    countScans: () => scans,
+    countClones: () => requests.filter(({ path }) => path.endsWith('/clone')).length,
+    join: () => void (hasJoined = true),
+    change: async (...steps: ControlStepInput[]) => {
+      for (const step of steps) await simulator.control(step);
+    },
+    migrate: async (vmid: number, target: string) => {
+      const transport = createSimulatorTransport(simulator, { cluster: 'lab' });
+      const connection = { clusterId: 'lab', host: 'lab.test', token, tls: { mode: 'insecure' } as const };
+      const client = createProxmoxClient({ connection, clock, random, transport });
+      const started = migrateGuest(client, { kind: 'qemu', node: 'pve1', vmid }, { target });
+      await Promise.all([started, cluster.wait(second)]);
+    },
+    wait: (ms: number) => installation.wait(ms),
+    /** Lists the codes of the warnings and errors. */
+    readWarnings: async () => {
+      const shape = z.array(z.object({ code: z.string(), severity: z.string() }));
+      const problems = await query('{ result: problems { code severity } }', shape);
+      return problems.flatMap(({ code, severity }) => (severity === 'INFO' ? [] : code));
+    },
+    findNearest: async (vmid: number, node: string) => {
+      const source = `{ result: nearestTemplate(clusterId: "lab", vmid: ${vmid}, node: "${node}") { vmid node } }`;
+      const found = await query(source, z.object({ vmid: z.int(), node: z.string() }).nullable());
+      return found?.node === node ? found.vmid : undefined;
+    },
+    /** Starts a run that copies a large template for several minutes. */
+    startLongRun: async () => {
+      const disks = [{ key: 'scsi0', storage: 'data', size: 20 * gibibyte, data: 20 * gibibyte }];
+      const guest = { ...buildTemplate({ vmid: 7000, name: 'large' }), disks };
+      await cluster.change({ do: 'add-guest', guest }, { do: 'broadcast' });
+      await query('mutation { result: replicate(input: { vmids: [7000] }) { __typename } }', z.unknown());
+      await cluster.wait(20 * second);
+    },
+  };
+  await installation.start();
+  await cluster.wait(3 * minute);
+  requests.length = 0;
+  return cluster;
+}

@@ -1,0 +1,82 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { computePollDelay } from '../../../src/features/replication/watch.ts';
+import { readServers } from '../../../src/jobs/index.ts';
+import { createTestEnvironment, silentLogger } from '../../support/environment/environment.ts';
+import { buildWorld } from './support/small-world.ts';
+
+const minute = 60_000;
+
+async function open() {
+  const log = vi.fn<() => void>();
+  const environment = await createTestEnvironment({
+    world: buildWorld({ nodes: 1, local: 2, shared: 0 }),
+    intervals: { scanMs: 5 * minute },
+    runAtStart: false,
+    logger: { ...silentLogger, info: log, warn: log, error: log },
+  });
+  onTestFinished(() => environment.close());
+  const { drive, clock } = environment;
+  const start = async () => {
+    const server = environment.boot();
+    const calls = [...server.clients.values()].map((client) => vi.spyOn(client, 'call'));
+    await drive(server.replicator.start({ shares: true }));
+    /** Returns the paths that the server has requested since the last call. */
+    const takePaths = () => {
+      const paths = calls.flatMap(({ mock }) => mock.calls.map(([{ path }]) => path));
+      for (const call of calls) call.mockClear();
+      return paths;
+    };
+    return { ...server, takePaths };
+  };
+  return { ...environment, log, start, wait: (ms: number) => drive(clock.sleep(ms)) };
+}
+
+test('only the assigned server watches, until the other takes over', async () => {
+  const lab = await open();
+  const servers = [await lab.start(), await lab.start()];
+  await lab.wait(minute + 1000);
+  const members = await readServers(lab.store.prisma, lab.clock.now());
+  const isFirst = members.find(({ holds }) => holds.length > 0)?.owner === 'server-1';
+  const [assigned, other] = isFirst ? servers : servers.toReversed();
+  for (const { takePaths } of servers) takePaths();
+  await lab.wait(minute);
+  expect([assigned?.takePaths().length, other?.takePaths().length]).toEqual([8, 0]);
+
+  assigned?.lifetime.kill();
+  await lab.simulator.control({ do: 'remove-guest', vmid: 9000, task: true });
+  await lab.wait(minute);
+  expect(await lab.store.prisma.template.findFirst({ where: { vmid: 9000 } })).toMatchObject({ state: 'MISSING' });
+});
+
+test('the watch reads the originals in turn, and neither stores nor logs anything', async () => {
+  const lab = await open();
+  const { takePaths } = await lab.start();
+  await lab.wait(20_000);
+  const before = await lab.store.changes.findEnd();
+  takePaths();
+  lab.log.mockClear();
+  await lab.wait(30_000);
+  expect(takePaths().toSorted()).toEqual([
+    '/cluster/resources',
+    '/cluster/resources',
+    '/nodes/pve1/qemu/9000/config',
+    '/nodes/pve1/qemu/9001/config',
+  ]);
+  expect([await lab.store.changes.findEnd(before), lab.log.mock.calls]).toEqual([before, []]);
+});
+
+test('the watch backs off while the list cannot be fetched', async () => {
+  const lab = await open();
+  const { takePaths } = await lab.start();
+  await lab.wait(20_000);
+  const fault = { kind: 'refuse', status: 500, reason: 'Broken', method: 'GET', path: '/cluster/resources' } as const;
+  await lab.simulator.control({ do: 'fault-on', fault });
+  takePaths();
+  await lab.wait(4 * minute);
+  expect(takePaths()).toHaveLength(4);
+});
+
+test('the wait between polls doubles with each failure, up to the scan interval', () => {
+  const seconds = [0, 1, 2, 5, 50].map((failures) => computePollDelay(5 * minute, failures) / 1000);
+  expect(seconds).toEqual([15, 30, 60, 300, 300]);
+});
