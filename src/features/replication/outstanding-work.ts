@@ -47,6 +47,21 @@ export function startOutstandingWork(engine: ReplicationRuntime, clusterId: stri
   });
 }
 
+/**
+ * Returns a function that starts the outstanding work of this server's clusters, if anything has changed since its last
+ * call. The timers take care of what only the passing of time makes due.
+ */
+export function createWorkStarter(engine: ReplicationRuntime): () => Promise<void> {
+  const seen = new WeakSet<Evaluation>();
+  return async () => {
+    const evaluation = await readEvaluation(engine);
+    if (seen.has(evaluation)) return;
+    for (const cluster of engine.clusters.values())
+      if (cluster.isAssigned()) await startOutstandingWork(engine, cluster.id);
+    seen.add(evaluation);
+  };
+}
+
 /** Returns the keys of a cluster's work whose original must not be cloned yet (see `formatWorkKey`). */
 export function readUnsettledWork(engine: ReplicationRuntime, clusterId: string): Promise<Set<string>> {
   const isUnsettled = (work: TrackedWork) =>

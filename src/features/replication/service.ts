@@ -18,7 +18,7 @@ import {
 import { getDefaultClusterLimit } from '../placements/index.ts';
 import { adoptTemplate, restoreTemplate } from './adoption.ts';
 import { isPausedOrQuiet, readPolicies, readPolicy } from './effective-policy.ts';
-import { startOutstandingWork } from './outstanding-work.ts';
+import { createWorkStarter } from './outstanding-work.ts';
 import { previewPlan } from './plan-preview.ts';
 import { resetPolicy, setPaused, setPolicy } from './policy-changes.ts';
 import { removeReplicas } from './removal-requests.ts';
@@ -46,10 +46,7 @@ export function createReplicator(runtime: ReplicationRuntime, parts: ReplicatorP
     stop: lifecycle.stop,
     scan: (clusterId) => scanClusters(engine, clusterId),
     request: (request) => requestReplication(engine, request),
-    startOutstandingWork: async () => {
-      for (const cluster of engine.clusters.values())
-        if (cluster.isAssigned()) await startOutstandingWork(engine, cluster.id);
-    },
+    startOutstandingWork: createWorkStarter(engine),
     plan: (request) => previewPlan(engine, request),
     cancel: (runId) => cancelRun(engine, runId),
     retry: (runId, trigger) => retryRun(engine, runId, trigger),
