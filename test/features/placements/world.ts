@@ -81,6 +81,7 @@ export function original(version: number, change: Change = {}): SnapshotTemplate
     onSharedStorage: false,
     tags: '',
     pool: null,
+    configDigest: null,
     ...change,
   };
 }
