@@ -68,6 +68,12 @@ function diagnoseSqlite(file: string, error: unknown): Diagnosis {
       reason: 'it is locked by another process',
       advice: 'Stop that process or wait for it to finish.',
     };
+  if (code.startsWith('SQLITE_IOERR_SHM'))
+    return {
+      code: 'DATABASE_PATH',
+      reason: 'its file system is full, or does not support shared memory maps',
+      advice: 'Keep the database on a local disk with free space, not on a network or FUSE file system.',
+    };
   if (/^SQLITE_(CORRUPT|IOERR)/.test(code))
     return {
       code: 'DATABASE_DAMAGED',
@@ -185,6 +191,13 @@ function diagnosePostgresql(error: unknown): Diagnosis {
       code: 'DATABASE_PERMISSION_DENIED',
       reason: detail,
       advice: 'Make the user the owner of the database: ALTER DATABASE … OWNER TO …',
+    };
+  if (/CERT|UNABLE_TO_VERIFY/.test(code))
+    return {
+      code: 'DATABASE_REFUSED',
+      reason: `its TLS certificate is not trusted (${detail})`,
+      advice:
+        'Add sslrootcert=/path/to/ca.pem to DATABASE_URL, and use a host name that the certificate lists.',
     };
   const isProtocolViolation = code === '08P01';
   if (isProtocolViolation && detail.includes('startup parameter'))

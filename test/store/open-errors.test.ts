@@ -151,3 +151,29 @@ describe('openStore on PostgreSQL', () => {
     expect(inspect(error, { depth: 10 })).not.toContain('hunter2');
   });
 });
+
+describe('a mistake in the setup', () => {
+  const withCode = (code: string) => Object.assign(new Error('failed'), { code });
+
+  it('does not make SQLite on a file system without shared memory count as damaged', () => {
+    expect(explainSqliteError('hub.db', withCode('SQLITE_IOERR_SHMMAP')).code).toBe('DATABASE_PATH');
+  });
+
+  it.each(['DEPTH_ZERO_SELF_SIGNED_CERT', 'UNABLE_TO_VERIFY_LEAF_SIGNATURE'])(
+    'names the parameter for %s',
+    (code) => {
+      expect(explainPostgresqlError('postgresql://hub@127.0.0.1/hub', withCode(code)).message).toContain(
+        'sslrootcert',
+      );
+    },
+  );
+
+  it('is refused if it selects a PostgreSQL schema that would be ignored', async () => {
+    expect(await fail('postgresql://hub@127.0.0.1:1/hub?schema=hub')).toMatchObject({
+      code: 'DATABASE_URL_INVALID',
+    });
+    expect(await fail('postgresql://hub@127.0.0.1:1/hub?schema=public')).toMatchObject({
+      code: 'DATABASE_UNREACHABLE',
+    });
+  });
+});

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type pg from 'pg';
 import { z } from 'zod';
 import type { PrismaClient } from '../../../prisma/generated/sqlite/client.ts';
+import { tableNames } from '../../../prisma/generated/table-names.ts';
 import {
   buildUpdateCondition,
   feedEntriesSchema,
@@ -71,9 +72,6 @@ const clearRestoredFeedSql = `DELETE FROM changed_rows WHERE EXISTS (
     AND position <> pg_current_xact_id()
   )`;
 
-/** Tables whose writes are not tracked, because no API response depends on them. */
-const untrackedTables: ReadonlySet<string> = new Set(['_prisma_migrations', 'changed_rows']);
-
 /**
  * Installs the change feed triggers, replacing them if their definitions changed. Must run in the migration
  * transaction.
@@ -87,13 +85,9 @@ export async function installChangeTracking(client: pg.Client): Promise<void> {
      WHERE relnamespace = current_schema()::regnamespace AND relkind = 'r' GROUP BY relname`,
   );
   const namesOf = new Map(columns.rows.map(({ table, names }) => [table, names]));
-  const own = await client.query<{ table: string }>(
-    `SELECT tablename AS table FROM pg_tables
-     WHERE schemaname = current_schema() AND pg_has_role(tableowner, 'USAGE') ORDER BY tablename`,
-  );
   const desiredSql = [
     ...feedTriggers.map((write) => buildFeedTriggers(write, namesOf.get(write.table) ?? [])),
-    ...buildNotifyTriggers(own.rows.map(({ table }) => table)),
+    ...buildNotifyTriggers(tableNames.map(({ name }) => name).filter((name) => namesOf.has(name))),
   ].join('\n');
   const previous = await client.query<{ text: string }>(
     "SELECT obj_description('changed_rows'::regclass) AS text",
@@ -125,10 +119,11 @@ export async function dropChangeTracking(client: pg.Client): Promise<void> {
 function buildNotifyTriggers(tables: readonly string[]): string[] {
   const notifyFunction = `CREATE OR REPLACE FUNCTION noted_tables() RETURNS trigger LANGUAGE plpgsql AS $$
     BEGIN PERFORM pg_notify('${notifyChannel}', '${writePrefix}' || TG_TABLE_NAME); RETURN NULL; END $$;`;
-  const tracked = tables.filter((table) => !untrackedTables.has(table));
   return [
+    // Releases up to 0.5 also put the trigger on other people's tables.
+    'DROP FUNCTION IF EXISTS noted_tables CASCADE;',
     notifyFunction,
-    ...tracked.map(
+    ...tables.map(
       (table) =>
         `CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "${table}" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();`,
     ),

@@ -1,5 +1,6 @@
 import Database from 'better-sqlite3';
 import { z } from 'zod';
+import { tableNames } from '../../../prisma/generated/table-names.ts';
 import type { Revision, TableVersions } from '../revision.ts';
 
 const writeCountsSchema = z.array(z.tuple([z.string(), z.int()]));
@@ -39,19 +40,27 @@ export function installWriteCounters(database: Database.Database): void {
   database.exec(
     'CREATE TABLE IF NOT EXISTS write_counts (name TEXT PRIMARY KEY, number INTEGER NOT NULL) WITHOUT ROWID',
   );
-  database.exec('DELETE FROM write_counts WHERE name NOT IN (SELECT name FROM sqlite_master)');
-  const tables = database
-    .prepare(
-      `SELECT name FROM sqlite_master
-       WHERE type = 'table' AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\' AND name NOT IN ('_prisma_migrations', 'write_counts', 'changed_rows')`,
-    )
-    .pluck();
-  for (const table of tableNamesSchema.parse(tables.all())) database.exec(buildCounterTriggers(table));
+  const readNames = (sql: string) => tableNamesSchema.parse(database.prepare(sql).pluck().all());
+  const own = readNames("SELECT name FROM sqlite_master WHERE type = 'table'").filter((table) =>
+    tableNames.some(({ name }) => name === table),
+  );
+  // Releases up to 0.5 also counted the writes to other people's tables.
+  for (const table of readNames('SELECT name FROM write_counts').filter((name) => !own.includes(name))) {
+    for (const verb of verbs) database.exec(`DROP TRIGGER IF EXISTS "${nameTrigger(verb, table)}"`);
+    database.prepare('DELETE FROM write_counts WHERE name = ?').run(table);
+  }
+  for (const table of own) database.exec(buildCounterTriggers(table));
+}
+
+const verbs = ['INSERT', 'UPDATE', 'DELETE'];
+
+function nameTrigger(verb: string, table: string): string {
+  return `count_${verb.toLowerCase()}_${table}`;
 }
 
 function buildCounterTriggers(table: string): string {
-  const triggers = ['INSERT', 'UPDATE', 'DELETE'].map(
-    (verb) => `CREATE TRIGGER IF NOT EXISTS "count_${verb.toLowerCase()}_${table}" AFTER ${verb} ON "${table}"
+  const triggers = verbs.map(
+    (verb) => `CREATE TRIGGER IF NOT EXISTS "${nameTrigger(verb, table)}" AFTER ${verb} ON "${table}"
       BEGIN UPDATE write_counts SET number = number + 1 WHERE name = '${table}'; END;`,
   );
   return `INSERT INTO write_counts VALUES ('${table}', 0) ON CONFLICT DO NOTHING;\n${triggers.join('\n')}`;
