@@ -3,7 +3,8 @@ import { spawn } from 'node:child_process';
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { startDemo } from '../support/demo.ts';
 import { readBlocks } from '../support/markdown.ts';
 import { findSample, legacyClusters, createTempFolder, runHubInProcess } from './support.ts';
 
@@ -22,11 +23,11 @@ beforeAll(async () => {
 afterAll(() => temp.remove());
 
 /** Runs an example in the test directory and returns its output. */
-function runExample(code = ''): Promise<string> {
+function runExample(code = '', cwd = temp.folder): Promise<string> {
   const entry = pathToFileURL(join(root, 'src', 'index.ts')).href;
   const file = join(temp.folder, 'example.ts');
   writeFileSync(file, code.replaceAll("'template-hub'", `'${entry}'`));
-  const child = spawn(process.execPath, [file], { cwd: temp.folder, stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(process.execPath, [file], { cwd, stdio: ['ignore', 'pipe', 'pipe'] });
   let printed = '';
   child.stdout.on('data', (text: Buffer) => (printed += text.toString()));
   child.stderr.on('data', (text: Buffer) => (printed += text.toString()));
@@ -49,9 +50,11 @@ it('the import example in the library reference imports a legacy database', asyn
   expect(await runExample(examples[2])).toBe('{ clusters: 1, templates: 36, classes: 2, machines: 3 }');
 });
 
-it('the example in the README prints the copies of a template', async () => {
+it('the example in the README prints the copies of a template in the demo', async () => {
+  const demo = await startDemo();
+  onTestFinished(() => demo.close());
   const [example] = readBlocks('README.md', 'Library');
-  expect(await runExample(example?.code)).toContain('ubuntu-22.04-template-replica');
+  expect(await runExample(example?.code, demo.folder)).toContain('ubuntu-22.04-template-replica');
 });
 
 it('every example in the library reference has a test', () => {

@@ -40,6 +40,8 @@ test('the example front end lists and replicates the templates of the demo witho
   // Only the subscription reports the outcome.
   await expect.poll(() => page.getByRole('status').textContent()).toContain('SUCCEEDED');
   await expect.poll(() => copies.count()).toBe(2);
+  const nodes = await page.getByRole('heading', { level: 2 }).allInnerTexts();
+  expect(nodes).toEqual(nodes.toSorted());
 });
 
 test('the development proxy serves no other origin or host name, and no other file', async () => {

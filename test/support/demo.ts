@@ -48,6 +48,7 @@ export async function startDemo(options: { clock?: Clock } = {}) {
   };
   return {
     url,
+    folder: temp.folder,
     hub,
     simulator,
     clock,
