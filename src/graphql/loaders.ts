@@ -110,6 +110,7 @@ export interface Loaders {
   readonly proxmoxName: DataLoader<NameKey, string>;
   readonly steps: DataLoader<RowKey<StepQuery>, ReplicationStep | null>;
   readonly templateList: ListLoader<Prisma.TemplateFindManyArgs, Template>;
+  readonly changeList: ListLoader<Prisma.TemplateChangeFindManyArgs, TemplateChange>;
   readonly stepList: ListLoader<Prisma.ReplicationStepFindManyArgs, ReplicationStep>;
   readonly leftoverList: ListLoader<Prisma.LeftoverGuestFindManyArgs, LeftoverGuest>;
   readonly runList: ListLoader<Prisma.ReplicationRunFindManyArgs, ReplicationRun>;
@@ -178,6 +179,7 @@ export function createLoaders(options: LoaderOptions): Loaders {
     proxmoxName: createLoader((keys) => loadProxmoxNames(store, keys), ''),
     steps: createRowLoader(options, 'ReplicationStep'),
     templateList: createListLoader(options, 'Template'),
+    changeList: createListLoader(options, 'TemplateChange'),
     stepList: createListLoader(options, 'ReplicationStep'),
     leftoverList: createListLoader(options, 'LeftoverGuest'),
     runList: createListLoader(options, 'ReplicationRun'),

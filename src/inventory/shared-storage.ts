@@ -18,6 +18,11 @@ export function readCloneStorages(
   return splitNames(row?.cloneStorageNames ?? row?.storageNames ?? '');
 }
 
+/** Returns whether the stored result of `listCloneStorages` shows a disk of the host beside ordinary ones. */
+export function hasHostDisk(row: { cloneStorageNames: string | null; storageNames: string | null }): boolean {
+  return row.cloneStorageNames === '' && Boolean(row.storageNames);
+}
+
 /**
  * Returns whether all storages of a clone are shared, or undefined if there are none or an unknown one would decide.
  *

@@ -6,7 +6,7 @@ import type { Database } from '../store/database.ts';
 import { findCloneRefusal, readRevocations } from './cloneable.ts';
 import { wherePublished } from './lineage/publication.ts';
 import { isSameCluster, listCopyConditions } from './lineage/relatives.ts';
-import { areShared, readCloneStorages } from './shared-storage.ts';
+import { areShared, hasHostDisk, readCloneStorages } from './shared-storage.ts';
 
 /** Identifies a cluster. As in the REST API, `clusterId` takes precedence over `clusterIp`. */
 export interface ClusterFilter {
@@ -40,7 +40,10 @@ const columns = {
 export type ServableTemplate = Pick<Template, keyof typeof columns>;
 
 /** Lists the matching templates that may be cloned, sorted by ID. */
-async function findServable(prisma: Database, where: Prisma.TemplateWhereInput): Promise<ServableTemplate[]> {
+export async function findServable(
+  prisma: Database,
+  where: Prisma.TemplateWhereInput,
+): Promise<ServableTemplate[]> {
   const select = { ...columns, state: true, integrity: true } as const;
   const rows = await prisma.template.findMany({ where, select, orderBy: { id: 'asc' } });
   const isRevoked = await readRevocations(prisma, rows);
@@ -74,28 +77,32 @@ export async function findTemplatesByName(
 /** The locations of an original and its replicas. */
 export interface Distribution {
   readonly original: ServableTemplate;
-  /** The original followed by its replicas, which are sorted by ID. Excludes class templates. */
+  /** The original, its replicas sorted by ID, and then any stand-ins. Excludes class templates. */
   readonly instances: readonly ServableTemplate[];
   /** Other clusters that have an original with the same VMID, by ID or, without one, by address. */
   readonly otherClusters: readonly string[];
 }
 
-type OriginalFilter = ClusterFilter & { readonly vmid: number };
+export interface OriginalFilter extends ClusterFilter {
+  readonly vmid: number;
+  /** The same VMID can exist in several clusters. Those that have this node are preferred. */
+  readonly node?: string;
+}
 
 /**
  * Locates an original and its replicas by the VMID of the original or, failing that, of a replica. Returns null if the
  * original may not be served.
  */
-export async function findDistribution(
-  prisma: Database,
-  filter: OriginalFilter,
-): Promise<Distribution | null> {
-  const found = await toDistribution(prisma, await findInstances(prisma, filter));
+export async function findInstances(prisma: Database, filter: OriginalFilter): Promise<Distribution | null> {
+  const found = await toDistribution(
+    prisma,
+    await preferNode(prisma, await findCandidates(prisma, filter), filter),
+  );
   if (found) return found;
   const where = { ...whereCluster(filter), ...attachedReplica, vmid: filter.vmid };
-  const [replica] = await findServable(prisma, where);
+  const [replica] = await preferNode(prisma, await findServable(prisma, where), filter);
   if (!replica || replica.sourceVmid === null) return null;
-  const rows = await findInstances(prisma, { ...filter, vmid: replica.sourceVmid });
+  const rows = await findCandidates(prisma, { ...filter, vmid: replica.sourceVmid });
   return toDistribution(
     prisma,
     rows.filter((row) => isSameCluster(row, replica)),
@@ -103,7 +110,7 @@ export async function findDistribution(
 }
 
 /** Lists the originals with a VMID, which can exist in several clusters, and their replicas. */
-function findInstances(prisma: Database, { vmid, ...cluster }: OriginalFilter): Promise<ServableTemplate[]> {
+function findCandidates(prisma: Database, { vmid, ...cluster }: OriginalFilter): Promise<ServableTemplate[]> {
   return findServable(prisma, {
     ...whereCluster(cluster),
     isClassTemplate: false,
@@ -113,6 +120,17 @@ function findInstances(prisma: Database, { vmid, ...cluster }: OriginalFilter): 
       { isReplica: true, sourceVmid: vmid },
     ],
   });
+}
+
+async function preferNode(
+  prisma: Database,
+  rows: readonly ServableTemplate[],
+  { node: name }: OriginalFilter,
+): Promise<readonly ServableTemplate[]> {
+  if (name === undefined || new Set(rows.map(({ clusterId }) => clusterId)).size <= 1) return rows;
+  const nodes = await prisma.node.findMany({ where: { name }, select: { clusterId: true } });
+  const nearby = rows.filter((row) => nodes.some(({ clusterId }) => clusterId === row.clusterId));
+  return nearby.length > 0 ? nearby : rows;
 }
 
 async function toDistribution(
@@ -156,32 +174,29 @@ export async function readSharedWith(
 }
 
 /**
- * Finds the best template to clone for a node. The order of preference is: on the node itself, on shared
- * storage that the node has, on any online node. The original is preferred over an equally ranked replica. Returns
- * null if the original may not be served.
+ * Chooses the instance to clone to a node: the one on that node, or else one on shared storage that the node has.
+ * Returns null if Proxmox would refuse each of them. A node whose state is unknown is assumed to work.
  */
-export async function findNearestTemplate(
+export async function chooseNearest(
   prisma: Database,
-  { node: target, ...filter }: OriginalFilter & { readonly node: string },
+  { original: { clusterId }, instances }: Distribution,
+  target: string,
 ): Promise<ServableTemplate | null> {
-  const rows = await findInstances(prisma, filter);
-  const nodes = await prisma.node.findMany({
-    where: { clusterId: { in: [...new Set(rows.flatMap(({ clusterId }) => clusterId ?? []))] } },
-    select: { clusterId: true, name: true, state: true },
-  });
-  const findNode = (clusterId: string | null, name: string | null) =>
-    nodes.find((node) => node.clusterId === clusterId && node.name === name);
+  const nodes =
+    clusterId === null
+      ? []
+      : await prisma.node.findMany({ where: { clusterId }, select: { name: true, state: true } });
+  const findState = (node: string | null) => nodes.find(({ name }) => name === node)?.state;
+  if (findState(target) === 'OFFLINE') return null;
   const isShared = await readSharedWith(prisma, target);
-  const rank = (template: ServableTemplate) => {
-    const { clusterId, node } = template;
-    if (node === target) return 0;
-    const unreachable = findNode(clusterId, node)?.state === 'ONLINE' ? 0 : 2;
-    return (isShared(template) ? 1 : 2) + unreachable;
-  };
-  // The same VMID can exist in several clusters. Prefer those that have the node.
-  const nearby = rows.filter(({ clusterId }) => findNode(clusterId, target));
-  const distribution = await toDistribution(prisma, nearby.length > 0 ? nearby : rows);
-  return distribution?.instances.toSorted((a, b) => rank(a) - rank(b))[0] ?? null;
+  const usable = instances.filter((row) => !hasHostDisk(row) && findState(row.node) !== 'OFFLINE');
+  const shared = usable.filter(isShared);
+  return (
+    usable.find(({ node }) => node === target) ??
+    shared.find(({ node }) => findState(node) === 'ONLINE') ??
+    shared[0] ??
+    null
+  );
 }
 
 /** Matches the link copies of an original, including those of a build that the original has replaced. */

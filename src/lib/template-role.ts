@@ -44,3 +44,11 @@ export const whereActsAsOriginal = { isReplica: false, isClassTemplate: false } 
 
 /** The query condition for the role `replica`. */
 export const whereReplica = { isReplica: true, isClassTemplate: false } as const;
+
+/** The query condition for each role. */
+export const whereRole = {
+  original: { ...whereActsAsOriginal, sourceClusterId: null },
+  replica: whereReplica,
+  'link-copy': { ...whereActsAsOriginal, sourceClusterId: { not: null } },
+  'class-base': { isClassTemplate: true },
+} as const satisfies Record<TemplateRole, object>;

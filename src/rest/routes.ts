@@ -58,11 +58,13 @@ export interface RestRoute {
 
 const templateTables = ['templates', 'clusters', 'classes', 'nodes'];
 const lookupTables = [...templateTables, 'revoked_builds'];
+/** The tables that decide which of several namesakes serves a node. */
+const mergeTables = ['replication_policies', 'storages', 'families', 'family_versions', 'family_channels'];
 
 /** The REST routes by URL: four from the legacy API and one that looks up the template of a release channel. */
 export const restRoutes: Readonly<Record<string, RestRoute>> = {
   '/api/templates': createRoute(readListFilter, listTemplates, templateTables),
-  '/api/templates/nodes': createRoute(readOriginal, showNodes, lookupTables),
+  '/api/templates/nodes': createRoute(readOriginal, showNodes, [...lookupTables, ...mergeTables]),
   '/api/templates/stats': createRoute(readCluster, showStats, templateTables),
   '/api/templates/by-name/:name': createRoute(readTemplateName, listByName, lookupTables),
   // A scheduled revocation changes this response without a write.
@@ -100,7 +102,6 @@ function jsonResponse(
 function readListFilter({ query }: RestRequest): Variables {
   const values = readParameters(listParameters, query);
   return {
-    state: { ne: 'MISSING' },
     clusterId: equals(values.cluster_id),
     clusterIp: values.cluster_id === undefined ? equals(values.cluster_ip) : undefined,
     node: equals(values.node),

@@ -49,7 +49,7 @@ function parseStable(json: string): unknown {
 
 test.each([
   { file: 'README.md', requests: 7, mutates: true },
-  { file: 'docs/reference/graphql.md', requests: 7, mutates: true },
+  { file: 'docs/reference/graphql.md', requests: 11, mutates: true },
   { file: 'docs/reference/rest.md', requests: 7, mutates: false },
 ])('the examples of $file work in the demo', async ({ file, requests, mutates }) => {
   const demo = await startDemo();

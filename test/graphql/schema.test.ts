@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
+  introspectionFromSchema,
   isEnumType,
   isInputObjectType,
   isInterfaceType,
@@ -68,4 +69,25 @@ test('the schema contains the required queries, mutations and types', () => {
     expect.arrayContaining(['replicate', 'registerClassTemplate']),
   );
   for (const name of ['Template', 'NodeDistribution', 'Stats']) expect(schema.getType(name)).toBeDefined();
+});
+
+test('the core comes first', () => {
+  const [queries, mutations] = [schema.getQueryType(), schema.getMutationType()].map((type) =>
+    Object.keys(type?.getFields() ?? {}),
+  );
+  expect(queries?.slice(0, 4)).toEqual(['templates', 'template', 'nodeDistribution', 'stats']);
+  expect(mutations?.slice(0, 2)).toEqual(['replicate', 'registerClassTemplate']);
+});
+
+test('directives have only the locations of the published specification', () => {
+  const { __schema: introspected } = introspectionFromSchema(schema);
+  expect(
+    Object.fromEntries(introspected.directives.map(({ name, locations }) => [name, locations.toSorted()])),
+  ).toEqual({
+    deprecated: ['ARGUMENT_DEFINITION', 'ENUM_VALUE', 'FIELD_DEFINITION', 'INPUT_FIELD_DEFINITION'],
+    include: ['FIELD', 'FRAGMENT_SPREAD', 'INLINE_FRAGMENT'],
+    oneOf: ['INPUT_OBJECT'],
+    skip: ['FIELD', 'FRAGMENT_SPREAD', 'INLINE_FRAGMENT'],
+    specifiedBy: ['SCALAR'],
+  });
 });

@@ -55,7 +55,7 @@ test.each([
     await hub.store.prisma.template.updateMany({ where: { vmid: 100 }, data });
     const original = { vmid: 9000 };
     expect(await lookUp()).toEqual({
-      nearest: original,
+      nearest: null,
       named: [original],
       distribution: { nodes: [original] },
     });
@@ -90,7 +90,7 @@ test("a published base with the original's name is no copy of it, also after its
 
   const original = { vmid: 9000 };
   expect(await lookUp()).toEqual({
-    nearest: original,
+    nearest: null,
     named: [original],
     distribution: { nodes: [original] },
   });
@@ -134,5 +134,5 @@ test('shared storage counts only on the nodes that have it', async () => {
     (await hub.query(`{ found: nearestTemplate(vmid: 9000, node: "${node}") { ${field} } }`)).data;
   expect(await find('pve3', 'vmid')).toEqual({ found: { vmid: 100 } });
   expect(await find('pve3', 'onSharedStorage(node: "pve3")')).toEqual({ found: { onSharedStorage: true } });
-  expect(await find('pve4', 'onSharedStorage(node: "pve4")')).toEqual({ found: { onSharedStorage: false } });
+  expect(await find('pve4', 'vmid')).toEqual({ found: null });
 });

@@ -62,7 +62,7 @@ export function describeStats(stats: StatsView): Block[] {
     pluralize(replicaTemplates, 'replica'),
     pluralize(classTemplates, 'class template'),
   ];
-  const missing = missingTemplates > 0 ? `, ${missingTemplates} of them missing` : '';
+  const missing = missingTemplates > 0 ? `. Not counted: ${missingTemplates} deleted` : '';
   const rows = stats.templatesByNode.map((entry) => [
     entry.node ?? 'unknown',
     entry.count,
@@ -71,7 +71,7 @@ export function describeStats(stats: StatsView): Block[] {
   const size = formatSize(stats.totalBytes);
   return [
     createTable(['node', 'templates', 'size'], rows),
-    `${pluralize(stats.totalTemplates, 'template')} (${parts.join(', ')})${missing}${size === null ? '' : `, ${size}`}`,
+    `${pluralize(stats.totalTemplates, 'template')} (${parts.join(', ')})${size === null ? '' : `, ${size}`}${missing}`,
     ...stats.clusters.flatMap(describeStatusWarning),
   ];
 }

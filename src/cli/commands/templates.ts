@@ -19,6 +19,8 @@ interface ListOptions extends ClusterOptions {
   readonly name?: string;
   readonly vmid?: number;
   readonly role?: 'original' | 'replica' | 'class';
+  /** Set by `show`, which also explains a VMID that is gone. */
+  readonly includeDeleted?: boolean;
 }
 
 export function registerTemplate(group: Command, context: CliContext): void {
@@ -71,8 +73,9 @@ async function findTemplates(options: ListOptions, context: CliContext): Promise
 }
 
 function buildFilter(options: ListOptions): TemplateFilter {
-  const { cluster, node, name, vmid, role } = options;
+  const { cluster, node, name, vmid, role, includeDeleted } = options;
   return {
+    ...(includeDeleted && { OR: [{ state: { eq: 'MISSING' } }, {}] }),
     ...(cluster !== undefined && { clusterId: { eq: cluster } }),
     ...(node !== undefined && { node: { eq: node } }),
     ...(name !== undefined && { name: { eq: name } }),
@@ -83,7 +86,7 @@ function buildFilter(options: ListOptions): TemplateFilter {
 }
 
 async function printTemplate(vmid: number, options: ListOptions, context: CliContext): Promise<void> {
-  const templates = await findTemplates({ ...options, vmid }, context);
+  const templates = await findTemplates({ ...options, vmid, includeDeleted: true }, context);
   if (templates.length === 0)
     throw new CommandFailed('TEMPLATE_NOT_FOUND', `No template found with VMID ${vmid}.`);
   if (options.json) return writeJson(context.stdout, templates);
@@ -200,7 +203,7 @@ export type TemplateView = ResultOf<typeof pageDocument>['templates']['nodes'][n
 
 const pageDocument = graphql(`
   query ($where: TemplateWhere, $after: String) {
-    templates(where: $where, orderBy: [{ field: DATABASE_ID, direction: ASC }], first: 100, after: $after) {
+    templates(where: $where, first: 100, after: $after) {
       nodes {
         databaseId
         name

@@ -49,12 +49,14 @@ export {
   type EvaluatedOriginal,
   type Evaluation,
 } from './evaluate.ts';
+export { findDistribution } from './lookups.ts';
 export { avoidAliases, isAliasName, listLostNames, toShown, type DesiredName } from './names.ts';
 export { findAliasObstacle, recordNamesakes, recordUsedAliases, suggestAlias } from './namesakes.ts';
 export {
   findObstacle,
   countPlacements,
   listPlacements,
+  needsReplica,
   type NodePlacement,
   type Placement,
   type PlacementCount,

@@ -141,6 +141,11 @@ function isUnderWay({ status, isBlocked }: Lack, { isDue = false }: PlacementFac
   return status === 'WAITING' || status === 'IN_PROGRESS' || (isDue && !isBlocked);
 }
 
+/** Returns whether a node is known to lack a replica that it should have. */
+export function needsReplica({ lack, exclusion, required }: NodePlacement): boolean {
+  return required && !exclusion && lack !== undefined && lack.status !== 'UNKNOWN';
+}
+
 /** Returns why a node cannot get a usable template or a further replica, if that will not change by itself. */
 export function findObstacle({ lack, isUsable, integrity, original }: NodePlacement): Reason | undefined {
   if (!isUsable && (original || !lack) && integrity !== 'DRIFTED')

@@ -1,6 +1,8 @@
 import type { InputRef } from '@pothos/core';
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import type { Clock } from '../../lib/clock.ts';
 import { isStorable } from '../../lib/validation.ts';
+import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import { findClusterColumn } from '../../store/access-scope.ts';
 import { getScopeCondition } from '../../store/scoped-store.ts';
 import type { Store } from '../../store/store.ts';
@@ -26,6 +28,7 @@ export interface Where extends FilterObject {
 /** The model that a filter applies to, in the caller's scoped store. */
 export interface FilterTarget {
   readonly store: Store;
+  readonly clock: Clock;
   readonly model: Prisma.ModelName;
   /** The distinct values of the columns that this filter has read, keyed by `Model.column`. */
   readonly texts: Map<string, string[]>;
@@ -52,6 +55,32 @@ export function columnFilter(column: string, type: InputRef, description: string
   };
 }
 
+/** Defines a filter field for a column that holds a list of words, each of which matches only as a whole. */
+export function wordFilter(column: string, type: InputRef, description: string): FilterField {
+  return {
+    description,
+    type: () => type,
+    translate: async ({ eq, ne, in: oneOf, notIn }: FilterOperators, target) => {
+      // LIKE cannot match a whole word in the same way on both databases, so the distinct lists are searched here.
+      const lists = await listTexts(column, target);
+      const hasAny = (words: readonly Scalar[]) => {
+        const matching = lists.filter((list) => splitNames(list).some((word) => words.includes(word)));
+        return translateOperators({ in: matching }, column, target);
+      };
+      const wanted = [...(isDefined(eq) ? [[eq]] : []), ...(isDefined(oneOf) ? [oneOf] : [])];
+      const unwanted = [...(isDefined(ne) ? [ne] : []), ...(notIn ?? [])];
+      return all([...(await Promise.all(wanted.map(hasAny))), not(await hasAny(unwanted))]);
+    },
+  };
+}
+
+/** Returns whether a value satisfies the operators `eq`, `ne`, `in` and `notIn`. */
+export function matchesValue({ eq, ne, in: oneOf, notIn }: FilterOperators, value: Scalar): boolean {
+  return (
+    (eq ?? value) === value && ne !== value && (oneOf?.includes(value) ?? true) && !notIn?.includes(value)
+  );
+}
+
 /** Defines a nested filter on a to-one relation. A row never matches if its related row is absent or hidden. */
 export function relationFilter(
   relation: string,
@@ -76,10 +105,10 @@ export function relationFilter(
 export function translateFilter(
   where: Where,
   fields: FilterFields,
-  { store, model }: Pick<FilterTarget, 'store' | 'model'>,
+  { store, clock, model }: Omit<FilterTarget, 'texts'>,
 ): Promise<Condition> {
   validateFilter(where, fields);
-  return translateWhere(where, fields, { store, model, texts: new Map() });
+  return translateWhere(where, fields, { store, clock, model, texts: new Map() });
 }
 
 /**
@@ -116,7 +145,7 @@ function countValues(condition: unknown): number {
   return Object.values(condition).reduce((sum: number, part) => sum + countValues(part), 0);
 }
 
-function isGroup(input: FilterValue): input is FilterObject {
+export function isGroup(input: FilterValue): input is FilterObject {
   return typeof input === 'object' && input !== null && !Array.isArray(input) && !(input instanceof Date);
 }
 

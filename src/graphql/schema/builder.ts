@@ -105,15 +105,18 @@ export const builder = new SchemaBuilder<{
 builder.addScalarType('BigInt', GraphQLBigInt);
 builder.addScalarType('DateTime', GraphQLDateTime);
 builder.addScalarType('JSON', GraphQLJSON);
-builder.queryType({ description: 'Read operations.' });
+builder.queryType({
+  description:
+    'Read operations. Begin with `templates` to list the inventory, `template` for one of them, `nodeDistribution` for the nodes that have one, and `stats` for totals. The other fields follow by feature.',
+});
 builder.mutationType({
   authScopes: { writer: true },
   description:
-    'Write operations. Each mutation takes one input object. Errors that the client can correct are returned in `userErrors`.',
+    'Write operations. Begin with `replicate`, which copies templates to nodes, and `registerClassTemplate`. The other fields follow by feature. Each mutation takes one input object. Errors that the client can correct are returned in `userErrors`.',
 });
 builder.subscriptionType({
   description:
-    'Subscriptions deliver live updates as server-sent events. The current state is sent first, followed by changes.',
+    'Subscriptions deliver live updates as server-sent events. The current state is sent first, followed by changes. WebSockets and multipart responses are not supported.',
 });
 
 /** Defines an enum from a map of its values to their descriptions. GraphQL shows the values in upper case. */

@@ -1,5 +1,5 @@
 import type * as stored from '../../../prisma/generated/sqlite/enums.ts';
-import { defineEnum } from './builder.ts';
+import { builder, defineEnum } from './builder.ts';
 
 export const GuestKind = defineEnum<stored.GuestKind>('GuestKind', {
   description: 'Proxmox guest type.',
@@ -7,6 +7,23 @@ export const GuestKind = defineEnum<stored.GuestKind>('GuestKind', {
     QEMU: 'A virtual machine.',
     LXC: 'A container.',
   },
+});
+
+export const TemplateRole = builder.enumType('TemplateRole', {
+  description: 'What a template is. Each template has exactly one role.',
+  values: {
+    ORIGINAL: {
+      value: 'original',
+      description: 'A template that someone created, or that was built from a cloud image.',
+    },
+    REPLICA: { value: 'replica', description: 'A copy of an original or link copy in the same cluster.' },
+    LINK_COPY: {
+      value: 'link-copy',
+      description:
+        'A copy from another cluster. Its own cluster treats it as an original, and `stats` counts it as one.',
+    },
+    CLASS_BASE: { value: 'class-base', description: 'A base template of a class, on any node.' },
+  } as const,
 });
 
 export const TemplateState = defineEnum<stored.TemplateState>('TemplateState', {

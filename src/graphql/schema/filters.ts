@@ -28,6 +28,17 @@ export const StringFilter = builder.inputType('StringFilter', {
   }),
 });
 
+export const WordFilter = builder.inputType('WordFilter', {
+  description:
+    'Filter for a list of words, which are compared as a whole and case-sensitively. All specified operators must match.',
+  fields: (t) => ({
+    eq: t.string({ description: 'Matches lists that have this word.' }),
+    ne: t.string({ description: 'Matches lists that lack this word.' }),
+    in: t.stringList({ description: 'Matches lists that have any of these words.' }),
+    notIn: t.stringList({ description: 'Matches lists that have none of these words.' }),
+  }),
+});
+
 export const IntFilter = builder.inputType('IntFilter', {
   description: 'Integer filter. All specified operators must match.',
   fields: (t) => ({
@@ -79,6 +90,8 @@ export const BooleanFilter = builder.inputType('BooleanFilter', {
 });
 
 export const TemplateStateFilter = defineEnumFilter(enums.TemplateState, 'Template state');
+
+export const TemplateRoleFilter = defineEnumFilter(enums.TemplateRole, 'Template role');
 
 export const IntegrityFilter = defineEnumFilter(enums.Integrity, 'Integrity');
 

@@ -1,5 +1,6 @@
 import type { GraphQLSchema } from 'graphql';
 import { builder } from './builder.ts';
+import { presentSchema } from './presentation.ts';
 import './access/mutations.ts';
 import './access/types.ts';
 import './classes/mutations.ts';
@@ -45,5 +46,5 @@ let schema: GraphQLSchema | undefined;
 
 /** Builds the schema once per process. It holds no state: resolvers get their dependencies from the context. */
 export function createSchema(): GraphQLSchema {
-  return (schema ??= builder.toSchema());
+  return (schema ??= presentSchema(builder.toSchema()));
 }

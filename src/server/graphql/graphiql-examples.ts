@@ -53,8 +53,8 @@ export function createGraphiqlTabs(example: GraphiqlExample): readonly string[] 
 const templatesTab = `# List original templates and their replicas.
 query Templates {
   templates(
-    where: { isReplica: { eq: false }, isClassTemplate: { eq: false } }
-    orderBy: [{ field: NAME, direction: ASC }]
+    where: { role: { eq: ORIGINAL } }
+    orderBy: { field: NAME }
     first: 20
   ) {
     totalCount

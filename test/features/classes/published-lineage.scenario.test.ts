@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createClassService } from '../../../src/features/classes/service.ts';
 import { createFamilyService } from '../../../src/features/families/index.ts';
-import { findNearestTemplate } from '../../../src/inventory/template-lookup.ts';
+import { findInstances } from '../../../src/inventory/template-lookup.ts';
 import { createTestEnvironment, silentLogger } from '../../support/environment/environment.ts';
 import { buildClassWorld, clusterId, original } from './support/class-world.ts';
 
@@ -51,7 +51,9 @@ test('published content reaches no replica, lookup, family or other class, even 
     const own = { isClassTemplate: true, sourceVmid: original, classId: null, versionId: null };
     const base = { ...own, state: 'PRESENT', integrity: 'VERIFIED', assignedName: null };
     expect(published).toMatchObject([base, base]);
-    const nearest = await findNearestTemplate(store.prisma, { clusterId, vmid: original, node: 'pve2' });
+    const nearest = (await findInstances(store.prisma, { clusterId, vmid: original }))?.instances.find(
+      ({ node }) => node === 'pve2',
+    );
     expect(nearest).toMatchObject({ node: 'pve2', isReplica: true });
     const machines = await store.prisma.classMachine.findMany();
     expect(listContents([nearest?.vmid ?? 0, ...machines.map(({ vmid }) => vmid)])).toEqual(

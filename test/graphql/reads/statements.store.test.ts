@@ -277,6 +277,8 @@ describe.each([localAdmin, restricted])('for the caller $name', (caller) => {
     '{ nodeDistribution(vmid: 100) { nodes { node template { tags cluster { name } } } } }',
     '{ nodeDistribution(vmid: 102) { nodes { cloneable } } }',
     '{ templates { nodes { clusterNode { state templates { cluster { name } } } } } }',
+    '{ clusters { templates { role cluster { name } } } }',
+    '{ templates { nodes { changes { kind } } } }',
     '{ templateChanges { nodes { template { source { name } } } } }',
     // These lists share a loader. In one query, they would need one batch or two, depending on when their rows arrive.
     '{ clusters { templateCount nodes { memoryUsed } } }',

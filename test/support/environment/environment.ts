@@ -74,6 +74,8 @@ export interface TestEnvironment {
   random: Random;
   /** A temporary folder, which `close` deletes. */
   folder: string;
+  /** The URL of the initial database. */
+  databaseUrl: string;
   /** Creates a server without starting it. */
   boot(
     options?: { killAt?: KillPoint; stall?: Omit<Stall, 'clock'>; store?: Store } & Pick<
@@ -127,6 +129,7 @@ export async function createTestEnvironment(options: EnvironmentOptions): Promis
     simulator,
     random,
     folder,
+    databaseUrl: url,
     store: await openFresh(url, options),
     connect: () => openTestStore({ url, secretKeys: options.secretKeys ?? secretKeys }),
     boot: ({

@@ -122,12 +122,7 @@ const namesDocument = graphql(`
     templates(
       first: 100
       orderBy: [{ field: NAME, direction: ASC }]
-      where: {
-        clusterId: { eq: $clusterId }
-        isReplica: { eq: false }
-        isClassTemplate: { eq: false }
-        state: { ne: MISSING }
-      }
+      where: { clusterId: { eq: $clusterId }, isReplica: { eq: false }, isClassTemplate: { eq: false } }
     ) {
       nodes {
         versionedName

@@ -6,8 +6,6 @@ export interface SnippetOptions {
     readonly vmid: number;
     readonly node: string | null;
     readonly kind: Clone['kind'];
-    /** Whether it is on shared storage that the target node has. */
-    readonly onSharedStorage: boolean | null;
   };
   /** The aliases that serve the template's version, on each node. */
   readonly aliases: readonly { readonly name: string; readonly clusterId: string; readonly node: string }[];
@@ -24,18 +22,17 @@ export interface SnippetOptions {
 
 /**
  * Builds examples for cloning a template, plus a VMID lookup. All of them keep the template's hardware, so they work
- * whatever its drives are. A copy on local storage is cloned on its own node.
+ * whatever its drives are.
  */
 export function buildSnippets({ nearest, aliases, clusterId, vmid, node, origin, curl }: SnippetOptions) {
   const { kind } = nearest;
   const holder = nearest.node ?? node;
-  const target = nearest.onSharedStorage ? node : holder;
   const alias = aliases.find((alias) => alias.clusterId === clusterId && alias.node === holder);
-  const clone = { kind, source: alias?.name ?? { vmid: nearest.vmid, node: holder }, target };
+  const clone = { kind, source: alias?.name ?? { vmid: nearest.vmid, node: holder }, target: node };
   const command = `${kind === 'QEMU' ? 'qm' : 'pct'} clone ${nearest.vmid} $(pvesh get /cluster/nextid)`;
   const query = `{ nearestTemplate(clusterId: ${JSON.stringify(clusterId)}, vmid: ${vmid}, node: ${JSON.stringify(node)}) { vmid node } }`;
   return {
-    shell: `# on ${holder}\n${command}${target === holder ? '' : ` --target ${target}`}`,
+    shell: `# on ${holder}\n${command}${node === holder ? '' : ` --target ${node}`}`,
     terraform: buildTerraformRecipe(clone),
     ansible: buildAnsibleRecipe(clone),
     lookup: `${curl} ${origin}/graphql -H 'content-type: application/json' \\\n  -d '${JSON.stringify({ query })}'`,

@@ -15,7 +15,6 @@ const nearestDocument = graphql(`
       vmid
       node
       kind
-      onSharedStorage(node: $node)
     }
   }
 `);
@@ -49,14 +48,13 @@ export function CloneSnippets({ template }: { template: TemplateRow }) {
       </label>
       <QueryResult result={result}>
         {({ nearestTemplate: nearest }) => {
-          if (!nearest) return <p>No copy of this template is available to clone.</p>;
+          if (!nearest) return <p>{`No copy of this template can be cloned to ${node}.`}</p>;
           const server = { origin: toAbsoluteUrl('/').slice(0, -1), curl: curlCommand.value };
           const snippets = buildSnippets({ ...variables, ...server, nearest, aliases });
           return (
             <>
               <p>
                 {`The nearest copy is template ${nearest.vmid} on ${nearest.node ? `node ${nearest.node}` : 'an unknown node'}.`}
-                {nearest.node !== node && !nearest.onSharedStorage && ' It can be cloned only there.'}
               </p>
               {tools.map(([tool, label]) => (
                 <details key={tool} open={tool === 'shell'}>

@@ -12,7 +12,7 @@ import { getTemplatePath, TemplateTag } from './template-tag.tsx';
 const lineageDocument = graphql(
   `
     query TemplateLineage($related: [TemplateWhere!], $after: String) {
-      templates(first: 100, after: $after, where: { state: { ne: MISSING }, OR: $related }) {
+      templates(first: 100, after: $after, where: { OR: $related }) {
         pageInfo {
           hasNextPage
           endCursor

@@ -86,7 +86,7 @@ const originalsDocument = graphql(
         orderBy: [{ field: NAME, direction: ASC }]
         where: {
           isClassTemplate: { eq: false }
-          OR: [{ isReplica: { eq: false }, state: { ne: MISSING } }, { state: { eq: ORPHANED } }]
+          OR: [{ isReplica: { eq: false } }, { state: { eq: ORPHANED } }]
         }
       ) {
         totalCount

@@ -19,6 +19,11 @@ function toBytes(bytes: number | null | undefined): bigint | null {
   return bytes === null || bytes === undefined ? null : BigInt(Math.round(bytes));
 }
 
+const existingTemplates = {
+  where: { ...whereListed, state: { not: 'MISSING' } },
+  orderBy: { vmid: 'asc' },
+} as const;
+
 const storageOrder: Prisma.StorageOrderByWithRelationInput[] = [{ node: 'asc' }, { name: 'asc' }];
 
 export const ClusterRef = builder.prismaNode('Cluster', {
@@ -132,8 +137,16 @@ builder.prismaObjectFields('Cluster', (t) => ({
     resolve: (query, { id }, _args, { loaders }) =>
       loaders.storageList.load({ parent: { clusterId: id }, query: { ...query, orderBy: storageOrder } }),
   }),
+  templates: t.prismaField({
+    type: ['Template'],
+    complexity: { field: 1, multiplier: 50 },
+    description:
+      'The templates that exist in the cluster, sorted by VMID. To filter them or to read them in pages, use `Query.templates`.',
+    resolve: (query, { id }, _args, { loaders }) =>
+      loaders.templateList.load({ parent: { clusterId: id }, query: { ...query, ...existingTemplates } }),
+  }),
   templateCount: t.relationCount('templates', {
-    where: { ...whereListed, state: { not: 'MISSING' } },
+    where: existingTemplates.where,
     description:
       'Number of originals, replicas and class templates in the cluster. Templates that no longer exist in Proxmox are not counted.',
   }),
@@ -197,7 +210,7 @@ builder.prismaObjectField('Node', 'templates', (t) =>
     resolve: (query, { clusterId, name: node }, _args, { loaders }) =>
       loaders.templateList.load({
         parent: { clusterId, node },
-        query: { ...query, where: { ...whereListed, state: { not: 'MISSING' } }, orderBy: { vmid: 'asc' } },
+        query: { ...query, ...existingTemplates },
       }),
   }),
 );

@@ -1,6 +1,7 @@
-import type { Prisma, TemplateChange } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Prisma, Template, TemplateChange } from '../../../../prisma/generated/sqlite/client.ts';
 import { isUnchanged, type TableVersions } from '../../../store/revision.ts';
 import type { GraphqlContext } from '../../context.ts';
+import { RequestError } from '../../errors.ts';
 import { validateFilterValues } from '../../reads/filters.ts';
 import { newestFirst, pageComplexity, resolvePage } from '../../reads/pagination.ts';
 import { watch } from '../../subscriptions/watch.ts';
@@ -10,7 +11,8 @@ import { nodeOptions } from '../fields.ts';
 
 export const TemplateChangeRef = builder.prismaNode('TemplateChange', {
   ...nodeOptions,
-  select: {},
+  // `Template.changes` sorts by the ID.
+  select: { id: true },
   description: "An entry in a template's change history.",
   fields: (t) => ({
     databaseId: t.exposeInt('id', {
@@ -77,6 +79,47 @@ builder.queryField('templateChanges', (t) =>
     { name: 'TemplateChangeEdge', description: 'A template change and its cursor.' },
   ),
 );
+
+builder.prismaObjectField('Template', 'changes', (t) =>
+  t.prismaField({
+    type: ['TemplateChange'],
+    args: {
+      first: t.arg.int({
+        required: true,
+        defaultValue: 20,
+        description: 'Maximum number of changes to return.',
+      }),
+    },
+    complexity: pageComplexity,
+    description: 'The changes of the template and of the copies that were made of it, newest first.',
+    resolve: async (query, template, { first }, context) => {
+      if (first < 0) throw new RequestError('BAD_USER_INPUT', '"first" must not be negative.');
+      const lists = [template, ...(await loadCopies(template, context))].map(({ id: templateId }) =>
+        context.loaders.changeList.load({ parent: { templateId }, query }),
+      );
+      return (await Promise.all(lists))
+        .flat()
+        .sort((a, b) => b.id - a.id)
+        .slice(0, first);
+    },
+  }),
+);
+
+/** Loads the replicas, class bases and link copies of a template, including deleted ones. */
+async function loadCopies(template: Template, { loaders }: GraphqlContext): Promise<Template[]> {
+  const { clusterId: sourceClusterId, vmid: sourceVmid, buildId, name } = template;
+  const [local, remote] = await Promise.all([
+    loaders.replicas.load({ template, query: {} }),
+    sourceClusterId === null
+      ? []
+      : loaders.templateList.load({
+          parent: { sourceClusterId, sourceVmid },
+          query: { where: { isReplica: false } },
+        }),
+  ]);
+  // A link copy of another build and name is one of an earlier template with this VMID.
+  return [...local, ...remote.filter((copy) => copy.buildId === buildId || copy.name === name)];
+}
 
 /** How often to poll for changes made by other servers. */
 const pollIntervalMs = 1000;

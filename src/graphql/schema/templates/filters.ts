@@ -1,13 +1,21 @@
 import type { InputRef } from '@pothos/core';
 import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
+import { needsReplica, readEvaluation } from '../../../features/placements/index.ts';
 import { listCopyConditions } from '../../../inventory/lineage/relatives.ts';
+import { whereRole } from '../../../lib/template-role.ts';
+import { whereListed } from '../../../store/clusters.ts';
 import { all, any, not, type Condition } from '../../reads/conditions.ts';
 import type { Order } from '../../reads/cursors.ts';
 import {
   columnFilter,
+  isDefined,
+  isGroup,
+  matchesValue,
   relationFilter,
+  translateFilter,
   translateOperators,
   translateWhere,
+  wordFilter,
   type FilterFields,
   type FilterOperators,
   type FilterTarget,
@@ -25,7 +33,9 @@ import {
   IntFilter,
   NodeStateFilter,
   StringFilter,
+  TemplateRoleFilter,
   TemplateStateFilter,
+  WordFilter,
 } from '../filters.ts';
 
 const clusterFilter = {
@@ -59,7 +69,7 @@ const ClassWhere = defineFilterInput(
   classFilter,
 );
 
-export const templateFilter: FilterFields = {
+const templateFilter: FilterFields = {
   databaseId: columnFilter('id', IntFilter, 'Database ID (`id` in the REST API).'),
   name: {
     description:
@@ -72,8 +82,28 @@ export const templateFilter: FilterFields = {
   clusterId: columnFilter('clusterId', StringFilter, 'Cluster ID, as defined in the clusters file.'),
   node: columnFilter('node', StringFilter, 'Node that hosts the template.'),
   kind: columnFilter('kind', GuestKindFilter, 'Whether the template is a VM or a container.'),
-  state: columnFilter('state', TemplateStateFilter, 'Last known state of the template.'),
+  state: columnFilter(
+    'state',
+    TemplateStateFilter,
+    'Last known state of the template. Deleted templates match only if `MISSING` is asked for.',
+  ),
   integrity: columnFilter('integrity', IntegrityFilter, 'Result of the integrity checks.'),
+  role: {
+    description: 'Role of the template.',
+    type: () => TemplateRoleFilter,
+    translate: async (operators: FilterOperators) =>
+      any(Object.entries(whereRole).flatMap(([role, where]) => (matchesValue(operators, role) ? where : []))),
+  },
+  tag: wordFilter('tags', WordFilter, 'Tags in Proxmox.'),
+  pool: columnFilter('pool', StringFilter, 'Proxmox resource pool that contains the template.'),
+  osType: columnFilter('osType', StringFilter, 'Operating system type (`ostype` in Proxmox).'),
+  storage: wordFilter('storageNames', WordFilter, "Storages that hold the template's disks."),
+  needsReplica: {
+    description:
+      'Whether the template is an original that some node still needs: its copy there is missing, outdated, on its way, blocked or failed.',
+    type: () => BooleanFilter,
+    translate: translateNeed,
+  },
   isReplica: columnFilter('isReplica', BooleanFilter, 'Whether the template is a replica.'),
   isClassTemplate: columnFilter(
     'isClassTemplate',
@@ -135,6 +165,39 @@ export const templateFilter: FilterFields = {
     translate: translateNodeState,
   },
 };
+
+/**
+ * Translates the filter of a list. Omits the templates of removed clusters, and deleted ones unless the filter asks for them.
+ * @throws {RequestError} `BAD_USER_INPUT` if the filter exceeds a size limit or contains an out-of-range value.
+ */
+export async function translateTemplateFilter(
+  where: Where,
+  { store, clock }: Pick<FilterTarget, 'store' | 'clock'>,
+): Promise<Prisma.TemplateWhereInput> {
+  const filter = await translateFilter(where, templateFilter, { store, clock, model: 'Template' });
+  return { AND: [whereListed, asksForMissing(where) ? {} : { state: { not: 'MISSING' } }, filter] };
+}
+
+/** A filter that merely excludes another state does not ask for deleted templates. */
+function asksForMissing({ state, missingSince, AND, OR, NOT }: Where, isNegated = false): boolean {
+  const { eq, ne, in: oneOf, notIn }: FilterOperators = isGroup(state) ? state : {};
+  const named = isNegated ? [ne, notIn] : [eq, oneOf];
+  return (
+    named.flat().includes('MISSING') ||
+    isDefined(missingSince) ||
+    [...(AND ?? []), ...(OR ?? [])].some((part) => asksForMissing(part, isNegated)) ||
+    (isDefined(NOT) && asksForMissing(NOT, !isNegated))
+  );
+}
+
+async function translateNeed(operators: FilterOperators, target: FilterTarget): Promise<Condition> {
+  const { clusters } = await readEvaluation(target);
+  const ids = clusters.flatMap(({ originals }) =>
+    originals.flatMap(({ id, placements }) => (placements.some(needsReplica) ? id : [])),
+  );
+  const values = operators.isNull ? [] : [true, false].filter((value) => matchesValue(operators, value));
+  return any(values.map((value) => ({ id: value ? { in: ids } : { notIn: ids } })));
+}
 
 async function translateName(
   { ne, notIn, ...others }: FilterOperators,
@@ -228,7 +291,12 @@ export const TemplateOrder = builder.inputType('TemplateOrder', {
   description: 'A sort criterion for templates.',
   fields: (t) => ({
     field: t.field({ type: TemplateOrderField, required: true, description: 'Field to sort by.' }),
-    direction: t.field({ type: OrderDirection, required: true, description: 'Sort direction.' }),
+    direction: t.field({
+      type: OrderDirection,
+      required: true,
+      defaultValue: 'asc',
+      description: 'Sort direction.',
+    }),
   }),
 });
 

@@ -1,6 +1,6 @@
+import { findDistribution } from '../../../features/placements/index.ts';
 import {
-  findDistribution,
-  findNearestTemplate,
+  chooseNearest,
   findTemplatesByName,
   whereRemoteCopyOf,
   type Distribution,
@@ -28,18 +28,20 @@ builder.queryFields((t) => ({
     type: 'Template',
     nullable: true,
     args: {
-      vmid: t.arg.int({ required: true, description: 'VMID of the original template.' }),
+      vmid: t.arg.int({ required: true, description: 'VMID of the original template or of a replica.' }),
       node: t.arg.string({ required: true, description: 'Node on which the clone will be created.' }),
       ...clusterArguments,
     },
     description:
-      'Returns the template (original or replica) that is the best source for a clone on the given node, or null if none exists. Revoked versions, outdated replicas and templates that are not verified are excluded.',
-    resolve: async (query, _parent, args, { prisma }) => {
+      'Returns the template to clone for a node: the one on that node, or else one on shared storage that it has. Null if Proxmox can clone none to the node. The candidates are those of `nodeDistribution`. Revoked versions, outdated replicas and templates that are not verified are excluded.',
+    resolve: async (query, _parent, args, context) => {
+      const { prisma } = context;
       await requireCluster(prisma, args);
-      const found = await findNearestTemplate(prisma, args);
-      if (!found) return null;
-      await requireNode(prisma, { clusterId: found.clusterId, name: args.node });
-      return prisma.template.findUnique({ ...query, where: { id: found.id } });
+      const distribution = await findDistribution(context, args);
+      if (!distribution) return null;
+      await requireNode(prisma, { clusterId: distribution.original.clusterId, name: args.node });
+      const found = await chooseNearest(prisma, distribution, args.node);
+      return found && prisma.template.findUnique({ ...query, where: { id: found.id } });
     },
   }),
 }));
@@ -54,7 +56,7 @@ const NodeInstance = builder.objectRef<ServableTemplate>('NodeInstance').impleme
     vmid: t.exposeInt('vmid', { description: 'VMID of the original or replica.' }),
     name: t.exposeString('proxmoxName', { description: 'Name in Proxmox.' }),
     isOriginal: t.boolean({
-      description: 'Whether the template is the original rather than a replica.',
+      description: 'Whether the template is an original rather than a replica.',
       resolve: ({ isReplica }) => !isReplica,
     }),
     cloneable: t.boolean({
@@ -115,7 +117,7 @@ const NodeDistribution = builder.objectRef<Distribution>('NodeDistribution').imp
     nodes: t.expose('instances', {
       type: [NodeInstance],
       description:
-        'The original template, followed by its replicas in order of database ID. Class templates are excluded.',
+        'The original template, followed by its replicas in order of database ID. A node that a namesake serves instead (`sameName: merge`) follows with that original or its replica. Class templates are excluded.',
     }),
     remoteCopies: t.prismaField({
       type: ['Template'],
@@ -144,6 +146,6 @@ builder.queryField('nodeDistribution', (t) =>
     },
     description:
       'Returns the nodes that host an original template or its replicas, or null if the original is not found. If the VMID exists in several clusters, the original with the oldest database record is used. Revoked versions, outdated replicas and templates that are not verified are excluded.',
-    resolve: (_parent, args, { prisma }) => findDistribution(prisma, args),
+    resolve: (_parent, args, context) => findDistribution(context, args),
   }),
 );

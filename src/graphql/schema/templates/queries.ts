@@ -1,61 +1,42 @@
-import { Kind, type FieldNode, type GraphQLResolveInfo } from 'graphql';
 import type { PrismaClient } from '../../../../prisma/generated/sqlite/client.ts';
 import { whereListed } from '../../../store/clusters.ts';
 import { RequestError } from '../../errors.ts';
 import { parseId } from '../../ids.ts';
-import { isDefined, translateFilter } from '../../reads/filters.ts';
+import { isDefined } from '../../reads/filters.ts';
 import { pageComplexity, resolvePage } from '../../reads/pagination.ts';
 import { builder } from '../builder.ts';
 import { findClusterOfTemplate } from '../clusters/arguments.ts';
-import { readOrder, templateFilter, TemplateOrder, TemplateWhere } from './filters.ts';
+import { readOrder, TemplateOrder, TemplateWhere, translateTemplateFilter } from './filters.ts';
+import { selectTemplateColumns } from './selection.ts';
 import { TemplateRef } from './types.ts';
 
-/** The columns that the REST list returns. A whole row has almost four times as many. */
-const summaryColumns = {
-  id: true,
-  proxmoxName: true,
-  vmid: true,
-  clusterIp: true,
-  node: true,
-  isReplica: true,
-  isClassTemplate: true,
-  classId: true,
-  sourceVmid: true,
-  sourceNode: true,
-  sourceClusterId: true,
-  lastVerifiedAt: true,
-} as const;
-
-/** Returns whether a connection query needs only `summaryColumns`. Fragments and edges are not inspected. */
-function selectsSummary({ fieldNodes }: GraphQLResolveInfo): boolean {
-  const everyField = (parent: FieldNode, test: (name: string, field: FieldNode) => boolean) =>
-    (parent.selectionSet?.selections ?? []).every(
-      (field) => field.kind === Kind.FIELD && test(field.name.value, field),
-    );
-  const isSummary = (name: string) =>
-    name === 'databaseId' || name === 'name' || Object.hasOwn(summaryColumns, name);
-  return fieldNodes.every((connection) =>
-    everyField(connection, (name, field) =>
-      name === 'nodes' ? everyField(field, isSummary) : name !== 'edges',
-    ),
-  );
-}
-
-/**
- * Returns the condition for the template that the arguments identify.
- * @throws {RequestError} `BAD_USER_INPUT` unless exactly one form of identifier is given and it is unambiguous.
- */
-async function readTemplateKey(
-  prisma: PrismaClient,
-  { id, clusterId, vmid }: { id?: string | null; clusterId?: string | null; vmid?: number | null },
-) {
-  if (isDefined(id) && !isDefined(clusterId) && !isDefined(vmid)) return { id: parseId('Template', id) };
-  if (!isDefined(id) && isDefined(vmid))
-    return { vmid, clusterId: clusterId ?? (await findClusterOfTemplate(prisma, vmid)) };
-  throw new RequestError('BAD_USER_INPUT', 'Specify the template by "id" or by "vmid".');
-}
-
 builder.queryFields((t) => ({
+  templates: t.connection(
+    {
+      type: TemplateRef,
+      complexity: pageComplexity,
+      args: {
+        where: t.arg({
+          type: TemplateWhere,
+          description: 'Conditions that the templates must match.',
+        }),
+        orderBy: t.arg({
+          type: [TemplateOrder],
+          description:
+            'Sort criteria for the templates. If omitted, templates are sorted by database ID. The database ID also breaks ties.',
+        }),
+      },
+      description:
+        'Lists the templates that exist in Proxmox. To list deleted ones, filter by `state: { eq: MISSING }` or by `missingSince`.',
+      resolve: async (_parent, args, context, info) => {
+        const where = await translateTemplateFilter(args.where ?? {}, context);
+        const list = { where, orders: readOrder(args.orderBy ?? []), select: selectTemplateColumns(info) };
+        return resolvePage({ model: 'Template', ...list }, { args, context, info });
+      },
+    },
+    { name: 'TemplateConnection', description: 'A page of templates.' },
+    { name: 'TemplateEdge', description: 'A template and its cursor.' },
+  ),
   template: t.prismaField({
     type: 'Template',
     nullable: true,
@@ -75,36 +56,18 @@ builder.queryFields((t) => ({
         orderBy: [{ missingSince: { sort: 'asc', nulls: 'first' } }, { id: 'asc' }],
       }),
   }),
-  templates: t.connection(
-    {
-      type: TemplateRef,
-      complexity: pageComplexity,
-      args: {
-        where: t.arg({
-          type: TemplateWhere,
-          description: 'Conditions that the templates must match. If omitted, all templates are returned.',
-        }),
-        orderBy: t.arg({
-          type: [TemplateOrder],
-          description:
-            'Sort criteria for the templates. If omitted, templates are sorted by database ID. The database ID also breaks ties.',
-        }),
-      },
-      description:
-        'Lists templates, except those of removed clusters. Templates that no longer exist in Proxmox are included unless `where` excludes them.',
-      resolve: async (_parent, args, context, info) => {
-        const model = 'Template';
-        const filter = await translateFilter(args.where ?? {}, templateFilter, {
-          store: context.store,
-          model,
-        });
-        const where = { AND: [whereListed, filter] };
-        const orders = readOrder(args.orderBy ?? []);
-        const select = selectsSummary(info) ? summaryColumns : undefined;
-        return resolvePage({ model, where, orders, select }, { args, context, info });
-      },
-    },
-    { name: 'TemplateConnection', description: 'A page of templates.' },
-    { name: 'TemplateEdge', description: 'A template and its cursor.' },
-  ),
 }));
+
+/**
+ * Returns the condition for the template that the arguments identify.
+ * @throws {RequestError} `BAD_USER_INPUT` unless exactly one form of identifier is given and it is unambiguous.
+ */
+async function readTemplateKey(
+  prisma: PrismaClient,
+  { id, clusterId, vmid }: { id?: string | null; clusterId?: string | null; vmid?: number | null },
+) {
+  if (isDefined(id) && !isDefined(clusterId) && !isDefined(vmid)) return { id: parseId('Template', id) };
+  if (!isDefined(id) && isDefined(vmid))
+    return { vmid, clusterId: clusterId ?? (await findClusterOfTemplate(prisma, vmid)) };
+  throw new RequestError('BAD_USER_INPUT', 'Specify the template by "id" or by "vmid".');
+}

@@ -1,7 +1,8 @@
 import { readSharedWith } from '../../../inventory/template-lookup.ts';
+import { getTemplateRole } from '../../../lib/template-role.ts';
 import { builder } from '../builder.ts';
 import { splitList } from '../conversions.ts';
-import { GuestKind, Integrity, TemplateState } from '../enums.ts';
+import { GuestKind, Integrity, TemplateRole, TemplateState } from '../enums.ts';
 import { crossClusterField, nodeOptions } from '../fields.ts';
 
 /**
@@ -37,6 +38,7 @@ export const TemplateRef = builder.prismaNode('Template', {
     }),
     kind: t.expose('kind', { type: GuestKind, description: 'Whether the template is a VM or a container.' }),
     state: t.expose('state', { type: TemplateState, description: 'Last known state of the template.' }),
+    role: t.field({ type: TemplateRole, description: 'What the template is.', resolve: getTemplateRole }),
     isReplica: t.exposeBoolean('isReplica', {
       description:
         'Whether the template is a copy of an original in the same cluster. See `sourceCluster` for copies from other clusters.',

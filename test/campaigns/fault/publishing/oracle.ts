@@ -3,7 +3,7 @@ import { readRevisions } from '../../../../src/features/classes/index.ts';
 import { parseClassSettings } from '../../../../src/features/classes/model.ts';
 import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
 import { parsePublishedRevision } from '../../../../src/inventory/lineage/publication.ts';
-import { findDistribution } from '../../../../src/inventory/template-lookup.ts';
+import { findInstances } from '../../../../src/inventory/template-lookup.ts';
 import type { ClusterState, GuestState } from '../../../../src/simulator/state.ts';
 import type { TestEnvironment } from '../../../support/environment/environment.ts';
 import {
@@ -145,7 +145,7 @@ export class PublishingOracle {
     }
     const places = bases.map((base) => `${base.node} ${this.#readContent(base)}`);
     if (isReady && new Set(places).size < places.length) this.report('duplicates', 'a base');
-    const found = await findDistribution(this.#environment.store.prisma, { vmid: original });
+    const found = await findInstances(this.#environment.store.prisma, { vmid: original });
     for (const { vmid } of found?.instances ?? [])
       if (bases.some((base) => base.vmid === vmid)) this.report('wrongResolutions', `base ${vmid} is served`);
   }

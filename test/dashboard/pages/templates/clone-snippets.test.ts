@@ -5,7 +5,7 @@ import {
   type SnippetOptions,
 } from '../../../../src/dashboard/pages/templates/clone-snippets.ts';
 
-const nearest = { vmid: 90002, node: 'pve2', kind: 'QEMU', onSharedStorage: false } as const;
+const nearest = { vmid: 90002, node: 'pve2', kind: 'QEMU' } as const;
 const alias = { name: 'debian-13', clusterId: 'lab', node: 'pve2' };
 
 function build(change: Partial<SnippetOptions>) {
@@ -17,7 +17,7 @@ const lastTask = (playbook: string): unknown => [parse(playbook)].flat().at(-1);
 
 test.each([
   ['on its node', {}, [{ ...alias, name: 'debian-pve1', node: 'pve1' }, alias]],
-  ['on shared storage', { node: 'pve1', onSharedStorage: true }, [{ ...alias, node: 'pve1' }]],
+  ['on shared storage', { node: 'pve1' }, [{ ...alias, node: 'pve1' }]],
 ])('Terraform and Ansible select the alias of a template %s instead of its VMID', (_, change, aliases) => {
   const { terraform, ansible } = build({ nearest: { ...nearest, ...change }, aliases });
   for (const text of [terraform, ansible]) {
@@ -48,12 +48,10 @@ test.each([
   expect(lastTask(ansible)).toMatchObject({ [`community.proxmox.${module}`]: { [key]: expect.any(Number) } });
 });
 
-test.each([
-  [true, 'pve2'],
-  [false, 'pve1'],
-])('a template on another node (shared: %s) is cloned to %s', (onSharedStorage, target) => {
-  const { shell, terraform, ansible } = build({ nearest: { ...nearest, node: 'pve1', onSharedStorage } });
-  expect(shell.includes('--target pve2')).toBe(onSharedStorage);
+test('a template on another node is cloned to the target node', () => {
+  const target = 'pve2';
+  const { shell, terraform, ansible } = build({ nearest: { ...nearest, node: 'pve1' } });
+  expect(shell).toContain('--target pve2');
   expect(/node_name = "(\w+)"/.exec(terraform)?.[1]).toBe(target);
   expect(lastTask(ansible)).toMatchObject({ 'community.proxmox.proxmox_kvm': { node: 'pve1', target } });
 });

@@ -3,7 +3,7 @@ import { createClusterServices } from '../../../../src/app/cluster-services.ts';
 import { HealthLog } from '../../../../src/app/health-log.ts';
 import { Secret } from '../../../../src/config/secret.ts';
 import { createFamilyService } from '../../../../src/features/families/index.ts';
-import { findDistribution, findTemplatesByName } from '../../../../src/inventory/template-lookup.ts';
+import { findInstances, findTemplatesByName } from '../../../../src/inventory/template-lookup.ts';
 import { createProxmoxClient } from '../../../../src/proxmox/client.ts';
 import { createSilentLogger } from '../../../../src/telemetry/logger.ts';
 import { createSimulatorTransport } from '../../../proxmox/support/simulator-transport.ts';
@@ -87,7 +87,7 @@ test('an alias follows promotions, revocations and rollbacks across a link', asy
     expect(listHolders()).toEqual(nodes.map((node) => `${node} ${name}`));
     const named = await findTemplatesByName(store.prisma, { name });
     expect(new Set(named.map(({ node }) => node))).toEqual(new Set(nodes));
-    const distribution = await findDistribution(store.prisma, { vmid });
+    const distribution = await findInstances(store.prisma, { vmid });
     expect(distribution?.original.name).toBe(name);
     expect(new Set(distribution?.instances.map(({ node }) => node))).toEqual(new Set(['north1', 'north2']));
   };

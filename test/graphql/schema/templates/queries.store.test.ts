@@ -62,8 +62,8 @@ test('nearestTemplate returns the replica on the requested node', async () => {
 });
 
 test('nearestTemplate uses the node name to choose between clusters that have the same VMID', async () => {
-  await hub.store.prisma.node.create({ data: { name: 'only-there', clusterId: 'cluster2' } });
-  const where = '{ nearestTemplate(vmid: 111, node: "only-there") { clusterId } }';
+  await hub.store.prisma.node.create({ data: { name: 'node-b', clusterId: 'cluster2' } });
+  const where = '{ nearestTemplate(vmid: 111, node: "node-b") { clusterId } }';
   expect(await hub.query(where)).toEqual({ data: { nearestTemplate: { clusterId: 'cluster2' } } });
   await hub.store.prisma.node.deleteMany({ where: { clusterId: 'cluster2' } });
 });
