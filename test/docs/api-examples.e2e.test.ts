@@ -29,9 +29,9 @@ async function runCurl(documented: string, url: string): Promise<unknown> {
   }
 }
 
-/** Lists the paths of a response that hold errors or nothing. The rows of a list may have empty fields. */
+/** Lists the paths of a response that hold errors, problems or nothing. The rows of a list may have empty fields. */
 function listFlaws(value: unknown, path = 'response'): string[] {
-  if (Array.isArray(value)) return value.length > 0 === /errors$/i.test(path) ? [path] : [];
+  if (Array.isArray(value)) return value.length > 0 === /(?:errors|problems)$/i.test(path) ? [path] : [];
   if (typeof value !== 'object') return value === 0 || value === '' ? [path] : [];
   const fields = Object.entries(value ?? {});
   return fields.length === 0 ? [path] : fields.flatMap(([key, field]) => listFlaws(field, `${path}.${key}`));
