@@ -51,21 +51,21 @@ export function createStages(context: StageContext, replicator?: Replicator): St
   const runs = replicator && createStage('runs', createRunStarter(context, replicator));
   const problems = createProblemTracker({ ...context, settled: families.settled }, attempt('problems'));
 
+  /** A command that only scans or plans must not modify Proxmox. One that executes runs is a worker. */
+  let role: 'reader' | 'worker' | 'server' = 'reader';
   const reconcile: Stages['reconcile'] = async (last) => {
     // 1. Versions and channels follow the inventory.
     await families.run();
     if (last === 'families') return;
-    if (last === 'names') return names?.flush();
     // 2. Outstanding work gets a run, or is marked as on its way. Names depend on that.
-    await runs?.run();
+    if (last === 'problems' || role === 'server') await runs?.run();
     // 3. Names and tags in Proxmox follow the channels. A slow cluster must not delay the last stage.
+    if (last === 'names') return names?.flush();
     names?.trigger();
     // 4. Problems that have started or ended are recorded and announced.
     problems.trigger();
   };
 
-  /** A command that only scans or plans must not modify Proxmox. One that executes runs is a worker. */
-  let role: 'reader' | 'worker' | 'server' = 'reader';
   const afterChange = async () => (role === 'server' ? void reconcile('problems') : reconcile('names'));
   const afterWork = () => {
     if (role === 'reader') role = 'worker';

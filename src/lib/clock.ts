@@ -33,7 +33,7 @@ export async function sleepUnlessAborted(clock: Clock, ms: number, signal?: Abor
 }
 
 /** The maximum tolerated clock difference between servers. */
-const maxClockSkewMs = 60_000;
+export const maxClockSkewMs = 60_000;
 
 /**
  * Returns whether the recorded time of a past event is in the future. It then comes from a clock that was ahead, and

@@ -250,13 +250,15 @@ test('a template that keeps changing causes at most one scan a minute, after the
   expect(cluster.countScans() - before).toBeLessThanOrEqual(14);
 });
 
-test('what a cancelled run has left waits for the timer', async () => {
+test('what a cancelled run has left waits for the timer, also if other work starts a run', async () => {
   const cluster = await openFollowedCluster();
   await cluster.startLongRun();
   const [run] = await cluster.readRuns();
   expect(await cluster.installation.mutate('cancelReplicationRun', { id: run?.id })).toBeUndefined();
+  const before = cluster.countClones();
+  await edit(cluster);
   await cluster.wait(10 * minute);
-  expect(cluster.countClones()).toBe(1);
+  expect([cluster.countClones(), listUsers(cluster)]).toEqual([before, ['alice', 'alice', 'alice']]);
 });
 
 test('a link follows a new and an edited original, and the copy keeps its name', async () => {
@@ -278,4 +280,38 @@ test('a channel is no error while its deleted replica is about to be replaced', 
   await deleteReplica(cluster);
   await cluster.wait(45 * second);
   expect([await hasNoLookup(cluster), await cluster.readWarnings()]).toEqual([true, []]);
+});
+
+test('an edit that needs new replicas is followed without a warning or a missing name', async () => {
+  const cluster = await openFollowedCluster();
+  await edit(cluster, { cipassword: 'secret' });
+  for (let elapsed = 0; elapsed < 2 * minute; elapsed += 5 * second) {
+    await cluster.wait(5 * second);
+    expect([await cluster.readWarnings(), [...new Set(cluster.listNodes())]]).toEqual([[], nodes]);
+  }
+  expect([cluster.countClones(), await hasNoLookup(cluster)]).toEqual([2, false]);
+});
+
+test('a new version of a family with an alias settles like any other template', async () => {
+  const versions = { originals: { names: [added.name] }, version: { from: 'CREATED' } };
+  const families = [{ name: 'os', ...versions, aliases: { latest: 'os' } }];
+  // With no other node to wait for, `latest` moves at once.
+  const cluster = await openFollowedCluster({ families, replication: { nodes: { include: ['pve1'] } } });
+  await cluster.change({ do: 'add-guest', guest: buildTemplate(added) });
+  await cluster.wait(minute);
+  expect(cluster.countClones()).toBe(0);
+  await cluster.wait(2 * minute);
+  expect(cluster.listNodes('os')).toEqual(['pve1']);
+});
+
+test('a link whose target is paused starts no run', async () => {
+  const cluster = await openFollowedCluster({ link: { from: 'lab', to: 'edge', token } });
+  await cluster.installation.mutate('pauseReplication', { clusterId: 'edge' });
+  const before = (await cluster.readRuns()).length;
+  await cluster.change({ do: 'add-guest', guest: buildTemplate(added) });
+  await cluster.wait(8 * minute);
+  expect(await cluster.readRuns()).toHaveLength(before + 1);
+  await cluster.installation.mutate('resumeReplication', { clusterId: 'edge' });
+  await cluster.wait(2 * minute);
+  expect(cluster.listNodes(added.name)).toContain('edge1');
 });

@@ -19,22 +19,26 @@ export async function readTemplateNames(
 
 /**
  * Returns a function that queues a run in each cluster whose aliases need other replicas than at the previous
- * call. Its first call queues nothing, and a policy with a schedule is left to that schedule.
+ * call. An original that is new or was just edited is left to settle like any other, and a policy with a schedule is
+ * left to that schedule.
  */
 export function createAliasFollower(
   { store, clock, clients }: Pick<TagReconcilerOptions, 'store' | 'clock' | 'clients'>,
   replicator: Pick<Replicator, 'readPolicies' | 'request'>,
 ): () => Promise<void> {
-  const known = new Map<string, string[]>();
+  /** For each cluster, the demand on each original as it was configured at the previous call. */
+  const known = new Map<string, ReadonlyMap<string, string>>();
   const follow = async ({ id: clusterId, originals }: ClusterEvaluation) => {
-    const needs = originals.flatMap(({ vmid, demand }) =>
-      demand && (demand.count > 1 || demand.ownNode > 0 || demand.everyNode)
-        ? JSON.stringify([vmid, demand])
-        : [],
+    const demands = new Map(
+      originals.map(({ id, configDigest, demand }) => {
+        const needsReplicas = demand && (demand.count > 1 || demand.ownNode > 0 || demand.everyNode);
+        return [`${id} ${configDigest}`, needsReplicas ? JSON.stringify(demand) : ''];
+      }),
     );
-    const before = known.get(clusterId) ?? needs;
-    known.set(clusterId, needs);
-    if (needs.every((need) => before.includes(need))) return;
+    const before = known.get(clusterId);
+    known.set(clusterId, demands);
+    if ([...demands].every(([key, demand]) => demand === '' || (before?.get(key) ?? demand) === demand))
+      return;
     // After the loss of the database, retired versions look current until every cluster has been scanned.
     const unscanned = { id: { in: [...clients.keys()] }, status: 'NEVER_SCANNED' as const };
     if ((await store.prisma.cluster.count({ where: unscanned })) > 0) return;

@@ -50,7 +50,7 @@ export interface EvaluatedOriginal extends SnapshotTemplate {
 
 export interface ClusterEvaluation extends Pick<
   ClusterSnapshot,
-  'id' | 'policy' | 'isAvailable' | 'nodes' | 'dueWork'
+  'id' | 'policy' | 'isAvailable' | 'nodes' | 'isReplicating' | 'dueWork'
 > {
   /** The IDs of the replicas and link copies with outdated settings whose update is on its way. */
   readonly updating: ReadonlySet<number>;
@@ -133,6 +133,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     policy,
     isAvailable: cluster.isAvailable,
     nodes,
+    isReplicating: cluster.isReplicating,
     dueWork: cluster.dueWork,
     updating,
     originals,

@@ -16,7 +16,7 @@ import {
   listOutstandingWork,
   trackWork,
   type StartConditions,
-  type TrackedWork,
+  type Timing,
 } from './plan/outstanding.ts';
 import { queueReplication } from './requests.ts';
 import type { ReplicationRuntime, WorkMemory } from './runtime.ts';
@@ -64,13 +64,11 @@ export function createWorkStarter(engine: ReplicationRuntime): () => Promise<voi
 
 /** Returns the keys of a cluster's work whose original must not be cloned yet (see `formatWorkKey`). */
 export function readUnsettledWork(engine: ReplicationRuntime, clusterId: string): Promise<Set<string>> {
-  const isUnsettled = (work: TrackedWork) =>
-    findSettleTime(work, engine.intervals.runMs) > engine.clock.now();
-  return withMemory(
-    engine,
-    clusterId,
-    async ({ tracked }) => new Set(tracked.filter(isUnsettled).map(({ target }) => formatWorkKey(target))),
-  );
+  return withMemory(engine, clusterId, async ({ tracked }) => {
+    const timing = await readTiming(engine, clusterId);
+    const unsettled = tracked.filter((work) => findSettleTime(work, timing) > engine.clock.now());
+    return new Set(unsettled.map(({ target }) => formatWorkKey(target)));
+  });
 }
 
 /** Brings a cluster's memory up to date, and lends it to one caller at a time. */
@@ -85,10 +83,27 @@ function withMemory<Result>(
     const evaluation = await readEvaluation(engine);
     const cluster = evaluation.clusters.find(({ id }) => id === clusterId);
     const isEnabled = cluster !== undefined && engine.intervals.runMs > 0;
-    const outstanding = isEnabled ? listOutstandingWork(cluster, evaluation) : [];
+    const hasLinks = evaluation.links.some(({ fromId }) => fromId === clusterId);
+    const paused = hasLinks
+      ? await engine.store.prisma.cluster.findMany({ where: { paused: true }, select: { id: true } })
+      : [];
+    const pausedIds = paused.map(({ id }) => id);
+    const outstanding = isEnabled ? listOutstandingWork(cluster, evaluation, pausedIds) : [];
     memory.tracked = trackWork(memory.tracked, outstanding, engine.clock.now());
     return use(memory, evaluation);
   });
+}
+
+async function readTiming(
+  { store, clock, intervals }: ReplicationRuntime,
+  clusterId: string,
+): Promise<Timing> {
+  const { _max: latest } = await store.prisma.replicationRun.aggregate({
+    // A time in the future comes from a clock that was ahead.
+    where: { clusterId, kind: 'REPLICATION', cancelRequestedAt: { lte: new Date(clock.now()) } },
+    _max: { cancelRequestedAt: true },
+  });
+  return { runMs: intervals.runMs, cancelledAt: latest.cancelRequestedAt?.getTime() };
 }
 
 async function readConditions(engine: ReplicationRuntime, clusterId: string): Promise<StartConditions> {
@@ -98,11 +113,6 @@ async function readConditions(engine: ReplicationRuntime, clusterId: string): Pr
     where: { clusterId, status: { in: ['QUEUED', 'RUNNING'] } },
     select: { kind: true, status: true, startedAt: true },
   });
-  const last = await prisma.replicationRun.findFirst({
-    where: { clusterId, kind: 'REPLICATION' },
-    orderBy: { id: 'desc' },
-    select: { cancelRequestedAt: true },
-  });
   // After the loss of the database, retired versions look current until every cluster has been scanned.
   const unscanned = await prisma.cluster.count({
     where: { id: { in: [...engine.clusters.keys()] }, status: 'NEVER_SCANNED' },
@@ -111,11 +121,10 @@ async function readConditions(engine: ReplicationRuntime, clusterId: string): Pr
   const isHalted = policy.paused || inQuietHours(policy, now) || unscanned > 0;
   return {
     now,
-    runMs: engine.intervals.runMs,
+    ...(await readTiming(engine, clusterId)),
     isAutomatic: policy.schedule === undefined && !isHalted,
     isQueued: unfinished.some(({ kind, startedAt }) => kind === 'REPLICATION' && startedAt === null),
     busySince: unfinished.find(({ status }) => status === 'RUNNING')?.startedAt?.getTime(),
-    cancelledAt: last?.cancelRequestedAt?.getTime(),
   };
 }
 

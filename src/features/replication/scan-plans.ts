@@ -160,6 +160,7 @@ export async function hasExecutableWork(
  *
  * | Case                             | Plan | Example                                                       |
  * | -------------------------------- | ---- | ------------------------------------------------------------- |
+ * | A replication run is in progress | no   | The run's plan knows what space its own copies will take      |
  * | A blocker is stored              | yes  | pve2 lacked a bridge, and only Proxmox shows if it still does |
  * | Unchanged since the last refresh | no   | A copy was found possible, and waits for the next run         |
  * | An online node awaits a copy     | yes  | A new template has appeared                                   |
@@ -173,6 +174,7 @@ export async function needsRefresh(
   evaluation: ClusterEvaluation,
   refreshed: WeakSet<ClusterEvaluation>,
 ): Promise<boolean> {
+  if (evaluation.isReplicating) return false;
   if (evaluation.hasStoredBlockers) return true;
   if (refreshed.has(evaluation)) return false;
   if (evaluation.originals.some(({ placements }) => placements.some(awaitsCopy))) return true;

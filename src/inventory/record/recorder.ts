@@ -1,5 +1,6 @@
 import { raw, sqltag as sql } from '@prisma/client/runtime/client';
 import type { ChangeKind } from '../../../prisma/generated/sqlite/enums.ts';
+import { maxClockSkewMs } from '../../lib/clock.ts';
 import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
@@ -103,6 +104,7 @@ async function recordResources(
     observation: { ...observation, originals },
     hasLinks: links.length > 0,
     rows,
+    removedVmids: await readRemovedVmids(database, observation, now),
     findFamily,
     linkedBuildIds: await readLinkedBuildIds(database, observation),
     host: clusters.find(({ id }) => id === observation.clusterId)?.host ?? host,
@@ -129,6 +131,18 @@ async function recordResources(
     });
   const linkTargets = diff.updates.length + created.size === 0 ? [] : links.map(({ toId }) => toId);
   return { verifiedIds: [...diff.verified, ...created.values()], changes, linkTargets };
+}
+
+async function readRemovedVmids(
+  database: Database,
+  { clusterId, at }: ClusterObservation,
+  now: number,
+): Promise<number[]> {
+  const changes = await database.templateChange.findMany({
+    where: { clusterId, kind: 'REMOVED', at: { gte: new Date(at), lte: new Date(now + maxClockSkewMs) } },
+    select: { vmid: true },
+  });
+  return changes.map(({ vmid }) => vmid);
 }
 
 /** Reads what a cluster's template rows depend on in other tables. A scan stops early only if this is unchanged. */

@@ -43,6 +43,8 @@ export interface ReconcileInput extends Omit<RowContext, 'templatesByVmid'> {
   linkedBuildIds?: ReadonlySet<string | null>;
   /** Whether a link starts in this cluster. */
   hasLinks?: boolean;
+  /** The VMIDs that a step has removed, with their rows, since the scan started. */
+  removedVmids?: readonly number[];
 }
 
 /**
@@ -53,7 +55,8 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
   const { observation, host, findFamily, linkedBuildIds } = input;
   const rows = input.rows.filter((row) => !isNewer(row, observation.at));
   const byVmid = Map.groupBy(rows, ({ vmid }) => vmid);
-  const newer = new Set(input.rows.filter((row) => isNewer(row, observation.at)).map(({ vmid }) => vmid));
+  const verified = input.rows.filter((row) => isNewer(row, observation.at)).map(({ vmid }) => vmid);
+  const newer = new Set([...verified, ...(input.removedVmids ?? [])]);
   const templates = observation.templates.filter(({ isRead, vmid }) => isRead && !newer.has(vmid));
   const primaryRows = new Map(
     templates.map((template) => [

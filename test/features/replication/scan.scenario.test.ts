@@ -1,5 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import type { ScanListener } from '../../../src/app/scan-stages.ts';
+import { toRemoveStepSpec } from '../../../src/guests/index.ts';
 import type { Clock } from '../../../src/lib/clock.ts';
 import {
   createTestEnvironment,
@@ -69,4 +70,32 @@ test('a scan listener cannot write to the database after a newer scan is recorde
     where: { kind: 'UNTRACKED_FOUND' },
   });
   expect(written.map(({ at }) => at.getTime())).toEqual(startTimes.slice(1));
+});
+
+test('a slow scan does not bring back a replica that a run has removed meanwhile', async () => {
+  let isSlow = false;
+  environment = await createTestEnvironment({
+    world: buildWorld({ nodes: 2, local: 1, shared: 0 }),
+    injectFaults: (transport) => async (request) => {
+      const response = await transport(request);
+      if (isSlow && request.path.includes('/qemu/100/config')) {
+        isSlow = false;
+        void server.replicator.submit({ kind: 'REMOVAL', clusterId, trigger: 'COMMAND', steps: [removal] });
+        await environment.clock.sleep(20_000);
+      }
+      return response;
+    },
+  });
+  const { store, clock, drive } = environment;
+  const server = environment.boot();
+  await environment.settle(server);
+  await drive(clock.sleep(30_000));
+  const replica = { vmid: 100, node: 'pve2', name: 'template-9000-replica', sourceVmid: 9000 };
+  const removal = toRemoveStepSpec({ ...replica, guestKind: 'qemu' }, 'removal');
+  isSlow = true;
+  await drive(server.replicator.scan());
+  expect(await store.prisma.replicationStep.findMany({ where: { kind: 'REMOVE' } })).toMatchObject([
+    { phase: 'DONE', errorMessage: null },
+  ]);
+  expect(await store.prisma.template.findMany({ select: { vmid: true } })).toEqual([{ vmid: 9000 }]);
 });

@@ -24,14 +24,24 @@ export interface OutstandingWork {
   readonly isPossible: boolean;
 }
 
-/** Lists the outstanding work of a cluster, on its nodes and over the links from it. */
-export function listOutstandingWork(cluster: ClusterEvaluation, evaluation: Evaluation): OutstandingWork[] {
+/**
+ * Lists the outstanding work of a cluster, on its nodes and over the links from it.
+ *
+ * @param pausedIds - The paused clusters, to which no link transfers anything.
+ */
+export function listOutstandingWork(
+  cluster: ClusterEvaluation,
+  evaluation: Evaluation,
+  pausedIds: readonly string[],
+): OutstandingWork[] {
   const links = evaluation.links.filter(({ fromId }) => fromId === cluster.id);
   return [
     ...cluster.originals.flatMap((original) =>
       original.placements.flatMap((placement) => describeCopy(cluster, original, placement) ?? []),
     ),
-    ...links.flatMap((link) => listTransfers(cluster, link, evaluation)),
+    ...links.flatMap((link) =>
+      listTransfers(cluster, { ...link, paused: link.paused || pausedIds.includes(link.toId) }, evaluation),
+    ),
   ];
 }
 
@@ -110,7 +120,7 @@ export interface TrackedWork extends OutstandingWork {
 }
 
 /** How long an original and its gap must be unchanged, because people and Packer keep editing after a conversion. */
-export const settleMs = 60_000;
+const settleMs = 60_000;
 
 const memoryMs = 3_600_000;
 
@@ -147,34 +157,44 @@ export function trackWork(
   return [...open, ...ended];
 }
 
-/**
- * Returns from when the original may be cloned for some work.
- *
- * @param runMs - The interval of timed runs. Edits that never end delay a copy no longer than these would.
- */
-export function findSettleTime({ since, changedAt }: TrackedWork, runMs: number): number {
-  return Math.min(changedAt + settleMs, since + runMs);
+export interface Timing {
+  /** The interval of timed runs, in milliseconds. */
+  readonly runMs: number;
+  /** When someone last cancelled a replication run of the cluster, if ever. */
+  readonly cancelledAt?: number;
+}
+
+/** Returns until when a cancellation holds back the work that it has left: as long as the timer would. */
+function findResumeTime({ changedAt }: TrackedWork, { runMs, cancelledAt = -Infinity }: Timing): number {
+  return changedAt <= cancelledAt ? cancelledAt + runMs : -Infinity;
+}
+
+/** Returns from when the original may be cloned for some work. Edits that never end delay it no longer than the timer would. */
+export function findSettleTime(work: TrackedWork, timing: Timing): number {
+  const unchangedAt = Math.min(work.changedAt + settleMs, work.since + timing.runMs);
+  return Math.max(unchangedAt, findResumeTime(work, timing));
 }
 
 /** Returns when some possible work starts a run. An update clones nothing, so it need not settle. */
-export function findStartTime(work: TrackedWork, runMs: number): number {
+function findStartTime(work: TrackedWork, timing: Timing): number {
   const { isUpdate, changedAt, starts, startedAt } = work;
-  const readyAt = isUpdate ? changedAt : findSettleTime(work, runMs);
+  const readyAt = isUpdate ? changedAt : findSettleTime(work, timing);
   return starts === 0 ? readyAt : Math.max(readyAt, startedAt + computeBackoff(starts, repetitionBackoff));
 }
 
-export interface StartConditions {
+/** Returns whether work has started more runs than it should need. An update that turns out to need a copy takes two. */
+function isRecurring({ isUpdate, starts }: TrackedWork): boolean {
+  return starts > (isUpdate ? 2 : 1);
+}
+
+export interface StartConditions extends Timing {
   readonly now: number;
-  /** The interval of timed runs, in milliseconds. */
-  readonly runMs: number;
   /** False with a schedule, in quiet hours, during a pause, and if timed runs are off. */
   readonly isAutomatic: boolean;
   /** Whether a replication run is queued and has yet to plan, so that it will see the work. */
   readonly isQueued: boolean;
   /** When the run that is executing started, if there is one. */
   readonly busySince?: number;
-  /** When the last replication run was cancelled, if it was. What it has left waits for the timer. */
-  readonly cancelledAt?: number;
 }
 
 export interface StartDecision {
@@ -191,18 +211,18 @@ const shortRunMs = 60_000;
 
 /** Decides whether outstanding work starts a run now. */
 export function decideStart(tracked: readonly TrackedWork[], conditions: StartConditions): StartDecision {
-  const { now, runMs, isAutomatic, isQueued, busySince, cancelledAt = -Infinity } = conditions;
+  const { now, isAutomatic, isQueued, busySince } = conditions;
   const possible = tracked.filter(
-    ({ isPossible, changedAt }) => isAutomatic && isPossible && changedAt > cancelledAt,
+    (work) => isAutomatic && work.isPossible && findResumeTime(work, conditions) <= now,
   );
   const shortUntil = busySince === undefined ? undefined : busySince + shortRunMs;
   const isHeldUp = shortUntil !== undefined && shortUntil <= now;
   // A run that has just started may be doing the work. A long one gets a successor, to which it can yield.
   const canQueue = !isQueued && (shortUntil === undefined || isHeldUp);
-  const times = possible.flatMap((work) => [findStartTime(work, runMs), shortUntil ?? Infinity]);
+  const times = possible.flatMap((work) => [findStartTime(work, conditions), shortUntil ?? Infinity]);
   return {
-    starting: possible.filter((work) => canQueue && findStartTime(work, runMs) <= now),
-    due: possible.filter(({ starts }) => !isHeldUp && starts <= 1),
+    starting: possible.filter((work) => canQueue && findStartTime(work, conditions) <= now),
+    due: possible.filter((work) => !isHeldUp && !isRecurring(work)),
     changesAt: times.reduce((next, time) => (time > now ? Math.min(next, time) : next), Infinity),
   };
 }

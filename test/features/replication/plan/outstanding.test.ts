@@ -43,7 +43,9 @@ describe('a run starts', () => {
   });
 
   test('a minute after the last edit', () => {
-    expect(listStarts(200, (second) => [{ ...copy, fingerprint: `${Math.min(second, 100)}` }])).toEqual([160]);
+    expect(listStarts(200, (second) => [{ ...copy, fingerprint: `${Math.min(second, 100)}` }])).toEqual([
+      160,
+    ]);
   });
 
   test('no later than the timer would if the edits never end', () => {
@@ -83,6 +85,7 @@ test.each([{ isAutomatic: false }, { isQueued: true }])('no run starts with %o',
 test.each<[string, Partial<TrackedWork>, Partial<StartConditions>, boolean]>([
   ['settles', {}, {}, true],
   ['has started its first run', { starts: 1 }, { busySince: 0 }, true],
+  ['has turned out to need a copy', { isUpdate: true, starts: 2 }, {}, true],
   ['has come back', { starts: 2 }, {}, false],
   ['is blocked', { isPossible: false }, {}, false],
   ['waits for a long run', {}, { busySince: -60_000 }, false],
@@ -94,5 +97,5 @@ test.each<[string, Partial<TrackedWork>, Partial<StartConditions>, boolean]>([
 
 test('a clock that was set back holds no work for longer than a minute', () => {
   const tracked = trackWork(trackWork([], [copy], 86_400_000), [copy], 0);
-  expect(tracked.map((work) => findSettleTime(work, runMs))).toEqual([60_000]);
+  expect(tracked.map((work) => findSettleTime(work, { runMs }))).toEqual([60_000]);
 });
