@@ -315,3 +315,16 @@ test('a link whose target is paused starts no run', async () => {
   await cluster.wait(2 * minute);
   expect(cluster.listNodes(added.name)).toContain('edge1');
 });
+
+test("an original's changes show the copies that were made and removed", async () => {
+  const cluster = await openFollowedCluster();
+  await edit(cluster, { cipassword: 'secret' });
+  await cluster.wait(2 * minute);
+  const shape = z.object({ changes: z.array(z.object({ kind: z.string() })) });
+  const { changes: history } = await cluster.query(
+    `{ result: template(vmid: ${vmid}) { changes { kind } } }`,
+    shape,
+  );
+  const count = (wanted: string) => history.filter(({ kind }) => kind === wanted).length;
+  expect([count('REPLICATED'), count('REMOVED')]).toEqual([4, 2]);
+});

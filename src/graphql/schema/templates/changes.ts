@@ -94,16 +94,29 @@ builder.prismaObjectField('Template', 'changes', (t) =>
     description: 'The changes of the template and of the copies that were made of it, newest first.',
     resolve: async (query, template, { first }, context) => {
       if (first < 0) throw new RequestError('BAD_USER_INPUT', '"first" must not be negative.');
-      const lists = [template, ...(await loadCopies(template, context))].map(({ id: templateId }) =>
-        context.loaders.changeList.load({ parent: { templateId }, query }),
-      );
-      return (await Promise.all(lists))
-        .flat()
-        .sort((a, b) => b.id - a.id)
-        .slice(0, first);
+      const { changeList } = context.loaders;
+      const [copies, steps] = await Promise.all([
+        loadCopies(template, context),
+        loadSteps(template, context),
+      ]);
+      // A removed copy has no row any more, so its changes are found through the steps that made and removed it.
+      const unlinked = { ...query, where: { templateId: null } };
+      const lists = await Promise.all([
+        ...[template, ...copies].map(({ id }) => changeList.load({ parent: { templateId: id }, query })),
+        ...steps.map(({ runId, vmid }) =>
+          changeList.load({ parent: { runId, vmid: vmid ?? 0 }, query: unlinked }),
+        ),
+      ]);
+      return [...new Set(lists.flat())].sort((a, b) => b.id - a.id).slice(0, first);
     },
   }),
 );
+
+async function loadSteps({ clusterId, vmid: sourceVmid }: Template, { loaders }: GraphqlContext) {
+  if (clusterId === null) return [];
+  const query = { where: { phase: 'DONE' }, select: { runId: true, vmid: true } } as const;
+  return loaders.stepList.load({ parent: { clusterId, sourceVmid }, query });
+}
 
 /** Loads the replicas, class bases and link copies of a template, including deleted ones. */
 async function loadCopies(template: Template, { loaders }: GraphqlContext): Promise<Template[]> {
