@@ -125,7 +125,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     ...usedAliases,
     ...aliases.flatMap(({ pattern, isUsed }) => (isUsed ? pattern : [])),
   ]);
-  const updating = listUpdatingCopies(id, originals, catalog.links);
+  const updating = listUpdatingCopies(cluster, originals, catalog.links);
   const storageNames = [...new Set(cluster.storages.map(({ name }) => name))].sort();
   return {
     id,

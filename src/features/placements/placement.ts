@@ -8,7 +8,7 @@ import type { Blocker } from './blockers.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { describeModifiedCopy, outdatedKept, type Requirement } from './requirements.ts';
 import { describeFailure, type FailedAttempt } from './retries.ts';
-import type { SnapshotLink, SnapshotNode, SnapshotTemplate } from './snapshot.ts';
+import type { ClusterSnapshot, SnapshotLink, SnapshotNode, SnapshotTemplate } from './snapshot.ts';
 import type { SnapshotStep } from './steps.ts';
 
 /** The replication status of one original on one node. */
@@ -272,9 +272,9 @@ export function listPlacements({
   ]);
 }
 
-/** Lists the IDs of a cluster's copies whose settings are outdated, and whose update is on its way. */
+/** Lists the IDs of a cluster's copies whose settings are outdated, and whose update or replacement is on its way. */
 export function listUpdatingCopies(
-  clusterId: string,
+  { id: clusterId, isReplicating, templates }: Pick<ClusterSnapshot, 'id' | 'isReplicating' | 'templates'>,
   originals: readonly (SnapshotTemplate & { readonly placements: readonly NodePlacement[] })[],
   links: readonly SnapshotLink[],
 ): Set<number> {
@@ -288,8 +288,20 @@ export function listUpdatingCopies(
     );
     return isDue ? [original, ...replicas] : replicas;
   });
+  // A run removes a replica only after it has made the replacement.
+  const replaced = templates.filter(
+    ({ integrity, isReplica, sourceVmid, node }) =>
+      isReplicating &&
+      isReplica &&
+      integrity === 'DRIFTED' &&
+      originals
+        .find(({ vmid }) => vmid === sourceVmid)
+        ?.placements.some((item) => item.node === node && !item.lack),
+  );
   return new Set(
-    copies.flatMap(({ id, state, integrity }) => (state === 'PRESENT' && integrity === 'DRIFTED' ? id : [])),
+    [...copies, ...replaced].flatMap(({ id, state, integrity }) =>
+      state === 'PRESENT' && integrity === 'DRIFTED' ? id : [],
+    ),
   );
 }
 
