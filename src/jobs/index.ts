@@ -25,7 +25,7 @@ export {
 export { withClusterLease, type LeasedResources, type LeaseRequest } from './heartbeat.ts';
 export { isOwnerDead } from './identifiers.ts';
 export type { StepChange } from './journal.ts';
-export { clusterLeaseName, isLeaseHeld, guardClient, guardStore, Lease, LeaseLostError } from './lease.ts';
+export { clusterLeaseName, guardClient, guardStore, Lease, LeaseLostError } from './lease.ts';
 export { readConfiguredNames, readServers, type ServerInstance } from './membership.ts';
 export { estimateEnd, estimateRunEnd, measureRate, measureRun, measureStep, recount } from './progress.ts';
 export { runPriorities } from './queue.ts';

@@ -101,7 +101,7 @@ export class Lease {
 export const maxLeaseMs = 300_000;
 
 /** Returns whether a stored lease is in force at `now` (epoch milliseconds). */
-export function isLeaseHeld({ owner, expiresAt }: { owner: string; expiresAt: Date }, now: number): boolean {
+function isLeaseHeld({ owner, expiresAt }: { owner: string; expiresAt: Date }, now: number): boolean {
   return isWaitingUntil(expiresAt, now, maxLeaseMs) && !isOwnerDead(owner);
 }
 

@@ -87,7 +87,7 @@ function countLoss(version: string, last: RunRow | null) {
  * Returns when a lost version makes a check due, in epoch milliseconds. It does so once. If its replacement is lost too,
  * the next one waits as it would after a failure.
  */
-export function findReplacementTime(version: string, last: Pick<RunRow, 'request' | 'finishedAt'>): number {
+function findReplacementTime(version: string, last: Pick<RunRow, 'request' | 'finishedAt'>): number {
   const { lost } = parseBuildRequest(last);
   if (lost?.version === version) return Infinity;
   return Number(last.finishedAt) + (lost ? computeRetryDelay(lost.repetitions + 1) : 0);

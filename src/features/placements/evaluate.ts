@@ -206,11 +206,7 @@ function evaluateOriginals(
 ): EvaluatedOriginal[] {
   const { policy, nodes, templates, steps, failures, copiedInPlace } = cluster;
   const rows = templates.filter(({ isReplica }) => !isReplica);
-  const releases = new Map(
-    families.flatMap((family) =>
-      family.versions.map((version) => [version.id, { family, version }] as const),
-    ),
-  );
+  const releases = indexReleases(families);
   const stepMap = Map.groupBy(steps, ({ sourceVmid }) => sourceVmid);
   const failureMap = Map.groupBy(failures, ({ sourceVmid }) => sourceVmid);
   const copyBlockers = facts.blockers.filter(({ subject }) => subject === 'replicas');
@@ -274,11 +270,22 @@ function evaluateOriginals(
       mergedWith: policy.sameName === 'merge' ? sameNames.map(({ vmid }) => vmid) : [],
       placements,
       failures: ownFailures,
-      transfersTo: ownSteps.flatMap(({ phase, remoteClusterId }) =>
-        phase === 'FAILED' ? [] : (remoteClusterId ?? []),
-      ),
+      transfersTo: listTransferTargets(ownSteps),
     };
   });
+}
+
+/** Returns each version with its family, by version ID. */
+function indexReleases(families: Catalog['families']) {
+  return new Map(
+    families.flatMap((family) =>
+      family.versions.map((version) => [version.id, { family, version }] as const),
+    ),
+  );
+}
+
+function listTransferTargets(steps: ClusterSnapshot['steps']): string[] {
+  return steps.flatMap(({ phase, remoteClusterId }) => (phase === 'FAILED' ? [] : (remoteClusterId ?? [])));
 }
 
 /** Omits the replicas that Template Hub made for aliases, because runs remove those once they are spare. */

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import type {
   FamilyChannel,
   FamilyVersion,
+  LinkState,
   Node,
   PlanBlocker,
   RecoveryState,
@@ -167,14 +168,6 @@ export async function readCatalog(prisma: Database, now: number, databaseId: str
     moves.filter((move) => move.databaseId === databaseId),
     ({ familyId }) => familyId,
   );
-  const senders =
-    links.length > 0
-      ? await prisma.cluster.findMany({
-          where: { dueWork: { contains: '"linkTo"' } },
-          select: { id: true, dueWork: true },
-        })
-      : [];
-  const dueWork = new Map(senders.map((sender) => [sender.id, parseDueWork(sender.dueWork)]));
   const parsed = rows.map((row) => ({ ...row, rules: aliasRulesSchema.parse(JSON.parse(row.spec)) }));
   const catalog: Catalog = {
     families: parsed.map(({ id, name, dormant, rules, versions, channels }) => ({
@@ -198,17 +191,7 @@ export async function readCatalog(prisma: Database, now: number, databaseId: str
         previous: previous.get(`${id} ${channel}`) ?? null,
       })),
     })),
-    links: links.map(({ fromId, toId, fileRules, editedRules, pausedAt }) => {
-      const { paused, ...rules } = linkRules.parse(JSON.parse(fileRules ?? '{}'));
-      return {
-        fromId,
-        toId,
-        ...rules,
-        paused: paused || pausedAt !== null,
-        canResume: !paused && editedRules === null,
-        dueVmids: dueWork.get(fromId)?.flatMap(({ vmid, linkTo }) => (linkTo === toId ? vmid : [])),
-      };
-    }),
+    links: await describeLinks(prisma, links),
     revoked: new Set(revocations.flatMap((row) => (isRevoked(row, now) ? row.buildId : []))),
     built: new Set(builds.flatMap(({ buildId }) => buildId ?? [])),
     abandoned: findAbandonedBuilds(
@@ -227,6 +210,26 @@ export async function readCatalog(prisma: Database, now: number, databaseId: str
     versions.map((version) => ({ ...version, readySince: null })),
   ]);
   return { catalog, changesAt, revision };
+}
+
+async function describeLinks(prisma: Database, links: readonly LinkState[]): Promise<SnapshotLink[]> {
+  if (links.length === 0) return [];
+  const senders = await prisma.cluster.findMany({
+    where: { dueWork: { contains: '"linkTo"' } },
+    select: { id: true, dueWork: true },
+  });
+  const dueWork = new Map(senders.map((sender) => [sender.id, parseDueWork(sender.dueWork)]));
+  return links.map(({ fromId, toId, fileRules, editedRules, pausedAt }) => {
+    const { paused, ...rules } = linkRules.parse(JSON.parse(fileRules ?? '{}'));
+    return {
+      fromId,
+      toId,
+      ...rules,
+      paused: paused || pausedAt !== null,
+      canResume: !paused && editedRules === null,
+      dueVmids: dueWork.get(fromId)?.flatMap(({ vmid, linkTo }) => (linkTo === toId ? vmid : [])),
+    };
+  });
 }
 
 const versionBuilds = z.object({ accepted: z.array(z.string()).default([]) });

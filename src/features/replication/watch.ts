@@ -16,7 +16,7 @@ const maxBurst = 4;
 const pollsPerScan = 4;
 
 /** Returns the number of scans that the watch may start at its next poll, given what the last one left. */
-export function refillScanBudget(budget: number): number {
+function refillScanBudget(budget: number): number {
   return Math.min(maxBurst, budget + 1 / pollsPerScan);
 }
 

@@ -45,7 +45,9 @@ test('only the assigned server watches, until the other takes over', async () =>
   assigned?.lifetime.kill();
   await lab.simulator.control({ do: 'remove-guest', vmid: 9000, task: true });
   await lab.wait(minute);
-  expect(await lab.store.prisma.template.findFirst({ where: { vmid: 9000 } })).toMatchObject({ state: 'MISSING' });
+  expect(await lab.store.prisma.template.findFirst({ where: { vmid: 9000 } })).toMatchObject({
+    state: 'MISSING',
+  });
 });
 
 test('the watch reads the originals in turn, and neither stores nor logs anything', async () => {
@@ -69,7 +71,13 @@ test('the watch backs off while the list cannot be fetched', async () => {
   const lab = await open();
   const { takePaths } = await lab.start();
   await lab.wait(20_000);
-  const fault = { kind: 'refuse', status: 500, reason: 'Broken', method: 'GET', path: '/cluster/resources' } as const;
+  const fault = {
+    kind: 'refuse',
+    status: 500,
+    reason: 'Broken',
+    method: 'GET',
+    path: '/cluster/resources',
+  } as const;
   await lab.simulator.control({ do: 'fault-on', fault });
   takePaths();
   await lab.wait(4 * minute);

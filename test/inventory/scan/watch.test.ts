@@ -2,7 +2,14 @@ import { expect, test } from 'vitest';
 import { fingerprintResources } from '../../../src/inventory/scan/watch.ts';
 import type { ClusterResources, GuestResource } from '../../../src/proxmox/endpoints/cluster-resources.ts';
 
-const machine: GuestResource = { kind: 'qemu', vmid: 100, node: 'pve1', status: 'stopped', template: false, tags: [] };
+const machine: GuestResource = {
+  kind: 'qemu',
+  vmid: 100,
+  node: 'pve1',
+  status: 'stopped',
+  template: false,
+  tags: [],
+};
 const template = { ...machine, vmid: 9000, name: 'debian', template: true, tags: ['a', 'b'] };
 const other = { ...template, vmid: 9001 };
 const node = { node: 'pve1', status: 'online' };
@@ -19,8 +26,16 @@ test.each<[string, Partial<ClusterResources>, boolean]>([
   ['an unavailable storage', { storages: [{ ...storage, available: false }] }, true],
   ['another order', { guests: [other, { ...template, tags: ['b', 'a'] }] }, false],
   ['a VM', { guests: [template, other, machine] }, false],
-  ['a guest that has not been reported yet', { guests: [template, other, { ...machine, template: undefined }] }, false],
-  ['an incomplete copy', { guests: [template, other, { ...template, vmid: 101, name: 'x-incomplete-101' }] }, false],
+  [
+    'a guest that has not been reported yet',
+    { guests: [template, other, { ...machine, template: undefined }] },
+    false,
+  ],
+  [
+    'an incomplete copy',
+    { guests: [template, other, { ...template, vmid: 101, name: 'x-incomplete-101' }] },
+    false,
+  ],
   ['usage', { nodes: [{ ...node, memoryUsed: 1 }], storages: [{ ...storage, used: 1 }] }, false],
 ])('%s', (_, change, isChange) => {
   expect(fingerprintResources({ ...before, ...change }) !== fingerprintResources(before)).toBe(isChange);

@@ -38,7 +38,6 @@ export const TemplateRef = builder.prismaNode('Template', {
     }),
     kind: t.expose('kind', { type: GuestKind, description: 'Whether the template is a VM or a container.' }),
     state: t.expose('state', { type: TemplateState, description: 'Last known state of the template.' }),
-    role: t.field({ type: TemplateRole, description: 'What the template is.', resolve: getTemplateRole }),
     isReplica: t.exposeBoolean('isReplica', {
       description:
         'Whether the template is a copy of an original in the same cluster. See `sourceCluster` for copies from other clusters.',
@@ -96,6 +95,7 @@ export const TemplateRef = builder.prismaNode('Template', {
 });
 
 builder.prismaObjectFields('Template', (t) => ({
+  role: t.field({ type: TemplateRole, description: 'What the template is.', resolve: getTemplateRole }),
   cluster: t.relation('cluster', {
     nullable: true,
     description:
