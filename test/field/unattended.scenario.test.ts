@@ -56,9 +56,9 @@ test.each([
   await lab.drive(hub.stop());
   await lab.advance(hour);
   expect(await lab.hubJson('status')).toMatchObject(expected);
-  // A long run delays scans.
+  // A long run is no excuse, because scans continue during it.
   await acquireLease({ store, clock, name: 'replication/lab', owner: 'other', leaseMs: 240_000 });
-  expect(await lab.hubJson('status')).toEqual([]);
+  expect(await lab.hubJson('status')).toMatchObject(expected);
 });
 
 test('status and doctor find out by themselves that the database rejects writes', async () => {
