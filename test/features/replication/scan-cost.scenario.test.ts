@@ -18,19 +18,24 @@ const family = {
 
 test('families and pending removals add no writes or requests to a scheduled scan without changes', async () => {
   const counts = { requests: 0, writes: 0 };
+  // The watch sends its own requests between scans.
+  let isScanning = false;
   const lab = await createTestEnvironment({
     world: buildWorld({ nodes: 2, local: 2, shared: 0, bytes: 2 ** 20 }),
     intervals: { scanMs },
-    onRequest: () => {
-      counts.requests += 1;
+    onRequest: ({ path }) => {
+      isScanning ||= path.endsWith('/cluster/status');
+      if (isScanning) counts.requests += 1;
     },
   });
   onTestFinished(() => lab.close());
   const server = lab.boot();
+  server.replicator.events.on('scan', () => (isScanning = false));
   await lab.settle(server);
   await createFamilyService(lab).save({ family });
   await lab.drive(server.replicator.plan({}));
-  await lab.drive(lab.clock.sleep(2.5 * scanMs));
+  // No configuration is due for its periodic read in the scan after this.
+  await lab.drive(lab.clock.sleep(1.5 * scanMs));
   expect(await lab.store.prisma.pendingRemoval.count()).toBe(1);
 
   counts.requests = 0;

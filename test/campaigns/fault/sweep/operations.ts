@@ -59,8 +59,12 @@ function toOffers(clusterId: string, guests: readonly (z.output<typeof vmidShape
 /** Changes the cluster, and has the server scan it, so that lookups cannot be excused as not knowing. */
 async function change(lab: Lab, ...steps: ControlStepInput[]): Promise<void> {
   for (const step of [...steps, { do: 'broadcast' } as const]) await lab.simulator.control(step);
+  await mutateCluster(lab, 'scanCluster');
+}
+
+async function mutateCluster(lab: Lab, mutation: string): Promise<void> {
   await lab.query(
-    'mutation { result: scanCluster(input: { clusterId: "lab" }) { __typename } }',
+    `mutation { result: ${mutation}(input: { clusterId: "lab" }) { __typename } }`,
     z.unknown(),
   );
 }
@@ -82,16 +86,20 @@ function replicate(kind: StorageKind, type: 'qemu' | 'lxc' = 'qemu'): Operation 
   };
 }
 
-/** An operation that begins with a replica, whose original then changes. */
+/** An operation that begins with a replica, whose original then changes. A pause keeps the server from reacting early. */
 function changeOriginal(...steps: ControlStepInput[]): Operation {
   const replica = replicate('lvmthin');
   return {
     ...replica,
     prepare: async (lab) => {
       await replica.begin(lab);
+      await mutateCluster(lab, 'pauseReplication');
       await change(lab, ...steps);
     },
-    begin: (lab) => lab.wait(hourMs),
+    begin: async (lab) => {
+      await mutateCluster(lab, 'resumeReplication');
+      await lab.wait(hourMs);
+    },
   };
 }
 
