@@ -30,12 +30,10 @@ export interface ListedVolume extends LeftVolume, StorageLocation {
  * another cluster. Returns an empty list if the account cannot list volumes.
  */
 export async function findUnreferencedVolumes(context: StepContext, step: StepRow): Promise<ListedVolume[]> {
-  const vmid = requireVmid(step);
-  return emptyIfForbidden(async () => {
-    const volumes = await listVolumes(context, step, vmid);
-    const inspection = await inspectVmid(context.client, expectOwnGuest(step), context.signal);
-    return volumes.filter((volume) => !isUsed(volume, inspection));
-  });
+  const volumes = await emptyIfForbidden(() => listVolumes(context, step, requireVmid(step)));
+  if (volumes.length === 0) return [];
+  const inspection = await inspectVmid(context.client, expectOwnGuest(step), context.signal);
+  return volumes.filter((volume) => !isUsed(volume, inspection));
 }
 
 /**

@@ -6,6 +6,7 @@ import { listProblems } from '../../src/features/status/index.ts';
 import {
   findLeftoverVolumes,
   findPartialVolumes,
+  findUnreferencedVolumes,
   formatCloneState,
   inspectVmid,
   readCloneState,
@@ -233,4 +234,13 @@ test.each([
   await control({ do: 'set-guest', vmid, config });
   await drive(attachPartialVolumes(job, inspected));
   expect(guest()?.config['unused0']).toBe(expected);
+});
+
+test('a failure to read the guest does not hide the volumes that were listed', async () => {
+  const lab = await openMigration();
+  const fault = { kind: 'refuse', status: 400, reason: 'Parameter verification failed.' } as const;
+  await lab.control({ do: 'fault-on', fault: { ...fault, path: `/${vmid}/config|/cluster/resources` } });
+  await expect(lab.drive(findUnreferencedVolumes(lab.job, lab.job.step))).rejects.toMatchObject({
+    code: 'PARAMETER',
+  });
 });
