@@ -39,8 +39,10 @@ async function runWorker(engine: Engine, cluster: EngineCluster, signal: AbortSi
   let failures = 0;
   while (!signal.aborted) {
     try {
-      const isAssigned = cluster.isAssigned();
-      const nextDueAt = isAssigned ? await engine.scheduler.runTimers(cluster, signal) : Infinity;
+      const hasTimers = cluster.isAssigned();
+      const nextDueAt = hasTimers ? await engine.scheduler.runTimers(cluster, signal) : Infinity;
+      // Another server may have taken the cluster over during a scan.
+      const isAssigned = hasTimers && cluster.isAssigned();
       // Only the server that received a policy change knows that the plan must be refreshed.
       const worked = (isAssigned || cluster.hasNewPolicy) && (await processNextRun(engine, cluster, signal));
       failures = 0;
