@@ -1,5 +1,7 @@
 /** Tests runs that meet a backup job for all guests, whose task has no VMID. */
-import { expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { listProblems } from '../../src/features/status/index.ts';
+import { findDependentBlocker } from '../../src/guests/index.ts';
 import { openBuildLab } from '../features/builds/support/build-lab.ts';
 import { listGuests, northToSouth, openSites, pick } from '../features/links/support/two-sites.ts';
 import { buildWorld, clusterId } from '../features/replication/support/small-world.ts';
@@ -80,4 +82,36 @@ test('a cancelled build deletes its VM after the backup', async () => {
   await lab.server().replicator.cancel(run.id);
   await lab.settle();
   expect(findVm()).toBeUndefined();
+});
+
+describe('a replica that a broken migration has left locked', () => {
+  async function breakMigration() {
+    const lab = await open();
+    await lab.simulator.control({ do: 'fault-on', fault: { kind: 'migration-breaks', when: 'late' } });
+    const server = lab.boot();
+    await lab.settle(server);
+    expect(await readSteps(lab)).toMatchObject([{ phase: 'FAILED', errorCode: 'STALE_LOCK', vmid: 100 }]);
+    return { ...lab, replicator: server.replicator };
+  }
+
+  test('is reported until it is unlocked, although its copy is no longer wanted', async () => {
+    const { store, clock, simulator, drive, replicator } = await breakMigration();
+    const scanForLeftovers = async () => {
+      await drive(clock.sleep(15_000).then(() => replicator.scan(clusterId)));
+      return (await listProblems(store, clock)).filter(({ code }) => code === 'LEFTOVER_GUEST');
+    };
+    await simulator.control({ do: 'remove-guest', vmid: 9000 });
+    expect(await scanForLeftovers()).toMatchObject([
+      { remedy: { commands: [expect.stringContaining('qm unlock 100')] } },
+    ]);
+    await simulator.control({ do: 'set-guest', vmid: 100, config: { lock: null } });
+    expect(await scanForLeftovers()).toEqual([]);
+  });
+
+  test('defers the removal of its original', async () => {
+    const { store } = await breakMigration();
+    expect(await findDependentBlocker(store.prisma, { clusterId, vmid: 9000 })).toMatchObject({
+      code: 'BEING_COPIED',
+    });
+  });
 });

@@ -68,10 +68,9 @@ async function isResolved(
 async function reportLock(
   { store, observation: { clusterId } }: LeftoverScan,
   { vmid, node, kind, lock, name = `VM ${vmid}` }: ObservedGuest,
-  { reason: message, halfMade = true }: StaleLock,
+  { reason: message, halfMade = true, role = lock === 'clone' ? 'REPLICA' : 'TRANSFER' }: StaleLock,
   now: Date,
 ): Promise<void> {
-  const role = lock === 'clone' ? 'REPLICA' : 'TRANSFER';
   const guest = { clusterId, vmid, node, name, kind: toRowKind(kind), role, halfMade } as const;
   await store.transaction(async (database) => {
     if (await reportLeftover(database, { ...guest, reason: { code: 'STALE_LOCK', message } }, now))
@@ -80,7 +79,7 @@ async function reportLock(
 }
 
 /** `halfMade` is false if the guest only needs to be unlocked. */
-type StaleLock = { reason: string; halfMade?: boolean };
+type StaleLock = { reason: string; halfMade?: boolean; role?: 'REPLICA' | 'TRANSFER' };
 
 /**
  * The result of examining a guest's lock: an explanation if the lock is stale, NONE if it is unrelated or
@@ -116,7 +115,7 @@ async function diagnoseStub(scan: LeftoverScan, guest: ObservedGuest): Promise<L
   return isStub ? { reason: describeLeftover('A transfer from another cluster', guest, 'create') } : 'NONE';
 }
 
-/** Determines whether a clone's lock was left behind by an interrupted clone task or transfer. */
+/** Determines whether a clone's lock was left behind by an interrupted clone task, migration or transfer. */
 async function diagnoseClone(scan: LeftoverScan, guest: ObservedGuest): Promise<LockDiagnosis> {
   const { client, signal } = scan;
   const inspection = await inspectVmid(client, guest.vmid, signal);
@@ -124,11 +123,23 @@ async function diagnoseClone(scan: LeftoverScan, guest: ObservedGuest): Promise<
     const reason = describeLeftover('A clone task', guest, inspection.config.lock);
     return (await isCloning(scan)) ? 'NONE' : { reason };
   }
-  if (!isTransferClone(inspection) || !(await hasStaleLock(scan, inspection))) return 'NONE';
+  if (inspection.state !== 'present') return 'NONE';
+  const role = await findStoppedCopy(scan, inspection);
+  if (role === undefined || !(await hasStaleLock(scan, inspection))) return 'NONE';
   const { vmid, node, kind } = guest;
   const command = `${kind === 'qemu' ? 'qm' : 'pct'} unlock ${vmid}`;
-  const reason = `A transfer between clusters was interrupted and left guest ${vmid} on ${node} locked. Run "${command}" as root on ${node}; the next replication run will then recover the transfer.`;
-  return { reason, halfMade: false };
+  const operation = role === 'TRANSFER' ? 'A transfer between clusters' : 'A copy';
+  const reason = `${operation} was interrupted and left guest ${vmid} on ${node} locked. Run "${command}" as root on ${node}; the next replication run will then recover it.`;
+  return { reason, halfMade: false, role };
+}
+
+/** Returns the role of a marked clone that belongs to a transfer, or to a replica whose step has given up on its lock. */
+async function findStoppedCopy({ store }: LeftoverScan, guest: PresentGuest): Promise<StaleLock['role']> {
+  const { marker } = guest;
+  if (isTransferClone(guest)) return 'TRANSFER';
+  if (marker === undefined) return undefined;
+  const where = { token: marker.token, kind: 'REPLICA', errorCode: 'STALE_LOCK' } as const;
+  return (await store.prisma.replicationStep.count({ where })) > 0 ? 'REPLICA' : undefined;
 }
 
 /** Returns whether a guest is a locked clone that has no lineage marker yet. */

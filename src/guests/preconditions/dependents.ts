@@ -1,3 +1,4 @@
+import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { wherePublished } from '../../inventory/lineage/publication.ts';
 import { finalPhases } from '../../jobs/index.ts';
 import type { Reason } from '../../lib/reason.ts';
@@ -5,6 +6,14 @@ import type { Database } from '../../store/database.ts';
 
 /** A dependency recorded in the database that prevents the removal of an original. */
 export type DependentCode = 'HAS_REPLICAS' | 'USED_BY_CLASS' | 'BEING_COPIED';
+
+/** A replica that has failed keeps its VMID while its incomplete guest exists, and every run reopens its step. */
+const whereUnfinished = {
+  OR: [
+    { phase: { notIn: [...finalPhases] } },
+    { kind: 'REPLICA', phase: { not: 'DONE' }, vmid: { not: null } },
+  ],
+} satisfies Prisma.ReplicationStepWhereInput;
 
 /**
  * Checks the database for copies, classes and unfinished steps that depend on an original.
@@ -42,8 +51,7 @@ export async function findDependentBlocker(
     where: {
       clusterId,
       kind: { not: 'REMOVE' },
-      phase: { notIn: [...finalPhases] },
-      OR: [{ sourceVmid: vmid }, { cloneSourceVmid: vmid }],
+      AND: [whereUnfinished, { OR: [{ sourceVmid: vmid }, { cloneSourceVmid: vmid }] }],
     },
   });
   if (copying === 0) return undefined;
