@@ -1,4 +1,3 @@
-import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { wherePublished } from '../../inventory/lineage/publication.ts';
 import { finalPhases } from '../../jobs/index.ts';
 import type { Reason } from '../../lib/reason.ts';
@@ -6,14 +5,6 @@ import type { Database } from '../../store/database.ts';
 
 /** A dependency recorded in the database that prevents the removal of an original. */
 export type DependentCode = 'HAS_REPLICAS' | 'USED_BY_CLASS' | 'BEING_COPIED';
-
-/** A replica that has failed keeps its VMID while its incomplete guest exists, and every run reopens its step. */
-const whereUnfinished = {
-  OR: [
-    { phase: { notIn: [...finalPhases] } },
-    { kind: 'REPLICA', phase: { not: 'DONE' }, vmid: { not: null } },
-  ],
-} satisfies Prisma.ReplicationStepWhereInput;
 
 /**
  * Checks the database for copies, classes and unfinished steps that depend on an original.
@@ -51,7 +42,14 @@ export async function findDependentBlocker(
     where: {
       clusterId,
       kind: { not: 'REMOVE' },
-      AND: [whereUnfinished, { OR: [{ sourceVmid: vmid }, { cloneSourceVmid: vmid }] }],
+      OR: [{ sourceVmid: vmid }, { cloneSourceVmid: vmid }],
+      AND: {
+        OR: [
+          { phase: { notIn: [...finalPhases] } },
+          // A failed replica keeps its VMID while its incomplete guest exists, and every run reopens its step.
+          { kind: 'REPLICA', phase: { not: 'DONE' }, vmid: { not: null } },
+        ],
+      },
     },
   });
   if (copying === 0) return undefined;
