@@ -185,16 +185,20 @@ async function cloneTo({ environment, server }: Site, source: z.output<typeof lo
   return listGuests().find(({ vmid }) => vmid === newid)?.node;
 }
 
-test('lists, counts and lookups agree in GraphQL, REST and the CLI', async () => {
-  const property = fc.asyncProperty(inventories, (inventory) =>
-    withSite(inventory, async (site) => {
-      await checkLists(site);
-      for (const [index, { name }] of inventory.originals.entries())
-        await checkLookups(site, 9000 + index, name);
-    }),
-  );
-  await fc.assert(property, { numRuns: propertyRuns(20), endOnFailure: true });
-});
+// Each inventory starts a server and replicates its templates, which takes several seconds on PostgreSQL.
+test.each([1, 2, 3, 4, 5])(
+  'lists, counts and lookups agree in GraphQL, REST and the CLI (%i of 5)',
+  async () => {
+    const property = fc.asyncProperty(inventories, (inventory) =>
+      withSite(inventory, async (site) => {
+        await checkLists(site);
+        for (const [index, { name }] of inventory.originals.entries())
+          await checkLookups(site, 9000 + index, name);
+      }),
+    );
+    await fc.assert(property, { numRuns: propertyRuns(4), endOnFailure: true });
+  },
+);
 
 test('each of two merged namesakes is found on every node', async () => {
   await withSite(merged, async (site) => {
