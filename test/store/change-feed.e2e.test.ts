@@ -2,11 +2,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { readBundledMigrations } from '../../src/store/migrations.ts';
 import { migrateSqlite } from '../../src/store/sqlite/migrations.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
+import { watchStatements } from '../support/watch-statements.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'change-feed-'));
 let postgres: PostgresServer;
@@ -113,6 +114,19 @@ describe.each(Object.entries(providers))('the change feed on %s', (_name, create
     expect(await readEntries()).toHaveLength(2);
     expect(await readEntries()).toEqual([]);
   });
+});
+
+test('on SQLite, the end is read again only after a commit, even that of another connection', async () => {
+  const url = `file:${join(folder, 'idle.db')}`;
+  const [store, other] = [await openStore({ url }), await openStore({ url })];
+  onTestFinished(() => store.close().then(() => other.close()));
+  const end = await store.changes.findEnd();
+  const statements: string[] = [];
+  onTestFinished(watchStatements((text) => statements.push(text)));
+  expect(await store.changes.findEnd()).toBe(end);
+  expect(statements.filter((text) => text.includes('changed_rows'))).toEqual([]);
+  await other.prisma.cluster.create({ data: lab });
+  expect(await store.changes.findEnd()).not.toBe(end);
 });
 
 test('a schema migration gives the change feed a new ID', async () => {

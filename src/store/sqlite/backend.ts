@@ -38,10 +38,11 @@ export async function openSqlite(
   const adapter = createSqliteAdapter({ file, clock: systemClock, onUnwritable });
   const prisma = await (options.createPrisma ?? createSqliteClient)(adapter);
   await prisma.$connect();
+  const revision = createSqliteRevision(file);
   return {
     prisma,
-    revision: createSqliteRevision(file),
-    changes: createSqliteFeed(prisma),
+    revision,
+    changes: createSqliteFeed(prisma, revision),
     appliedMigrations,
     writes,
   };

@@ -9,17 +9,19 @@ import {
   type ChangeFeed,
   type FeedTrigger,
 } from '../change-feed.ts';
+import type { Revision, TableVersions } from '../revision.ts';
 
 const feedEndSchema = z.tuple([z.object({ feed: z.string(), position: z.string() })]);
 
 /** Creates the SQLite change feed. Each cursor consists of the feed ID and a position, as in `0a1b2c.57`. */
-export function createSqliteFeed(prisma: PrismaClient): ChangeFeed {
+export function createSqliteFeed(prisma: PrismaClient, revision: Revision): ChangeFeed {
+  let last: { readonly versions: TableVersions; readonly end: string } | undefined;
   return {
+    // Every lookup asks for the end, and the revision tells without a query that nothing has been committed.
     findEnd: async () => {
-      const found = await prisma.$queryRaw`SELECT row_key AS feed,
-        CAST((SELECT max(position) FROM changed_rows) AS TEXT) AS position FROM changed_rows WHERE kind = 'Feed'`;
-      const [{ feed, position }] = feedEndSchema.parse(found);
-      return `${feed}.${position}`;
+      const versions = revision.current();
+      if (last?.versions !== versions) last = { versions, end: await readEnd(prisma) };
+      return last.end;
     },
     read: async ({ after, until, limit }) => {
       const [from, to] = [parseCursor(after), parseCursor(until)];
@@ -31,6 +33,13 @@ export function createSqliteFeed(prisma: PrismaClient): ChangeFeed {
       return changed.length > limit ? undefined : changed;
     },
   };
+}
+
+async function readEnd(prisma: PrismaClient): Promise<string> {
+  const found = await prisma.$queryRaw`SELECT row_key AS feed,
+    CAST((SELECT max(position) FROM changed_rows) AS TEXT) AS position FROM changed_rows WHERE kind = 'Feed'`;
+  const [{ feed, position }] = feedEndSchema.parse(found);
+  return `${feed}.${position}`;
 }
 
 function parseCursor(cursor: string): { feed: string; position: number } | undefined {
