@@ -2,9 +2,11 @@
 import { z } from 'zod';
 import { listShellCommands } from '../../../../src/lib/shell-commands.ts';
 import { pasteCommands } from '../../../support/pveum.ts';
+import { listRootCommands } from '../people/remedies.ts';
 import { findError } from '../shapes/recipe.ts';
 import { readJson } from '../shapes/run.ts';
 import type { Log, Site } from '../shapes/site.ts';
+import { runCommand } from '../support/administrator.ts';
 import { clusterId } from './lab.ts';
 import { describeProblem, problemSchema, type Problem } from './oracle.ts';
 import { environment } from './server.ts';
@@ -25,6 +27,13 @@ export async function paste(site: Site, command: string, log: Log): Promise<void
     return;
   }
   log(`# ${command}`);
+  const [unlock] = listRootCommands([command]).filter((item) => item.command.includes('qm unlock '));
+  if (unlock) {
+    // The API cannot clear a lock.
+    const { simulator } = site;
+    const access = { cluster: clusterId, control: simulator.control, state: () => simulator.state() };
+    return runCommand(access, unlock.command, unlock.node);
+  }
   const send = await site.logIn(clusterId);
   const [, vmid, node] = /^qm destroy (\d+).* # as root on (\S+)$/.exec(command) ?? [];
   if (vmid !== undefined)
