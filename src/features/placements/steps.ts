@@ -58,17 +58,18 @@ export async function readOpenSteps(
   });
   if (open.length === 0) return new Map();
   const groups = await replicationStep.groupBy({
-    by: ['clusterId', 'kind', 'sourceVmid', 'targetNode', 'remoteClusterId'],
+    by: ['clusterId', 'kind', 'phase', 'sourceVmid', 'targetNode', 'remoteClusterId'],
     where: { ...where, id: { gte: open.reduce((first, { id }) => Math.min(first, id), Infinity) } },
     _max: { id: true },
   });
-  const byWork = Map.groupBy(groups, ({ clusterId, kind, sourceVmid, targetNode, remoteClusterId }) =>
-    JSON.stringify([clusterId, kind, sourceVmid, remoteClusterId, remoteClusterId ?? targetNode]),
+  const byTarget = Map.groupBy(groups, formatTargetKey);
+  const latest = open.filter(
+    (step) =>
+      !byTarget
+        .get(formatTargetKey(step))
+        ?.some((other) => (other._max.id ?? 0) > step.id && supersedes(other, step)),
   );
-  const latestIds = new Set(
-    [...byWork.values()].map((group) => Math.max(...group.map(({ _max: { id } }) => id ?? 0))),
-  );
-  const latest = open.filter(({ id }) => latestIds.has(id));
+  const latestIds = new Set(latest.map(({ id }) => id));
   const ended = latest.filter(({ phase }) => phase === 'FAILED' || phase === 'CANCELLED');
   const first = ended.reduce((lowest, { id }) => Math.min(lowest, id), Infinity);
   const failed =
@@ -88,6 +89,19 @@ export async function readOpenSteps(
       },
     ]),
   );
+}
+
+type StepTarget = Pick<ReplicationStep, 'clusterId' | 'sourceVmid' | 'targetNode' | 'remoteClusterId'>;
+
+function formatTargetKey({ clusterId, sourceVmid, targetNode, remoteClusterId }: StepTarget): string {
+  return JSON.stringify([clusterId, sourceVmid, remoteClusterId, remoteClusterId ?? targetNode]);
+}
+
+type Work = Pick<ReplicationStep, 'kind' | 'phase'>;
+
+/** A step gives way to the next attempt at the same work. A finished copy also leaves nothing to update. */
+function supersedes(later: Work, earlier: Work): boolean {
+  return later.kind === earlier.kind || (earlier.kind === 'UPDATE' && later.phase === 'DONE');
 }
 
 function toFailedAttempt(step: ReplicationStep): FailedAttempt {

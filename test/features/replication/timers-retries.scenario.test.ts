@@ -1,6 +1,6 @@
 /** Tests that failed work is repeated with nobody acting, and at the time that status names. */
 import { expect, onTestFinished, test } from 'vitest';
-import { formatTime } from '../../../src/features/placements/index.ts';
+import { formatTime, readEvaluation } from '../../../src/features/placements/index.ts';
 import { listProblems } from '../../../src/features/status/index.ts';
 import type { FaultInput } from '../../../src/simulator/faults.ts';
 import { pruneHistory } from '../../../src/store/history-pruner.ts';
@@ -101,6 +101,9 @@ test('a failed update is reported and repeated, and gives way to a new copy afte
   await lab.pass(30);
   expect(await lab.readWaits('UPDATE')).toEqual([5]);
   expect(await lab.readSteps('REPLICA')).toMatchObject([{ phase: 'DONE' }, { phase: 'DONE' }]);
+  // Otherwise the next edit would be reported as failed, and would wait for the timer.
+  const [cluster] = (await readEvaluation(lab)).clusters;
+  expect(cluster?.originals.map(({ failures = [] }) => failures)).toEqual([[]]);
 });
 
 test('an update that cannot give way to a new copy is repeated until it succeeds', async () => {
