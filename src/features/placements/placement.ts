@@ -143,7 +143,9 @@ function isUnderWay({ status, isBlocked }: Lack, { isDue = false }: PlacementFac
 
 /** Returns whether a node is known to lack a replica that it should have. */
 export function needsReplica({ lack, exclusion, required }: NodePlacement): boolean {
-  return required && !exclusion && lack !== undefined && lack.status !== 'UNKNOWN';
+  if (!required || lack === undefined || lack.status === 'UNKNOWN') return false;
+  // A requested copy on demand has the exclusion too, but the lack then reports the state of that copy.
+  return lack.reasonCode !== exclusion?.code;
 }
 
 /** Returns why a node cannot get a usable template or a further replica, if that will not change by itself. */

@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { computePlacement, type PlacementFacts } from '../../../src/features/placements/placement.ts';
+import {
+  computePlacement,
+  needsReplica,
+  type PlacementFacts,
+} from '../../../src/features/placements/placement.ts';
 import type { SnapshotNode } from '../../../src/features/placements/snapshot.ts';
 
 const online: SnapshotNode = { name: 'b', state: 'ONLINE', lastErrorCode: null, lastErrorMessage: null };
@@ -224,9 +228,28 @@ test.each<[string, SnapshotNode, Records, Expected]>([
     ['MISSING', null, null, null],
   ],
 ])('the placement status and reason code are correct for %s', (_name, node, records, expected) => {
-  const { guest, exclusion, ...others } = records;
+  const placed = place(node, records);
+  expect([placed.status, placed.vmid, placed.stepId, placed.reasonCode]).toEqual(expected);
+  expect(placed.original).toBe(records.guest === original);
+  expect(placed.templateId).toBe(records.guest?.id ?? null);
+});
+
+test.each<[string, Records, boolean]>([
+  ['an empty node', {}, true],
+  ['a replica', { guest: replica }, false],
+  ['an outdated replica on an excluded node', { guest: outdated, exclusion: excluded }, false],
+  ['shared storage', { exclusion: shared }, false],
+  ['a copy on demand that nobody has requested', { exclusion: onDemand }, false],
+  ['a running copy on demand', { exclusion: onDemand, step: cloning }, true],
+  ['a blocked copy on demand', { exclusion: onDemand, blocker: noSpace }, true],
+  ['a failed copy on demand', { exclusion: onDemand, step: failed }, true],
+])('whether a replica is needed is correct for %s', (_name, records, expected) => {
+  expect(needsReplica(place(online, records))).toBe(expected);
+});
+
+function place(node: SnapshotNode, { guest, exclusion, ...others }: Records) {
   const isOwn = guest === original;
-  const placed = computePlacement({
+  return computePlacement({
     node,
     original: { ...original, node: isOwn ? node.name : 'a', isRevoked: false },
     isShared: false,
@@ -235,7 +258,4 @@ test.each<[string, SnapshotNode, Records, Expected]>([
     replicas: guest && !isOwn ? [guest] : [],
     ...others,
   });
-  expect([placed.status, placed.vmid, placed.stepId, placed.reasonCode]).toEqual(expected);
-  expect(placed.original).toBe(isOwn);
-  expect(placed.templateId).toBe(guest?.id ?? null);
-});
+}
