@@ -30,7 +30,8 @@ const rootFields = {
     createToken rotateToken revokeToken createWebhook updateWebhook testWebhook deleteWebhook`,
 };
 
-const forOwnClients = "Exists only for Template Hub's own dashboard and CLI, and may change in any release.";
+export const forOwnClients =
+  "Exists only for Template Hub's own dashboard and CLI, and may change in any release.";
 const experimental = "Experimental: sending a family's versions over a link.";
 
 /** The sentences that end the descriptions of some root fields. */

@@ -4,6 +4,7 @@ import { builder } from '../builder.ts';
 import { splitList } from '../conversions.ts';
 import { GuestKind, Integrity, TemplateRole, TemplateState } from '../enums.ts';
 import { crossClusterField, nodeOptions } from '../fields.ts';
+import { forOwnClients } from '../presentation.ts';
 
 /**
  * Has no type-level `select`, which would make long lists three times slower. A resolver that returns this
@@ -61,12 +62,11 @@ export const TemplateRef = builder.prismaNode('Template', {
     classId: t.exposeInt('classId', { nullable: true, description: 'Database ID of the associated class.' }),
     generation: t.exposeString('generation', {
       nullable: true,
-      description: 'Content fingerprint, which changes when the template is rebuilt.',
+      description: `Content fingerprint, which changes when the template is rebuilt. ${forOwnClients}`,
     }),
     sourceGeneration: t.string({
       ...crossClusterField('Template', 'sourceGeneration'),
-      description:
-        'Content fingerprint (`generation`) that the source template had when this replica was created.',
+      description: `Content fingerprint (\`generation\`) that the source template had when this replica was created. ${forOwnClients}`,
     }),
     imported: t.exposeBoolean('imported', {
       description:
