@@ -182,14 +182,16 @@ export async function chooseNearest(
   { original: { clusterId }, instances }: Distribution,
   target: string,
 ): Promise<ServableTemplate | null> {
-  const nodes =
-    clusterId === null
-      ? []
-      : await prisma.node.findMany({ where: { clusterId }, select: { name: true, state: true } });
+  const { nodes, inactive, lacksQuorum } = await readAvailability(prisma, clusterId);
   const findState = (node: string | null) => nodes.find(({ name }) => name === node)?.state;
-  if (findState(target) === 'OFFLINE') return null;
+  if (lacksQuorum || findState(target) === 'OFFLINE') return null;
+  const lacksStorage = (row: ServableTemplate) =>
+    findState(row.node) === 'ONLINE' &&
+    inactive.some(({ node, name }) => node === row.node && readCloneStorages(row).includes(name));
   const isShared = await readSharedWith(prisma, target);
-  const usable = instances.filter((row) => !hasHostDisk(row) && findState(row.node) !== 'OFFLINE');
+  const usable = instances.filter(
+    (row) => !hasHostDisk(row) && findState(row.node) !== 'OFFLINE' && !lacksStorage(row),
+  );
   const shared = usable.filter(isShared);
   return (
     usable.find(({ node }) => node === target) ??
@@ -197,6 +199,19 @@ export async function chooseNearest(
     shared[0] ??
     null
   );
+}
+
+/** Reads what the last scan of a cluster found unavailable. Nothing is known without a cluster. */
+async function readAvailability(prisma: Database, clusterId: string | null) {
+  if (clusterId === null) return { nodes: [], inactive: [], lacksQuorum: false };
+  return {
+    nodes: await prisma.node.findMany({ where: { clusterId }, select: { name: true, state: true } }),
+    inactive: await prisma.storage.findMany({
+      where: { clusterId, active: false },
+      select: { node: true, name: true },
+    }),
+    lacksQuorum: (await prisma.cluster.count({ where: { id: clusterId, quorate: false } })) > 0,
+  };
 }
 
 /** Matches the link copies of an original, including those of a build that the original has replaced. */

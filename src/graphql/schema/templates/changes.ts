@@ -112,10 +112,12 @@ builder.prismaObjectField('Template', 'changes', (t) =>
   }),
 );
 
-async function loadSteps({ clusterId, vmid: sourceVmid }: Template, { loaders }: GraphqlContext) {
+async function loadSteps({ clusterId, vmid: sourceVmid, createdAt }: Template, { loaders }: GraphqlContext) {
   if (clusterId === null) return [];
-  const query = { where: { phase: 'DONE' }, select: { runId: true, vmid: true } } as const;
-  return loaders.stepList.load({ parent: { clusterId, sourceVmid }, query });
+  const query = { where: { phase: 'DONE' }, select: { runId: true, vmid: true, finishedAt: true } } as const;
+  const steps = await loaders.stepList.load({ parent: { clusterId, sourceVmid }, query });
+  // Older steps copied an earlier template with this VMID.
+  return steps.filter(({ finishedAt }) => finishedAt !== null && finishedAt >= createdAt);
 }
 
 /** Loads the replicas, class bases and link copies of a template, including deleted ones. */

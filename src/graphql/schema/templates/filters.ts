@@ -184,10 +184,16 @@ function asksForMissing({ state, missingSince, AND, OR, NOT }: Where, isNegated 
   const named = isNegated ? [ne, notIn] : [eq, oneOf];
   return (
     named.flat().includes('MISSING') ||
-    isDefined(missingSince) ||
+    (isGroup(missingSince) && requiresValue(missingSince, isNegated)) ||
     [...(AND ?? []), ...(OR ?? [])].some((part) => asksForMissing(part, isNegated)) ||
     (isDefined(NOT) && asksForMissing(NOT, !isNegated))
   );
+}
+
+/** Returns whether operators reject null. Only `ne`, `notIn` and `isNull: true` accept it. */
+function requiresValue({ ne, notIn, isNull, ...comparisons }: FilterOperators, isNegated: boolean): boolean {
+  const operands = isNegated ? [ne, notIn] : Object.values(comparisons);
+  return isNull === isNegated || operands.some(isDefined);
 }
 
 async function translateNeed(operators: FilterOperators, target: FilterTarget): Promise<Condition> {

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
 import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
 import { startHub, type StartedHub } from '../../../server/start-hub.ts';
@@ -62,6 +62,10 @@ test.each<[object, number[]]>([
   [{ OR: [{ vmid: { eq: 1 } }, { state: { in: ['MISSING'] } }] }, [1, 6]],
   [{ NOT: { state: { ne: 'MISSING' } } }, [6]],
   [{ missingSince: { isNull: false } }, [6]],
+  [{ missingSince: { lte: '2026-01-01T00:00:00Z' } }, [6]],
+  [{ NOT: { missingSince: { isNull: true } } }, [6]],
+  [{ missingSince: { gte: null } }, [1, 2, 3, 4, 5]],
+  [{ OR: [{ missingSince: { isNull: true } }, { node: { eq: 'pve1' } }] }, [1, 2, 3, 4, 5]],
   [{ role: { eq: 'ORIGINAL' } }, [1, 2]],
   [{ role: { in: ['REPLICA', 'LINK_COPY'] } }, [3, 5]],
   [{ role: { ne: 'ORIGINAL', notIn: ['REPLICA', 'LINK_COPY'] } }, [4]],
@@ -106,4 +110,51 @@ test('nearestTemplate returns nothing for a node that is off, or for a template 
   }`);
   await node.updateMany({ data: { state: 'ONLINE' } });
   expect(data).toEqual({ off: null, hostDisk: null });
+});
+
+const nearestSchema = z.object({ vmid: z.int() }).nullable();
+
+async function findNearest(node: string): Promise<number | undefined> {
+  const { data } = await hub.query(`{ nearestTemplate(vmid: 1, node: "${node}") { vmid } }`);
+  return nearestSchema.parse(data?.['nearestTemplate'])?.vmid;
+}
+
+test('nearestTemplate returns nothing without quorum', async () => {
+  const { cluster } = hub.store.prisma;
+  expect(await findNearest('pve1')).toBe(1);
+  await cluster.updateMany({ data: { quorate: false } });
+  onTestFinished(async () => void (await cluster.updateMany({ data: { quorate: null } })));
+  expect(await findNearest('pve1')).toBeUndefined();
+});
+
+test("nearestTemplate skips a template whose storage is inactive on the template's node", async () => {
+  const { storage } = hub.store.prisma;
+  const nas = { clusterId, name: 'nas', type: 'nfs', shared: true, content: 'images', enabled: true };
+  await storage.create({ data: { ...nas, node: 'pve1', active: false } });
+  onTestFinished(async () => void (await storage.deleteMany()));
+  expect([await findNearest('pve1'), await findNearest('pve2')]).toEqual([undefined, 3]);
+});
+
+test("a template's changes omit the copies of an earlier template with its VMID", async () => {
+  const { replicationRun, replicationStep, templateChange } = hub.store.prisma;
+  const { id: runId } = await replicationRun.create({
+    data: { clusterId, kind: 'REPLICATION', trigger: 'TIMER', status: 'FINISHED', request: '{}' },
+  });
+  const copy = { clusterId, runId, vmid: 77, name: 'former-replica' };
+  await replicationStep.create({
+    data: {
+      ...copy,
+      kind: 'REPLICA',
+      phase: 'DONE',
+      method: 'CLONE_AND_MIGRATE',
+      token: 'former',
+      sourceVmid: 2,
+      sourceNode: 'pve1',
+      targetNode: 'pve2',
+      finishedAt: new Date(0),
+    },
+  });
+  await templateChange.create({ data: { ...copy, at: new Date(0), kind: 'REPLICATED' } });
+  const { data } = await hub.query('{ template(vmid: 2) { changes { vmid } } }');
+  expect(data).toEqual({ template: { changes: [{ vmid: 2 }] } });
 });
