@@ -103,7 +103,7 @@ test('a failed update is reported and repeated, and gives way to a new copy afte
   expect(await lab.readSteps('REPLICA')).toMatchObject([{ phase: 'DONE' }, { phase: 'DONE' }]);
   // Otherwise the next edit would be reported as failed, and would wait for the timer.
   const [cluster] = (await readEvaluation(lab)).clusters;
-  expect(cluster?.originals.map(({ failures = [] }) => failures)).toEqual([[]]);
+  expect(cluster?.originals.map(({ failures }) => failures)).toEqual([[]]);
 });
 
 test('an update that cannot give way to a new copy is repeated until it succeeds', async () => {
