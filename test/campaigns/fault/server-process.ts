@@ -1,6 +1,6 @@
 /**
  * Server process that `run-process.ts` starts, with JSON options, and kills. It sends `settled` when idle,
- * resubmits the scenario on `submit`, and shuts down gracefully on `stop`.
+ * resubmits the scenario on `submit`, skips a number of milliseconds, and shuts down gracefully on `stop`.
  */
 import { z } from 'zod';
 import { createJobServices } from '../../../src/app/job-services.ts';
@@ -15,7 +15,6 @@ import { withLowVmids } from '../../support/low-vmids.ts';
 import { createScaledClock } from '../../support/scaled-clock.ts';
 import { findScenario } from './scenarios.ts';
 import { createFaultInjector } from './support/injector.ts';
-import { waitForRetries } from './support/retries.ts';
 
 const optionsSchema = z.object({
   scenario: z.string(),
@@ -73,8 +72,8 @@ await scenario.submit(server, { random });
 process.send?.('settled');
 
 async function handleMessage(message: unknown): Promise<void> {
-  if (message === 'submit' || message === 'wait-and-submit') {
-    if (message === 'wait-and-submit') await waitForRetries(server);
+  if (typeof message === 'number') clock.skip(message);
+  if (message === 'submit') {
     await scenario.submit(server, { random });
     process.send?.('settled');
   }

@@ -15,6 +15,7 @@ import { followAdvice } from './administrator.ts';
 import { isClean } from './audit.ts';
 import { CopyTracker } from './copy-tracker.ts';
 import { InterferenceInjector } from './interference.ts';
+import { waitForRetries } from './retries.ts';
 import { noticeMs, interferenceSeed, interferenceShare, type FaultRunResult } from './run-in-process.ts';
 
 export interface ProcessRun {
@@ -114,9 +115,15 @@ export async function runProcess({
       if (await interference.passed()) await clock.sleep(noticeMs);
     };
     await endRound();
+    // Even at this speed, the wait after a third failure would take longer than a round may.
+    const skip = async (ms: number): Promise<void> => {
+      clock.skip(ms);
+      last.send(ms);
+    };
     for (; (interference.isActive || !isClean(violations)) && passes < maxRounds; passes += 1) {
       // While interference lasts, a repeated copy counts as waste.
-      last.send(interference.isActive ? 'submit' : 'wait-and-submit');
+      if (!interference.isActive) await waitForRetries({ store, clock: { ...clock, sleep: skip } });
+      last.send('submit');
       await settled(last);
       violations = await check();
       await endRound();
