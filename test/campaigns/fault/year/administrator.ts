@@ -27,12 +27,12 @@ export async function paste(site: Site, command: string, log: Log): Promise<void
     return;
   }
   log(`# ${command}`);
-  const [unlock] = listRootCommands([command]).filter((item) => item.command.includes('qm unlock '));
-  if (unlock) {
-    // The API cannot clear a lock.
+  const [repair] = listRootCommands([command]).filter((item) => /qm unlock |pvesm free /.test(item.command));
+  if (repair) {
+    // Only root on the node can remove what a killed task has left.
     const { simulator } = site;
     const access = { cluster: clusterId, control: simulator.control, state: () => simulator.state() };
-    return runCommand(access, unlock.command, unlock.node);
+    return runCommand(access, repair.command, repair.node);
   }
   const send = await site.logIn(clusterId);
   const [, vmid, node] = /^qm destroy (\d+).* # as root on (\S+)$/.exec(command) ?? [];
