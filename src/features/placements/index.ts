@@ -127,6 +127,7 @@ export {
   describeFailure,
   findFailure,
   findRetryTime,
+  isAwaitingRetry,
   formatBasis,
   formatTime,
   hasBasisChanged,

@@ -100,6 +100,12 @@ export function findRetryTime({ code, failedAt, basis }: FailedAttempt): number 
   return failedAt + (code === 'STORAGE_FULL' ? backoff.maxMs : computeRetryDelay(countFailures(basis)));
 }
 
+/** Returns whether the wait after a failure still lasts at `now`. */
+export function isAwaitingRetry(failure: FailedAttempt, now: number): boolean {
+  const retryAt = findRetryTime(failure);
+  return isWaitingUntil(new Date(retryAt), now, retryAt - failure.failedAt);
+}
+
 function countFailures({ failures = 0 }: PlanBasis): number {
   return failures + 1;
 }
@@ -133,10 +139,8 @@ export function decideRetry(
   if (hasBasisChanged(failure.basis, basis)) return { isLifted: true, basis };
   const isLifted = isCauseGone(failure, { basis, clusters });
   const decision = { isLifted, basis: { ...basis, failures: countFailures(failure.basis) } };
-  const retryAt = findRetryTime(failure);
-  const isWaiting = isWaitingUntil(new Date(retryAt), now, retryAt - failure.failedAt);
-  if (isLifted || isForced || !isWaiting) return decision;
-  const message = `${describeFailure(failure)}. Unless something changes or --retry is passed, it is not tried again before ${formatTime(retryAt)}`;
+  if (isLifted || isForced || !isAwaitingRetry(failure, now)) return decision;
+  const message = `${describeFailure(failure)}. Unless something changes or --retry is passed, it is not tried again before ${formatTime(findRetryTime(failure))}`;
   return { ...decision, wait: { code: 'PREVIOUSLY_REJECTED', message, cause: failure.cause } };
 }
 

@@ -88,8 +88,9 @@ function withMemory<Result>(
       ? await engine.store.prisma.cluster.findMany({ where: { paused: true }, select: { id: true } })
       : [];
     const pausedIds = paused.map(({ id }) => id);
-    const outstanding = isEnabled ? listOutstandingWork(cluster, evaluation, pausedIds) : [];
-    memory.tracked = trackWork(memory.tracked, outstanding, engine.clock.now());
+    const now = engine.clock.now();
+    const outstanding = isEnabled ? listOutstandingWork(cluster, evaluation, { pausedIds, now }) : [];
+    memory.tracked = trackWork(memory.tracked, outstanding, now);
     return use(memory, evaluation);
   });
 }

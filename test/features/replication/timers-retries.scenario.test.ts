@@ -11,10 +11,10 @@ const minute = 60_000;
 const forbid = (method: string, path: string, times?: number) =>
   ({ kind: 'refuse', status: 403, reason: 'Forbidden', method, path, times }) as const;
 
-async function open(policy?: unknown) {
+async function open(policy?: unknown, { nodes = 2, scanMs = 0 } = {}) {
   const lab = await createTestEnvironment({
-    world: buildWorld({ storage: 'data', nodes: 2, local: 1, shared: 0 }),
-    intervals: { pollMs: minute, leaseMs: 4 * minute, runMs: 30 * minute, scanMs: 0 },
+    world: buildWorld({ storage: 'data', nodes, local: 1, shared: 0 }),
+    intervals: { pollMs: minute, leaseMs: 4 * minute, runMs: 30 * minute, scanMs },
     policy,
   });
   onTestFinished(() => lab.close());
@@ -68,6 +68,20 @@ test('a refused copy is repeated after 5 and 20 minutes, and its count survives 
   await lab.pass(85);
   expect(await lab.readWaits('REPLICA')).toEqual([80]);
   expect(await lab.problems()).toEqual([]);
+});
+
+test('a retry that falls due while its node is off starts when the node returns', async () => {
+  // A third node keeps the quorum.
+  const lab = await open(undefined, { nodes: 3, scanMs: 5 * minute });
+  await lab.fail(forbid('POST', '/clone$'));
+  await lab.start();
+  await lab.heal();
+  await lab.fail({ kind: 'node-off', node: 'pve2' });
+  await lab.pass(8);
+  await lab.heal();
+  await lab.pass(3);
+  const steps = await lab.readSteps('REPLICA');
+  expect(steps.findLast(({ targetNode }) => targetNode === 'pve2')).toMatchObject({ phase: 'DONE' });
 });
 
 test('a failed copy waits for the schedule, and status names that time', async () => {

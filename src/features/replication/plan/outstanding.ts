@@ -4,10 +4,13 @@ import { isInFuture } from '../../../lib/clock.ts';
 import {
   findFailure,
   formatWorkKey,
+  isAwaitingRetry,
   listLinkGaps,
+  type Blocker,
   type ClusterEvaluation,
   type EvaluatedOriginal,
   type Evaluation,
+  type FailedAttempt,
   type NodePlacement,
   type WorkTarget,
 } from '../../placements/index.ts';
@@ -20,27 +23,31 @@ export interface OutstandingWork {
   readonly fingerprint: string;
   /** Whether only the settings of an existing copy differ. */
   readonly isUpdate: boolean;
-  /** False if it is blocked, is being done, or has failed and waits for its retry timer. */
+  /** False if it is blocked, is being done, or has failed and its wait still lasts. */
   readonly isPossible: boolean;
 }
 
 /**
  * Lists the outstanding work of a cluster, on its nodes and over the links from it.
  *
- * @param pausedIds - The paused clusters, to which no link transfers anything.
+ * @param conditions.pausedIds - The paused clusters, to which no link transfers anything.
  */
 export function listOutstandingWork(
   cluster: ClusterEvaluation,
   evaluation: Evaluation,
-  pausedIds: readonly string[],
+  { pausedIds, now }: { pausedIds: readonly string[]; now: number },
 ): OutstandingWork[] {
   const links = evaluation.links.filter(({ fromId }) => fromId === cluster.id);
   return [
     ...cluster.originals.flatMap((original) =>
-      original.placements.flatMap((placement) => describeCopy(cluster, original, placement) ?? []),
+      original.placements.flatMap((placement) => describeCopy({ cluster, now }, original, placement) ?? []),
     ),
     ...links.flatMap((link) =>
-      listTransfers(cluster, { ...link, paused: link.paused || pausedIds.includes(link.toId) }, evaluation),
+      listTransfers(
+        { cluster, now },
+        { ...link, paused: link.paused || pausedIds.includes(link.toId) },
+        evaluation,
+      ),
     ),
   ];
 }
@@ -49,8 +56,30 @@ function fingerprintWork({ id, node, generation, configDigest }: EvaluatedOrigin
   return JSON.stringify([id, node, generation, configDigest, copy?.id]);
 }
 
+/**
+ * Returns whether some work is blocked, or must wait after a failure.
+ *
+ * @param findings - What the last plan has found about the work. One that is PENDING has lifted the failure.
+ * @param now - In epoch milliseconds.
+ */
+export function isHeldBack(
+  findings: readonly Pick<Blocker, 'kind'>[],
+  failure: FailedAttempt | undefined,
+  now: number,
+): boolean {
+  const kinds = new Set(findings.map(({ kind }) => kind));
+  if (kinds.has('BLOCKED')) return true;
+  if (kinds.has('PENDING')) return false;
+  return failure ? isAwaitingRetry(failure, now) : kinds.has('FAILED');
+}
+
+interface WorkContext {
+  readonly cluster: ClusterEvaluation;
+  readonly now: number;
+}
+
 function describeCopy(
-  { isAvailable, blockers }: ClusterEvaluation,
+  { cluster: { isAvailable, blockers }, now }: WorkContext,
   original: EvaluatedOriginal,
   { node, nodeState, lack, exclusion }: NodePlacement,
 ): OutstandingWork | undefined {
@@ -58,24 +87,27 @@ function describeCopy(
   const { vmid, failures } = original;
   const isUpdate = lack.unusable?.state === 'PRESENT' && lack.unusable.integrity === 'DRIFTED';
   if (exclusion && !(isUpdate && permitsUpdate(exclusion))) return undefined;
-  const isOpen = (lack.status === 'MISSING' || lack.status === 'OUTDATED') && !lack.isBlocked;
-  // A placement shows the failure of a copy, but not that of an update.
-  const awaitsRetry =
-    isUpdate &&
-    findFailure(failures, { kind: 'UPDATE', sourceVmid: vmid, node }) !== undefined &&
-    !blockers.some((item) => item.kind === 'PENDING' && item.vmid === vmid && item.node === node);
-  const hasObstacle = lack.reasonCode !== (exclusion?.code ?? null) || awaitsRetry;
+  const failure =
+    (isUpdate ? findFailure(failures, { kind: 'UPDATE', sourceVmid: vmid, node }) : undefined) ??
+    (lack.isFailure ? findFailure(failures, { kind: 'REPLICA', sourceVmid: vmid, node }) : undefined);
+  const isPlainGap =
+    (lack.status === 'MISSING' || lack.status === 'OUTDATED') &&
+    lack.reasonCode === (exclusion?.code ?? null);
+  const isOpen = lack.isFailure ? failure !== undefined : isPlainGap;
+  const findings = blockers.filter(
+    (item) => item.subject === 'replicas' && item.vmid === vmid && item.node === node,
+  );
   return {
     target: { vmid, node },
     fingerprint: fingerprintWork(original, lack.unusable),
     isUpdate,
-    isPossible: isAvailable && nodeState === 'ONLINE' && isOpen && !hasObstacle,
+    isPossible: isAvailable && nodeState === 'ONLINE' && isOpen && !isHeldBack(findings, failure, now),
   };
 }
 
 /** A link with a schedule is left to that schedule. */
 function listTransfers(
-  from: ClusterEvaluation,
+  { cluster: from, now }: WorkContext,
   link: Evaluation['links'][number],
   evaluation: Evaluation,
 ): OutstandingWork[] {
@@ -86,23 +118,20 @@ function listTransfers(
     gaps.flatMap(({ kind, templateId }) => (kind === 'ORPHANED' ? [] : templateId)),
   );
   const broken = to.originals.filter((copy) => copy.sourceClusterId === from.id && needsRepair(copy));
-  const findings = from.blockers.filter(({ linkTo, kind }) => linkTo === to.id && kind !== 'DEGRADED');
+  const findings = from.blockers.filter(({ linkTo }) => linkTo === to.id);
   const isOpen = from.isAvailable && to.isAvailable && !link.paused;
   return from.originals.flatMap((original) => {
     const { id, vmid, buildId, failures } = original;
     const copy = broken.find((row) => row.buildId === buildId);
     if (original.withdrawal || !(copy ?? untransferred.has(id))) return [];
-    // A finding without a template concerns the whole link. One that is PENDING shows that a plan has found no obstacle.
+    // A finding without a template concerns the whole link.
     const own = findings.filter(({ templateId }) => (templateId ?? id) === id);
-    const hasObstacle =
-      own.length > 0
-        ? own.some(({ kind }) => kind !== 'PENDING')
-        : failures.some(({ linkTo }) => linkTo === to.id);
+    const failure = failures.find(({ linkTo }) => linkTo === to.id);
     return {
       target: { vmid, linkTo: to.id },
       fingerprint: fingerprintWork(original, copy),
       isUpdate: copy?.integrity === 'DRIFTED',
-      isPossible: isOpen && !hasObstacle && !original.transfersTo.includes(to.id),
+      isPossible: isOpen && !isHeldBack(own, failure, now) && !original.transfersTo.includes(to.id),
     };
   });
 }

@@ -1,8 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import type { Blocker, FailedAttempt } from '../../../../src/features/placements/index.ts';
 import {
   countStart,
   decideStart,
   findSettleTime,
+  isHeldBack,
   trackWork,
   type OutstandingWork,
   type StartConditions,
@@ -98,4 +100,29 @@ test.each<[string, Partial<TrackedWork>, Partial<StartConditions>, boolean]>([
 test('a clock that was set back holds no work for longer than a minute', () => {
   const tracked = trackWork(trackWork([], [copy], 86_400_000), [copy], 0);
   expect(tracked.map((work) => findSettleTime(work, { runMs }))).toEqual([60_000]);
+});
+
+const failure: FailedAttempt = {
+  kind: 'REPLICA',
+  code: 'FORBIDDEN',
+  message: 'Forbidden',
+  sourceVmid: 9000,
+  sourceGeneration: null,
+  runId: 1,
+  failedAt: 0,
+  basis: {},
+};
+
+test.each<[Blocker['kind'][], number, boolean]>([
+  [[], 4, true],
+  [[], 5, false],
+  [['FAILED'], 4, true],
+  [['FAILED'], 5, false],
+  [['PENDING'], 4, false],
+  [['DEGRADED'], 4, true],
+  [['BLOCKED'], 5, true],
+  [['BLOCKED', 'PENDING'], 5, true],
+])('work with the findings %j is held back %i minutes after its failure: %s', (kinds, minutes, expected) => {
+  const findings = kinds.map((kind) => ({ kind }));
+  expect(isHeldBack(findings, failure, minutes * 60_000)).toBe(expected);
 });
