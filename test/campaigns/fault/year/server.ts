@@ -16,7 +16,8 @@ import type { Log, Site } from '../shapes/site.ts';
 
 export const hourMs = 3_600_000;
 export const dayMs = 24 * hourMs;
-export const environment = { WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' };
+/** With hourly scans, the watch polls every three minutes. The sweep covers power cuts during a copy. */
+export const environment = { WEBHOOK_ALLOWED_HOSTS: '127.0.0.1', SCAN_INTERVAL: '1h' };
 
 export type Server = Awaited<ReturnType<typeof startServer>>;
 export type Receiver = Awaited<ReturnType<typeof startReceiver>>;
