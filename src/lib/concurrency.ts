@@ -7,6 +7,8 @@ export interface Limiter {
   run<Result>(task: () => Promise<Result>, signal?: AbortSignal): Promise<Result>;
   /** Number of running tasks. */
   readonly running: number;
+  /** Returns whether a further task would have to wait. */
+  isFull(): boolean;
 }
 
 /** Creates a limiter that runs up to `limit` tasks concurrently (at least 1). */
@@ -16,6 +18,7 @@ export function createLimiter(limit: number): Limiter {
     get running() {
       return queue.pending;
     },
+    isFull: () => queue.pending >= queue.concurrency,
     async run(task, signal) {
       signal?.throwIfAborted();
       // p-queue frees a running task's slot on abort, so forward the abort only while the task is queued.
@@ -32,8 +35,9 @@ export function createLimiter(limit: number): Limiter {
 }
 
 /** Starts each task of `limiter` only once `next` has started its queued tasks, so that results cannot pile up there. */
-export function withBackpressure(limiter: Limiter, next: Limiter): Pick<Limiter, 'run'> {
+export function withBackpressure(limiter: Limiter, next: Limiter): Pick<Limiter, 'run' | 'isFull'> {
   return {
+    isFull: () => limiter.isFull(),
     run: (task, signal) => limiter.run(() => next.run(async () => undefined, signal).then(task), signal),
   };
 }

@@ -75,7 +75,7 @@ export interface ReplicationRuntime extends JobRuntime {
   policies: ReadonlyMap<string, unknown>;
   intervals: Required<ReplicationIntervals>;
   runAtStart: boolean;
-  scanLimiter: Pick<Limiter, 'run'>;
+  scanLimiter: Pick<Limiter, 'run' | 'isFull'>;
   recordLimiter: Limiter;
   withEarlyStop: EarlyStop;
   /** By cluster ID. */

@@ -44,6 +44,8 @@ export async function watchCluster(
     await sleepUnlessAborted(clock, computePollDelay(intervals.scanMs, failures), signal);
     budget = refillScanBudget(budget);
     if (signal.aborted || !cluster.isAssigned() || cache.activeScans > 0) continue;
+    // A scan that the watch started would only wait, and polling takes CPU time from the scans that are due.
+    if (engine.scanLimiter.isFull()) continue;
     try {
       if ((await detectChange(client, { cache, turn, signal })) && budget >= 1) {
         budget -= 1;

@@ -6,10 +6,12 @@ import { buildWorld } from './support/small-world.ts';
 
 const minute = 60_000;
 
-async function open() {
+const smallWorld = buildWorld({ nodes: 1, local: 2, shared: 0 });
+
+async function open(world = smallWorld) {
   const log = vi.fn<() => void>();
   const environment = await createTestEnvironment({
-    world: buildWorld({ nodes: 1, local: 2, shared: 0 }),
+    world,
     intervals: { scanMs: 5 * minute },
     runAtStart: false,
     logger: { ...silentLogger, info: log, warn: log, error: log },
@@ -82,6 +84,25 @@ test('the watch backs off while the list cannot be fetched', async () => {
   takePaths();
   await lab.wait(4 * minute);
   expect(takePaths()).toHaveLength(4);
+});
+
+test('the watch pauses while scans take up every slot', async () => {
+  const slowIds = Array.from({ length: 8 }, (_, index) => `slow${index}`);
+  const slow = slowIds.flatMap((id) => smallWorld.clusters.map((cluster) => ({ ...cluster, id, name: id })));
+  const lab = await open({ clusters: [...smallWorld.clusters, ...slow] });
+  const { replicator, takePaths } = await lab.start();
+  await lab.wait(20_000);
+  const fault = { kind: 'slow-answers', ms: 18_000, method: 'GET', path: '/config' } as const;
+  for (const cluster of slowIds) await lab.simulator.control({ do: 'fault-on', cluster, fault });
+  const scans = Promise.all(slowIds.map((id) => replicator.scan(id)));
+  await lab.wait(2000);
+  takePaths();
+  await lab.wait(15_000);
+  expect(takePaths()).toEqual([]);
+  await lab.drive(scans);
+  takePaths();
+  await lab.wait(15_000);
+  expect(takePaths().filter((path) => path === '/cluster/resources')).toHaveLength(9);
 });
 
 test('the wait between polls doubles with each failure, up to the scan interval', () => {
