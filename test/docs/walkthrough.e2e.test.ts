@@ -71,7 +71,6 @@ function openTerminal() {
     if (command === 'template-hub init') {
       // These options are the tutorial's responses. `test/cli/commands/init.scenario.test.ts` tests the prompts.
       args.push(
-        '--id=alpha',
         `--address=${address}`,
         `--fingerprint=${fingerprint}`,
         '--shared-storage=replicate',

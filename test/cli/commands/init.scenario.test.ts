@@ -70,7 +70,6 @@ describe('in a terminal', () => {
     await terminal.respond(`${S_STEP_ACTIVE}  Address of`, `${server.host}:${server.port}${enter}`);
     await terminal.waitFor(server.fingerprint);
     await terminal.respond('list this fingerprint?', down + enter);
-    await terminal.respond('Cluster ID', `lab${enter}`);
     await terminal.respond('What do you want', `${down} ${enter}`);
     const created = await runPrintedCommands(await terminal.waitFor('API token:'));
     const { value: secret } = z.object({ value: z.string() }).parse(JSON.parse(created));
@@ -95,6 +94,7 @@ describe('in a terminal', () => {
     expect(statSync(file).mode & 0o777).toBe(0o600);
     expect(parse(readFileSync(file, 'utf8')).clusters).toMatchObject([
       {
+        id: 'lab',
         trust: { pools: ['templates'] },
         replication: { templates: { include: { names: ['debian-12'] } }, namePattern: '<name>' },
       },
@@ -128,6 +128,42 @@ describe('in a terminal', () => {
     expect(parse(readFileSync(file, 'utf8')).clusters).toMatchObject([
       { replication: { paused: true, vmidRange: { first: 5000, last: 5999 } } },
     ]);
+  });
+});
+
+describe('the cluster ID', () => {
+  const readIds = (file: string) =>
+    z
+      .object({ clusters: z.array(z.object({ id: z.string() })) })
+      .parse(parse(readFileSync(file, 'utf8')))
+      .clusters.map(({ id }) => id);
+
+  async function openWithNamesake() {
+    const { folder, clock, file, flags } = await openCluster();
+    writeFileSync(file, JSON.stringify({ clusters: [{ id: 'lab', host: '127.0.0.1:1' }] }), { mode: 0o600 });
+    const args = [
+      ...flags.filter((flag) => flag !== '--id=lab'),
+      '--use=templates',
+      '--select-by=vmid',
+      '--template=debian-12',
+      '--trusted-pool=templates',
+    ];
+    return { file, args, options: { folder, clock, environment: { PVE_TOKEN: token } } };
+  }
+
+  test('is asked for if another entry has the name', async () => {
+    const { file, args, options } = await openWithNamesake();
+    const terminal = startDialogInProcess(args, options);
+    await terminal.respond('Cluster ID', `annex${enter}`);
+    await terminal.respond('Accept this plan?', enter);
+    expect(await terminal.exitCode).toBe(0);
+    expect(readIds(file)).toEqual(['lab', 'annex']);
+  });
+
+  test('gets a number in an unattended setup if another entry has the name', async () => {
+    const { file, args, options } = await openWithNamesake();
+    expect(await runHubInProcess([...args, '--yes'], options)).toMatchObject({ code: 0 });
+    expect(readIds(file)).toEqual(['lab', 'lab-2']);
   });
 });
 

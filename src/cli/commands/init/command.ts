@@ -23,7 +23,7 @@ export function registerInit(command: Command, context: CliContext): void {
   command
     .option('--address <host>', 'host[:port] or URL of a node; separate nodes of one cluster with commas')
     .option('--fingerprint <sha256>', 'expected certificate fingerprint of each node, unless it verifies')
-    .option('--id <id>', 'ID for the cluster (default: cluster1, cluster2, ...)')
+    .option('--id <id>', 'ID for the cluster (default: its name in Proxmox)')
     .addOption(
       new Option('--use <goal...>', 'what to set up (default: templates)').choices([
         'templates',

@@ -14,7 +14,7 @@ import {
   type CheckResult,
 } from '../../../features/doctor/index.ts';
 import { replicationPolicySchema } from '../../../features/placements/index.ts';
-import { formatToken, parseToken, type TokenId } from '../../../lib/account.ts';
+import { parseToken } from '../../../lib/account.ts';
 import { abortable } from '../../../lib/concurrency.ts';
 import { formatEndpoint, listEndpointAliases, type NodeEndpoint } from '../../../lib/endpoint.ts';
 import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
@@ -24,7 +24,8 @@ import { CommandFailed, UsageError } from '../../errors.ts';
 import { writeBlocks } from '../../output/writer.ts';
 import { areAllExpected, createUnreachableError, listFingerprints } from '../clusters/pin.ts';
 import { printDiagnosis } from '../doctor.ts';
-import { account, checkGoals, chooseGoals, formatSetupCommands } from './goals.ts';
+import { promptId, proposeId, takenIdMessage } from './cluster-id.ts';
+import { checkGoals, chooseGoals, formatSetupCommands } from './goals.ts';
 import { findOtherHosts, type VerifiedHost } from './hosts.ts';
 import {
   confirmMove,
@@ -34,6 +35,7 @@ import {
   listUnreachable,
 } from './known-clusters.ts';
 import { printWarnings, promptChoice, promptText, type Goal, type SetupContext } from './prompts.ts';
+import { printAccountCommands, promptToken } from './token.ts';
 
 /** The connection keys of an entry in the clusters file. */
 export interface ConnectionEntry {
@@ -62,9 +64,6 @@ export interface Connection {
   readonly goals: ReadonlySet<Goal>;
 }
 
-const takenIdMessage =
-  'is already in the clusters file; choose another ID, or edit "host" in that entry if this is the same cluster';
-
 /** Parses a cluster address, which may be a URL copied from the browser. */
 const addressSchema = z
   .string()
@@ -75,15 +74,6 @@ const addressSchema = z
   )
   .pipe(clusterEntrySchema.shape.host)
   .transform((host) => listNodeEndpoints({ host }));
-
-/** Creates a parser for a complete API token, or only the secret that `pveum` prints for the token `id`. */
-function createTokenSchema(id: TokenId) {
-  return z
-    .string()
-    .trim()
-    .transform((text) => (z.guid().safeParse(text).success ? formatToken({ ...id, secret: text }) : text))
-    .pipe(clusterEntrySchema.shape.token.unwrap());
-}
 
 /**
  * Collects and checks the connection settings. The token is sent only after the certificate is confirmed.
@@ -117,13 +107,13 @@ async function addCluster(
 ): Promise<Connection> {
   await confirmFingerprints(context, server);
   const claimed = unreachable.find((saved) => saved.id === context.options.id);
-  const id = claimed?.id ?? (await promptId(context, existing));
+  if (!claimed && context.options.id !== undefined) await promptId(context, existing);
   const version = await readVersion(context, server);
   const goals = await chooseGoals(context, version);
   const provided = requireSecrets(context)['PVE_TOKEN'] || undefined;
   if (provided === undefined) await printAccountCommands(context, goals, version);
   let token = await promptToken(context, provided);
-  const connect = (added: readonly VerifiedHost[]): Connection => {
+  const connect = (id: string, added: readonly VerifiedHost[] = []): Connection => {
     const host = unwrapSingle([...server.endpoints, ...added].map(formatEndpoint));
     const fingerprints = new Set([...server.fingerprints, ...listFingerprints(added)]);
     const pin = server.isVerified ? {} : { fingerprint: unwrapSingle([...fingerprints]) };
@@ -131,7 +121,8 @@ async function addCluster(
     return { cluster: toClusterConfig(context, entry), entry, goals };
   };
   for (;;) {
-    const connection = connect([]);
+    const { id, isTaken } = await proposeId(context, existing, { host: server.endpoints[0].host, connect });
+    const connection = connect(id);
     const moved = await findMovedCluster(context, unreachable, {
       connect: () => connection.cluster,
       isPinned: false,
@@ -143,7 +134,10 @@ async function addCluster(
     if (claimed) throw new UsageError(`--id ${takenIdMessage}.`);
     const checks = await runChecks(context, connection, existing);
     const action = await chooseNextAction(context, checks, { canChangeToken: true });
-    if (action === 'continue') return connect(await findOtherHosts(context, connection.cluster));
+    if (action === 'continue') {
+      const chosen = isTaken ? await promptId(context, existing, id) : id;
+      return connect(chosen, await findOtherHosts(context, connection.cluster));
+    }
     if (action === 'token') token = await promptToken(context, undefined);
   }
 }
@@ -285,65 +279,12 @@ async function confirmFingerprints(context: SetupContext, server: Server): Promi
   );
 }
 
-function promptId(context: SetupContext, existing: readonly ClusterConfig[]): Promise<string> {
-  const taken = new Set(existing.map(({ id }) => id));
-  let number = existing.length + 1;
-  while (taken.has(`cluster${number}`)) number += 1;
-  return promptText(context, {
-    message: 'Cluster ID, used in commands and URLs',
-    option: '--id',
-    provided: context.options.id,
-    defaultValue: `cluster${number}`,
-    schema: clusterEntrySchema.shape.id.refine((id) => !taken.has(id), takenIdMessage),
-  });
-}
-
 function readVersion(
   context: SetupContext,
   { endpoints, fingerprints }: Server,
 ): Promise<string | undefined> {
   const tls = { mode: 'fingerprint', sha256: fingerprints } as const;
   return readLoginPageVersion({ clusterId: endpoints[0].host, ...endpoints[0], tls }, context);
-}
-
-async function printAccountCommands(
-  context: SetupContext,
-  goals: ReadonlySet<Goal>,
-  detected: string | undefined,
-): Promise<void> {
-  const version =
-    detected ??
-    (await promptChoice(context, 'Which Proxmox VE version does the cluster run?', [
-      ['9', 'Proxmox VE 9'],
-      ['8', 'Proxmox VE 8'],
-      ['7', 'Proxmox VE 7'],
-    ]));
-  writeBlocks(context, [
-    '',
-    `Paste this into a root shell on one node of the Proxmox VE ${version} cluster:`,
-    '',
-    ...formatSetupCommands(goals, version).map((line) => `  ${line}`),
-    '',
-    'If you already have a token, enter it instead. A second paste only reports',
-    'what already exists. If you lost the secret, first run:',
-    `"pveum user token remove ${account.user} ${account.id}".`,
-    '',
-  ]);
-}
-
-function promptToken(
-  context: SetupContext,
-  provided: string | undefined,
-  id: TokenId = account,
-): Promise<string> {
-  const message = 'API token: the "value" that pveum printed, or user@realm!id=secret';
-  return promptText(context, {
-    message,
-    option: 'PVE_TOKEN',
-    provided,
-    schema: createTokenSchema(id),
-    isSecret: true,
-  });
 }
 
 async function runChecks(

@@ -14,7 +14,7 @@ import {
   type FamilySpec,
   type ImagePresetName,
 } from '../../../features/families/index.ts';
-import type { ReplicationPolicy } from '../../../features/placements/index.ts';
+import { builtTemplates, type ReplicationPolicy } from '../../../features/placements/index.ts';
 import { stagingStorage } from '../../../guests/index.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../../inventory/observation.ts';
 import { abortable } from '../../../lib/concurrency.ts';
@@ -30,6 +30,7 @@ import { readSshKeys } from '../../ssh-keys.ts';
 import { printDiagnosis } from '../doctor.ts';
 import { chooseNaming } from './aliases.ts';
 import { chooseNextAction } from './connection.ts';
+import { listImageStorages, type PlannedImage } from './plan-size.ts';
 import {
   printWarnings,
   promptChoice,
@@ -206,7 +207,7 @@ async function promptBridge(context: SetupContext, { client, scan }: ImageInput)
 /**
  * Makes the checks that precede a build, so that the first build does not fail on something that can be fixed now.
  *
- * @returns The nodes that the user wants to exclude.
+ * @returns What the builds will create, and the nodes that the user wants to exclude.
  * @throws {CommandFailed} `CHECKS_FAILED` in an unattended setup.
  */
 export async function checkFamilies(
@@ -217,10 +218,17 @@ export async function checkFamilies(
     policy: ReplicationPolicy;
     canExclude: boolean;
   },
-): Promise<string[]> {
+): Promise<{ images: PlannedImage[]; exclude: string[] }> {
   const { families, policy, trust } = input;
   const { clock, signal } = context;
-  if (families.length === 0) return [];
+  if (families.length === 0) return { images: [], exclude: [] };
+  if (policy.mode !== 'ALL_NODES' && !policy.templates.include?.names.includes(builtTemplates))
+    printWarnings(context, [
+      `The cluster's policy may not copy the new templates. Set its mode to SELECTED, and add "${builtTemplates}" to templates.include.names.`,
+    ]);
+  const hasNodeNames = families.some(({ aliases }) => aliases['latest']?.includes('<node>'));
+  const skipsReplicas = policy.sharedStorage === 'skip' && !hasNodeNames;
+  const sources = families.flatMap(({ name: family, source }) => (source ? { family, source } : []));
   writeBlocks(context, ['', 'Checking that the cluster can build the templates...']);
   for (let attempt = 1; ; attempt += 1) {
     const observation = { ...(await abortable(scanForDoctor(client), signal)), trust };
@@ -231,25 +239,27 @@ export async function checkFamilies(
       continue;
     }
     const results = await Promise.all(
-      families.flatMap(({ name: family, source }) =>
-        source ? [checkPreconditions({ client, family, source, policy, observation, signal })] : [],
-      ),
+      sources.map(async (build) => ({
+        ...build,
+        ...(await checkPreconditions({ ...build, client, policy, observation, signal })),
+      })),
     );
     const found = results.flatMap((result) => result.checks);
     const checks = [...new Map(found.map((check) => [check.message, check])).values()];
     const placements = results.flatMap(({ placement }) => placement ?? []);
-    const hasNodeNames = families.some(({ aliases }) => aliases['latest']?.includes('<node>'));
-    if (placements[0])
-      writeBlocks(
-        context,
-        describePlacement(placements[0], policy.sharedStorage === 'skip' && !hasNodeNames),
-      );
+    if (placements[0]) writeBlocks(context, describePlacement(placements[0], skipsReplicas));
     if (checks.length > 0) printDiagnosis({ clusterId: client.clusterId, checks }, context);
     if ((await chooseNextAction(context, checks)) !== 'continue') continue;
     const hasFix = checks.some(
       ({ code, remedy }) => code === 'FORMAT_NOT_CONVERTIBLE' && remedy?.commands.length,
     );
-    const excluded = await chooseExclusions(context, placements, { ...input, hasFix });
-    if (excluded !== 'retry') return excluded;
+    const exclude = await chooseExclusions(context, placements, { ...input, hasFix });
+    if (exclude === 'retry') continue;
+    const images = results.map(({ family, source, placement }) => ({
+      name: family,
+      bytes: source.diskGiB * 1024 ** 3,
+      storages: placement ? listImageStorages(placement, { ...observation, skipsReplicas }) : [],
+    }));
+    return { images, exclude };
   }
 }

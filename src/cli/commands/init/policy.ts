@@ -1,7 +1,7 @@
 /** The second part of the setup: what to replicate, and the resulting plan. */
 import { builtTemplates, type ReplicationPolicy } from '../../../features/placements/index.ts';
 import { buildClusterModel, type Plan } from '../../../features/replication/index.ts';
-import { defaultVmidRange, getStorageKey } from '../../../guests/index.ts';
+import { defaultVmidRange } from '../../../guests/index.ts';
 import type { ClusterObservation, ObservedTemplate } from '../../../inventory/observation.ts';
 import { listClaims } from '../../../inventory/proof/claims.ts';
 import type { Pins } from '../../../inventory/proof/first-use.ts';
@@ -12,7 +12,7 @@ import { UsageError } from '../../errors.ts';
 import { formatBytes, pluralize } from '../../output/format.ts';
 import { createTable } from '../../output/table.ts';
 import { styled } from '../../output/text.ts';
-import { writeBlocks, type Block } from '../../output/writer.ts';
+import { writeBlocks } from '../../output/writer.ts';
 import { promptChoice, promptList, type Goal, type Lookup, type SetupContext } from './prompts.ts';
 import { chooseStoragePolicy, type StoragePolicy } from './storage.ts';
 
@@ -152,38 +152,6 @@ export async function chooseTrustedCopies(
 
 function countFreeVmids({ first, last }: VmidRange, { guests }: ClusterObservation): number {
   return last - first + 1 - guests.filter(({ vmid }) => first <= vmid && vmid <= last).length;
-}
-
-/** Formats the number and the provisioned size of the planned copies, by template and by storage. */
-export function describePlanSize(
-  { steps, placements, storageUse }: Plan,
-  { storages }: ClusterObservation,
-): Block[] {
-  if (steps.length === 0) return [];
-  const formatTotal = (copies: Plan['steps']) =>
-    formatBytes(copies.reduce((sum, { bytes }) => sum + bytes, 0));
-  const names = new Map(placements.map(({ sourceVmid, sourceName }) => [sourceVmid, sourceName]));
-  const free = new Map(
-    storages.flatMap((storage) =>
-      storage.active && storage.available !== undefined
-        ? [[getStorageKey(storage), formatBytes(storage.available)]]
-        : [],
-    ),
-  );
-  const bySource = [...Map.groupBy(steps, ({ sourceVmid }) => sourceVmid)];
-  return [
-    '',
-    [styled('bold', `Plan: ${pluralize(steps.length, 'replica')}, ${formatTotal(steps)}`)],
-    createTable(
-      ['vmid', 'template', 'replicas', 'size'],
-      bySource.map(([vmid, copies]) => [vmid, names.get(vmid), copies.length, formatTotal(copies)]),
-    ),
-    '',
-    createTable(
-      ['storage', 'planned', 'free now'],
-      storageUse.map(({ storage, bytes }) => [storage, formatBytes(bytes), free.get(storage)]),
-    ),
-  ];
 }
 
 /** Lists the risks of a plan, and the reasons why selected templates are not copied. */

@@ -3,7 +3,7 @@ import { accessSync, constants, existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { chooseClustersFile } from '../../../config/clusters-file.ts';
 import { readSingleCluster } from '../../../config/clusters.ts';
-import type { ClusterConfig, Config } from '../../../config/config.ts';
+import type { Config } from '../../../config/config.ts';
 import { appendCluster, writeHosts, writeToken } from '../../../config/file-editor.ts';
 import { clusterSecretVariables } from '../../../config/secret-sources.ts';
 import {
@@ -13,11 +13,7 @@ import {
   withDiagnosticClient,
 } from '../../../features/doctor/index.ts';
 import { familySchema, type FamilySpec } from '../../../features/families/index.ts';
-import {
-  builtTemplates,
-  validatePolicy,
-  type ReplicationPolicy,
-} from '../../../features/placements/index.ts';
+import { validatePolicy, type ReplicationPolicy } from '../../../features/placements/index.ts';
 import { listOverrideWarnings } from '../../../features/replication/index.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { previewProof, type StoreReader } from '../../../inventory/proof/verification.ts';
@@ -41,13 +37,8 @@ import {
 } from './connection.ts';
 import { checkFamilies, chooseFamilies, saveFamilies } from './images.ts';
 import { createSetupStoreReader, followOnlyHost } from './known-clusters.ts';
-import {
-  chooseLookup,
-  choosePolicy,
-  chooseTrustedCopies,
-  describePlanSize,
-  listPlanWarnings,
-} from './policy.ts';
+import { describePlanSize } from './plan-size.ts';
+import { chooseLookup, choosePolicy, chooseTrustedCopies, listPlanWarnings } from './policy.ts';
 import {
   printWarnings,
   promptChoice,
@@ -64,7 +55,6 @@ interface Choices {
   readonly entry?: { readonly replication: object; readonly [key: string]: unknown };
   readonly families: readonly FamilySpec[];
   readonly policy: ReplicationPolicy;
-  readonly trust: ClusterConfig['trust'];
 }
 
 /** Connects a cluster, reviews its first plan, and adds it to the clusters file and its families to the database. */
@@ -159,7 +149,7 @@ function readExistingEntries(context: SetupContext, file: string): Pick<Config, 
   if (existsSync(file)) return loadSettings(context, { clusters: file, offline: true });
   if (!readSingleCluster(context.environment)) return { clusters: [] };
   throw new UsageError(
-    'PVE_HOST defines a cluster, which a clusters file would replace. Unset PVE_HOST, then run "template-hub init" for each cluster. Keep the existing cluster ID (PVE_CLUSTER_ID, or cluster1).',
+    'PVE_HOST defines a cluster, which a clusters file would replace. Unset PVE_HOST, then run "template-hub init" for each cluster. Pass the existing cluster ID as --id (PVE_CLUSTER_ID, or cluster1).',
   );
 }
 
@@ -200,23 +190,25 @@ async function collectChoices(
   }
   // The database keeps the stored policy of a cluster that was configured before with the same ID.
   const stored = (await readStoredPolicies(readStore)).get(cluster.id);
-  const choices: Omit<Choices, 'families'> = entry
-    ? await reviewPolicy(context, client, { connection: entry, scan, goals, lookup, readStore, stored })
-    : { policy: stored ?? validatePolicy(cluster.replication ?? {}), trust: cluster.trust };
-  const { mode, templates } = choices.policy;
-  if (families.length > 0 && mode !== 'ALL_NODES' && !templates.include?.names.includes(builtTemplates))
-    printWarnings(context, [
-      `The cluster's policy may not copy the new templates. Set its mode to SELECTED, and add "${builtTemplates}" to templates.include.names.`,
-    ]);
-  const canExclude = choices.entry !== undefined && stored === undefined;
-  const exclude = await checkFamilies(context, client, {
-    ...choices,
-    canExclude,
+  if (entry)
+    return reviewPolicy(context, client, {
+      connection: entry,
+      scan,
+      goals,
+      lookup,
+      families,
+      readStore,
+      stored,
+    });
+  const policy = stored ?? validatePolicy(cluster.replication ?? {});
+  const { images } = await checkFamilies(context, client, {
     families,
+    policy,
+    trust: cluster.trust,
+    canExclude: false,
   });
-  if (!choices.entry || exclude.length === 0) return { ...choices, families };
-  const replication = { ...choices.entry.replication, nodes: { exclude } };
-  return { ...choices, families, entry: { ...choices.entry, replication } };
+  writeBlocks(context, describePlanSize({ images }, scan));
+  return { families, policy };
 }
 
 interface PolicyInput {
@@ -224,6 +216,7 @@ interface PolicyInput {
   readonly scan: ClusterObservation;
   readonly goals: ReadonlySet<Goal>;
   readonly lookup: Lookup;
+  readonly families: readonly FamilySpec[];
   readonly readStore: StoreReader;
   readonly stored: ReplicationPolicy | undefined;
 }
@@ -233,16 +226,23 @@ async function reviewPolicy(
   context: SetupContext,
   client: ProxmoxClient,
   input: PolicyInput,
-): Promise<Omit<Choices, 'families'>> {
-  const { connection, scan, readStore, stored } = input;
+): Promise<Choices> {
+  const { connection, scan, families, readStore, stored } = input;
   const entry = await choosePolicy(context, scan, input);
   const cluster = toClusterConfig(context, { ...connection, ...entry });
-  const policy = stored ?? validatePolicy(entry.replication);
+  const { images, exclude } = await checkFamilies(context, client, {
+    families,
+    policy: stored ?? validatePolicy(entry.replication),
+    trust: cluster.trust,
+    canExclude: stored === undefined,
+  });
+  const chosen = { ...entry.replication, ...(exclude.length > 0 && { nodes: { exclude } }) };
+  const policy = stored ?? validatePolicy(chosen);
   const trustedCopies = await chooseTrustedCopies(context, scan, await previewProof(scan, { readStore }));
   const observation = await previewProof({ ...scan, trust: cluster.trust }, { readStore, trustedCopies });
   const plan = await abortable(planInitialRun(client, { observation, policy }), context.signal);
   const sideEffects = await abortable(checkSideEffects(client, plan, policy), context.signal);
-  writeBlocks(context, describePlanSize(plan, observation));
+  writeBlocks(context, describePlanSize({ plan, images }, observation));
   printWarnings(context, [
     ...listOverrideWarnings(cluster, policy),
     ...sideEffects.flatMap(({ severity, message }) => (severity === 'OK' ? [] : message)),
@@ -260,10 +260,10 @@ async function reviewPolicy(
   const { vmidRange } = context.options;
   if (decision === 'change') return reviewPolicy({ ...context, options: { vmidRange } }, client, input);
   const paused = context.options.paused ?? decision === 'pause';
-  const replication = { paused, ...entry.replication };
+  const replication = { paused, ...chosen };
   return {
     entry: { ...connection, trust: entry.trust, trusted_copies: trustedCopies, replication },
     policy: { ...policy, paused },
-    trust: cluster.trust,
+    families,
   };
 }

@@ -72,7 +72,7 @@ test('the dialog leads to Debian 13 on every node with one paste', async () => {
   const terminal = startDialogInProcess(['init', `--mirror=${mirror.url}`], { folder, clock });
   await terminal.respond('Address of', `${server.host}:${server.port}${enter}`);
   await terminal.respond('list this fingerprint?', down + enter);
-  for (const prompt of ['Cluster ID', 'What do you want']) await terminal.respond(prompt, enter);
+  await terminal.respond('What do you want', enter);
   const screen = await terminal.waitFor('API token:');
   const block = screen.slice(screen.indexOf('Paste this'));
   expect(block.split(/\r?\n/).filter((line) => line.length > 80)).toEqual([]);
@@ -86,6 +86,7 @@ test('the dialog leads to Debian 13 on every node with one paste', async () => {
   expect(await terminal.waitFor('Start the server')).toMatch(/^ {2}debian-13\r?$/m);
   expect(await terminal.exitCode).toBe(0);
   expect(terminal.output()).not.toContain('no login');
+  expect(terminal.output()).toContain('Plan: 1 cloud image and 2 replicas, 30.0 GiB');
 
   const hub = await serve(() => 'debian-13');
   for (const { config } of listGuests())
@@ -118,7 +119,7 @@ test('an unattended setup for classes deploys and starts a class, even on nodes 
 
   const hub = await serve((node) => `debian-13-${node}`);
   for (const command of [
-    'create Go --cluster=cluster1 --source=debian-13@latest --students=2',
+    'create Go --cluster=lab --source=debian-13@latest --students=2',
     'deploy Go',
     'start Go',
   ])
@@ -162,7 +163,7 @@ test('a second run adds cloud images and classes to an existing token with one p
   const refused = await init();
   expect(refused.code).toBe(1);
   await paste(refused.stdout);
-  expect(await init()).toMatchObject({ code: 0 });
+  expect(await init()).toMatchObject({ code: 0, stdout: expect.stringContaining('Plan: 1 cloud image') });
   const saved = readFileSync(join(folder, 'clusters.yaml'), 'utf8');
   const family = await readDefinition({ folder, clock });
   expect(family).toMatchObject({

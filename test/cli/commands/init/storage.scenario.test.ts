@@ -121,3 +121,30 @@ test('the default answers serve every node of a cluster with ZFS and LVM-thin', 
   expect(code).toBe(0);
   expect(stdout).toMatch(/^pve1 +local-lvm\npve2 +local-lvm\npve3 +local-zfs$/m);
 });
+
+test('the plan adds the cloud image and its replicas to those of the existing templates', async () => {
+  const { flags, options } = await openCluster(
+    [{ id: 'local-lvm', type: 'lvmthin' }],
+    [
+      {
+        vmid: 9000,
+        node: 'pve1',
+        template: true,
+        disks: [{ key: 'scsi0', storage: 'local-lvm', size: '1G' }],
+      },
+    ],
+  );
+  const { stdout } = await runHubInProcess([...flags, '--image=debian-13', '--yes'], options);
+  expect(stdout).toContain('Plan: 1 cloud image and 4 replicas, 32.0 GiB');
+  expect(stdout).toMatch(/debian-13 \(cloud image\) +2 +30\.0 GiB/);
+  expect(stdout).toMatch(/^pve1\/local-lvm +10\.0 GiB .*\npve2\/local-lvm +11\.0 GiB /m);
+});
+
+test.each([
+  ['name', 'Plan: 1 cloud image, 10.0 GiB'],
+  ['unique-name', 'Plan: 1 cloud image and 2 replicas, 30.0 GiB'],
+])('on shared storage, selecting by %s leads to "%s"', async (lookup, plan) => {
+  const { flags, options } = await openCluster([{ id: 'ceph', type: 'rbd' }]);
+  const args = [...flags, '--image=debian-13', `--select-by=${lookup}`, '--yes'];
+  expect((await runHubInProcess(args, options)).stdout).toContain(plan);
+});
