@@ -129,10 +129,7 @@ async function finish(context: RunContext, run: RunRow): Promise<RunRow> {
   const { id: runId, kind, clusterId, stepsDone, stepsTotal } = finished;
   // Clients may be waiting for this run on another server.
   await engine.store.notifications.send(clusterLeaseName(clusterId));
-  engine.logger.info(
-    { runId, kind, clusterId, outcome, stepsDone, stepsTotal, ...reason },
-    'Template replication finished',
-  );
+  engine.logger.info({ runId, kind, clusterId, outcome, stepsDone, stepsTotal, ...reason }, 'Run finished');
   return finished;
 }
 

@@ -10,6 +10,7 @@ import {
 import pretty from 'pino-pretty';
 import type { HubError } from '../lib/hub-error.ts';
 import { toPrintable, toSingleLine } from './printable.ts';
+import { describeEntry, wrapEntry } from './readable-log.ts';
 
 export type { Logger } from 'pino';
 
@@ -26,6 +27,7 @@ export interface LoggerOptions {
 /** A writable log destination, which may be a terminal. */
 export interface LogOutput extends NodeJS.WritableStream {
   readonly isTTY?: boolean;
+  readonly columns?: number;
   /** Returns whether the terminal supports color, respecting NO_COLOR. */
   hasColors?(): boolean;
 }
@@ -78,7 +80,8 @@ function prettify(output: LogOutput): DestinationStream {
   const stream = pretty({
     colorize: output.isTTY === true && output.hasColors?.() !== false,
     translateTime: 'SYS:HH:MM:ss',
-    singleLine: true,
+    hideObject: true,
+    messageFormat: describeEntry,
     destination: createTolerantStream(output),
   });
   return { write: (line) => void stream.write(sanitizeLine(line)) };
@@ -89,12 +92,13 @@ function writeTo(output: LogOutput): DestinationStream {
   return { write: (line) => void output.write(sanitizeLine(line)) };
 }
 
-/** Wraps a stream to ignore write errors, because pino-pretty stops after the first one. */
+/** Fits entries to the terminal. Ignores write errors, because pino-pretty stops after the first one. */
 function createTolerantStream(output: LogOutput): Writable {
   ignoreWriteErrors(output);
   return new Writable({
     decodeStrings: false,
-    write: (chunk: string | Uint8Array, _encoding, done) => void output.write(chunk, () => done()),
+    write: (chunk: string | Buffer, _encoding, done) =>
+      void output.write(wrapEntry(chunk.toString(), output.columns), () => done()),
   });
 }
 

@@ -1,4 +1,5 @@
 import { PassThrough } from 'node:stream';
+import { stripVTControlCharacters } from 'node:util';
 import { expect, it } from 'vitest';
 import { Secret } from '../../src/config/secret.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
@@ -42,6 +43,35 @@ it('the logger pretty-prints if its output is a terminal', async () => {
   await new Promise((resolve) => setImmediate(resolve));
   expect(read()).toContain('Template replication startup');
   expect(() => JSON.parse(read())).toThrow(SyntaxError);
+});
+
+async function logOnTerminal(fields: object, message: string): Promise<string[]> {
+  const { output, read } = capture(true);
+  createLogger({ level: 'info', format: 'auto', output: Object.assign(output, { columns: 80 }) }).warn(
+    fields,
+    message,
+  );
+  await new Promise((resolve) => setImmediate(resolve));
+  return stripVTControlCharacters(read()).trimEnd().split('\n');
+}
+
+it('a terminal gets the fields that have a value, without JSON or secrets', async () => {
+  const fields = { run: { id: 4, code: null }, nodes: ['pve1', 'pve2'], reasons: {}, token: 'hunter2' };
+  expect(await logOnTerminal(fields, 'Done')).toEqual([
+    expect.stringMatching(/WARN: Done run\.id=4 nodes="pve1, pve2" token=\*\*\*$/),
+  ]);
+});
+
+it('a long entry is broken between words, and indented', async () => {
+  const lines = await logOnTerminal({ reason: 'no space left '.repeat(12) }, 'Copy failed');
+  expect(lines.filter(({ length }) => length > 80)).toEqual([]);
+  expect(lines.slice(1)).toEqual([expect.stringMatching(/^ {4}\w/), expect.stringMatching(/^ {4}\w/)]);
+});
+
+it('a terminal gets the stack trace of an error', async () => {
+  expect((await logOnTerminal({ err: new Error('broken') }, 'Failed')).join('\n')).toMatch(
+    /^ +Error: broken\n +at /m,
+  );
 });
 
 it.each(['json', 'pretty'] as const)(

@@ -27,7 +27,7 @@ describe('a server', () => {
     async (format) => {
       const environment = { LOG_FORMAT: format, LOG_LEVEL: 'debug' };
       const server = startHub(['serve', '--offline', '--port', '0'], { ...temp, environment });
-      const [, url = ''] = await server.waitFor(/url"?: ?"(http:[^"]+)"/);
+      const [, url = ''] = await server.waitFor(/url(?:":"|=)(http:[^"\s]+)/);
       server.stopReading();
       for (let round = 0; round < 5; round += 1) expect(await isServed(url)).toBe(true);
       server.kill();
