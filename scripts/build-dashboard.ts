@@ -17,6 +17,7 @@ if (
   process.argv.includes('--force') ||
   isStale(join(built, 'index.html.br'), [source, join(root, 'src', 'lib'), docs])
 ) {
+  process.stderr.write('Building the dashboard...\n');
   const { build } = await import('vite');
   await build({
     configFile: join(source, 'vite.config.ts'),

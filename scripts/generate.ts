@@ -23,6 +23,7 @@ const isAll = process.argv.includes('--force');
 const modelFiles = readdirSync(models).map((file) => join(models, file));
 const outputs = [join(generated, 'table-names.ts'), join(generated, 'postgresql', 'client.ts')];
 if (isAll || outputs.some((output) => isStale(output, modelFiles))) {
+  process.stderr.write('Generating the database clients...\n');
   rmSync(generated, { recursive: true, force: true });
   for (const provider of ['sqlite', 'postgresql']) generate(provider);
 }

@@ -18,11 +18,15 @@ import {
 import { styled, renderLine, wrap, type Line } from './text.ts';
 import { writeLine } from './writer.ts';
 
-/** Creates a view that draws progress bars on a terminal and prints plain lines otherwise. */
-export function createProgressView(output: TextOutput, clock: Clock): ProgressView {
+/** Creates a view that draws progress bars on a terminal and uses `createFallback` otherwise. */
+export function createProgressView(
+  output: TextOutput,
+  clock: Clock,
+  createFallback = createPlainView,
+): ProgressView {
   // A pseudo-terminal may report a size of zero, in which case log-update draws nothing.
   const hasSize = output.columns !== 0 && output.rows !== 0;
-  return output.isTTY && hasSize ? createBarView(output, clock) : createPlainView(output);
+  return output.isTTY && hasSize ? createBarView(output, clock) : createFallback(output);
 }
 
 /** The step fields needed to display progress, common to database rows and API results. */
@@ -183,6 +187,20 @@ function describeFinishedStep(step: StepView): Line {
   if (phase === 'CANCELLED') return [styled('yellow', '–'), ` ${title}: cancelled`];
   const mark = phase === 'DONE' ? styled('green', '✓') : styled('red', '✗');
   return [mark, ` ${title}${errorMessage ? `: ${errorMessage}` : ''}`];
+}
+
+/** Creates a view that prints only one line for each step, when it ends. */
+export function createResultView(output: TextOutput): ProgressView {
+  const ended = new Set<StepView['id']>();
+  return {
+    show: (step) => {
+      if (!terminalPhases.has(step.phase) || ended.has(step.id)) return;
+      ended.add(step.id);
+      writeLine(output, describeFinishedStep(step));
+    },
+    log: (line) => writeLine(output, line),
+    end: () => ended.clear(),
+  };
 }
 
 /**

@@ -8,7 +8,7 @@ import type { Store } from '../../../store/store.ts';
 import { waitForAbort, type CliContext } from '../../context.ts';
 import { CommandFailed } from '../../errors.ts';
 import { formatStepTarget, pluralize } from '../../output/format.ts';
-import { createProgressView, type ProgressView } from '../../output/progress.ts';
+import { createProgressView, createResultView, type ProgressView } from '../../output/progress.ts';
 import { writeBlocks, writeJson, writeLine } from '../../output/writer.ts';
 import { createExamples } from './examples.ts';
 import { startDemoMirror } from './mirror.ts';
@@ -101,7 +101,7 @@ async function runInteractive(demo: Demo): Promise<void> {
   const started = await demo.boot();
   try {
     printIntroduction(demo, started.url);
-    const view = createProgressView(stdout, clock);
+    const view = createProgressView(stdout, clock, createResultView);
     await settle(started, view, signal).finally(() => view.end());
     if (signal.aborted) return;
     const outcome = { ...(await readOutcome(started)), clones: countClones(demo.running) };
@@ -110,7 +110,7 @@ async function runInteractive(demo: Demo): Promise<void> {
     if (signal.aborted) return;
     demo.directory.saveWorld(demo.running.simulator.snapshot());
     for (const line of ['', ...describeNextSteps(started.url), '']) writeLine(stdout, line);
-    writeLine(stdout, 'Press Ctrl-C to stop. The demo keeps its state for the next start.');
+    for (const line of describeExit(demo.directory)) writeLine(stdout, line);
     demo.options.onSettled?.(started, demo.running);
     await waitForAbort(signal);
   } finally {
@@ -119,7 +119,7 @@ async function runInteractive(demo: Demo): Promise<void> {
 }
 
 async function deployExamples(server: DemoServer, { stdout, clock, signal }: CliContext): Promise<void> {
-  const view = createProgressView(stdout, clock);
+  const view = createProgressView(stdout, clock, createResultView);
   try {
     if (!(await createExamples(server.hub))) return;
     writeLine(stdout, 'Deploying an example class from ubuntu-22.04-template.');
@@ -136,7 +136,7 @@ async function deployExamples(server: DemoServer, { stdout, clock, signal }: Cli
 /** Runs replication, restarts the server, and verifies that the replicas are unchanged. */
 async function settleTwice(demo: Demo): Promise<void> {
   const { stdout, stderr, clock } = demo.context;
-  const view = createProgressView(demo.options.json ? stderr : stdout, clock);
+  const view = createProgressView(demo.options.json ? stderr : stdout, clock, createResultView);
   const [first, second] = await bootTwice(demo, view).finally(() => view.end());
   if (!isDeepStrictEqual(second.replicas, first.replicas)) {
     throw new CommandFailed(
@@ -216,6 +216,15 @@ function printIntroduction(demo: Demo, url: string): void {
     '',
   ];
   for (const line of lines) writeLine(demo.context.stdout, line);
+}
+
+function describeExit({ isResumed, folder }: DemoDirectory): string[] {
+  if (!isResumed) return ['Press Ctrl-C to stop. The demo keeps its state for the next start.'];
+  return [
+    'The demo has kept its earlier state, so these mutations may change nothing.',
+    'Press Ctrl-C to stop. To reset the demo afterwards, delete this directory:',
+    `  ${folder}`,
+  ];
 }
 
 type Outcome = Awaited<ReturnType<typeof readOutcome>> & { readonly clones: number };

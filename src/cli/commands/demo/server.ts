@@ -88,6 +88,8 @@ export interface DemoDirectory {
   readonly folder: string;
   /** Where the state of an older demo has just been moved, if there was any. */
   readonly archive: string | undefined;
+  /** Whether the directory holds the state of an earlier start. */
+  readonly isResumed: boolean;
   readonly databaseFile: string;
   readonly logFile: string;
   readWorld(): Promise<World>;
@@ -128,6 +130,7 @@ export function openDemoDirectory(options: {
   return {
     folder,
     archive,
+    isResumed: existsSync(worldFile),
     databaseFile,
     logFile: join(folder, 'demo.log'),
     readWorld: () => readWorld(existsSync(worldFile) ? worldFile : findWorld('demo')),

@@ -40,11 +40,11 @@ describe('template-hub demo --exit-when-settled', () => {
     expect(existsSync(join(session.folder, 'data'))).toBe(false);
   });
 
-  it('creates no replica twice, and prints plain lines if the output is not a terminal', async () => {
+  it('creates no replica twice, and prints one line per copy if the output is not a terminal', async () => {
     const { code, stdout } = await demo('--exit-when-settled');
     expect(code).toBe(0);
-    expect(stdout).toMatch(/^cloning +\d+% {2}\S+ → \w+/m);
-    expect(stdout.match(/^done +100% /gm)).toHaveLength(7);
+    expect(stdout).toMatch(/^(✓ .*\n){7}All templates/);
+    expect(stdout.match(/^✓ \S+ → \w+$/gm)).toHaveLength(6);
     expect(stdout).toMatch(
       /^All templates are synced \(7 clones created\):\n {2}5 originals and 6 replicas on 5 nodes in 2 clusters\n {2}debian-13 \d{8}\.1 built /m,
     );
@@ -65,10 +65,10 @@ describe('template-hub demo', () => {
     expect(await query('class', 'show', '1')).toMatch(/ready[^]*Amara Okafor/);
     const stats: unknown = await (await fetch(`${url}/api/templates/stats`)).json();
     expect(stats).toMatchObject({ total_templates: 13, original_templates: 5, replica_templates: 6 });
-    expect((await first.stop()).code).toBe(0);
+    expect(await first.stop()).toMatchObject({ code: 0, stdout: expect.not.stringContaining('reset') });
     const second = session.start(['demo', '--port', '0']);
     expect(await second.waitFor(/All .* \((\d+) clones created\)/)).toMatchObject({ 1: '0' });
-    await second.waitFor(/Ctrl-C/);
+    await second.waitFor(/Ctrl-C.* reset /);
     expect(await second.stop()).toMatchObject({
       code: 0,
       stderr: '',
@@ -144,8 +144,10 @@ describe('template-hub demo', () => {
 
   it('finishes interrupted replication on the next start', async () => {
     const first = session.start(['demo', '--port', '0']);
-    await first.waitFor(/^migrating /);
-    expect((await first.stop()).code).toBe(0);
+    await first.waitFor(/^✓ /);
+    const stopped = await first.stop();
+    expect(stopped.code).toBe(0);
+    expect(stopped.stdout.match(/^✓ /gm)?.length).toBeLessThan(7);
     const { stdout } = await demo('--data-dir', join('data', 'demo'), '--exit-when-settled', '--json');
     expect(JSON.parse(stdout)).toMatchObject({ replicas: 6, missing: 0, restarted: { clones: 0 } });
   });

@@ -157,7 +157,7 @@ describe('SIGTERM', () => {
   it('shuts down the demo gracefully while a copy is in progress', async () => {
     const args = ['demo', '--port', '0', '--data-dir', join(temp.folder, 'demo')];
     const started = start(process.execPath, [join(root, 'bin', 'template-hub.js'), ...args]);
-    await started.waitFor(/^(?:cloning|migrating) /m);
+    await started.waitFor(/^✓ /m);
     started.child.kill('SIGTERM');
     expect(await started.ended).toEqual([0, null]);
   });
