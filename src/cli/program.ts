@@ -82,8 +82,7 @@ export async function createProgram(context: CliContext, args?: readonly string[
       register(command, context);
     }
   }
-  // Adds `help` to the last group.
-  program.helpCommand(true);
+  program.commandsGroup('Getting started:').helpCommand(true);
   // The list of commands must not depend on which are loaded.
   return program.configureHelp({ ...program.configureHelp(), subcommandTerm: (command) => command.name() });
 }

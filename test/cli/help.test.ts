@@ -19,13 +19,18 @@ describe('the CLI', () => {
     expect(all.length).toBeGreaterThan(40);
   });
 
-  it('lists its commands in short groups, with the everyday ones first', async () => {
+  it('lists its commands in short groups, with the everyday ones first and maintenance last', async () => {
     const { stdout } = await runHubInProcess(['--help'], { folder: '/' });
     const sections = stdout.split('\n\n').map((section) => section.match(/(?<=^ {2})[a-z]+/gm));
     const groups = sections.filter((names) => names !== null);
     expect(groups[0]).toEqual(expect.arrayContaining(['status', 'template', 'replicate']));
     expect(groups.filter(({ length }) => length < 2 || length > 8)).toEqual([]);
-    expect(groups.flat()).toEqual([...all.filter(({ length }) => length === 1).flat(), 'help']);
+    expect(groups.at(-1)).toEqual(
+      expect.arrayContaining(['simulator', 'servers', 'db', 'secret', 'migrate']),
+    );
+    expect(groups.flat().toSorted()).toEqual(
+      [...all.filter(({ length }) => length === 1).flat(), 'help'].toSorted(),
+    );
   });
 
   it.each([

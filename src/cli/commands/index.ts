@@ -59,14 +59,9 @@ export const commandGroups: Readonly<Record<string, readonly CommandEntry[]>> = 
       load: async () => (await import('./legacy-import.ts')).registerImport,
     },
     {
-      name: 'migrate',
-      description: 'migrate the database, then scan and replicate',
-      load: async () => (await import('./migrate.ts')).registerMigrate,
-    },
-    {
-      name: 'simulator',
-      description: 'run a local Proxmox VE API simulator and a Debian 13 image mirror',
-      load: async () => (await import('./demo/simulator.ts')).registerSimulator,
+      name: 'completion',
+      description: 'print a shell completion script',
+      load: async () => (await import('./completion.ts')).registerCompletion,
     },
   ],
   'Images, classes and clusters': [
@@ -117,11 +112,6 @@ export const commandGroups: Readonly<Record<string, readonly CommandEntry[]>> = 
       description: 'show the audit log, newest first',
       load: async () => (await import('./audit.ts')).registerAudit,
     },
-    {
-      name: 'servers',
-      description: 'list running Template Hub servers and their configured clusters',
-      load: async () => (await import('./servers.ts')).registerServers,
-    },
   ],
   Administration: [
     {
@@ -134,6 +124,8 @@ export const commandGroups: Readonly<Record<string, readonly CommandEntry[]>> = 
       description: 'manage webhooks',
       load: async () => (await import('./webhooks.ts')).registerWebhook,
     },
+  ],
+  Maintenance: [
     {
       name: 'backup',
       description: 'back up the database, even while a server is running',
@@ -154,12 +146,20 @@ export const commandGroups: Readonly<Record<string, readonly CommandEntry[]>> = 
       description: 'manage the encryption key for stored secrets',
       load: async () => (await import('./database/secret.ts')).registerSecret,
     },
-  ],
-  'Other commands': [
     {
-      name: 'completion',
-      description: 'print a shell completion script',
-      load: async () => (await import('./completion.ts')).registerCompletion,
+      name: 'migrate',
+      description: 'migrate the database, then scan and replicate',
+      load: async () => (await import('./migrate.ts')).registerMigrate,
+    },
+    {
+      name: 'servers',
+      description: 'list running Template Hub servers and their configured clusters',
+      load: async () => (await import('./servers.ts')).registerServers,
+    },
+    {
+      name: 'simulator',
+      description: 'run a local Proxmox VE API simulator and a Debian 13 image mirror',
+      load: async () => (await import('./demo/simulator.ts')).registerSimulator,
     },
   ],
 };
