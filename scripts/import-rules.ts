@@ -41,6 +41,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'lib/login-warning.ts',
     'lib/mutation.ts',
     'lib/shell.ts',
+    'lib/state-names.ts',
     'lib/template-role.ts',
     'lib/text-decoding.ts',
     'lib/webhook-format.ts',

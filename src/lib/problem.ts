@@ -9,7 +9,7 @@ const kinds = {
   DAMAGED: ['ERROR', 'Disk missing'],
   DRIFTED: ['WARNING', 'Copy outdated'],
   MODIFIED: ['WARNING', 'Copy modified'],
-  UNVERIFIED: ['WARNING', 'Template not verified'],
+  UNVERIFIED: ['WARNING', 'Template unverified'],
   DUPLICATED: ['WARNING', 'Duplicate replica'],
   CONFLICT: ['WARNING', 'Conflicting templates'],
   ORPHANED: ['WARNING', 'Original missing'],

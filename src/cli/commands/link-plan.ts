@@ -1,5 +1,5 @@
 import { graphql, type ResultOf } from '../api/graphql.ts';
-import { formatBytes, getPlacementLabel, formatPlacementState } from '../output/format.ts';
+import { formatBytes, getStateLabel, formatTemplateState } from '../output/format.ts';
 import { createTable } from '../output/table.ts';
 import { createNote, styled } from '../output/text.ts';
 import type { Block } from '../output/writer.ts';
@@ -60,7 +60,7 @@ export function describeLinkPlan(plan: LinkPlanView, all: boolean): Block[] {
       visible.map(({ sourceVmid, sourceName, state, vmid, node, bytes: size }) => [
         sourceVmid,
         sourceName,
-        formatPlacementState(state),
+        formatTemplateState(state),
         vmid,
         node,
         size === null ? null : formatBytes(size),
@@ -69,7 +69,7 @@ export function describeLinkPlan(plan: LinkPlanView, all: boolean): Block[] {
     ...(errorMessage === null || all ? stuck : []).map(({ state, sourceName, sourceVmid, reason }) =>
       createNote(
         styled('yellow', '!'),
-        `${getPlacementLabel(state)}: ${sourceName} (${sourceVmid}): ${reason ?? ''}`,
+        `${getStateLabel(state)}: ${sourceName} (${sourceVmid}): ${reason ?? ''}`,
       ),
     ),
     ...[...warnings].map((message) => createNote(styled('yellow', '!'), `warning: ${message}`)),

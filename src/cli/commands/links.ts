@@ -136,7 +136,7 @@ function describeLinks(links: ResultOf<typeof linksDocument>['links']): Block[] 
   ]);
   const left = new Set(links.flatMap(({ leftovers }) => leftovers.flatMap(({ reason }) => reason ?? [])));
   return [
-    createTable(['from', 'to', 'state', 'endpoints', 'copies', 'in progress'], rows),
+    createTable(['from', 'to', 'state', 'endpoints', 'copies', 'copying'], rows),
     ...[...left].map((reason) => createNote(styled('yellow', '!'), reason)),
     ...links.flatMap(describeEditedRules),
   ];

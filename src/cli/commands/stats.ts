@@ -84,7 +84,7 @@ function formatSize(bytes: bigint): string | null {
 const statusWarnings: Readonly<Record<ClusterStatus, string | undefined>> = {
   ONLINE: undefined,
   DEGRADED: 'is degraded; some counts may be out of date.',
-  UNREACHABLE: 'is unreachable; showing the last known counts.',
+  UNREACHABLE: 'could not be scanned; showing the last known counts.',
   NEVER_SCANNED: 'has never been scanned.',
 };
 

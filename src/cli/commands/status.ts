@@ -5,7 +5,7 @@ import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.t
 import { graphql, type ResultOf } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
-import { formatEnum, formatRelative, pluralize } from '../output/format.ts';
+import { formatRelative, getStateLabel, pluralize } from '../output/format.ts';
 import { createNote, describeCommands, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 import { overrideEnvironment } from '../settings.ts';
@@ -124,7 +124,7 @@ export function summarizeProblems(problems: readonly ProblemView[]): string {
   ];
   return kinds
     .map(([kind, { length }]) =>
-      kind === 'note' ? pluralize(length, kind) : `${length} ${formatEnum(kind)}`,
+      kind === 'note' ? pluralize(length, kind) : `${length} ${getStateLabel(kind)}`,
     )
     .join('; ');
 }

@@ -7,7 +7,13 @@ import { graphql, type ResultOf, type VariablesOf } from '../api/graphql.ts';
 import { parseVmidArgument } from '../arguments.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed, UsageError } from '../errors.ts';
-import { formatBytes, formatEnum, formatRelative, formatState, pluralize } from '../output/format.ts';
+import {
+  formatBytes,
+  formatRelative,
+  formatTemplateState,
+  getStateLabel,
+  pluralize,
+} from '../output/format.ts';
 import { createTable, toDateCell, type Cell } from '../output/table.ts';
 import { writeBlocks, writeJson, writeLine, type Block } from '../output/writer.ts';
 import { registerAdopt, registerRestore } from './adoption.ts';
@@ -267,21 +273,23 @@ function byClusterAndVmid(a: TemplateView, b: TemplateView): number {
 }
 
 function templateRow(template: TemplateView, hasClusters: boolean): Cell[] {
+  const problem = findProblem(template);
   return [
     template.vmid,
     template.name,
     hasClusters ? (template.clusterId ?? template.clusterIp) : null,
     template.node ?? 'unknown',
     formatRole(template),
-    formatProblem(template),
+    problem ? formatTemplateState(problem) : null,
     template.diskBytes === null ? null : formatBytes(template.diskBytes),
     toDateCell(template.lastVerifiedAt),
   ];
 }
 
-function formatProblem({ state, integrity }: TemplateView): Cell {
-  if (state !== 'MISSING' && integrity !== 'VERIFIED') return formatState(integrity);
-  return state === 'PRESENT' ? null : formatState(state);
+/** Returns the state or integrity that says what is wrong with a template, if anything. */
+function findProblem({ state, integrity }: TemplateView): string | undefined {
+  if (state !== 'MISSING' && integrity !== 'VERIFIED') return integrity;
+  return state === 'PRESENT' ? undefined : state;
 }
 
 function summarizeTemplates(templates: readonly TemplateView[]): string {
@@ -312,8 +320,8 @@ function describeTemplateDetails(template: TemplateView, now: number): Block[] {
     ['node', template.node],
     ['role', formatRole(template)],
     ['source node', template.isReplica ? template.sourceNode : null],
-    ['state', formatEnum(template.state)],
-    ['integrity', formatEnum(template.integrity)],
+    ['state', getStateLabel(findProblem(template) ?? (template.isReplica ? 'PRESENT' : 'ORIGINAL'))],
+    ['integrity', getStateLabel(template.integrity)],
     ['reason', template.integrityDetail],
     ['disk content', template.buildId],
     ['kind', template.kind === 'LXC' ? 'container' : 'VM'],

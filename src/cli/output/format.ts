@@ -1,5 +1,6 @@
 import { filesize } from 'filesize';
 import prettyMs from 'pretty-ms';
+import { nameState } from '../../lib/state-names.ts';
 import { styled, type Text } from './text.ts';
 
 /** Formats a count with its noun: `1 step`, `2 steps`. */
@@ -9,8 +10,7 @@ export function pluralize(amount: number, singular: string, plural = `${singular
 
 /** Formats an enum value for display: `ROLLING_BACK` becomes `rolling back`. */
 export function formatEnum(code: string): string {
-  // To users, a copy is outdated whether the disks or the settings of its original have changed.
-  return code === 'DRIFTED' ? 'outdated' : code.toLowerCase().replaceAll('_', ' ');
+  return code.toLowerCase().replaceAll('_', ' ');
 }
 
 const successStates = new Set(['SUCCEEDED', 'DONE', 'READY', 'ONLINE']);
@@ -37,15 +37,13 @@ export function formatState(code: string, label = formatEnum(code)): Text {
   return warningStates.has(code) ? styled('yellow', label) : label;
 }
 
-const placementLabels: Readonly<Record<string, string>> = { PRESENT: 'synced', IN_PROGRESS: 'copying' };
-
-/** Returns the name that the dashboard and documentation use for a placement state. */
-export function getPlacementLabel(state: string): string {
-  return placementLabels[state] ?? formatEnum(state);
+/** Returns the name of a template's state, in lower case. */
+export function getStateLabel(code: string): string {
+  return nameState(code).toLowerCase();
 }
 
-export function formatPlacementState(state: string): Text {
-  return formatState(state, getPlacementLabel(state));
+export function formatTemplateState(code: string): Text {
+  return formatState(code, getStateLabel(code));
 }
 
 const secondsPerDay = 86_400;

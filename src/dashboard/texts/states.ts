@@ -1,29 +1,9 @@
+import { stateNames } from '../../lib/state-names.ts';
 import type { ChangeKind, RunRow } from '../live/fragments.ts';
 import { formatNumber, pluralize } from './format.ts';
 
 /** The word for each state that is shown for a template on a node. */
-export const placementLabels = {
-  ORIGINAL: 'Original',
-  PRESENT: 'Synced',
-  SHARED: 'On shared storage',
-  WAITING: 'Planned',
-  IN_PROGRESS: 'Copying',
-  MISSING: 'Missing',
-  OUTDATED: 'Outdated',
-  MODIFIED: 'Modified',
-  DISK_MISSING: 'Disk missing',
-  UNVERIFIED: 'Unverified',
-  UNTRUSTED: 'Untrusted',
-  REVOKED: 'Revoked',
-  UNUSABLE: 'Cannot be cloned',
-  OFFLINE: 'Offline',
-  FAILED: 'Failed',
-  BLOCKED: 'Blocked',
-  ON_DEMAND: 'On demand',
-  EXCLUDED: 'Excluded',
-  UNKNOWN: 'Unknown',
-  ORPHANED: 'Orphaned',
-};
+export const placementLabels = stateNames;
 
 export type DisplayState = keyof typeof placementLabels;
 

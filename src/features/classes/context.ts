@@ -100,7 +100,7 @@ export async function refreshInventory(context: ClassContext, clusterId: string)
   const report = await scanWithRetries(context, clusterId);
   if (report?.reached !== true) {
     const reason = report?.errorMessage ?? 'no response';
-    throw new ClassError('CLUSTER_UNREACHABLE', `Cluster "${clusterId}" is unreachable: ${reason}`);
+    throw new ClassError('CLUSTER_UNREACHABLE', `Cannot scan cluster "${clusterId}": ${reason}`);
   }
   const cluster = await context.store.prisma.cluster.findUnique({ where: { id: clusterId } });
   if (cluster?.quorate !== false) return;

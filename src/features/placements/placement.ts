@@ -3,6 +3,7 @@ import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import { parseCause, type Cause, type Reason } from '../../lib/reason.ts';
+import { nameState } from '../../lib/state-names.ts';
 import { getTemplateRole } from '../../lib/template-role.ts';
 import type { Blocker } from './blockers.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
@@ -153,7 +154,7 @@ export function findObstacle({ lack, isUsable, integrity, original }: NodePlacem
   if (!isUsable && (original || !lack) && integrity !== 'DRIFTED')
     return {
       code: 'NOT_VERIFIED',
-      message: `Lookups do not return the template because its integrity status is ${integrity}`,
+      message: `Lookups do not return the template because its integrity is "${nameState(integrity ?? 'UNKNOWN')}"`,
     };
   return lack?.isBlocked
     ? { code: lack.reasonCode ?? lack.status, message: lack.reason ?? lack.status, cause: lack.cause }

@@ -67,7 +67,7 @@ export function listGaps(evaluation: Evaluation, isWanted: (original: EvaluatedO
 }
 
 /** A link's target that is unavailable counts as offline, both before and after the transfer. */
-const targetOffline = { kind: 'OFFLINE', reason: 'The cluster is unreachable or has no quorum' } as const;
+const targetOffline = { kind: 'OFFLINE', reason: 'The cluster cannot be scanned or has no quorum' } as const;
 
 function findNodeGap(placement: NodePlacement, isCutOff: boolean): Pick<Gap, 'kind' | 'reason'> | undefined {
   const { status, exclusion, lack, isUsable, nodeState } = placement;

@@ -3,6 +3,7 @@ import type { Cluster, Node } from '../../../prisma/generated/sqlite/client.ts';
 import { findConfirmationError, formatLockRemedy, type LeftoverGuestRow } from '../../guests/index.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
 import { onNode } from '../../lib/shell.ts';
+import { nameRefusal } from '../../lib/state-names.ts';
 import { parseFamilyWarnings } from '../families/index.ts';
 import { findNodeExclusion, readEvaluation, type ReplicationPolicy } from '../placements/index.ts';
 import { createRemedy, createRunRemedy, identifyCause, listGrantCommands } from './causes.ts';
@@ -50,7 +51,7 @@ function describeAvailability(cluster: Cluster & { nodes: Node[] }, policy?: Rep
     // One outage can show as several codes, such as a timeout and then a refused connection.
     const problem = report(status, {
       ...scanError,
-      title: 'Cluster unreachable',
+      title: nameRefusal(lastErrorCode) ?? 'Cluster unreachable',
       severity: 'ERROR',
       // These errors name their own command, and the doctor would only repeat them.
       ...((isDown || lastErrorCode === 'TLS_UNTRUSTED') && { remedy: { commands: [], action } }),

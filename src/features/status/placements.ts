@@ -2,6 +2,7 @@
 import { stagingContent, stagingStorage } from '../../guests/index.ts';
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
 import { createProblem, type Problem } from '../../lib/problem.ts';
+import { stateNames } from '../../lib/state-names.ts';
 import { actsAsOriginal } from '../../lib/template-role.ts';
 import {
   describeFailure,
@@ -91,8 +92,8 @@ const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'ti
     message: 'The replica was copied before its original changed',
   },
   MISSING: { kind: 'PENDING', title: 'Copy missing', message: 'The node has no replica' },
-  WAITING: { kind: 'PENDING', title: 'Copy queued', message: 'The copy is queued' },
-  IN_PROGRESS: { kind: 'PENDING', title: 'Copy in progress', message: 'The copy is in progress' },
+  WAITING: { kind: 'PENDING', title: 'Copy planned', message: 'The copy is planned' },
+  IN_PROGRESS: { kind: 'PENDING', title: stateNames.IN_PROGRESS, message: 'The copy is in progress' },
 };
 
 /** Returns the failure that keeps a node from having its replica, unless it is lifted or something else is in the way. */

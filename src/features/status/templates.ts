@@ -27,7 +27,7 @@ const lineageColumns = { state: true, isReplica: true, sourceClusterId: true, so
 const integrityProblems = {
   UNVERIFIED: { kind: 'UNVERIFIED' },
   // The administrator's trust rule excludes these templates on purpose.
-  UNTRUSTED: { kind: 'UNVERIFIED', severity: 'INFO', title: 'Template not trusted' },
+  UNTRUSTED: { kind: 'UNVERIFIED', severity: 'INFO', title: 'Template untrusted' },
   DISK_MISSING: { kind: 'DAMAGED' },
   MODIFIED: { kind: 'MODIFIED' },
   DRIFTED: { kind: 'DRIFTED' },

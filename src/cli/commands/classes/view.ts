@@ -1,3 +1,4 @@
+import { nameVmState } from '../../../lib/state-names.ts';
 import { collectPages, type ApiClient } from '../../api/client.ts';
 import type { ApiOptions } from '../../api/connection.ts';
 import { graphql, type ResultOf } from '../../api/graphql.ts';
@@ -267,7 +268,7 @@ export function describeClassDetails(classView: Awaited<ReturnType<typeof findCl
     machine.name,
     machine.vmid,
     machine.node,
-    formatState(machine.power === 'RUNNING' || machine.power === 'STOPPED' ? machine.power : machine.state),
+    formatVmState(machine),
     classView.revision > 0 ? formatRevision(machine, classView) : null,
     machine.assignedTo,
     machine.proxmoxUser,
@@ -359,4 +360,9 @@ export function describeClassPlan(plan: ClassPlanView): Block[] {
     ...plan.warnings.map((warning) => createNote('  warning:', warning)),
   ];
   return lines.length > 0 ? lines : ['  nothing to do'];
+}
+
+function formatVmState({ state, power }: { state: string; power?: string | null }): Cell {
+  const code = power === 'RUNNING' || power === 'STOPPED' ? power : state;
+  return formatState(code, nameVmState(code).toLowerCase());
 }

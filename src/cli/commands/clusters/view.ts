@@ -1,4 +1,5 @@
 import { formatEndpoint } from '../../../lib/endpoint.ts';
+import { nameRefusal } from '../../../lib/state-names.ts';
 import { describeUnknownCluster, didYouMean } from '../../../lib/suggestions.ts';
 import type { ApiClient } from '../../api/client.ts';
 import { graphql, type ResultOf } from '../../api/graphql.ts';
@@ -100,8 +101,9 @@ function describeNodes({ status, nodes }: ClusterView): Cell {
 }
 
 /** Formats the state column of the cluster table. Returns null for a healthy cluster. */
-function describeState({ status, paused, quorate }: ClusterView): Cell {
-  if (status === 'UNREACHABLE') return styled('red', formatEnum(status));
+function describeState({ status, lastErrorCode, paused, quorate }: ClusterView): Cell {
+  if (status === 'UNREACHABLE')
+    return styled('red', nameRefusal(lastErrorCode)?.toLowerCase() ?? formatEnum(status));
   if (quorate === false) return styled('red', 'no quorum');
   if (paused) return styled('yellow', 'paused');
   return status === 'ONLINE' ? null : styled('yellow', formatEnum(status));

@@ -6,7 +6,7 @@ import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
 import { addRequestOptions } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, noClustersError } from '../../errors.ts';
-import { formatBytes, getPlacementLabel, formatPlacementState } from '../../output/format.ts';
+import { formatBytes, getStateLabel, formatTemplateState } from '../../output/format.ts';
 import { createTable, type Cell } from '../../output/table.ts';
 import { createNote, styled } from '../../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
@@ -192,7 +192,7 @@ function summarizePlan(lines: readonly PlanLine[], { remove, keep }: PlanView): 
   );
   const parts = [
     ...(work.length > 0 ? [`${work.length} to copy, ${formatBytes(bytes)}`] : []),
-    ...(running ? [`${running} in progress`] : []),
+    ...(running ? [`${running} ${getStateLabel('IN_PROGRESS')}`] : []),
     ...(updates.length > 0 ? [`${updates.length} to update`] : []),
     ...(remove.length > 0 ? [`${remove.length} to remove`] : []),
     ...(keep.length > 0 ? [`${keep.length} kept`] : []),
@@ -214,7 +214,7 @@ function planRow(line: PlanLine): Cell[] {
     line.sourceVmid,
     line.sourceName,
     line.targetNode,
-    formatPlacementState(line.state),
+    formatTemplateState(line.state),
     line.method,
     line.targetStorage,
     line.bytes === null ? null : formatBytes(line.bytes),
@@ -235,7 +235,7 @@ function describeGroup(group: readonly PlanLine[]): Block[] {
   if (!first) return [];
   const names = group.map(({ sourceName, sourceVmid }) => `${sourceName} (${sourceVmid})`).join(', ');
   const mark = first.state === 'FAILED' ? styled('red', '✗') : styled('yellow', '!');
-  const message = `${getPlacementLabel(first.state)}: ${names} on ${first.targetNode}: ${first.reason ?? ''}`;
+  const message = `${getStateLabel(first.state)}: ${names} on ${first.targetNode}: ${first.reason ?? ''}`;
   return [createNote(mark, message)];
 }
 

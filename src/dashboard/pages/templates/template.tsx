@@ -1,6 +1,7 @@
 import { ExternalLink } from 'lucide-preact';
 import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
+import { nameState } from '../../../lib/state-names.ts';
 import { parseInteger } from '../../actions/input-parsers.ts';
 import { Fact } from '../../components/fact.tsx';
 import { PageHeader } from '../../components/page.tsx';
@@ -10,7 +11,7 @@ import { templateFields } from '../../live/fragments.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
-import { formatBytes, formatEnum } from '../../texts/format.ts';
+import { formatBytes } from '../../texts/format.ts';
 import { changeLabels, osLabels } from '../../texts/states.ts';
 import { AdoptSheet, findAdoptionCause } from './adopt-sheet.tsx';
 import { CloneSnippets } from './clone-snippets.tsx';
@@ -180,7 +181,7 @@ function Facts({ template }: { template: Template }) {
     ['Channels', channels.map(({ name }) => name).join(', ')],
     ['VMID', String(template.vmid)],
     ['Type', kindLabels[kind]],
-    ['Integrity', formatEnum(template.integrity)],
+    ['Integrity', nameState(template.integrity)],
     ['Disk content', template.buildId],
     ['OS', osType && (osLabels[osType] ?? osType)],
     ['Cores', cores === null ? null : String(cores)],

@@ -318,7 +318,7 @@ function findClusterBlocker({
 }: ClusterObservation): Reason<LinkCode> | undefined {
   if (!reachable) {
     const message = failure?.message ?? 'no response';
-    return { code: 'CLUSTER_UNREACHABLE', message: `Cluster ${clusterId} is unreachable: ${message}` };
+    return { code: 'CLUSTER_UNREACHABLE', message: `Cannot scan cluster ${clusterId}: ${message}` };
   }
   if (guestsHidden)
     return { code: 'NO_GUESTS_VISIBLE', message: `Cluster ${clusterId}: ${guestsHidden.message}` };

@@ -1,5 +1,5 @@
 /** CLI output for unreachable, degraded and unscanned clusters. */
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import type { NodeState } from '../../../../prisma/generated/sqlite/enums.ts';
 import { openStore } from '../../../../src/store/store.ts';
 import { createTempFolder, runHubInProcess } from '../../support.ts';
@@ -44,10 +44,34 @@ it('`template-hub cluster list` shows the status of each cluster', async () => {
 it('`template-hub stats` warns about clusters whose counts may be stale', async () => {
   const { stdout } = await runHubInProcess(['stats'], temp);
   expect(stdout.match(/^! .*$/gm)).toEqual([
-    '! away is unreachable; showing the last known counts.',
+    '! away could not be scanned; showing the last known counts.',
     '! half is degraded; some counts may be out of date.',
     '! new has never been scanned.',
   ]);
   const filtered = await runHubInProcess(['stats', '--cluster', 'well', '--json'], temp);
   expect(JSON.parse(filtered.stdout)).toMatchObject({ clusters: [{ clusterId: 'well', status: 'ONLINE' }] });
 });
+
+it.each(['status', 'cluster list', 'stats'])(
+  '`template-hub %s` does not call a rejected token unreachable',
+  async (command) => {
+    const own = createTempFolder();
+    onTestFinished(() => own.remove());
+    const store = await openStore({ url: 'file:./data/template-hub.db', folder: own.folder });
+    await store.prisma.cluster.create({
+      data: {
+        id: 'lab',
+        name: 'lab',
+        host: 'lab',
+        status: 'UNREACHABLE',
+        lastErrorCode: 'UNAUTHENTICATED',
+        lastErrorMessage: 'HTTP 401',
+      },
+    });
+    await store.close();
+    const { stdout } = await runHubInProcess(command.split(' '), own);
+    expect(stdout).toMatch(/credentials rejected|could not be scanned/i);
+    // The key of a problem is an identifier in capitals.
+    expect(stdout).not.toMatch(/[Uu]nreachable/);
+  },
+);

@@ -1,0 +1,62 @@
+/** The words for states in the dashboard, the CLI and messages. The API and `--json` keep their codes. */
+
+/** The name of each state of a template on a node. */
+export const stateNames = {
+  ORIGINAL: 'Original',
+  PRESENT: 'Synced',
+  SHARED: 'On shared storage',
+  WAITING: 'Planned',
+  IN_PROGRESS: 'Copying',
+  MISSING: 'Missing',
+  OUTDATED: 'Outdated',
+  MODIFIED: 'Modified',
+  DISK_MISSING: 'Disk missing',
+  UNVERIFIED: 'Unverified',
+  UNTRUSTED: 'Untrusted',
+  REVOKED: 'Revoked',
+  UNUSABLE: 'Cannot be cloned',
+  OFFLINE: 'Offline',
+  FAILED: 'Failed',
+  BLOCKED: 'Blocked',
+  ON_DEMAND: 'On demand',
+  EXCLUDED: 'Excluded',
+  UNKNOWN: 'Unknown',
+  ORPHANED: 'Orphaned',
+};
+
+/** Other codes for the same states, from integrity checks, plans and problems. */
+const synonyms = {
+  // To users, a copy is outdated whether the disks or the settings of its original have changed.
+  DRIFTED: stateNames.OUTDATED,
+  PLANNED: stateNames.WAITING,
+  DAMAGED: stateNames.DISK_MISSING,
+};
+
+const templateNames: Readonly<Record<string, string>> = { ...stateNames, ...synonyms };
+
+/** Names a placement status, plan state, template state, integrity or problem kind: `DRIFTED` is "Outdated". */
+export function nameState(code: string): string {
+  return templateNames[code] ?? spellOut(code);
+}
+
+const vmNames: Readonly<Record<string, string>> = { PRESENT: 'Created', PLANNED: 'Not created' };
+
+/** Names the state or power state of a class's VM. */
+export function nameVmState(code: string): string {
+  return vmNames[code] ?? spellOut(code);
+}
+
+/** The scan errors of a cluster that does answer, although its status is `UNREACHABLE`. */
+const refusalNames: Readonly<Record<string, string>> = {
+  UNAUTHENTICATED: 'Credentials rejected',
+  TLS_UNTRUSTED: 'Certificate untrusted',
+};
+
+/** Returns the name that replaces "Unreachable" for a cluster whose last scan failed with this code, if any. */
+export function nameRefusal(errorCode: string | null): string | undefined {
+  return refusalNames[errorCode ?? ''];
+}
+
+function spellOut(code: string): string {
+  return code.charAt(0) + code.slice(1).toLowerCase().replaceAll('_', ' ');
+}

@@ -1,0 +1,20 @@
+import { expect, it, onTestFinished } from 'vitest';
+import { openStore } from '../../../src/store/store.ts';
+import { createTempFolder, runHubInProcess } from '../support.ts';
+
+it.each([
+  [{ isReplica: false }, 'original'],
+  [{ isReplica: true }, 'synced'],
+  [{ isReplica: true, integrity: 'DRIFTED' }, 'outdated'],
+] as const)('`template-hub template show` calls %j %s, and keeps the code in JSON', async (row, name) => {
+  const temp = createTempFolder();
+  onTestFinished(() => temp.remove());
+  const store = await openStore({ url: 'file:./data/template-hub.db', folder: temp.folder });
+  await store.prisma.cluster.create({ data: { id: 'lab', name: 'lab', host: 'lab' } });
+  await store.prisma.template.create({ data: { clusterId: 'lab', vmid: 100, name: 'debian', ...row } });
+  await store.close();
+  const show = async (...flags: string[]) =>
+    (await runHubInProcess(['template', 'show', '100', ...flags], temp)).stdout;
+  expect(/^ {2}state +(.*)/m.exec(await show())?.[1]).toBe(name);
+  expect(JSON.parse(await show('--json'))).toMatchObject([{ state: 'PRESENT', ...row }]);
+});

@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+import { nameRefusal, nameState, nameVmState } from '../../src/lib/state-names.ts';
+
+it.each([
+  ['DRIFTED', 'OUTDATED'],
+  ['PLANNED', 'WAITING'],
+  ['DAMAGED', 'DISK_MISSING'],
+])('%s and %s have one name', (code, other) => {
+  expect(nameState(code)).toBe(nameState(other));
+});
+
+it('a code without a name of its own is spelled out', () => {
+  expect(nameState('PENDING_APPROVAL')).toBe('Pending approval');
+});
+
+it('a copy that exists is synced, whereas a VM is created', () => {
+  expect([nameState('PRESENT'), nameVmState('PRESENT')]).toEqual(['Synced', 'Created']);
+});
+
+it('only a cluster that answers has refused', () => {
+  const codes = ['UNAUTHENTICATED', 'TLS_UNTRUSTED', 'UNREACHABLE', 'TIMEOUT', null];
+  expect(codes.filter((code) => nameRefusal(code))).toEqual(['UNAUTHENTICATED', 'TLS_UNTRUSTED']);
+});
