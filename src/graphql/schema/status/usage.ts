@@ -62,6 +62,7 @@ builder.queryFields((t) => ({
     },
     description:
       'Returns hourly totals of finished runs for up to 31 days, oldest first. Hours without runs are omitted.',
+    deprecationReason: 'Use `replicationRuns`.',
     resolve: (_parent, { since }, { store }) => readRunHistory(store, since),
   }),
 }));
