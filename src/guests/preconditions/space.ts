@@ -120,10 +120,13 @@ function checkSpace({ key, uses, code, balance, used, policy }: SpaceCheckInput)
   if (bytes <= free) return { warnings: [], balance: next };
   const reserve = reservePercent > 0 ? ` above the policy's ${reservePercent}% reserve (reservePercent)` : '';
   const isTooFull = thin && total('data') > free;
-  const needs = `The copies planned for storage ${key} need ${formatBytes(isTooFull ? total('data') : bytes)}, but only ${formatBytes(free)} is free${reserve}`;
+  const needed = isTooFull ? total('data') : bytes;
+  const needs = `The copies planned for storage ${key} need ${formatBytes(needed)}, but only ${formatBytes(free)} is free${reserve}`;
   const block = (overcommitAdvice?: string): SpaceCheckResult => {
+    // The shortfall is unknown below the reserve, and for disks that may stay thin.
+    const shortfall = free > 0 && !overcommitAdvice ? `at least ${formatBytes(needed - free)}` : 'some space';
     const advice =
-      overcommitAdvice && !isLow ? overcommitAdvice : 'Free some space or choose another storage';
+      overcommitAdvice && !isLow ? overcommitAdvice : `Free ${shortfall} or choose another storage`;
     return {
       reason: { code, message: `${needs}. ${advice}`, cause: { type: 'storage', ...parseStorageKey(key) } },
     };
