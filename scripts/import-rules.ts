@@ -38,6 +38,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   telemetry: ['lib'],
   lib: [],
   dashboard: [
+    'lib/channel-history.ts',
     'lib/login-warning.ts',
     'lib/mutation.ts',
     'lib/shell.ts',

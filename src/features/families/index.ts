@@ -41,7 +41,7 @@ export { createRevokedCloneTracker } from './handlers/revoked-clones.ts';
 export { defaultKeptVersions, defineImageFamily, extendSource } from './image-family.ts';
 export { lookUpTemplate } from './lookup.ts';
 export type { Resolution } from './plan/resolution.ts';
-export { findPreviousVersion, latestChannel } from './plan/channels.ts';
+export { latestChannel } from './plan/channels.ts';
 export { parseVersionBuilds } from './plan/claims.ts';
 export { computeRemovalDate, fingerprintRules, formatUnpinnedMark } from './plan/retention.ts';
 export { compareVersions, computeVersionState } from './plan/versions.ts';

@@ -1,3 +1,4 @@
+import { findPreviousVersion } from '../../lib/channel-history.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { readDatabaseId } from '../../store/database-id.ts';
 import type { Database } from '../../store/database.ts';
@@ -5,12 +6,7 @@ import type { Store } from '../../store/store.ts';
 import { describeGaps, listVersionBlockers, readEvaluation } from '../placements/index.ts';
 import { FamilyError } from './errors.ts';
 import { hasUnpromotedBuild } from './plan/builds.ts';
-import {
-  findChannelVersion,
-  findPreviousVersion,
-  latestChannel,
-  validateChannelMove,
-} from './plan/channels.ts';
+import { findChannelVersion, latestChannel, validateChannelMove } from './plan/channels.ts';
 import { fingerprintRules, formatUnpinnedMark } from './plan/retention.ts';
 import { applyRevocation, findLatestAfterRevocation, type Revocation } from './plan/revocation.ts';
 import { computeVersionState, type VersionFacts } from './plan/versions.ts';
