@@ -48,8 +48,15 @@ interface Page {
   readonly policy: string;
 }
 
-/** GraphiQL leaves a stale transform on its tabs, which makes them jump away from the first click. */
-const tabStyle = '<style>.graphiql-tab { transform: none !important }</style>';
+/**
+ * GraphiQL leaves a stale transform on its tabs, which makes them jump away from the first click. Many tabs would
+ * also squeeze its title onto two lines.
+ */
+const headerStyle = `<style>
+  .graphiql-tab { transform: none !important }
+  .graphiql-logo { flex: none; white-space: nowrap }
+  .graphiql-logo svg { display: none }
+</style>`;
 
 /**
  * GraphiQL saves its tabs in localStorage and the open tab in the URL. A real server that later runs at the
@@ -69,7 +76,7 @@ async function renderPage(example: GraphiqlExample, endpoint: string): Promise<P
     subscriptionsProtocol: 'GRAPHQL_SSE',
     defaultTabs: createGraphiqlTabs(example).map((query) => ({ query })),
     shouldPersistHeaders: false,
-  }).replace('</head>', `${tabStyle}${example.demoInputs ? demoScript : ''}</head>`);
+  }).replace('</head>', `${headerStyle}${example.demoInputs ? demoScript : ''}</head>`);
   return { body: Buffer.from(html), policy: buildContentSecurityPolicy(html) };
 }
 
