@@ -1,5 +1,5 @@
 /**
- * Builds the dashboard into `dist/dashboard`, with gzip and Brotli variants of each file. Skips a build that
+ * Builds the dashboard into `dist/dashboard`, with gzip and Brotli variants of its text files. Skips a build that
  * is up to date, unless `--force` is given.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -24,7 +24,7 @@ if (
     logLevel: 'warn',
     build: { license: { fileName: 'licenses.md' } },
   });
-  for (const file of listFiles(built)) {
+  for (const file of listFiles(built).filter((name) => !name.endsWith('.woff2'))) {
     const content = readFileSync(file);
     writeFileSync(`${file}.gz`, gzipSync(content, { level: 9 }));
     writeFileSync(`${file}.br`, brotliCompressSync(content));

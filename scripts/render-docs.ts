@@ -1,15 +1,14 @@
 /** Renders the documentation as HTML, so that the dashboard's help links work without Internet access. */
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { Marked } from 'marked';
 import { gfmHeadingId } from 'marked-gfm-heading-id';
 
-const styles = `:root { color-scheme: light dark; font: 1rem/1.6 system-ui, sans-serif }
-body { max-width: 56rem; margin: 2rem auto; padding: 0 1rem }
-img { max-width: 100% }
-pre { padding: 1rem; overflow: auto; border-radius: 0.5rem; background: #8882 }
-table { display: block; overflow: auto; border-collapse: collapse }
-th, td { padding: 0.4rem 0.75rem; border: 1px solid #8885; text-align: start }`;
+const styles = join(import.meta.dirname, 'docs.css');
+const font = fileURLToPath(
+  import.meta.resolve('@fontsource-variable/inter/files/inter-latin-wght-normal.woff2'),
+);
 
 /** Copies the `source` directory to `target`, converting each Markdown file to HTML. */
 export function renderDocs(source: string, target: string): void {
@@ -20,7 +19,8 @@ export function renderDocs(source: string, target: string): void {
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, path.endsWith('.md') ? renderPage(content.toString(), dirname(path)) : content);
   }
-  writeFileSync(join(target, 'docs.css'), styles);
+  copyFileSync(styles, join(target, 'docs.css'));
+  copyFileSync(font, join(target, 'inter.woff2'));
 }
 
 function renderPage(markdown: string, folder: string): string {

@@ -15,6 +15,7 @@ const contentSecurityPolicy = {
   defaultSrc: ["'none'"],
   scriptSrc: ["'self'"],
   styleSrc: ["'self'"],
+  fontSrc: ["'self'"],
   imgSrc: ["'self'"],
   connectSrc: ["'self'"],
   workerSrc: ["'self'"],
