@@ -1,9 +1,11 @@
+import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { z } from 'zod';
 import { runDemo } from '../../src/cli/commands/demo/runner.ts';
 import type { DemoServer } from '../../src/cli/commands/demo/server.ts';
 import type { Clock } from '../../src/lib/clock.ts';
 import type { StartedSimulator } from '../../src/simulator/simulator.ts';
+import { openStore } from '../../src/store/store.ts';
 import { createTempFolder, createTestContext } from '../cli/support.ts';
 import { startIdleClock } from './idle-clock.ts';
 
@@ -67,4 +69,14 @@ export async function startDemo(options: { clock?: Clock } = {}) {
       return ended;
     },
   };
+}
+
+/** Counts the copies that a stopped demo has left in the middle of a clone or migration. */
+export async function countInterruptedCopies(dataFolder: string): Promise<number> {
+  const store = await openStore({ url: `file:${join(dataFolder, 'template-hub.db')}` });
+  try {
+    return await store.prisma.replicationStep.count({ where: { phase: { in: ['CLONING', 'MIGRATING'] } } });
+  } finally {
+    await store.close();
+  }
 }

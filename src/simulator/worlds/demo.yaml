@@ -15,7 +15,8 @@ clusters:
           type: lvmthin,
           content: [images, rootdir],
           total: 800G,
-          bandwidth: 400M,
+          # Slow enough for someone who opens the dashboard to see the first copies.
+          bandwidth: 50M,
           options: { vgname: pve, thinpool: data },
         }
       - {

@@ -68,7 +68,7 @@ export function describeNextSteps(url: string): string[] {
   const { classId, vmid, sourceVmid } = demoInputs.registerClassTemplate;
   return [
     'Try next:',
-    `  See which node has which template: ${url}/templates`,
+    `  See which node has which template: ${url}`,
     '  Ask the REST API:',
     `    curl '${url}/api/templates?cluster_ip=127.0.0.1&node=pve1'`,
     `    curl '${url}/api/templates/by-name/ubuntu-22.04-template'`,

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { demoInputs } from '../../../../src/cli/commands/demo/examples.ts';
 import { readWorld } from '../../../../src/simulator/world/schema.ts';
-import { startDemo } from '../../../support/demo.ts';
+import { countInterruptedCopies, startDemo } from '../../../support/demo.ts';
 import { mixedWorldFile } from '../../../support/mixed-world.ts';
 import { openCliSession, type CliSession } from '../../session.ts';
 import { runHubInProcess } from '../../support.ts';
@@ -147,7 +147,7 @@ describe('template-hub demo', () => {
     await first.waitFor(/^✓ /);
     const stopped = await first.stop();
     expect(stopped.code).toBe(0);
-    expect(stopped.stdout.match(/^✓ /gm)?.length).toBeLessThan(7);
+    expect(await countInterruptedCopies(join(session.folder, 'data', 'demo'))).toBeGreaterThan(0);
     const { stdout } = await demo('--data-dir', join('data', 'demo'), '--exit-when-settled', '--json');
     expect(JSON.parse(stdout)).toMatchObject({ replicas: 6, missing: 0, restarted: { clones: 0 } });
   });

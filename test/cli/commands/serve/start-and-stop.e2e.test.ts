@@ -9,6 +9,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
 import manifest from '../../../../package.json' with { type: 'json' };
 import { createKeyPair, createPem, fetchFingerprint } from '../../../support/certificates.ts';
+import { countInterruptedCopies } from '../../../support/demo.ts';
 import { createTempFolder } from '../../support.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..', '..');
@@ -160,6 +161,7 @@ describe('SIGTERM', () => {
     await started.waitFor(/^✓ /m);
     started.child.kill('SIGTERM');
     expect(await started.ended).toEqual([0, null]);
+    expect(await countInterruptedCopies(join(temp.folder, 'demo'))).toBeGreaterThan(0);
   });
 });
 
