@@ -42,12 +42,14 @@ import {
   type Gap,
   type Placement,
 } from '../features/placements/index.ts';
-import { readRunWaits, type RunWait } from '../features/replication/index.ts';
+import { readRunTitles, readRunWaits, type RunWait } from '../features/replication/index.ts';
 import {
   listProblems,
   readClassFailures,
   readOverdueScans,
+  readTemplateSizes,
   type ClassFailure,
+  type TemplateSizes,
 } from '../features/status/index.ts';
 import {
   formatAddress,
@@ -122,6 +124,8 @@ export interface Loaders {
   readonly problems: DataLoader<string, Problem[]>;
   /** Loads the `measures` column of a cluster, which would otherwise be parsed once per node and storage. */
   readonly measures: DataLoader<string, unknown>;
+  /** Loads the sizes of a cluster's templates. */
+  readonly templateSizes: DataLoader<string, TemplateSizes[]>;
   /** Loads the replication status of an original template on each node, by template ID. */
   readonly placements: DataLoader<number, readonly Placement[]>;
   /** Loads what keeps a version from being ready, by version ID. */
@@ -137,6 +141,7 @@ export interface Loaders {
   readonly policy: DataLoader<string, EffectivePolicy | null>;
   /** Loads the reason why a run is waiting, by run ID. Returns null if the run is not waiting. */
   readonly runWait: DataLoader<number, RunWait | null>;
+  readonly runTitle: DataLoader<number, string | null>;
   /** Loads the live status of a class's VMs from Proxmox, by class ID. */
   readonly classStatus: DataLoader<number, ClassStatus | undefined>;
   /** Loads the revision of a class's VM, by row ID. */
@@ -205,6 +210,10 @@ export function createLoaders(options: LoaderOptions): Loaders {
       const clusters = await store.prisma.cluster.findMany({ where, select: { id: true, measures: true } });
       return new Map(clusters.map(({ id, measures }) => [id, measures]));
     }, {}),
+    templateSizes: createLoader<string, TemplateSizes[]>(
+      async (ids) => Map.groupBy(await readTemplateSizes(store, ids), ({ clusterId }) => clusterId ?? ''),
+      [],
+    ),
     ...createEvaluationLoaders(options),
     change: createIdLoader((rows) => store.prisma.templateChange.findMany(rows)),
     event: createIdLoader((rows) => store.prisma.hubEvent.findMany(rows)),
@@ -226,6 +235,7 @@ export function createLoaders(options: LoaderOptions): Loaders {
       [],
     ),
     ...createFamilyLoaders(options),
+    runTitle: createLoader<number, string | null>((ids) => readRunTitles(store, ids), null),
     runWait: createLoader<number, RunWait | null>(
       async (ids) => services.replicator?.findRunWaits(ids) ?? readRunWaits({ store, clock }, ids),
       null,

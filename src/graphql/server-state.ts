@@ -20,6 +20,7 @@ export interface ServerState {
   readonly settings: readonly SettingView[] | undefined;
   /** Whether GraphiQL is enabled. */
   readonly graphiql: boolean;
+  readonly isDemo: boolean;
   readonly readRunState: (runId: number) => SharedRead<RunState>;
   readonly readLastChange: () => SharedRead<number>;
   readonly activity: ActivityFeed;
@@ -30,13 +31,16 @@ interface StateOptions {
   readonly clock: Clock;
   readonly settings?: readonly SettingView[];
   readonly graphiql?: boolean;
+  readonly isDemo?: boolean;
 }
 
-export function createServerState({ store, clock, settings, graphiql = false }: StateOptions): ServerState {
+export function createServerState(options: StateOptions): ServerState {
+  const { store, clock, settings, graphiql = false, isDemo = false } = options;
   return {
     startedAt: new Date(clock.now()),
     settings,
     graphiql,
+    isDemo,
     readRunState: shareRunStates(store),
     readLastChange: shareLastChange(store),
     activity: createActivityFeed({ store, clock }),

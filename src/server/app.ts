@@ -69,7 +69,8 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
   const { authenticate, audit, sessions, oidc } = installAuthentication(app, options, requests);
 
   const graphiql = settings.graphiql ?? true;
-  const server = createServerState({ store, clock, graphiql, settings: settings.displayedSettings });
+  const isDemo = settings.demoExample !== undefined;
+  const server = createServerState({ store, clock, graphiql, isDemo, settings: settings.displayedSettings });
   const storeFor = createScopedStoreCache(store);
   const createContextFor = (unlimited: boolean) => (request: FastifyRequest, signal?: AbortSignal) =>
     createContext({

@@ -81,3 +81,4 @@ export {
   type UpdateDraft,
 } from './plan/drift.ts';
 export { removalRunHandler } from './removal-requests.ts';
+export { readRunTitles } from './run-titles.ts';

@@ -12,4 +12,10 @@ export { parseScanFindings, type ScanFinding } from './scan-findings.ts';
 export { listProblems } from './summary.ts';
 export { recordStageFailure, recordStageSuccess, type Stage, type StageScope } from './stages.ts';
 export { createProblemTracker } from './tracker.ts';
-export { readRunHistory, readStorageUsage, type RunTotals, type StorageUsage } from './usage.ts';
+export {
+  readStorageUsage,
+  readTemplateSizes,
+  sumTemplateBytes,
+  type StorageUsage,
+  type TemplateSizes,
+} from './usage.ts';

@@ -39,59 +39,41 @@ export async function readStorageUsage({ prisma }: Store): Promise<StorageUsage[
   });
 }
 
-/** Totals of a cluster's runs that finished within one hour. */
-export interface RunTotals {
-  readonly clusterId: string;
-  readonly hour: Date;
-  bytesCopied: bigint;
-  succeeded: number;
-  blocked: number;
-  /** The number of failed runs, including runs in which only some steps failed. */
-  failed: number;
-  cancelled: number;
+/** The provisioned size of the templates on one node that use the same storages. */
+export interface TemplateSizes {
+  readonly clusterId: string | null;
+  readonly node: string | null;
+  readonly storages: readonly string[];
+  readonly bytes: bigint;
 }
 
-const hourMs = 3_600_000;
-const maxHours = 31 * 24;
-const counters = {
-  SUCCEEDED: 'succeeded',
-  BLOCKED: 'blocked',
-  PARTIAL: 'failed',
-  FAILED: 'failed',
-  CANCELLED: 'cancelled',
-} as const;
+/** Reads the sizes of the existing templates in some clusters. */
+export async function readTemplateSizes(
+  { prisma }: Store,
+  clusterIds: readonly string[],
+): Promise<TemplateSizes[]> {
+  const groups = await prisma.template.groupBy({
+    by: ['clusterId', 'node', 'storageNames'],
+    where: { clusterId: { in: [...new Set(clusterIds)] }, state: { not: 'MISSING' } },
+    _sum: { diskBytes: true },
+  });
+  return groups.map(({ clusterId, node, storageNames, _sum: sum }) => ({
+    clusterId,
+    node,
+    storages: storageNames?.split(',') ?? [],
+    bytes: sum.diskBytes ?? 0n,
+  }));
+}
 
 /**
- * Returns hourly totals for up to 31 days from `since`, oldest first. Successful runs without steps and hours
- * without runs are omitted.
+ * Sums the provisioned bytes of a cluster's templates on one storage. Returns null if one of them also uses another
+ * storage, because the inventory has only each template's total.
  */
-export async function readRunHistory({ prisma }: Store, since: Date): Promise<RunTotals[]> {
-  const start = since.getTime();
-  const runs = await prisma.replicationRun.findMany({
-    where: {
-      finishedAt: { gte: since, lt: new Date(start + maxHours * hourMs) },
-      NOT: { outcome: 'SUCCEEDED', stepsTotal: 0 },
-    },
-    select: { clusterId: true, finishedAt: true, outcome: true, bytesDone: true },
-    orderBy: { finishedAt: 'asc' },
-  });
-  const hours = new Map<string, RunTotals>();
-  for (const { clusterId, finishedAt, outcome, bytesDone } of runs) {
-    if (finishedAt === null || outcome === null) continue;
-    const hour = start + Math.floor((finishedAt.getTime() - start) / hourMs) * hourMs;
-    const key = `${clusterId} ${hour}`;
-    const totals = hours.get(key) ?? {
-      clusterId,
-      hour: new Date(hour),
-      bytesCopied: 0n,
-      succeeded: 0,
-      blocked: 0,
-      failed: 0,
-      cancelled: 0,
-    };
-    totals.bytesCopied += bytesDone;
-    totals[counters[outcome]] += 1;
-    hours.set(key, totals);
-  }
-  return [...hours.values()];
+export function sumTemplateBytes(
+  sizes: readonly TemplateSizes[],
+  { node, name, shared }: { node: string; name: string; shared: boolean },
+): bigint | null {
+  const own = sizes.filter((group) => group.storages.includes(name) && (shared || group.node === node));
+  if (own.some(({ storages }) => storages.length > 1)) return null;
+  return own.reduce((sum, { bytes }) => sum + bytes, 0n);
 }

@@ -17,7 +17,7 @@ const rootFields = {
     families family resolveTemplate
     links
     viewer apiTokens auditEvents webhooks server servers node
-    placementCounts runHistory rosterPreview imagePresets listingDelays`,
+    placementCounts rosterPreview imagePresets listingDelays`,
   Mutation: `replicate registerClassTemplate
     cancelReplicationRun retryReplicationRun pauseReplication resumeReplication setReplicationPolicy resetReplicationPolicy
     removeReplicas approveRemovals adoptTemplate restoreTemplate
@@ -37,7 +37,6 @@ const experimental = "Experimental: sending a family's versions over a link.";
 /** The sentences that end the descriptions of some root fields. */
 const notes: Readonly<Partial<Record<string, string>>> = {
   placementCounts: forOwnClients,
-  runHistory: forOwnClients,
   rosterPreview: forOwnClients,
   imagePresets: forOwnClients,
   listingDelays: forOwnClients,

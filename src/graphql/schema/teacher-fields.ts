@@ -22,7 +22,7 @@ const teacherFields: Readonly<Partial<Record<string, string>>> = {
   Family: 'channels id name versions',
   FamilyChannel: 'alias movedAt name version',
   FamilyVersion: 'family id name originals state',
-  Server: 'graphiql mode nextRunAt now scanInterval version',
+  Server: 'graphiql isDemo mode nextRunAt now scanInterval version',
 };
 
 /** Checks whether a teacher may use a field, given an object of its type. */

@@ -1,10 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { readRunHistory, readStorageUsage } from '../../../src/features/status/index.ts';
+import { readStorageUsage, readTemplateSizes, sumTemplateBytes } from '../../../src/features/status/index.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
 
 const clusterId = 'lab';
-const at = (minutes: number) => new Date(Date.UTC(2026, 0, 1, 0, minutes));
 let store: Store;
 let remove: () => Promise<void>;
 
@@ -30,20 +29,27 @@ test('storage usage counts each existing template in one category', async () => 
   ]);
 });
 
-test('the run history counts partially successful runs as failed', async () => {
-  const run = { clusterId, trigger: 'TIMER', status: 'FINISHED' } as const;
-  await store.prisma.replicationRun.createMany({
+test("the templates' share of a storage is unknown if one of them spans two storages", async () => {
+  await store.prisma.cluster.create({
+    data: { id: 'mixed', name: 'Mixed', host: '10.0.0.2', configured: false },
+  });
+  const template = { clusterId: 'mixed', name: 'debian' };
+  await store.prisma.template.createMany({
     data: [
-      { ...run, finishedAt: at(29), outcome: 'FAILED' },
-      { ...run, finishedAt: at(30), outcome: 'SUCCEEDED', stepsTotal: 1, bytesDone: 5 },
-      { ...run, finishedAt: at(40), outcome: 'SUCCEEDED' },
-      { ...run, finishedAt: at(89), outcome: 'PARTIAL', stepsTotal: 2, bytesDone: 2 },
-      { ...run, finishedAt: at(90), outcome: 'FAILED' },
-      { ...run, finishedAt: at(91), outcome: 'BLOCKED' },
+      { ...template, vmid: 200, node: 'pve1', storageNames: 'lvm', diskBytes: 1 },
+      { ...template, vmid: 201, node: 'pve1', storageNames: 'lvm', diskBytes: 2, state: 'MISSING' },
+      { ...template, vmid: 202, node: 'pve1', storageNames: 'ceph', diskBytes: 4 },
+      { ...template, vmid: 203, node: 'pve2', storageNames: 'ceph', diskBytes: 8 },
+      { ...template, vmid: 204, node: 'pve2', storageNames: 'lvm,zfs', diskBytes: 16 },
     ],
   });
-  expect(await readRunHistory(store, at(30))).toEqual([
-    { clusterId, hour: at(30), bytesCopied: 7n, succeeded: 1, blocked: 0, failed: 1, cancelled: 0 },
-    { clusterId, hour: at(90), bytesCopied: 0n, succeeded: 0, blocked: 1, failed: 1, cancelled: 0 },
+  const sizes = await readTemplateSizes(store, ['mixed']);
+  const sum = (node: string, name: string) =>
+    sumTemplateBytes(sizes, { node, name, shared: name === 'ceph' });
+  expect([sum('pve1', 'lvm'), sum('pve1', 'ceph'), sum('pve1', 'zfs'), sum('pve2', 'lvm')]).toEqual([
+    1n,
+    12n,
+    0n,
+    null,
   ]);
 });

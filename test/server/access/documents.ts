@@ -42,7 +42,6 @@ export const queries: Readonly<Record<string, RequestBuilder<string>>> = {
   pendingRemovals: () => '{ pendingRemovals { clusterId name node } }',
   problems: () => '{ problems { kind code clusterId nodes vmid message commands } }',
   storageUsage: () => '{ storageUsage { clusterId originalBytes replicaBytes classBytes plannedBytes } }',
-  runHistory: () => '{ runHistory(since: "2026-01-01T00:00:00Z") { clusterId hour bytesCopied failed } }',
   placementCounts: () => '{ placementCounts { clusterId status count } }',
   replicationRun: ({ runId }) =>
     `{ replicationRun(id: ${runId}) { clusterId steps { name } cluster { name } } }`,

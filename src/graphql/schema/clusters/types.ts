@@ -1,4 +1,5 @@
 import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
+import { sumTemplateBytes } from '../../../features/status/index.ts';
 import { getReserveBytes } from '../../../guests/index.ts';
 import { findMeasurement, type MeasuredResource } from '../../../inventory/measurements.ts';
 import { holdsDisks } from '../../../proxmox/storage-types.ts';
@@ -289,6 +290,15 @@ builder.prismaObject('Storage', {
         const { total } = await readMeasurement(row, context);
         return policy && total ? toBytes(getReserveBytes(total, policy.reservePercent)) : null;
       },
+    }),
+    templateBytes: t.field({
+      type: 'BigInt',
+      nullable: true,
+      select: { node: true, name: true, clusterId: true, shared: true },
+      description:
+        'Provisioned size of the templates on the storage, in bytes. Thin-provisioned disks may occupy less. Null if one of the templates also uses another storage.',
+      resolve: async (row, _args, { loaders }) =>
+        sumTemplateBytes(await loaders.templateSizes.load(row.clusterId), row),
     }),
     lastSeenAt: t.field({
       type: 'DateTime',

@@ -219,6 +219,17 @@ builder.prismaObjectFields('ReplicationStep', (t) => ({
   }),
 }));
 
+builder.prismaObjectField('ReplicationRun', 'title', (t) =>
+  t.string({
+    nullable: true,
+    select: { id: true, kind: true },
+    description:
+      'What a replication or removal run does, such as `windows-11 to 7 nodes`. Null for other runs and for those without steps.',
+    resolve: ({ id, kind }, _args, { loaders }) =>
+      kind === 'REPLICATION' || kind === 'REMOVAL' ? loaders.runTitle.load(id) : null,
+  }),
+);
+
 builder.prismaObjectField('ReplicationStep', 'removalCause', (t) =>
   t.field({
     type: RemovalCause,

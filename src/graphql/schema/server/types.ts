@@ -62,6 +62,10 @@ const ServerRef = builder.objectRef<ServerSnapshot>('Server').implement({
       description: 'Whether GraphiQL is available at `/graphiql`.',
       resolve: (_server, _args, { server }) => server.graphiql,
     }),
+    isDemo: t.boolean({
+      description: 'Whether this is `template-hub demo`, whose clusters are simulated.',
+      resolve: (_server, _args, { server }) => server.isDemo,
+    }),
     startedAt: t.field({
       type: 'DateTime',
       description: 'When the server started.',

@@ -1,0 +1,74 @@
+/** Names a run by what its steps do to which templates. */
+import type { ReplicationStep } from '../../../prisma/generated/sqlite/client.ts';
+import type { Store } from '../../store/store.ts';
+
+/** The kinds of step that a title names. A run that copies also updates and removes, so the first kind present wins. */
+const titledKinds = [['REPLICA', 'TRANSFER'], ['UPDATE'], ['REMOVE']] as const;
+
+/** What the steps of one kind do in a run. Neither list has duplicates. */
+export interface RunWork {
+  readonly kind: ReplicationStep['kind'];
+  /** The names of the originals, by VMID. */
+  readonly templates: ReadonlyMap<number, string>;
+  readonly nodes: readonly string[];
+}
+
+/** Returns a title such as `windows-11 to 7 nodes`, or undefined if the run touches no replica or link copy. */
+export function formatRunTitle(work: readonly RunWork[]): string | undefined {
+  const main = titledKinds
+    .map((kinds) => work.filter(({ kind }) => kinds.some((titled) => titled === kind)))
+    .find(({ length }) => length > 0);
+  if (main === undefined) return undefined;
+  const names = [...new Map(main.flatMap(({ templates }) => [...templates])).values()];
+  const subject = names.length > 2 ? `${names.length} templates` : names.toSorted().join(' and ');
+  const targets = main.map(describeTargets).sort().join(' and ');
+  if (main[0]?.kind === 'UPDATE') return `Update of ${subject} on ${targets}`;
+  if (main[0]?.kind === 'REMOVE') return `Removal of ${subject} from ${targets}`;
+  return `${subject} to ${targets}`;
+}
+
+/** The target of a transfer stays unnamed, because the reader may have no access to that cluster. */
+function describeTargets({ kind, nodes }: RunWork): string {
+  if (kind === 'TRANSFER') return 'linked clusters';
+  return nodes.length > 1 ? `${nodes.length} nodes` : nodes.join('');
+}
+
+/** Reads the titles of runs by run ID. Omits the runs that have none. */
+export async function readRunTitles(store: Store, runIds: readonly number[]): Promise<Map<number, string>> {
+  const where = { runId: { in: [...new Set(runIds)] }, classId: null, kind: { in: titledKinds.flat() } };
+  // A run can have thousands of steps, and its title is sent with every progress event.
+  const [sources, targets] = await Promise.all([
+    store.prisma.replicationStep.groupBy({
+      by: ['runId', 'kind', 'clusterId', 'sourceVmid'],
+      where,
+      _min: { name: true, createdAt: true, sourceGeneration: true },
+    }),
+    store.prisma.replicationStep.groupBy({ by: ['runId', 'kind', 'targetNode'], where }),
+  ]);
+  const originals = await store.prisma.template.findMany({
+    where: {
+      clusterId: { in: [...new Set(sources.map(({ clusterId }) => clusterId))] },
+      vmid: { in: [...new Set(sources.map(({ sourceVmid }) => sourceVmid))] },
+    },
+    select: { clusterId: true, vmid: true, name: true, createdAt: true, generation: true },
+  });
+  const byVmid = Map.groupBy(originals, ({ vmid }) => vmid);
+  const findName = ({ clusterId, sourceVmid, _min: step }: (typeof sources)[number]) => {
+    // A younger or different template has only inherited the VMID.
+    const existed = ({ createdAt, generation }: (typeof originals)[number]) =>
+      Number(createdAt) <= Number(step.createdAt) && (step.sourceGeneration ?? generation) === generation;
+    const original = byVmid.get(sourceVmid)?.findLast((row) => row.clusterId === clusterId && existed(row));
+    return original?.name ?? step.name ?? String(sourceVmid);
+  };
+  const titles = new Map<number, string>();
+  for (const [runId, ofRun] of Map.groupBy(sources, (source) => source.runId)) {
+    const work = [...Map.groupBy(ofRun, ({ kind }) => kind)].map(([kind, group]) => ({
+      kind,
+      templates: new Map(group.map((source) => [source.sourceVmid, findName(source)])),
+      nodes: targets.flatMap((row) => (row.runId === runId && row.kind === kind ? row.targetNode : [])),
+    }));
+    const title = formatRunTitle(work);
+    if (title !== undefined) titles.set(runId, title);
+  }
+  return titles;
+}
