@@ -1,7 +1,7 @@
 /**
  * `npm run -s bench -- dashboard`: measures the dashboard with 3 clusters of 16 nodes and 60 templates each,
  * during 48 concurrent copies. The simulator runs at ten times real speed, so 30 minutes of changes take
- * three minutes. The overview and a run are open for a sixth of that time each, and the matrix for the rest.
+ * three minutes. A run is open for a sixth of that time, and the home page with its matrix for the rest.
  * Requires Chromium on the PATH or in CHROMIUM.
  */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -84,18 +84,16 @@ async function measurePage() {
   try {
     const page = await browser.newPage({ viewport: { width: 1400, height: 900 } });
     await page.addInitScript(watchPage);
-    await page.goto(`${url}/templates`);
+    await page.goto(`${url}/`);
     await page.locator('.matrix tbody tr').first().waitFor();
     const durationMs = (minutesOfChanges * 60_000) / speed;
-    await setTimeout((durationMs * 2) / 3);
-    for (const path of ['/', '/runs/1']) {
-      // A reload would discard the measurements.
-      await page.evaluate((next) => {
-        history.pushState(null, '', next);
-        dispatchEvent(new PopStateEvent('popstate'));
-      }, path);
-      await setTimeout(durationMs / 6);
-    }
+    await setTimeout((durationMs * 5) / 6);
+    // A reload would discard the measurements.
+    await page.evaluate(() => {
+      history.pushState(null, '', '/runs/1');
+      dispatchEvent(new PopStateEvent('popstate'));
+    });
+    await setTimeout(durationMs / 6);
     const figures = figuresSchema.parse(await page.evaluate(() => Reflect.get(window, 'figures')));
     const tools = await page.context().newCDPSession(page);
     await tools.send('HeapProfiler.collectGarbage');

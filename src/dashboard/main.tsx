@@ -1,6 +1,7 @@
 /** Entry point of the dashboard, a single-page client of the public GraphQL API. */
 // The tokens declare the order of the CSS layers, so they must precede every page's styles.
 import './styles/tokens.css';
+import '@fontsource-variable/inter';
 import { render } from 'preact';
 import { App } from './app.tsx';
 import { applyColorScheme } from './layout/color-scheme.ts';

@@ -7,8 +7,6 @@ import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 const paths = [
   '/',
   '/templates',
-  '/templates?view=list',
-  '/templates?view=nodes',
   '/templates/alpha/9000',
   '/runs',
   '/runs/1',
@@ -85,12 +83,26 @@ describe('dashboard accessibility', () => {
 
   test('dialogs have no axe violations', async () => {
     await page.setViewportSize({ width: 1400, height: 900 });
-    await visit('/templates');
+    await visit('/');
     await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).click();
     await page.getByRole('dialog').waitFor();
     expect.soft(await checkColorSchemes(page), 'placement dialog').toEqual([]);
     await page.getByRole('button', { name: 'Remove this replica' }).click();
     await page.getByText('1 template would be removed').waitFor();
     expect.soft(await checkColorSchemes(page), 'removal preview').toEqual([]);
+    await page.keyboard.press('Escape');
+    await page.getByRole('button', { name: 'Search' }).click();
+    await page.getByLabel('Name, VMID or run ID').fill('deb');
+    await page.getByRole('dialog').getByText('template 9000').waitFor();
+    expect.soft(await checkColorSchemes(page), 'search').toEqual([]);
+    await page.keyboard.press('Escape');
+  });
+
+  test('nothing moves if the user prefers reduced motion', async () => {
+    await visit('/templates/alpha/9000');
+    const summary = page.getByText('Ansible', { exact: true });
+    expect(
+      await summary.evaluate((element) => getComputedStyle(element, '::before').transitionDuration),
+    ).toBe('0s');
   });
 });

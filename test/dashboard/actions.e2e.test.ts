@@ -29,7 +29,10 @@ describe('the dashboard', () => {
 
   test('cancels an active run and retries it', async () => {
     await go('/runs');
-    await page.getByRole('link', { name: 'Replication' }).first().click();
+    await page
+      .getByRole('link', { name: / to \d nodes$/ })
+      .first()
+      .click();
     await press('Cancel run');
     await sheet().getByRole('button', { name: 'Cancel run' }).click();
     await page.locator('.page-header').getByText('Cancelled').waitFor();
@@ -43,7 +46,7 @@ describe('the dashboard', () => {
 
   test('removes and recreates a single replica after showing a preview', async () => {
     await dashboard.hub().replicator?.settled();
-    await go('/templates');
+    await go('/');
     await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).click();
     await press('Remove this replica');
     await sheet().getByText('1 template would be removed').waitFor();
@@ -88,7 +91,7 @@ describe('the dashboard', () => {
   });
 
   test('sorts the template list on the server', async () => {
-    await go('/templates?view=list');
+    await go('/templates');
     await press('VMID');
     await press('VMID');
     const { _max: highest } = await dashboard.hub().store.prisma.template.aggregate({ _max: { vmid: true } });
@@ -103,7 +106,8 @@ describe('the dashboard', () => {
     await sheet().getByLabel('Exclude these templates').check();
     await press('Remove and exclude');
     await lineage.getByText('0 replicas').waitFor();
-    await expect.poll(() => page.locator('.placements').getByText('Excluded').count()).toBe(2);
+    await go('/');
+    await expect.poll(() => page.getByRole('button', { name: /^debian-12 on .*: Excluded/ }).count()).toBe(2);
   });
 
   test('approves only the pending removals that the dialog lists', async () => {

@@ -40,7 +40,7 @@ test('an edited replica is modified on every page, and its own page restores it'
   });
   onTestFinished(() => dashboard.close());
   await dashboard.hub().replicator?.settled();
-  const page = await dashboard.open('/templates');
+  const page = await dashboard.open('/');
   // The matrix renders its rows lazily, so innerText is empty until the next frame.
   const vmid = Number(await page.locator('.cell.state-PRESENT').first().textContent());
   await dashboard.simulator.control({ do: 'set-guest', cluster: 'lab', vmid, config: { memory: '64' } });
@@ -67,7 +67,7 @@ test('the replicas of a deleted original stay in the matrix until the problem re
   });
   onTestFinished(() => dashboard.close());
   await dashboard.hub().replicator?.settled();
-  const page = await dashboard.open('/templates');
+  const page = await dashboard.open('/');
   await page.locator('.cell.state-PRESENT').first().waitFor();
   await dashboard.simulator.control({ do: 'remove-guest', cluster: 'lab', vmid: 9000, task: true });
   const orphans = page.locator('.cell.state-ORPHANED');

@@ -36,8 +36,9 @@ test('creates a family from a preset and follows its builds', async () => {
   const page = await dashboard.open('/families', { reducedMotion: 'reduce' });
   await installAxe(page);
   const press = (name: string) => page.getByRole('button', { name, exact: true }).last().click();
-  const source = page.getByRole('region', { name: 'Source' });
-  const builds = page.getByRole('table', { name: 'Builds' });
+  const source = page.getByRole('region', { name: 'Settings' });
+  const builds = page.getByRole('table', { name: 'Versions' });
+  const latest = builds.getByRole('row').filter({ has: page.getByText('latest', { exact: true }) });
   const expectAccessible = async (name: string) => {
     expect.soft(await checkColorSchemes(page), name).toEqual([]);
   };
@@ -63,7 +64,7 @@ test('creates a family from a preset and follows its builds', async () => {
 
   await builds.getByText('Downloading').waitFor();
   dashboard.speedUp(200);
-  await builds.getByText('Succeeded').waitFor();
+  await builds.getByText('Ready', { exact: true }).waitFor();
   await source.getByText('Stale').waitFor();
   expect(await page.getByRole('region', { name: 'Settings' }).innerText()).toMatch(
     /admin[^]*newest 3 versions/,
@@ -79,22 +80,20 @@ test('creates a family from a preset and follows its builds', async () => {
   await press('Check for a new image');
   await source.getByText('No new image').waitFor();
 
-  await press('Roll back');
-  await page.getByRole('dialog').getByRole('alert').waitFor();
-  await page.keyboard.press('Escape');
+  expect(await page.getByRole('button', { name: 'Roll back' }).count()).toBe(0);
   await press('Edit family');
   await page.getByLabel('Login user').fill('alice');
   await press('Save family');
-  await page.locator('.channel-version').getByText(/\.2$/).waitFor();
+  await latest.getByRole('rowheader').getByText(/\.2$/).waitFor();
   await page.getByRole('button', { name: 'Revoke' }).first().click();
   await page
     .getByRole('dialog')
     .getByText(/debian-13 .* \d{8}\.1/)
     .waitFor();
   await page.keyboard.press('Escape');
-  await press('Roll back');
+  await press('Roll back latest');
   await page.getByRole('button', { name: /^Roll back to \d{8}\.1$/ }).click();
-  await page.locator('.channel-version').getByText(/\.1$/).waitFor();
+  await latest.getByRole('rowheader').getByText(/\.1$/).waitFor();
 
   mirror.files.set((await publish(1)).paths.image, 'tampered');
   await press('Check for a new image');
@@ -135,7 +134,7 @@ test('shows the commands that fix a blocked build as a code block', async () => 
   await page.getByLabel('Distribution').selectOption('debian-13');
   await page.getByRole('button', { name: 'Create family' }).last().click();
 
-  const source = page.getByRole('region', { name: 'Source' });
+  const source = page.getByRole('region', { name: 'Settings' });
   await source.getByRole('button', { name: 'Check source' }).click();
   expect(await source.locator('pre').textContent()).toMatch(/^pvesm add dir /);
 });

@@ -1,6 +1,6 @@
 /** Tests large clusters, unusual names and URLs, and empty or offline servers. */
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { worldSchema, type World, type WorldInput } from '../../src/simulator/world/schema.ts';
 import { buildTemplate, password, user } from '../features/replication/support/small-world.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
@@ -13,7 +13,7 @@ describe('the dashboard with large clusters and unusual names', () => {
   let page: Page;
   beforeAll(async () => {
     dashboard = await openDashboard({ world: buildWideWorld(), config: { replicateAtStart: false } });
-    page = await dashboard.open('/templates');
+    page = await dashboard.open('/');
   });
   afterAll(() => dashboard.close());
 
@@ -35,13 +35,13 @@ describe('the dashboard with large clusters and unusual names', () => {
   test('supports keyboard shortcuts and the browser back button', async () => {
     await go('/');
     await page.locator('main h2').first().waitFor();
-    await page.keyboard.press('g');
-    await page.keyboard.press('t');
-    await expect.poll(title).toBe('Templates');
-    await page.locator('.matrix tbody tr').first().waitFor();
+    await page.locator('.matrix tbody a').first().focus();
     await page.keyboard.press('j');
     await page.keyboard.press('x');
     await page.getByText('1 template selected').waitFor();
+    await page.keyboard.press('g');
+    await page.keyboard.press('t');
+    await expect.poll(title).toBe('Templates');
     await page.keyboard.press('?');
     await page.getByRole('dialog', { name: 'Shortcuts' }).waitFor();
     // The next key can arrive before the help dialog's `close` event.
@@ -56,8 +56,6 @@ describe('the dashboard with large clusters and unusual names', () => {
     await expect.poll(title).toBe(oddName);
     await page.goBack();
     await expect.poll(title).toBe('Templates');
-    await page.getByRole('button', { name: 'By node' }).click();
-    await page.getByRole('heading', { name: `${oddName} / pve1`, exact: true }).waitFor();
     await page.goBack();
     await page.locator('.matrix tbody tr').first().waitFor();
   });
@@ -110,7 +108,7 @@ describe('a template matrix that is taller than the viewport', () => {
     );
     const world = worldSchema.parse({ clusters: [{ ...buildCluster('tall', 'tall', 3), guests }] });
     const dashboard = await openDashboard({ world, config: { replicateAtStart: false } });
-    const page = await dashboard.open('/templates');
+    const page = await dashboard.open('/');
     const rows = page.locator('.matrix tbody tr');
     await expect.poll(() => rows.count()).toBe(90);
     const countCells = (row: number) => rows.nth(row).locator('[data-cell]').count();
@@ -128,6 +126,28 @@ describe('a template matrix that is taller than the viewport', () => {
   });
 });
 
+test('the matrix of 32 nodes and 500 templates fits the window and can be filtered', async () => {
+  const guests = Array.from({ length: 500 }, (_, index) =>
+    buildTemplate(9000 + index, 'pve1', { storage: 'data', bytes: 2 ** 30 }),
+  );
+  const world = worldSchema.parse({ clusters: [{ ...buildCluster('large', 'large', 32), guests }] });
+  const dashboard = await openDashboard({ world, config: { replicateAtStart: false, scanInterval: 0 } });
+  onTestFinished(() => dashboard.close());
+  // A paused cluster is not planned, which for 15,500 copies would take most of this test's time.
+  await dashboard.hub().replicator?.pause('large');
+  await dashboard.hub().replicator?.scan();
+  const page = await dashboard.open('/', { viewport: { width: 1400, height: 900 } });
+  const rows = page.locator('.matrix tbody tr');
+  await expect.poll(() => rows.count()).toBe(500);
+  const scroller = page.locator('.cluster-matrix > .scroll');
+  expect(await scroller.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+  expect(await page.locator('[data-cell]').count()).toBeLessThan(50 * 32);
+  await page.getByPlaceholder('Name or VMID').fill('9499');
+  await expect.poll(() => page.locator('[data-cell]').count()).toBe(32);
+  await page.locator('[data-cell="0.31"]').click();
+  await page.getByRole('dialog', { name: 'on pve32' }).waitFor();
+});
+
 describe('the dashboard during the first replication of 16 nodes', () => {
   const names = ['debian-9', 'debian-10', longName];
   let dashboard: Dashboard;
@@ -138,7 +158,7 @@ describe('the dashboard during the first replication of 16 nodes', () => {
     const guests = names.map((name, index) => ({ ...buildTemplate(9000 + index, 'pve1', disk), name }));
     const world = worldSchema.parse({ clusters: [{ ...buildCluster('prod', 'Production', 16), guests }] });
     dashboard = await openDashboard({ world, speed: 10 });
-    page = await dashboard.open('/templates', { viewport: { width: 1400, height: 900 } });
+    page = await dashboard.open('/', { viewport: { width: 1400, height: 900 } });
   });
   afterAll(() => dashboard.close());
 
@@ -148,16 +168,15 @@ describe('the dashboard during the first replication of 16 nodes', () => {
     expect(await scroller.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
   });
 
-  test('charts the data that the active run has copied', async () => {
-    await page.getByRole('link', { name: 'Overview' }).click();
-    await page.getByRole('img', { name: /^Data copied.*In progress [1-9]/ }).waitFor();
-    expect(await page.locator('.timeline li').first().innerText()).toContain('Production');
+  test('lists the recent changes below the matrix', async () => {
+    expect(await page.locator('.timeline li').first().innerText()).toContain('was discovered');
   });
 
   test('links a queued run to the run that it waits for', async () => {
     const { classes } = dashboard.hub().services;
     await classes?.createClass({ name: 'Linux', clusterId: 'prod', sourceVmid: 9000, students: 1 });
     await classes?.deployClass({ classId: 1, trigger: 'COMMAND' });
+    await page.getByRole('link', { name: 'Runs', exact: true }).click();
     expect(await page.locator('main .notice a').getAttribute('href')).toBe('/runs/1');
   });
 });

@@ -36,8 +36,9 @@ describe('family page', () => {
     await version('9000 in alpha').getByRole('button', { name: 'Promote' }).click();
     await sheet().getByLabel('Reason').fill('tests are green');
     await sheet().getByRole('button', { name: 'Create channel and promote' }).click();
-    await version('9000 in alpha').getByText('stable').waitFor();
+    await version('9000 in alpha').getByText('stable', { exact: true }).waitFor();
     expect(await resolveChannel('stable')).toEqual({ status: 200, text: '9000' });
+    await page.getByText('Lookups and channel history').click();
     await page.getByText('tests are green').waitFor();
   });
 
@@ -55,7 +56,7 @@ describe('family page', () => {
     expect(
       await request(`mutation { promoteVersion(input: { ${variables} }) { userErrors { code } } }`),
     ).toContain('"userErrors":[]');
-    await version('9000 in alpha').getByText('candidate').waitFor();
+    await version('9000 in alpha').getByText('candidate', { exact: true }).waitFor();
   });
 
   test('shows which version a rollback will restore', async () => {
@@ -66,10 +67,7 @@ describe('family page', () => {
       actor: 'ci',
       force: true,
     });
-    await page
-      .getByRole('region', { name: 'linux@candidate' })
-      .getByRole('button', { name: 'Roll back' })
-      .click();
+    await page.getByRole('button', { name: 'Roll back candidate' }).click();
     await sheet().getByRole('button', { name: 'Roll back to 12' }).click();
     await sheet().waitFor({ state: 'detached' });
     expect(await resolveChannel('candidate')).toEqual({ status: 200, text: '9000' });
@@ -84,7 +82,8 @@ describe('family page', () => {
     await sheet().getByRole('button', { name: 'Revoke' }).click();
     await version('9000 in alpha').getByText('a key was left in it').waitFor();
     expect(await resolveChannel('stable')).toMatchObject({ status: 410 });
-    expect(await version('9000 in alpha').getByRole('button').allInnerTexts()).toEqual(['Undo revocation']);
+    const actions = version('9000 in alpha').getByRole('button', { name: /Promote|Revoke|revocation/ });
+    expect(await actions.allInnerTexts()).toEqual(['Undo revocation']);
   });
 
   test('rolls back the channels of a version that is revoked', async () => {
@@ -99,7 +98,7 @@ describe('family page', () => {
     await sheet().getByRole('button', { name: 'Revoke' }).click();
     await sheet().waitFor({ state: 'detached' });
     expect(await resolveChannel('stable')).toEqual({ status: 200, text: '9000' });
-    await page.goto(`${dashboard.url}/templates`);
+    await page.goto(`${dashboard.url}/`);
     await page.getByRole('rowheader', { name: 'rocky-9' }).getByText('Revoked').waitFor();
     await page.locator('.cell.state-REVOKED').first().waitFor();
     await page.goto(`${dashboard.url}/changes?kind=REVOKED`);

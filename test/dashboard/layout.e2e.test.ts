@@ -50,6 +50,14 @@ describe('the dashboard layout', () => {
     expect(await readBackground()).not.toBe(light);
   });
 
+  test('loads its own font', async () => {
+    const readFonts = () =>
+      page.evaluate(() =>
+        [...document.fonts].flatMap(({ family, status }) => (status === 'loaded' ? family : [])),
+      );
+    await expect.poll(readFonts).toContain('Inter Variable');
+  });
+
   test('links to the bundled documentation', async () => {
     const href = await page.getByRole('link', { name: 'Documentation' }).getAttribute('href');
     const response = await fetch(`${dashboard.url}${href}`);
@@ -89,7 +97,7 @@ describe('the dashboard layout', () => {
 
   test('keeps the icon and VMID of a matrix cell on one line in a narrow window', async () => {
     await page.setViewportSize({ width: 800, height: 800 });
-    await go('/templates');
+    await go('/');
     const cell = page.getByRole('button', { name: 'debian-12 on alpha2: Synced' });
     const height = await cell.evaluate((element) => {
       const content = new Range();
@@ -121,13 +129,53 @@ describe('the dashboard layout', () => {
     expect(await row.locator('[data-name=Target]').innerText()).toContain('alpha');
   });
 
-  test('removes the authentication banner when the first token is created', async () => {
-    await page.getByRole('link', { name: 'Turn on authentication' }).click();
+  test('warns with a banner at any address but loopback that authentication is off', async () => {
+    expect(await page.locator('.auth-banner').count()).toBe(0);
+    // The test is the reverse proxy, so nothing is sent to this address.
+    const proxied = await page.context().newPage();
+    await proxied.addInitScript(() => Reflect.deleteProperty(window, 'SharedWorker'));
+    await proxied.route('**', async (route) => {
+      if (route.request().headers()['accept']?.includes('event-stream')) return route.abort();
+      const { pathname, search } = new URL(route.request().url());
+      const headers = { ...route.request().headers(), origin: dashboard.url };
+      return route.fulfill({
+        response: await route.fetch({ url: dashboard.url + pathname + search, headers }),
+      });
+    });
+    await proxied.goto('http://hub.invalid/settings');
+    await proxied.locator('.auth-banner').waitFor();
+    expect(await proxied.locator('.auth-indicator').count()).toBe(0);
+    await proxied.unrouteAll({ behavior: 'ignoreErrors' });
+    await proxied.close();
+  });
+
+  test('offers nothing that does not apply: links, other servers, or controls on a short list', async () => {
+    await go('/settings');
+    await page.getByRole('table', { name: 'Effective configuration' }).waitFor();
+    expect(await page.getByRole('table').count()).toBe(1);
+    await go('/clusters');
+    await page.getByRole('table', { name: 'Clusters' }).waitFor();
+    expect(await page.locator('thead button').count()).toBe(0);
+    await go('/templates/alpha/9000');
+    await page.getByRole('region', { name: 'History' }).getByText('was replicated to alpha2').waitFor();
+    expect(await page.getByRole('button', { name: 'Replicate' }).count()).toBe(0);
+    await go('/');
+    await page.getByRole('grid').first().waitFor();
+    expect(
+      await page
+        .getByRole('search')
+        .or(page.getByRole('link', { name: 'Links' }))
+        .count(),
+    ).toBe(0);
+  });
+
+  test('removes the authentication indicator when the first token is created', async () => {
+    await page.getByRole('link', { name: 'Authentication off' }).click();
     await press('Create the first token');
     await page.getByLabel('Name').fill('admin');
     await page.keyboard.press('Enter');
     expect(await page.getByRole('dialog', { name: 'Your new token' }).innerText()).toContain('thub_');
-    await page.locator('.auth-banner').waitFor({ state: 'detached' });
+    await page.locator('.auth-indicator').waitFor({ state: 'detached' });
   });
 
   test('causes no external requests, CSP violations or page errors', () => {

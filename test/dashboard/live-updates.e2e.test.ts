@@ -14,7 +14,7 @@ describe('the live dashboard', () => {
   afterAll(() => dashboard.close());
 
   test('keeps its data and reconnects when the server restarts', async () => {
-    const page = await dashboard.open('/templates');
+    const page = await dashboard.open('/');
     // The indicator starts as "Live", before anything has loaded.
     await expect.poll(() => page.locator('.cell.state-PRESENT').count()).toBe(8);
     await expect.poll(() => status(page).innerText()).toBe('Live');
@@ -77,11 +77,11 @@ describe('the dashboard in many tabs', () => {
   afterAll(() => dashboard.close());
 
   test('keeps 20 tabs up to date despite the browser limit of six connections', async () => {
-    const first = await dashboard.open('/templates');
+    const first = await dashboard.open('/');
     const tabs = [first];
     while (tabs.length < 20) {
       const tab = await first.context().newPage();
-      await tab.goto(`${dashboard.url}/templates`);
+      await tab.goto(`${dashboard.url}/`);
       tabs.push(tab);
     }
     for (const tab of tabs) await tab.locator('.cell.state-PRESENT').first().waitFor();

@@ -8,7 +8,7 @@ describe('template matrix', () => {
   let page: Page;
   beforeAll(async () => {
     dashboard = await openDashboard({ speed: 10 });
-    page = await dashboard.open('/templates');
+    page = await dashboard.open('/');
   });
   afterAll(() => dashboard.close());
 

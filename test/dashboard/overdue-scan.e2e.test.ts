@@ -19,9 +19,9 @@ test('the overview shows an overdue scan as a problem and on its cluster, and cl
   await store.prisma.cluster.updateMany({ data: { lastScanAt, scanIntervalSeconds: 300 } });
   const page = await dashboard.open('/');
   await page.locator('.problems').getByText('Scan overdue').waitFor();
-  expect(await page.locator('.tag.warn', { hasText: 'Last scanned' }).count()).toBe(1);
+  await page.locator('.tag.warn', { hasText: 'Last scanned' }).waitFor();
   expect(await page.locator('.verdict.bad').count()).toBe(1);
-  expect(await page.locator('.verdict').textContent()).not.toContain('ready to clone');
+  expect(await page.locator('.verdict').textContent()).not.toContain('Every node');
 });
 
 test('the overview claims no success while the database is not writable', async () => {

@@ -13,7 +13,7 @@ describe('overview', () => {
   });
   afterAll(() => dashboard.close());
 
-  const state = () => page.locator('.page-header .tag').innerText();
+  const state = () => page.locator('.verdict .tag').innerText();
   const problem = (text: string) => page.locator('.problems > li').filter({ hasText: text });
   const confirm = () => page.getByRole('dialog').locator('button.primary').click();
 

@@ -36,14 +36,14 @@ describe('dashboard with token authentication', () => {
   }
 
   test('shows an error and no data for an invalid token', async () => {
-    const page = await signIn('/templates', 'thub_99_wrong');
+    const page = await signIn('/', 'thub_99_wrong');
     await page.getByRole('alert').filter({ hasText: 'Invalid token' }).first().waitFor();
     expect(await page.locator('main').innerText()).not.toContain('debian');
     await page.context().close();
   });
 
   test('shows data to a viewer but hides all actions', async () => {
-    const page = await signIn('/templates', viewer);
+    const page = await signIn('/', viewer);
     await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).click();
     expect(await page.getByRole('dialog').getByRole('button').allInnerTexts()).toEqual(['Close']);
     for (const path of ['/clusters/alpha', '/runs/1', '/classes', '/templates/alpha/9000']) {
@@ -95,7 +95,7 @@ describe('dashboard with token authentication', () => {
   });
 
   test('prompts for sign-in when the token expires and preserves the page', async () => {
-    const page = await signIn('/templates', await createViewer('expiring'));
+    const page = await signIn('/', await createViewer('expiring'));
     await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).waitFor();
     // A short lifetime could end before the page has loaded.
     const { apiToken: tokens } = dashboard.hub().store.prisma;

@@ -1,5 +1,6 @@
 import type { ChangeRow } from '../live/fragments.ts';
 import { useClusterNames } from '../live/use-clusters.ts';
+import { Age } from './time.tsx';
 
 type ChangeLocation = Pick<ChangeRow, 'node' | 'fromNode'>;
 
@@ -24,16 +25,34 @@ const sentences = {
   MISSING: (location) => `is missing${onNode(location)}`,
 } satisfies Record<ChangeRow['kind'], (location: ChangeLocation) => string>;
 
+export function ChangeList({ changes }: { changes: readonly ChangeRow[] }) {
+  const clusterNames = useClusterNames();
+  const nameCluster = (id: string | null) =>
+    Object.keys(clusterNames).length > 1 ? (clusterNames[id ?? ''] ?? id) : null;
+  if (changes.length === 0) return <p>No changes yet.</p>;
+  return (
+    <ol class="lines timeline">
+      {changes.map((change) => (
+        <li key={change.id}>
+          <Age at={change.at} />
+          <span>
+            <ChangeLine change={change} cluster={nameCluster(change.clusterId)} />
+          </span>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
 /** Renders a change as a sentence, such as "debian-12 was replicated to alpha3", followed by its details. */
-export function ChangeLine({ change }: { change: ChangeRow }) {
+function ChangeLine({ change, cluster }: { change: ChangeRow; cluster: string | null }) {
   const { name, vmid, clusterId, detail, runId, template } = change;
-  const cluster = useClusterNames()[clusterId ?? ''] ?? clusterId;
   const path = clusterId !== null && template && `/templates/${encodeURIComponent(clusterId)}/${vmid}`;
   return (
     <>
       {path ? <a href={path}>{name}</a> : name} {sentences[change.kind](change)}{' '}
       <small>
-        · {[`VMID ${vmid}`, cluster, detail].filter(Boolean).join(' · ')}
+        · {[`VMID\u{a0}${vmid}`, cluster, detail].filter(Boolean).join(' · ')}
         {runId !== null && (
           <>
             {' · '}

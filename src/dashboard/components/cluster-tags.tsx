@@ -1,14 +1,22 @@
+import { nameRefusal, nameState } from '../../lib/state-names.ts';
 import type { ClusterRow } from '../live/fragments.ts';
 import { StateTag } from './state-tag.tsx';
 import { Age } from './time.tsx';
 
-type ClusterSummary = Pick<ClusterRow, 'status' | 'paused' | 'quorate' | 'lastScanAt' | 'scanOverdue'>;
+type ClusterSummary = Pick<
+  ClusterRow,
+  'status' | 'lastErrorCode' | 'paused' | 'quorate' | 'lastScanAt' | 'scanOverdue'
+>;
+
+export function nameClusterStatus({ status, lastErrorCode }: ClusterSummary): string {
+  return (status === 'UNREACHABLE' ? nameRefusal(lastErrorCode) : undefined) ?? nameState(status);
+}
 
 /** Renders badges for the cluster status and for paused replication, lost quorum or stale data. */
 export function ClusterTags({ cluster }: { cluster: ClusterSummary }) {
   return (
     <span class="tags">
-      <StateTag state={cluster.status} />
+      <StateTag state={cluster.status} name={nameClusterStatus(cluster)} />
       {cluster.paused && <span class="tag warn">Paused</span>}
       {cluster.quorate === false && <span class="tag bad">No quorum</span>}
       {cluster.scanOverdue && (

@@ -18,6 +18,7 @@ import { ArrowDown, ArrowUp, ChevronsUpDown } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { compareNames } from '../texts/format.ts';
+import { useListControls } from './hooks.ts';
 import { Pager, usePagination } from './pager.tsx';
 
 /** Maximum number of rows rendered at once. Lists that the server paginates must not use larger pages. */
@@ -60,7 +61,7 @@ interface DataTableProps<Row> {
   readonly sort?: { readonly column: string; readonly isDescending?: boolean };
   /** Called when the user changes the sort order. If set, the caller sorts the rows, such as on the server. */
   changeSort?(sort: DataTableProps<Row>['sort']): void;
-  /** Whether to show a field that filters the rows by their column values. */
+  /** Whether a long table has a field that filters the rows by their column values. */
   readonly hasFilter?: boolean;
   /** Controls to show above the table, such as actions for the selected rows. */
   readonly toolbar?: ComponentChildren;
@@ -79,7 +80,9 @@ interface DataTableProps<Row> {
 
 /** Renders a sortable, filterable and paginated table. On phones, each row is a title above its details. */
 export function DataTable<Row extends RowData>(props: DataTableProps<Row>) {
-  const { label, columns, hasFilter, toolbar, empty, selection } = props;
+  const { label, columns, toolbar, empty, selection } = props;
+  const hasControls = useListControls(props.rows.length);
+  const hasFilter = hasControls && props.hasFilter;
   const table = useTable(props);
   const { rows, page, pagination } = usePage(table);
   if (props.rows.length === 0 && empty) return <>{empty}</>;
@@ -105,7 +108,7 @@ export function DataTable<Row extends RowData>(props: DataTableProps<Row>) {
             <tr>
               {selection && <SelectAll table={table} />}
               {columns.map((column) => (
-                <ColumnHeader key={column.name} table={table} column={column} />
+                <ColumnHeader key={column.name} table={table} column={column} canSort={hasControls} />
               ))}
             </tr>
           </thead>
@@ -236,15 +239,17 @@ const directions = {
 function ColumnHeader<Row extends RowData>({
   table,
   column,
+  canSort,
 }: {
   table: Table<Features, Row>;
   column: Column<Row>;
+  canSort: boolean;
 }) {
   const model = table.getColumn(column.name);
   const { name, Icon } = directions[model?.getIsSorted() || 'none'];
   return (
-    <th scope="col" class={getClassName(column)} aria-sort={name}>
-      {column.value ? (
+    <th scope="col" class={getClassName(column)} aria-sort={canSort ? name : undefined}>
+      {canSort && column.value ? (
         <button type="button" onClick={() => model?.toggleSorting()}>
           {column.name}
           <Icon />

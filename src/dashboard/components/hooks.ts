@@ -32,6 +32,19 @@ export function useTabs(views: Readonly<Record<string, string>>, first: string) 
   return { label: 'View', views, view: Object.hasOwn(views, view) ? view : first, change: select };
 }
 
+/** A list of up to this many items is taken in at a glance. */
+const shortListLength = 10;
+
+/**
+ * Returns whether a list is long enough for filters and sort controls, or is filtered already. The controls then stay,
+ * so that they do not vanish while someone uses them.
+ */
+export function useListControls(total = 0, isFiltered = false): boolean {
+  const isShown = useRef(false);
+  isShown.current ||= isFiltered || total > shortListLength;
+  return isShown.current;
+}
+
 export function usePageTitle(title: string): void {
   useEffect(() => {
     document.title = `${title} – Template Hub`;

@@ -6,14 +6,14 @@ interface SheetProps {
   readonly children: ComponentChildren;
   /** Additional buttons to show next to the Close button. */
   readonly actions?: ComponentChildren;
-  /** Whether to show the dialog as a side panel. */
-  readonly isAside?: boolean;
+  /** An `aside` is a side panel. A `palette` shows only its children, and no title or buttons. */
+  readonly layout?: 'aside' | 'palette';
   /** Called after the dialog closes. Without this callback, the user cannot dismiss the dialog. */
   onClose?(): void;
 }
 
 /** Shows a native modal dialog, which traps focus and closes on Escape. */
-export function Sheet({ title, children, actions, isAside = false, onClose }: SheetProps) {
+export function Sheet({ title, children, actions, layout, onClose }: SheetProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const heading = useId();
   useEffect(() => dialog.current?.showModal(), []);
@@ -26,16 +26,18 @@ export function Sheet({ title, children, actions, isAside = false, onClose }: Sh
   return (
     <dialog
       ref={dialog}
-      class={isAside ? 'sheet aside' : 'sheet'}
+      class={`sheet ${layout ?? ''}`}
       aria-labelledby={heading}
       onClose={onClose}
       onCancel={keepOpen}
       onClick={closeOutside}
     >
       <div class="sheet-body">
-        <h2 id={heading}>{title}</h2>
+        <h2 id={heading} class={layout === 'palette' ? 'hidden' : undefined}>
+          {title}
+        </h2>
         {children}
-        {(onClose || actions) && (
+        {layout !== 'palette' && (onClose || actions) && (
           <footer>
             {onClose && (
               <button type="button" onClick={() => dialog.current?.close()}>

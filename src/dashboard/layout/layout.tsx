@@ -1,4 +1,4 @@
-import { CircleUser, Search, ShieldAlert } from 'lucide-preact';
+import { CircleUser, LockOpen, Search, ShieldAlert } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useLocation } from 'preact-iso/router';
 import { useEffect, useRef } from 'preact/hooks';
@@ -7,6 +7,7 @@ import { activeRuns } from '../live/active-runs.ts';
 import { connectionStatus, dataUpdatedAt, type ConnectionStatus } from '../live/connection.ts';
 import type { RunRow } from '../live/fragments.ts';
 import { isReadOnly, session, signOut } from '../live/session.ts';
+import { isLoopbackHost } from '../live/urls.ts';
 import { formatDateTime, formatRate, pluralize } from '../texts/format.ts';
 import { scheme, type ColorScheme } from './color-scheme.ts';
 import { KeyboardShortcuts, overlay } from './shortcuts.tsx';
@@ -28,8 +29,8 @@ export function Layout({ children }: { children: ComponentChildren }) {
     event.preventDefault();
     content.current?.focus();
   };
-  // Subscribe to the session so that the layout re-renders when it loads.
-  void session.state.value;
+  const { viewer, server } = session.state.value.data ?? {};
+  const isLocal = isLoopbackHost(location.hostname);
   return (
     <>
       <a class="skip" href="#content" onClick={skipToContent}>
@@ -50,6 +51,14 @@ export function Layout({ children }: { children: ComponentChildren }) {
         </button>
         <div class="status">
           <ActiveRunsLink />
+          {server?.isDemo && (
+            <span
+              class="tag demo"
+              title="The clusters are simulated. Nothing here reaches a real Proxmox server."
+            >
+              Demo<span> (simulated)</span>
+            </span>
+          )}
           {isReadOnly.value && (
             <span
               class="tag"
@@ -58,11 +67,12 @@ export function Layout({ children }: { children: ComponentChildren }) {
               Read-only
             </span>
           )}
+          {viewer?.isAnonymous && isLocal && <AuthenticationIndicator />}
           <ConnectionIndicator />
           <UserMenu />
         </div>
       </header>
-      <AuthenticationBanner />
+      {viewer?.isAnonymous && !isLocal && <AuthenticationBanner />}
       <main id="content" ref={content} tabIndex={-1}>
         {children}
       </main>
@@ -151,8 +161,20 @@ function UserMenu() {
   );
 }
 
+function AuthenticationIndicator() {
+  return (
+    <a
+      class="auth-indicator"
+      href="/settings?view=tokens"
+      title="Authentication is off. Anyone on this computer is an administrator."
+    >
+      <LockOpen />
+      <span>Authentication off</span>
+    </a>
+  );
+}
+
 function AuthenticationBanner() {
-  if (!session.state.value.data?.viewer.isAnonymous) return null;
   return (
     <aside class="auth-banner" aria-label="Authentication">
       <ShieldAlert /> Authentication is off. Anyone who can connect is an administrator.{' '}

@@ -1,3 +1,4 @@
+import { Search } from 'lucide-preact';
 import { useLocation } from 'preact-iso/router';
 import { useRef, useState } from 'preact/hooks';
 import { Sheet } from '../components/sheet.tsx';
@@ -28,6 +29,7 @@ const searchDocument = graphql(`
     }
     replicationRun(id: $id) {
       databaseId
+      title
       kind
       family
       stepsTotal
@@ -108,18 +110,20 @@ export function SearchDialog({ onClose }: { onClose: () => void }) {
     route(withBasePath(first.path));
   };
   return (
-    <Sheet title="Search" onClose={onClose}>
+    <Sheet title="Search" layout="palette" onClose={onClose}>
       <form onSubmit={goToFirst} onKeyDown={moveResultFocus}>
-        <label class="field">
-          Name, VMID or run ID
+        <label>
+          <Search />
           <input
+            aria-label="Name, VMID or run ID"
+            placeholder="Name, VMID or run ID"
             type="search"
             autocomplete="off"
             value={input}
             onInput={({ currentTarget }) => setInput(currentTarget.value)}
           />
         </label>
-        <ul class="lines results">
+        <ul class="results">
           {results.slice(0, 20).map(({ path, name, detail }) => (
             <li key={`${path} ${name} ${detail}`}>
               <a href={path} onClick={onClose}>

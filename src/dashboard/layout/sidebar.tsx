@@ -13,24 +13,20 @@ import { overlay } from './shortcuts.tsx';
 export function Sidebar() {
   const { path } = useLocation();
   const [section] = path.slice(withBasePath('/').length).split('/');
-  const groups = [...Map.groupBy(listPages(), ({ group }) => group)];
   return (
     <nav class="sidebar" aria-label="Pages">
       <a class="brand" href="/">
         <img src={icon} alt="" width="24" height="24" />
         Template Hub
       </a>
-      {groups.map(([group, members]) => (
-        <div key={group}>
-          {group && <small>{group}</small>}
-          {members.map(({ path: page, name, Icon }) => (
-            <a key={page} href={page} aria-current={page === `/${section}` ? 'page' : undefined}>
-              <Icon />
-              {name}
-            </a>
-          ))}
-        </div>
-      ))}
+      <div>
+        {listPages().map(({ path: page, name, Icon }) => (
+          <a key={page} href={page} aria-current={page === `/${section}` ? 'page' : undefined}>
+            <Icon />
+            {name}
+          </a>
+        ))}
+      </div>
       <div class="sidebar-help">
         <DocsLink path="README.md">
           <BookOpen />

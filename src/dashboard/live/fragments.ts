@@ -10,6 +10,7 @@ export const stepFields = graphql(`
     vmid
     sourceVmid
     sourceNode
+    cloneSourceNode
     targetNode
     remoteClusterId
     remoteNode
@@ -38,6 +39,7 @@ export const runFields = graphql(`
   fragment RunRow on ReplicationRun {
     id
     databaseId
+    title
     kind
     clusterId
     family
@@ -81,6 +83,7 @@ export const clusterFields = graphql(`
     pausedAt
     lastScanAt
     scanOverdue
+    lastErrorCode
     lastErrorMessage
     templateCount
     nodes {
@@ -140,6 +143,7 @@ export const templateFields = graphql(`
         id
         phase
         percent
+        cloneSourceNode
       }
     }
   }

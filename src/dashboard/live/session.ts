@@ -1,7 +1,7 @@
 import { computed } from '@preact/signals';
 import { send } from './client.ts';
 import { isSignedOut } from './connection.ts';
-import { graphql } from './graphql.ts';
+import { graphql, type ResultOf } from './graphql.ts';
 import { createLiveQuery, refetchAll } from './queries.ts';
 import { withBasePath } from './urls.ts';
 
@@ -17,19 +17,35 @@ const sessionDocument = graphql(`
       version
       graphiql
       mode
-      nextRunAt
-    }
-    clusters {
-      id
+      isDemo
     }
   }
 `);
+
+const linksDocument = graphql(`
+  query SessionLinks {
+    links {
+      fromClusterId
+    }
+  }
+`);
+
+type Session = ResultOf<typeof sessionDocument> & Partial<ResultOf<typeof linksDocument>>;
 
 const roles = ['VIEWER', 'TEACHER', 'OPERATOR', 'ADMIN'] as const;
 type Role = (typeof roles)[number];
 
 /** The current user and server information. Refetched after sign-in and when a cluster changes. */
-export const session = createLiveQuery({ kinds: ['clusters'], fetch: () => send(sessionDocument, {}) });
+export const session = createLiveQuery<Session>({
+  kinds: ['clusters'],
+  fetch: async (onPartial) => {
+    const data = await send(sessionDocument, {});
+    // Teachers may not ask for links, and no page has to wait for the answer.
+    if (data.viewer.role === 'TEACHER') return data;
+    onPartial(data);
+    return { ...data, ...(await send(linksDocument, {})) };
+  },
+});
 
 const sessionData = computed(() => session.state.value.data);
 
@@ -47,7 +63,7 @@ export function canActEverywhereAs(role: Role): boolean {
   return canActAs(role) && sessionData.value?.viewer.clusterIds === null;
 }
 
-export const hasSeveralClusters = computed(() => (sessionData.value?.clusters.length ?? 0) > 1);
+export const hasLinks = computed(() => Boolean(sessionData.value?.links?.length));
 
 export const isTeacher = computed(() => sessionData.value?.viewer.role === 'TEACHER');
 

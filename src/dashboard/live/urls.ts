@@ -8,6 +8,11 @@ export function withBasePath(path: string): string {
   return new URL(document.baseURI).pathname + path.slice(1);
 }
 
+/** Returns whether a URL's host name can only mean the browser's own computer. */
+export function isLoopbackHost(hostname: string): boolean {
+  return /^(?:(?:.+\.)?localhost|127(?:\.\d+){3}|\[::1\])$/.test(hostname);
+}
+
 /** Returns the absolute URL of a root-relative path, for example to show in a command. */
 export function toAbsoluteUrl(path: string): string {
   return location.origin + withBasePath(path);

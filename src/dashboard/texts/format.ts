@@ -30,13 +30,6 @@ export function pluralize(count: number, singular: string, plural = `${singular}
   return `${formatNumber(count)} ${count === 1 ? singular : plural}`;
 }
 
-/** Formats an enum value in sentence case: `ROLLING_BACK` becomes "Rolling back". */
-export function formatEnum(value: string): string {
-  // To users, a copy is outdated whether the disks or the settings of its original have changed.
-  if (value === 'DRIFTED') return 'Outdated';
-  return value.charAt(0) + value.slice(1).toLowerCase().replaceAll('_', ' ');
-}
-
 /** Formats a size: `8.4 GiB`. The API sends very large numbers as strings. */
 export function formatBytes(value: number | string): string {
   return filesize(value, { standard: 'iec', round: 1, locale: true });

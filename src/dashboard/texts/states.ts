@@ -71,11 +71,12 @@ export const changeLabels: Readonly<Record<ChangeKind, string>> = {
 
 /** Names a run. A BUILD run has a step only if it builds, and has no family if it only deletes leftover guests. */
 export function nameRun({
+  title,
   kind,
   family,
   stepsTotal,
-}: Pick<RunRow, 'kind' | 'family' | 'stepsTotal'>): string {
-  if (kind !== 'BUILD') return runKindLabels[kind];
+}: Pick<RunRow, 'title' | 'kind' | 'family' | 'stepsTotal'>): string {
+  if (kind !== 'BUILD') return title ?? runKindLabels[kind];
   if (family === null) return 'Build cleanup';
   return `${stepsTotal === 0 ? 'Image check' : runKindLabels.BUILD} for ${family}`;
 }

@@ -14,6 +14,7 @@ export function createRun(overrides: Partial<RunRow> = {}): RunRow {
   return {
     id: `run-${overrides.databaseId ?? 1}`,
     databaseId: 1,
+    title: null,
     kind: 'REPLICATION',
     clusterId: 'lab',
     trigger: 'TIMER',
@@ -50,6 +51,7 @@ export function createStep(overrides: Partial<StepRow> = {}): StepRow {
     vmid: 9100,
     sourceVmid: 9000,
     sourceNode: 'lab1',
+    cloneSourceNode: null,
     targetNode: 'lab2',
     remoteClusterId: null,
     remoteNode: null,
@@ -92,6 +94,7 @@ export function createCluster(
     pausedAt: null,
     lastScanAt: moment,
     scanOverdue: false,
+    lastErrorCode: null,
     lastErrorMessage: null,
     templateCount: 1,
     nodes: Object.entries(nodes).map(([name, state]) => ({ id: name, name, state })),

@@ -2,7 +2,7 @@ import { Download, History } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { ActionButton } from '../../actions/action.tsx';
 import { DataTable } from '../../components/data-table.tsx';
-import { useSearchParams } from '../../components/hooks.ts';
+import { useListControls, useSearchParams } from '../../components/hooks.ts';
 import { Card, EmptyState, PageHeader } from '../../components/page.tsx';
 import { Pager, usePagination } from '../../components/pager.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
@@ -25,6 +25,7 @@ export function ChangesPage() {
   const variables = { ...filter, first: 50, after: pagination.after };
   const result = useQuery(changesDocument, variables, { kinds: ['changes'] });
   const isFiltered = Object.values(filter).some((value) => value !== null);
+  const hasControls = useListControls(result.data?.templateChanges.totalCount, isFiltered);
   return (
     <>
       <PageHeader
@@ -37,7 +38,9 @@ export function ChangesPage() {
           </>
         }
       />
-      <ChangeFilters query={query} lastVisit={before} isFiltered={isFiltered} change={change} />
+      {hasControls && (
+        <ChangeFilters query={query} lastVisit={before} isFiltered={isFiltered} change={change} />
+      )}
       <QueryResult result={result}>
         {({ templateChanges: page }) =>
           page.totalCount === 0 ? (

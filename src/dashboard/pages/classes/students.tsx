@@ -1,5 +1,6 @@
 import { Download, Monitor, Play, Power, RotateCcw, Users } from 'lucide-preact';
 import { useState } from 'preact/hooks';
+import { nameVmState } from '../../../lib/state-names.ts';
 import { useAction, UserErrors } from '../../actions/action.tsx';
 import { DataTable, type Column } from '../../components/data-table.tsx';
 import { Menu } from '../../components/menu.tsx';
@@ -139,10 +140,10 @@ const columns: readonly Column<Row>[] = [
   },
   {
     name: 'Status',
-    value: (row) => describeStatus(row)[0],
+    value: (row) => nameVmState(findVmState(row)),
     render: (row) => {
-      const [label, variant] = describeStatus(row);
-      return <span class={`tag ${variant}`}>{label}</span>;
+      const state = findVmState(row);
+      return <span class={`tag ${vmStateColors[state] ?? ''}`}>{nameVmState(state)}</span>;
     },
   },
   { name: 'VMID', value: ({ vmid }) => vmid, isNumeric: true },
@@ -156,22 +157,17 @@ const columns: readonly Column<Row>[] = [
 
 type VmState = Machine['state'] | MachineStatus['power'] | 'FAILED';
 
-const vmStateLabels: Readonly<Record<VmState, readonly [label: string, variant: string]>> = {
-  RUNNING: ['Running', 'good'],
-  STOPPED: ['Stopped', ''],
-  UNKNOWN: ['Unreachable', 'warn'],
-  PRESENT: ['Created', ''],
-  PLANNED: ['Not created', ''],
-  FAILED: ['Failed', 'bad'],
-  MISSING: ['Missing', 'warn'],
-  IMPORTED: ['Imported', ''],
+const vmStateColors: Partial<Record<VmState, string>> = {
+  RUNNING: 'good',
+  UNKNOWN: 'warn',
+  MISSING: 'warn',
+  FAILED: 'bad',
 };
 
-function describeStatus({ state, power, powerReason, hasFailed }: Row) {
+function findVmState({ state, power, powerReason, hasFailed }: Row): VmState {
   // An unknown state without a reason was read before the VM existed.
-  if (state === 'PRESENT')
-    return vmStateLabels[power && (power !== 'UNKNOWN' || powerReason) ? power : state];
-  return vmStateLabels[hasFailed ? 'FAILED' : state];
+  if (state === 'PRESENT') return power && (power !== 'UNKNOWN' || powerReason) ? power : state;
+  return hasFailed ? 'FAILED' : state;
 }
 
 function isAddressable(machine: Machine): boolean {

@@ -1,5 +1,5 @@
 import { useRoute } from 'preact-iso/router';
-import { ClusterTags } from '../../components/cluster-tags.tsx';
+import { ClusterTags, nameClusterStatus } from '../../components/cluster-tags.tsx';
 import { DataTable } from '../../components/data-table.tsx';
 import { Fact } from '../../components/fact.tsx';
 import { usePageTitle, useTabs } from '../../components/hooks.ts';
@@ -11,7 +11,7 @@ import { Age, createAgeColumn, Duration } from '../../components/time.tsx';
 import { now } from '../../live/connection.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
-import { formatBytes, formatDateTime, formatDuration, formatEnum } from '../../texts/format.ts';
+import { formatBytes, formatDateTime, formatDuration } from '../../texts/format.ts';
 import { Links } from '../links/links.tsx';
 import { PolicyEditor } from '../policy/policy-editor.tsx';
 import { ClusterActions } from './cluster-actions.tsx';
@@ -100,17 +100,17 @@ function ClusterState({ cluster }: { cluster: ClusterView }) {
 }
 
 function Facts({ cluster }: { cluster: ClusterView }) {
-  const { host, port, pveName, version, quorate, status, statusSince, lastScanAt, templateCount } = cluster;
+  const { host, port, pveName, version, quorate, statusSince, lastScanAt, templateCount } = cluster;
   const { certificateExpiresAt } = cluster;
   const quorum = quorate === null ? 'Unknown' : quorate ? 'Yes' : 'No';
   return (
     <dl class="facts">
       <Fact name="State">
         {statusSince === null ? (
-          formatEnum(status)
+          nameClusterStatus(cluster)
         ) : (
           <>
-            {formatEnum(status)} for <Duration from={statusSince} to={null} />
+            {nameClusterStatus(cluster)} for <Duration from={statusSince} to={null} />
           </>
         )}
       </Fact>
@@ -131,7 +131,7 @@ function Facts({ cluster }: { cluster: ClusterView }) {
         </Fact>
       )}
       <Fact name="Templates">
-        <a href={`/templates?cluster=${encodeURIComponent(cluster.clusterId)}`}>{templateCount}</a>
+        <a href={`/?cluster=${encodeURIComponent(cluster.clusterId)}`}>{templateCount}</a>
       </Fact>
     </dl>
   );
@@ -201,7 +201,7 @@ function Storages({ storages }: Pick<ClusterView, 'storages'>) {
       rows={rows}
       sort={{ column: 'Node' }}
       getKey={({ node, name }) => `${node} ${name}`}
-      hasFilter={rows.length > 10}
+      hasFilter
       empty={<p>No storages found yet. They appear after the next scan.</p>}
       columns={[
         { name: 'Storage', value: ({ name }) => name },

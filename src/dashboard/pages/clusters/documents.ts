@@ -22,6 +22,7 @@ export const clusterDocument = graphql(
         certificateExpiresAt
         lastScanAt
         scanOverdue
+        lastErrorCode
         lastErrorMessage
         templateCount
         nodes {

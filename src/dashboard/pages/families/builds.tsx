@@ -3,19 +3,16 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { ActionButton } from '../../actions/action.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
-import { DataTable, type Column } from '../../components/data-table.tsx';
 import { Fact } from '../../components/fact.tsx';
-import { Card } from '../../components/page.tsx';
 import { PhaseTag, RunProgress, RunState } from '../../components/progress.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { Advice, ErrorNotice } from '../../components/snippet.tsx';
 import { StateTag } from '../../components/state-tag.tsx';
-import { Age, createAgeColumn } from '../../components/time.tsx';
+import { Age } from '../../components/time.tsx';
 import { showToast } from '../../components/toasts.tsx';
 import { mutate } from '../../live/client.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
-import { durationColumn } from '../runs/step-table.tsx';
 import { buildDocument, type Build, type CloudImage, type Provenance, type Source } from './documents.ts';
 
 /** Shows when the image of the `latest` version was published, and whether the image is stale. */
@@ -28,53 +25,57 @@ export function ImageAge({ source }: { source: Pick<Source, 'publishedAt' | 'isS
   );
 }
 
-/** @param check - Shown below the error of a build that could not start, to find the commands that fix it. */
-export function SourceCard({ family, source, check }: { family: string; source: Source; check: VNode }) {
+/** Renders the entries of a description list that say where a family's image comes from. */
+export function SourceFacts({ source }: { source: Source }) {
   const { image, clusterId, lastRun } = source;
   const clusterNames = useClusterNames();
-  const isActive = lastRun !== null && lastRun.status !== 'FINISHED';
   return (
-    <Card
-      title="Source"
-      actions={canActEverywhereAs('OPERATOR') && <BuildButtons family={family} isDisabled={isActive} />}
-    >
-      <dl class="facts">
-        <Fact name="Image">{image}</Fact>
-        <Fact name="Built in">
-          <a href={`/clusters/${encodeURIComponent(clusterId)}`}>{clusterNames[clusterId] ?? clusterId}</a>
-        </Fact>
-        <Fact name="Image published">
-          <ImageAge source={source} />
-        </Fact>
-        <Fact name="Last check">
-          {lastRun === null ? (
-            'Never'
-          ) : (
-            <div class="tags">
-              <Age at={lastRun.startedAt ?? lastRun.createdAt} />
-              <RunState run={lastRun} />
-              <RunLink runId={lastRun.databaseId} />
-            </div>
-          )}
-        </Fact>
-      </dl>
-      {isActive && <RunProgress run={lastRun} />}
-      {/* If the run had a step, the table of builds shows the error. */}
-      {lastRun?.stepsTotal === 0 && lastRun.errorMessage !== null && (
-        <>
-          <ErrorNotice message={lastRun.errorMessage} />
-          {canActEverywhereAs('OPERATOR') && check}
-        </>
-      )}
-    </Card>
+    <>
+      <Fact name="Image">{image}</Fact>
+      <Fact name="Built in">
+        <a href={`/clusters/${encodeURIComponent(clusterId)}`}>{clusterNames[clusterId] ?? clusterId}</a>
+      </Fact>
+      <Fact name="Image published">
+        <ImageAge source={source} />
+      </Fact>
+      <Fact name="Last check">
+        {lastRun === null ? (
+          'Never'
+        ) : (
+          <div class="tags">
+            <Age at={lastRun.startedAt ?? lastRun.createdAt} />
+            <RunState run={lastRun} />
+            <RunLink runId={lastRun.databaseId} />
+          </div>
+        )}
+      </Fact>
+    </>
   );
 }
 
-function RunLink({ runId }: Pick<Build, 'runId'>) {
+/**
+ * Shows the progress or error of a check that has started no build. The table of versions shows builds.
+ *
+ * @param check - Shown below the error, to find the commands that fix it.
+ */
+export function CheckStatus({ source: { lastRun }, check }: { source: Source; check: VNode }) {
+  if (lastRun?.stepsTotal !== 0) return null;
+  if (lastRun.status !== 'FINISHED') return <RunProgress run={lastRun} />;
+  if (lastRun.errorMessage === null) return null;
+  return (
+    <div class="above">
+      <ErrorNotice message={lastRun.errorMessage} />
+      {canActEverywhereAs('OPERATOR') && check}
+    </div>
+  );
+}
+
+export function RunLink({ runId }: Pick<Build, 'runId'>) {
   return runId === null ? null : <a href={`/runs/${runId}`}>Run {runId}</a>;
 }
 
-function BuildButtons({ family, isDisabled }: { family: string; isDisabled: boolean }) {
+export function BuildButtons({ family, source: { lastRun } }: { family: string; source: Source }) {
+  const isDisabled = lastRun !== null && lastRun.status !== 'FINISHED';
   const [isConfirming, setConfirming] = useState(false);
   const build = async (force: boolean) => {
     const { run, userErrors } = await mutate(buildDocument, { family, force });
@@ -106,33 +107,7 @@ function BuildButtons({ family, isDisabled }: { family: string; isDisabled: bool
   );
 }
 
-const buildColumns: readonly Column<Build>[] = [
-  { name: 'Version', value: ({ version }) => version },
-  {
-    name: 'State',
-    value: ({ state }) => state,
-    render: (build) => <BuildState build={build} />,
-  },
-  { name: 'Image version', value: ({ image }) => image.upstreamVersion, isMinor: true },
-  createAgeColumn('Started', 'startedAt'),
-  durationColumn,
-  { name: 'Run', render: ({ runId }) => <RunLink runId={runId} /> },
-];
-
-export function BuildTable({ builds }: { builds: readonly Build[] }) {
-  return (
-    <Card title="Builds" class="builds">
-      <DataTable
-        label="Builds"
-        rows={builds}
-        columns={buildColumns}
-        getKey={({ version, startedAt }) => `${version} ${startedAt}`}
-      />
-    </Card>
-  );
-}
-
-function BuildState({ build: { state, phase, errorMessage } }: { build: Build }) {
+export function BuildState({ build: { state, phase, errorMessage } }: { build: Build }) {
   return (
     <div class="build-state">
       {phase === null ? <StateTag state={state} /> : <PhaseTag phase={phase} />}

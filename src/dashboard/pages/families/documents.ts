@@ -161,10 +161,6 @@ export const familyDocument = graphql(
           runId
           errorMessage
           startedAt
-          finishedAt
-          image {
-            upstreamVersion
-          }
         }
         channels {
           name

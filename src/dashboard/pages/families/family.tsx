@@ -13,7 +13,7 @@ import { useQuery } from '../../live/queries.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
 import { withBasePath } from '../../live/urls.ts';
 import { pluralize } from '../../texts/format.ts';
-import { BuildTable, SourceCard } from './builds.tsx';
+import { BuildButtons, CheckStatus, SourceFacts } from './builds.tsx';
 import {
   buildRefreshOptions,
   familyDocument,
@@ -34,10 +34,10 @@ import {
 import { describeLostAliases, FamilySheet, type FamilyAction } from './family-sheet.tsx';
 import { TemplateResolver } from './resolver.tsx';
 import { SourcePreview } from './source-editor.tsx';
-import { describeCoverage, VersionTable, VersionTag } from './versions.tsx';
+import { VersionTable } from './versions.tsx';
 import './families.css';
 
-/** Shows the channels, settings, versions and channel history of a family. */
+/** Shows the name to clone, the versions and the settings of a family. Lookups and history are behind a disclosure. */
 export function FamilyPage() {
   const name = useRoute().params['name'] ?? '';
   const result = useQuery(familyDocument, { name }, buildRefreshOptions);
@@ -55,7 +55,7 @@ export function FamilyPage() {
 }
 
 function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Promise<void> }) {
-  const { name, definition, source, builds, channels, moves, warnings } = family;
+  const { name, definition, channels, moves, warnings } = family;
   const [query, change] = useSearchParams();
   const [action, setAction] = useState<FamilyAction>();
   const canEdit = canEditFamilies() && !family.managedByConfig;
@@ -87,42 +87,33 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
       <PageHeader
         title={name}
         breadcrumbs={breadcrumbs}
-        description={
-          family.managedByConfig &&
-          'This family is defined in the clusters file. To edit it here instead, stop the server, move its entry from that file to family.yaml, and run “template-hub family save family.yaml”.'
-        }
+        description={<CloneNames family={family} />}
         actions={actions}
       />
-      {warnings.map((warning) => (
+      {[...warnings, ...channels.flatMap(describeLag)].map((warning) => (
         <p key={warning} class="notice warn">
           {warning}
         </p>
       ))}
-      <div class="grid">
-        {channels.map((channel) => (
-          <ChannelCard key={channel.name} family={family} channel={channel} start={setAction} />
-        ))}
-      </div>
-      <div class="grid">
-        {source && (
-          <SourceCard family={name} source={source} check={<SourcePreview input={{ family: name }} />} />
-        )}
-        <Settings family={family} />
-      </div>
       <Card title="Versions">
         <VersionTable family={family} start={setAction} />
       </Card>
-      {builds.length > 0 && <BuildTable builds={builds} />}
-      <TemplateResolver family={family} />
-      {moves.length > 0 && (
-        <Card title="Channel history">
-          <DataTable
-            label="Channel history"
-            rows={moves}
-            columns={moveColumns}
-            getKey={({ at, channel, toVersion }) => `${at} ${channel} ${toVersion}`}
-          />
-        </Card>
+      <Settings family={family} />
+      {family.versions.length > 0 && (
+        <details class="more">
+          <summary>Lookups and channel history</summary>
+          <TemplateResolver family={family} />
+          {moves.length > 0 && (
+            <Card title="Channel history">
+              <DataTable
+                label="Channel history"
+                rows={moves}
+                columns={moveColumns}
+                getKey={({ at, channel, toVersion }) => `${at} ${channel} ${toVersion}`}
+              />
+            </Card>
+          )}
+        </details>
       )}
       {action && <FamilySheet family={family} action={action} onClose={close} />}
     </>
@@ -173,63 +164,33 @@ function DeleteFamily({ family: { name, channels, builds } }: { family: Family }
   );
 }
 
-interface ChannelCardProps {
-  readonly family: Family;
-  readonly channel: Channel;
-  start(action: FamilyAction): void;
-}
-
-function ChannelCard({ family, channel, start }: ChannelCardProps) {
-  const { name: subject } = channel;
-  const version = family.versions.find(({ name }) => name === channel.version);
-  const coverage = version && describeCoverage(version);
-  const actions = canActEverywhereAs('OPERATOR') && (
-    <>
-      {subject !== 'latest' && (
-        <button type="button" class="danger" onClick={() => start({ kind: 'removeChannel', subject })}>
-          Remove channel
-        </button>
-      )}
-      <button type="button" onClick={() => start({ kind: 'rollback', subject })}>
-        Roll back
-      </button>
-    </>
-  );
-  return (
-    <Card title={`${family.name}@${subject}`} class="channel" actions={actions}>
-      <div class="tags">
-        <strong class="channel-version">{channel.version ?? 'None yet'}</strong>
-        {version && <VersionTag version={version} />}
-        {coverage && <small>Coverage: {coverage}</small>}
+/** Shows the aliases that tools can clone or, for a family without any, how to look it up. */
+function CloneNames({ family: { name: family, channels } }: { family: Family }) {
+  const named = channels.filter(({ alias }) => alias !== null);
+  if (named.length === 0)
+    return (
+      <div class="clone-names">
+        Name to look up: <code>{family}@latest</code>
       </div>
-      {channel.alias !== null && <Alias channel={channel} />}
-      {subject === 'latest' && <small>Follows the newest version that is ready.</small>}
-    </Card>
-  );
+    );
+  return named.map(({ name, alias, aliasPlacements }) => (
+    <div key={name} class="clone-names">
+      {aliasPlacements.some(({ vmid }) => vmid !== null) ? 'Name to clone: ' : 'No template has the alias '}
+      <code>{alias}</code> {named.length > 1 && <span class="tag">{name}</span>}
+    </div>
+  ));
 }
 
-/** Shows the name to clone, if any template has it, and the nodes on which it is behind. */
-function Alias({ channel: { alias, version: wanted, aliasPlacements } }: { channel: Channel }) {
+/** Says on which nodes a channel's alias is behind, and why. */
+function describeLag({ alias, version: wanted, aliasPlacements }: Channel): string[] {
   const behind = Map.groupBy(
     aliasPlacements.filter(({ reason }) => reason !== null),
     ({ clusterId, vmid, version, reason }) => {
       const served = version === null || version === wanted ? 'an earlier copy' : version;
-      return `in ${clusterId}, the name is ${vmid === null ? 'not available' : `still ${served}`}. ${reason}.`;
+      return `in ${clusterId}, ${alias} is ${vmid === null ? 'not available' : `still ${served}`}. ${reason}.`;
     },
   );
-  return (
-    <>
-      <span>
-        {aliasPlacements.some(({ vmid }) => vmid !== null) ? 'Name to clone: ' : 'No template has the alias '}
-        <code>{alias}</code>
-      </span>
-      {[...behind].map(([text, group]) => (
-        <p key={text} class="notice warn">
-          {`On ${group.map(({ node }) => node).join(', ')} ${text}`}
-        </p>
-      ))}
-    </>
-  );
+  return [...behind].map(([text, group]) => `On ${group.map(({ node }) => node).join(', ')} ${text}`);
 }
 
 const patternFields = [
@@ -273,15 +234,27 @@ function SelectionSettings({ form }: { form: RulesForm }) {
   );
 }
 
-function Settings({ family: { definition, source } }: { family: Family }) {
+function Settings({ family: { name, definition, source, managedByConfig } }: { family: Family }) {
   const form = toRulesForm(definition);
   return (
-    <Card title="Settings">
+    <Card
+      title="Settings"
+      actions={source && canActEverywhereAs('OPERATOR') && <BuildButtons family={name} source={source} />}
+    >
+      {source && <CheckStatus source={source} check={<SourcePreview input={{ family: name }} />} />}
       <dl class="facts">
+        {source && <SourceFacts source={source} />}
         {source ? <ImageSettings form={form} /> : <SelectionSettings form={form} />}
         <Fact name="Retention">{describeRetention(definition.keep)}</Fact>
         <Fact name="Retired originals">{describeOriginalRemoval(form)}</Fact>
       </dl>
+      {managedByConfig && (
+        <details>
+          <summary>Defined in the clusters file</summary>
+          To edit the family here instead, stop the server, move its entry from that file to family.yaml, and
+          run <code>template-hub family save family.yaml</code>.
+        </details>
+      )}
     </Card>
   );
 }

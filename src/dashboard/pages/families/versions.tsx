@@ -1,45 +1,48 @@
 import { useState } from 'preact/hooks';
 import { DataTable, type Column } from '../../components/data-table.tsx';
+import { Menu } from '../../components/menu.tsx';
 import { EmptyState } from '../../components/page.tsx';
 import { StateTag } from '../../components/state-tag.tsx';
-import { createAgeColumn } from '../../components/time.tsx';
+import { Age } from '../../components/time.tsx';
 import { formatCoverage, sumCoverage } from '../../live/coverage.ts';
 import type { Placement } from '../../live/fragments.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { pluralize } from '../../texts/format.ts';
 import { getTemplatePath } from '../templates/template-tag.tsx';
-import { ProvenanceSheet } from './builds.tsx';
+import { BuildState, ProvenanceSheet, RunLink } from './builds.tsx';
 import type { Family, Version } from './documents.ts';
 import type { FamilyAction } from './family-sheet.tsx';
+import { canRollBack, listVersionRows, type VersionRow } from './version-rows.ts';
 
 interface VersionTableProps {
   readonly family: Family;
   start(action: FamilyAction): void;
 }
 
-export function VersionTable({ family: { versions, channels, source }, start }: VersionTableProps) {
+/** Lists a family's versions with their channels, and the builds that are running or have failed. */
+export function VersionTable({ family, start }: VersionTableProps) {
+  const { versions, builds, channels, source } = family;
   const clusterNames = useClusterNames();
   const [inspected, setInspected] = useState<Version>();
-  const columns: Column<Version>[] = [
-    // The server orders versions by the rules of the family, newest first.
-    { name: 'Version', value: (version) => -versions.indexOf(version), render: ({ name }) => name },
+  const columns: Column<VersionRow>[] = [
+    { name: 'Version', render: ({ version, build }) => version?.name ?? build?.version },
     {
       name: 'State',
-      value: ({ state }) => state,
-      render: (version) => <VersionState version={version} />,
+      render: (row) =>
+        row.version ? <VersionState version={row.version} /> : <BuildState build={row.build} />,
     },
     {
       name: 'Channels',
-      render: ({ name }) => <Channels channels={channels.filter(({ version }) => version === name)} />,
+      render: ({ version }) => version && <Channels channels={listChannels(channels, version)} />,
     },
-    { name: 'Coverage', render: describeCoverage, isMinor: true },
+    { name: 'Coverage', render: ({ version }) => version && describeCoverage(version), isMinor: true },
     {
       name: 'Originals',
       isMinor: true,
-      render: ({ originals }) => (
+      render: ({ version }) => (
         <div class="tags">
-          {originals.map((original) => (
+          {version?.originals.map((original) => (
             <a key={original.id} href={getTemplatePath(original)}>
               {`${original.vmid} in ${clusterNames[original.clusterId ?? ''] ?? original.clusterId}`}
             </a>
@@ -47,23 +50,29 @@ export function VersionTable({ family: { versions, channels, source }, start }: 
         </div>
       ),
     },
-    { ...createAgeColumn('First seen', 'firstSeenAt'), isMinor: true },
+    {
+      name: 'Added',
+      isMinor: true,
+      render: (row) => <Age at={row.version ? row.version.firstSeenAt : row.build.startedAt} />,
+    },
   ];
-  if (versions.some(({ provenance }) => provenance))
+  if (builds.length > 0 || versions.some(({ provenance }) => provenance))
     columns.push({
-      name: 'Image',
-      render: (version) =>
-        version.provenance && (
+      name: 'Build',
+      render: ({ version, build }) =>
+        version?.provenance ? (
           <button type="button" class="plain show-provenance" onClick={() => setInspected(version)}>
             Provenance
           </button>
+        ) : (
+          build && <RunLink runId={build.runId} />
         ),
     });
   if (canActEverywhereAs('OPERATOR'))
     columns.push({
       name: 'Actions',
       isActions: true,
-      render: (version) => <VersionButtons version={version} start={start} />,
+      render: ({ version }) => version && <VersionButtons family={family} version={version} start={start} />,
     });
   return (
     <>
@@ -76,9 +85,9 @@ export function VersionTable({ family: { versions, channels, source }, start }: 
       )}
       <DataTable
         label="Versions"
-        rows={versions}
+        rows={listVersionRows(versions, builds)}
         columns={columns}
-        getKey={({ name }) => name}
+        getKey={({ version, build }) => version?.name ?? `${build?.version} ${build?.startedAt}`}
         empty={<NoVersions source={source} />}
       />
     </>
@@ -128,6 +137,10 @@ function VersionState({ version }: { version: Version }) {
   );
 }
 
+function listChannels(channels: Family['channels'], { name }: Version): Family['channels'] {
+  return channels.filter(({ version }) => version === name);
+}
+
 function Channels({ channels }: Pick<Family, 'channels'>) {
   return (
     <div class="tags">
@@ -141,33 +154,43 @@ function Channels({ channels }: Pick<Family, 'channels'>) {
 }
 
 /** Formats how many of a version's required copies can be cloned. Returns null if no copies are required. */
-export function describeCoverage({ originals }: Version): string | null {
+function describeCoverage({ originals }: Version): string | null {
   const coverage = sumCoverage(originals.flatMap(({ placements }) => placements));
   return coverage.required + coverage.unknown === 0 ? null : formatCoverage(coverage);
 }
 
-interface VersionButtonsProps {
-  readonly version: Version;
-  start(action: FamilyAction): void;
-}
-
-function VersionButtons({ version: { name, state }, start }: VersionButtonsProps) {
-  if (state === 'REVOKED')
-    return canActEverywhereAs('ADMIN') ? (
-      <button type="button" onClick={() => start({ kind: 'unrevoke', subject: name })}>
-        Undo revocation
-      </button>
-    ) : null;
+function VersionButtons({ family, version, start }: VersionTableProps & { version: Version }) {
+  const { name, state } = version;
+  const renderButton = (label: string, action: FamilyAction) => (
+    <button
+      key={label}
+      type="button"
+      class={action.kind === 'revoke' ? 'danger' : undefined}
+      onClick={() => start(action)}
+    >
+      {label}
+    </button>
+  );
+  const channels = listChannels(family.channels, version);
+  const removals = channels.map(
+    ({ name: subject }) =>
+      subject !== 'latest' && {
+        label: `Remove channel ${subject}`,
+        isDestructive: true,
+        select: () => start({ kind: 'removeChannel', subject }),
+      },
+  );
   return (
     <div class="actions">
-      {state !== 'GONE' && (
-        <button type="button" onClick={() => start({ kind: 'promote', subject: name })}>
-          Promote
-        </button>
-      )}
-      <button type="button" class="danger" onClick={() => start({ kind: 'revoke', subject: name })}>
-        Revoke
-      </button>
+      {channels
+        .filter((channel) => canRollBack(family, channel))
+        .map(({ name: subject }) => renderButton(`Roll back ${subject}`, { kind: 'rollback', subject }))}
+      {state !== 'REVOKED' && state !== 'GONE' && renderButton('Promote', { kind: 'promote', subject: name })}
+      {state !== 'REVOKED' && renderButton('Revoke', { kind: 'revoke', subject: name })}
+      {state === 'REVOKED' &&
+        canActEverywhereAs('ADMIN') &&
+        renderButton('Undo revocation', { kind: 'unrevoke', subject: name })}
+      <Menu label={`More actions for ${name}`} items={removals} />
     </div>
   );
 }

@@ -1,28 +1,25 @@
-import { RefreshCw } from 'lucide-preact';
-import { useEffect } from 'preact/hooks';
-import { ChangeLine } from '../../components/change-line.tsx';
+import { CircleAlert, CircleCheck, CircleEllipsis } from 'lucide-preact';
+import { ChangeList } from '../../components/change-line.tsx';
 import { usePageTitle } from '../../components/hooks.ts';
-import { Card, EmptyState } from '../../components/page.tsx';
-import { RunCards } from '../../components/progress.tsx';
+import { Card } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
-import { Age } from '../../components/time.tsx';
-import { activeRuns } from '../../live/active-runs.ts';
-import { changeFields, clusterFields, type ChangeRow } from '../../live/fragments.ts';
-import { graphql, type ResultOf } from '../../live/graphql.ts';
-import { useQuery } from '../../live/queries.ts';
+import { changeFields } from '../../live/fragments.ts';
+import { graphql } from '../../live/graphql.ts';
+import { useLiveQuery, useQuery } from '../../live/queries.ts';
 import { FirstSteps } from '../clusters/first-steps.tsx';
-import { useRunHistory, StorageBars, ThroughputCard } from './charts.tsx';
-import { ClusterCard } from './cluster-card.tsx';
+import { originalsQuery } from '../templates/originals.ts';
+import { TemplateMatrix } from '../templates/template-matrix.tsx';
 import { problemFields, ProblemsCard } from './problems.tsx';
-import { Summary, Tiles } from './summary.tsx';
-import { type History, storageDocument } from './usage.ts';
+import { StorageCard } from './storage.tsx';
+import { reachVerdict, type Verdict } from './verdict.ts';
 import './overview.css';
 
 const overviewDocument = graphql(
   `
     query Overview {
       clusters {
-        ...ClusterRow
+        clusterId
+        name
       }
       placementCounts {
         status
@@ -32,9 +29,6 @@ const overviewDocument = graphql(
       problems {
         ...ProblemRow
       }
-      server {
-        nextRunAt
-      }
       templateChanges(first: 8) {
         nodes {
           ...ChangeRow
@@ -42,110 +36,68 @@ const overviewDocument = graphql(
       }
     }
   `,
-  [clusterFields, changeFields, problemFields],
+  [changeFields, problemFields],
 );
 
-type Overview = ResultOf<typeof overviewDocument>;
-
-/** Shows the overall replication status, the clusters, active runs and recent changes. */
+/** The home page: a verdict, the problems, the matrix of templates by nodes, and then storage and recent changes. */
 export function OverviewPage() {
   usePageTitle('Overview');
-  const state = useQuery(
+  // The matrix is asked for first, and does not wait for the problems.
+  const originals = useLiveQuery(originalsQuery);
+  const result = useQuery(
     overviewDocument,
     {},
-    { kinds: ['clusters', 'templates', 'changes', 'classes', 'families'] },
+    { kinds: ['clusters', 'templates', 'changes', 'runs', 'families'] },
   );
-  // A run can fail without changing a template. The history is reloaded whenever a run finishes.
-  const history = useRunHistory('day').result.data?.runHistory;
-  useEffect(() => void state.refetch(), [history]);
-  return (
-    <QueryResult result={state}>
-      {(overview) =>
-        overview.clusters.length === 0 ? (
-          <FirstSteps />
-        ) : (
-          <OverviewContent overview={overview} history={history} />
-        )
-      }
-    </QueryResult>
-  );
-}
-
-function OverviewContent({ overview, history }: { overview: Overview; history?: History }) {
-  const { clusters, placementCounts, server, templateChanges } = overview;
-  const storage = useQuery(storageDocument, {}, { kinds: ['clusters', 'templates'] });
+  const { data } = result;
+  if (data?.clusters.length === 0) return <FirstSteps />;
   return (
     <>
-      <Summary counts={placementCounts} problems={overview.problems} />
-      <ProblemsCard clusters={clusters} problems={overview.problems} />
-      <Tiles clusters={clusters} storage={storage.data} history={history} />
-      <div class="grid">
-        <Card title="Storage">
-          <QueryResult result={storage}>{(data) => <StorageBars data={data} />}</QueryResult>
-        </Card>
-        <ThroughputCard />
+      <div class="summary">
+        <QueryResult result={result}>
+          {({ clusters, placementCounts, problems }) => (
+            <>
+              <VerdictLine {...reachVerdict(placementCounts, problems)} />
+              <ProblemsCard clusters={clusters} problems={problems} />
+            </>
+          )}
+        </QueryResult>
       </div>
-      <section aria-labelledby="clusters">
-        <h2 id="clusters">Clusters</h2>
+      <QueryResult result={{ ...originals.state.value, refetch: originals.refetch }}>
+        {(loaded) => <TemplateMatrix originals={loaded} />}
+      </QueryResult>
+      {data && (
         <div class="grid">
-          {clusters.map((cluster) => (
-            <ClusterCard key={cluster.id} cluster={cluster} />
-          ))}
+          <StorageCard />
+          <Card title="Recent changes" actions={<a href="/changes">All changes</a>}>
+            <ChangeList changes={data.templateChanges.nodes} />
+          </Card>
         </div>
-      </section>
-      <div class="grid">
-        <ActiveRuns nextRunAt={server.nextRunAt} />
-        <RecentChanges changes={templateChanges.nodes} />
-      </div>
+      )}
     </>
   );
 }
 
-function ActiveRuns({ nextRunAt }: { nextRunAt: string | null }) {
-  const { state, refetch } = activeRuns;
-  return (
-    <Card title="Active runs" class="active-runs">
-      <QueryResult result={{ ...state.value, refetch }}>
-        {(runs) =>
-          runs.length > 0 ? (
-            <RunCards runs={runs} />
-          ) : (
-            <EmptyState
-              title="No active runs"
-              icon={RefreshCw}
-              action={
-                <a class="button" href="/runs">
-                  View run history
-                </a>
-              }
-            >
-              {nextRunAt !== null && (
-                <small>
-                  Next replication check: <Age at={nextRunAt} />
-                </small>
-              )}
-            </EmptyState>
-          )
-        }
-      </QueryResult>
-    </Card>
-  );
-}
+const stateClasses = { ERROR: 'bad', WARNING: 'warn', INFO: 'busy', OK: 'good' };
+const stateLabels = { OK: 'Healthy', INFO: 'Pending', WARNING: 'Warnings', ERROR: 'Errors' };
 
-function RecentChanges({ changes }: { changes: readonly ChangeRow[] }) {
+const answers = {
+  yes: { text: 'Every node can clone its templates', Icon: CircleCheck },
+  soon: { text: 'Copying templates to the nodes that need them', Icon: CircleEllipsis },
+  no: { text: 'Not every node can clone its templates', Icon: CircleAlert },
+  unknown: { text: 'It is unknown whether every node can clone its templates', Icon: CircleAlert },
+  empty: { text: 'No templates found yet', Icon: CircleEllipsis },
+};
+
+function VerdictLine({ answer, state, details }: Verdict) {
+  const { text, Icon } = answers[answer];
+  const color = answer === 'yes' ? 'good' : state === 'OK' ? 'busy' : stateClasses[state];
   return (
-    <Card title="Recent changes" actions={<a href="/changes">All changes</a>}>
-      {changes.length === 0 && <p>No changes yet.</p>}
-      <ol class="lines timeline">
-        {changes.map((change) => (
-          <li key={change.id}>
-            <Age at={change.at} />
-            <span>
-              <ChangeLine change={change} />
-            </span>
-          </li>
-        ))}
-      </ol>
-    </Card>
+    <header class={`verdict ${color}`}>
+      <Icon />
+      <h1>{text}</h1>
+      <span class="details">{details.join(' ')}</span>
+      <span class={`tag ${stateClasses[state]}`}>{stateLabels[state]}</span>
+    </header>
   );
 }

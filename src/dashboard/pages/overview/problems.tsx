@@ -17,6 +17,7 @@ import { formatDateTime, formatNumber, pluralize } from '../../texts/format.ts';
 export const problemFields = graphql(`
   fragment ProblemRow on Problem {
     key
+    kind
     code
     severity
     subject
@@ -48,15 +49,16 @@ export const problemFields = graphql(`
 export type Problem = ResultOf<typeof problemFields>;
 
 interface ProblemsProps {
-  readonly clusters: readonly ClusterRow[];
+  readonly clusters: readonly Pick<ClusterRow, 'clusterId' | 'name'>[];
   readonly problems: readonly Problem[];
 }
 
-const pageSize = 10;
+/** More problems would push the matrix out of sight. */
+const firstProblems = 3;
 
 /** Lists the problems that need action, and folds away the acknowledged ones. Pending work is left out. */
 export function ProblemsCard({ clusters, problems }: ProblemsProps) {
-  const [limit, setLimit] = useState(pageSize);
+  const [limit, setLimit] = useState(firstProblems);
   const open = problems.filter(({ severity, acknowledged }) => severity !== 'INFO' && !acknowledged);
   const known = problems.filter(({ acknowledged }) => acknowledged);
   if (open.length + known.length === 0) return null;
@@ -77,7 +79,7 @@ export function ProblemsCard({ clusters, problems }: ProblemsProps) {
     >
       {renderList(open.slice(0, limit))}
       {open.length > limit && (
-        <button type="button" onClick={() => setLimit(limit * pageSize)}>
+        <button type="button" onClick={() => setLimit(limit * 10)}>
           Show more ({formatNumber(open.length - limit)})
         </button>
       )}
@@ -99,6 +101,8 @@ function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string |
   const [day, setDay] = useState('');
   const { href, label } = locateProblem(problem);
   const canAct = canActAs('OPERATOR');
+  // Repeating a blocked copy helps only once someone has removed the obstacle.
+  const isRemedy = action !== null && canAct && !isBlockedCopy(problem);
   const close = () => setDialog(undefined);
   // Without a time, the date would be read as UTC.
   const acknowledge = () =>
@@ -124,14 +128,15 @@ function ProblemItem({ problem, cluster }: { problem: Problem; cluster: string |
         <ProblemCommands problem={problem} />
       </div>
       <div class="actions">
-        {action && canAct ? (
-          <button type="button" class="primary" onClick={() => setDialog('action')}>
-            {action.label}
-          </button>
-        ) : (
+        {!isRemedy && (
           <a class="button" href={href}>
             {label}
           </a>
+        )}
+        {action && canAct && (
+          <button type="button" class={isRemedy ? 'primary' : undefined} onClick={() => setDialog('action')}>
+            {action.label}
+          </button>
         )}
         {canAct && alternative?.action && (
           <button type="button" onClick={() => setDialog('alternative')}>
@@ -204,8 +209,13 @@ async function execute(name: string, input: object) {
   return userErrors;
 }
 
+function isBlockedCopy({ kind, action }: Problem): boolean {
+  return kind === 'BLOCKED' && action?.mutation === 'replicate';
+}
+
 /** Returns a link to the page on which a problem can be resolved. */
-function locateProblem({ subject, clusterId, vmid, commands }: Problem): { href: string; label: string } {
+function locateProblem(problem: Problem): { href: string; label: string } {
+  const { subject, clusterId, vmid, commands } = problem;
   // The command of a run or class problem ends with the database ID.
   if (subject === 'runs' || subject === 'classes')
     return {
@@ -219,6 +229,7 @@ function locateProblem({ subject, clusterId, vmid, commands }: Problem): { href:
   if (subject === 'webhooks') return { href: '/settings?view=webhooks', label: 'View webhooks' };
   if (clusterId === null) return { href: '/settings', label: 'View server' };
   const cluster = encodeURIComponent(clusterId);
+  if (isBlockedCopy(problem)) return { href: `/clusters/${cluster}?view=policy`, label: 'View policy' };
   if (vmid === null || subject === 'removals' || subject === 'leftovers')
     return { href: `/clusters/${cluster}`, label: 'View cluster' };
   return { href: `/templates/${cluster}/${vmid}`, label: 'View template' };

@@ -67,6 +67,32 @@ export function canRetry(
   return isRetryable && hasRole(getControlRole(run));
 }
 
+export type RoutedStep = Pick<
+  StepRow,
+  'kind' | 'startedAt' | 'sourceNode' | 'cloneSourceNode' | 'targetNode' | 'remoteNode' | 'remoteClusterId'
+>;
+
+/** The kinds of step that work on one node. */
+const localKinds: ReadonlySet<StepRow['kind']> = new Set(['UPDATE', 'REMOVE', 'BUILD']);
+
+/**
+ * Returns the node that a step works on and, if another node sends it the disks, that node. A copy gets its sender only
+ * when it starts, because it may then use a replica that the run has made.
+ */
+export function findRoute(step: RoutedStep): { sender?: string; receiver: string } {
+  const { kind, startedAt, sourceNode, cloneSourceNode, targetNode, remoteNode, remoteClusterId } = step;
+  // Nodes of two clusters can have the same name.
+  if (kind === 'TRANSFER')
+    return {
+      sender: targetNode,
+      receiver: [remoteClusterId ?? 'Other cluster', remoteNode].filter(Boolean).join(' / '),
+    };
+  const sender = localKinds.has(kind) || startedAt === null ? null : (cloneSourceNode ?? sourceNode);
+  return sender === null || sender === targetNode
+    ? { receiver: targetNode }
+    : { sender, receiver: targetNode };
+}
+
 const phaseRanks: Partial<Record<StepRow['phase'], number>> = {
   FAILED: 0,
   PLANNED: 2,

@@ -59,15 +59,19 @@ function RunNotFound() {
 }
 
 function RunDetails({ run }: { run: RunView }) {
-  const title = `${nameRun(run)}, run ${run.databaseId}`;
   return (
     <>
       <PageHeader
-        title={title}
+        title={nameRun(run)}
         breadcrumbs={[
           isTeacher.value ? { name: 'Classes', href: '/classes' } : { name: 'Runs', href: '/runs' },
         ]}
-        badges={<RunState run={run} />}
+        badges={
+          <>
+            <small>run {run.databaseId}</small>
+            <RunState run={run} />
+          </>
+        }
         actions={<RunActions run={run} />}
       />
       <Announcement run={run} />

@@ -2,7 +2,7 @@ import { RefreshCw } from 'lucide-preact';
 import { Checkbox } from '../../actions/fields.tsx';
 import { isOption } from '../../actions/input-parsers.ts';
 import { DataTable } from '../../components/data-table.tsx';
-import { useSearchParams } from '../../components/hooks.ts';
+import { useListControls, useSearchParams } from '../../components/hooks.ts';
 import { Card, EmptyState, PageHeader } from '../../components/page.tsx';
 import { Pager, usePagination } from '../../components/pager.tsx';
 import { RunCards, RunState } from '../../components/progress.tsx';
@@ -25,23 +25,30 @@ export function RunsPage() {
   const { cluster, kind, status } = filter;
   const includeIdle = Boolean(query['idle']);
   const hasHistory = status === undefined || status === 'FINISHED';
+  const history = useHistory({ cluster, kind, includeIdle });
+  const isFiltered = (cluster ?? kind ?? status) !== undefined;
+  const hasControls = useListControls(history.result.data?.replicationRuns.totalCount, isFiltered);
   return (
     <>
       <PageHeader title="Runs" />
       <search class="filters">
-        <ClusterFilter value={cluster} change={(cluster) => change({ cluster })} />
-        <FilterSelect
-          label="Type"
-          value={kind}
-          choices={Object.entries(runKindLabels)}
-          change={(kind) => change({ kind })}
-        />
-        <FilterSelect
-          label="State"
-          value={status}
-          choices={Object.entries(runStateLabels)}
-          change={(status) => change({ status })}
-        />
+        {hasControls && (
+          <>
+            <ClusterFilter value={cluster} change={(cluster) => change({ cluster })} />
+            <FilterSelect
+              label="Type"
+              value={kind}
+              choices={Object.entries(runKindLabels)}
+              change={(kind) => change({ kind })}
+            />
+            <FilterSelect
+              label="State"
+              value={status}
+              choices={Object.entries(runStateLabels)}
+              change={(status) => change({ status })}
+            />
+          </>
+        )}
         <Checkbox
           label="Show idle runs"
           value={includeIdle}
@@ -60,7 +67,7 @@ export function RunsPage() {
           );
         }}
       </QueryResult>
-      {hasHistory && <FinishedRuns cluster={cluster} kind={kind} includeIdle={includeIdle} />}
+      {hasHistory && <FinishedRuns cluster={cluster} kind={kind} includeIdle={includeIdle} {...history} />}
     </>
   );
 }
@@ -90,10 +97,17 @@ const finishedRunsDocument = graphql(
   [runFields],
 );
 
-function FinishedRuns({ cluster, kind, includeIdle }: RunFilter & { includeIdle: boolean }) {
+type HistoryFilter = RunFilter & { readonly includeIdle: boolean };
+
+function useHistory({ cluster, kind, includeIdle }: HistoryFilter) {
   const pagination = usePagination(`${cluster} ${kind} ${includeIdle}`);
   const variables = { after: pagination.after, clusterId: cluster ?? null, kind: kind ?? null, includeIdle };
   const result = useQuery(finishedRunsDocument, variables, { kinds: ['runs'], patch: ignoreRunProgress });
+  return { pagination, result };
+}
+
+function FinishedRuns(props: HistoryFilter & ReturnType<typeof useHistory>) {
+  const { cluster, kind, includeIdle, pagination, result } = props;
   return (
     <Card title="History">
       <QueryResult result={result}>
@@ -107,7 +121,7 @@ function FinishedRuns({ cluster, kind, includeIdle }: RunFilter & { includeIdle:
                     Clear filters
                   </a>
                 ) : (
-                  <a class="button" href="/templates">
+                  <a class="button" href="/">
                     Choose templates to replicate
                   </a>
                 )

@@ -10,7 +10,7 @@ import type { StepRow } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { pluralize } from '../../texts/format.ts';
-import { rankStep } from './run-model.ts';
+import { findRoute, rankStep } from './run-model.ts';
 
 const detailDocument = graphql(`
   query StepDetail($id: ID!) {
@@ -71,8 +71,10 @@ const stepKindLabels = {
   BUILD: 'image build',
 };
 
-const formatRoute = (source: string | null, target: string) =>
-  source === null || source === target ? target : `${source} → ${target}`;
+function formatRoute(step: StepRow): string {
+  const { sender, receiver } = findRoute(step);
+  return sender === undefined ? receiver : `${sender} → ${receiver}`;
+}
 
 /** Lists the steps of a run with their progress and errors. */
 export function StepTable({ steps }: { steps: readonly StepRow[] }) {
@@ -85,7 +87,7 @@ export function StepTable({ steps }: { steps: readonly StepRow[] }) {
       rows={rows}
       getKey={({ id }) => id}
       sort={{ column: 'State' }}
-      hasFilter={steps.length > 10}
+      hasFilter
       columns={[
         {
           name: 'Guest',
@@ -98,12 +100,10 @@ export function StepTable({ steps }: { steps: readonly StepRow[] }) {
         },
         {
           name: 'Node',
-          value: ({ sourceNode, targetNode, remoteNode }) =>
-            formatRoute(sourceNode, remoteNode ?? targetNode),
-          render: ({ sourceNode, targetNode, targetStorage, remoteNode, remoteClusterId }) => (
+          value: formatRoute,
+          render: (step) => (
             <span>
-              {formatRoute(sourceNode, remoteNode ?? targetNode)}{' '}
-              <small>{remoteClusterId ?? targetStorage}</small>
+              {formatRoute(step)} <small>{step.targetStorage}</small>
             </span>
           ),
         },

@@ -1,11 +1,14 @@
 import { scaleUtc } from 'd3-scale';
-import { Legend } from '../../components/chart.tsx';
+import { nameState } from '../../../lib/state-names.ts';
 import { useIncrementalCount } from '../../components/hooks.ts';
+import { Legend } from '../../components/legend.tsx';
 import { memo } from '../../components/memo.tsx';
 import { Card } from '../../components/page.tsx';
 import { now } from '../../live/connection.ts';
 import type { RunRow, StepRow } from '../../live/fragments.ts';
-import { compareNames, formatDuration, formatEnum } from '../../texts/format.ts';
+import { formatDuration } from '../../texts/format.ts';
+import { arrangeLanes, lineHeight, type Segment } from './lanes.ts';
+import { findRoute } from './run-model.ts';
 
 /** The length of the shortest bar that has room for a name, as a percentage of the timeline's length. */
 const minLabelledLength = 4;
@@ -15,9 +18,21 @@ interface StepTimelineProps {
   readonly steps: readonly StepRow[];
 }
 
-const legendLabels = { good: 'Done', busy: 'Running', bad: 'Failed', cancelled: 'Cancelled' };
+const legend = [
+  { label: 'Sender', sample: 'sender' },
+  { label: 'Done', sample: 'step-bar is-done' },
+  { label: 'Running', sample: 'step-bar is-running' },
+  { label: 'Failed', sample: 'step-bar is-failed' },
+  { label: 'Cancelled', sample: 'step-bar is-cancelled' },
+];
 
-/** Renders a Gantt chart of the steps with one lane per node. Each bar has an accessible label. */
+/** The number of `hue-` classes in the stylesheet. Further templates repeat the colors. */
+const hues = 8;
+
+/**
+ * Renders a Gantt chart of the steps, with one lane per node, one color per template, and a line from each sender to
+ * its receiver. Each bar has an accessible label.
+ */
 export function StepTimeline({ run: { startedAt, finishedAt }, steps }: StepTimelineProps) {
   const started = steps.filter((step) => step.startedAt !== null);
   const shown = useIncrementalCount(started.length, 50);
@@ -25,18 +40,21 @@ export function StepTimeline({ run: { startedAt, finishedAt }, steps }: StepTime
   const from = Date.parse(startedAt);
   const to = finishedAt === null ? now.value : Date.parse(finishedAt);
   const span = finishedAt === null ? roundUpSpan(to - from) : to - from;
+  const sources = [...new Set(steps.map(({ sourceVmid }) => sourceVmid))];
   return (
-    <Card
-      title="Timeline"
-      actions={<Legend items={Object.entries(legendLabels).map(([color, label]) => ({ color, label }))} />}
-    >
+    <Card title="Timeline" actions={<Legend items={listLegendItems(started)} />}>
       <ul class="strip">
         {arrangeLanes(started.slice(0, shown), { from, to, span }).map(({ node, lines, segments }) => (
           <li key={node}>
             <span>{node}</span>
-            <ul style={{ blockSize: `${lines * 1.5}rem` }}>
+            <ul style={{ blockSize: `${lines * lineHeight}rem` }}>
               {segments.map((segment) => (
-                <SegmentBar key={segment.step.id} {...segment} span={span} />
+                <SegmentBar
+                  key={segment.step.id}
+                  {...segment}
+                  span={span}
+                  hue={sources.indexOf(segment.step.sourceVmid) % hues}
+                />
               ))}
             </ul>
           </li>
@@ -45,6 +63,13 @@ export function StepTimeline({ run: { startedAt, finishedAt }, steps }: StepTime
       </ul>
     </Card>
   );
+}
+
+/** Explains only what the steps show. */
+function listLegendItems(steps: readonly StepRow[]) {
+  const samples = new Set(steps.map(({ phase }) => `step-bar ${getPhaseClass(phase)}`));
+  if (steps.some((step) => findRoute(step).sender !== undefined)) samples.add('sender');
+  return legend.filter(({ sample }) => samples.has(sample));
 }
 
 /**
@@ -75,17 +100,21 @@ function TimeAxis({ duration }: { duration: number }) {
   );
 }
 
-const SegmentBar = memo(function SegmentBar(props: Segment<StepRow> & { span: number }) {
-  const { step, start, length, line, span } = props;
+const SegmentBar = memo(function SegmentBar(props: Segment<StepRow> & { span: number; hue: number }) {
+  const { step, start, length, line, sender, rise, span, hue } = props;
   const { name, phase } = step;
-  const summary = `${name}: ${formatEnum(phase)}, started after ${formatDuration((start * span) / 100)}, took ${formatDuration((length * span) / 100)}`;
+  const subject = sender === undefined ? name : `${name} from ${sender}`;
+  const summary = `${subject}: ${nameState(phase)}, started after ${formatDuration((start * span) / 100)}, took ${formatDuration((length * span) / 100)}`;
   const position = {
     insetInlineStart: `${start}%`,
     inlineSize: `${length}%`,
-    insetBlockStart: `${line * 1.5}rem`,
+    insetBlockStart: `${line * lineHeight}rem`,
   };
   return (
-    <li class={getPhaseClass(phase)} style={position} title={summary}>
+    <li class={`step-bar hue-${hue} ${getPhaseClass(phase)}`} style={position} title={summary}>
+      {rise !== 0 && (
+        <i class={rise > 0 ? 'edge down' : 'edge up'} style={{ blockSize: `${Math.abs(rise)}rem` }} />
+      )}
       {length >= minLabelledLength && <span aria-hidden="true">{name}</span>}
       <span class="hidden">{summary}</span>
     </li>
@@ -93,55 +122,7 @@ const SegmentBar = memo(function SegmentBar(props: Segment<StepRow> & { span: nu
 });
 
 function getPhaseClass(phase: StepRow['phase']): string {
-  if (phase === 'DONE') return 'good';
-  if (phase === 'FAILED') return 'bad';
-  return phase === 'CANCELLED' ? 'cancelled' : 'busy';
-}
-
-/** The position of a step on the timeline. */
-export interface Segment<Step> {
-  readonly step: Step;
-  /** The step's offset from the start of the timeline, as a percentage of the timeline's length. */
-  readonly start: number;
-  /** The step's duration, as a percentage of the timeline's length. */
-  readonly length: number;
-  /** Zero-based row within the node's lane. Overlapping steps are drawn on separate rows. */
-  readonly line: number;
-}
-
-type TimedStep = Pick<StepRow, 'targetNode' | 'startedAt' | 'finishedAt'>;
-
-/**
- * Arranges the steps that have started into one lane, a horizontal band, per target node. `from` and `to`
- * are epoch milliseconds, and `span` is the axis length in milliseconds.
- */
-export function arrangeLanes<Step extends TimedStep>(
-  steps: readonly Step[],
-  { from, to, span = to - from }: { from: number; to: number; span?: number },
-) {
-  const all = Math.max(1, span);
-  const started = steps
-    .flatMap((step) => (step.startedAt === null ? [] : [{ step, begin: Date.parse(step.startedAt) }]))
-    .sort((a, b) => a.begin - b.begin);
-  const nodes = Map.groupBy(started, ({ step }) => step.targetNode);
-  return [...nodes]
-    .sort(([a], [b]) => compareNames(a, b))
-    .map(([node, group]) => {
-      /** The end time of the last step in each row of the timeline lane. */
-      const ends: number[] = [];
-      const segments = group.map(({ step, begin }) => {
-        // A step may have started after the last tick of the page clock.
-        const end = Math.max(begin, step.finishedAt === null ? to : Date.parse(step.finishedAt));
-        const free = ends.findIndex((last) => last <= begin);
-        const line = free === -1 ? ends.length : free;
-        ends[line] = end;
-        return {
-          step,
-          start: Math.min(100, ((begin - from) / all) * 100),
-          length: ((end - begin) / all) * 100,
-          line,
-        };
-      });
-      return { node, lines: ends.length, segments };
-    });
+  if (phase === 'DONE') return 'is-done';
+  if (phase === 'FAILED') return 'is-failed';
+  return phase === 'CANCELLED' ? 'is-cancelled' : 'is-running';
 }

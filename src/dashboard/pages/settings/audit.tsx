@@ -1,8 +1,9 @@
 import { ScrollText } from 'lucide-preact';
 import { useState } from 'preact/hooks';
+import { nameState } from '../../../lib/state-names.ts';
 import { Checkbox } from '../../actions/fields.tsx';
 import { DataTable } from '../../components/data-table.tsx';
-import { useSearchParams } from '../../components/hooks.ts';
+import { useListControls, useSearchParams } from '../../components/hooks.ts';
 import { EmptyState } from '../../components/page.tsx';
 import { Pager, usePagination } from '../../components/pager.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
@@ -12,7 +13,7 @@ import { Snippet } from '../../components/snippet.tsx';
 import { StateTag } from '../../components/state-tag.tsx';
 import { Age } from '../../components/time.tsx';
 import { useQuery } from '../../live/queries.ts';
-import { formatEnum, pluralize } from '../../texts/format.ts';
+import { pluralize } from '../../texts/format.ts';
 import { auditDocument, type AuditEvent } from './documents.ts';
 
 const outcomes = ['DONE', 'FAILED', 'DENIED', 'STARTED'] as const;
@@ -31,23 +32,28 @@ export function Audit() {
     { after: pagination.after, actor, outcome, includeDryRuns },
     { kinds },
   );
+  const hasControls = useListControls(result.data?.auditEvents.totalCount, (actor ?? outcome) !== null);
   return (
     <>
       <search class="filters">
-        <label>
-          Actor
-          <input
-            type="search"
-            value={actor ?? ''}
-            onChange={({ currentTarget }) => change({ actor: currentTarget.value.trim() })}
-          />
-        </label>
-        <FilterSelect
-          label="Outcome"
-          value={outcome ?? ''}
-          choices={outcomes.map((name) => [name, formatEnum(name)])}
-          change={(name) => change({ outcome: name })}
-        />
+        {hasControls && (
+          <>
+            <label>
+              Actor
+              <input
+                type="search"
+                value={actor ?? ''}
+                onChange={({ currentTarget }) => change({ actor: currentTarget.value.trim() })}
+              />
+            </label>
+            <FilterSelect
+              label="Outcome"
+              value={outcome ?? ''}
+              choices={outcomes.map((name) => [name, nameState(name)])}
+              change={(name) => change({ outcome: name })}
+            />
+          </>
+        )}
         <Checkbox
           label="Show previews"
           value={includeDryRuns}

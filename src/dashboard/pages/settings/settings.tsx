@@ -119,7 +119,7 @@ function ServerInfo({ viewer, isAdmin }: ServerInfoProps) {
               </dl>
             </Card>
           </div>
-          {servers.length > 0 && <ServerList servers={servers} />}
+          {servers.length > 1 && <ServerList servers={servers} />}
           {server.settings && (
             <Card title="Effective configuration" actions={<small>Secret values are hidden.</small>}>
               <DataTable

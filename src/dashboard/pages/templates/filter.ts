@@ -33,6 +33,28 @@ export function findReplica({ original, vmid, status }: Placement): number | und
   return exists && !original ? (vmid ?? undefined) : undefined;
 }
 
+export function hasReplicas({ placements }: Pick<TemplateRow, 'placements'>): boolean {
+  return placements.some((placement) => findReplica(placement) !== undefined);
+}
+
+const copyableStates: readonly DisplayState[] = [
+  'MISSING',
+  'FAILED',
+  'OUTDATED',
+  'ON_DEMAND',
+  'BLOCKED',
+  'DISK_MISSING',
+];
+
+/** Returns whether a request to replicate could give a node the copy that it lacks. */
+export function isCopyable(placement: Placement): boolean {
+  return copyableStates.includes(getDisplayState(placement));
+}
+
+export function lacksCopies({ placements }: Pick<TemplateRow, 'placements'>): boolean {
+  return placements.some(isCopyable);
+}
+
 /** Maps each filter name to a function that returns a template's values for that filter. */
 const values: Readonly<Record<FilterName, (row: TemplateRow) => readonly (string | null)[]>> = {
   cluster: ({ clusterId }) => [clusterId],

@@ -14,7 +14,7 @@ import { useClusters } from '../../live/use-clusters.ts';
 import { formatBytes, pluralize } from '../../texts/format.ts';
 import { osLabels, placementLabels } from '../../texts/states.ts';
 import { listOtherNames, useAliases, type FamilyAliases } from './aliases.ts';
-import { getDisplayState } from './filter.ts';
+import { getDisplayState, hasReplicas } from './filter.ts';
 import { MatrixCell, PlacementList, PlacementSheet } from './placements.tsx';
 import { RemoveSheet } from './replica-sheets.tsx';
 import { getTemplatePath, TemplateTag } from './template-tag.tsx';
@@ -52,9 +52,12 @@ export function Matrix({ rows, ...rest }: MatrixProps) {
             {clusterData?.clusters
               .filter((cluster) => cluster.clusterId === clusterId)
               .map((cluster) => (
-                <ClusterTags key={clusterId} cluster={cluster} />
+                <span key={clusterId} class="tags">
+                  <ClusterTags cluster={cluster} />
+                  <small>Proxmox VE {cluster.version}</small>
+                </span>
               ))}
-            {canActAs('ADMIN') && <RemovalMenu clusterId={clusterId} />}
+            {canActAs('ADMIN') && group.some(hasReplicas) && <RemovalMenu clusterId={clusterId} />}
           </div>
           <ClusterMatrix clusterId={clusterId} rows={group} first={first} aliases={aliases} {...rest} />
         </section>
@@ -100,6 +103,8 @@ function ClusterMatrix({ clusterId, rows, first, aliases, selected, select }: Cl
   const nodes = rows[0]?.placements.map(({ node }) => node) ?? [];
   const isCompact = nodes.length > nodeThresholds.compact;
   const summarized = nodes.length > (isNarrow.value ? nodeThresholds.narrowSummary : nodeThresholds.summary);
+  const density = summarized ? 'summarized' : isCompact ? 'compact' : '';
+  const hasChannels = rows.some(({ channels }) => channels.length > 0);
   const widths = measureColumns(rows, { nodes, isCompact, summarized });
   const move = (event: KeyboardEvent) => {
     const size = { rows: rows.length, columns: summarized ? 1 : nodes.length };
@@ -125,7 +130,7 @@ function ClusterMatrix({ clusterId, rows, first, aliases, selected, select }: Cl
           ref={table}
           role="grid"
           aria-label={clusterId}
-          class={`matrix ${summarized ? 'summarized' : isCompact ? 'compact' : ''}`}
+          class={`matrix ${density} ${hasChannels ? '' : 'without-channels'}`}
           onKeyDown={move}
           style={widths}
         >
@@ -155,7 +160,7 @@ function ClusterMatrix({ clusterId, rows, first, aliases, selected, select }: Cl
       </div>
       {openedRow && placement && <PlacementSheet row={openedRow} placement={placement} onClose={close} />}
       {openedRow && !placement && (
-        <Sheet title={openedRow.name} isAside onClose={close}>
+        <Sheet title={openedRow.name} layout="aside" onClose={close}>
           <PlacementList row={openedRow} />
         </Sheet>
       )}
@@ -216,7 +221,7 @@ function measureColumns(rows: readonly TemplateRow[], { nodes, isCompact, summar
   const name = Math.min(longest(rows.map((row) => row.name)) + 24, 48);
   const vmids = rows.map(({ placements }) => String(Math.max(...placements.map(({ vmid }) => vmid ?? 0))));
   // A cell has an icon before its VMID, and a heading may have the Offline tag.
-  const node = isCompact ? 3.5 : Math.max(longest(nodes) + 1.5, longest(vmids) + 5, 8);
+  const node = isCompact ? 3 : Math.max(longest(nodes) + 1.5, longest(vmids) + 5, 8);
   const toLength = (characters: number) => `${characters / 2}rem`;
   return { '--name': toLength(name), '--nodes': toLength(summarized ? 40 : nodes.length * node) };
 }
@@ -239,6 +244,9 @@ interface MatrixRowProps {
   open(row: TemplateRow, at: GridPosition, placement?: Placement): void;
 }
 
+/** The statuses of a node that lacks a template, but not for long or not for certain. */
+const patientStatuses: ReadonlySet<Placement['status']> = new Set(['WAITING', 'IN_PROGRESS', 'UNKNOWN']);
+
 /**
  * Renders the matrix row for an original template. Cells are not rendered until the row nears the viewport or
  * receives keyboard focus.
@@ -252,6 +260,9 @@ const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
   const rowRef = useRef<HTMLTableRowElement>(null);
   const hasCells = useHasBeenVisible(rowRef, isFirst) || activeColumn !== undefined;
   const coverage = sumCoverage(placements);
+  const isShort = placements.some(
+    ({ required, cloneable, status }) => required && !cloneable && !patientStatuses.has(status),
+  );
   return (
     <tr ref={rowRef} aria-selected={select && isSelected}>
       <th scope="row">
@@ -307,9 +318,7 @@ const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
           ));
         })
       )}
-      <td class={coverage.cloneable < coverage.required ? 'number short' : 'number'}>
-        {formatCoverage(coverage)}
-      </td>
+      <td class={isShort ? 'number short' : 'number'}>{formatCoverage(coverage)}</td>
     </tr>
   );
 });

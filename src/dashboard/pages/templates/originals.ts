@@ -46,9 +46,10 @@ function patchSteps(row: TemplateRow, steps: ReadonlyMap<string, Activity['steps
   if (!hasUpdates) return row;
   const placements = row.placements.map((placement) => {
     const step = placement.step && steps.get(placement.step.id);
-    if (!step || (step.phase === placement.step?.phase && step.percent === placement.step.percent))
-      return placement;
-    return { ...placement, step: { id: step.id, phase: step.phase, percent: step.percent } };
+    if (!step || !placement.step) return placement;
+    const { id, phase, percent, cloneSourceNode } = step;
+    const patched = { id, phase, percent, cloneSourceNode };
+    return isEqual(placement.step, patched) ? placement : { ...placement, step: patched };
   });
   return { ...row, placements };
 }
@@ -103,7 +104,7 @@ const originalsDocument = graphql(
   [templateFields],
 );
 
-/** Maximum number of original templates loaded for the matrix and the overview. */
+/** Maximum number of original templates loaded for the matrix. */
 export const maxOriginals = 1000;
 
 /** Number of rows in the first request. About one screenful keeps the initial render fast. */

@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { nameState } from '../../../lib/state-names.ts';
 import { Fact } from '../../components/fact.tsx';
 import { ProgressBar, TransferStats } from '../../components/progress.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
@@ -9,9 +10,8 @@ import { stepFields, type Placement, type TemplateRow } from '../../live/fragmen
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
-import { formatEnum } from '../../texts/format.ts';
 import { copyMethodLabels, placementLabels } from '../../texts/states.ts';
-import { findReplica, findVmid, getDisplayState } from './filter.ts';
+import { findReplica, findVmid, getDisplayState, isCopyable } from './filter.ts';
 import { RemoveSheet, ReplicateSheet, RestoreSheet } from './replica-sheets.tsx';
 import { getTemplatePath } from './template-tag.tsx';
 
@@ -48,10 +48,17 @@ interface MatrixCellProps {
   open(): void;
 }
 
+/** The states that a cell names in words, because they stand in the way. */
+const cellLabels: Partial<typeof placementLabels> = {
+  BLOCKED: placementLabels.BLOCKED,
+  FAILED: placementLabels.FAILED,
+};
+
 /** Renders the state of a template on one node. */
 export function MatrixCell({ name, placement, at, isActive, open }: MatrixCellProps) {
   const displayState = getDisplayState(placement);
   const state = describePlacement(placement);
+  const step = placement.status === 'IN_PROGRESS' ? placement.step : null;
   return (
     <td>
       <button
@@ -61,31 +68,33 @@ export function MatrixCell({ name, placement, at, isActive, open }: MatrixCellPr
         tabIndex={isActive ? 0 : -1}
         aria-label={`${name} on ${placement.node}: ${state}`}
         title={placement.reason === null ? state : `${state}: ${placement.reason}`}
-        style={
-          placement.status === 'IN_PROGRESS' && placement.step
-            ? { backgroundSize: `${placement.step.percent}% 4px` }
-            : undefined
-        }
+        style={step ? { backgroundSize: `${step.percent}% 100%` } : undefined}
         onClick={open}
       >
         {/* A direct call saves a component instance in each of thousands of cells. */}
         {StateIcon({ state: displayState })}
-        {findVmid(placement)}
+        {step ? describeSender(placement) : (findVmid(placement) ?? cellLabels[displayState])}
       </button>
     </td>
   );
 }
 
-/** Returns a placement's state and VMID, or progress such as "Migrating, 62 %" during a copy. */
-export function describePlacement(placement: Placement): string {
+function describeSender({ step, node }: Placement): string {
+  const sender = step?.cloneSourceNode ?? node;
+  return sender === node ? '' : `from ${sender}`;
+}
+
+/** Returns a placement's state and VMID, or progress such as "Migrating from pve1, 62 %" during a copy. */
+function describePlacement(placement: Placement): string {
   const { status, step } = placement;
-  if (status === 'IN_PROGRESS' && step) return `${formatEnum(step.phase)}, ${Math.floor(step.percent)} %`;
+  if (status === 'IN_PROGRESS' && step) {
+    const activity = `${nameState(step.phase)} ${describeSender(placement)}`.trim();
+    return `${activity}, ${Math.floor(step.percent)} %`;
+  }
   const label = placementLabels[getDisplayState(placement)];
   const vmid = findVmid(placement);
   return vmid === null ? label : `${label}, VMID ${vmid}`;
 }
-
-const copyableStates = ['MISSING', 'FAILED', 'OUTDATED', 'ON_DEMAND', 'EXCLUDED', 'BLOCKED', 'DISK_MISSING'];
 
 interface PlacementSheetProps {
   readonly row: TemplateRow;
@@ -108,7 +117,7 @@ export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps)
   if (dialog === 'restore' && vmid !== null) {
     return <RestoreSheet clusterId={row.clusterId} vmid={vmid} onClose={onClose} />;
   }
-  const canCopy = !row.isReplica && copyableStates.includes(state);
+  const canCopy = !row.isReplica && (isCopyable(placement) || state === 'EXCLUDED');
   const actions = canActAs('OPERATOR') && (
     <>
       {replica !== undefined && canActAs('ADMIN') && (
@@ -129,7 +138,7 @@ export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps)
     </>
   );
   return (
-    <Sheet title={`${row.name} on ${node}`} isAside onClose={onClose} actions={actions}>
+    <Sheet title={`${row.name} on ${node}`} layout="aside" onClose={onClose} actions={actions}>
       <dl class="facts">
         <Fact name="State">
           <StateIcon state={state} /> {placementLabels[state]}
@@ -164,8 +173,8 @@ function StepDetails({ id }: { id: string }) {
         step && 'phase' in step ? (
           <dl class="facts">
             <Fact name="Last step">
-              <a href={`/runs/${step.run.databaseId}`}>{formatEnum(step.phase)}</a>
-              <ProgressBar percent={step.percent} label={formatEnum(step.phase)} />
+              <a href={`/runs/${step.run.databaseId}`}>{nameState(step.phase)}</a>
+              <ProgressBar percent={step.percent} label={nameState(step.phase)} />
               <TransferStats {...step} />
             </Fact>
             <Fact name="Copy method">{copyMethodLabels[step.method] ?? step.method}</Fact>

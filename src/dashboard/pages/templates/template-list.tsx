@@ -1,8 +1,8 @@
 import { useRef, useState } from 'preact/hooks';
 import { getTemplateRole } from '../../../lib/template-role.ts';
 import { DataTable, type Column } from '../../components/data-table.tsx';
-import { useSearchParams } from '../../components/hooks.ts';
-import { EmptyState } from '../../components/page.tsx';
+import { useListControls, useSearchParams } from '../../components/hooks.ts';
+import { EmptyState, PageHeader } from '../../components/page.tsx';
 import { Pager, usePagination } from '../../components/pager.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { createAgeColumn } from '../../components/time.tsx';
@@ -47,7 +47,7 @@ const listDocument = graphql(`
 `);
 
 /** Lists all templates, including replicas and class templates, with server-side search, sorting and pagination. */
-export function TemplateList() {
+export function TemplatesPage() {
   const [query, change] = useSearchParams();
   const text = query['text'] ?? '';
   const [sort, setSort] = useState<{ column: string; isDescending?: boolean }>();
@@ -60,7 +60,8 @@ export function TemplateList() {
   // Keep the table mounted while the next result loads, so that it does not lose the keyboard focus.
   const shown = useRef(result.data);
   shown.current = result.data ?? shown.current;
-  const search = (
+  const hasControls = useListControls(result.data?.templates.totalCount, text !== '');
+  const search = hasControls && (
     <input
       type="search"
       id="search"
@@ -71,22 +72,25 @@ export function TemplateList() {
     />
   );
   return (
-    <QueryResult result={{ ...result, data: shown.current }}>
-      {({ templates }) => (
-        <>
-          <DataTable
-            label="Templates"
-            rows={field === 'NAME' ? sortByName(templates.nodes, order.direction) : templates.nodes}
-            columns={columns}
-            getKey={({ id }) => id}
-            changeSort={setSort}
-            toolbar={search}
-            empty={!text && result.data && <NoTemplates />}
-          />
-          <Pager page={templates} pagination={pagination} />
-        </>
-      )}
-    </QueryResult>
+    <>
+      <PageHeader title="Templates" description="Every original, replica and class template." />
+      <QueryResult result={{ ...result, data: shown.current }}>
+        {({ templates }) => (
+          <>
+            <DataTable
+              label="Templates"
+              rows={field === 'NAME' ? sortByName(templates.nodes, order.direction) : templates.nodes}
+              columns={columns}
+              getKey={({ id }) => id}
+              changeSort={setSort}
+              toolbar={search}
+              empty={!text && result.data && <NoTemplates />}
+            />
+            <Pager page={templates} pagination={pagination} />
+          </>
+        )}
+      </QueryResult>
+    </>
   );
 }
 

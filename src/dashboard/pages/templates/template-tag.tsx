@@ -15,5 +15,5 @@ export function TemplateTag({ template, isQuiet }: { template: TaggedTemplate; i
   if (clusterNode && clusterNode.state !== 'ONLINE') return <StateTag state={clusterNode.state} />;
   if (integrity !== 'VERIFIED') return <StateTag state={integrity} color="warn" />;
   if (state !== 'PRESENT') return <StateTag state={state} />;
-  return isQuiet ? null : <StateTag state={isReplica ? 'SYNCED' : 'ORIGINAL'} />;
+  return isQuiet ? null : <StateTag state={isReplica ? 'PRESENT' : 'ORIGINAL'} />;
 }

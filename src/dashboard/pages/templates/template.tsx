@@ -3,21 +3,22 @@ import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
 import { nameState } from '../../../lib/state-names.ts';
 import { parseInteger } from '../../actions/input-parsers.ts';
+import { ChangeList } from '../../components/change-line.tsx';
 import { Fact } from '../../components/fact.tsx';
-import { PageHeader } from '../../components/page.tsx';
+import { Card, PageHeader } from '../../components/page.tsx';
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
 import { Age } from '../../components/time.tsx';
-import { templateFields } from '../../live/fragments.ts';
+import { changeFields, templateFields } from '../../live/fragments.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { formatBytes } from '../../texts/format.ts';
-import { changeLabels, osLabels } from '../../texts/states.ts';
+import { osLabels } from '../../texts/states.ts';
 import { AdoptSheet, findAdoptionCause } from './adopt-sheet.tsx';
 import { CloneSnippets } from './clone-snippets.tsx';
+import { hasReplicas, lacksCopies } from './filter.ts';
 import { Lineage } from './lineage.tsx';
 import { sortPlacements } from './originals.ts';
-import { PlacementList } from './placements.tsx';
 import { RemoveSheet, ReplicateSheet, RestoreSheet } from './replica-sheets.tsx';
 import { TemplateTag } from './template-tag.tsx';
 
@@ -46,26 +47,19 @@ const templateDocument = graphql(
           databaseId
           name
         }
-      }
-      templateChanges(clusterId: $clusterId, vmid: $vmid, first: 20) {
-        nodes {
-          id
-          at
-          kind
-          node
-          detail
-          runId
+        changes {
+          ...ChangeRow
         }
       }
     }
   `,
-  [templateFields],
+  [templateFields, changeFields],
 );
 
 type TemplateData = ResultOf<typeof templateDocument>;
 type Template = NonNullable<TemplateData['template']>;
 
-/** Shows a template's details, status on each node, clone commands and history. */
+/** Shows a template's lineage, details and clone commands, and the history of it and its copies. */
 export function TemplatePage() {
   const { clusterId = '', vmid = '' } = useRoute().params;
   const variables = { clusterId, vmid: parseInteger(vmid) };
@@ -76,11 +70,7 @@ export function TemplatePage() {
     <QueryResult result={result}>
       {(data) =>
         data.template ? (
-          <TemplateDetails
-            template={data.template}
-            changes={data.templateChanges.nodes}
-            refetch={result.refetch}
-          />
+          <TemplateDetails template={data.template} refetch={result.refetch} />
         ) : (
           <NotFound text={`Template ${variables.vmid} not found in cluster ${variables.clusterId}`} />
         )
@@ -91,11 +81,10 @@ export function TemplatePage() {
 
 interface TemplateDetailsProps {
   readonly template: Template;
-  readonly changes: TemplateData['templateChanges']['nodes'];
   refetch(): Promise<void>;
 }
 
-function TemplateDetails({ template, changes, refetch }: TemplateDetailsProps) {
+function TemplateDetails({ template, refetch }: TemplateDetailsProps) {
   const [dialog, open] = useState<'replicate' | 'remove' | 'adopt' | 'restore'>();
   const { name, vmid, clusterId, cluster, kind, isReplica, isClassTemplate, integrityDetail } = template;
   const close = () => {
@@ -117,7 +106,7 @@ function TemplateDetails({ template, changes, refetch }: TemplateDetailsProps) {
           Adopt
         </button>
       )}
-      {canActAs('ADMIN') && !isClassTemplate && (
+      {canActAs('ADMIN') && !isClassTemplate && (isReplica || hasReplicas(template)) && (
         <button type="button" class="danger" onClick={() => open('remove')}>
           {isReplica ? 'Remove replica' : 'Remove replicas'}
         </button>
@@ -127,7 +116,7 @@ function TemplateDetails({ template, changes, refetch }: TemplateDetailsProps) {
           Restore from original
         </button>
       )}
-      {canActAs('OPERATOR') && !isReplica && (
+      {canActAs('OPERATOR') && lacksCopies(template) && (
         <button type="button" class="primary" onClick={() => open('replicate')}>
           Replicate
         </button>
@@ -147,14 +136,10 @@ function TemplateDetails({ template, changes, refetch }: TemplateDetailsProps) {
       <div class="grid">
         <Facts template={template} />
         <CloneSnippets template={sortPlacements(template)} />
-        {template.placements.length > 0 && (
-          <section class="card">
-            <h2>Nodes</h2>
-            <PlacementList row={sortPlacements(template)} />
-          </section>
-        )}
-        <History changes={changes} />
       </div>
+      <Card title="History">
+        <ChangeList changes={template.changes} />
+      </Card>
       {dialog === 'replicate' && <ReplicateSheet templates={[template]} onClose={close} />}
       {dialog === 'restore' && <RestoreSheet clusterId={clusterId} vmid={vmid} onClose={close} />}
       {dialog === 'adopt' && <AdoptSheet template={template} onClose={close} />}
@@ -174,7 +159,6 @@ const kindLabels = { QEMU: 'VM', LXC: 'Container' };
 function Facts({ template }: { template: Template }) {
   const { clusterId, node, kind, osType, cores, memoryBytes, diskBytes, storages, tags, pool } = template;
   const { family, version, channels } = template;
-  const origin = template.sourceClusterId ?? clusterId ?? '';
   const support = template.linkedClones ? 'Supported' : 'Not supported (full clones only)';
   const facts: readonly (readonly [string, string | null])[] = [
     ['Versioned name', template.versionedName === template.name ? null : template.versionedName],
@@ -201,14 +185,6 @@ function Facts({ template }: { template: Template }) {
           </a>{' '}
           / {node}
         </Fact>
-        {template.sourceVmid !== null && (
-          <Fact name="Copy of">
-            <a href={`/templates/${encodeURIComponent(origin)}/${template.sourceVmid}`}>
-              {template.sourceVmid}
-            </a>{' '}
-            {template.sourceClusterId !== null && `in ${template.sourceClusterId}`}
-          </Fact>
-        )}
         {family && (
           <Fact name="Family">
             <a href={`/families/${family.name}`}>
@@ -227,32 +203,6 @@ function Facts({ template }: { template: Template }) {
           <Age at={template.lastVerifiedAt} fallback="Never" />
         </Fact>
       </dl>
-    </section>
-  );
-}
-
-function History({ changes }: { changes: TemplateData['templateChanges']['nodes'] }) {
-  return (
-    <section class="card">
-      <h2>History</h2>
-      {changes.length === 0 && <p>No changes yet.</p>}
-      <ul class="lines">
-        {changes.map(({ id, at, kind, node, detail, runId }) => (
-          <li key={id}>
-            {changeLabels[kind]} {node !== null && `on ${node}`}{' '}
-            <small>
-              · <Age at={at} />
-              {detail !== null && ` · ${detail}`}
-              {runId !== null && (
-                <>
-                  {' · '}
-                  <a href={`/runs/${runId}`}>run {runId}</a>
-                </>
-              )}
-            </small>
-          </li>
-        ))}
-      </ul>
     </section>
   );
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { patchRun } from '../../../../src/dashboard/pages/runs/run-model.ts';
+import { findRoute, patchRun } from '../../../../src/dashboard/pages/runs/run-model.ts';
 import { createActivity, createRun, createStep } from '../../support/rows.ts';
 
 const cached = {
@@ -23,4 +23,17 @@ test('patchRun requests a refetch of the run when a new step appears', () => {
 test('patchRun ignores steps that belong to another run', () => {
   const other = createStep({ databaseId: 9, run: { id: 'run-7', databaseId: 7 } });
   expect(patchRun(cached, createActivity({ steps: [other] }))).toEqual(cached);
+});
+
+test.each([
+  [{ cloneSourceNode: 'lab3' }, { sender: 'lab3', receiver: 'lab2' }],
+  [{ cloneSourceNode: 'lab3', startedAt: null }, { receiver: 'lab2' }],
+  [{ cloneSourceNode: 'lab2' }, { receiver: 'lab2' }],
+  [{ kind: 'UPDATE' }, { receiver: 'lab2' }],
+  [
+    { kind: 'TRANSFER', remoteClusterId: 'far', remoteNode: 'lab2' },
+    { sender: 'lab2', receiver: 'far / lab2' },
+  ],
+] as const)('the route of a step with %j is %j', (step, route) => {
+  expect(findRoute(createStep(step))).toEqual(route);
 });

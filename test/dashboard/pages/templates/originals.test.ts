@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { patchOriginals, reuseOriginals } from '../../../../src/dashboard/pages/templates/originals.ts';
 import { createActivity, createOriginal, createOrphan, createStep } from '../../support/rows.ts';
 
-const copying = { id: 'step-1', phase: 'CLONING', percent: 10 } as const;
+const copying = { id: 'step-1', phase: 'CLONING', percent: 10, cloneSourceNode: null } as const;
 const moving = createOriginal({ vmid: 9000 }, [
   { node: 'lab1' },
   { node: 'lab2', status: 'IN_PROGRESS', step: copying },

@@ -1,14 +1,10 @@
 import { useCallback, useMemo, useState } from 'preact/hooks';
-import { useSearchParams, useTabs } from '../../components/hooks.ts';
-import { useRenderCache } from '../../components/memo.tsx';
-import { Card, EmptyState, PageHeader } from '../../components/page.tsx';
-import { QueryResult } from '../../components/query-result.tsx';
+import { useListControls, useSearchParams } from '../../components/hooks.ts';
+import { memo } from '../../components/memo.tsx';
+import { EmptyState } from '../../components/page.tsx';
 import { FilterSelect } from '../../components/selectors.tsx';
 import { StateIcon } from '../../components/state-icon.tsx';
-import { StateTag } from '../../components/state-tag.tsx';
-import { formatCoverage, sumCoverage } from '../../live/coverage.ts';
 import type { TemplateRow } from '../../live/fragments.ts';
-import { useLiveQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { pluralize } from '../../texts/format.ts';
@@ -17,51 +13,24 @@ import {
   countChoices,
   filterNames,
   getDisplayState,
+  hasReplicas,
+  lacksCopies,
   matches,
   type Filter,
   type FilterName,
 } from './filter.ts';
 import { Matrix } from './matrix.tsx';
-import { maxOriginals, originalsQuery, type Originals } from './originals.ts';
+import { maxOriginals, type Originals } from './originals.ts';
 import { mergeOrphans } from './orphans.ts';
-import { describePlacement } from './placements.tsx';
 import { RemoveSheet, ReplicateSheet } from './replica-sheets.tsx';
-import { NoTemplates, TemplateList } from './template-list.tsx';
-import { getTemplatePath } from './template-tag.tsx';
+import { NoTemplates } from './template-list.tsx';
 import './templates.css';
 
 const noFilter: Filter = Object.fromEntries(['text', ...filterNames].map((name) => [name, undefined]));
 
-const viewLabels = { matrix: 'Matrix', list: 'List', nodes: 'By node' };
-
-/** Shows templates as a matrix, as a list or grouped by node. */
-export function TemplatesPage() {
-  const [query, change] = useSearchParams();
-  const { state, refetch } = useLiveQuery(originalsQuery);
-  const tabs = useTabs(viewLabels, 'matrix');
-  const { view } = tabs;
-  return (
-    <>
-      <PageHeader title="Templates" tabs={tabs} />
-      {view === 'list' ? (
-        <TemplateList />
-      ) : (
-        <QueryResult result={{ ...state.value, refetch }}>
-          {(originals) => <Placements originals={originals} view={view} filter={query} change={change} />}
-        </QueryResult>
-      )}
-    </>
-  );
-}
-
-interface PlacementsProps {
-  readonly originals: Originals;
-  readonly view: string;
-  readonly filter: Filter;
-  change(changed: Filter): void;
-}
-
-function Placements({ originals, view, filter, change }: PlacementsProps) {
+/** Shows the originals by node, with filters, a legend and actions for the selected rows. */
+export const TemplateMatrix = memo(function TemplateMatrix({ originals }: { originals: Originals }) {
+  const [filter, change] = useSearchParams();
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
   const [dialog, setDialog] = useState<'replicate' | 'remove'>();
   const select = useCallback((rows: readonly TemplateRow[], isSelected: boolean) => {
@@ -69,6 +38,7 @@ function Placements({ originals, view, filter, change }: PlacementsProps) {
     setSelected((before) => (isSelected ? before.union(ids) : before.difference(ids)));
   }, []);
   const merged = useMemo(() => mergeOrphans(originals.rows), [originals.rows]);
+  const hasControls = useListControls(merged.length, isFiltered(filter));
   if (originals.total === 0) return <NoTemplates />;
   const shown = merged.filter((row) => matches(row, filter));
   const chosen = shown.filter(({ id }) => selected.has(id));
@@ -76,11 +46,11 @@ function Placements({ originals, view, filter, change }: PlacementsProps) {
   const close = () => setDialog(undefined);
   return (
     <>
-      <Filters rows={merged} filter={filter} change={change} />
+      {hasControls && <Filters rows={merged} filter={filter} change={change} />}
       {originals.rows.length >= maxOriginals && originals.rows.length < originals.total && (
         <p class="notice">
-          Showing {originals.rows.length} of {originals.total} templates. Use the List view to see all of
-          them.
+          Showing {originals.rows.length} of {originals.total} templates.{' '}
+          <a href="/templates">List all templates</a>
         </p>
       )}
       {shown.length === 0 && (
@@ -93,25 +63,23 @@ function Placements({ originals, view, filter, change }: PlacementsProps) {
           }
         />
       )}
-      {view === 'matrix' ? (
-        <Matrix rows={shown} selected={selected} select={canActAs('OPERATOR') ? select : undefined} />
-      ) : (
-        <ByNode rows={shown} />
-      )}
+      <Matrix rows={shown} selected={selected} select={canActAs('OPERATOR') ? select : undefined} />
       <Legend rows={shown} />
       {chosen.length > 0 && (
         <div class="selection" role="region" aria-label={`${pluralize(chosen.length, 'template')} selected`}>
           {pluralize(chosen.length, 'template')} selected
           <div class="actions">
             {/* A removal is limited to one cluster because it is confirmed with the cluster ID. */}
-            {clusters.length === 1 && canActAs('ADMIN') && (
+            {clusters.length === 1 && canActAs('ADMIN') && chosen.some(hasReplicas) && (
               <button type="button" class="danger" onClick={() => setDialog('remove')}>
                 Remove replicas
               </button>
             )}
-            <button type="button" class="primary" onClick={() => setDialog('replicate')}>
-              Replicate
-            </button>
+            {chosen.some(lacksCopies) && (
+              <button type="button" class="primary" onClick={() => setDialog('replicate')}>
+                Replicate
+              </button>
+            )}
           </div>
         </div>
       )}
@@ -125,6 +93,10 @@ function Placements({ originals, view, filter, change }: PlacementsProps) {
       )}
     </>
   );
+});
+
+function isFiltered(filter: Filter): boolean {
+  return Boolean(filter.text) || filterNames.some((name) => filter[name]);
 }
 
 interface FiltersProps {
@@ -135,7 +107,6 @@ interface FiltersProps {
 
 /** Renders the template filters, with a match count for each option. */
 function Filters({ rows, filter, change }: FiltersProps) {
-  const isFiltered = Boolean(filter.text) || filterNames.some((name) => filter[name]);
   const clusterNames = useClusterNames();
   const renderFacet = (name: FilterName) => {
     const labels = name === 'cluster' ? clusterNames : choiceLabels[name];
@@ -165,7 +136,7 @@ function Filters({ rows, filter, change }: FiltersProps) {
         />
       </label>
       {filterNames.map(renderFacet)}
-      {isFiltered && (
+      {isFiltered(filter) && (
         <button type="button" class="plain" onClick={() => change(noFilter)}>
           Clear filters
         </button>
@@ -190,58 +161,19 @@ const filterLabels = {
   storage: 'Storage',
 } satisfies Record<FilterName, string>;
 
-function ByNode({ rows }: { rows: readonly TemplateRow[] }) {
-  const placements = rows.flatMap((row) => row.placements.map((placement) => ({ row, placement })));
-  const clusterNames = useClusterNames();
-  const renderCached = useRenderCache();
-  const describeCoverage = (group: typeof placements) =>
-    formatCoverage(sumCoverage(group.map(({ placement }) => placement)));
-  const nodes = Map.groupBy(
-    placements,
-    ({ row, placement }) => `${clusterNames[row.clusterId ?? ''] ?? row.clusterId} / ${placement.node}`,
-  );
-  return (
-    <div class="cards">
-      {[...nodes].map(([name, group]) => (
-        <Card
-          key={name}
-          title={name}
-          actions={
-            group[0]?.placement.nodeState === 'OFFLINE' ? (
-              <StateTag state="OFFLINE" />
-            ) : (
-              <small>{describeCoverage(group)}</small>
-            )
-          }
-        >
-          <ul class="lines node-templates">
-            {group.map(({ row, placement }) =>
-              renderCached(placement, row.name, () => (
-                <li key={row.id}>
-                  <StateIcon state={getDisplayState(placement)} />{' '}
-                  <a href={getTemplatePath(row)}>{row.name}</a> <small>{describePlacement(placement)}</small>
-                </li>
-              )),
-            )}
-          </ul>
-        </Card>
-      ))}
-    </div>
-  );
-}
-
 /** Explains the symbols that the rows use. */
 function Legend({ rows }: { rows: readonly TemplateRow[] }) {
   const order = Object.keys(placementLabels);
   const used = new Set(rows.flatMap(({ placements }) => placements.map(getDisplayState)));
   const legendStates = [...used].sort((a, b) => order.indexOf(a) - order.indexOf(b));
   return (
-    <ul class="legend" aria-label="Legend">
+    <ul class="legend above" aria-label="Legend">
       {legendStates.map((displayState) => (
         <li key={displayState}>
           <StateIcon state={displayState} /> {placementLabels[displayState]}
         </li>
       ))}
+      <li>Numbers are VMIDs.</li>
     </ul>
   );
 }

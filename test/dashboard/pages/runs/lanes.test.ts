@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { arrangeLanes } from '../../../../src/dashboard/pages/runs/timeline.tsx';
+import { arrangeLanes } from '../../../../src/dashboard/pages/runs/lanes.ts';
+import { createStep } from '../../support/rows.ts';
 
 const at = (seconds: number) => new Date(seconds * 1000).toISOString();
 
@@ -10,7 +11,7 @@ test('the run timeline arranges steps in one lane per node', () => {
     { targetNode: 'lab2', startedAt: at(0), finishedAt: at(50) },
     { targetNode: 'lab2', startedAt: at(50), finishedAt: at(100) },
     { targetNode: 'lab3', startedAt: null, finishedAt: null },
-  ];
+  ].map((step) => createStep({ ...step, kind: 'REMOVE' }));
   const lanes = arrangeLanes(steps, { from: 0, to: 100_000 });
   const actual = lanes.map(({ node, lines, segments }) => [
     node,
@@ -32,7 +33,20 @@ test('the run timeline arranges steps in one lane per node', () => {
 });
 
 test('the run timeline keeps every step within the displayed time range', () => {
-  const steps = [{ targetNode: 'lab1', startedAt: at(11), finishedAt: null }];
+  const steps = [createStep({ targetNode: 'lab1', startedAt: at(11) })];
   const [lane] = arrangeLanes(steps, { from: 0, to: 10_000 });
   expect(lane?.segments).toMatchObject([{ start: 100, length: 0 }]);
+});
+
+test('each copy is connected to the lane of the node that sent it', () => {
+  const steps = [
+    createStep({ targetNode: 'lab3', startedAt: at(0) }),
+    createStep({ targetNode: 'lab2', cloneSourceNode: 'lab3', startedAt: at(5) }),
+  ];
+  const lanes = arrangeLanes(steps, { from: 0, to: 10_000 });
+  expect(lanes).toMatchObject([
+    { node: 'lab1', segments: [] },
+    { node: 'lab2', segments: [{ sender: 'lab3', rise: -2.25 }] },
+    { node: 'lab3', segments: [{ sender: 'lab1', rise: 4.5 }] },
+  ]);
 });
