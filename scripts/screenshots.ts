@@ -1,56 +1,65 @@
 /**
- * `npm run -s pictures`: replicates a simulated cluster and takes the README's dashboard screenshots. Requires
+ * `npm run -s pictures`: replicates a simulated cluster and takes the documentation's dashboard screenshots. Requires
  * Chromium on the PATH or in CHROMIUM.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
-import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { z } from 'zod';
+import type { WorldInput } from '../src/simulator/world/schema.ts';
 import { openBrowser } from '../test/browser/open-browser.ts';
+
+const templates = [
+  { name: 'debian-13', node: 'pve1', size: '16G', ostype: 'l26' },
+  { name: 'rocky-10', node: 'pve4', size: '24G', ostype: 'l26' },
+  { name: 'ubuntu-24.04', node: 'pve1', size: '20G', ostype: 'l26' },
+  { name: 'windows-11', node: 'pve1', size: '40G', ostype: 'win11' },
+];
+const cluster: WorldInput['clusters'][number] = {
+  id: 'lab',
+  name: 'lab',
+  version: '9.2.11',
+  nodes: Array.from({ length: 6 }, (_, index) => ({ name: `pve${index + 1}` })),
+  storages: [{ id: 'local-lvm', type: 'lvmthin', content: ['images'], total: '500G', bandwidth: '400M' }],
+  users: [{ id: 'root@pam', password: 'pictures' }],
+  guests: templates.map(({ name, node, size, ostype }, index) => ({
+    vmid: 9000 + index,
+    name,
+    node,
+    template: true,
+    config: { ostype },
+    disks: [{ key: 'scsi0', storage: 'local-lvm', size, data: size }],
+  })),
+};
 
 const root = join(import.meta.dirname, '..');
 const folder = mkdtempSync(join(tmpdir(), 'template-hub-pictures-'));
-const clustersFile = join(folder, 'clusters.json');
-const token = randomUUID();
 const children: ChildProcess[] = [];
 const browser = await openBrowser();
 try {
-  const mirror = await start(
-    'simulator --world demo --speed 50 --write-clusters clusters.json',
-    /mirror +(\S+)/,
-  );
-  // The picture has room for one cluster.
-  const clusters = z
-    .array(z.unknown())
-    .parse(JSON.parse(readFileSync(clustersFile, 'utf8')))
-    .slice(0, 1);
-  const families = [{ name: 'debian-13', source: { image: 'debian-13', cluster: 'alpha', mirror } }];
-  writeFileSync(clustersFile, JSON.stringify({ clusters, families }));
+  writeFileSync(join(folder, 'world.json'), JSON.stringify({ clusters: [cluster] }));
+  await start('simulator --world world.json --speed 12 --write-clusters clusters.json', /mirror +(\S+)/);
   const url = await start('serve --port 0', /(http:\/\/127\.0\.0\.1:\d+)/);
 
-  const page = await browser.newPage({
-    viewport: { width: 1400, height: 620 },
-    deviceScaleFactor: 1.5,
-    extraHTTPHeaders: { authorization: `Bearer ${token}` },
-  });
-  page.setDefaultTimeout(180_000);
-  await page.goto(`${url}/templates`);
-  await page.getByText('3 of 3').nth(3).waitFor();
-  await page.getByRole('grid').getByText('latest').waitFor();
-  await page.getByRole('link', { name: 'debian-13', exact: true }).waitFor();
-  await page.getByText(/\d+ runs?\b/).waitFor({ state: 'hidden' });
-  for (const colorScheme of ['light', 'dark'] as const) {
+  const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, deviceScaleFactor: 1.5 });
+  page.setDefaultTimeout(300_000);
+  await page.goto(url);
+  await page.locator('.cell.state-PRESENT').nth(7).waitFor();
+  await page
+    .getByRole('button', { name: /Migrating from pve\d, [5-7]\d %/ })
+    .first()
+    .waitFor();
+  for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });
-    await page.reload();
-    await page.getByText('3 of 3').nth(3).waitFor();
-    await page.getByText('Online', { exact: true }).waitFor();
-    await page.getByText('Live', { exact: true }).waitFor();
     await page.screenshot({ path: join(root, 'docs', `dashboard-${colorScheme}.png`) });
   }
+  await page.goto(`${url}/runs/1`);
+  await page.locator('.page-header').getByText('Succeeded').waitFor();
+  await page
+    .getByRole('region', { name: 'Timeline' })
+    .screenshot({ path: join(root, 'docs', 'run-tree.png') });
 } finally {
   await browser.close();
   for (const child of children.toReversed()) if (child.kill('SIGTERM')) await once(child, 'exit');
@@ -61,7 +70,7 @@ try {
 async function start(command: string, pattern: RegExp): Promise<string> {
   const child = spawn(process.execPath, [join(root, 'src', 'cli', 'main.ts'), ...command.split(' ')], {
     cwd: folder,
-    env: { PATH: process.env['PATH'], API_TOKEN: token },
+    env: { PATH: process.env['PATH'] },
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   children.push(child);
