@@ -156,6 +156,7 @@ test('day two in a browser', async () => {
       await press('Save family');
     },
     checkForImage: async () => {
+      await page.getByRole('button', { name: 'Roll back latest' }).waitFor();
       // The page lags behind the new version until the rollback is confirmed, as it can on a slow connection.
       await page.route('**/graphql*', async (route) => {
         const request = route.request();
@@ -166,10 +167,7 @@ test('day two in a browser', async () => {
       await press('Check for a new image');
     },
     rollBack: async () => {
-      await page
-        .getByRole('region', { name: 'debian-13@latest' })
-        .getByRole('button', { name: 'Roll back' })
-        .click();
+      await press('Roll back latest');
       const confirm = dialog.getByRole('button', { name: /^Roll back to / });
       const preview = await confirm.innerText();
       await confirm.click();

@@ -23,7 +23,6 @@ export const graphql: initGraphQLTada<Setup> = initGraphQLTada<Setup>();
 const bigIntFields = new Set([
   'availableBytes',
   'bytes',
-  'bytesCopied',
   'bytesDone',
   'bytesTotal',
   'classBytes',
@@ -36,6 +35,7 @@ const bigIntFields = new Set([
   'replicaBytes',
   'reserveBytes',
   'spaceBytes',
+  'templateBytes',
   'totalBytes',
   'trafficBytes',
 ]);
