@@ -5,12 +5,15 @@ import type { Store } from '../../store/store.ts';
 /** The kinds of step that a title names. A run that copies also updates and removes, so the first kind present wins. */
 const titledKinds = [['REPLICA', 'TRANSFER'], ['UPDATE'], ['REMOVE']] as const;
 
-/** What the steps of one kind do in a run. Neither list has duplicates. */
+/** What the steps of one kind do in a run.  */
 export interface RunWork {
   readonly kind: ReplicationStep['kind'];
   /** The names of the originals, by VMID. */
   readonly templates: ReadonlyMap<number, string>;
+  /** The nodes in the run's own cluster. */
   readonly nodes: readonly string[];
+  /** Whether some of the steps work over a link. */
+  readonly usesLink: boolean;
 }
 
 /** Returns a title such as `windows-11 to 7 nodes`, or undefined if the run touches no replica or link copy. */
@@ -21,16 +24,17 @@ export function formatRunTitle(work: readonly RunWork[]): string | undefined {
   if (main === undefined) return undefined;
   const names = [...new Map(main.flatMap(({ templates }) => [...templates])).values()];
   const subject = names.length > 2 ? `${names.length} templates` : names.toSorted().join(' and ');
-  const targets = main.map(describeTargets).sort().join(' and ');
+  const targets = describeTargets(main);
   if (main[0]?.kind === 'UPDATE') return `Update of ${subject} on ${targets}`;
   if (main[0]?.kind === 'REMOVE') return `Removal of ${subject} from ${targets}`;
   return `${subject} to ${targets}`;
 }
 
-/** The target of a transfer stays unnamed, because the reader may have no access to that cluster. */
-function describeTargets({ kind, nodes }: RunWork): string {
-  if (kind === 'TRANSFER') return 'linked clusters';
-  return nodes.length > 1 ? `${nodes.length} nodes` : nodes.join('');
+/** The target of a link stays unnamed, because the reader may have no access to that cluster. */
+function describeTargets(work: readonly RunWork[]): string {
+  const nodes = [...new Set(work.flatMap((item) => item.nodes))];
+  const own = nodes.length > 1 ? [`${nodes.length} nodes`] : nodes;
+  return [...own, ...(work.some(({ usesLink }) => usesLink) ? ['linked clusters'] : [])].join(' and ');
 }
 
 /** Reads the titles of runs by run ID. Omits the runs that have none. */
@@ -43,7 +47,7 @@ export async function readRunTitles(store: Store, runIds: readonly number[]): Pr
       where,
       _min: { name: true, createdAt: true, sourceGeneration: true },
     }),
-    store.prisma.replicationStep.groupBy({ by: ['runId', 'kind', 'targetNode'], where }),
+    store.prisma.replicationStep.groupBy({ by: ['runId', 'kind', 'targetNode', 'remoteClusterId'], where }),
   ]);
   const originals = await store.prisma.template.findMany({
     where: {
@@ -62,11 +66,15 @@ export async function readRunTitles(store: Store, runIds: readonly number[]): Pr
   };
   const titles = new Map<number, string>();
   for (const [runId, ofRun] of Map.groupBy(sources, (source) => source.runId)) {
-    const work = [...Map.groupBy(ofRun, ({ kind }) => kind)].map(([kind, group]) => ({
-      kind,
-      templates: new Map(group.map((source) => [source.sourceVmid, findName(source)])),
-      nodes: targets.flatMap((row) => (row.runId === runId && row.kind === kind ? row.targetNode : [])),
-    }));
+    const work = [...Map.groupBy(ofRun, ({ kind }) => kind)].map(([kind, group]) => {
+      const rows = targets.filter((row) => row.runId === runId && row.kind === kind);
+      return {
+        kind,
+        templates: new Map(group.map((source) => [source.sourceVmid, findName(source)])),
+        nodes: rows.flatMap((row) => (row.remoteClusterId === null ? row.targetNode : [])),
+        usesLink: rows.some((row) => row.remoteClusterId !== null),
+      };
+    });
     const title = formatRunTitle(work);
     if (title !== undefined) titles.set(runId, title);
   }

@@ -6,14 +6,16 @@ const work = (kind: RunWork['kind'], names: string[], nodes = ['pve2']): RunWork
   kind,
   templates: new Map(names.map((name, index) => [index, name])),
   nodes,
+  usesLink: nodes.length === 0,
 });
 
 test.each<[string | undefined, RunWork[]]>([
   ['debian to pve2', [work('REMOVE', ['rocky']), work('REPLICA', ['debian'])]],
   ['debian and rocky to 2 nodes', [work('REPLICA', ['rocky', 'debian'], ['pve2', 'pve3'])]],
   ['3 templates to pve2', [work('REPLICA', ['a', 'b', 'c'])]],
-  ['debian to linked clusters and pve2', [work('REPLICA', ['debian']), work('TRANSFER', ['debian'])]],
+  ['debian to pve2 and linked clusters', [work('REPLICA', ['debian']), work('TRANSFER', ['debian'], [])]],
   ['Update of debian on pve2', [work('UPDATE', ['debian'])]],
+  ['Update of debian on linked clusters', [work('UPDATE', ['debian'], [])]],
   ['Removal of debian from pve2', [work('REMOVE', ['debian'])]],
   [undefined, [work('BUILD', ['debian'])]],
 ])('a run is titled %s', (title, done) => {

@@ -81,12 +81,11 @@ const localKinds: ReadonlySet<StepRow['kind']> = new Set(['UPDATE', 'REMOVE', 'B
  */
 export function findRoute(step: RoutedStep): { sender?: string; receiver: string } {
   const { kind, startedAt, sourceNode, cloneSourceNode, targetNode, remoteNode, remoteClusterId } = step;
-  // Nodes of two clusters can have the same name.
-  if (kind === 'TRANSFER')
-    return {
-      sender: targetNode,
-      receiver: [remoteClusterId ?? 'Other cluster', remoteNode].filter(Boolean).join(' / '),
-    };
+  // Over a link, the target node is the one in the sending cluster. Nodes of two clusters can have the same name.
+  if (kind === 'TRANSFER' || remoteClusterId !== null) {
+    const receiver = [remoteClusterId ?? 'Other cluster', remoteNode].filter(Boolean).join(' / ');
+    return kind === 'TRANSFER' ? { sender: targetNode, receiver } : { receiver };
+  }
   const sender = localKinds.has(kind) || startedAt === null ? null : (cloneSourceNode ?? sourceNode);
   return sender === null || sender === targetNode
     ? { receiver: targetNode }

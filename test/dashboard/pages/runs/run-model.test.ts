@@ -30,6 +30,7 @@ test.each([
   [{ cloneSourceNode: 'lab3', startedAt: null }, { receiver: 'lab2' }],
   [{ cloneSourceNode: 'lab2' }, { receiver: 'lab2' }],
   [{ kind: 'UPDATE' }, { receiver: 'lab2' }],
+  [{ kind: 'UPDATE', remoteClusterId: 'far', remoteNode: 'far1' }, { receiver: 'far / far1' }],
   [
     { kind: 'TRANSFER', remoteClusterId: 'far', remoteNode: 'lab2' },
     { sender: 'lab2', receiver: 'far / lab2' },
