@@ -35,7 +35,7 @@ export function canRollBack(
   const usable = versions.filter(
     ({ name, state }) => name !== channel.version && state !== 'REVOKED' && state !== 'GONE',
   );
-  if (channel.name === 'latest') return usable.length > 0;
+  if (channel.name === 'latest') return usable.some(({ state }) => state !== 'REPLICATING');
   const history = moves.filter((move) => move.channel === channel.name).toReversed();
   return findPreviousVersion(history, (version) => usable.some(({ name }) => name === version)) !== undefined;
 }

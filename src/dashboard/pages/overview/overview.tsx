@@ -3,15 +3,17 @@ import { ChangeList } from '../../components/change-line.tsx';
 import { usePageTitle } from '../../components/hooks.ts';
 import { Card } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
+import { activeRuns } from '../../live/active-runs.ts';
+import type { PlacementCount } from '../../live/coverage.ts';
 import { changeFields } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useLiveQuery, useQuery } from '../../live/queries.ts';
 import { FirstSteps } from '../clusters/first-steps.tsx';
 import { originalsQuery } from '../templates/originals.ts';
 import { TemplateMatrix } from '../templates/template-matrix.tsx';
-import { problemFields, ProblemsCard } from './problems.tsx';
+import { problemFields, ProblemsCard, type Problem } from './problems.tsx';
 import { StorageCard } from './storage.tsx';
-import { reachVerdict, type Verdict } from './verdict.ts';
+import { reachVerdict } from './verdict.ts';
 import './overview.css';
 
 const overviewDocument = graphql(
@@ -57,7 +59,7 @@ export function OverviewPage() {
         <QueryResult result={result}>
           {({ clusters, placementCounts, problems }) => (
             <>
-              <VerdictLine {...reachVerdict(placementCounts, problems)} />
+              <VerdictLine counts={placementCounts} problems={problems} />
               <ProblemsCard clusters={clusters} problems={problems} />
             </>
           )}
@@ -89,7 +91,15 @@ const answers = {
   empty: { text: 'No templates found yet', Icon: CircleEllipsis },
 };
 
-function VerdictLine({ answer, state, details }: Verdict) {
+function VerdictLine({
+  counts,
+  problems,
+}: {
+  counts: readonly PlacementCount[];
+  problems: readonly Problem[];
+}) {
+  const isRunning = activeRuns.state.value.data?.some(({ status }) => status === 'RUNNING') ?? false;
+  const { answer, state, details } = reachVerdict(counts, problems, isRunning);
   const { text, Icon } = answers[answer];
   const color = answer === 'yes' ? 'good' : state === 'OK' ? 'busy' : stateClasses[state];
   return (

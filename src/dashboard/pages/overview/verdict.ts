@@ -15,14 +15,19 @@ const severities = ['ERROR', 'WARNING', 'INFO'] as const;
 /** While one of these problems exists, even if acknowledged, the counts describe the past. */
 const staleDataCodes = new Set(['SCAN_OVERDUE', 'SCANS_BEHIND', 'DATABASE_NOT_WRITABLE']);
 
-/** Decides what the first line of the home page says. */
+/**
+ * Decides what the first line of the home page says.
+ *
+ * @param isRunning - Whether a run is executing. Planned copies also wait through a pause or quiet hours.
+ */
 export function reachVerdict(
   counts: readonly PlacementCount[],
   problems: readonly Pick<Problem, 'code' | 'severity' | 'acknowledged'>[],
+  isRunning: boolean,
 ): Verdict {
   const { cloneable, required, unknown } = sumCoverage(counts);
   const copying = sumCoverage(
-    counts.filter(({ status }) => status === 'IN_PROGRESS' || status === 'WAITING'),
+    counts.filter(({ status }) => isRunning && (status === 'IN_PROGRESS' || status === 'WAITING')),
   );
   const lacking = required - cloneable;
   const channels = problems.filter(({ code }) => code.startsWith('CHANNEL_')).length;

@@ -54,7 +54,7 @@ export function Matrix({ rows, ...rest }: MatrixProps) {
               .map((cluster) => (
                 <span key={clusterId} class="tags">
                   <ClusterTags cluster={cluster} />
-                  <small>Proxmox VE {cluster.version}</small>
+                  {cluster.version !== null && <small>Proxmox VE {cluster.version}</small>}
                 </span>
               ))}
             {canActAs('ADMIN') && group.some(hasReplicas) && <RemovalMenu clusterId={clusterId} />}

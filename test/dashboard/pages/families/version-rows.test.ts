@@ -25,6 +25,7 @@ test('a build has a row of its own until it has produced a version', () => {
 test.each([
   ['latest', 'READY', [], true],
   ['latest', 'GONE', [], false],
+  ['latest', 'REPLICATING', [], false],
   ['stable', 'READY', ['2'], false],
   ['stable', 'READY', ['2', '1'], true],
   ['stable', 'REVOKED', ['2', '1'], false],

@@ -20,5 +20,9 @@ test.each<[PlacementCount['status'][], string[], string]>([
   [['IN_PROGRESS'], ['SCAN_OVERDUE'], 'unknown'],
 ])('placements %j with the acknowledged problems %j give the answer %s', (statuses, codes, answer) => {
   const problems = codes.map((code) => ({ code, severity: 'ERROR' as const, acknowledged: true }));
-  expect(reachVerdict(statuses.map(count), problems)).toMatchObject({ answer, state: 'OK' });
+  expect(reachVerdict(statuses.map(count), problems, true)).toMatchObject({ answer, state: 'OK' });
+});
+
+test('planned copies are not on their way while no run executes', () => {
+  expect(reachVerdict([count('WAITING')], [], false).answer).toBe('no');
 });
