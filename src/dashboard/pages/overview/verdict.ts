@@ -26,8 +26,10 @@ export function reachVerdict(
   isRunning: boolean,
 ): Verdict {
   const { cloneable, required, unknown } = sumCoverage(counts);
+  // The counts can be a second older than the end of a run.
+  const isMoving = isRunning || counts.some(({ status }) => status === 'IN_PROGRESS');
   const copying = sumCoverage(
-    counts.filter(({ status }) => isRunning && (status === 'IN_PROGRESS' || status === 'WAITING')),
+    counts.filter(({ status }) => isMoving && (status === 'IN_PROGRESS' || status === 'WAITING')),
   );
   const lacking = required - cloneable;
   const channels = problems.filter(({ code }) => code.startsWith('CHANNEL_')).length;
