@@ -9,7 +9,7 @@ import { changeFields } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useLiveQuery, useQuery } from '../../live/queries.ts';
 import { FirstSteps } from '../clusters/first-steps.tsx';
-import { originalsQuery } from '../templates/originals.ts';
+import { originalsQuery, type Originals } from '../templates/originals.ts';
 import { TemplateMatrix } from '../templates/template-matrix.tsx';
 import { problemFields, ProblemsCard, type Problem } from './problems.tsx';
 import { StorageCard } from './storage.tsx';
@@ -44,8 +44,16 @@ const overviewDocument = graphql(
 /** The home page: a verdict, the problems, the matrix of templates by nodes, and then storage and recent changes. */
 export function OverviewPage() {
   usePageTitle('Overview');
-  // The matrix is asked for first, and does not wait for the problems.
-  const originals = useLiveQuery(originalsQuery);
+  const { state, refetch } = useLiveQuery(originalsQuery);
+  // The rest is asked for after the matrix's first rows, which a busy server would otherwise answer last.
+  return (
+    <QueryResult result={{ ...state.value, refetch }}>
+      {(originals) => <Overview originals={originals} />}
+    </QueryResult>
+  );
+}
+
+function Overview({ originals }: { originals: Originals }) {
   const result = useQuery(
     overviewDocument,
     {},
@@ -65,9 +73,8 @@ export function OverviewPage() {
           )}
         </QueryResult>
       </div>
-      <QueryResult result={{ ...originals.state.value, refetch: originals.refetch }}>
-        {(loaded) => <TemplateMatrix originals={loaded} />}
-      </QueryResult>
+      {/* Without templates, what to say depends on whether there is a cluster. */}
+      {(data || originals.total > 0) && <TemplateMatrix originals={originals} />}
       {data && (
         <div class="grid">
           <StorageCard />
