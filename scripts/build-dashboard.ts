@@ -15,7 +15,7 @@ const built = join(root, 'dist', 'dashboard');
 
 if (
   process.argv.includes('--force') ||
-  isStale(join(built, 'index.html.br'), [source, join(root, 'src', 'lib'), docs])
+  isStale(join(built, 'index.html.br'), [source, join(root, 'src', 'domain'), join(root, 'src', 'lib'), docs])
 ) {
   process.stderr.write('Building the dashboard...\n');
   const { build } = await import('vite');

@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import { parseSync } from 'vite';
 
-const base = ['telemetry', 'lib'];
+const base = ['domain', 'telemetry', 'lib'];
 const core = ['inventory', 'store', 'proxmox', ...base];
 const engine = ['guests', 'jobs', ...core];
 const placed = ['features/placements', ...engine];
@@ -24,7 +24,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/links': ['features/doctor', 'features/replication', ...placed],
   'features/status': ['features/families', 'features/replication', 'webhooks', ...placed],
   'features/doctor': ['features/status', 'features/replication', 'config', ...placed],
-  'features/legacy-import': ['inventory', 'config', 'store', 'lib'],
+  'features/legacy-import': ['inventory', 'config', 'store', 'domain', 'lib'],
   'features/replication': placed,
   'features/placements': engine,
   guests: ['jobs', ...core],
@@ -32,22 +32,25 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   inventory: ['store', 'proxmox', ...base],
   access: ['store', ...base],
   webhooks: ['store', ...base],
-  config: ['lib'],
-  store: ['lib'],
+  config: ['domain', 'lib'],
+  store: ['domain', 'lib'],
   proxmox: base,
   telemetry: ['lib'],
+  domain: ['lib'],
   lib: [],
+  // These files need nothing that a browser lacks.
   dashboard: [
-    'lib/channel-history.ts',
-    'lib/login-warning.ts',
-    'lib/mutation.ts',
+    'domain/channel-history.ts',
+    'domain/host-commands.ts',
+    'domain/login-warning.ts',
+    'domain/mutation.ts',
+    'domain/state-names.ts',
+    'domain/template-role.ts',
+    'domain/webhook-format.ts',
     'lib/shell.ts',
-    'lib/state-names.ts',
-    'lib/template-role.ts',
     'lib/text-decoding.ts',
-    'lib/webhook-format.ts',
   ],
-  simulator: ['lib'],
+  simulator: ['domain/account.ts', 'lib'],
 };
 
 /** Paths outside `src/` that every module except the dashboard may import. */

@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import { isProxmoxUser, formatToken, parseToken } from '../lib/account.ts';
+import { isProxmoxUser, formatToken, parseToken } from '../domain/account.ts';
+import { teacherLimitsSchema } from '../domain/teacher-limits.ts';
+import { trustRuleSchema } from '../domain/trust.ts';
 import { parseEndpoints, type Endpoint, type NodeEndpoint } from '../lib/endpoint.ts';
 import { parseFingerprint } from '../lib/fingerprint.ts';
-import { teacherLimitsSchema } from '../lib/teacher-limits.ts';
-import { trustRuleSchema } from '../lib/trust.ts';
 
 const nonEmptyString = z.string().trim().min(1, 'must not be empty');
 

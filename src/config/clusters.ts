@@ -1,9 +1,9 @@
 import { X509Certificate } from 'node:crypto';
 import { resolve } from 'node:path';
 import { z } from 'zod';
+import { includesTrustedLocation } from '../domain/trust.ts';
 import { formatEndpoint, type TlsTrust } from '../lib/endpoint.ts';
 import { findSimilar, didYouMean } from '../lib/suggestions.ts';
-import { includesTrustedLocation } from '../lib/trust.ts';
 import {
   clusterEntryKeys,
   clusterEntrySchema,

@@ -1,6 +1,6 @@
+import type { TeacherLimits } from '../domain/teacher-limits.ts';
+import type { TrustRule } from '../domain/trust.ts';
 import type { NodeEndpoint, TlsTrust } from '../lib/endpoint.ts';
-import type { TeacherLimits } from '../lib/teacher-limits.ts';
-import type { TrustRule } from '../lib/trust.ts';
 import type { OidcConfig } from './oidc.ts';
 import type { Secret } from './secret.ts';
 

@@ -1,8 +1,8 @@
 import { basename, dirname, resolve } from 'node:path';
 import { z } from 'zod';
-import { aliasClashAdvice, findAliasClash, type AliasedFamily } from '../lib/alias-scope.ts';
+import { aliasClashAdvice, findAliasClash, type AliasedFamily } from '../domain/alias-scope.ts';
+import { findMissingTrust } from '../domain/trust.ts';
 import { didYouMean } from '../lib/suggestions.ts';
-import { findMissingTrust } from '../lib/trust.ts';
 import { readSection } from './clusters-file.ts';
 import type { ClusterConfig } from './config.ts';
 import { toConfigIssues, type ConfigIssue } from './errors.ts';

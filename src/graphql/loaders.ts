@@ -17,6 +17,7 @@ import type {
   TemplateChange,
   VersionClone,
 } from '../../prisma/generated/sqlite/client.ts';
+import type { Problem } from '../domain/problem.ts';
 import {
   findIncompleteGuests,
   readDeployedStates,
@@ -59,7 +60,6 @@ import {
   listSourceConditions,
 } from '../inventory/lineage/relatives.ts';
 import type { Clock } from '../lib/clock.ts';
-import type { Problem } from '../lib/problem.ts';
 import type { Store } from '../store/store.ts';
 import { measureRow, type Budget } from './execution/budget.ts';
 import { getDelegate } from './reads/conditions.ts';

@@ -1,6 +1,8 @@
 import type { z } from 'zod';
 import { canManage, hasRole, isHubAdmin, type Caller } from '../access/caller.ts';
 import type { TokenService } from '../access/token-service.ts';
+import { includesTrustedLocation } from '../domain/trust.ts';
+import { describeUnknownCluster } from '../domain/unknown-cluster.ts';
 import type { BuildService } from '../features/builds/index.ts';
 import {
   createClassSchema,
@@ -18,8 +20,6 @@ import type { Replicator } from '../features/replication/index.ts';
 import { requireProblem, type ProblemService } from '../features/status/index.ts';
 import { getRun, JobError } from '../jobs/index.ts';
 import type { Clock } from '../lib/clock.ts';
-import { describeUnknownCluster } from '../lib/suggestions.ts';
-import { includesTrustedLocation } from '../lib/trust.ts';
 import { explainUnknownCluster, readTrustRule } from '../store/clusters.ts';
 import type { Store } from '../store/store.ts';
 import type { WebhookService } from '../webhooks/service.ts';

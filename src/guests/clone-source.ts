@@ -1,3 +1,4 @@
+import { getAccountUser } from '../domain/account.ts';
 import { fingerprintGeneration, isReopenedSince } from '../inventory/lineage/generation.ts';
 import { markDescription, parseMarker, type Marker, type MarkerKind } from '../inventory/lineage/marker.ts';
 import { signMarker } from '../inventory/proof/signature.ts';
@@ -12,7 +13,6 @@ import {
 } from '../inventory/settings.ts';
 import { fromRowKind } from '../inventory/template-rows.ts';
 import { StepFailure, type StepContext, type StepKind, type StepRow } from '../jobs/index.ts';
-import { getAccountUser } from '../lib/account.ts';
 import type { Vault } from '../lib/vault.ts';
 import type { GuestConfig } from '../proxmox/endpoints/guest-config.ts';
 import { listNodeTasks, type TaskStatus } from '../proxmox/endpoints/tasks.ts';

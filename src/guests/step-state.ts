@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { vmidSchema } from '../domain/vmid.ts';
 import {
   adviceSchema,
   rollbackStateSchema,
@@ -6,7 +7,6 @@ import {
   type StepPhase,
   type StepRow,
 } from '../jobs/index.ts';
-import { vmidSchema } from '../lib/vmid.ts';
 
 const vmidRangeSchema = z.object({ first: vmidSchema, last: vmidSchema });
 

@@ -1,6 +1,6 @@
 /** Decides which VMID a new guest gets. Other tools store VMIDs, so a stale one must not select another image. */
 import { z } from 'zod';
-import type { VmidRange } from '../lib/vmid.ts';
+import type { VmidRange } from '../domain/vmid.ts';
 import type { Database } from '../store/database.ts';
 
 /**

@@ -1,5 +1,5 @@
 import type { Integrity, IntegrityCode } from '../../prisma/generated/sqlite/enums.ts';
-import { isTrusted } from '../lib/trust.ts';
+import { isTrusted } from '../domain/trust.ts';
 import { checkDrift, type DriftRow } from './drift.ts';
 import type { Lineage } from './lineage/lineage.ts';
 import { findLinkedOriginal, toLinkCopy } from './link-originals.ts';

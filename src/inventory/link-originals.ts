@@ -3,8 +3,8 @@
  * has read with the other cluster's rows.
  */
 import { z } from 'zod';
-import { mapName } from '../lib/name-map.ts';
-import { getTemplateRole } from '../lib/template-role.ts';
+import { mapName } from '../domain/name-map.ts';
+import { getTemplateRole } from '../domain/template-role.ts';
 import type { Database } from '../store/database.ts';
 import { isReopenedSince, type CopyTimes } from './lineage/generation.ts';
 import { isSuccessor, type FamilyLookup, type RemoteOrigin } from './lineage/lineage.ts';

@@ -1,7 +1,7 @@
 import type { Template } from '../../prisma/generated/sqlite/client.ts';
+import type { Reason } from '../domain/reason.ts';
+import type { TrustRule } from '../domain/trust.ts';
 import { HubError, describeError } from '../lib/hub-error.ts';
-import type { Reason } from '../lib/reason.ts';
-import type { TrustRule } from '../lib/trust.ts';
 import type { GuestKind } from '../proxmox/guests/address.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
 import type { HostRequirements } from '../proxmox/guests/host-requirements.ts';

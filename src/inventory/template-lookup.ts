@@ -1,6 +1,6 @@
 /** Lookups that tell clients which template to clone. They return only templates that are safe to clone. */
 import type { Prisma, Template } from '../../prisma/generated/sqlite/client.ts';
-import { whereActsAsOriginal, whereReplica } from '../lib/template-role.ts';
+import { whereActsAsOriginal, whereReplica } from '../domain/template-role.ts';
 import { whereListed } from '../store/clusters.ts';
 import type { Database } from '../store/database.ts';
 import { findCloneRefusal, readRevocations } from './cloneable.ts';

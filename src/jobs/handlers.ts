@@ -1,5 +1,5 @@
+import type { Reason } from '../domain/reason.ts';
 import type { Clock, Random } from '../lib/clock.ts';
-import type { Reason } from '../lib/reason.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import type { Database } from '../store/database.ts';
 import type { Store } from '../store/store.ts';

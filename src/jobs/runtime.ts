@@ -1,9 +1,9 @@
+import { describeUnknownCluster } from '../domain/unknown-cluster.ts';
 import { createTemplateCache, type TemplateCache } from '../inventory/scan/cache.ts';
 import type { Backoff } from '../lib/backoff.ts';
 import type { Clock, Random } from '../lib/clock.ts';
 import { createWakeSignal, type WakeSignal } from '../lib/concurrency.ts';
 import type { Log } from '../lib/log.ts';
-import { describeUnknownCluster } from '../lib/suggestions.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import type { Store } from '../store/store.ts';
 import { JobError } from './errors.ts';

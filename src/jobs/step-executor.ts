@@ -1,5 +1,5 @@
+import { formatCause } from '../domain/reason.ts';
 import { computeBackoff } from '../lib/backoff.ts';
-import { formatCause } from '../lib/reason.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { getRetryAfterMs, isProxmoxError, ProxmoxError } from '../proxmox/errors.ts';
 import { Attempt } from './attempt.ts';

@@ -1,5 +1,5 @@
+import type { Reason } from '../domain/reason.ts';
 import { HubError } from '../lib/hub-error.ts';
-import type { Reason } from '../lib/reason.ts';
 import { findCause } from '../proxmox/error-classification.ts';
 import { ProxmoxError, type FailureClass, type ProxmoxErrorCode } from '../proxmox/errors.ts';
 import type { StepRow } from './rows.ts';

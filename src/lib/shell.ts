@@ -20,32 +20,3 @@ export function wrapShell(command: string, width: number): string[] {
   }
   return [...lines, line];
 }
-
-/** Marks a command that works only on one Proxmox node. */
-export function onNode(node: string, command: string): string {
-  return `${command} # as root on ${quoteShell(node)}`;
-}
-
-/** Marks a Proxmox command for a cluster other than the one that is reported on. */
-export function inCluster(clusterId: string, command: string): string {
-  return `${command} # as root on any node of cluster ${clusterId}`;
-}
-
-/**
- * Groups consecutive commands under a heading that says where they run: where their mark says, on any node if they
- * are Proxmox tools, and otherwise on Template Hub's host.
- */
-export function groupByHost(commands: readonly string[]): { heading: string; lines: string[] }[] {
-  const groups: ReturnType<typeof groupByHost> = [];
-  for (const command of commands) {
-    const [, line = command, node, nodes] =
-      /^(.*) # as root on (?:([\w.-]+)|([\w. -]+))$/.exec(command) ?? [];
-    const unmarked = command.startsWith('pve') ? 'any Proxmox node of the cluster' : undefined;
-    const host = node ? `Proxmox node ${node}` : (nodes ?? unmarked);
-    const heading = host ? `Run as root on ${host}:` : 'Run on the Template Hub host:';
-    const last = groups.at(-1);
-    if (last?.heading === heading) last.lines.push(line);
-    else groups.push({ heading, lines: [line] });
-  }
-  return groups;
-}

@@ -41,11 +41,6 @@ function at(row: readonly number[], index: number): number {
   return row[index] ?? Infinity;
 }
 
-/** Formats an unknown-cluster error with suggestions. Pass only the clusters that the caller may see. */
-export function describeUnknownCluster(clusterId: string, candidates: readonly string[]): string {
-  return `Unknown cluster "${clusterId}"${suggestAlternatives(clusterId, candidates)}`;
-}
-
 /** Returns a message suffix that suggests the closest candidate or lists all candidates. */
 export function suggestAlternatives(input: string, candidates: readonly string[]): string {
   return (

@@ -1,4 +1,4 @@
-import { formatTokenId, parseToken } from '../lib/account.ts';
+import { formatTokenId, parseToken } from '../domain/account.ts';
 import type { Clock, Random } from '../lib/clock.ts';
 import { createLimiter, type Limiter } from '../lib/concurrency.ts';
 import { HubError } from '../lib/hub-error.ts';

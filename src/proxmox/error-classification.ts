@@ -1,4 +1,4 @@
-import type { Cause } from '../lib/reason.ts';
+import type { Cause } from '../domain/reason.ts';
 import type { FailureClass, ProxmoxErrorCode, Retryable } from './errors.ts';
 import type { HttpMethod, TransportPhase } from './http/transport.ts';
 import { findFailureReason, isSpecificReason } from './tasks/failure-reason.ts';

@@ -1,5 +1,5 @@
+import { reloadHint } from '../domain/reload.ts';
 import { HubError } from '../lib/hub-error.ts';
-import { reloadHint } from '../lib/reload.ts';
 import { toSingleLine } from '../telemetry/printable.ts';
 import type { HttpMethod } from './http/transport.ts';
 

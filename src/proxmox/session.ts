@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { formatToken, parseToken } from '../lib/account.ts';
+import { formatToken, parseToken } from '../domain/account.ts';
 import { computeBackoff, type Backoff } from '../lib/backoff.ts';
 import { isInFuture, type Clock } from '../lib/clock.ts';
 import { abortable } from '../lib/concurrency.ts';

@@ -1,5 +1,5 @@
+import { describeUnknownCluster } from '../domain/unknown-cluster.ts';
 import { systemClock, type Random } from '../lib/clock.ts';
-import { describeUnknownCluster } from '../lib/suggestions.ts';
 import { accessHandlers } from './api/access.ts';
 import type { Handlers } from './api/call.ts';
 import { clusterHandlers, mappingHandlers } from './api/cluster.ts';

@@ -1,5 +1,5 @@
 import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
-import { whereActsAsOriginal } from '../lib/template-role.ts';
+import { whereActsAsOriginal } from '../domain/template-role.ts';
 import type { Table } from './tables.ts';
 
 /** The clusters and global resources that a caller may access. */

@@ -1,7 +1,7 @@
 import { sqltag as sql, type Sql } from '@prisma/client/runtime/client';
+import { trustRuleSchema, type TrustRule } from '../domain/trust.ts';
+import { describeUnknownCluster } from '../domain/unknown-cluster.ts';
 import { listEndpointAliases, type ClusterEndpoints } from '../lib/endpoint.ts';
-import { describeUnknownCluster } from '../lib/suggestions.ts';
-import { trustRuleSchema, type TrustRule } from '../lib/trust.ts';
 import type { Database } from './database.ts';
 import { isUniqueViolation } from './errors.ts';
 import type { Store } from './store.ts';

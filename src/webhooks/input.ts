@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { ChangeKind, HubEventKind, WebhookFormat } from '../../prisma/generated/sqlite/enums.ts';
+import { detectWebhookFormat } from '../domain/webhook-format.ts';
 import { maxLength, parseInput } from '../lib/validation.ts';
-import { detectWebhookFormat } from '../lib/webhook-format.ts';
 import { WebhookError } from './errors.ts';
 
 const minSecretLength = 16;

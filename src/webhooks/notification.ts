@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { HubEvent, TemplateChange } from '../../prisma/generated/sqlite/client.ts';
 import type { ChangeKind, HubEventKind, WebhookFormat } from '../../prisma/generated/sqlite/enums.ts';
-import { groupByHost } from '../lib/shell.ts';
+import { groupByHost } from '../domain/host-commands.ts';
 import { toSingleLine } from '../telemetry/printable.ts';
 
 /** A human-readable description of a change or event. */

@@ -1,5 +1,5 @@
 import type { Webhook } from '../../prisma/generated/sqlite/client.ts';
-import { detectWebhookFormat } from '../lib/webhook-format.ts';
+import { detectWebhookFormat } from '../domain/webhook-format.ts';
 import { explainUnknownCluster } from '../store/clusters.ts';
 import type { Database } from '../store/database.ts';
 import {

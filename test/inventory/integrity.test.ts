@@ -1,10 +1,10 @@
 import { assert, expect, test } from 'vitest';
+import type { TrustRule } from '../../src/domain/trust.ts';
 import { toDriftColumns } from '../../src/inventory/drift.ts';
 import { assessIntegrity, type IntegrityRow } from '../../src/inventory/integrity.ts';
 import type { Lineage } from '../../src/inventory/lineage/lineage.ts';
 import type { ObservedTemplate } from '../../src/inventory/observation.ts';
 import { digestSettings, readSettings, writeBaselineNote } from '../../src/inventory/settings.ts';
-import type { TrustRule } from '../../src/lib/trust.ts';
 import { observe, template } from '../features/replication/plan/support/observed.ts';
 
 type Config = Record<string, string>;

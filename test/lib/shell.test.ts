@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { groupByHost, inCluster, onNode, quoteShell, wrapShell } from '../../src/lib/shell.ts';
+import { quoteShell, wrapShell } from '../../src/lib/shell.ts';
 
 test('a plain word stays unquoted', () => {
   expect(quoteShell('local:100/vm-100-disk-0.qcow2')).toBe('local:100/vm-100-disk-0.qcow2');
@@ -21,15 +21,4 @@ test.each([
   ['a || b', ['a \\', '  || b']],
 ])('wrapShell continues the lines of %s', (command, lines) => {
   expect(wrapShell(command, 16)).toEqual(lines);
-});
-
-test('commands are grouped by where they run, in their order', () => {
-  const forged = `template-hub x ${quoteShell(' # as root on pve9')}`;
-  const commands = [onNode('pve2', 'pvesm a'), 'pveum b', 'pvesm c', inCluster('edge', 'pveum d'), forged];
-  expect(groupByHost(commands)).toEqual([
-    { heading: expect.stringContaining('pve2'), lines: ['pvesm a'] },
-    { heading: expect.stringContaining('any Proxmox node'), lines: ['pveum b', 'pvesm c'] },
-    { heading: expect.stringContaining('edge'), lines: ['pveum d'] },
-    { heading: expect.stringContaining('Template Hub'), lines: [forged] },
-  ]);
 });

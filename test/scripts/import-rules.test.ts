@@ -21,6 +21,7 @@ test.each([
   ['features/links/a.ts', '../classes/index.ts', 'NOT_ALLOWED'],
   ['features/classes/a.ts', '../../dashboard/main.tsx', 'NOT_ALLOWED'],
   ['dashboard/a.tsx', '../lib/clock.ts', 'NOT_ALLOWED'],
+  ['lib/a.ts', '../domain/problem.ts', 'NOT_ALLOWED'],
   ['dashboard/a.tsx', '../../prisma/generated/sqlite/client.ts', 'NOT_ALLOWED'],
   ['simulator/a.ts', '../proxmox/client.ts', 'NOT_ALLOWED'],
   ['cli/a.ts', '../simulator/simulator.ts', 'NOT_ALLOWED'],

@@ -2,7 +2,7 @@ import { initGraphQLTada, type VariablesOf } from 'gql.tada';
 import type { Introspection } from '../generated/introspection.ts';
 
 export type { ResultOf, VariablesOf } from 'gql.tada';
-export { mutation } from '../../lib/mutation.ts';
+export { mutation } from '../../domain/mutation.ts';
 
 /** The type of a mutation's `$input` variable. */
 export type InputOf<Document> = VariablesOf<Document> extends { input: infer Input } ? Input : never;

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import type { Config } from '../../config/config.ts';
+import type { Problem } from '../../domain/problem.ts';
 import {
   applyAcknowledgements,
   checkHosts,
@@ -18,7 +19,6 @@ import { familySchema } from '../../features/families/index.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from '../../features/placements/index.ts';
 import type { StoreReader } from '../../inventory/proof/verification.ts';
 import { describeWorldReadable } from '../../lib/file-permissions.ts';
-import type { Problem } from '../../lib/problem.ts';
 import { quoteShell } from '../../lib/shell.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { DatabaseError } from '../../store/errors.ts';

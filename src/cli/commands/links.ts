@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { inCluster } from '../../lib/shell.ts';
+import { inCluster } from '../../domain/host-commands.ts';
 import { mutate, type ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql, mutation, type ResultOf } from '../api/graphql.ts';

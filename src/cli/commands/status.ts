@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { loadStoreConfig } from '../../config/loader.ts';
-import { computeOverallState } from '../../lib/problem.ts';
+import { computeOverallState } from '../../domain/problem.ts';
 import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
 import { graphql, type ResultOf } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';

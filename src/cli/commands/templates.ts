@@ -1,6 +1,6 @@
 import { InvalidArgumentError, type Command } from 'commander';
+import { getTemplateRole } from '../../domain/template-role.ts';
 import { compareStrings } from '../../lib/compare.ts';
-import { getTemplateRole } from '../../lib/template-role.ts';
 import { collectPages, type ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ClusterOptions } from '../api/connection.ts';
 import { graphql, type ResultOf, type VariablesOf } from '../api/graphql.ts';

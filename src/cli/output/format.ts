@@ -1,6 +1,6 @@
 import { filesize } from 'filesize';
 import prettyMs from 'pretty-ms';
-import { nameState } from '../../lib/state-names.ts';
+import { nameState } from '../../domain/state-names.ts';
 import { styled, type Text } from './text.ts';
 
 /** Formats a count with its noun: `1 step`, `2 steps`. */

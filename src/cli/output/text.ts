@@ -1,7 +1,7 @@
 import { styleText } from 'node:util';
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
-import { groupByHost } from '../../lib/shell.ts';
+import { groupByHost } from '../../domain/host-commands.ts';
 import { toPrintable, toSingleLine } from '../../telemetry/printable.ts';
 import type { TextOutput } from '../context.ts';
 

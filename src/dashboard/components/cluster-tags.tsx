@@ -1,4 +1,4 @@
-import { nameRefusal, nameState } from '../../lib/state-names.ts';
+import { nameRefusal, nameState } from '../../domain/state-names.ts';
 import type { ClusterRow } from '../live/fragments.ts';
 import { StateTag } from './state-tag.tsx';
 import { Age } from './time.tsx';

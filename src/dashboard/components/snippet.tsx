@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { groupByHost } from '../../lib/shell.ts';
+import { groupByHost } from '../../domain/host-commands.ts';
 
 /** Renders preformatted text with a Copy button. */
 export function Snippet({ text, label }: { text: string; label?: string }) {

@@ -1,4 +1,4 @@
-import { nameState } from '../../lib/state-names.ts';
+import { nameState } from '../../domain/state-names.ts';
 
 /** The color class of each state. Other states are neutral. */
 const colors: Readonly<Record<string, readonly string[]>> = {

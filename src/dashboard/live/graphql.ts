@@ -2,7 +2,7 @@ import { initGraphQLTada } from 'gql.tada';
 import type { Introspection } from '../generated/introspection.ts';
 
 export type { FragmentOf, ResultOf, VariablesOf } from 'gql.tada';
-export { mutation } from '../../lib/mutation.ts';
+export { mutation } from '../../domain/mutation.ts';
 
 /** Parses a GraphQL document and infers its variable and result types from the schema. */
 export const graphql = initGraphQLTada<{

@@ -1,4 +1,4 @@
-import { stateNames } from '../../lib/state-names.ts';
+import { stateNames } from '../../domain/state-names.ts';
 import type { ChangeKind, RunRow } from '../live/fragments.ts';
 import { formatNumber, pluralize } from './format.ts';
 

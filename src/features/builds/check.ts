@@ -1,8 +1,8 @@
 /** Determines what a build of a family would do now. Both BUILD runs and `checkFamilySource` use this. */
+import type { Problem } from '../../domain/problem.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { listProvenance } from '../../inventory/proof/provenance.ts';
 import { getCluster, type Lease } from '../../jobs/index.ts';
-import type { Problem } from '../../lib/problem.ts';
 import { reportOn } from '../doctor/index.ts';
 import {
   createRecipe,

@@ -1,10 +1,11 @@
 /** Checks whether a cluster can build a family's image, without changing anything. */
+import { onNode } from '../../domain/host-commands.ts';
+import type { Problem } from '../../domain/problem.ts';
 import { readClusterFacts } from '../../inventory/cluster-facts.ts';
 import { toRegularName } from '../../inventory/lineage/incomplete-name.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
 import { countGuests, readSizes } from '../../inventory/storage-sizes.ts';
-import type { Problem } from '../../lib/problem.ts';
-import { onNode, quoteShell } from '../../lib/shell.ts';
+import { quoteShell } from '../../lib/shell.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listPools, readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { getNodeVersion } from '../../proxmox/endpoints/nodes.ts';

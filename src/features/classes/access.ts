@@ -1,5 +1,5 @@
 /** Decides who gets which ACL entry on the guests of a class. */
-import { getAccountUser } from '../../lib/account.ts';
+import { getAccountUser } from '../../domain/account.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import {
   listAcl,

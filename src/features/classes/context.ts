@@ -1,8 +1,8 @@
+import type { TeacherLimits } from '../../domain/teacher-limits.ts';
+import { describeUnknownCluster } from '../../domain/unknown-cluster.ts';
 import type { ClusterScanned } from '../../jobs/index.ts';
 import type { Clock, Random } from '../../lib/clock.ts';
 import type { Log } from '../../lib/log.ts';
-import { describeUnknownCluster } from '../../lib/suggestions.ts';
-import type { TeacherLimits } from '../../lib/teacher-limits.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { isProxmoxError, type ProxmoxErrorCode } from '../../proxmox/errors.ts';
 import { computeRetryDelay, withRetries } from '../../proxmox/http/retry.ts';

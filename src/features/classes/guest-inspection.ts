@@ -1,3 +1,4 @@
+import type { Reason } from '../../domain/reason.ts';
 import {
   checkRemoval,
   checkRepurposed,
@@ -8,7 +9,6 @@ import {
   type PresentGuest,
 } from '../../guests/index.ts';
 import { isMarkedFor, type MarkedClass } from '../../inventory/lineage/marker.ts';
-import type { Reason } from '../../lib/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 

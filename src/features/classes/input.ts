@@ -1,6 +1,6 @@
 import { z } from 'zod';
+import { vmidSchema } from '../../domain/vmid.ts';
 import { maxLength, parseInput } from '../../lib/validation.ts';
-import { vmidSchema } from '../../lib/vmid.ts';
 import { toSingleLine } from '../../telemetry/printable.ts';
 import { ClassError } from './errors.ts';
 import { validateNamePattern } from './plan/names.ts';

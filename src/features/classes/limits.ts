@@ -1,5 +1,5 @@
 /** Enforces a cluster's limits on the requests of teachers. Other roles have no limits. */
-import { defaultTeacherLimits, type TeacherLimits } from '../../lib/teacher-limits.ts';
+import { defaultTeacherLimits, type TeacherLimits } from '../../domain/teacher-limits.ts';
 import type { Database } from '../../store/database.ts';
 import type { ClassContext } from './context.ts';
 import { ClassError } from './errors.ts';

@@ -1,9 +1,9 @@
+import { getTemplateRole, whereReplica } from '../../domain/template-role.ts';
 import { selectSubstitutes } from '../../guests/index.ts';
 import { findCloneRefusal, readRevocations } from '../../inventory/cloneable.ts';
 import { fingerprintGeneration, isCopiedDisk, isReopenedSince } from '../../inventory/lineage/generation.ts';
 import { readSettings } from '../../inventory/settings.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
-import { getTemplateRole, whereReplica } from '../../lib/template-role.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getGuestConfig, hasCloneFeature } from '../../proxmox/endpoints/guest-config.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';

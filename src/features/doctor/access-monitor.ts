@@ -1,6 +1,6 @@
 /** Runs the doctor's access check for the readiness monitor. */
+import { whereActsAsOriginal, whereReplica } from '../../domain/template-role.ts';
 import { digest } from '../../lib/digest.ts';
-import { whereActsAsOriginal, whereReplica } from '../../lib/template-role.ts';
 import { getPermissions } from '../../proxmox/endpoints/access.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { readGuestAccess } from '../../proxmox/guest-access.ts';

@@ -1,9 +1,9 @@
 import type { ClusterConfig } from '../../config/config.ts';
+import { isTrusted, type TrustRule } from '../../domain/trust.ts';
 import { defaultVmidRange } from '../../guests/index.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { previewProof, type StoreReader } from '../../inventory/proof/verification.ts';
 import { describeError } from '../../lib/hub-error.ts';
-import { isTrusted, type TrustRule } from '../../lib/trust.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { findMissingGuestPrivileges } from '../../proxmox/endpoints/access.ts';
 import { getClusterStatus, type ClusterStatus } from '../../proxmox/endpoints/cluster.ts';

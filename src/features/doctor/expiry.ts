@@ -1,5 +1,5 @@
 import type { ClusterConfig } from '../../config/config.ts';
-import { parseTokenId } from '../../lib/account.ts';
+import { parseTokenId } from '../../domain/account.ts';
 import { listEndpoints } from '../../lib/endpoint.ts';
 import { getTokenExpiry } from '../../proxmox/endpoints/access.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';

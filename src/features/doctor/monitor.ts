@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Cause } from '../../lib/reason.ts';
+import type { Cause } from '../../domain/reason.ts';
 import { getPermissions } from '../../proxmox/endpoints/access.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { findNodeExclusion, type ReplicationPolicy } from '../placements/index.ts';

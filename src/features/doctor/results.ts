@@ -1,4 +1,4 @@
-import { createProblem, type Problem } from '../../lib/problem.ts';
+import { createProblem, type Problem } from '../../domain/problem.ts';
 
 /** A problem that a check found, or a line that says what was checked. */
 export type CheckResult = Problem | { severity: 'OK'; subject: string; message: string; remedy: null };

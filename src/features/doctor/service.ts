@@ -1,7 +1,7 @@
 import type { ClusterConfig } from '../../config/config.ts';
+import { describeUnknownCluster } from '../../domain/unknown-cluster.ts';
 import type { DuplicateClusterGuard } from '../../inventory/duplicate-clusters.ts';
 import { JobError } from '../../jobs/index.ts';
-import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import type { Store } from '../../store/store.ts';
 import type { ReplicationPolicy } from '../placements/index.ts';
 import { listProblems } from '../status/index.ts';

@@ -1,6 +1,6 @@
-import { aliasClashAdvice, findAliasClash } from '../../lib/alias-scope.ts';
-import { describeUnknownCluster } from '../../lib/suggestions.ts';
-import { findMissingTrust } from '../../lib/trust.ts';
+import { aliasClashAdvice, findAliasClash } from '../../domain/alias-scope.ts';
+import { findMissingTrust } from '../../domain/trust.ts';
+import { describeUnknownCluster } from '../../domain/unknown-cluster.ts';
 import type { Database } from '../../store/database.ts';
 import { markDiscarded } from '../placements/index.ts';
 import { FamilyError } from './errors.ts';

@@ -1,4 +1,4 @@
-import { listHomeClusters } from '../../lib/alias-scope.ts';
+import { listHomeClusters } from '../../domain/alias-scope.ts';
 import type { Store } from '../../store/store.ts';
 import {
   aliasRulesSchema,

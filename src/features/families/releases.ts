@@ -1,4 +1,4 @@
-import { findPreviousVersion } from '../../lib/channel-history.ts';
+import { findPreviousVersion } from '../../domain/channel-history.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { readDatabaseId } from '../../store/database-id.ts';
 import type { Database } from '../../store/database.ts';

@@ -13,9 +13,9 @@ import type {
   Integrity,
   Prisma,
 } from '../../../prisma/generated/sqlite/client.ts';
+import { whereActsAsOriginal, whereReplica } from '../../domain/template-role.ts';
 import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
 import { didYouMean } from '../../lib/suggestions.ts';
-import { whereActsAsOriginal, whereReplica } from '../../lib/template-role.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../store/database.ts';
 import { FamilyError } from './errors.ts';

@@ -1,8 +1,8 @@
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import { whereReplica } from '../../domain/template-role.ts';
 import { findCloneRefusal, readRevocations } from '../../inventory/cloneable.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
 import { findTemplatesByName } from '../../inventory/template-lookup.ts';
-import { whereReplica } from '../../lib/template-role.ts';
 import { whereListed } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';

@@ -1,6 +1,6 @@
 import type { FamilyVersion } from '../../../prisma/generated/sqlite/client.ts';
+import { getTemplateRole, whereActsAsOriginal } from '../../domain/template-role.ts';
 import { changeRevocation, getBuildKey, readRevokedBuilds } from '../../inventory/revocations.ts';
-import { getTemplateRole, whereActsAsOriginal } from '../../lib/template-role.ts';
 import type { Database } from '../../store/database.ts';
 import { parseVersionBuilds } from './plan/claims.ts';
 import type { DesiredFamily } from './plan/desired-state.ts';

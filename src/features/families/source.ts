@@ -2,13 +2,13 @@
 import { isAbsolute } from 'node:path';
 import { unescape } from 'node:querystring';
 import { z } from 'zod';
+import { vmidRangeSchema } from '../../domain/vmid.ts';
 import { isLoopbackAddress } from '../../lib/address-rule.ts';
 import { parseCloudConfig } from '../../lib/cloud-config.ts';
 import { parseCron } from '../../lib/cron.ts';
 import { suggestAlternatives } from '../../lib/suggestions.ts';
 import { parseUnambiguousUrl } from '../../lib/url-redaction.ts';
 import { maxLength } from '../../lib/validation.ts';
-import { vmidRangeSchema } from '../../lib/vmid.ts';
 import { imagePresetNames, imagePresets } from './presets.ts';
 
 /** Returns the disk format that a file name implies. Cloud images named `.img`, such as Ubuntu's, are qcow2. */

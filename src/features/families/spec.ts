@@ -1,7 +1,7 @@
 import { RE2JS, RE2JSSyntaxException } from 're2js';
 import { z } from 'zod';
+import { vmidSchema } from '../../domain/vmid.ts';
 import { maxLength } from '../../lib/validation.ts';
-import { vmidSchema } from '../../lib/vmid.ts';
 import { channelName, expandAlias, listAliases, sanitizeGuestName } from '../placements/index.ts';
 import { findFatalSettings } from './customization.ts';
 import { isVersionOrder } from './plan/versions.ts';

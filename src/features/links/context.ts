@@ -1,3 +1,4 @@
+import { describeUnknownCluster } from '../../domain/unknown-cluster.ts';
 import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { proveObservation } from '../../inventory/proof/verification.ts';
@@ -8,7 +9,6 @@ import { JobError, type JobLogger } from '../../jobs/index.ts';
 import type { Clock, Random } from '../../lib/clock.ts';
 import { createLimiter, type Limiter } from '../../lib/concurrency.ts';
 import type { NodeEndpoint } from '../../lib/endpoint.ts';
-import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Store } from '../../store/store.ts';
 import type { ReplicationPolicy } from '../placements/index.ts';

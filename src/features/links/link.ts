@@ -1,6 +1,6 @@
 import { z } from 'zod';
+import { mapName } from '../../domain/name-map.ts';
 import type { NodeEndpoint } from '../../lib/endpoint.ts';
-import { mapName } from '../../lib/name-map.ts';
 import { maxLength } from '../../lib/validation.ts';
 import type { NetworkDevice } from '../../proxmox/guests/host-requirements.ts';
 import { replicationPolicySchema } from '../placements/index.ts';

@@ -1,3 +1,4 @@
+import { mapName } from '../../domain/name-map.ts';
 import {
   lacksGuestPrivilege,
   defaultVmidRange,
@@ -17,7 +18,6 @@ import { assumeSmallestSizes, readSizes } from '../../inventory/storage-sizes.ts
 import { finalPhases } from '../../jobs/index.ts';
 import type { NodeEndpoint } from '../../lib/endpoint.ts';
 import { describeError } from '../../lib/hub-error.ts';
-import { mapName } from '../../lib/name-map.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getPermissions, readAccountAccess, type Permissions } from '../../proxmox/endpoints/access.ts';
 import { getClusterStatus } from '../../proxmox/endpoints/cluster.ts';

@@ -1,6 +1,6 @@
+import { describeUnknownCluster } from '../../domain/unknown-cluster.ts';
 import { JobError } from '../../jobs/index.ts';
 import { HubError } from '../../lib/hub-error.ts';
-import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import type { Database } from '../../store/database.ts';
 import type { LinkContext } from './context.ts';
 import { linkRulesSchema, type Link } from './link.ts';

@@ -1,7 +1,7 @@
 /** Decides which aliases apply in a cluster, which replicas they need, and what they serve on each node. */
+import type { Reason } from '../../domain/reason.ts';
 import { isAdoptedOriginal } from '../../inventory/lineage/adoption.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
-import type { Reason } from '../../lib/reason.ts';
 import { expandAlias, isAtHome, type AliasDemand, type AliasPlacement } from './aliases.ts';
 import { findCreator, toShown, type DesiredName } from './names.ts';
 import { createNamesakeFinder, type Namesake } from './namesakes.ts';

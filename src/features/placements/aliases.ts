@@ -1,6 +1,6 @@
 /** The names of aliases, and what the evaluation says about them. The rules are in `alias-rules.ts`. */
 import { z } from 'zod';
-import type { Reason } from '../../lib/reason.ts';
+import type { Reason } from '../../domain/reason.ts';
 import { sanitizeGuestName } from './policy/replica-name.ts';
 
 /** The channel that automatically follows the newest version, and so needs no confirmation. */

@@ -1,9 +1,9 @@
 /** Stores what only a plan can find, because it needs Proxmox: missing space, privileges or host resources. */
 import { isDeepStrictEqual } from 'node:util';
 import type { PlanBlocker, Template } from '../../../prisma/generated/sqlite/client.ts';
+import { formatCause, parseCause, type Reason } from '../../domain/reason.ts';
 import { digest } from '../../lib/digest.ts';
 import { parseJson } from '../../lib/json.ts';
-import { formatCause, parseCause, type Reason } from '../../lib/reason.ts';
 import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
 import { defaultPolicy, replicationPolicySchema, type ReplicationPolicy } from './policy/policy.ts';

@@ -1,10 +1,10 @@
 /** Applies the rules of this folder to a snapshot. Everything here is pure. */
+import { getTemplateRole } from '../../domain/template-role.ts';
 import { hasUnknownOrigin } from '../../inventory/assigned-name.ts';
 import { inheritsVersion } from '../../inventory/lineage/relatives.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
 import { readCloneStorages } from '../../inventory/shared-storage.ts';
 import { compareStrings } from '../../lib/compare.ts';
-import { getTemplateRole } from '../../lib/template-role.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { AbandonedBuild } from './abandoned.ts';
 import {

@@ -13,9 +13,9 @@
  * The examples are about VMID 900, a replica that Template Hub made with the regular name `deb-1`.
  */
 import type { Template } from '../../../prisma/generated/sqlite/client.ts';
+import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts';
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
-import { getTemplateRole, type RoleColumns } from '../../lib/template-role.ts';
 import { expandAlias } from './aliases.ts';
 import { formatReplicaName, type NameParts } from './policy/replica-name.ts';
 

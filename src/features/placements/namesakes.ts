@@ -1,7 +1,7 @@
 /** Finds the guests that have an alias's name, and records the two facts that the inventory of templates does not show. */
 import { z } from 'zod';
+import { findAliasClash, type AliasedFamily } from '../../domain/alias-scope.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
-import { findAliasClash, type AliasedFamily } from '../../lib/alias-scope.ts';
 import type { Store } from '../../store/store.ts';
 import { aliasRulesSchema, expandAlias, listAliases } from './aliases.ts';
 

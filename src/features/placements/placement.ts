@@ -1,10 +1,10 @@
 /** Decides the replication status of an original on a node. */
 import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
+import { parseCause, type Cause, type Reason } from '../../domain/reason.ts';
+import { nameState } from '../../domain/state-names.ts';
+import { getTemplateRole } from '../../domain/template-role.ts';
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
 import { compareStrings } from '../../lib/compare.ts';
-import { parseCause, type Cause, type Reason } from '../../lib/reason.ts';
-import { nameState } from '../../lib/state-names.ts';
-import { getTemplateRole } from '../../lib/template-role.ts';
 import type { Blocker } from './blockers.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { describeModifiedCopy, outdatedKept, type Requirement } from './requirements.ts';

@@ -1,6 +1,6 @@
 /** Decides whether a version is ready, and explains where it cannot be cloned. */
+import { actsAsOriginal, getTemplateRole } from '../../domain/template-role.ts';
 import { compareStrings } from '../../lib/compare.ts';
-import { actsAsOriginal, getTemplateRole } from '../../lib/template-role.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from './evaluate.ts';
 import { findObstacle, isSourceDelay, type NodePlacement } from './placement.ts';

@@ -1,8 +1,8 @@
 /** The one rule that decides whether a node needs replicas of an original. Plans, lookups and removals all follow it. */
 import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
+import type { Reason } from '../../domain/reason.ts';
 import type { ReasonCode } from '../../guests/index.ts';
 import { areShared } from '../../inventory/shared-storage.ts';
-import type { Reason } from '../../lib/reason.ts';
 import { latestChannel, type AliasDemand } from './aliases.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { findNodeExclusion, findTemplateExclusion, type SelectableTemplate } from './policy/selection.ts';

@@ -1,10 +1,10 @@
 /** Decides when a failed copy, update or transfer is tried again. No failure is final. Everything here is pure. */
 import { z } from 'zod';
+import type { Reason } from '../../domain/reason.ts';
 import type { ClusterObservation, ObservedStorage } from '../../inventory/observation.ts';
 import { computeBackoff } from '../../lib/backoff.ts';
 import { isWaitingUntil } from '../../lib/clock.ts';
 import { parseJson } from '../../lib/json.ts';
-import type { Reason } from '../../lib/reason.ts';
 
 const roomSchema = z.object({
   clusterId: z.string(),

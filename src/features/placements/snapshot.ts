@@ -10,10 +10,10 @@ import type {
   Storage,
   Template,
 } from '../../../prisma/generated/sqlite/client.ts';
+import { listHomeClusters } from '../../domain/alias-scope.ts';
+import { roleColumns } from '../../domain/template-role.ts';
 import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
-import { listHomeClusters } from '../../lib/alias-scope.ts';
 import { parseJson } from '../../lib/json.ts';
-import { roleColumns } from '../../lib/template-role.ts';
 import type { Database } from '../../store/database.ts';
 import { findAbandonedBuilds, type AbandonedBuild } from './abandoned.ts';
 import { aliasRulesSchema, latestChannel, listAliases } from './aliases.ts';

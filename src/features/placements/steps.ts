@@ -1,10 +1,10 @@
 /** Reads the latest step of each copy, update and transfer, and keeps what `retries.ts` needs from it up to date. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Prisma, ReplicationStep } from '../../../prisma/generated/sqlite/client.ts';
+import { parseCause } from '../../domain/reason.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { rollbackStateSchema } from '../../jobs/index.ts';
 import { parseJson } from '../../lib/json.ts';
-import { parseCause } from '../../lib/reason.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import {

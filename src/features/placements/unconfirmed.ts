@@ -14,9 +14,9 @@
  * In the examples, the family `deb` gives `stable` the alias `deb`. The database was backed up with `stable` on
  * version 11, and restored after 12 was promoted. Version 13 was built after the restore.
  */
+import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
 import { compareStrings } from '../../lib/compare.ts';
-import { getTemplateRole, type RoleColumns } from '../../lib/template-role.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import { expandAlias, isAtHome, latestChannel } from './aliases.ts';
 import { channelTagPrefix, normalizeTag } from './policy/replica-tags.ts';

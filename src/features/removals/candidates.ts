@@ -1,8 +1,8 @@
 import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
+import { getTemplateRole, whereActsAsOriginal } from '../../domain/template-role.ts';
 import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { Clock } from '../../lib/clock.ts';
-import { getTemplateRole, whereActsAsOriginal } from '../../lib/template-role.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Store } from '../../store/store.ts';
 import { listOperatorBuilds } from '../builds/index.ts';

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
+import type { Reason } from '../../domain/reason.ts';
 import {
   findConfirmationError,
   findDependentBlocker,
@@ -8,7 +9,6 @@ import {
   type PresentGuest,
 } from '../../guests/index.ts';
 import { JobError, StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
-import type { Reason } from '../../lib/reason.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import type { ApprovalRequest, DeferralCode, GateDecision, SelectedRemoval } from '../replication/index.ts';

@@ -1,5 +1,5 @@
 /** Selects what a plan has found out from Proxmox, so that status can report it without calling Proxmox. */
-import type { Reason } from '../../lib/reason.ts';
+import type { Reason } from '../../domain/reason.ts';
 import { isDerivable, type FoundBlocker } from '../placements/index.ts';
 import type { Plan, PlannedRemoval, PlanRequest } from './plan/types.ts';
 

@@ -1,3 +1,4 @@
+import { whereActsAsOriginal } from '../../domain/template-role.ts';
 import {
   getCluster,
   runIdempotent,
@@ -5,7 +6,6 @@ import {
   type EngineCluster,
   type JobRuntime,
 } from '../../jobs/index.ts';
-import { whereActsAsOriginal } from '../../lib/template-role.ts';
 import {
   findUnknownPolicyNames,
   validatePolicy,

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { Template } from '../../../prisma/generated/sqlite/client.ts';
+import { actsAsOriginal, getTemplateRole } from '../../domain/template-role.ts';
 import {
   findConfirmationError,
   toNewStep,
@@ -16,7 +17,6 @@ import {
   type EngineCluster,
   type RunHandler,
 } from '../../jobs/index.ts';
-import { actsAsOriginal, getTemplateRole } from '../../lib/template-role.ts';
 import { createToken } from '../../lib/token.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import { listLostNames } from '../placements/index.ts';

@@ -1,3 +1,4 @@
+import type { Reason } from '../../domain/reason.ts';
 import {
   checkOriginalRemoval,
   checkRemoval,
@@ -6,7 +7,6 @@ import {
   inspectVmid,
   type RetiredOriginal,
 } from '../../guests/index.ts';
-import type { Reason } from '../../lib/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { DeferredRemoval, KeepCode, ReplicaRemoval } from './types.ts';

@@ -1,3 +1,4 @@
+import type { Reason } from '../../domain/reason.ts';
 import type { StepSpec } from '../../guests/index.ts';
 import { createEarlyStop, type EarlyStop } from '../../inventory/early-stop.ts';
 import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
@@ -15,7 +16,6 @@ import {
 } from '../../jobs/index.ts';
 import type { Random } from '../../lib/clock.ts';
 import { createLimiter, withBackpressure, type Limiter } from '../../lib/concurrency.ts';
-import type { Reason } from '../../lib/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';

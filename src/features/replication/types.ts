@@ -1,4 +1,5 @@
 import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
+import type { Reason } from '../../domain/reason.ts';
 import type { OriginalBlockerCode, StepSpec } from '../../guests/index.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type {
@@ -13,7 +14,6 @@ import type {
   RunTrigger,
   StepRow,
 } from '../../jobs/index.ts';
-import type { Reason } from '../../lib/reason.ts';
 import type { EffectivePolicy } from '../placements/index.ts';
 import type { DeferralCode, PlannedPlacementStatus, PlannedRemoval, PlanRequest } from './plan/types.ts';
 import type { RunWait } from './run-waits.ts';

@@ -1,6 +1,6 @@
+import type { Problem } from '../../domain/problem.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { HubError } from '../../lib/hub-error.ts';
-import type { Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
 import { listProblems } from './summary.ts';
 import { createRecord } from './transitions.ts';

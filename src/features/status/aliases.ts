@@ -1,5 +1,5 @@
 /** Problems with the names that tools clone. */
-import { createProblem, type Problem } from '../../lib/problem.ts';
+import { createProblem, type Problem } from '../../domain/problem.ts';
 import { explainAliasDelay, type AliasPlacement, type ClusterEvaluation } from '../placements/index.ts';
 import type { Topic } from './problem.ts';
 

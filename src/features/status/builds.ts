@@ -1,7 +1,7 @@
 /** Detects problems of the families that Template Hub builds from cloud images. */
+import { createProblem, type Problem } from '../../domain/problem.ts';
 import type { RunRow } from '../../jobs/index.ts';
 import type { Clock } from '../../lib/clock.ts';
-import { createProblem, type Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
 import {
   assessFailures,

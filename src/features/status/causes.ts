@@ -1,5 +1,5 @@
 /** Turns what the sources report into one problem for each cause. */
-import type { Problem, Remedy } from '../../lib/problem.ts';
+import type { Problem, Remedy } from '../../domain/problem.ts';
 import { addSentence } from './problem.ts';
 
 /** Causes that affect every template alike, either on one node or in the whole cluster. */

@@ -1,8 +1,8 @@
 /** Detects the channels whose lookup fails on a node that should be able to clone them. */
 import type { ChannelMove } from '../../../prisma/generated/sqlite/client.ts';
+import { findPreviousVersion } from '../../domain/channel-history.ts';
+import { createProblem, type Problem } from '../../domain/problem.ts';
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
-import { findPreviousVersion } from '../../lib/channel-history.ts';
-import { createProblem, type Problem } from '../../lib/problem.ts';
 import { latestChannel } from '../families/index.ts';
 import {
   listExpectingNodes,

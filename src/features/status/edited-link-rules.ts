@@ -3,7 +3,7 @@
  * reported until it is resumed.
  */
 import { stringify } from 'yaml';
-import { createProblem, type Problem } from '../../lib/problem.ts';
+import { createProblem, type Problem } from '../../domain/problem.ts';
 import type { Store } from '../../store/store.ts';
 
 /** Reports the configured links that start in `clusterIds` and have edited rules. */

@@ -1,6 +1,6 @@
 import type { Cluster } from '../../../prisma/generated/sqlite/client.ts';
-import { createProblem, type Problem } from '../../lib/problem.ts';
-import { reloadHint } from '../../lib/reload.ts';
+import { createProblem, type Problem } from '../../domain/problem.ts';
+import { reloadHint } from '../../domain/reload.ts';
 import type { ProblemSource } from './problem.ts';
 
 const warningMs = 14 * 86_400_000;

@@ -1,6 +1,6 @@
 /** Says when failed work is tried again, and how to skip the wait. */
+import type { Problem } from '../../domain/problem.ts';
 import { isInFuture } from '../../lib/clock.ts';
-import type { Problem } from '../../lib/problem.ts';
 import {
   findNextCronTime,
   findQuietEnd,

@@ -1,5 +1,5 @@
+import { createProblem } from '../../domain/problem.ts';
 import { describeForeignHost, parseReferenceHost } from '../../inventory/host-identity.ts';
-import { createProblem } from '../../lib/problem.ts';
 import type { ProblemSource } from './problem.ts';
 
 /** Reports the hosts that are skipped because they are not in their entry's cluster. */

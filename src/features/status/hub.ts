@@ -1,8 +1,8 @@
 /** Problems of Template Hub itself. The health routes report them too. */
 import prettyMs from 'pretty-ms';
 import type { Cluster } from '../../../prisma/generated/sqlite/client.ts';
+import { createProblem, type Problem } from '../../domain/problem.ts';
 import { readServers } from '../../jobs/index.ts';
-import { createProblem, type Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
 import { goneStatus } from '../../webhooks/delivery.ts';
 import { listLastFailures } from '../../webhooks/failures.ts';

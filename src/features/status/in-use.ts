@@ -1,5 +1,5 @@
 /** An old template that something still uses is normal: all those of a cluster are one INFO entry. */
-import { createProblem, type Problem } from '../../lib/problem.ts';
+import { createProblem, type Problem } from '../../domain/problem.ts';
 
 const code = 'TEMPLATES_IN_USE';
 

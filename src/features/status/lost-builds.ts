@@ -1,5 +1,5 @@
 /** Advises on an original that Template Hub built and that is lost or damaged. */
-import type { Problem, Remedy } from '../../lib/problem.ts';
+import type { Problem, Remedy } from '../../domain/problem.ts';
 import { latestChannel, type Evaluation } from '../placements/index.ts';
 import { createRemedy } from './causes.ts';
 

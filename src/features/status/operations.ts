@@ -1,9 +1,9 @@
 /** Problems that scans, runs and reconcilers have recorded. */
 import type { Cluster, Node } from '../../../prisma/generated/sqlite/client.ts';
+import { onNode } from '../../domain/host-commands.ts';
+import { createProblem, type Problem } from '../../domain/problem.ts';
+import { nameRefusal } from '../../domain/state-names.ts';
 import { findConfirmationError, formatLockRemedy, type LeftoverGuestRow } from '../../guests/index.ts';
-import { createProblem, type Problem } from '../../lib/problem.ts';
-import { onNode } from '../../lib/shell.ts';
-import { nameRefusal } from '../../lib/state-names.ts';
 import { parseFamilyWarnings } from '../families/index.ts';
 import { findNodeExclusion, readEvaluation, type ReplicationPolicy } from '../placements/index.ts';
 import { createRemedy, createRunRemedy, identifyCause, listGrantCommands } from './causes.ts';

@@ -1,9 +1,9 @@
 /** Problems with the copies, removals and transfers that a cluster needs. */
+import { createProblem, type Problem } from '../../domain/problem.ts';
+import { stateNames } from '../../domain/state-names.ts';
+import { actsAsOriginal } from '../../domain/template-role.ts';
 import { stagingContent, stagingStorage } from '../../guests/index.ts';
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
-import { createProblem, type Problem } from '../../lib/problem.ts';
-import { stateNames } from '../../lib/state-names.ts';
-import { actsAsOriginal } from '../../lib/template-role.ts';
 import {
   describeFailure,
   findFailure,

@@ -1,6 +1,6 @@
+import type { Problem } from '../../domain/problem.ts';
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
 import type { Clock } from '../../lib/clock.ts';
-import type { Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
 import type { ClusterEvaluation } from '../placements/index.ts';
 

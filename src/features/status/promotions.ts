@@ -1,6 +1,6 @@
 /** The problem that asks an administrator to confirm promotions that the database or a renamed family lacks. */
+import { createProblem, type Problem } from '../../domain/problem.ts';
 import { compareStrings } from '../../lib/compare.ts';
-import { createProblem, type Problem } from '../../lib/problem.ts';
 import { quoteShell } from '../../lib/shell.ts';
 import type { DisputedChannel } from '../placements/index.ts';
 

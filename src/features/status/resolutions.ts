@@ -1,6 +1,6 @@
 /** Says what is true once an announced problem has ended. A problem can also end without a recovery. */
 import type { Storage } from '../../../prisma/generated/sqlite/client.ts';
-import { getDiscriminator, type Problem } from '../../lib/problem.ts';
+import { getDiscriminator, type Problem } from '../../domain/problem.ts';
 import { findNodeExclusion, type ClusterEvaluation } from '../placements/index.ts';
 
 /** A problem as it was announced. The records of earlier versions have no kind and no VMID. */

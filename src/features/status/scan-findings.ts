@@ -1,9 +1,9 @@
 /** The low storages, missing privileges and differences in access that scans have found (see `doctor/monitor.ts`). */
 import { z } from 'zod';
+import { createProblem } from '../../domain/problem.ts';
+import { causeSchema } from '../../domain/reason.ts';
 import { formatBytes } from '../../guests/index.ts';
 import { findMeasurement } from '../../inventory/measurements.ts';
-import { createProblem } from '../../lib/problem.ts';
-import { causeSchema } from '../../lib/reason.ts';
 import type { ProblemSource } from './problem.ts';
 
 const findingSchema = z.object({

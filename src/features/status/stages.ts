@@ -1,5 +1,5 @@
 /** Records the stages in `app/` that fail, and reports those that keep failing. */
-import { createProblem } from '../../lib/problem.ts';
+import { createProblem } from '../../domain/problem.ts';
 import type { Store } from '../../store/store.ts';
 import type { ProblemSource } from './problem.ts';
 

@@ -1,7 +1,7 @@
 import type { ProblemRecord } from '../../../prisma/generated/sqlite/client.ts';
+import type { Problem } from '../../domain/problem.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { compareStrings } from '../../lib/compare.ts';
-import type { Problem } from '../../lib/problem.ts';
 import type { Store } from '../../store/store.ts';
 import { readEvaluation } from '../placements/index.ts';
 import { readReplicatingClusters } from '../replication/index.ts';

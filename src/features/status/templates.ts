@@ -1,13 +1,18 @@
 /** Detects problems with existing templates. */
+import { onNode } from '../../domain/host-commands.ts';
+import { createProblem, type Problem, type Remedy } from '../../domain/problem.ts';
+import type { Reason } from '../../domain/reason.ts';
+import {
+  getTemplateRole,
+  roleColumns,
+  whereActsAsOriginal,
+  whereReplica,
+} from '../../domain/template-role.ts';
 import { formatBytes, maxUnconfirmedRemovals } from '../../guests/index.ts';
 import { findCloneRefusal } from '../../inventory/cloneable.ts';
 import { isAdoptedOriginal, stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import { isRevoked } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
-import { createProblem, type Problem, type Remedy } from '../../lib/problem.ts';
-import type { Reason } from '../../lib/reason.ts';
-import { onNode } from '../../lib/shell.ts';
-import { getTemplateRole, roleColumns, whereActsAsOriginal, whereReplica } from '../../lib/template-role.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import {
   findTemplateExclusion,

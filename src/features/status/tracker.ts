@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import type { ProblemRecord } from '../../../prisma/generated/sqlite/client.ts';
+import type { Problem } from '../../domain/problem.ts';
 import { isWaitingUntil, type Clock } from '../../lib/clock.ts';
 import { createWakeSignal, type Attempt } from '../../lib/concurrency.ts';
-import type { Problem } from '../../lib/problem.ts';
 import { scanTimeColumns } from '../../store/clusters.ts';
 import { isUnchanged, type TableVersions } from '../../store/revision.ts';
 import type { Store } from '../../store/store.ts';

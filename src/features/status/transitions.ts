@@ -1,6 +1,6 @@
 /** Rules for when a problem counts as acknowledged, and when its start and end are announced. */
 import type { ProblemRecord } from '../../../prisma/generated/sqlite/client.ts';
-import type { Problem } from '../../lib/problem.ts';
+import type { Problem } from '../../domain/problem.ts';
 import { isCauseOf } from './causes.ts';
 
 /** How long a problem must last before it is announced. */

@@ -1,5 +1,5 @@
+import { getTemplateRole } from '../../domain/template-role.ts';
 import { finalPhases } from '../../jobs/index.ts';
-import { getTemplateRole } from '../../lib/template-role.ts';
 import type { Store } from '../../store/store.ts';
 
 /** Provisioned disk sizes in one cluster. Thin-provisioned disks may occupy less space. */

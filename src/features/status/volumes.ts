@@ -1,6 +1,7 @@
+import { onNode } from '../../domain/host-commands.ts';
+import { createProblem } from '../../domain/problem.ts';
 import { readLeftVolumes } from '../../guests/index.ts';
-import { createProblem } from '../../lib/problem.ts';
-import { onNode, quoteShell } from '../../lib/shell.ts';
+import { quoteShell } from '../../lib/shell.ts';
 import type { ProblemSource } from './problem.ts';
 
 /** Reports each unused volume that a step found. Its own subject keeps a full storage from replacing it. */

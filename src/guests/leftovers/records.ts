@@ -3,7 +3,7 @@
  * attempts, or reported, which leaves the decision to an administrator.
  */
 import type { LeftoverGuest } from '../../../prisma/generated/sqlite/client.ts';
-import type { Reason } from '../../lib/reason.ts';
+import type { Reason } from '../../domain/reason.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 

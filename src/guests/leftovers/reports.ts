@@ -1,7 +1,7 @@
 /** Keeps the reported leftover guests up to date after each scan. */
+import { onNode } from '../../domain/host-commands.ts';
 import { listOnlineNodes, type ObservedGuest } from '../../inventory/observation.ts';
 import { toRowKind } from '../../inventory/template-rows.ts';
-import { onNode } from '../../lib/shell.ts';
 import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { inspectVmid, type PresentGuest } from '../inspection.ts';

@@ -1,3 +1,4 @@
+import type { VmidRange } from '../../domain/vmid.ts';
 import {
   finalPhases,
   findPredecessorError,
@@ -7,7 +8,6 @@ import {
   type StepPhase,
   type StepRow,
 } from '../../jobs/index.ts';
-import type { VmidRange } from '../../lib/vmid.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';
 import type { Database } from '../../store/database.ts';

@@ -1,3 +1,4 @@
+import type { Reason } from '../../domain/reason.ts';
 import { freshCopyColumns } from '../../inventory/drift.ts';
 import { readCopiedBuildId } from '../../inventory/lineage/builds.ts';
 import { readClusterAddress, type TemplateRow } from '../../inventory/template-rows.ts';
@@ -8,7 +9,6 @@ import {
   type StepContext,
   type StepRow,
 } from '../../jobs/index.ts';
-import type { Reason } from '../../lib/reason.ts';
 import type { Database } from '../../store/database.ts';
 import { clonesCopy } from '../clone-source.ts';
 import { readCloneState, requireVmid } from '../step-state.ts';

@@ -1,4 +1,5 @@
 /** The rules that `checkNode` applies. Each one reports problems; `check.ts` decides what they mean for a purpose. */
+import type { Reason } from '../../domain/reason.ts';
 import {
   isEnforced,
   listClonePrivileges,
@@ -7,7 +8,6 @@ import {
 } from '../../inventory/cluster-facts.ts';
 import type { ObservedNode } from '../../inventory/observation.ts';
 import { isOlderVersion } from '../../lib/compare.ts';
-import type { Reason } from '../../lib/reason.ts';
 import { lacksKvm } from '../../proxmox/endpoints/nodes.ts';
 import type { RequiredFile } from '../../proxmox/guests/host-requirements.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';

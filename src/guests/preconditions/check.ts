@@ -1,6 +1,6 @@
 /** The entry point through which every planner asks whether a node can be used. */
+import type { Reason } from '../../domain/reason.ts';
 import { unknownFacts } from '../../inventory/cluster-facts.ts';
-import type { Reason } from '../../lib/reason.ts';
 import {
   findLocalDevice,
   findLostIso,

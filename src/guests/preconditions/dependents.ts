@@ -1,6 +1,6 @@
+import type { Reason } from '../../domain/reason.ts';
 import { wherePublished } from '../../inventory/lineage/publication.ts';
 import { finalPhases } from '../../jobs/index.ts';
-import type { Reason } from '../../lib/reason.ts';
 import type { Database } from '../../store/database.ts';
 
 /** A dependency recorded in the database that prevents the removal of an original. */

@@ -1,7 +1,7 @@
 /** ACL entries are never copied. These rules choose a copy's pool, and report how its permissions differ. */
+import type { Reason } from '../../domain/reason.ts';
+import type { VmidRange } from '../../domain/vmid.ts';
 import type { ClusterFacts } from '../../inventory/cluster-facts.ts';
-import type { Reason } from '../../lib/reason.ts';
-import type { VmidRange } from '../../lib/vmid.ts';
 import type { GuestAccess, GuestLocation, HeldPrivilege } from '../../proxmox/guest-access.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import { lacksGuestPrivilege } from './blockers.ts';

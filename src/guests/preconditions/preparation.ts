@@ -1,7 +1,7 @@
+import type { Reason } from '../../domain/reason.ts';
 import type { ClusterFacts } from '../../inventory/cluster-facts.ts';
 import { isCopiedDisk } from '../../inventory/lineage/generation.ts';
 import type { TemplateDetails } from '../../inventory/observation.ts';
-import type { Reason } from '../../lib/reason.ts';
 import { getFileAvailability, type TargetCluster } from './blockers.ts';
 import { checkNode } from './check.ts';
 import type { WarningCode } from './reasons.ts';

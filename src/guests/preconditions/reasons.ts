@@ -1,4 +1,4 @@
-import type { Reason } from '../../lib/reason.ts';
+import type { Reason } from '../../domain/reason.ts';
 
 /** Machine-readable reasons for not creating a replica. */
 export type ReasonCode =

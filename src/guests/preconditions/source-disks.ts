@@ -1,6 +1,6 @@
+import type { Reason } from '../../domain/reason.ts';
 import { isCopiedDisk } from '../../inventory/lineage/generation.ts';
 import type { ObservedNode, ObservedStorage } from '../../inventory/observation.ts';
-import type { Reason } from '../../lib/reason.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import { isHostDisk, type Disk } from '../../proxmox/guests/disks.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';

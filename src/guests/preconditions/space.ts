@@ -1,6 +1,6 @@
 import { filesize } from 'filesize';
+import type { Reason } from '../../domain/reason.ts';
 import type { ObservedStorage } from '../../inventory/observation.ts';
-import type { Reason } from '../../lib/reason.ts';
 import type { ReasonCode, WarningCode } from './reasons.ts';
 import { getStorageKey, isThinStorage, parseStorageKey } from './storage.ts';
 

@@ -1,6 +1,6 @@
+import type { Reason } from '../../domain/reason.ts';
 import type { ObservedStorage } from '../../inventory/observation.ts';
 import { compareStrings } from '../../lib/compare.ts';
-import type { Reason } from '../../lib/reason.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
 import { getLinkedCloneSupport, isFileStorage } from '../../proxmox/storage-types.ts';

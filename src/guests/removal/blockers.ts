@@ -1,6 +1,6 @@
+import type { Reason } from '../../domain/reason.ts';
 import { readRegularName } from '../../inventory/assigned-name.ts';
 import { fingerprintGeneration } from '../../inventory/lineage/generation.ts';
-import type { Reason } from '../../lib/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { listHaResources, listReplicationJobs } from '../../proxmox/endpoints/cluster.ts';

@@ -3,7 +3,7 @@
  * `original`. That marker identifies the lost original, so a single write redirects all other replicas,
  * including those on nodes that are offline.
  */
-import { getTemplateRole, type RoleColumns } from '../../lib/template-role.ts';
+import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts';
 import type { ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 

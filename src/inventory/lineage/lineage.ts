@@ -1,5 +1,5 @@
-import { getTemplateRole } from '../../lib/template-role.ts';
-import { isTrusted, type TrustRule } from '../../lib/trust.ts';
+import { getTemplateRole } from '../../domain/template-role.ts';
+import { isTrusted, type TrustRule } from '../../domain/trust.ts';
 import type { ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import { isCopiedDisk } from './generation.ts';

@@ -1,5 +1,5 @@
 import type { Prisma, Template } from '../../../prisma/generated/sqlite/client.ts';
-import { getTemplateRole, type RoleColumns } from '../../lib/template-role.ts';
+import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts';
 import { isPublished, wherePublished } from './publication.ts';
 
 /** The columns that relate a replica to its source. The two have no foreign key, because VMIDs are reused. */

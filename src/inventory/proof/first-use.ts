@@ -4,8 +4,8 @@
  * this selection with the claims that an administrator accepted in `template-hub init`.
  */
 import { z } from 'zod';
+import { isTrusted } from '../../domain/trust.ts';
 import { createLimiter } from '../../lib/concurrency.ts';
-import { isTrusted } from '../../lib/trust.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';

@@ -1,6 +1,6 @@
 /** Decides which lineage claims are proven. A guest's owner can write any name and any notes. */
 import { createHash } from 'node:crypto';
-import { getTemplateRole, roleColumns } from '../../lib/template-role.ts';
+import { getTemplateRole, roleColumns } from '../../domain/template-role.ts';
 import { formatOriginalToken } from '../lineage/adoption.ts';
 import {
   formatMarker,

@@ -1,5 +1,5 @@
 import type { Class } from '../../../prisma/generated/sqlite/client.ts';
-import { getTemplateRole } from '../../lib/template-role.ts';
+import { getTemplateRole } from '../../domain/template-role.ts';
 import { listStorageNames } from '../lineage/generation.ts';
 import type { Lineage } from '../lineage/lineage.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';

@@ -2,8 +2,8 @@
  * Carries a change of an original over to its link copies and their replicas, without reading their cluster. A scan
  * of that cluster applies the same rules to what it reads, so the order of the scans does not matter.
  */
+import { getTemplateRole } from '../../domain/template-role.ts';
 import { compareStrings } from '../../lib/compare.ts';
-import { getTemplateRole } from '../../lib/template-role.ts';
 import type { Store } from '../../store/store.ts';
 import {
   compareSettings,

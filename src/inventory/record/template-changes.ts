@@ -1,5 +1,5 @@
 import type { ChangeKind } from '../../../prisma/generated/sqlite/enums.ts';
-import { getTemplateRole } from '../../lib/template-role.ts';
+import { getTemplateRole } from '../../domain/template-role.ts';
 import { getProxmoxName } from '../assigned-name.ts';
 import { toDriftColumns } from '../drift.ts';
 import { assessIntegrity } from '../integrity.ts';

@@ -1,4 +1,4 @@
-import type { Reason } from '../../lib/reason.ts';
+import type { Reason } from '../../domain/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getPermissions, type Permissions } from '../../proxmox/endpoints/access.ts';
 import { listClusterResources, type ClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';

@@ -1,4 +1,4 @@
-import type { Reason } from '../../lib/reason.ts';
+import type { Reason } from '../../domain/reason.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listGuests, type GuestRow } from '../../proxmox/endpoints/guests.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';

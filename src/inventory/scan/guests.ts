@@ -1,5 +1,5 @@
-import type { Reason } from '../../lib/reason.ts';
-import { vmidSchema } from '../../lib/vmid.ts';
+import type { Reason } from '../../domain/reason.ts';
+import { vmidSchema } from '../../domain/vmid.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import { getNextId } from '../../proxmox/endpoints/cluster.ts';

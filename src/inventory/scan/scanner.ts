@@ -1,7 +1,7 @@
+import type { Reason } from '../../domain/reason.ts';
+import type { TrustRule } from '../../domain/trust.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { Limiter } from '../../lib/concurrency.ts';
-import type { Reason } from '../../lib/reason.ts';
-import type { TrustRule } from '../../lib/trust.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { ClusterResources, GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { TokenId } from '../../lib/account.ts';
+import type { TokenId } from '../../domain/account.ts';
 import type { ProxmoxClient } from '../client.ts';
 import { ignoreProxmoxError } from '../errors.ts';
 import { buildPath, get, type CallOptions } from '../http/call.ts';

@@ -1,4 +1,4 @@
-import { whereActsAsOriginal } from '../../lib/template-role.ts';
+import { whereActsAsOriginal } from '../../domain/template-role.ts';
 import { whereListed } from '../../store/clusters.ts';
 import type { Store } from '../../store/store.ts';
 

@@ -1,9 +1,9 @@
 import type { FastifyInstance } from 'fastify';
 import { canAccessCluster, type Caller } from '../../access/caller.ts';
+import { computeOverallState, type Problem } from '../../domain/problem.ts';
 import { readHubProblems } from '../../features/status/index.ts';
 import type { Services } from '../../graphql/services.ts';
 import type { Clock } from '../../lib/clock.ts';
-import { computeOverallState, type Problem } from '../../lib/problem.ts';
 import type { MigrationMismatch } from '../../store/migrations.ts';
 import type { Store } from '../../store/store.ts';
 import { readClusterScanStates, type ClusterScanState } from '../metrics/store-statistics.ts';

@@ -1,4 +1,4 @@
-import { parseToken } from '../../lib/account.ts';
+import { parseToken } from '../../domain/account.ts';
 import type { Cluster } from '../engine/cluster.ts';
 import { HttpError } from '../errors.ts';
 import type { RawRequest } from '../http/message.ts';

@@ -1,4 +1,4 @@
-import { getRealm } from '../../lib/account.ts';
+import { getRealm } from '../../domain/account.ts';
 import type { RawParameters } from '../api/call.ts';
 import { checkFormat } from '../api/formats.ts';
 import type { Check, Endpoint } from '../api/schema.ts';

@@ -1,4 +1,4 @@
-import { parseTokenId } from '../../lib/account.ts';
+import { parseTokenId } from '../../domain/account.ts';
 import type { Identity } from '../access/permissions.ts';
 import type { Cluster } from '../engine/cluster.ts';
 import { ApiError, permissionError } from '../errors.ts';

@@ -1,4 +1,4 @@
-import { getAccountUser } from '../../lib/account.ts';
+import { getAccountUser } from '../../domain/account.ts';
 import { serverError, parameterError } from '../errors.ts';
 import { ApiResult } from '../http/envelope.ts';
 import type { ApiCall, Handler, Handlers } from './call.ts';

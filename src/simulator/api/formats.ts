@@ -1,5 +1,5 @@
 import { isIPv4, isIPv6 } from 'node:net';
-import { isProxmoxUser, parseTokenId } from '../../lib/account.ts';
+import { isProxmoxUser, parseTokenId } from '../../domain/account.ts';
 import { splitList } from '../engine/property-string.ts';
 
 /** Returns the Proxmox error message for an invalid value, or undefined for a valid one. */

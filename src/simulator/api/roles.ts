@@ -1,4 +1,4 @@
-import { parseTokenId } from '../../lib/account.ts';
+import { parseTokenId } from '../../domain/account.ts';
 import { listModifyPrivileges, normalisePath } from '../access/authorization.ts';
 import { listPrivileges } from '../access/registry.ts';
 import { serverError, parameterError } from '../errors.ts';

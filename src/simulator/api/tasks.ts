@@ -1,4 +1,4 @@
-import { formatTokenId, getAccountUser, parseTokenId } from '../../lib/account.ts';
+import { formatTokenId, getAccountUser, parseTokenId } from '../../domain/account.ts';
 import { formatUpid, parseUpid, type Task, type UpidParts } from '../engine/tasks.ts';
 import { serverError, parameterError, permissionError } from '../errors.ts';
 import { ApiResult, Download } from '../http/envelope.ts';

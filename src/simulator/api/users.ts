@@ -1,4 +1,4 @@
-import { getRealm } from '../../lib/account.ts';
+import { getRealm } from '../../domain/account.ts';
 import type { AccessRegistry, Token } from '../access/registry.ts';
 import { parameterError, serverError } from '../errors.ts';
 import type { WorldUser } from '../world/schema.ts';

@@ -1,5 +1,5 @@
+import { describeUnknownCluster } from '../../domain/unknown-cluster.ts';
 import type { Clock } from '../../lib/clock.ts';
-import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import type { Cluster, Node } from '../engine/cluster.ts';
 import { changeDrive, formatDrive, listConfigVolumes, parseDrive } from '../engine/drives.ts';
 import { createGuest, type Guest } from '../engine/guests.ts';

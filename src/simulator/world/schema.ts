@@ -5,7 +5,7 @@
 import { readFile } from 'node:fs/promises';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { isProxmoxUser } from '../../lib/account.ts';
+import { isProxmoxUser } from '../../domain/account.ts';
 import { describeError } from '../../lib/hub-error.ts';
 import { locatePackageFile } from '../../lib/package-files.ts';
 import { ControlError } from '../errors.ts';

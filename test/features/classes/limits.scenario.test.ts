@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { defaultTeacherLimits, type TeacherLimits } from '../../../src/domain/teacher-limits.ts';
 import type { CreateClassInput } from '../../../src/features/classes/index.ts';
 import { guardServices } from '../../../src/graphql/services.ts';
-import { defaultTeacherLimits, type TeacherLimits } from '../../../src/lib/teacher-limits.ts';
 import { openClassEnvironment } from './support/class-environment.ts';
 import { clusterId, original } from './support/class-world.ts';
 

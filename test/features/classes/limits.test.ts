@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { defaultTeacherLimits } from '../../../src/domain/teacher-limits.ts';
 import { choosePlace, countVms } from '../../../src/features/classes/limits.ts';
-import { defaultTeacherLimits } from '../../../src/lib/teacher-limits.ts';
 
 const listed = { pools: ['a', 'b'], storages: ['x', 'y'], maxVms: 5 };
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { createProblem } from '../../../src/domain/problem.ts';
 import { applyAcknowledgements, checkProblems, reportOn } from '../../../src/features/doctor/results.ts';
-import { createProblem } from '../../../src/lib/problem.ts';
 
 test.each([
   ['DAMAGED', false, ['ERROR']],

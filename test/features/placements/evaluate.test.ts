@@ -1,5 +1,6 @@
 /** Tests what the rules of placements, `latest`, retention, names and status decide together. */
 import { describe, expect, test } from 'vitest';
+import { createProblem } from '../../../src/domain/problem.ts';
 import { assignBuilds } from '../../../src/features/families/plan/builds.ts';
 import { computeCoverage, computeDesiredFamily } from '../../../src/features/families/plan/desired-state.ts';
 import type { StoredFamily } from '../../../src/features/families/repository.ts';
@@ -10,7 +11,6 @@ import { groupProblems } from '../../../src/features/status/causes.ts';
 import { addChannelProblems } from '../../../src/features/status/channels.ts';
 import { listCopyProblems } from '../../../src/features/status/placements.ts';
 import { isConsequence } from '../../../src/features/status/transitions.ts';
-import { createProblem } from '../../../src/lib/problem.ts';
 import {
   clusterId,
   evaluate,

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { computeOverallState, createProblem } from '../../../src/domain/problem.ts';
+import type { Cause } from '../../../src/domain/reason.ts';
 import {
   attributeToCauses,
   createRunRemedy,
@@ -6,8 +8,6 @@ import {
   identifyCause,
   omitFutileRuns,
 } from '../../../src/features/status/causes.ts';
-import { computeOverallState, createProblem } from '../../../src/lib/problem.ts';
-import type { Cause } from '../../../src/lib/reason.ts';
 import { findCause } from '../../../src/proxmox/error-classification.ts';
 
 function blocked(code: string, vmid: number, node: string) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { createProblem, type Problem } from '../../../src/domain/problem.ts';
 import { defaultPolicy } from '../../../src/features/placements/index.ts';
 import { describeResolution, type PresentState } from '../../../src/features/status/resolutions.ts';
-import { createProblem, type Problem } from '../../../src/lib/problem.ts';
 
 const node = { name: 'a', state: 'ONLINE', lastErrorCode: null, lastErrorMessage: null } as const;
 const cluster = { policy: defaultPolicy, nodes: [node], originals: [] };

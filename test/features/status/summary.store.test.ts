@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { assertInputType, buildSchema, coerceInputValue } from 'graphql';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import type { Cause } from '../../../src/domain/reason.ts';
 import { checkProblems } from '../../../src/features/doctor/index.ts';
 import { savePlanBlockers, type FoundBlocker } from '../../../src/features/placements/index.ts';
 import { listProblems } from '../../../src/features/status/index.ts';
 import type { LeftoverGuestRow } from '../../../src/guests/index.ts';
 import { createTemplateCache } from '../../../src/inventory/scan/cache.ts';
-import type { Cause } from '../../../src/lib/reason.ts';
 import { createScopedStore } from '../../../src/store/scoped-store.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { FakeCluster, fakeTemplate } from '../../inventory/support/fake-cluster.ts';

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { createProblem, type Problem } from '../../../src/domain/problem.ts';
 import {
   createRecord,
   decideTransition,
@@ -7,7 +8,6 @@ import {
   type Transition,
   type Uncertainty,
 } from '../../../src/features/status/transitions.ts';
-import { createProblem, type Problem } from '../../../src/lib/problem.ts';
 
 const minute = 60_000;
 const at = (severity: Problem['severity'], ...nodes: string[]) =>

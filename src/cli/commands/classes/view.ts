@@ -1,4 +1,4 @@
-import { nameVmState } from '../../../lib/state-names.ts';
+import { nameVmState } from '../../../domain/state-names.ts';
 import { collectPages, type ApiClient } from '../../api/client.ts';
 import type { ApiOptions } from '../../api/connection.ts';
 import { graphql, type ResultOf } from '../../api/graphql.ts';

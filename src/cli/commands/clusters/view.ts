@@ -1,6 +1,7 @@
+import { nameRefusal } from '../../../domain/state-names.ts';
+import { describeUnknownCluster } from '../../../domain/unknown-cluster.ts';
 import { formatEndpoint } from '../../../lib/endpoint.ts';
-import { nameRefusal } from '../../../lib/state-names.ts';
-import { describeUnknownCluster, didYouMean } from '../../../lib/suggestions.ts';
+import { didYouMean } from '../../../lib/suggestions.ts';
 import type { ApiClient } from '../../api/client.ts';
 import { graphql, type ResultOf } from '../../api/graphql.ts';
 import { CommandFailed, noClustersError, UsageError } from '../../errors.ts';

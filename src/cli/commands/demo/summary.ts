@@ -1,6 +1,6 @@
 import type { TemplateHub } from '../../../app/main.ts';
+import { whereActsAsOriginal, whereReplica } from '../../../domain/template-role.ts';
 import type { PlanPreview } from '../../../features/replication/index.ts';
-import { whereActsAsOriginal, whereReplica } from '../../../lib/template-role.ts';
 import { demoInputs } from './examples.ts';
 
 /** Placement states in which a required replica does not exist. */

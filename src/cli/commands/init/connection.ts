@@ -6,6 +6,7 @@ import type { ClusterConfig } from '../../../config/config.ts';
 import { ConfigError, type ConfigIssue } from '../../../config/errors.ts';
 import { addClusterSecrets, requireSecrets } from '../../../config/secret-sources.ts';
 import { Secret } from '../../../config/secret.ts';
+import { parseToken } from '../../../domain/account.ts';
 import {
   checkHosts,
   diagnoseCluster,
@@ -14,7 +15,6 @@ import {
   type CheckResult,
 } from '../../../features/doctor/index.ts';
 import { replicationPolicySchema } from '../../../features/placements/index.ts';
-import { parseToken } from '../../../lib/account.ts';
 import { abortable } from '../../../lib/concurrency.ts';
 import { formatEndpoint, listEndpointAliases, type NodeEndpoint } from '../../../lib/endpoint.ts';
 import { ignoreProxmoxError } from '../../../proxmox/errors.ts';

@@ -1,5 +1,6 @@
 /** What the user wants to do with a cluster, and the Proxmox commands that prepare the cluster for it. */
 import type { ClusterConfig } from '../../../config/config.ts';
+import { parseToken } from '../../../domain/account.ts';
 import { supportsImport } from '../../../features/builds/index.ts';
 import {
   buildAccountCommands,
@@ -9,7 +10,6 @@ import {
 } from '../../../features/doctor/index.ts';
 import { validatePolicy } from '../../../features/placements/index.ts';
 import { stagingContent, stagingStorage } from '../../../guests/index.ts';
-import { parseToken } from '../../../lib/account.ts';
 import { quoteShell, wrapShell } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { findMissingGuestPrivileges } from '../../../proxmox/endpoints/access.ts';

@@ -1,4 +1,5 @@
 /** The second part of the setup: what to replicate, and the resulting plan. */
+import { vmidRangeSchema, type VmidRange } from '../../../domain/vmid.ts';
 import { builtTemplates, type ReplicationPolicy } from '../../../features/placements/index.ts';
 import { buildClusterModel, type Plan } from '../../../features/replication/index.ts';
 import { defaultVmidRange } from '../../../guests/index.ts';
@@ -7,7 +8,6 @@ import { listClaims } from '../../../inventory/proof/claims.ts';
 import type { Pins } from '../../../inventory/proof/first-use.ts';
 import { hashClaim } from '../../../inventory/proof/rules.ts';
 import { matchesAnyGlob } from '../../../lib/glob.ts';
-import { vmidRangeSchema, type VmidRange } from '../../../lib/vmid.ts';
 import { UsageError } from '../../errors.ts';
 import { formatBytes, pluralize } from '../../output/format.ts';
 import { createTable } from '../../output/table.ts';

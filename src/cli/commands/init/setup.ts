@@ -6,6 +6,7 @@ import { readSingleCluster } from '../../../config/clusters.ts';
 import type { Config } from '../../../config/config.ts';
 import { appendCluster, writeHosts, writeToken } from '../../../config/file-editor.ts';
 import { clusterSecretVariables } from '../../../config/secret-sources.ts';
+import { reloadHint } from '../../../domain/reload.ts';
 import {
   checkSideEffects,
   planInitialRun,
@@ -19,7 +20,6 @@ import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { previewProof, type StoreReader } from '../../../inventory/proof/verification.ts';
 import { countGuests } from '../../../inventory/storage-sizes.ts';
 import { abortable } from '../../../lib/concurrency.ts';
-import { reloadHint } from '../../../lib/reload.ts';
 import { quoteShell } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import type { CliContext } from '../../context.ts';

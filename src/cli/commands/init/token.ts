@@ -1,7 +1,7 @@
 /** The part of the setup that explains how to create the API token, and asks for it. */
 import { z } from 'zod';
 import { clusterEntrySchema } from '../../../config/cluster-entry.ts';
-import { formatToken, type TokenId } from '../../../lib/account.ts';
+import { formatToken, type TokenId } from '../../../domain/account.ts';
 import { writeBlocks } from '../../output/writer.ts';
 import { account, formatSetupCommands } from './goals.ts';
 import { promptChoice, promptText, type Goal, type SetupContext } from './prompts.ts';

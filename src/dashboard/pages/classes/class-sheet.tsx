@@ -1,5 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
-import { loginWarningPhrase } from '../../../lib/login-warning.ts';
+import { loginWarningPhrase } from '../../../domain/login-warning.ts';
 import { CheckField } from '../../actions/fields.tsx';
 import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
 import { formatGuest, Lines } from '../../components/plan-lines.tsx';

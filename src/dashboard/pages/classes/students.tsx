@@ -1,6 +1,6 @@
 import { Download, Monitor, Play, Power, RotateCcw, Users } from 'lucide-preact';
 import { useState } from 'preact/hooks';
-import { nameVmState } from '../../../lib/state-names.ts';
+import { nameVmState } from '../../../domain/state-names.ts';
 import { useAction, UserErrors } from '../../actions/action.tsx';
 import { DataTable, type Column } from '../../components/data-table.tsx';
 import { Menu } from '../../components/menu.tsx';

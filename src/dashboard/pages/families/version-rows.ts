@@ -1,4 +1,4 @@
-import { findPreviousVersion } from '../../../lib/channel-history.ts';
+import { findPreviousVersion } from '../../../domain/channel-history.ts';
 import type { Build, Channel, Family, Version } from './documents.ts';
 
 /** A row of the table of versions: a version, or a build that has not produced one. */

@@ -1,5 +1,5 @@
 import { scaleUtc } from 'd3-scale';
-import { nameState } from '../../../lib/state-names.ts';
+import { nameState } from '../../../domain/state-names.ts';
 import { useIncrementalCount } from '../../components/hooks.ts';
 import { Legend } from '../../components/legend.tsx';
 import { memo } from '../../components/memo.tsx';

@@ -1,6 +1,6 @@
 import { ScrollText } from 'lucide-preact';
 import { useState } from 'preact/hooks';
-import { nameState } from '../../../lib/state-names.ts';
+import { nameState } from '../../../domain/state-names.ts';
 import { Checkbox } from '../../actions/fields.tsx';
 import { DataTable } from '../../components/data-table.tsx';
 import { useListControls, useSearchParams } from '../../components/hooks.ts';

@@ -1,6 +1,6 @@
 import { Bell } from 'lucide-preact';
 import { useState } from 'preact/hooks';
-import { detectWebhookFormat } from '../../../lib/webhook-format.ts';
+import { detectWebhookFormat } from '../../../domain/webhook-format.ts';
 import { ActionButton } from '../../actions/action.tsx';
 import { bindForm, ChecksField, SelectField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { getTemplateRole } from '../../../lib/template-role.ts';
+import { getTemplateRole } from '../../../domain/template-role.ts';
 import { SelectField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { mutate } from '../../live/client.ts';

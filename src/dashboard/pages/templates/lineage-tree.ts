@@ -1,4 +1,4 @@
-import { getTemplateRole } from '../../../lib/template-role.ts';
+import { getTemplateRole } from '../../../domain/template-role.ts';
 import { graphql, type FragmentOf } from '../../live/graphql.ts';
 
 export const lineageFields = graphql(`

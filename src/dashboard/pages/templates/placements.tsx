@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { nameState } from '../../../lib/state-names.ts';
+import { nameState } from '../../../domain/state-names.ts';
 import { Fact } from '../../components/fact.tsx';
 import { ProgressBar, TransferStats } from '../../components/progress.tsx';
 import { QueryResult } from '../../components/query-result.tsx';

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
-import { getTemplateRole } from '../../../lib/template-role.ts';
+import { getTemplateRole } from '../../../domain/template-role.ts';
 import { DataTable, type Column } from '../../components/data-table.tsx';
 import { useListControls, useSearchParams } from '../../components/hooks.ts';
 import { EmptyState, PageHeader } from '../../components/page.tsx';

@@ -1,7 +1,7 @@
 import { ExternalLink } from 'lucide-preact';
 import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
-import { nameState } from '../../../lib/state-names.ts';
+import { nameState } from '../../../domain/state-names.ts';
 import { parseInteger } from '../../actions/input-parsers.ts';
 import { ChangeList } from '../../components/change-line.tsx';
 import { Fact } from '../../components/fact.tsx';

@@ -1,4 +1,6 @@
 /** Chooses the node, storages, pool and VMIDs of a build, and lists the privileges that the build needs. */
+import type { Problem } from '../../../domain/problem.ts';
+import { isTrusted, type TrustRule } from '../../../domain/trust.ts';
 import {
   checkNode,
   createSpaceLedger,
@@ -15,9 +17,7 @@ import {
 } from '../../../guests/index.ts';
 import type { ClusterFacts, GuestRequirements } from '../../../inventory/cluster-facts.ts';
 import type { ClusterObservation, ObservedStorage } from '../../../inventory/observation.ts';
-import type { Problem } from '../../../lib/problem.ts';
 import { quoteShell } from '../../../lib/shell.ts';
-import { isTrusted, type TrustRule } from '../../../lib/trust.ts';
 import { parseHostRequirements } from '../../../proxmox/guests/host-requirements.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import { reportOn, type PrivilegeRequirement } from '../../doctor/index.ts';

@@ -1,4 +1,5 @@
 /** Predicts which nodes can clone a template that is built on a particular storage. */
+import type { Reason } from '../../../domain/reason.ts';
 import {
   createSpaceLedger,
   findBlocker,
@@ -9,7 +10,6 @@ import {
   type TargetCluster,
 } from '../../../guests/index.ts';
 import type { ObservedStorage } from '../../../inventory/observation.ts';
-import type { Reason } from '../../../lib/reason.ts';
 import { isFileStorage } from '../../../proxmox/storage-types.ts';
 import { findNodeExclusion, getTargetStorage, type ReplicationPolicy } from '../../placements/index.ts';
 import { findRoute } from '../../replication/index.ts';

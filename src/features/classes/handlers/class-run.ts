@@ -1,3 +1,4 @@
+import type { Reason } from '../../../domain/reason.ts';
 import {
   deleteLeftoverRecord,
   markForRemoval,
@@ -7,7 +8,6 @@ import {
   type RemoveStepSpec,
 } from '../../../guests/index.ts';
 import type { RunRow, StepRow } from '../../../jobs/index.ts';
-import type { Reason } from '../../../lib/reason.ts';
 import { createToken } from '../../../lib/token.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Database } from '../../../store/database.ts';

@@ -1,4 +1,6 @@
 import type { z } from 'zod';
+import { getTemplateRole } from '../../../domain/template-role.ts';
+import { isTrusted, type TrustRule } from '../../../domain/trust.ts';
 import { findGuestConfig } from '../../../guests/index.ts';
 import { fingerprintGeneration, fingerprintIdentity } from '../../../inventory/lineage/generation.ts';
 import {
@@ -12,8 +14,6 @@ import {
 import { isPublished } from '../../../inventory/lineage/publication.ts';
 import { signMarker } from '../../../inventory/proof/signature.ts';
 import { toRowKind } from '../../../inventory/template-rows.ts';
-import { getTemplateRole } from '../../../lib/template-role.ts';
-import { isTrusted, type TrustRule } from '../../../lib/trust.ts';
 import type { Vault } from '../../../lib/vault.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';

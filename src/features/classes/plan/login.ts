@@ -1,4 +1,4 @@
-import { loginWarningPhrase } from '../../../lib/login-warning.ts';
+import { loginWarningPhrase } from '../../../domain/login-warning.ts';
 import type { ClassFacts, SourceFacts } from './facts.ts';
 import type { PlannedGuest } from './types.ts';
 

@@ -1,3 +1,4 @@
+import type { Reason } from '../../../domain/reason.ts';
 import {
   checkNode,
   createStorageMap,
@@ -7,7 +8,6 @@ import {
   type ReasonCode,
 } from '../../../guests/index.ts';
 import { compareStrings } from '../../../lib/compare.ts';
-import type { Reason } from '../../../lib/reason.ts';
 import { ClassError } from '../errors.ts';
 import type { ClassFacts, NodeFacts } from './facts.ts';
 import { listNodeStorages, type StorageCapabilities } from './storage.ts';

@@ -1,7 +1,7 @@
 /** Compares who can use an original with who can use its replicas. */
+import type { Reason } from '../../../domain/reason.ts';
 import { choosePool, listAccessWarnings, locateOriginal } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
-import type { Reason } from '../../../lib/reason.ts';
 import type { ReplicationPolicy } from '../../placements/index.ts';
 
 /** A replica, which has no VMID while it is only planned. */

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { onNode } from '../../../lib/shell.ts';
+import { onNode } from '../../../domain/host-commands.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
 import { buildPath } from '../../../proxmox/http/call.ts';

@@ -5,7 +5,7 @@
  *
  * @see Proxmox VE Administration Guide, "Permission Management", "Inheritance"
  */
-import type { TokenId } from '../../../lib/account.ts';
+import type { TokenId } from '../../../domain/account.ts';
 import { quoteShell } from '../../../lib/shell.ts';
 import type { AccountAccess, AclEntry } from '../../../proxmox/endpoints/access.ts';
 import { existsIn, requiredTo, roles, studentRole } from '../../../proxmox/privileges.ts';

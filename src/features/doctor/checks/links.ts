@@ -1,5 +1,5 @@
-import type { Reason } from '../../../lib/reason.ts';
-import { inCluster } from '../../../lib/shell.ts';
+import { inCluster } from '../../../domain/host-commands.ts';
+import type { Reason } from '../../../domain/reason.ts';
 import { reportOn, type CheckResult } from '../results.ts';
 
 const { pass, warn, fail } = reportOn('link');

@@ -1,7 +1,8 @@
 /** The rules that find what would make future work fail. They are applied to every scan. */
+import { onNode } from '../../../domain/host-commands.ts';
 import { getReserveBytes } from '../../../guests/index.ts';
 import type { ClusterObservation, ObservedStorage } from '../../../inventory/observation.ts';
-import { onNode, quoteShell } from '../../../lib/shell.ts';
+import { quoteShell } from '../../../lib/shell.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import { classPrivileges, requiredTo } from '../../../proxmox/privileges.ts';
 import { holdsDisks } from '../../../proxmox/storage-types.ts';

@@ -1,10 +1,10 @@
+import type { VmidRange } from '../../../domain/vmid.ts';
 import type { ReasonCode } from '../../../guests/index.ts';
 import { addGuestAccess, readClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { createTemplateCache } from '../../../inventory/scan/cache.ts';
 import { observeCluster } from '../../../inventory/scan/scanner.ts';
 import { countGuests, readSizes } from '../../../inventory/storage-sizes.ts';
-import type { VmidRange } from '../../../lib/vmid.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { formatReplicaName, sanitizeGuestName, type ReplicationPolicy } from '../../placements/index.ts';
 import {

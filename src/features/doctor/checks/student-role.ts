@@ -1,4 +1,4 @@
-import { getAccountUser } from '../../../lib/account.ts';
+import { getAccountUser } from '../../../domain/account.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { listAcl, listRoles } from '../../../proxmox/endpoints/access.ts';
 import { allowsAgentFiles, formerStudentRole, studentRole } from '../../../proxmox/privileges.ts';

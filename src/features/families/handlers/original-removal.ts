@@ -1,3 +1,5 @@
+import type { Reason } from '../../../domain/reason.ts';
+import { whereActsAsOriginal } from '../../../domain/template-role.ts';
 import {
   checkOriginalIdentity,
   findDependentBlocker,
@@ -9,8 +11,6 @@ import {
 } from '../../../guests/index.ts';
 import { StepFailure, type StepContext, type StepRow } from '../../../jobs/index.ts';
 import type { Clock } from '../../../lib/clock.ts';
-import type { Reason } from '../../../lib/reason.ts';
-import { whereActsAsOriginal } from '../../../lib/template-role.ts';
 import type { GuestAddress } from '../../../proxmox/guests/address.ts';
 import type { Database } from '../../../store/database.ts';
 import type { Store } from '../../../store/store.ts';

@@ -1,5 +1,5 @@
 import type { FamilyChannel, FamilyVersion } from '../../../../prisma/generated/sqlite/client.ts';
-import type { Reason } from '../../../lib/reason.ts';
+import type { Reason } from '../../../domain/reason.ts';
 import { latestChannel } from '../../placements/index.ts';
 import type { FamilySpec } from '../spec.ts';
 import { compareVersions, computeVersionState, isValidVersion, type VersionFacts } from './versions.ts';

@@ -1,8 +1,8 @@
+import { getTemplateRole } from '../../../domain/template-role.ts';
 import { findCloneRefusal } from '../../../inventory/cloneable.ts';
 import { findEarliest, getBuildKey, type RevocationTimes } from '../../../inventory/revocations.ts';
 import { isInFuture } from '../../../lib/clock.ts';
 import { compareStrings } from '../../../lib/compare.ts';
-import { getTemplateRole } from '../../../lib/template-role.ts';
 import { computeReadiness, listGaps, type Evaluation, type Readiness } from '../../placements/index.ts';
 import type { StoredFamily, StoredOriginal } from '../repository.ts';
 import { validateVersionPattern, type FamilySpec } from '../spec.ts';

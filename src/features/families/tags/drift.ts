@@ -1,4 +1,5 @@
 import type { AppliedTags, Template } from '../../../../prisma/generated/sqlite/client.ts';
+import { actsAsOriginal, getTemplateRole, roleColumns } from '../../../domain/template-role.ts';
 import { hasUnknownOrigin } from '../../../inventory/assigned-name.ts';
 import {
   computeRevocationTags,
@@ -9,7 +10,6 @@ import {
 } from '../../../inventory/revocations.ts';
 import { finalPhases } from '../../../jobs/index.ts';
 import { isWaitingUntil } from '../../../lib/clock.ts';
-import { actsAsOriginal, getTemplateRole, roleColumns } from '../../../lib/template-role.ts';
 import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../../store/database.ts';
 import {

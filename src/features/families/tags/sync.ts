@@ -1,4 +1,5 @@
 import type { AppliedTags } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Reason } from '../../../domain/reason.ts';
 import { findGuestConfig } from '../../../guests/index.ts';
 import { getProxmoxName, readNameNote, writeNameNote } from '../../../inventory/assigned-name.ts';
 import { fingerprintGeneration } from '../../../inventory/lineage/generation.ts';
@@ -9,7 +10,6 @@ import type { JobLogger } from '../../../jobs/index.ts';
 import { computeBackoff } from '../../../lib/backoff.ts';
 import type { Clock, Random } from '../../../lib/clock.ts';
 import { describeError } from '../../../lib/hub-error.ts';
-import type { Reason } from '../../../lib/reason.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { updateGuestConfig, type GuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError, type ProxmoxErrorCode } from '../../../proxmox/errors.ts';

@@ -1,3 +1,4 @@
+import type { Reason } from '../../../domain/reason.ts';
 import {
   findLeftoverTransfers,
   publishLeftoverNames,
@@ -12,7 +13,6 @@ import { toRowKind } from '../../../inventory/template-rows.ts';
 import type { PlanFailure } from '../../../jobs/index.ts';
 import type { Random } from '../../../lib/clock.ts';
 import { describeError } from '../../../lib/hub-error.ts';
-import type { Reason } from '../../../lib/reason.ts';
 import { createToken } from '../../../lib/token.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Store } from '../../../store/store.ts';

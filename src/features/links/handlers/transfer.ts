@@ -1,3 +1,4 @@
+import { formatCause } from '../../../domain/reason.ts';
 import {
   abortTask,
   awaitTask,
@@ -29,7 +30,6 @@ import {
   type StepRow,
 } from '../../../jobs/index.ts';
 import type { NodeEndpoint } from '../../../lib/endpoint.ts';
-import { formatCause } from '../../../lib/reason.ts';
 import { getVersion } from '../../../proxmox/endpoints/nodes.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';

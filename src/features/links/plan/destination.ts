@@ -1,3 +1,5 @@
+import { mapName } from '../../../domain/name-map.ts';
+import type { Reason } from '../../../domain/reason.ts';
 import {
   blockedBy,
   canCloneInPlace,
@@ -15,8 +17,6 @@ import {
   type WarningCode,
 } from '../../../guests/index.ts';
 import type { ObservedNode, ObservedStorage } from '../../../inventory/observation.ts';
-import { mapName } from '../../../lib/name-map.ts';
-import type { Reason } from '../../../lib/reason.ts';
 import type { ClusterModel, ObservedPlanTemplate } from '../../replication/index.ts';
 import { mapNetworkDevices } from '../link.ts';
 import { findOptionBlocker } from './options.ts';

@@ -1,6 +1,6 @@
+import { mapName } from '../../../domain/name-map.ts';
 import { compareCopy, describeExpectation, type Expectation } from '../../../inventory/drift.ts';
 import { withBridges } from '../../../inventory/settings.ts';
-import { mapName } from '../../../lib/name-map.ts';
 import { draftUpdate, type PlanTemplate, type UpdateDraft } from '../../replication/index.ts';
 import { mapNetworkDevices, type Link } from '../link.ts';
 import { formatMapping } from './transfer.ts';

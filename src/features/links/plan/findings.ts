@@ -1,4 +1,4 @@
-import type { Reason } from '../../../lib/reason.ts';
+import type { Reason } from '../../../domain/reason.ts';
 import type { FoundBlocker } from '../../placements/index.ts';
 import { listLastingWarnings } from '../../replication/index.ts';
 import type { LinkCode, LinkPlan } from './types.ts';

@@ -2,9 +2,9 @@
  * Predicts which options the target of a transfer rejects. The target sets every option with the link's token, and
  * does so only after it has received all disks. A migration within a cluster has no such check.
  */
+import type { Reason } from '../../../domain/reason.ts';
 import { isEnforced, listClonePrivileges } from '../../../inventory/cluster-facts.ts';
 import { isOlderVersion } from '../../../lib/compare.ts';
-import type { Reason } from '../../../lib/reason.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import type { ObservedPlanTemplate } from '../../replication/index.ts';

@@ -1,9 +1,9 @@
+import type { Reason } from '../../../domain/reason.ts';
 import { createSpaceLedger, type PlannedUpdate } from '../../../guests/index.ts';
 import { getProxmoxName } from '../../../inventory/assigned-name.ts';
 import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
 import { isSuccessor } from '../../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
-import type { Reason } from '../../../lib/reason.ts';
 import {
   describeModifiedCopy,
   describeSameName,

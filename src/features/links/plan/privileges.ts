@@ -1,4 +1,4 @@
-import { mapName } from '../../../lib/name-map.ts';
+import { mapName } from '../../../domain/name-map.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import { buildGrant } from '../../doctor/index.ts';

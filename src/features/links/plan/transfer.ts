@@ -1,3 +1,5 @@
+import { mapName } from '../../../domain/name-map.ts';
+import type { Reason } from '../../../domain/reason.ts';
 import {
   choosePool,
   findPrivilegeBlocker,
@@ -13,8 +15,6 @@ import {
 } from '../../../guests/index.ts';
 import { digest } from '../../../lib/digest.ts';
 import { matchesAnyGlob } from '../../../lib/glob.ts';
-import { mapName } from '../../../lib/name-map.ts';
-import type { Reason } from '../../../lib/reason.ts';
 import { quoteShell } from '../../../lib/shell.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import {

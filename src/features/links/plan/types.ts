@@ -1,8 +1,8 @@
+import type { Reason } from '../../../domain/reason.ts';
+import type { VmidRange } from '../../../domain/vmid.ts';
 import type { CloneOptionsInput, PlannedUpdate, ReasonCode, WarningCode } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { NodeEndpoint } from '../../../lib/endpoint.ts';
-import type { Reason } from '../../../lib/reason.ts';
-import type { VmidRange } from '../../../lib/vmid.ts';
 import type { AccountAccess, Permissions } from '../../../proxmox/endpoints/access.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { PlanBasis, ReplicationPolicy } from '../../placements/index.ts';

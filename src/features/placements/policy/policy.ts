@@ -1,7 +1,7 @@
 import { z } from 'zod';
+import { vmidRangeSchema, vmidSchema } from '../../../domain/vmid.ts';
 import { parseCron } from '../../../lib/cron.ts';
 import { maxLength } from '../../../lib/validation.ts';
-import { vmidRangeSchema, vmidSchema } from '../../../lib/vmid.ts';
 import { replicaTagsSchema } from './replica-tags.ts';
 
 const nonEmpty = z.string().trim().min(1, 'must not be empty').check(maxLength(200));

@@ -1,6 +1,6 @@
+import type { Reason } from '../../../domain/reason.ts';
 import type { ReasonCode } from '../../../guests/index.ts';
 import { matchesAnyGlob } from '../../../lib/glob.ts';
-import type { Reason } from '../../../lib/reason.ts';
 import type { ReplicationPolicy, TemplateSelector } from './policy.ts';
 
 export interface SelectableTemplate {

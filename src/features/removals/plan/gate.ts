@@ -1,4 +1,4 @@
-import type { Reason } from '../../../lib/reason.ts';
+import type { Reason } from '../../../domain/reason.ts';
 import type { DeferralCode, PlannedRemoval } from '../../replication/index.ts';
 
 /**

@@ -1,3 +1,4 @@
+import { actsAsOriginal, getTemplateRole } from '../../../domain/template-role.ts';
 import { getProxmoxName } from '../../../inventory/assigned-name.ts';
 import { formatOriginalToken, stripReplicaSuffix } from '../../../inventory/lineage/adoption.ts';
 import { registeredToken, unknownGeneration, type Marker } from '../../../inventory/lineage/marker.ts';
@@ -5,7 +6,6 @@ import { isPublished } from '../../../inventory/lineage/publication.ts';
 import type { Claim } from '../../../inventory/proof/rules.ts';
 import { releasedBaseColumns, type TemplateRow } from '../../../inventory/template-rows.ts';
 import { JobError } from '../../../jobs/index.ts';
-import { actsAsOriginal, getTemplateRole } from '../../../lib/template-role.ts';
 import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import { isOwnTag } from '../../placements/index.ts';
 import type { AdoptionRequest } from '../types.ts';

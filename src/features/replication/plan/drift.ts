@@ -1,9 +1,9 @@
+import type { Reason } from '../../../domain/reason.ts';
 import { planUpdate, type PlannedUpdate, type ReasonCode, type WarningCode } from '../../../guests/index.ts';
 import type { IntegrityResult } from '../../../inventory/integrity.ts';
 import { digestSettings } from '../../../inventory/settings.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';
 import { digest } from '../../../lib/digest.ts';
-import type { Reason } from '../../../lib/reason.ts';
 import {
   decideRetry,
   findFailure,

@@ -1,7 +1,7 @@
+import type { Reason } from '../../../domain/reason.ts';
 import { createSpaceLedger, findBlocker, type ReasonCode, type WarningCode } from '../../../guests/index.ts';
 import { getProxmoxName } from '../../../inventory/assigned-name.ts';
 import { listCloneStorages, readCloneStorages } from '../../../inventory/shared-storage.ts';
-import type { Reason } from '../../../lib/reason.ts';
 import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import {
   describeModifiedCopy,

@@ -1,3 +1,4 @@
+import type { Reason } from '../../../domain/reason.ts';
 import {
   createSpaceLedger,
   type PlannedUpdate,
@@ -5,7 +6,6 @@ import {
   type SpaceLedger,
 } from '../../../guests/index.ts';
 import { compareStrings } from '../../../lib/compare.ts';
-import type { Reason } from '../../../lib/reason.ts';
 import { decideRetry, findFailure, findUnknownPolicyNames, formatWorkKey } from '../../placements/index.ts';
 import { buildClusterModel, type PlanContext } from './cluster-model.ts';
 import { listRepairWarnings } from './drift.ts';

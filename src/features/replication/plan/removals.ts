@@ -1,6 +1,6 @@
+import type { Reason } from '../../../domain/reason.ts';
 import { describeDependentCopies } from '../../../guests/index.ts';
 import { getProxmoxName } from '../../../inventory/assigned-name.ts';
-import type { Reason } from '../../../lib/reason.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import {
   formatPlacementKey,

@@ -1,3 +1,4 @@
+import type { Reason } from '../../../domain/reason.ts';
 import {
   blockedBy,
   canCloneInPlace,
@@ -14,7 +15,6 @@ import {
   type StorageMap,
 } from '../../../guests/index.ts';
 import type { ObservedNode, ObservedStorage } from '../../../inventory/observation.ts';
-import type { Reason } from '../../../lib/reason.ts';
 import type { CloneParameters, CopyMethod, MigrateParameters } from './types.ts';
 
 /** The clone and migration operations that copy a guest to a node, and the space that they need. */

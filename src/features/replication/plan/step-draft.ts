@@ -1,3 +1,4 @@
+import type { Reason } from '../../../domain/reason.ts';
 import {
   blockedBy,
   choosePool,
@@ -15,7 +16,6 @@ import {
 } from '../../../guests/index.ts';
 import { unknownFacts } from '../../../inventory/cluster-facts.ts';
 import { unknownGeneration } from '../../../inventory/lineage/marker.ts';
-import type { Reason } from '../../../lib/reason.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import {
   avoidAliases,

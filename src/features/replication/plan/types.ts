@@ -1,4 +1,5 @@
 import type { ReplicationStep, Template } from '../../../../prisma/generated/sqlite/client.ts';
+import type { Reason } from '../../../domain/reason.ts';
 import type {
   CopyPreparation,
   DependentCode,
@@ -13,7 +14,6 @@ import type { IntegrityRow } from '../../../inventory/integrity.ts';
 import type { CopyTimes } from '../../../inventory/lineage/generation.ts';
 import type { FamilyLookup, LineageRow } from '../../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
-import type { Reason } from '../../../lib/reason.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type {
   AbandonedBuild,

@@ -1,5 +1,6 @@
 import type { Cluster, PrismaClient } from '../../../../prisma/generated/sqlite/client.ts';
-import { describeUnknownCluster, suggestAlternatives } from '../../../lib/suggestions.ts';
+import { describeUnknownCluster } from '../../../domain/unknown-cluster.ts';
+import { suggestAlternatives } from '../../../lib/suggestions.ts';
 import { explainUnknownCluster, whereListed } from '../../../store/clusters.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { RequestError } from '../../errors.ts';

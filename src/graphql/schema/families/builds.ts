@@ -1,5 +1,6 @@
 import type * as stored from '../../../../prisma/generated/sqlite/enums.ts';
 import { hasRole } from '../../../access/caller.ts';
+import type { Problem } from '../../../domain/problem.ts';
 import { publishRecipeHash, type ImageRelease, type SourceCheck } from '../../../features/builds/index.ts';
 import {
   imagePresetNames,
@@ -8,7 +9,6 @@ import {
   type SourceStatus,
 } from '../../../features/families/index.ts';
 import type { RunRow } from '../../../jobs/index.ts';
-import type { Problem } from '../../../lib/problem.ts';
 import { builder, defineEnum } from '../builder.ts';
 import { StepPhase } from '../enums.ts';
 import { defineInput, inputArgument } from '../inputs.ts';

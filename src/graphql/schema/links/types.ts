@@ -1,7 +1,7 @@
 import { stringify } from 'yaml';
+import { mapName } from '../../../domain/name-map.ts';
 import { linkRulesSchema, type Link } from '../../../features/links/index.ts';
 import { finalPhases } from '../../../jobs/index.ts';
-import { mapName } from '../../../lib/name-map.ts';
 import { builder } from '../builder.ts';
 import { deriveOutputFields, type OptionFields } from '../option-types.ts';
 import { OutdatedRule, policyFields, TemplateSelection } from '../replication/policy.ts';

@@ -1,4 +1,4 @@
-import type { Problem } from '../../../lib/problem.ts';
+import type { Problem } from '../../../domain/problem.ts';
 import { defineInput, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, MutationError, requireService } from '../payloads.ts';
 import { ProblemRef } from './types.ts';

@@ -1,4 +1,4 @@
-import type { Problem, Remedy } from '../../../lib/problem.ts';
+import type { Problem, Remedy } from '../../../domain/problem.ts';
 import { expensiveFieldCost } from '../../execution/limits.ts';
 import { builder, defineEnum } from '../builder.ts';
 import { requireCluster } from '../clusters/arguments.ts';

@@ -1,8 +1,8 @@
 import type { InputRef } from '@pothos/core';
 import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
+import { whereRole } from '../../../domain/template-role.ts';
 import { needsReplica, readEvaluation } from '../../../features/placements/index.ts';
 import { listCopyConditions } from '../../../inventory/lineage/relatives.ts';
-import { whereRole } from '../../../lib/template-role.ts';
 import { whereListed } from '../../../store/clusters.ts';
 import { all, any, not, type Condition } from '../../reads/conditions.ts';
 import type { Order } from '../../reads/cursors.ts';

@@ -1,7 +1,7 @@
 import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
+import { getTemplateRole, type TemplateRole } from '../../../domain/template-role.ts';
 import { whereCluster } from '../../../inventory/template-lookup.ts';
 import { compareStrings } from '../../../lib/compare.ts';
-import { getTemplateRole, type TemplateRole } from '../../../lib/template-role.ts';
 import { builder } from '../builder.ts';
 import { clusterArguments, requireCluster } from '../clusters/arguments.ts';
 import { TemplateState } from '../enums.ts';

@@ -1,8 +1,8 @@
+import type { TeacherLimits } from '../../../../src/domain/teacher-limits.ts';
 import type { ClassResult } from '../../../../src/features/classes/operations/submission.ts';
 import { createClassService, type ClassService } from '../../../../src/features/classes/service.ts';
 import type { Replicator } from '../../../../src/features/replication/types.ts';
 import type { RunRow } from '../../../../src/jobs/rows.ts';
-import type { TeacherLimits } from '../../../../src/lib/teacher-limits.ts';
 import type { ProxmoxClient } from '../../../../src/proxmox/client.ts';
 import type { GuestState } from '../../../../src/simulator/state.ts';
 import {

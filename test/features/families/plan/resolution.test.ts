@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { findPreviousVersion } from '../../../../src/domain/channel-history.ts';
 import { resolveTemplate, type ResolutionFacts } from '../../../../src/features/families/plan/resolution.ts';
-import { findPreviousVersion } from '../../../../src/lib/channel-history.ts';
 
 const instance = { id: 1, vmid: 100, name: 'x', clusterId: 'lab', node: 'pve1', isReplica: true };
 const pointer = { isChannel: true, version: '1', revokedFrom: new Date(1000), revokedReason: 'old' };

@@ -8,7 +8,7 @@ import {
   parseToken,
   parseTokenId,
   getRealm,
-} from '../../src/lib/account.ts';
+} from '../../src/domain/account.ts';
 
 const name = fc.stringMatching(/^[^\s:/]{1,20}$/);
 const word = fc.stringMatching(/^[A-Za-z][A-Za-z0-9.\-_]{1,10}$/);

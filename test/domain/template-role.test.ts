@@ -4,7 +4,7 @@ import {
   getTemplateRole,
   whereActsAsOriginal,
   whereReplica,
-} from '../../src/lib/template-role.ts';
+} from '../../src/domain/template-role.ts';
 
 describe.each([
   [{ isClassTemplate: false, isReplica: false, sourceClusterId: null }, 'original', true],

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nameRefusal, nameState, nameVmState } from '../../src/lib/state-names.ts';
+import { nameRefusal, nameState, nameVmState } from '../../src/domain/state-names.ts';
 
 it.each([
   ['DRIFTED', 'OUTDATED'],

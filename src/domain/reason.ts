@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { parseJson } from './json.ts';
+import { parseJson } from '../lib/json.ts';
 
 /** Omitted for the cluster in which the reason arose. For a link, that is the source. */
 const clusterId = z.string().optional();

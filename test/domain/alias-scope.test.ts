@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findAliasClash } from '../../src/lib/alias-scope.ts';
+import { findAliasClash } from '../../src/domain/alias-scope.ts';
 
 const builtIn = (cluster: string) => ({ source: { cluster }, originals: {} });
 const selecting = (...clusters: string[]) => ({ originals: { clusters } });

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { matchesAnyGlob } from './glob.ts';
+import { matchesAnyGlob } from '../lib/glob.ts';
 import { vmidRangeSchema } from './vmid.ts';
 
 /**
