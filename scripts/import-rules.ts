@@ -41,6 +41,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   // These files need nothing that a browser lacks.
   dashboard: [
     'domain/channel-history.ts',
+    'domain/defaults.ts',
     'domain/host-commands.ts',
     'domain/login-warning.ts',
     'domain/mutation.ts',

@@ -3,7 +3,7 @@ import manifest from '../../package.json' with { type: 'json' };
 import { commandGroups } from './commands/index.ts';
 import type { CliContext } from './context.ts';
 import { exitCodes } from './errors.ts';
-import { flush } from './output/streams.ts';
+import { defaultWidth, flush } from './output/streams.ts';
 import type { SettingOptions } from './settings.ts';
 
 /** Runs a command and returns its exit code. Errors are printed to stderr, as JSON if `--json` is set. */
@@ -58,8 +58,8 @@ export async function createProgram(context: CliContext, args?: readonly string[
       writeOut: (text) => context.stdout.write(text),
       writeErr: (text) => context.stderr.write(text),
       outputError: (text, write) => write(new Help().boxWrap(text, context.stderr.columns || Infinity)),
-      getOutHelpWidth: () => Math.min(80, context.stdout.columns ?? 80),
-      getErrHelpWidth: () => Math.min(80, context.stderr.columns ?? 80),
+      getOutHelpWidth: () => Math.min(defaultWidth, context.stdout.columns ?? defaultWidth),
+      getErrHelpWidth: () => Math.min(defaultWidth, context.stderr.columns ?? defaultWidth),
     })
     .configureHelp({ minWidthToWrap: 30 })
     .showHelpAfterError('(run with --help for usage)')

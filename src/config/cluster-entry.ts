@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { isProxmoxUser, formatToken, parseToken } from '../domain/account.ts';
+import { defaultProxmoxPort } from '../domain/defaults.ts';
 import { teacherLimitsSchema } from '../domain/teacher-limits.ts';
 import { trustRuleSchema } from '../domain/trust.ts';
 import { parseEndpoints, type Endpoint, type NodeEndpoint } from '../lib/endpoint.ts';
@@ -120,8 +121,6 @@ export type ClusterEntry = z.output<typeof clusterEntrySchema>;
 /** The keys allowed in a cluster entry, used to detect typos. */
 export const clusterEntryKeys: readonly string[] = Object.keys(clusterEntrySchema.shape);
 
-const defaultPort = 8006;
-
 /**
  * Lists an entry's endpoints in failover order. Hosts without a port use the entry's `port`. The first host
  * identifies the cluster in the REST API.
@@ -132,7 +131,7 @@ export function listNodeEndpoints({
 }: Pick<ClusterEntry, 'host' | 'port'>): [NodeEndpoint, ...NodeEndpoint[]] {
   const complete = (endpoint: Endpoint): NodeEndpoint => ({
     host: endpoint.host,
-    port: endpoint.port ?? port ?? defaultPort,
+    port: endpoint.port ?? port ?? defaultProxmoxPort,
   });
   const [first, ...others] = host;
   return [complete(first), ...others.map(complete)];

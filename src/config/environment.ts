@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { defaultServerPort } from '../domain/defaults.ts';
 import { isAllowEntry, isLoopbackAddress, isNetwork } from '../lib/address-rule.ts';
 import { parseEndpoint } from '../lib/endpoint.ts';
 import { findSimilar, didYouMean } from '../lib/suggestions.ts';
@@ -18,7 +19,7 @@ const minDistinctCharacters = 8;
 
 const environmentSchema = z.object({
   HOST: listenHostField(),
-  PORT: portField(8080),
+  PORT: portField(defaultServerPort),
   PUBLIC_URL: publicUrlField(),
   API_TOKEN: strongTokenField(),
   SECRET_KEY: strongTokenField(),

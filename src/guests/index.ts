@@ -180,5 +180,5 @@ export {
   markProven,
   toUnusedDisks,
 } from './volumes.ts';
-export { defaultVmidRange, listVmidsAfter, readLastVmid, recordVmid } from './vmids.ts';
+export { listVmidsAfter, readLastVmid, recordVmid } from './vmids.ts';
 export { readLeftVolumes } from './leftovers/volumes.ts';

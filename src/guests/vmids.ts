@@ -1,13 +1,8 @@
 /** Decides which VMID a new guest gets. Other tools store VMIDs, so a stale one must not select another image. */
 import { z } from 'zod';
+import { defaultVmidRange } from '../domain/defaults.ts';
 import type { VmidRange } from '../domain/vmid.ts';
 import type { Database } from '../store/database.ts';
-
-/**
- * The range that applies if none is configured, far above the VMIDs that Proxmox offers for new guests. The
- * datacenter's `next-id` range limits only those offers, so its VMIDs are left to people.
- */
-export const defaultVmidRange: VmidRange = { first: 90_000, last: 99_999 };
 
 /** Yields each VMID of a range once, starting above `lastUsed` and wrapping around at the end. */
 export function* listVmidsAfter({ first, last }: VmidRange, lastUsed = 0): Generator<number, undefined> {

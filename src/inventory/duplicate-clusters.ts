@@ -1,3 +1,4 @@
+import { defaultProxmoxPort } from '../domain/defaults.ts';
 import type { Clock } from '../lib/clock.ts';
 import { abortable, withDeadline } from '../lib/concurrency.ts';
 import { formatEndpoint, listEndpoints, type NodeEndpoint } from '../lib/endpoint.ts';
@@ -6,7 +7,6 @@ import { getClusterStatus } from '../proxmox/endpoints/cluster.ts';
 import { getClusterCaFingerprint } from '../proxmox/endpoints/nodes.ts';
 import { isProxmoxError, ProxmoxError } from '../proxmox/errors.ts';
 import type { Call, CallOptions } from '../proxmox/http/call.ts';
-import { defaultPort } from '../proxmox/http/connection.ts';
 import { wrapClient } from '../proxmox/wrapper.ts';
 import type { Store } from '../store/store.ts';
 
@@ -156,7 +156,7 @@ export class DuplicateClusterGuard {
 /** Formats an entry's endpoints in the syntax of the clusters file. */
 function listAddresses(entry: GuardedCluster): string[] {
   return listEndpoints(entry).map(({ host, port }) =>
-    formatEndpoint(port === defaultPort ? { host } : { host, port }),
+    formatEndpoint(port === defaultProxmoxPort ? { host } : { host, port }),
   );
 }
 

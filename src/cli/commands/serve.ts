@@ -2,6 +2,7 @@ import { unwatchFile, watchFile } from 'node:fs';
 import type { Command } from 'commander';
 import type { TemplateHub } from '../../app/main.ts';
 import type { Config } from '../../config/config.ts';
+import { defaultServerPort } from '../../domain/defaults.ts';
 import { computeBackoff } from '../../lib/backoff.ts';
 import { sleepUnlessAborted } from '../../lib/clock.ts';
 import { describeError, HubError } from '../../lib/hub-error.ts';
@@ -17,7 +18,10 @@ export function registerServe(command: Command, context: CliContext): void {
   command
     .option('--offline', 'serve stored data without contacting Proxmox')
     .option('--host <address>', 'listen address (default: HOST or 127.0.0.1)')
-    .option('--port <number>', 'port to listen on, or 0 for any free port (default: PORT or 8080)')
+    .option(
+      '--port <number>',
+      `port to listen on, or 0 for any free port (default: PORT or ${defaultServerPort})`,
+    )
     .option('--log-level <level>', 'log level (default: LOG_LEVEL or info)')
     .option('--json', 'log as JSON and print {"url": …} when listening');
   addStoreOptions(command).action((options: SettingOptions) => serve(options, context));

@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { roles, type Role } from '../../access/caller.ts';
+import { defaultTokenDays } from '../../domain/defaults.ts';
 import { mutate, collectPages, type ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql, mutation, type ResultOf } from '../api/graphql.ts';
@@ -79,7 +80,6 @@ interface CreateOptions extends TokenOptions {
 }
 
 const dayMs = 86_400_000;
-const defaultLifetimeMs = 90 * dayMs;
 
 const createHelp = `
 A viewer can read. An operator can also scan, replicate and deploy. An admin can
@@ -105,7 +105,11 @@ export function registerToken(group: Command, context: CliContext): void {
       'VIEWER',
     )
     .option('--cluster <id...>', 'restrict the token to these clusters')
-    .option('--expires <duration>', 'lifetime, such as 12h or 30d (default: 90d)', parseDurationArgument)
+    .option(
+      '--expires <duration>',
+      `lifetime, such as 12h or 30d (default: ${defaultTokenDays}d)`,
+      parseDurationArgument,
+    )
     .addHelpText('after', createHelp);
   addApiOptions(create).action((name: string, options: CreateOptions) => createToken(name, options, context));
   addApiOptions(group.command('list').description('list tokens')).action((options: ApiOptions) =>
@@ -133,7 +137,7 @@ const rotateDocument = graphql(mutation('rotateToken', 'token apiToken { ...Toke
 const revokeDocument = graphql(mutation('revokeToken', 'apiToken { ...TokenFields }'), [tokenFields]);
 
 async function createToken(name: string, options: CreateOptions, context: CliContext): Promise<void> {
-  const { role, cluster: clusterIds, expires = defaultLifetimeMs } = options;
+  const { role, cluster: clusterIds, expires = defaultTokenDays * dayMs } = options;
   const input = { name, role, clusterIds, expiresAt: toExpiryTime(expires, context) };
   const issued = await withApi(options, context, (api) => mutate(api, createDocument, input));
   printIssuedToken(issued, options, context);

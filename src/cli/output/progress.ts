@@ -15,6 +15,7 @@ import {
   pluralize,
   type TransferProgress,
 } from './format.ts';
+import { defaultWidth } from './streams.ts';
 import { styled, renderLine, wrap, type Line } from './text.ts';
 import { writeLine } from './writer.ts';
 
@@ -82,7 +83,7 @@ function createBarView(output: TextOutput, clock: Clock): ProgressView {
   const draw = () => {
     isDrawScheduled = false;
     drawnAt = clock.now();
-    bars = renderBars([...steps.values()], output.columns ?? 80);
+    bars = renderBars([...steps.values()], output.columns ?? defaultWidth);
     showBars();
   };
   /** Throttles drawing so that simultaneous updates share one redraw. */

@@ -31,3 +31,6 @@ export function guardOutputs({ stdout, stderr }: { stdout: TextOutput; stderr: T
 function isBrokenPipe(error: Error): boolean {
   return 'code' in error && error.code === 'EPIPE';
 }
+
+/** The width, in columns, of an output that does not report one. */
+export const defaultWidth = 80;

@@ -1,4 +1,5 @@
 import type { CliContext, TextOutput } from '../context.ts';
+import { defaultWidth } from './streams.ts';
 import { renderTable, type RenderOptions, type Table } from './table.ts';
 import { renderLine, renderNote, wrap, type Line, type Note } from './text.ts';
 
@@ -38,7 +39,6 @@ function renderBlock(block: Block, options: RenderOptions): string[] {
 }
 
 /** The width to assume if the terminal does not report one. */
-const defaultWidth = 80;
 
 /** Returns the output width from the terminal or the COLUMNS variable, or undefined for no limit. */
 function findWidth(output: TextOutput, environment: CliContext['environment']): number | undefined {

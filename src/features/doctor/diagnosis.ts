@@ -1,6 +1,6 @@
 import type { ClusterConfig } from '../../config/config.ts';
+import { defaultVmidRange } from '../../domain/defaults.ts';
 import { isTrusted, type TrustRule } from '../../domain/trust.ts';
-import { defaultVmidRange } from '../../guests/index.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { previewProof, type StoreReader } from '../../inventory/proof/verification.ts';
 import { describeError } from '../../lib/hub-error.ts';

@@ -1,3 +1,4 @@
+import { defaultKeptVersions } from '../../domain/defaults.ts';
 import type { ImageSource } from './source.ts';
 
 /** How users reach the clones of a template. Empty values select the defaults. */
@@ -9,9 +10,6 @@ interface Login {
   /** Defaults to `vmbr0`. */
   readonly bridge?: string;
 }
-
-/** The number of versions that a new family keeps if it is built from a cloud image. */
-export const defaultKeptVersions = 3;
 
 type SourceSettings = Partial<Record<keyof Omit<ImageSource, 'options'>, unknown>>;
 

@@ -38,7 +38,7 @@ export {
   listOriginalRemovals,
 } from './handlers/original-removal.ts';
 export { createRevokedCloneTracker } from './handlers/revoked-clones.ts';
-export { defaultKeptVersions, defineImageFamily, extendSource } from './image-family.ts';
+export { defineImageFamily, extendSource } from './image-family.ts';
 export { lookUpTemplate } from './lookup.ts';
 export type { Resolution } from './plan/resolution.ts';
 export { latestChannel } from './plan/channels.ts';

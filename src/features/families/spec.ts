@@ -1,5 +1,6 @@
 import { RE2JS, RE2JSSyntaxException } from 're2js';
 import { z } from 'zod';
+import { defaultGraceDays } from '../../domain/defaults.ts';
 import { vmidSchema } from '../../domain/vmid.ts';
 import { maxLength } from '../../lib/validation.ts';
 import { channelName, expandAlias, listAliases, sanitizeGuestName } from '../placements/index.ts';
@@ -136,7 +137,7 @@ const definitionSchema = z.strictObject({
    */
   removeOriginals: z.boolean().optional(),
   /** Days between scheduling an original for removal and removing it. */
-  graceDays: z.int().min(1).max(36_500).default(30),
+  graceDays: z.int().min(1).max(36_500).default(defaultGraceDays),
 });
 
 type Definition = z.output<typeof definitionSchema>;

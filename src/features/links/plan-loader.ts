@@ -1,7 +1,7 @@
+import { defaultVmidRange } from '../../domain/defaults.ts';
 import { mapName } from '../../domain/name-map.ts';
 import {
   lacksGuestPrivilege,
-  defaultVmidRange,
   readLastVmid,
   readReservedVmids,
   updateLeftoverReports,

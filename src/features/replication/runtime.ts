@@ -29,10 +29,11 @@ import type {
   SelectedRemoval,
 } from './plan/types.ts';
 
+/** In milliseconds. A timer is off if its interval is 0 or omitted. The defaults are in `config/environment.ts`. */
 export interface ReplicationIntervals extends JobIntervals {
-  /** Interval between automatic runs if the policy has no schedule; 0 disables them. Default 15 minutes. */
+  /** Interval between automatic runs if the policy has no schedule. */
   runMs?: number;
-  /** Interval between standalone scans, in milliseconds. Defaults to 0, which disables these scans. */
+  /** Interval between standalone scans. */
   scanMs?: number;
 }
 
@@ -40,7 +41,7 @@ export interface ReplicatorOptions extends JobRuntimeOptions {
   /** Unvalidated policies from the clusters file, by cluster ID. Stored policies override them. */
   policies?: ReadonlyMap<string, unknown>;
   intervals?: ReplicationIntervals;
-  /** Whether to queue a run for each cluster at startup. Default true. Interrupted runs always resume. */
+  /** Whether to queue a run for each cluster at startup. Interrupted runs always resume. */
   runAtStart?: boolean;
   /** Asked when an unchanged scan is about to stop early, so that tests can compare it with a full scan. */
   allowEarlyStop?: (clusterId: string) => boolean;
@@ -116,8 +117,8 @@ export function createReplicationRuntime(
   return {
     ...runtime,
     policies: options.policies ?? new Map(),
-    intervals: { runMs: 15 * 60_000, scanMs: 0, ...options.intervals, ...runtime.intervals },
-    runAtStart: options.runAtStart ?? true,
+    intervals: { runMs: 0, scanMs: 0, ...options.intervals, ...runtime.intervals },
+    runAtStart: options.runAtStart === true,
     scanLimiter: withBackpressure(createLimiter(maxConcurrentScans), recordLimiter),
     recordLimiter,
     withEarlyStop: createEarlyStop(options.allowEarlyStop),

@@ -1,3 +1,4 @@
+import { defaultVmidRange } from '../../domain/defaults.ts';
 import type { VmidRange } from '../../domain/vmid.ts';
 import {
   finalPhases,
@@ -13,7 +14,7 @@ import { listClusterResources } from '../../proxmox/endpoints/cluster-resources.
 import type { Database } from '../../store/database.ts';
 import { isVmidFree } from '../inspection.ts';
 import { formatCloneState, readCloneState, type CloneState, type LeftVolume } from '../step-state.ts';
-import { defaultVmidRange, listVmidsAfter, readLastVmid, recordVmid } from '../vmids.ts';
+import { listVmidsAfter, readLastVmid, recordVmid } from '../vmids.ts';
 import {
   findConflictingVolumes,
   addSkippedVolumes,

@@ -21,5 +21,3 @@ export interface ProxmoxConnection extends ProxmoxCredentials {
   /** Secret headers for an authenticating reverse proxy, sent with every request. */
   headers?: Readonly<Record<string, string>>;
 }
-
-export const defaultPort = 8006;

@@ -1,8 +1,9 @@
 import got, { RequestError } from 'got';
+import { defaultProxmoxPort } from '../../domain/defaults.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { formatEndpoint } from '../../lib/endpoint.ts';
 import { describeError } from '../../lib/hub-error.ts';
-import { defaultPort, type ProxmoxConnection } from './connection.ts';
+import type { ProxmoxConnection } from './connection.ts';
 import { createFailover, FailoverNode, statusPath } from './failover.ts';
 import { MemberDiscovery, type NodeConnection } from './member-discovery.ts';
 import { decodeBody, responseLimits, responseTooLargeError } from './response.ts';
@@ -28,7 +29,7 @@ export function createHttpsTransport({
   guardHost = (_endpoint, transport) => transport,
   ...options
 }: HttpsOptions): HttpsTransport {
-  const { alternatives = [], host, port = defaultPort, tls } = connection;
+  const { alternatives = [], host, port = defaultProxmoxPort, tls } = connection;
   const open = (address: { host: string; port: number }, trust = tls): NodeConnection => ({
     endpoint: formatEndpoint(address),
     ...createHostTransport({ ...options, host: address.host, port: address.port, tls: trust }),

@@ -3,11 +3,11 @@ import { Agent, type AgentOptions } from 'node:https';
 import { isIP, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { connect, type ConnectionOptions, type PeerCertificate, type TLSSocket } from 'node:tls';
+import { defaultProxmoxPort } from '../../domain/defaults.ts';
 import { formatEndpoint, type Endpoint, type NodeEndpoint, type TlsTrust } from '../../lib/endpoint.ts';
 import { parseFingerprint } from '../../lib/fingerprint.ts';
 import { describeError } from '../../lib/hub-error.ts';
 import { openProxyTunnel } from '../../lib/proxy.ts';
-import { defaultPort } from './connection.ts';
 import { TransportError } from './transport.ts';
 
 export interface TrustedAgentOptions {
@@ -121,7 +121,7 @@ export async function fetchServerCertificates(
  */
 export async function fetchServerCertificate({
   host,
-  port = defaultPort,
+  port = defaultProxmoxPort,
   timeoutMs = 10_000,
   signal,
   ca,

@@ -62,7 +62,7 @@ const clients = new Map([
 const store = await openStore({ url: options.databaseUrl });
 const policies = new Map([[clusterId, withLowVmids(scenario.policy)]]);
 const base = { store, clients, policies, clock, random, logger: silentLogger };
-const { replicator } = createJobServices({ ...base, intervals });
+const { replicator } = createJobServices({ ...base, intervals, runAtStart: true });
 const server = { lifetime: new ServerLifetime(), replicator, store, clients, clock };
 
 process.on('message', (message) => void handleMessage(message));

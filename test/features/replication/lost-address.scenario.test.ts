@@ -32,7 +32,11 @@ test('replication fails over to the second cluster address during a copy without
   await store.prisma.cluster.create({ data: { id: clusterId, name: clusterId, host } });
   const clients = new Map([[clusterId, client]]);
   const tools = { store, clients, clock, random, logger: silentLogger };
-  const { replicator } = createJobServices({ ...tools, intervals: { runMs: 0, leaseMs: 240_000 } });
+  const { replicator } = createJobServices({
+    ...tools,
+    runAtStart: true,
+    intervals: { runMs: 0, leaseMs: 240_000 },
+  });
   const readCluster = () => simulator.state().clusters[0];
 
   await replicator.start();

@@ -170,7 +170,7 @@ export async function createTestEnvironment(options: EnvironmentOptions): Promis
         owner,
         attempts,
         allowEarlyStop,
-        runAtStart: options.runAtStart,
+        runAtStart: options.runAtStart ?? true,
         intervals: { runMs: 0, ...intervals },
         links: options.links,
         connect: connectLink,

@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import type { ClusterConfig } from '../../../config/config.ts';
+import { defaultProxmoxPort } from '../../../domain/defaults.ts';
 import { withDiagnosticClient } from '../../../features/doctor/index.ts';
 import { parseEndpoint, type Endpoint } from '../../../lib/endpoint.ts';
 import { didYouMean } from '../../../lib/suggestions.ts';
@@ -29,7 +30,7 @@ export function registerProbe(group: Command, context: CliContext): void {
     .command('probe')
     .description("show a host's certificate and, for a configured cluster, its version, nodes and storages")
     .argument('<host>', 'host[:port], or the ID of a configured cluster')
-    .option('--pve-port <number>', 'Proxmox API port (default: 8006)', parsePortArgument)
+    .option('--pve-port <number>', `Proxmox API port (default: ${defaultProxmoxPort})`, parsePortArgument)
     .option('--json', 'print JSON');
   addStoreOptions(command).action((host: string, options: ProbeOptions) => probe(host, options, context));
 }

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { defaultServerPort } from '../../../domain/defaults.ts';
 import { parsePortArgument } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { UsageError } from '../../errors.ts';
@@ -6,7 +7,7 @@ import type { DemoOptions } from './runner.ts';
 
 export function registerDemo(command: Command, context: CliContext): void {
   command
-    .option('--port <number>', 'server port, or 0 for any free port', parsePortArgument, 8080)
+    .option('--port <number>', 'server port, or 0 for any free port', parsePortArgument, defaultServerPort)
     .option('--data-dir <path>', 'directory for demo state (default: data/demo)')
     .option('--exit-when-settled', 'replicate, restart the server, verify the replicas and exit')
     .option('--forget-database', 'delete the demo database before --exit-when-settled restarts the server')

@@ -1,7 +1,7 @@
 /** The `template-hub family` commands that build versions from a cloud image. */
 import type { Command } from 'commander';
+import { defaultKeptVersions } from '../../../domain/defaults.ts';
 import {
-  defaultKeptVersions,
   defineImageFamily,
   extendSource,
   imagePresetNames,

@@ -1,4 +1,5 @@
 import { Option, type Command } from 'commander';
+import { defaultVmidRange } from '../../../domain/defaults.ts';
 import { imagePresetNames } from '../../../features/families/index.ts';
 import type { CliContext } from '../../context.ts';
 import type { InitOptions } from './prompts.ts';
@@ -49,7 +50,10 @@ export function registerInit(command: Command, context: CliContext): void {
     .option('--package <name...>', 'packages to install in the templates, such as qemu-guest-agent')
     .option('--template <name...>', 'names or patterns of the templates to replicate (default: all)')
     .option('--trusted-pool <pool...>', 'use only originals in these pools (default: any original)')
-    .option('--vmid-range <first-last>', 'VMIDs for replicas (default: 90000-99999)')
+    .option(
+      '--vmid-range <first-last>',
+      `VMIDs for replicas (default: ${defaultVmidRange.first}-${defaultVmidRange.last})`,
+    )
     .addOption(
       new Option(
         '--shared-storage <mode>',

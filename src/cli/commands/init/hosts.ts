@@ -2,12 +2,12 @@
 import { isIP } from 'node:net';
 import type { ClusterConfig } from '../../../config/config.ts';
 import { isLoopback } from '../../../config/environment.ts';
+import { defaultProxmoxPort } from '../../../domain/defaults.ts';
 import { withDiagnosticClient } from '../../../features/doctor/index.ts';
 import { formatEndpoint, listEndpoints, parseEndpoint, type NodeEndpoint } from '../../../lib/endpoint.ts';
 import { getClusterStatus, type ClusterMember } from '../../../proxmox/endpoints/cluster.ts';
 import { listNodeFingerprints } from '../../../proxmox/endpoints/nodes.ts';
 import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
-import { defaultPort } from '../../../proxmox/http/connection.ts';
 import { fetchServerCertificates, type ServerCertificate } from '../../../proxmox/http/tls.ts';
 import { createNote, styled } from '../../output/text.ts';
 import { writeBlocks } from '../../output/writer.ts';
@@ -32,7 +32,7 @@ export function listCandidates(
   return [ip, domain && name + domain]
     .flatMap((text) => parseEndpoint(text ?? '')?.host ?? [])
     .filter((host) => isLoopback(host) || !isLoopback(entered.host))
-    .flatMap((host) => [...new Set([entered.port, defaultPort])].map((port) => ({ host, port })));
+    .flatMap((host) => [...new Set([entered.port, defaultProxmoxPort])].map((port) => ({ host, port })));
 }
 
 /**

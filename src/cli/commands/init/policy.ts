@@ -1,8 +1,8 @@
 /** The second part of the setup: what to replicate, and the resulting plan. */
+import { defaultVmidRange } from '../../../domain/defaults.ts';
 import { vmidRangeSchema, type VmidRange } from '../../../domain/vmid.ts';
 import { builtTemplates, type ReplicationPolicy } from '../../../features/placements/index.ts';
 import { buildClusterModel, type Plan } from '../../../features/replication/index.ts';
-import { defaultVmidRange } from '../../../guests/index.ts';
 import type { ClusterObservation, ObservedTemplate } from '../../../inventory/observation.ts';
 import { listClaims } from '../../../inventory/proof/claims.ts';
 import type { Pins } from '../../../inventory/proof/first-use.ts';

@@ -1,10 +1,11 @@
+import { defaultGraceDays, defaultKeptVersions } from '../../../domain/defaults.ts';
 import { parseInteger, parseList } from '../../actions/input-parsers.ts';
 import { pluralize } from '../../texts/format.ts';
 import type { Definition } from './documents.ts';
 
 type SourceRules = NonNullable<Definition['source']>;
 
-const newFamily: Definition = { name: '', latestAfterMinutes: 0, graceDays: 30 };
+const newFamily: Definition = { name: '', latestAfterMinutes: 0, graceDays: defaultGraceDays };
 
 /** Form values, keyed by their path in the rules. */
 export type RulesForm = ReturnType<typeof toRulesForm>;
@@ -51,7 +52,9 @@ function toLoginForm(options: SourceRules['options']) {
 
 /** Sets the origin of a new family, with the defaults that `template-hub family add` has for a cloud image. */
 export function withOrigin(form: RulesForm, origin: RulesForm['origin']): RulesForm {
-  return origin === 'image' ? { ...form, origin, removeOriginals: true, 'keep.versions': '3' } : form;
+  return origin === 'image'
+    ? { ...form, origin, removeOriginals: true, 'keep.versions': String(defaultKeptVersions) }
+    : form;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { defaultVmidRange } from '../../../domain/defaults.ts';
 import { parseList, parseVmidRange, parseInteger } from '../../actions/input-parsers.ts';
 import { planFields } from '../../components/plan-lines.tsx';
 import { graphql, mutation, type FragmentOf, type VariablesOf } from '../../live/graphql.ts';
@@ -263,7 +264,10 @@ export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [strin
   'tags.add': ['Tags to add'],
   'tags.remove': ['Tags to omit'],
   'vmidRange.first': ['First VMID'],
-  'vmidRange.last': ['Last VMID', 'Leave both VMID fields empty to use 90000–99999.'],
+  'vmidRange.last': [
+    'Last VMID',
+    `Leave both VMID fields empty to use ${defaultVmidRange.first}–${defaultVmidRange.last}.`,
+  ],
   bandwidthLimit: [
     'Bandwidth (MiB/s)',
     'The limit applies to each copy operation. If empty, the Proxmox limits apply.',

@@ -1,5 +1,6 @@
 import { KeyRound } from 'lucide-preact';
 import { useState } from 'preact/hooks';
+import { defaultTokenDays } from '../../../domain/defaults.ts';
 import { bindForm, ChecksField, SelectField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { DataTable } from '../../components/data-table.tsx';
@@ -166,7 +167,7 @@ function TokenTable({ tokens, open }: { tokens: readonly ApiToken[]; open: (dial
   );
 }
 
-const defaultLifetimeMs = 90 * 86_400_000;
+const defaultLifetimeMs = defaultTokenDays * 86_400_000;
 
 interface NewTokenProps {
   /** Called with the new token's secret, which the server returns only once. */

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { defaultVmidRange } from '../../../guests/index.ts';
+import { defaultVmidRange } from '../../../domain/defaults.ts';
 import { didYouMean } from '../../../lib/suggestions.ts';
 import { createToken } from '../../../lib/token.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';

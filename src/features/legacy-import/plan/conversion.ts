@@ -1,4 +1,5 @@
 import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
+import { defaultProxmoxPort } from '../../../domain/defaults.ts';
 import { formatEndpoint, listEndpointAliases, type ClusterEndpoints } from '../../../lib/endpoint.ts';
 import { getTable, type LegacyTable, type LegacyTables } from '../legacy-database.ts';
 import type { ImportNotes } from '../report.ts';
@@ -107,7 +108,14 @@ function convertClusters(rows: readonly LegacyRow[], notes: ImportNotes): Cluste
       const reason = `the password of cluster ${id} was not imported; add it to the clusters file`;
       notes.skipped.push({ table: 'clusters', id: rowId, reason });
     }
-    return [{ id, name: readText(row['name'])?.trim() || id, host, port: readInteger(row['port']) ?? 8006 }];
+    return [
+      {
+        id,
+        name: readText(row['name'])?.trim() || id,
+        host,
+        port: readInteger(row['port']) ?? defaultProxmoxPort,
+      },
+    ];
   });
 }
 

@@ -1,7 +1,7 @@
+import { defaultVmidRange } from '../../../domain/defaults.ts';
 import {
   allocatePhase,
   classifyOwnership,
-  defaultVmidRange,
   expectOwnGuest,
   formatCloneState,
   inspectAfterBackup,

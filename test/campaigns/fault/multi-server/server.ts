@@ -56,6 +56,7 @@ const { replicator } = createJobServices({
   random,
   owner: name,
   logger: silentLogger,
+  runAtStart: true,
   intervals: { runMs: 0, scanMs: 60_000, backOffMaxMs: 30_000 },
 });
 
