@@ -73,22 +73,25 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
   const { config, store, logger, clock, random, healthLog, onTemplate } = options;
   const { clients, duplicates } = connectClusters(options);
   const dependencies = { store, clients, clock, random, logger };
-  const jobs: ReturnType<typeof createJobServices> | undefined = config.offline
+  const stages = createStages(dependencies);
+  const jobs = config.offline
     ? undefined
     : createJobServices({
         ...dependencies,
         ...toJobSettings(options),
         createClient: options.createClient,
         download: options.download,
-        reconcile: (last) => stages.reconcile(last),
+        reconcile: stages.reconcile,
         scanListeners: [createExpiryMonitor(config.clusters)],
       });
   const replicator = jobs?.replicator;
-  replicator?.events.on('template', onTemplate);
-  if (replicator) healthLog.listen(replicator.events);
-  if (replicator) replicateAfterTransfers(replicator, logger);
-  const stages = createStages(dependencies, replicator);
-  if (replicator) stages.follow(replicator.events);
+  if (replicator) {
+    replicator.events.on('template', onTemplate);
+    healthLog.listen(replicator.events);
+    replicateAfterTransfers(replicator, logger);
+    stages.attach(replicator);
+    stages.follow(replicator.events);
+  }
   const stopping = new AbortController();
   let configSync = Promise.resolve();
   return {

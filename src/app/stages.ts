@@ -31,6 +31,8 @@ export interface Stages {
   reconcile(last: 'families' | 'names' | 'problems'): Promise<void>;
   /** Reconciles after a change. A server does so in the background, and a command waits for the names. */
   afterChange(): Promise<void>;
+  /** Adds the stages that act through the replicator: runs and names. Until then, only the database changes. */
+  attach(replicator: Replicator): void;
   /** Reconciles after each scan and run, and when this process takes over a cluster. */
   follow(events: JobEvents): void;
   /** Resolves when versions and channels are up to date. */
@@ -41,15 +43,20 @@ export interface Stages {
   stop(): Promise<void>;
 }
 
-/** Creates the idle stages. Without a replicator, they change only the database. */
-export function createStages(context: StageContext, replicator?: Replicator): Stages {
+interface AttachedStages {
+  readonly replicator: Replicator;
+  readonly runs: ReturnType<typeof coalesce>;
+  readonly names: ReturnType<typeof createTagReconciler>;
+}
+
+/** Creates the idle stages. They come before the replicator, whose scans and runs wait for them. */
+export function createStages(context: StageContext): Stages {
   const attempt = (stage: Stage) => (work: () => Promise<void>) =>
     runStage(context, { stage }, work).catch(() => undefined);
   const createStage = (stage: Stage, work: () => Promise<void>) => coalesce(() => attempt(stage)(work));
   const families = createStage('families', createFamilyReconciler(context));
-  const names = replicator && createTagReconciler({ ...context, replicator }, attempt('names'));
-  const runs = replicator && createStage('runs', createRunStarter(context, replicator));
   const problems = createProblemTracker({ ...context, settled: families.settled }, attempt('problems'));
+  let attached: AttachedStages | undefined;
 
   /** A command that only scans or plans must not modify Proxmox. One that executes runs is a worker. */
   let role: 'reader' | 'worker' | 'server' = 'reader';
@@ -58,10 +65,10 @@ export function createStages(context: StageContext, replicator?: Replicator): St
     await families.run();
     if (last === 'families') return;
     // 2. Outstanding work gets a run, or is marked as on its way. Names depend on that.
-    if (last === 'problems' || role === 'server') await runs?.run();
+    if (last === 'problems' || role === 'server') await attached?.runs.run();
     // 3. Names and tags in Proxmox follow the channels. A slow cluster must not delay the last stage.
-    if (last === 'names') return names?.flush();
-    names?.trigger();
+    if (last === 'names') return attached?.names.flush();
+    attached?.names.trigger();
     // 4. Problems that have started or ended are recorded and announced.
     problems.trigger();
   };
@@ -77,6 +84,13 @@ export function createStages(context: StageContext, replicator?: Replicator): St
     reconcile,
     afterChange,
     settled: families.settled,
+    attach: (replicator) => {
+      attached = {
+        replicator,
+        runs: createStage('runs', createRunStarter(context, replicator)),
+        names: createTagReconciler({ ...context, replicator }, attempt('names')),
+      };
+    },
     follow: (events) => {
       events.on('scan', () => void reconcile(role === 'server' ? 'problems' : 'families'));
       events.on('assigned', afterWork);
@@ -93,10 +107,10 @@ export function createStages(context: StageContext, replicator?: Replicator): St
     stop: async () => {
       stopping.abort();
       if (role === 'worker') await reconcile('names');
-      await replicator?.stop();
+      await attached?.replicator.stop();
       await families.settled();
-      await Promise.all([runs?.settled(), tracking]);
-      await names?.stop();
+      await Promise.all([attached?.runs.settled(), tracking]);
+      await attached?.names.stop();
     },
   };
 }

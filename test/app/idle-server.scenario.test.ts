@@ -56,7 +56,8 @@ test('a server with a built family, a link, a class and blocked copies lists no 
   const wait = (minutes: number) => environment.drive(server.clock.sleep(minutes * minute));
   const select = (part: string) => paths.filter((path) => path.includes(part));
   await environment.simulator.control({ do: 'set-node', node: 'pve3', maintenance: true });
-  const stages = createStages(server, server.replicator);
+  const stages = createStages(server);
+  stages.attach(server.replicator);
   stages.follow(server.replicator.events);
   stages.start();
   await lab.settle();

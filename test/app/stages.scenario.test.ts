@@ -25,7 +25,8 @@ async function serve(environment: TestEnvironment) {
   const { drive, random, store } = environment;
   const server = environment.boot();
   const { replicator, clock } = server;
-  const stages = createStages({ ...server, random, logger: silentLogger }, replicator);
+  const stages = createStages({ ...server, random, logger: silentLogger });
+  stages.attach(replicator);
   stages.follow(replicator.events);
   stages.start();
   await environment.settle(server);
