@@ -126,6 +126,7 @@ export {
   type DeletionBlockerCode,
   type OriginalBlockerCode,
 } from './removal/blockers.ts';
+export { readRemoveOptions, removalCauseSchema, type RetiredOriginal } from './removal/remove-state.ts';
 export { findConfirmationError, maxUnconfirmedRemovals } from './removal/confirmation.ts';
 export { beginDeletion } from './removal/deletion.ts';
 export { findLinkedClones, isCloneOf, referencesBase } from './removal/linked-clones.ts';
@@ -148,12 +149,9 @@ export {
   linkedMigration,
   readCloneState,
   readFailureCode,
-  readRemoveOptions,
-  removalCauseSchema,
   requireVmid,
   type CloneOptionsInput,
   type CloneState,
-  type RetiredOriginal,
   type SourceRoute,
 } from './step-state.ts';
 export {

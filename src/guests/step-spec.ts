@@ -1,12 +1,11 @@
 import { toRowKind } from '../inventory/template-rows.ts';
 import type { GuestKind, NewStep, StepKind } from '../jobs/index.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
+import { formatRemoveOptions, type RemoveOptionsInput } from './removal/remove-state.ts';
 import {
   cloneOptionsSchema,
   formatInitialState,
-  removeOptionsSchema,
   type CloneOptionsInput,
-  type RemoveOptionsInput,
   type UpdateOptions,
 } from './step-state.ts';
 
@@ -96,7 +95,7 @@ export function toRemoveStepSpec(
     node,
     name,
     sourceVmid,
-    recipe: { ...recipe, made: markerToken, original, cause },
+    recipe: { ...recipe, markerToken, original, cause },
   };
 }
 
@@ -111,7 +110,7 @@ export function toNewStep(spec: StepSpec): NewStep {
 
 function toRemoveStep(spec: RemoveStepSpec): NewStep {
   const { node, recipe, ...columns } = spec;
-  const parameters = formatInitialState(removeOptionsSchema.parse(recipe));
+  const parameters = formatRemoveOptions(recipe);
   return { ...columns, targetNode: node, method: 'REMOVE', parameters };
 }
 

@@ -1,12 +1,7 @@
+/** The JSON in the `parameters` column of clone and update steps. Stored steps use these keys, so do not rename them. */
 import { z } from 'zod';
 import { vmidSchema } from '../domain/vmid.ts';
-import {
-  adviceSchema,
-  rollbackStateSchema,
-  StepFailure,
-  type StepPhase,
-  type StepRow,
-} from '../jobs/index.ts';
+import { rollbackStateSchema, StepFailure, type StepPhase, type StepRow } from '../jobs/index.ts';
 
 const vmidRangeSchema = z.object({ first: vmidSchema, last: vmidSchema });
 
@@ -107,37 +102,6 @@ export const cloneOptionsSchema = z.object({
   content: z.string().optional(),
 });
 
-export const removalCauseSchema = z.enum([
-  'REPLACED',
-  'ORPHANED',
-  'RETIRED',
-  'RETIRED_ORIGINAL',
-  'REQUESTED',
-]);
-
-/** Options for removing a guest created by Template Hub or the original template of a retired version. */
-export const removeOptionsSchema = z.object({
-  /** Whether to stop a running guest instead of failing. */
-  stop: z.boolean().default(false),
-  /** The class ID expected in the guest's lineage marker. */
-  classId: z.int().optional(),
-  /** The token that the lineage marker must contain. Guards against VMID reuse. Stored steps use this key. */
-  made: z.string().optional(),
-  /** Whether the guest was only partially created. If so, its inherited protection flag is cleared. */
-  halfMade: z.boolean().default(false),
-  /** Set if a later step creates this student guest again, from the given base template and in the given pool. */
-  reset: z.object({ baseVmid: z.int().optional(), pool: z.string().optional() }).optional(),
-  /** Identifies the guest in place of its lineage marker, which a student can edit (see `fingerprintGuest`). */
-  fingerprint: z.string().optional(),
-  /** Why a template is removed. Not set for class guests and incomplete copies. */
-  cause: removalCauseSchema.optional(),
-  /** The expected identity of the original to remove. `generation` comes from `fingerprintGeneration`. */
-  original: z
-    .object({ name: z.string(), generation: z.string(), family: z.string(), version: z.string() })
-    .optional(),
-  after: z.array(z.string()).default([]),
-});
-
 /** Options for giving an existing copy the settings of its original. They contain no setting values. */
 const updateOptionsSchema = z.object({
   /** The copy's VMID. The step's own `vmid` column is for guests that a step creates or removes. */
@@ -155,11 +119,6 @@ const updateOptionsSchema = z.object({
 export type UpdateOptions = z.output<typeof updateOptionsSchema>;
 export type CloneOptions = z.output<typeof cloneOptionsSchema>;
 export type CloneOptionsInput = z.input<typeof cloneOptionsSchema>;
-export type RemoveOptions = z.output<typeof removeOptionsSchema>;
-export type RemoveOptionsInput = z.input<typeof removeOptionsSchema>;
-
-/** The properties that identified an original template when its removal was scheduled. */
-export type RetiredOriginal = Readonly<NonNullable<RemoveOptions['original']>>;
 
 /** The step's latest task that writes disks (see `PoolWatch`). */
 const diskWriteSchema = z.object({
@@ -232,15 +191,7 @@ const cloneStateSchema = z.object({
   leftVolumes: leftVolumesSchema.optional(),
 });
 
-const removeStateSchema = z.object({
-  recipe: removeOptionsSchema,
-  /** Warnings about disk volumes that remain on storage after the guest is deleted. */
-  advice: adviceSchema.optional(),
-  leftVolumes: leftVolumesSchema.optional(),
-});
-
 export type CloneState = z.output<typeof cloneStateSchema>;
-export type RemoveState = z.output<typeof removeStateSchema>;
 
 /** Parses a clone step's `parameters`. @throws {ZodError} If the stored state is invalid. */
 export function readCloneState(step: Pick<StepRow, 'parameters'>): CloneState {
@@ -254,11 +205,6 @@ export function readFailureCode(step: Pick<StepRow, 'parameters' | 'errorCode'>)
   return readCloneState(step).because?.errorCode ?? step.errorCode;
 }
 
-/** Parses a removal step's `parameters`. @throws {ZodError} If the stored state is invalid. */
-export function readRemoveState(step: Pick<StepRow, 'parameters'>): RemoveState {
-  return removeStateSchema.parse(JSON.parse(step.parameters));
-}
-
 const volumeStateSchema = z.looseObject({
   leftVolumes: leftVolumesSchema.optional(),
   skippedVolumes: leftVolumesSchema.optional(),
@@ -267,10 +213,6 @@ const volumeStateSchema = z.looseObject({
 /** Parses the recorded volumes in the `parameters` of any step, and keeps the other keys. */
 export function readVolumeState(parameters: string): z.output<typeof volumeStateSchema> {
   return volumeStateSchema.parse(JSON.parse(parameters));
-}
-
-export function readRemoveOptions(step: Pick<StepRow, 'parameters'>): RemoveOptions {
-  return readRemoveState(step).recipe;
 }
 
 /** Parses an update step's `parameters`. @throws {ZodError} If the stored state is invalid. */
@@ -282,8 +224,8 @@ export function formatCloneState(state: CloneState): string {
   return JSON.stringify(state);
 }
 
-/** Serializes the `parameters` of a new step. */
-export function formatInitialState(recipe: CloneOptions | RemoveOptions | UpdateOptions): string {
+/** Serializes the `parameters` of a new clone or update step. */
+export function formatInitialState(recipe: CloneOptions | UpdateOptions): string {
   return JSON.stringify({ recipe });
 }
 

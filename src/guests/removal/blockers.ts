@@ -10,8 +10,8 @@ import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import type { PresentGuest } from '../inspection.ts';
 import { hasStaleLock } from '../locks.ts';
-import type { RetiredOriginal } from '../step-state.ts';
 import { findClonesOfOriginal, findLinkedClones } from './linked-clones.ts';
+import type { RetiredOriginal } from './remove-state.ts';
 
 export interface RemovalCheck {
   client: ProxmoxClient;

@@ -6,8 +6,8 @@ import { getGuestStatus } from '../../proxmox/endpoints/guests.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { parseUpid } from '../../proxmox/tasks/upid.ts';
 import type { PresentGuest } from '../inspection.ts';
-import type { RetiredOriginal } from '../step-state.ts';
 import { checkOriginalRemoval, checkRemoval } from './blockers.ts';
+import type { RetiredOriginal } from './remove-state.ts';
 
 export interface Deletion {
   guest: PresentGuest;

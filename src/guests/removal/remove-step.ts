@@ -18,10 +18,11 @@ import { hasStaleLock } from '../locks.ts';
 import { readMarkedClass } from '../marked-class.ts';
 import { checkRepurposed, hasFingerprint } from '../ownership.ts';
 import { type ResultWriter, completeStep } from '../phases/register.ts';
-import { readRemoveOptions, readRemoveState, requireVmid, type RetiredOriginal } from '../step-state.ts';
+import { requireVmid } from '../step-state.ts';
 import { awaitTask, failWithoutEffect, isSuccess } from '../tasks.ts';
 import { findLeftoverVolumes, addLeftVolumes } from '../volumes.ts';
 import { beginDeletion } from './deletion.ts';
+import { readRemoveOptions, readRemoveState, type RetiredOriginal } from './remove-state.ts';
 
 /** Maximum number of times to poll a guest whose lock appears to be stale. */
 const maxLockPolls = 3;
@@ -181,7 +182,7 @@ function finish(context: StepContext, step: StepRow, hooks: RemovalHooks): Promi
  */
 async function checkMarker(context: StepContext, step: StepRow, guest: PresentGuest): Promise<void> {
   const { marker } = guest;
-  const { classId, made: markerToken, halfMade } = readRemoveOptions(step);
+  const { classId, markerToken, halfMade } = readRemoveOptions(step);
   if (marker === undefined) throw notManaged(step, 'it has no Template Hub lineage marker');
   if (step.sourceVmid !== 0 && marker.source !== step.sourceVmid)
     throw notManaged(step, 'its lineage marker refers to a different source');

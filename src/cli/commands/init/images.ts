@@ -1,9 +1,6 @@
 /** The part of the setup that defines a family for each chosen distribution. */
 import { z } from 'zod';
-import type { ClusterConfig } from '../../../config/config.ts';
 import { loadDatabaseUrl } from '../../../config/loader.ts';
-import { checkPreconditions } from '../../../features/builds/index.ts';
-import { scanForDoctor } from '../../../features/doctor/index.ts';
 import {
   readFamilies,
   defineImageFamily,
@@ -14,10 +11,7 @@ import {
   type FamilySpec,
   type ImagePresetName,
 } from '../../../features/families/index.ts';
-import { builtTemplates, type ReplicationPolicy } from '../../../features/placements/index.ts';
-import { stagingStorage } from '../../../guests/index.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../../inventory/observation.ts';
-import { abortable } from '../../../lib/concurrency.ts';
 import { describeError, HubError } from '../../../lib/hub-error.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { lacksKvm, listBridges, listCpuFlags } from '../../../proxmox/endpoints/nodes.ts';
@@ -27,10 +21,7 @@ import { CommandFailed, UsageError } from '../../errors.ts';
 import { pluralize } from '../../output/format.ts';
 import { writeBlocks } from '../../output/writer.ts';
 import { readSshKeys } from '../../ssh-keys.ts';
-import { printDiagnosis } from '../doctor.ts';
 import { chooseNaming } from './aliases.ts';
-import { chooseNextAction } from './connection.ts';
-import { listImageStorages, type PlannedImage } from './plan-size.ts';
 import {
   printWarnings,
   promptChoice,
@@ -39,7 +30,7 @@ import {
   type Lookup,
   type SetupContext,
 } from './prompts.ts';
-import { chooseExclusions, chooseImageStorage, describePlacement } from './storage.ts';
+import { chooseImageStorage } from './storage.ts';
 import { chooseVmDefaults } from './vm-defaults.ts';
 
 interface ImageInput {
@@ -202,64 +193,4 @@ async function promptBridge(context: SetupContext, { client, scan }: ImageInput)
     [first, first],
     ...others.map((name) => [name, name] as const),
   ]);
-}
-
-/**
- * Makes the checks that precede a build, so that the first build does not fail on something that can be fixed now.
- *
- * @returns What the builds will create, and the nodes that the user wants to exclude.
- * @throws {CommandFailed} `CHECKS_FAILED` in an unattended setup.
- */
-export async function checkFamilies(
-  context: SetupContext,
-  client: ProxmoxClient,
-  input: Pick<ClusterConfig, 'trust'> & {
-    families: readonly FamilySpec[];
-    policy: ReplicationPolicy;
-    canExclude: boolean;
-  },
-): Promise<{ images: PlannedImage[]; exclude: string[] }> {
-  const { families, policy, trust } = input;
-  const { clock, signal } = context;
-  if (families.length === 0) return { images: [], exclude: [] };
-  if (policy.mode !== 'ALL_NODES' && !policy.templates.include?.names.includes(builtTemplates))
-    printWarnings(context, [
-      `The cluster's policy may not copy the new templates. Set its mode to SELECTED, and add "${builtTemplates}" to templates.include.names.`,
-    ]);
-  const hasNodeNames = families.some(({ aliases }) => aliases['latest']?.includes('<node>'));
-  const skipsReplicas = policy.sharedStorage === 'skip' && !hasNodeNames;
-  const sources = families.flatMap(({ name: family, source }) => (source ? { family, source } : []));
-  writeBlocks(context, ['', 'Checking that the cluster can build the templates...']);
-  for (let attempt = 1; ; attempt += 1) {
-    const observation = { ...(await abortable(scanForDoctor(client), signal)), trust };
-    // Nodes report a new storage as active only with their next status update.
-    const staging = observation.storages.filter(({ name }) => name === stagingStorage);
-    if (attempt < 4 && staging.length > 0 && !staging.some(({ active }) => active)) {
-      await clock.sleep(5000, signal);
-      continue;
-    }
-    const results = await Promise.all(
-      sources.map(async (build) => ({
-        ...build,
-        ...(await checkPreconditions({ ...build, client, policy, observation, signal })),
-      })),
-    );
-    const found = results.flatMap((result) => result.checks);
-    const checks = [...new Map(found.map((check) => [check.message, check])).values()];
-    const placements = results.flatMap(({ placement }) => placement ?? []);
-    if (placements[0]) writeBlocks(context, describePlacement(placements[0], skipsReplicas));
-    if (checks.length > 0) printDiagnosis({ clusterId: client.clusterId, checks }, context);
-    if ((await chooseNextAction(context, checks)) !== 'continue') continue;
-    const hasFix = checks.some(
-      ({ code, remedy }) => code === 'FORMAT_NOT_CONVERTIBLE' && remedy?.commands.length,
-    );
-    const exclude = await chooseExclusions(context, placements, { ...input, hasFix });
-    if (exclude === 'retry') continue;
-    const images = results.map(({ family, source, placement }) => ({
-      name: family,
-      bytes: source.diskGiB * 1024 ** 3,
-      storages: placement ? listImageStorages(placement, { ...observation, skipsReplicas }) : [],
-    }));
-    return { images, exclude };
-  }
 }

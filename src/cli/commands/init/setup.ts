@@ -28,6 +28,7 @@ import { writeBlocks } from '../../output/writer.ts';
 import { loadSettings, overrideEnvironment } from '../../settings.ts';
 import { readStoredPolicies } from '../doctor.ts';
 import { describeNameToClone, listSavedFamilies } from './aliases.ts';
+import { checkFamilies } from './build-checks.ts';
 import {
   connectCluster,
   printCommandsOnly,
@@ -35,7 +36,7 @@ import {
   type Connection,
   type ConnectionEntry,
 } from './connection.ts';
-import { checkFamilies, chooseFamilies, saveFamilies } from './images.ts';
+import { chooseFamilies, saveFamilies } from './images.ts';
 import { createSetupStoreReader, followOnlyHost } from './known-clusters.ts';
 import { describePlanSize } from './plan-size.ts';
 import { chooseLookup, choosePolicy, chooseTrustedCopies, listPlanWarnings } from './policy.ts';

@@ -103,26 +103,28 @@ const linksDocument = graphql(`
   }
 `);
 
-/**
- * Lists the replication runs that had not finished when the given runs started, ordered by ID. Searches the
- * clusters of the given runs and the targets of their links.
- */
+/** Lists the replication runs that overlap the given runs, in their clusters and over their links, ordered by ID. */
 async function listRelatedRuns(api: ApiClient, requested: readonly RunView[]): Promise<RunView[]> {
   const { links } = await api.request(linksDocument, {});
   const related = new Map<number, RunView>();
-  for (const { clusterId: from, createdAt, startedAt } of requested.filter(
-    (run) => isReplication(run) || hasBuilt(run),
-  )) {
-    const targets = links.filter((link) => link.fromClusterId === from).map((link) => link.toClusterId);
-    for (const clusterId of [from, ...targets]) {
-      // A resumed transfer can start a run in the target while the requested run is still queued.
-      const since = Date.parse((clusterId === from ? startedAt : null) ?? createdAt);
-      const overlaps = ({ finishedAt }: RunView) => finishedAt === null || Date.parse(finishedAt) > since;
-      const runs = await listRuns(api, { clusterId, first: 100 });
-      for (const run of runs.filter(isReplication).filter(overlaps)) related.set(run.databaseId, run);
-    }
+  const addUnfinished = async (clusterId: string, since: string) => {
+    const runs = await listRuns(api, { clusterId, first: 100 });
+    for (const run of runs)
+      if (isReplication(run) && !hadFinished(run, since)) related.set(run.databaseId, run);
+  };
+  for (const run of requested) {
+    if (!isReplication(run) && !hasBuilt(run)) continue;
+    await addUnfinished(run.clusterId, run.startedAt ?? run.createdAt);
+    // A resumed transfer can start a run in a link's target while the requested run is still queued.
+    for (const link of links)
+      if (link.fromClusterId === run.clusterId) await addUnfinished(link.toClusterId, run.createdAt);
   }
   return [...related.values()].sort((a, b) => a.databaseId - b.databaseId);
+}
+
+/** Returns whether a run had finished at the given time, which is in ISO 8601 format. */
+function hadFinished({ finishedAt }: RunView, time: string): boolean {
+  return finishedAt !== null && Date.parse(finishedAt) <= Date.parse(time);
 }
 
 function isReplication({ kind }: RunView): boolean {

@@ -4,10 +4,10 @@ import { RequestError } from '../../errors.ts';
 import { parseId } from '../../ids.ts';
 import { isDefined } from '../../reads/filters.ts';
 import { pageComplexity, resolvePage } from '../../reads/pagination.ts';
+import { selectTemplateColumns } from '../../reads/template-columns.ts';
 import { builder } from '../builder.ts';
 import { findClusterOfTemplate } from '../clusters/arguments.ts';
 import { readOrder, TemplateOrder, TemplateWhere, translateTemplateFilter } from './filters.ts';
-import { selectTemplateColumns } from './selection.ts';
 import { TemplateRef } from './types.ts';
 
 builder.queryFields((t) => ({
