@@ -51,7 +51,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'lib/shell.ts',
     'lib/text-decoding.ts',
   ],
-  simulator: ['domain/account.ts', 'lib'],
+  simulator: ['domain/account.ts', 'domain/unknown-cluster.ts', 'lib'],
 };
 
 /** Paths outside `src/` that every module except the dashboard may import. */

@@ -6,7 +6,10 @@ export const defaultProxmoxPort = 8006;
 /** The port on which the server and the demo listen. */
 export const defaultServerPort = 8080;
 
-/** The VMIDs of new copies. They are far from those that Proxmox offers to people. */
+/**
+ * The range for new copies if none is configured, far above the VMIDs that Proxmox offers for new guests. The
+ * datacenter's `next-id` range limits only those offers, so its VMIDs are left to people.
+ */
 export const defaultVmidRange = { first: 90_000, last: 99_999 } as const;
 
 /** The lifetime of an API token that is created in the CLI or the dashboard. */
