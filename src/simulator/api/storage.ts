@@ -210,12 +210,18 @@ function describeContent(storage: Storage, volume: Volume): object {
 /** LVM-thin and RBD report `used: 0` for a base volume, whatever it holds. */
 function getAttributes(call: ApiCall): object {
   const { storage, name, volume, volid } = findRequested(call);
-  if (!volume) throw serverError(`volume_size_info on '${volid}' failed - no format`);
+  if (!volume) throw serverError(describeMissingSize(storage, volid, name));
   if (!isVisible(call, storage, volume)) throw permissionError(`/vms/${volume.vmid}, VM.Config.Disk`);
   const taken = Math.max(measureUsed(storage, volume), storage.type === 'zfspool' ? emptyZvolBytes : 0);
   const used = ['lvmthin', 'rbd'].includes(storage.type) && /^base-[^/]+$/.test(name) ? 0 : taken;
   const size = volume.file?.virtualSize ?? volume.size;
   return { path: describePath(storage, name), format: volume.format, size, used };
+}
+
+function describeMissingSize(storage: Storage, volid: string, name: string): string {
+  if (!storage.type.startsWith('lvm')) return `volume_size_info on '${volid}' failed - no format`;
+  const path = describePath(storage, name);
+  return `can't get size of '${path}':   Failed to find logical volume "${path.replace('/dev/', '')}"`;
 }
 
 function findRequested({ cluster, node, parameters }: ApiCall) {

@@ -1,6 +1,6 @@
 import { describeError } from '../../lib/hub-error.ts';
 import type { Cluster } from '../engine/cluster.ts';
-import { isCdrom, listConfigVolumes } from '../engine/drives.ts';
+import { isCdrom, listConfigVolumes, parseVolumeId, type Drive } from '../engine/drives.ts';
 import { describeConfigPath, isTemplate, requireUnprotected, type Guest } from '../engine/guests.ts';
 import { describeVolume, type Volume } from '../engine/volumes.ts';
 import { ApiError, serverError } from '../errors.ts';
@@ -51,6 +51,7 @@ export async function destroyGuest(call: StorageCall, guest: Guest, options: Des
 export async function eraseGuest(call: StorageCall, guest: Guest, unreferenced = false): Promise<void> {
   const volumes = listOwnVolumes(call, guest);
   if (guest.type === 'qemu' && isTemplate(guest)) requireNoClones(call, volumes);
+  if (guest.type === 'qemu') warnOfRemovedStorages(call, guest);
   for (const volume of volumes) await removeVolume(call, guest, volume);
   if (unreferenced) await removeUnreferenced(call, guest);
   call.cluster.requireWritable(call.node, describeConfigPath(guest.type, call.node, guest.vmid));
@@ -63,9 +64,27 @@ function logPurge(worker: StorageCall['worker'], { type, vmid, ha }: Guest): voi
   if (ha !== undefined) worker.log(`NOTE: removed ${kind} ${vmid} from HA resource configuration.`);
 }
 
+/** A VM is deleted even if the storage of a disk is gone. Each check that fails for that reason is a warning. */
+function warnOfRemovedStorages({ cluster, worker }: StorageCall, guest: Guest): void {
+  if (!cluster.behaviour.destroyWarns) return;
+  for (const { volume } of listDisks(guest)) {
+    const storage = parseVolumeId(volume)?.storage;
+    if (storage === undefined || cluster.storages.has(storage)) continue;
+    const cause = `storage '${storage}' does not exist`;
+    if (isTemplate(guest))
+      worker.warn(`failed to check if volume '${volume}' is used by linked clones: ${cause}`);
+    worker.warn(`failed to get path and owner of volume '${volume}': ${cause}`);
+  }
+}
+
+function listDisks(guest: Guest): Drive[] {
+  return listConfigVolumes(guest.config).filter(
+    (drive) => !isCdrom(drive) || drive.volume.includes('cloudinit'),
+  );
+}
+
 function listOwnVolumes({ cluster, node }: StorageCall, guest: Guest): Volume[] {
-  return listConfigVolumes(guest.config)
-    .filter((drive) => !isCdrom(drive) || drive.volume.includes('cloudinit'))
+  return listDisks(guest)
     .map((drive) => cluster.volumes.findById(drive.volume, node))
     .filter((volume): volume is Volume => volume !== undefined && volume.vmid === guest.vmid);
 }
