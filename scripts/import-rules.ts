@@ -93,7 +93,7 @@ function buildDashboardGraph(sources: ReadonlyMap<string, string>): Map<string, 
 }
 
 /** The helpers that run the whole job engine, relative to `test/`. */
-const scenarioHelpers = ['support/environment/environment.ts', 'field/support/cli-environment.ts'];
+const scenarioHelpers = ['support/environment/environment.ts', 'support/environment/cli-environment.ts'];
 
 /**
  * Returns the test files that use a scenario helper, directly or not, but whose names put them among the fast tests.

@@ -13,7 +13,7 @@ const documentedUrl = 'http://127.0.0.1:8080';
 const documentedMirror = 'http://127.0.0.1:8008';
 const serverUrl = /http:\/\/127\.0\.0\.1:\d+/;
 
-/** The test run already depends on the npm commands. `test/field/documented-role.scenario.test.ts` runs the `pveum` commands. */
+/** The test run already depends on the npm commands. `test/docs/documented-role.scenario.test.ts` runs the `pveum` commands. */
 const prerequisites = /^(npm ci|alias template-hub='npm run -s hub --'|pveum .*)$/;
 
 function splitCommands(script: string): string[] {

@@ -6,10 +6,10 @@ import { readWorld } from '../../src/simulator/world/schema.ts';
 import { ServedLab } from './https-client.ts';
 import { createCluster } from './support.ts';
 
-const fieldFolder = new URL('../field/worlds/', import.meta.url);
+const worldFolder = new URL('../data/worlds/', import.meta.url);
 
-test.each(readdirSync(fieldFolder))('each node of the world file %s has a separate address', async (file) => {
-  const world = await readWorld(new URL(file, fieldFolder));
+test.each(readdirSync(worldFolder))('each node of the world file %s has a separate address', async (file) => {
+  const world = await readWorld(new URL(file, worldFolder));
   const started = await startSimulator({ world });
   onTestFinished(() => started.close());
   const hosts = started.addresses.flatMap(({ node, host }) => (node === undefined ? [] : [host]));

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { createTemplateHub } from '../../../src/app/main.ts';
 import { loadConfig } from '../../../src/config/loader.ts';
 import { createSilentLogger } from '../../../src/telemetry/logger.ts';
-import { labToEdge, openScenario } from '../../field/support/scenario.ts';
+import { labToEdge, openScenario } from '../../support/environment/scenario.ts';
 
 test('a template that was transferred between clusters is visible in the CLI and APIs', async () => {
   const scenario = await openScenario('link', { links: [labToEdge], policy: { mode: 'ON_DEMAND' } });

@@ -1,12 +1,12 @@
 /** Follows the commands that the status prints after an original has been deleted. */
 import { expect, test } from 'vitest';
-import { openScenario } from '../../field/support/scenario.ts';
+import { openScenario } from '../../support/environment/scenario.ts';
 
 test.each([
   { answer: 'first', index: 0, nodes: [] },
   { answer: 'second', index: 1, nodes: ['pve1', 'pve2'] },
 ])('the $answer answer to a deleted original leaves templates on $nodes', async ({ index, nodes }) => {
-  const lab = await openScenario('one');
+  const lab = await openScenario('one-template');
   await lab.run();
   await lab.delete(9000);
   await lab.hub('scan');

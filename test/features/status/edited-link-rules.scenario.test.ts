@@ -5,8 +5,8 @@ import { stringify } from 'yaml';
 import { z } from 'zod';
 import { loadConfig } from '../../../src/config/loader.ts';
 import { linkRulesSchema } from '../../../src/features/links/index.ts';
-import { labToEdge, openScenario } from '../../field/support/scenario.ts';
 import { executeSql, querySql, readSyntheticDump } from '../../store/support/release-databases.ts';
+import { labToEdge, openScenario } from '../../support/environment/scenario.ts';
 
 /** Opens two clusters with a 0.3.0 database that holds only the stored link `name`, as the link from lab to edge. */
 async function openRelease(name: string) {

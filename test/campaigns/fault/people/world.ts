@@ -69,7 +69,7 @@ const fingerprint = Array.from({ length: 32 }, () => 'AB').join(':');
 
 /** Builds two empty stock clusters with the documented roles. */
 export async function buildWorld(storage: StockStorage): Promise<WorldInput> {
-  const { clusters } = await readWorld(join(import.meta.dirname, '../../../field/worlds/link.yaml'));
+  const { clusters } = await readWorld(join(import.meta.dirname, '../../../data/worlds/link.yaml'));
   return {
     clusters: clusters.map((cluster) => ({
       ...cluster,

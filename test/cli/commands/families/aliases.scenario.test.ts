@@ -1,6 +1,6 @@
 /** Tests what a pipeline finds in `/cluster/resources` right after `--wait` returns. */
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { familyOf, openScenario } from '../../../field/support/scenario.ts';
+import { familyOf, openScenario } from '../../../support/environment/scenario.ts';
 import { listTemplates } from '../../../support/listed-templates.ts';
 import { serveInProcess } from '../../support.ts';
 
@@ -8,7 +8,7 @@ const rootToken = 'root@pam!admin=00000000-0000-4000-8000-000000000002';
 
 /** Opens a cluster with versions 1.0.0 (VMID 9000) and 2.0.0 (VMID 9001) on both nodes. */
 async function openLab(rules: object, hasServer = false) {
-  const lab = await openScenario('one', { families: [familyOf('debian', rules)], tls: hasServer });
+  const lab = await openScenario('one-template', { families: [familyOf('debian', rules)], tls: hasServer });
   await lab.add(9001, 'debian-2.0.0');
   await lab.run();
   const flags = ['--wait'];

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createSimulatedImage } from '../../../../src/simulator/images.ts';
 import { startMirror } from '../../../features/builds/support/mirror.ts';
-import { openScenario } from '../../../field/support/scenario.ts';
+import { openScenario } from '../../../support/environment/scenario.ts';
 import { runHubInProcess } from '../../support.ts';
 import { startDialogInProcess } from '../../terminal.ts';
 import { readDefinition, token } from './open-cluster.ts';

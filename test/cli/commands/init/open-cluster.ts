@@ -1,14 +1,14 @@
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { poolSchema } from '../../../../src/simulator/world/schema.ts';
-import { openCliEnvironment } from '../../../field/support/cli-environment.ts';
+import { openCliEnvironment } from '../../../support/environment/cli-environment.ts';
 import { createTempFolder, runHubInProcess } from '../../support.ts';
 
 export const token = 'hub@pve!hub=00000000-0000-4000-8000-000000000001';
 
 /** Starts a two-node cluster with two 8 GiB templates, one of them in a pool, and creates an empty folder. */
 export async function openCluster(version = '8.4.21') {
-  const scenario = await openCliEnvironment('n', {
+  const scenario = await openCliEnvironment('separated-token', {
     tls: true,
     change: (cluster) => ({
       ...cluster,

@@ -5,7 +5,7 @@ import { openCliSession } from '../../session.ts';
 import { runHubInProcess, startHub } from '../../support.ts';
 
 const session = openCliSession();
-const world = join(import.meta.dirname, '..', '..', '..', 'field', 'worlds', 'prot.yaml');
+const world = join(import.meta.dirname, '..', '..', '..', 'data', 'worlds', 'class-privileges.yaml');
 let url = '';
 
 beforeAll(async () => {

@@ -1,0 +1,70 @@
+import { expect, test } from 'vitest';
+import { openScenario } from '../../support/environment/scenario.ts';
+
+async function openReplicated(world = 'three-nodes') {
+  const scenario = await openScenario(world);
+  if (world === 'three-nodes') await scenario.add(9001, 'alpine-3');
+  await scenario.run();
+  const replicas = () => scenario.guests().filter(({ vmid }) => vmid < 9000);
+  return {
+    ...scenario,
+    replicas,
+    names: () => replicas().map(({ name }) => name),
+    remove: (...args: string[]) => scenario.hub('replicate', 'remove', '--yes', ...args),
+  };
+}
+
+test('replicas that are removed with --exclude-sources are not recreated', async () => {
+  const scenario = await openReplicated();
+  await scenario.remove('--source', '9000', '--exclude-sources', '--dry-run');
+  expect(scenario.replicas()).toHaveLength(4);
+  expect(await scenario.hubJson('replicate', 'policy', 'show')).toMatchObject([{ source: 'CLUSTERS_FILE' }]);
+  expect(await scenario.remove('--source', '9000', '--exclude-sources')).toMatchObject({ code: 0 });
+  await scenario.run();
+  expect(scenario.names()).toEqual(['alpine-3-replica', 'alpine-3-replica']);
+});
+
+test('the --excluded option removes replicas that the policy excludes', async () => {
+  const scenario = await openReplicated();
+  const changes = ['mode=ON_DEMAND', 'templates.exclude.names=debian-*', 'nodes.exclude=pve2'];
+  await scenario.hub('replicate', 'policy', 'set', 'lab', ...changes);
+  expect(await scenario.remove('--excluded')).toMatchObject({ code: 0 });
+  expect(scenario.replicas()).toMatchObject([{ name: 'alpine-3-replica', node: 'pve3' }]);
+  expect(await scenario.remove('--excluded', '--json')).toMatchObject({ code: 0, stdout: '[]\n' });
+});
+
+test('removing replicas with --excluded keeps the last copies of a deleted original', async () => {
+  const scenario = await openReplicated();
+  await scenario.delete(9000);
+  scenario.configure({ replication: { mode: 'SELECTED' } });
+  await scenario.remove('--excluded');
+  expect(scenario.names()).toEqual(['debian-1.0.0-replica', 'debian-1.0.0-replica']);
+});
+
+test('removing replicas with --excluded deletes the replicas that shared storage makes unnecessary', async () => {
+  const scenario = await openReplicated('ceph');
+  expect(scenario.replicas()).not.toEqual([]);
+  scenario.configure({ replication: { sharedStorage: 'skip' } });
+  await scenario.remove('--excluded');
+  expect(scenario.replicas()).toEqual([]);
+});
+
+test('the --all option removes only unprotected replicas', async () => {
+  const scenario = await openReplicated();
+  const { vmid = 0, node } = scenario.replicas()[0] ?? {};
+  await scenario.admin('POST', `/nodes/${node}/qemu/${vmid}/clone`, { newid: '9500', full: '1' });
+  await scenario.admin('POST', `/nodes/${node}/qemu/9500/template`);
+  await scenario.set(vmid, { protection: '1' });
+  await scenario.hub('replicate', 'pause');
+  expect(await scenario.remove('--all')).toMatchObject({ code: 1 });
+  expect(new Set(scenario.guests().map((guest) => guest.vmid))).toEqual(new Set([vmid, 9000, 9001, 9500]));
+});
+
+test('a request to remove replicas is rejected if its selection is missing, ambiguous or unknown', async () => {
+  const { hub } = await openScenario('three-nodes');
+  expect(await hub('replicate', 'remove')).toMatchObject({ code: 2 });
+  expect(await hub('replicate', 'remove', '100', '--all')).toMatchObject({ code: 2 });
+  expect((await hub('replicate', 'remove', '--source', '777', '--json')).stderr).toContain(
+    'TEMPLATE_NOT_FOUND',
+  );
+});
