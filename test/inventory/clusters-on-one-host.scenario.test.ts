@@ -1,16 +1,16 @@
 /** Two clusters on one host with different ports, and the same VMIDs, node names and template names on both. */
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { openCliEnvironment, type CliEnvironment } from '../support/environment/cli-environment.ts';
 
 let scenario: CliEnvironment;
 
-beforeAll(async () => {
+beforeEach(async () => {
   scenario = await openCliEnvironment('class-privileges', {
     tls: true,
     beside: (cluster) => ({ ...cluster, id: 'lab2', name: 'lab2' }),
   });
 });
-afterAll(() => scenario.close());
+afterEach(() => scenario.close());
 
 function guests(place: number): number[] {
   return scenario.simulator.state().clusters[place]?.guests.map(({ vmid }) => vmid) ?? [];
@@ -35,6 +35,7 @@ describe('clusters on one host with different ports', () => {
   });
 
   it('are treated as separate clusters when templates are looked up', async () => {
+    await scenario.hub('replicate', 'run');
     const { stdout, stderr } = await scenario.hub('template', 'nodes', '9000');
     expect(stdout).toMatch(/in lab\n/);
     expect(stderr).toMatch(/Other clusters also have an original with VMID 9000: lab2/);
@@ -42,6 +43,7 @@ describe('clusters on one host with different ports', () => {
   });
 
   it('stay isolated from each other when a class is deployed or deleted', async () => {
+    await scenario.hub('replicate', 'run');
     await scenario.hub('class', 'create', 'Rust', '--cluster', 'lab2', '--source', '9000', '--students', '1');
     expect(await scenario.hub('class', 'deploy', '1')).toMatchObject({ code: 0, stderr: '' });
     expect(guests(0)).toEqual([9000, 100]);

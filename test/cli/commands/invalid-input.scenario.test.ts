@@ -1,18 +1,18 @@
 /** Tests that mistyped names produce errors instead of empty or unrelated results. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { nodeSchema } from '../../../src/simulator/world/schema.ts';
 import { openCliEnvironment, type CliEnvironment } from '../../support/environment/cli-environment.ts';
 import { createTempFolder, runHubInProcess } from '../support.ts';
 
 let scenario: CliEnvironment;
 
-beforeAll(async () => {
+beforeEach(async () => {
   scenario = await openCliEnvironment('class-privileges');
   await scenario.hub('scan');
 });
-afterAll(() => scenario.close());
+afterEach(() => scenario.close());
 
 describe('the "replicate plan" and "replicate run" commands', () => {
   it.each([

@@ -1,22 +1,25 @@
 /** Tests CLI output for paused clusters, empty runs and replica removal. */
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { nodeSchema } from '../../../../src/simulator/world/schema.ts';
 import { openCliEnvironment, type CliEnvironment } from '../../../support/environment/cli-environment.ts';
 
 let scenario: CliEnvironment;
 
-beforeAll(async () => {
+beforeEach(async () => {
   const off = { name: 'pve3', ip: '10.0.0.13', online: false };
   scenario = await openCliEnvironment('class-privileges', {
     change: (cluster) => ({ ...cluster, nodes: [...cluster.nodes, nodeSchema.parse(off)] }),
   });
   await scenario.hub('scan');
 });
-afterAll(() => scenario.close());
+afterEach(() => scenario.close());
 
 describe('on a paused cluster', () => {
-  it('the "replicate run" command leaves the run queued when --timeout expires', async () => {
+  beforeEach(async () => {
     await scenario.hub('replicate', 'pause', 'lab');
+  });
+
+  it('the "replicate run" command leaves the run queued when --timeout expires', async () => {
     const { code, stdout, stderr } = await scenario.hub('replicate', 'run', '--timeout', '5s');
     expect(code).toBe(1);
     expect(stdout).toMatch(
@@ -42,6 +45,7 @@ describe('on a paused cluster', () => {
   });
 
   it('replication continues after the "replicate resume" command', async () => {
+    await scenario.hub('replicate', 'run', '--timeout', '5s');
     expect((await scenario.hub('replicate', 'resume')).code).toBe(0);
     const { code, stdout } = await scenario.hub('replicate', 'run');
     expect(code).toBe(0);
@@ -51,6 +55,7 @@ describe('on a paused cluster', () => {
 
 describe('a run without steps', () => {
   it('exits with 0 if its copies only wait for an offline node', async () => {
+    await scenario.hub('replicate', 'run');
     const { code, stdout } = await scenario.hub('replicate', 'run');
     expect(code).toBe(0);
     expect(stdout).toMatch(
@@ -60,6 +65,10 @@ describe('a run without steps', () => {
 });
 
 describe('the "replicate remove" command', () => {
+  beforeEach(async () => {
+    await scenario.hub('replicate', 'run');
+  });
+
   it('requires --yes if no terminal is attached', async () => {
     const { code, stdout, stderr } = await scenario.hub('replicate', 'remove', '100');
     expect(code).toBe(2);

@@ -4,6 +4,8 @@ import { startHub, type StartedHub } from '../../../server/start-hub.ts';
 let hub: StartedHub;
 beforeAll(async () => {
   hub = await startHub();
+  const nodes = ['pve1', 'pve2', 'pve3'].map((name) => ({ name, clusterId: 'cluster1' }));
+  await hub.store.prisma.node.createMany({ data: nodes });
 });
 afterAll(() => hub.close());
 
@@ -55,8 +57,6 @@ test('the `template` and `node` queries both find a template by its global ID', 
 });
 
 test('nearestTemplate returns the replica on the requested node', async () => {
-  const nodes = ['pve1', 'pve2', 'pve3'].map((name) => ({ name, clusterId: 'cluster1' }));
-  await hub.store.prisma.node.createMany({ data: nodes });
   const { data } = await hub.query('{ nearestTemplate(vmid: 111, node: "pve3") { vmid } }');
   expect(data).toEqual({ nearestTemplate: { vmid: 202 } });
 });
