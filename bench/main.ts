@@ -13,6 +13,7 @@ const sources = ['generate.ts'];
 const server = [...sources, 'build.ts'];
 const federation = '--clusters 1000 --nodes 3 --templates 10 --servers 4'.split(' ');
 const benchmarks = new Map<string, Benchmark>([
+  ['reaction', { file: './reaction.ts', builds: server }],
   ['families', { file: './families.ts', builds: server }],
   ['busy', { file: './busy.ts', builds: server }],
   ['dashboard', { file: './dashboard.ts', builds: [...server, 'build-dashboard.ts'] }],
