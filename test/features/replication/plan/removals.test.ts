@@ -98,7 +98,7 @@ test.each<[string, string, ...Change[]]>([
   ['an orphan whose source VMID a template has', 'ORPHANED', ...reused],
 ])('%s is removed as %s, by a step that knows its token', (_name, cause, ...changes) => {
   expect(select(changes).map((removal) => toRemoveStepSpec(removal, 'step'))).toMatchObject([
-    { sourceVmid: 100, recipe: { cause, made: 't' } },
+    { sourceVmid: 100, recipe: { cause, markerToken: 't' } },
   ]);
 });
 
