@@ -1,6 +1,6 @@
-import { lstatSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { lstatSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, afterEach, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { appendCluster, writeFingerprint, writeToken } from '../../src/config/file-editor.ts';
 import { createTempFolder } from '../cli/support.ts';
@@ -8,6 +8,7 @@ import { createTempFolder } from '../cli/support.ts';
 const temp = createTempFolder();
 const file = join(temp.folder, 'clusters.yaml');
 
+afterEach(() => rmSync(file, { force: true }));
 afterAll(() => temp.remove());
 
 function pinIn(text: string, id = 'lab'): string {

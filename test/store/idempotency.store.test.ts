@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import {
   validateIdempotencyKey,
   findIdempotentResult,
@@ -12,10 +12,10 @@ const request = { key: 'a', mutation: 'm', input: { vmid: 1 }, now: 100 * day };
 
 let store: Store;
 let remove: () => Promise<void>;
-beforeAll(async () => {
+beforeEach(async () => {
   ({ store, remove } = await openTemporaryStore());
 });
-afterAll(() => remove());
+afterEach(() => remove());
 
 it('repeating a request with the same idempotency key returns the stored result', async () => {
   expect(await findIdempotentResult(store.prisma, request)).toBeUndefined();
@@ -27,6 +27,7 @@ it('repeating a request with the same idempotency key returns the stored result'
 });
 
 it('an idempotency key expires after 30 days', async () => {
+  await saveIdempotentResult(store.prisma, request, '[1]');
   const next = { ...request, key: 'b', now: request.now + 30 * day };
   await saveIdempotentResult(store.prisma, next, '[2]');
   expect(await findIdempotentResult(store.prisma, request)).toEqual({ result: '[1]' });

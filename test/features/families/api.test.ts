@@ -1,10 +1,10 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import { createFamilyService } from '../../../src/features/families/service.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
 import { startHub, type StartedHub } from '../../server/start-hub.ts';
 
 let hub: StartedHub;
-beforeAll(async () => {
+beforeEach(async () => {
   hub = await startHub({
     createServices: (store) => ({ families: createFamilyService({ store, clock: systemClock }) }),
   });
@@ -38,7 +38,7 @@ beforeAll(async () => {
     ],
   });
 });
-afterAll(() => hub.close());
+afterEach(() => hub.close());
 
 const definition = {
   name: 'alpine',
@@ -51,6 +51,11 @@ const members = [
   { vmid: 7002, version: '1.1' },
   { vmid: 7001, version: '1.0' },
 ];
+
+const saveFamily = () => hub.query(saveDocument, { input: { definition } });
+const move = (mutation: string) => hub.query(`mutation { ${mutation} { userErrors { code } } }`);
+const revokeNewest = () =>
+  move('revokeVersion(input: { family: "alpine", version: "1.1", reason: "a key leaked" })');
 
 async function get(path: string, headers: Record<string, string> = {}) {
   const response = await fetch(`${hub.url}/api/families/${path}`, { headers });
@@ -78,7 +83,7 @@ test('the API reports the alias of a channel, and rejects it for another family'
 });
 
 test('the API reports the newest fully replicated version of a family as "latest"', async () => {
-  await hub.query(saveDocument, { input: { definition } });
+  await saveFamily();
   const { data } = await hub.query(
     '{ family(name: "alpine") { managedByConfig warnings channels { name version } versions { name state originals { vmid } } moves { channel actor toVersion } } }',
   );
@@ -117,6 +122,7 @@ test.each([
 ])(
   'resolveTemplate(%s) returns the matching template or the reason why none matches',
   async (args, expected) => {
+    await saveFamily();
     const { data } = await hub.query(`{ resolveTemplate(${args}) { vmid node reasonCode reason } }`);
     const nothing = { vmid: null, node: null };
     const reason = expected.reasonCode === null ? null : expect.stringMatching(/\.$/);
@@ -125,18 +131,19 @@ test.each([
 );
 
 test('resolveTemplate fails if neither a cluster nor a node is specified', async () => {
+  await saveFamily();
   const { errors } = await hub.query('{ resolveTemplate(family: "alpine") { vmid } }');
   expect(errors?.[0]?.extensions).toMatchObject({ code: 'BAD_USER_INPUT' });
   expect((await get('alpine/channels/latest')).status).toBe(400);
 });
 
 test("the REST endpoint for a channel returns the channel's current template", async () => {
+  await saveFamily();
   const stable = 'alpine/channels/stable?node=pve2';
   expect(await get(stable)).toMatchObject({
     status: 404,
     text: expect.stringContaining('no channel or version named stable'),
   });
-  const move = (mutation: string) => hub.query(`mutation { ${mutation} { userErrors { code } } }`);
   const promoted = await move(
     'promoteVersion(input: { family: "alpine", version: "1.1", channel: "stable" })',
   );
@@ -159,7 +166,7 @@ test("the REST endpoint for a channel returns the channel's current template", a
   expect((await get(stable, { 'if-none-match': etag })).status).toBe(304);
   expect(await get(stable, { accept: 'text/plain' })).toMatchObject({ status: 200, text: '7102\n' });
 
-  await move('revokeVersion(input: { family: "alpine", version: "1.1", reason: "a key leaked" })');
+  await revokeNewest();
   expect(await get(stable, { accept: 'text/plain' })).toMatchObject({
     status: 410,
     text: 'Version 1.1 of alpine was revoked: a key leaked\n',
@@ -175,11 +182,14 @@ test.each([
   ['alpine-1.1', 410, { code: 'REVOKED' }],
   ['copy', 410, { code: 'REVOKED' }],
 ])('the REST lookup of the template name %s returns status %i', async (name, status, body) => {
+  await saveFamily();
+  await revokeNewest();
   const response = await get(`${name}/channels/latest?node=pve2`);
   expect([response.status, JSON.parse(response.text)]).toMatchObject([status, body]);
 });
 
 test('a channel lookup does not return a template from a cluster that was removed from the configuration', async () => {
+  await saveFamily();
   const document =
     '{ resolveTemplate(family: "alpine", channel: "1.0", clusterId: "cluster1", node: "pve1") { vmid reasonCode } }';
   const before = await hub.query(document);

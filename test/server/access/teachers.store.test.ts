@@ -1,6 +1,6 @@
 /** One teacher attacks another. Every name that belongs to the victim contains "secret". */
 import { getNamedType, isLeafType, isObjectType, type GraphQLNamedType } from 'graphql';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import { z } from 'zod';
 import type { Caller } from '../../../src/access/caller.ts';
 import { createTokenService } from '../../../src/access/token-service.ts';
@@ -21,7 +21,7 @@ let attacker: Teacher;
 let victim: Teacher;
 type Teacher = Awaited<ReturnType<typeof addTeacher>>;
 
-beforeAll(async () => {
+beforeEach(async () => {
   const services = { replicator, classes: classes && { ...classes, readStatus: async () => new Map() } };
   hub = await startHub({ services, settings: { perMinute: { requests: 0, mutations: 0 } } });
   const { prisma } = hub.store;
@@ -51,7 +51,7 @@ beforeAll(async () => {
   attacker = await addTeacher('mine', 20_000);
   victim = await addTeacher('secret', 30_000);
 });
-afterAll(() => hub.close());
+afterEach(() => hub.close());
 
 /** Adds a teacher's token and a class with a base template, a student, a leftover guest and a run. */
 async function addTeacher(name: string, vmid: number) {
