@@ -43,6 +43,19 @@ const databases = [
   { provider: 'PostgreSQL', createUrl: () => postgres.createDatabase('hub') },
 ];
 
+it('queries are answered from the database while Proxmox is down', async () => {
+  const databaseUrl = `file:${join(folder, 'hub.db')}`;
+  const { hub, url } = await boot({ databaseUrl, clusters: describeClusters() });
+  await hub.replicator?.settled();
+  const { templates } = await summarise(url);
+  expect(templates).toHaveLength(13);
+  await simulator.close();
+  await hub.replicator?.scan();
+  const after = await summarise(url);
+  expect(new Set(after.clusters.map(({ status }) => status))).toEqual(new Set(['UNREACHABLE']));
+  expect(after.templates).toEqual(templates);
+});
+
 describe.each(databases)('the application on $provider', ({ createUrl }) => {
   it('continues replicating while another cluster is unreachable', async () => {
     const databaseUrl = await createUrl();
