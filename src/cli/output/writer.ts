@@ -38,8 +38,6 @@ function renderBlock(block: Block, options: RenderOptions): string[] {
   return fitLine(block, options.output, options.width);
 }
 
-/** The width to assume if the terminal does not report one. */
-
 /** Returns the output width from the terminal or the COLUMNS variable, or undefined for no limit. */
 function findWidth(output: TextOutput, environment: CliContext['environment']): number | undefined {
   const columns = Number(environment['COLUMNS']);

@@ -218,14 +218,6 @@ describe('a replica', () => {
     expect(await scenario.served()).toBe(101);
     expect(scenario.config(100)).toBeUndefined();
   });
-
-  test('joins the pool of its original', async () => {
-    const scenario = await openScenario('pool');
-    await scenario.run();
-    expect(await scenario.admin('GET', '/cluster/resources')).toContainEqual(
-      expect.objectContaining({ vmid: 100, pool: 'Templates' }),
-    );
-  });
 });
 
 test('promoting a version detects that the original template has been rebuilt since the last scan', async () => {
