@@ -17,6 +17,18 @@ describe('overview', () => {
   const problem = (text: string) => page.locator('.problems > li').filter({ hasText: text });
   const confirm = () => page.getByRole('dialog').locator('button.primary').click();
 
+  test('shows the verdict and the problems even if the matrix cannot be loaded', async () => {
+    const other = await dashboard.open('/runs');
+    await other.route(/query\+Originals/, (route) =>
+      route.fulfill({ json: { errors: [{ message: 'Failed' }] } }),
+    );
+    await other.getByRole('link', { name: 'Overview' }).click();
+    await other.locator('.problems > li').filter({ hasText: 'beta3' }).waitFor();
+    expect(await other.locator('.verdict').count()).toBe(1);
+    expect(await other.locator('.matrix').count()).toBe(0);
+    await other.close();
+  });
+
   test('resolves a problem with its button after a confirmation', async () => {
     await dashboard.hub().replicator?.pause('alpha');
     await problem('paused').getByRole('button', { name: 'Resume' }).click();

@@ -7,7 +7,7 @@ import { activeRuns } from '../../live/active-runs.ts';
 import type { PlacementCount } from '../../live/coverage.ts';
 import { changeFields } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
-import { useLiveQuery, useQuery } from '../../live/queries.ts';
+import { useLiveQuery, useQuery, type QueryState } from '../../live/queries.ts';
 import { FirstSteps } from '../clusters/first-steps.tsx';
 import { originalsQuery, type Originals } from '../templates/originals.ts';
 import { TemplateMatrix } from '../templates/template-matrix.tsx';
@@ -45,15 +45,12 @@ const overviewDocument = graphql(
 export function OverviewPage() {
   usePageTitle('Overview');
   const { state, refetch } = useLiveQuery(originalsQuery);
-  // The rest is asked for after the matrix's first rows, which a busy server would otherwise answer last.
-  return (
-    <QueryResult result={{ ...state.value, refetch }}>
-      {(originals) => <Overview originals={originals} />}
-    </QueryResult>
-  );
+  // The rest is asked for after the matrix's first answer, which a busy server would otherwise give last.
+  if (!state.value.data && !state.value.error) return <p class="loading">Loading…</p>;
+  return <Overview originals={{ ...state.value, refetch }} />;
 }
 
-function Overview({ originals }: { originals: Originals }) {
+function Overview({ originals }: { originals: QueryState<Originals> & { refetch(): Promise<void> } }) {
   const result = useQuery(
     overviewDocument,
     {},
@@ -74,7 +71,9 @@ function Overview({ originals }: { originals: Originals }) {
         </QueryResult>
       </div>
       {/* Without templates, what to say depends on whether there is a cluster. */}
-      {(data || originals.total > 0) && <TemplateMatrix originals={originals} />}
+      {(data || originals.data?.total !== 0) && (
+        <QueryResult result={originals}>{(loaded) => <TemplateMatrix originals={loaded} />}</QueryResult>
+      )}
       {data && (
         <div class="grid">
           <StorageCard />
