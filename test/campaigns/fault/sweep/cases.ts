@@ -28,6 +28,9 @@ export interface CaseReport {
 /** The hours between the chances that the server gets after a fault has ended. They add up to two days. */
 const recoveryHours = [1, 5, 19, 23];
 
+/** With the lab's idle time before and after it, this stays within the two minutes that users are promised. */
+const reactionMs = 90_000;
+
 /** Removing a lock can uncover volumes that the same task has left. */
 const remedyRounds = 2;
 
@@ -103,7 +106,6 @@ async function endure(
   await lab.simulator.control({ do: 'add-guest', guest: buildTemplate(bystander) });
   await lab.wait(hourMs);
   const outcome = await oracle.inspect();
-  await oracle.checkBystander(!lab.interceptor.hasFailedScan, outcome);
   oracle.checkReported(previous, outcome);
   // No rollback can remove a lock that the provocation has left, so the rollback's fault is not its cause.
   const leftovers = outcome.leftovers.filter(({ isLocked }) => !(provocation && isLocked));
@@ -113,6 +115,9 @@ async function endure(
     { ...outcome, leftovers },
     causes.map(({ kind }) => getCausePattern(kind)),
   );
+  // The server could not see the new template during the skipped hour, so its time to copy it starts only now.
+  if (!(await oracle.hasBystanderReplica())) await lab.wait(reactionMs);
+  await oracle.checkBystander(!lab.interceptor.hasFailedScan, outcome);
   return outcome;
 }
 

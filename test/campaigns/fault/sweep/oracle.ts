@@ -142,10 +142,14 @@ export class Oracle {
       this.report('silent', `${consequence}; ${describeProblems(problems)}`);
   }
 
+  async hasBystanderReplica(): Promise<boolean> {
+    const [offer] = await findNearest(this.#lab, { clusterId: 'lab', vmid: bystander.vmid }, 'pve2');
+    return offer !== undefined && findGuest(this.#lab.simulator.state(), offer)?.node === 'pve2';
+  }
+
   /** @param isUnaffected - False if the fault also hits scans. Runs then only have to end. */
   async checkBystander(isUnaffected: boolean, { problems }: Outcome): Promise<void> {
-    const [offer] = await findNearest(this.#lab, { clusterId: 'lab', vmid: bystander.vmid }, 'pve2');
-    if (offer && findGuest(this.#lab.simulator.state(), offer)?.node === 'pve2') return;
+    if (await this.hasBystanderReplica()) return;
     const openRuns = await this.#checkRuns();
     if (isUnaffected || openRuns.length > 0)
       this.report(
