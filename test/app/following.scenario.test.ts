@@ -274,6 +274,23 @@ test('a link follows a new and an edited original, and the copy keeps its name',
   expect(cluster.listNodes(added.name)).toEqual(['edge1', ...nodes]);
 });
 
+test('a transfer that keeps failing holds no other template back', async () => {
+  const cluster = await openFollowedCluster({ link: { from: 'lab', to: 'edge', token } });
+  const path = '/remote_migrate';
+  await cluster.change(
+    { do: 'fault-on', fault: { kind: 'refuse', status: 403, reason: 'Forbidden', method: 'POST', path } },
+    { do: 'add-guest', guest: buildTemplate({ vmid: 8001, name: 'refused' }) },
+  );
+  await cluster.wait(2 * minute);
+  expect([cluster.listNodes('refused'), await cluster.readWarnings()]).toEqual([
+    nodes,
+    ['PREVIOUSLY_REJECTED'],
+  ]);
+  await cluster.change({ do: 'add-guest', guest: buildTemplate(added) });
+  await cluster.wait(2 * minute);
+  expect(cluster.listNodes(added.name)).toEqual(nodes);
+});
+
 test('a channel is no error while its deleted replica is about to be replaced', async () => {
   const families = [{ name: 'subject', originals: { names: [original.name] }, version: { from: 'CREATED' } }];
   const cluster = await openFollowedCluster({ families });
