@@ -40,7 +40,7 @@ async function openCluster(storages: object[], guests: object[] = [], kvm = true
   const flags = ['init', '--id=lab', `--address=${server?.url}`, `--fingerprint=${server?.fingerprint}`];
   const options = { folder, clock, environment: { PVE_TOKEN: `hub@pve!hub=${secret}`, COLUMNS: '80' } };
   const readFile = (): unknown => parse(readFileSync(join(folder, 'clusters.yaml'), 'utf8'));
-  return { flags, options, readFile };
+  return { flags, options, readFile, simulator };
 }
 
 test('the setup lets the user choose the storage, and exclude a node that would get nothing', async () => {
@@ -60,6 +60,21 @@ test('the setup lets the user choose the storage, and exclude a node that would 
     clusters: [{ replication: { nodes: { exclude: ['pve3'] } } }],
   });
   expect(await readDefinition(options)).toMatchObject({ source: { storage: 'local-lvm' } });
+});
+
+test('checking again waits for a staging storage that is about to become active', async () => {
+  const { flags, options, simulator } = await openCluster([{ id: 'local-lvm', type: 'lvmthin' }]);
+  const offline = { kind: 'storage-offline', storage: 'template-hub' } as const;
+  const { fault: id } = await simulator.control({ do: 'fault-on', fault: offline });
+  const image = ['--use=images', '--image=debian-13', '--select-by=name', '--user=alice'];
+  const terminal = startDialogInProcess([...flags, ...image, '--vmid-range=900-999'], options);
+  await terminal.respond('Public SSH key', enter);
+  await terminal.respond('guest agent', down + enter);
+  await terminal.respond('Some checks failed.', enter);
+  await options.clock.sleep(3000);
+  await simulator.control({ do: 'fault-off', id });
+  expect(await terminal.exitCode).toBe(0);
+  expect(await readDefinition(options)).toMatchObject({ source: { image: 'debian-13' } });
 });
 
 test("local replicas of a template on a NAS go to the storage of each node's guests", async () => {
