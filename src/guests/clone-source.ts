@@ -1,6 +1,6 @@
 import { getAccountUser } from '../domain/account.ts';
 import { fingerprintGeneration, isReopenedSince } from '../inventory/lineage/generation.ts';
-import { markDescription, parseMarker, type Marker, type MarkerKind } from '../inventory/lineage/marker.ts';
+import { markDescription, type Marker, type MarkerKind } from '../inventory/lineage/marker.ts';
 import { signMarker } from '../inventory/proof/signature.ts';
 import { hasProvenMarker } from '../inventory/proof/verification.ts';
 import { toTemplateDetails } from '../inventory/scan/guests.ts';
@@ -18,7 +18,8 @@ import type { GuestConfig } from '../proxmox/endpoints/guest-config.ts';
 import { listNodeTasks, type TaskStatus } from '../proxmox/endpoints/tasks.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { expectSource } from './expected-address.ts';
-import { inspectVmid } from './inspection.ts';
+import { describeHidden, inspectVmid, type PresentGuest } from './inspection.ts';
+import { isPlannedGuest } from './planned-guest.ts';
 import { digestContent } from './preconditions/content.ts';
 import { readCloneState, requireVmid, formatCloneState } from './step-state.ts';
 
@@ -31,27 +32,54 @@ export interface CopySource {
 }
 
 /**
- * Locates the guest to clone and reads its configuration. @throws {StepFailure} `SOURCE_GONE`,
- * `SOURCE_CHANGED`
+ * Locates the guest to clone, and checks that it is the planned guest. Every step that clones calls this before its
+ * clone request, and again once the clone has finished (see `verifyClone`).
+ *
+ * @throws {StepFailure} `SOURCE_GONE`, `SOURCE_CHANGED`
  */
 export async function readSource(context: StepContext, step: StepRow): Promise<CopySource> {
   const source = await inspectVmid(context.client, expectSource(step), context.signal);
-  if (source.state !== 'present' || source.address.kind !== fromRowKind(step.guestKind)) {
-    const message = `Cannot clone guest ${step.cloneSourceVmid ?? step.sourceVmid}: it no longer exists.`;
-    throw new StepFailure('give-up', { code: 'SOURCE_GONE', message });
-  }
+  if (source.state === 'hidden') throw new StepFailure('give-up', describeHidden(getClonedVmid(step)));
+  if (source.state === 'absent' || source.address.kind !== fromRowKind(step.guestKind))
+    throw outdatedPlan(step, 'SOURCE_GONE', `Template ${getClonedVmid(step)} was deleted`);
   const { address, config } = source;
-  return { address, config, generation: await findGeneration(context, step, { address, config }) };
+  // A capture copies a regular guest. It checks that teacher VM itself, before and after the copy.
+  if (!readCloneState(step).recipe.capture)
+    await (clonesCopy(step) ? checkCopy : checkLineageSource)(context, step, source);
+  return {
+    address,
+    config,
+    generation: step.sourceGeneration ?? fingerprintGeneration(address.kind, config),
+  };
 }
 
-/** Looks up the source guest. Returns undefined if the guest is no longer the same as at planning time. */
-export async function readSourceIfSame(context: StepContext, step: StepRow): Promise<CopySource | undefined> {
-  try {
-    return await readSource(context, step);
-  } catch (error) {
-    if (error instanceof StepFailure) return undefined;
-    throw error;
-  }
+function getClonedVmid({ cloneSourceVmid, sourceVmid }: StepRow): number {
+  return cloneSourceVmid ?? sourceVmid;
+}
+
+/**
+ * Builds the failure of a step whose plan no longer matches the cluster. The server plans replicas, transfers and
+ * updates again by itself, so such a step is only dropped. The step of a class fails, because only a person can repeat
+ * the request.
+ *
+ * @param change - Completes "… after the run was planned".
+ */
+export function outdatedPlan(
+  step: StepRow,
+  code: 'SOURCE_GONE' | 'SOURCE_CHANGED',
+  change: string,
+): StepFailure {
+  const summary = `${change} after the run was planned.`;
+  return isPlannedByServer(step)
+    ? new StepFailure('replan', { code, message: `${summary} The next run decides what to copy.` })
+    : new StepFailure('give-up', {
+        code,
+        message: `${summary} Check the template, then repeat the request.`,
+      });
+}
+
+function isPlannedByServer({ kind }: StepRow): boolean {
+  return kind === 'REPLICA' || kind === 'TRANSFER' || kind === 'UPDATE';
 }
 
 /** Builds the new guest's description from the note, the source's description and the lineage marker. */
@@ -94,36 +122,56 @@ export function describeLineage(step: StepRow, generation: string, classKey?: st
   return { kind: toMarkerKind(step.kind), ...lineage, ...classPart };
 }
 
-/** Returns the source's current generation or, when cloning a replica, the generation in its marker. */
-async function findGeneration(
-  context: StepContext,
-  step: StepRow,
-  { address, config }: Guest,
-): Promise<string> {
-  const { store } = context;
-  // A capture checks the teacher VM itself, before and after the copy.
-  if (readCloneState(step).recipe.capture && step.sourceGeneration !== null) return step.sourceGeneration;
-  const marker = parseMarker(config.description, address.vmid);
-  if (address.vmid === step.sourceVmid) {
-    // A class base is exempt: its students depend on it, so it could not be replaced after a harmless task.
-    if (marker?.kind === 'link-copy' && (await hasForeignTask(context, step, address))) {
-      const message = `Cannot clone template ${address.vmid}: it is a copy, and another user has run a task that may have changed its disks. Check its task history in Proxmox, and delete it so that it is copied again.`;
-      throw new StepFailure('give-up', { code: 'SOURCE_CHANGED', message });
-    }
-    const generation = fingerprintGeneration(address.kind, config, step.sourceGeneration);
-    if (!clonesKnownBase(step) || generation === step.sourceGeneration) return generation;
-    const message = `Cannot clone base template ${address.vmid}: the template or its disks changed after the run was planned. Check the template, then repeat the request.`;
+/** Checks the template that the new guest's marker will name: an original, a link copy or a class base template. */
+async function checkLineageSource(context: StepContext, step: StepRow, source: PresentGuest): Promise<void> {
+  const { address, marker } = source;
+  const isPlanned =
+    isPlannedGuest(source, { generation: step.sourceGeneration, isTemplate: true }) &&
+    (step.sourceGeneration !== null || (await isBaseOfClass(context, step, source)));
+  if (!isPlanned)
+    throw outdatedPlan(step, 'SOURCE_CHANGED', `Template ${address.vmid} was rebuilt or replaced`);
+  // A class base is exempt: its students depend on it, so it could not be replaced after a harmless task.
+  if (marker?.kind === 'link-copy' && (await hasForeignTask(context, step, address))) {
+    const message = `Cannot clone template ${address.vmid}: it is a copy, and another user has run a task that may have changed its disks. Check its task history in Proxmox, and delete it so that it is copied again.`;
     throw new StepFailure('give-up', { code: 'SOURCE_CHANGED', message });
   }
+}
+
+/**
+ * Identifies the source of a step that has no planned generation. Only a class plans such a step, for one of its own
+ * base templates: one that no scan has read yet, or one that takes the place of a deleted original.
+ */
+async function isBaseOfClass(
+  { store: { prisma } }: StepContext,
+  { clusterId, classId }: StepRow,
+  source: PresentGuest,
+): Promise<boolean> {
+  if (classId === null) return false;
+  if (source.marker?.classId === classId) return true;
+  // A base that the legacy application made has no marker.
+  const where = { clusterId, classId, vmid: source.address.vmid, state: { not: 'MISSING' } } as const;
+  const row = await prisma.template.findFirst({ where });
+  return row !== null && isPlannedGuest(source, { generation: row.generation });
+}
+
+/** Checks a replica or class base template that is cloned in place of the lineage source. */
+async function checkCopy(context: StepContext, step: StepRow, source: PresentGuest): Promise<void> {
+  const { store } = context;
+  const { address, config, marker } = source;
   const isCurrent = marker?.source === step.sourceVmid && marker.generation === step.sourceGeneration;
-  if (
-    isCurrent &&
+  if (!isCurrent || !isPlannedGuest(source, { isTemplate: true }))
+    throw outdatedPlan(
+      step,
+      'SOURCE_CHANGED',
+      `Copy ${address.vmid} of template ${step.sourceVmid} was replaced`,
+    );
+  const isIntact =
     (await hasProvenMarker(store, step.clusterId, { address, config })) &&
     (await isUnmodified(store, step, { address, config, marker })) &&
-    !(await hasForeignTask(context, step, address))
-  )
-    return marker.generation;
-  const message = `Guest ${address.vmid} is no longer an up-to-date, unmodified copy of template ${step.sourceVmid}.`;
+    !(await hasForeignTask(context, step, address));
+  if (isIntact) return;
+  // A scan does not notice all of these changes, so the next plan could choose this source again.
+  const message = `Guest ${address.vmid} is no longer an unmodified copy of template ${step.sourceVmid}.`;
   throw new StepFailure('give-up', { code: 'SOURCE_CHANGED', message });
 }
 
@@ -136,7 +184,7 @@ async function isUnmodified(
   guest: Guest & { marker: Marker },
 ): Promise<boolean> {
   const { address, config, marker } = guest;
-  if (!config.template || !hasExpectedContent(step, guest)) return false;
+  if (!hasExpectedContent(step, guest)) return false;
   const row = await prisma.template.findFirst({
     where: {
       clusterId: step.clusterId,
@@ -155,7 +203,7 @@ async function isUnmodified(
   // Proxmox masks the password, so only the digest of the whole file reveals a change.
   const hasSamePassword = !('cipassword' in config.options) || known.configDigest === config.digest;
   return (
-    hasSamePassword && known.generation === fingerprintGeneration(address.kind, config, known.generation)
+    hasSamePassword && known.generation !== null && isPlannedGuest(guest, { generation: known.generation })
   );
 }
 
@@ -216,26 +264,32 @@ export function clonesCopy({ cloneSourceVmid, sourceVmid }: StepRow): boolean {
 }
 
 /**
- * Returns whether a step must clone one specific build of a base template. This matters for student VMs,
- * which later runs never update.
- */
-function clonesKnownBase({ kind, sourceGeneration }: StepRow): boolean {
-  return kind === 'CLASS_STUDENT' && sourceGeneration !== null;
-}
-
-/**
- * Checks a finished clone of another copy or a base template. The clone is compared too, because an edit of the
- * source may have been undone. Later changes to the source cannot affect the clone.
+ * Checks a finished clone, whose source may have been replaced between `readSource` and the clone request. Later changes
+ * to the source cannot affect the clone.
  *
- * @throws {StepFailure} `SOURCE_CHANGED`
+ * @throws {StepFailure} `SOURCE_GONE`, `SOURCE_CHANGED`
  */
 export async function verifyClone(context: StepContext, step: StepRow, clone: Guest): Promise<void> {
   const { prepared, bootOrder } = readCloneState(step);
   // Either is stored only after this check, and means that the step may have changed the clone itself.
-  if (prepared || bootOrder !== undefined || !(clonesCopy(step) || clonesKnownBase(step))) return;
-  if (hasExpectedContent(step, clone) && (await readSourceIfSame(context, step))) return;
-  const message = `Guest ${step.cloneSourceVmid ?? step.sourceVmid} was changed or deleted while it was being cloned, so clone ${clone.address.vmid} is discarded.`;
+  if (prepared || bootOrder !== undefined) return;
+  await readSource(context, step);
+  // People may edit an original, but not a copy or a base template. Such an edit may have been undone since the clone.
+  const isEditable = !clonesCopy(step) && step.kind !== 'CLASS_STUDENT';
+  if (isEditable || hasExpectedContent(step, clone)) return;
+  const message = `Guest ${getClonedVmid(step)} was changed while it was being cloned, so clone ${clone.address.vmid} is discarded.`;
   throw new StepFailure('roll-back', { code: 'SOURCE_CHANGED', message });
+}
+
+/**
+ * Checks that a source is still on the node for which the server has chosen the storages and checked the free space.
+ * A class follows its source, because nobody would plan its step again.
+ *
+ * @throws {StepFailure} `SOURCE_CHANGED`
+ */
+export function assertSourceNotMoved(step: StepRow, { address: { vmid, node } }: CopySource): void {
+  if (isPlannedByServer(step) && node !== (step.cloneSourceNode ?? step.sourceNode ?? node))
+    throw outdatedPlan(step, 'SOURCE_CHANGED', `Template ${vmid} was moved to ${node}`);
 }
 
 /** Returns the step's `parameters` with the fingerprints that let other steps clone its finished template. */

@@ -51,6 +51,7 @@ export {
   hasFingerprint,
   type Ownership,
 } from './ownership.ts';
+export { isPlannedGuest } from './planned-guest.ts';
 export { inspectAfterBackup } from './locks.ts';
 export { readMarkedClass } from './marked-class.ts';
 export {

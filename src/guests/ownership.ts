@@ -1,5 +1,5 @@
 import { readRegularName } from '../inventory/assigned-name.ts';
-import { fingerprintGeneration, fingerprintIdentity, isCopiedDisk } from '../inventory/lineage/generation.ts';
+import { fingerprintGeneration, isCopiedDisk } from '../inventory/lineage/generation.ts';
 import { markDescription, registeredToken, unknownGeneration } from '../inventory/lineage/marker.ts';
 import { signMarker } from '../inventory/proof/signature.ts';
 import { StepFailure, type StepContext, type StepRow } from '../jobs/index.ts';
@@ -14,6 +14,7 @@ import { expectOwnGuest } from './expected-address.ts';
 import { describeHidden, inspectVmid, type GuestInspection, type PresentGuest } from './inspection.ts';
 import { hasStaleLock } from './locks.ts';
 import { readClassKey } from './marked-class.ts';
+import { isPlannedGuest } from './planned-guest.ts';
 import { readCloneState, requireVmid } from './step-state.ts';
 import {
   describeLastFailure,
@@ -81,7 +82,7 @@ export function classifyOwnership(inspection: GuestInspection, step: OwningStep)
 export type OwningStep = Pick<StepRow, 'kind' | 'token' | 'parameters'>;
 
 function isOwn({ marker, address, config }: PresentGuest, step: OwningStep): boolean {
-  if (marker !== undefined) return marker.token === step.token && !isReplaced(config, step);
+  if (marker !== undefined) return marker.token === step.token && !isReplaced({ address, config }, step);
   return step.kind !== 'REMOVE' && hasFingerprint({ address, config }, readCloneState(step).made);
 }
 
@@ -89,11 +90,10 @@ function isOwn({ marker, address, config }: PresentGuest, step: OwningStep): boo
  * Returns whether another guest has taken the place of the step's clone. That guest's owner may have copied
  * the marker.
  */
-function isReplaced({ lock, options }: GuestConfig, step: OwningStep): boolean {
+function isReplaced(guest: Pick<PresentGuest, 'address' | 'config'>, step: OwningStep): boolean {
   // The configuration of a locked guest may be incomplete.
-  if (step.kind === 'REMOVE' || lock !== undefined) return false;
-  const { identity } = readCloneState(step);
-  return identity !== undefined && identity !== fingerprintIdentity(options);
+  if (step.kind === 'REMOVE' || guest.config.lock !== undefined) return false;
+  return !isPlannedGuest(guest, { identity: readCloneState(step).identity });
 }
 
 /**

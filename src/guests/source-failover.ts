@@ -85,6 +85,8 @@ function nameFullMethod(method: string | null, { migrateStorage }: { migrateStor
 
 function isFinalFailure(context: StepContext, step: StepRow, failure: StepFailure): boolean {
   return (
-    failure.action === 'give-up' || isLastAttempt(context, step, { failure, attempts: step.attempts + 1 })
+    failure.action === 'give-up' ||
+    failure.action === 'replan' ||
+    isLastAttempt(context, step, { failure, attempts: step.attempts + 1 })
   );
 }

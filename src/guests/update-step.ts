@@ -1,5 +1,4 @@
 import { freshCopyColumns } from '../inventory/drift.ts';
-import { fingerprintGeneration } from '../inventory/lineage/generation.ts';
 import { maxDescriptionLength } from '../inventory/lineage/marker.ts';
 import {
   diffSettings,
@@ -26,8 +25,10 @@ import {
   type GuestConfig,
   type GuestConfigChange,
 } from '../proxmox/endpoints/guest-config.ts';
-import { readSource } from './clone-source.ts';
+import { outdatedPlan, readSource } from './clone-source.ts';
+import { findGuestConfig } from './inspection.ts';
 import { completeStep } from './phases/register.ts';
+import { isPlannedGuest } from './planned-guest.ts';
 import { readUpdateOptions } from './step-state.ts';
 
 /** Gives UPDATE steps access to copies in other clusters. */
@@ -70,17 +71,18 @@ async function updateCopy(context: StepContext, step: StepRow, remote: RemoteCop
   const address = { vmid, node, kind: fromRowKind(step.guestKind) };
   const client = step.remoteClusterId === null ? context.client : remote.getClient(step.remoteClusterId);
   const source = await readSource(context, step);
-  if (source.generation !== step.sourceGeneration) throw changedSincePlan(step.sourceVmid);
   const wanted = mapBridges(source.config.options, bridges);
   const listDiffering = ({ options }: GuestConfig) =>
     diffSettings(readSettings(options), readSettings(wanted));
   const isPending = (config: GuestConfig) => listDiffering(config).some((key) => keys.includes(key));
 
-  let copy = await getGuestConfig(client, address, { signal });
-  if (!copy.template || fingerprintGeneration(address.kind, copy, generation) !== generation)
-    throw changedSincePlan(vmid);
+  let copy = await findGuestConfig(client, address, signal);
+  if (copy === undefined) throw outdatedPlan(step, 'SOURCE_CHANGED', `Copy ${vmid} was deleted or moved`);
+  if (!isPlannedGuest({ address, config: copy }, { generation, isTemplate: true }))
+    throw outdatedPlan(step, 'SOURCE_CHANGED', `Copy ${vmid} was replaced`);
   if (isPending(copy)) {
-    if (digestSettings(readSettings(copy.options)) !== baseline) throw changedSincePlan(vmid);
+    if (digestSettings(readSettings(copy.options)) !== baseline)
+      throw outdatedPlan(step, 'SOURCE_CHANGED', `Copy ${vmid} was edited`);
     const change = { ...computeUpdate(copy, wanted, keys), signal };
     const write = (writer: ProxmoxClient) => {
       context.lease.assertHeld();
@@ -104,11 +106,6 @@ async function updateCopy(context: StepContext, step: StepRow, remote: RemoteCop
       });
     },
   });
-}
-
-function changedSincePlan(vmid: number): StepFailure {
-  const message = `The settings were not updated because template ${vmid} changed after the run was planned. The next run checks the template again.`;
-  return new StepFailure('leave', { code: 'SOURCE_CHANGED', message });
 }
 
 /** Builds the request that sets `keys` to the wanted values and records the new baseline in the notes. */

@@ -144,7 +144,8 @@ async function writeEvent(database: Database, run: RunRow & Finished, at: Date):
 export function computeOutcome(steps: readonly Pick<StepRow, 'phase'>[], cancelled: boolean): RunOutcome {
   const done = steps.filter(({ phase }) => phase === 'DONE').length;
   if (cancelled) return done > 0 && done === steps.length ? 'SUCCEEDED' : 'CANCELLED';
-  // In a run that was not cancelled, a CANCELLED step has removed a guest that an earlier run left behind.
+  // In a run that was not cancelled, a CANCELLED step had an outdated plan, or has removed a guest that an earlier run
+  // left behind.
   if (steps.every(({ phase }) => phase === 'DONE' || phase === 'CANCELLED')) return 'SUCCEEDED';
   return done > 0 ? 'PARTIAL' : 'FAILED';
 }

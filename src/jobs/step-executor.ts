@@ -114,7 +114,11 @@ async function reload(context: StepContext, id: number): Promise<StepRow> {
 async function cancel(context: StepContext, id: number, handler: StepHandler): Promise<StepRow> {
   const step = await reload(context, id);
   if (isFinal(step) || isUninterruptible(handler, step)) return step;
-  const reason = { errorCode: 'CANCELLED', errorMessage: 'The run was cancelled.' };
+  return endAsCancelled(context, step, { errorCode: 'CANCELLED', errorMessage: 'The run was cancelled.' });
+}
+
+/** Ends a step as CANCELLED. If the step has claimed a VMID, its rollback comes first. */
+function endAsCancelled(context: StepContext, step: StepRow, reason: ErrorColumns): Promise<StepRow> {
   if (step.vmid === null) {
     const finishedAt = new Date(context.clock.now());
     return context.journal.writeStep(step, {
@@ -149,6 +153,7 @@ async function recover(
   // A failed request does not mean that the task failed, so keep the UPID and poll it again.
   const task = failure.cause instanceof ProxmoxError ? {} : { upid: null };
   const retry = { attempts, notBefore, ...task, ...reason };
+  if (failure.action === 'replan') return endAsCancelled(context, step, reason);
   if (failure.action === 'leave') return failStep(context, step, reason);
   if (failure.action === 'roll-back') return rollBackFailure(context, step, { verdict: 'RETRY', reason });
   if (failure.action === 'give-up' || last) {

@@ -11,9 +11,10 @@ import type { StepRow } from './rows.ts';
  * - `new-vmid`: return to PLANNED and allocate another VMID.
  * - `roll-back`: remove the incomplete guest, then restart.
  * - `give-up`: remove the incomplete guest, then fail.
+ * - `replan`: remove the incomplete guest, then end as CANCELLED. The plan was outdated, so this is not a failed attempt.
  * - `leave`: fail and leave the guest for an administrator.
  */
-export type FailureAction = 'retry' | 'restart' | 'new-vmid' | 'roll-back' | 'give-up' | 'leave';
+export type FailureAction = 'retry' | 'restart' | 'new-vmid' | 'roll-back' | 'give-up' | 'replan' | 'leave';
 
 /** A `ProxmoxErrorCode`, or a code that a step handler defines, such as `STALE_LOCK`. */
 export type StepFailureCode = Uppercase<string>;

@@ -37,6 +37,7 @@ async function openClone(change: Change) {
   });
   Object.assign(lab.recipe, { set: { cores: '2' }, start: true });
   lab.step.targetNode = 'pve1';
+  lab.step.sourceGeneration = fingerprintGeneration('qemu', (await lab.inspect(9000)).config);
   await change(lab);
   return lab;
 }
@@ -184,12 +185,32 @@ test('CLONING records the identity by which a rollback recognizes a replaced clo
   expect(outcome).toEqual({ writes: [] });
 });
 
-test.each<[string, number, Change]>([
-  ['is gone', 300, unchanged],
-  ['had other content', 9000, withRecipe({ content: 'other' })],
-])('a student VM is not configured if its base %s', async (_name, cloneSourceVmid, change) => {
+test.each<[string, Change, string]>([
+  ['is gone', (lab) => Object.assign(lab.step, { cloneSourceVmid: 300 }), 'SOURCE_GONE'],
+  ['had other content', withRecipe({ content: 'other' }), 'SOURCE_CHANGED'],
+  [
+    'is a template of someone else',
+    (lab) => Object.assign(lab.step, { sourceGeneration: null }),
+    'SOURCE_CHANGED',
+  ],
+])('a student VM is not configured if its base %s', async (_name, change, code) => {
   const lab = await openClone(change);
-  const sourceGeneration = fingerprintGeneration('qemu', (await lab.inspect(9000)).config);
-  Object.assign(lab.step, { kind: 'CLASS_STUDENT', cloneSourceVmid, sourceGeneration });
-  expect(await lab.run(phases.PREPARING)).toEqual({ code: 'SOURCE_CHANGED', writes: [] });
+  Object.assign(lab.step, { kind: 'CLASS_STUDENT', classId: 1 });
+  expect(await lab.run(phases.PREPARING)).toEqual({ code, writes: [] });
 });
+
+describe.each(['REPLICA', 'TRANSFER', 'CLASS_BASE', 'CLASS_TEACHER', 'CLASS_STUDENT'] as const)(
+  'a %s step',
+  (kind) => {
+    test.each<[string, Record<string, string | null>]>([
+      ['was rebuilt', { meta: 'ctime=1730000000' }],
+      ['is a regular guest', { template: null }],
+    ])('neither makes nor keeps a clone of a source that %s', async (_name, config) => {
+      const lab = await openClone((opened) => opened.set(config, 9000));
+      lab.step.kind = kind;
+      expect(await lab.run(phases.PREPARING)).toEqual({ code: 'SOURCE_CHANGED', writes: [] });
+      lab.step.vmid = 101;
+      expect(await lab.run(phases.CLONING)).toEqual({ code: 'SOURCE_CHANGED', writes: [] });
+    });
+  },
+);

@@ -14,7 +14,7 @@ import { cloneGuest, type CloneParameters } from '../../proxmox/endpoints/guest-
 import { ProxmoxError } from '../../proxmox/errors.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import type { TaskResult } from '../../proxmox/tasks/polling.ts';
-import { describeCopy, readSource, readSourceIfSame, type CopySource } from '../clone-source.ts';
+import { assertSourceNotMoved, describeCopy, readSource, type CopySource } from '../clone-source.ts';
 import { countCloned } from '../copy-progress.ts';
 import { expectOwnGuest } from '../expected-address.ts';
 import { describeHidden, inspectVmid, type PresentGuest, type GuestInspection } from '../inspection.ts';
@@ -95,6 +95,7 @@ async function startClone(
     if (!(error instanceof ProxmoxError) || !canReplaceSource(step)) throw error;
     throw new StepFailure('restart', { code: error.code, message: error.message }, error);
   });
+  assertSourceNotMoved(step, source);
   const name = await chooseName({ client: finisher, signal }, step);
   const classKey = await readClassKey(context.store.prisma, step);
   const request = { ...describeClone(step, source, context.store.vault, classKey), name, signal };
@@ -106,9 +107,7 @@ async function startClone(
   const upid = await cloneGuest(client, source.address, request).catch((error: unknown) => {
     throw toCallFailure(error);
   });
-  const cloneSourceNode = source.address.node;
-  const change = { upid, cloneSourceNode, sourceGeneration: source.generation, bytesDone: 0n };
-  return journal.writeStep(step, change);
+  return journal.writeStep(step, { upid, cloneSourceNode: source.address.node, bytesDone: 0n });
 }
 
 /** A future template gets its regular name at once only if the account could not rename it later. */
@@ -206,7 +205,8 @@ async function finishClone(
     bytesDone: countCloned(step),
     attempts: 0,
     parameters: withFingerprint(step, inspection),
-    sourceGeneration: marker?.generation ?? step.sourceGeneration,
+    // A step that was planned without a generation keeps the one that it has cloned.
+    sourceGeneration: step.sourceGeneration ?? marker?.generation,
     errorCode: null,
     errorMessage: null,
     errorDetail: null,
@@ -214,10 +214,8 @@ async function finishClone(
 }
 
 async function checkComplete(context: StepContext, step: StepRow, inspection: PresentGuest): Promise<void> {
-  const source = await readSourceIfSame(context, step);
-  const generation = inspection.marker?.generation ?? step.sourceGeneration;
-  const same = source !== undefined && source.generation === generation;
-  if (same && isComplete(inspection.config, source.config)) return;
+  const source = await readSource(context, step);
+  if (isComplete(inspection.config, source.config)) return;
   const message = `Guest ${requireVmid(step)} was only partially copied; it will be removed and cloned again.`;
   throw new StepFailure('roll-back', { code: 'INCOMPLETE_COPY', message });
 }

@@ -1,11 +1,13 @@
+import { fingerprintIdentity } from '../../inventory/lineage/generation.ts';
 import { StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
 import { getClusterStatus } from '../../proxmox/endpoints/cluster.ts';
-import { updateGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
+import { getGuestConfig, updateGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { deleteGuest, stopGuest } from '../../proxmox/endpoints/guest-tasks.ts';
 import { getGuestStatus } from '../../proxmox/endpoints/guests.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { parseUpid } from '../../proxmox/tasks/upid.ts';
 import type { PresentGuest } from '../inspection.ts';
+import { isPlannedGuest } from '../planned-guest.ts';
 import { checkOriginalRemoval, checkRemoval } from './blockers.ts';
 import type { RetiredOriginal } from './remove-state.ts';
 
@@ -31,7 +33,7 @@ export interface Deletion {
  * All blockers are checked first, so a guest is stopped only if it can also be deleted. Quorum is required,
  * because without it Proxmox would delete the disks but keep the configuration.
  *
- * @throws {StepFailure} `NO_QUORUM`, `NO_EFFECT`, or the code of the blocker.
+ * @throws {StepFailure} `NO_QUORUM`, `NO_EFFECT`, `STATE_CHANGED`, or the code of the blocker.
  */
 export async function beginDeletion(
   context: StepContext,
@@ -48,13 +50,34 @@ export async function beginDeletion(
   if (!original && (await getGuestStatus(client, guest.address, { signal })).status === 'running') {
     checkStopped(step, guest);
     await deletion.passGate?.();
+    await assertNotReplaced(context, guest);
     return journal.writeStep(step, { upid: await stopGuest(client, guest.address, { signal }) });
   }
   if (guest.config.protection)
-    await updateGuestConfig(client, guest.address, { remove: ['protection'], signal });
+    await updateGuestConfig(client, guest.address, {
+      remove: ['protection'],
+      digest: guest.config.digest,
+      signal,
+    });
   await deletion.passGate?.();
+  // `authorize` identifies an original.
+  if (!original) await assertNotReplaced(context, guest);
   const address = original ? await original.authorize() : guest.address;
   return journal.writeStep(step, { upid: await deleteGuest(client, address, { signal }) });
+}
+
+/**
+ * The checks before a deletion can take many requests, and Proxmox accepts no digest with a stop or delete request. The
+ * guest is therefore identified once more. If it was replaced, the next attempt inspects the VMID again.
+ */
+async function assertNotReplaced(
+  { client, signal }: StepContext,
+  { address, config }: PresentGuest,
+): Promise<void> {
+  const current = await getGuestConfig(client, address, { signal });
+  if (isPlannedGuest({ address, config: current }, { identity: fingerprintIdentity(config.options) })) return;
+  const message = `Guest ${address.vmid} was replaced while its removal was being checked.`;
+  throw new StepFailure('retry', { code: 'STATE_CHANGED', message });
 }
 
 /** A node that has lost contact with the others still answers, but from an outdated copy of the configuration. */

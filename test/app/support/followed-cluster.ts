@@ -56,10 +56,16 @@ export async function openFollowedCluster({ environment = {}, replication, famil
   });
   const requests: { method: string; path: string; body: string }[] = [];
   let hasJoined = false;
+  let trap: { suffix: string; steps: readonly ControlStepInput[] } | undefined;
   // The simulator cannot add a node, so the lists omit pve4 until it joins.
   const handle: RequestHandler['handle'] = async (request) => {
     const { method, path, body } = request;
     requests.push({ method, path, body: typeof body === 'string' ? body : '' });
+    if (trap && path.endsWith(trap.suffix)) {
+      const { steps } = trap;
+      trap = undefined;
+      for (const step of steps) await simulator.control(step);
+    }
     const response = await simulator.handle(request);
     if (hasJoined || response.status !== 200 || !/\/(?:cluster\/(?:resources|status)|nodes)$/.test(path))
       return response;
@@ -114,6 +120,8 @@ export async function openFollowedCluster({ environment = {}, replication, famil
     change: async (...steps: ControlStepInput[]) => {
       for (const step of steps) await simulator.control(step);
     },
+    /** Changes the cluster once, just before the next request whose path ends with `suffix` reaches Proxmox. */
+    beforeRequest: (suffix: string, steps: readonly ControlStepInput[]) => void (trap = { suffix, steps }),
     migrate: async (vmid: number, target: string) => {
       const transport = createSimulatorTransport(simulator, { cluster: 'lab' });
       const connection = { clusterId: 'lab', host: 'lab.test', token, tls: { mode: 'insecure' } as const };
@@ -133,12 +141,14 @@ export async function openFollowedCluster({ environment = {}, replication, famil
       const found = await query(source, z.object({ vmid: z.int(), node: z.string() }).nullable());
       return found?.node === node ? found.vmid : undefined;
     },
-    /** Starts a run that copies a large template for several minutes. */
-    startLongRun: async () => {
-      const disks = [{ key: 'scsi0', storage: 'data', size: 20 * gibibyte, data: 20 * gibibyte }];
+    /** Starts a run that copies a large template for several minutes by default, and then any `others`. */
+    startLongRun: async ({ gibibytes = 20, others = [] }: { gibibytes?: number; others?: number[] } = {}) => {
+      const size = gibibytes * gibibyte;
+      const disks = [{ key: 'scsi0', storage: 'data', size, data: size }];
       const guest = { ...buildTemplate({ vmid: 7000, name: 'large' }), disks };
       await cluster.change({ do: 'add-guest', guest }, { do: 'broadcast' });
-      await query('mutation { result: replicate(input: { vmids: [7000] }) { __typename } }', z.unknown());
+      const vmids = [7000, ...others].join();
+      await query(`mutation { result: replicate(input: { vmids: [${vmids}] }) { __typename } }`, z.unknown());
       await cluster.wait(20 * second);
     },
   };

@@ -237,3 +237,15 @@ test('a removal waits while a backup holds the lock', async () => {
     ]);
   expect(await remove(all(withConfig({ lock: 'backup' }), backup))).toEqual({ writes: [] });
 });
+
+test.each<[string, Change]>([
+  ['deleted', unchanged],
+  ['stopped', runningStudent],
+])('a guest that is replaced during the last checks is not %s', async (_name, change) => {
+  const lab = await openStepLab();
+  Object.assign(lab.step, { kind: 'REMOVE', token: 'removal' });
+  await change(lab);
+  const passGate = async () => void (await replaced(lab));
+  const outcome = await lab.run(createRemoveStepHandler({ ...permissive, passGate }).phases.REMOVING);
+  expect(outcome).toEqual({ code: 'STATE_CHANGED', writes: [] });
+});

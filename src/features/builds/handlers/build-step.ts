@@ -188,7 +188,7 @@ async function configure(job: BuildJob): Promise<StepRow> {
   const { recipe } = job.plan;
   const guest = await requireVm(job);
   const { address, config } = guest;
-  await updateGuestConfig(client, address, { set: recipe.options, signal });
+  await updateGuestConfig(client, address, { set: recipe.options, digest: config.digest, signal });
   const { size = 0, volume } = config.disks.find(({ drive }) => drive === systemDrive) ?? {};
   if (recipe.options['bios'] === 'ovmf' && !(efiDrive in config.options)) {
     // A raw disk, the default on file storages, would prevent snapshots of full clones.
@@ -222,7 +222,8 @@ async function customize(job: BuildJob): Promise<StepRow> {
   const message = `Customization did not succeed within ${timeoutMinutes} minutes: the VM did not boot, or cloud-init reported an error. Check source.packages, source.cloudConfig and the VM's network access (DHCP, or source.buildAddress), or increase source.timeoutMinutes. The VM's console shows the cause during a build.`;
   await bootWithSeed(job, { role: 'vm', guest, seed, timeout: { code: 'CUSTOMIZATION_FAILED', message } });
   await job.watch.confirm(job.step, guest);
-  await updateGuestConfig(client, guest.address, { remove: [cloudInitDrive], signal });
+  const { address, config } = await requireVm(job);
+  await updateGuestConfig(client, address, { remove: [cloudInitDrive], digest: config.digest, signal });
   return advanceTo(job, recipe.bootTest ? 'TESTING' : 'CONVERTING');
 }
 

@@ -3,6 +3,7 @@ import {
   beginDeletion,
   findPartialVolumes,
   inspectAfterBackup,
+  isPlannedGuest,
   isSuccess,
   describeHidden,
   readTaskHistory,
@@ -50,9 +51,10 @@ export async function findBuildGuest(job: BuildJob, role: GuestRole): Promise<Pr
   const guest = await inspectAfterBackup(job, { kind: 'qemu', node: job.step.targetNode, vmid: record.vmid });
   if (guest.state === 'hidden') throw new StepFailure('retry', describeHidden(record.vmid));
   if (guest.state === 'absent') return undefined;
-  const identity = fingerprintIdentity(guest.config.options);
-  if (record.identity !== undefined) return record.identity === identity ? guest : undefined;
+  if (record.identity !== undefined)
+    return isPlannedGuest(guest, { identity: record.identity }) ? guest : undefined;
   if (!guest.config.description?.split(/\r?\n/).includes(formatOwnerLine(job, record.vmid))) return undefined;
+  const identity = fingerprintIdentity(guest.config.options);
   await saveState(job, { ...job.state, [role]: { ...record, identity } });
   return guest;
 }

@@ -56,7 +56,7 @@ export function createReplicationRunHandler(engine: ReplicationRuntime): RunHand
   return {
     plan: (context, run) => planRun({ ...context, engine }, run),
     followUp: (context, run) => planFollowUp({ ...context, engine }, run),
-    findBlocked: (run) => findBlockedCopies(engine, run),
+    findBlocked: async (run) => (await findBlockedCopies(engine, run)) ?? findDroppedCopy(engine, run),
     retry: (run, trigger) => retryReplication(engine, run, trigger),
   };
 }
@@ -163,6 +163,25 @@ async function findBlockedCopies(engine: ReplicationRuntime, run: RunRow): Promi
     code: first.isWaiting ? 'NODE_OFFLINE' : 'COPIES_BLOCKED',
     message: `${first.text}${reasons.length > 1 ? ` (and ${reasons.length - 1} more)` : ''}`,
   };
+}
+
+/** Describes the first step that was dropped because its plan was outdated. The run has then not done all its work. */
+async function findDroppedCopy(
+  { store }: ReplicationRuntime,
+  { id: runId }: RunRow,
+): Promise<PlanFailure | undefined> {
+  const step = await store.prisma.replicationStep.findFirst({
+    where: {
+      runId,
+      phase: 'CANCELLED',
+      rejectedAt: null,
+      errorCode: { in: ['SOURCE_GONE', 'SOURCE_CHANGED'] },
+    },
+    orderBy: { id: 'asc' },
+  });
+  return step?.errorCode && step.errorMessage
+    ? { code: step.errorCode, message: step.errorMessage }
+    : undefined;
 }
 
 function logPlan(

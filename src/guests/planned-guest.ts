@@ -1,0 +1,30 @@
+/**
+ * A VMID is only an address, and a plan may be hours old. Meanwhile, people delete, rebuild and replace guests. This is
+ * the one check of whether the guest at a VMID is the guest that a step was planned for.
+ */
+import { fingerprintGeneration, fingerprintIdentity } from '../inventory/lineage/generation.ts';
+import type { GuestConfig } from '../proxmox/endpoints/guest-config.ts';
+import type { GuestAddress } from '../proxmox/guests/address.ts';
+
+/** What a step knows about a guest. A property that is omitted is not compared. */
+export interface PlannedGuest {
+  /** A result of `fingerprintIdentity`, for a guest whose disks may still change. */
+  readonly identity?: string;
+  /** A result of `fingerprintGeneration`, which covers the identity and the disks. */
+  readonly generation?: string | null;
+  /** Whether the guest must be a template. The disks of any other guest can change while its generation does not. */
+  readonly isTemplate?: true;
+}
+
+export interface FoundGuest {
+  readonly address: Pick<GuestAddress, 'kind'>;
+  readonly config: Pick<GuestConfig, 'options' | 'disks' | 'template'>;
+}
+
+/** Returns whether the guest that a step has found at a VMID is the planned guest. */
+export function isPlannedGuest({ address, config }: FoundGuest, planned: PlannedGuest): boolean {
+  const { identity, generation, isTemplate } = planned;
+  if (isTemplate && !config.template) return false;
+  if (identity && identity !== fingerprintIdentity(config.options)) return false;
+  return !generation || generation === fingerprintGeneration(address.kind, config, generation);
+}
