@@ -7,6 +7,8 @@ const clusterId = z.string().optional();
 export const causeSchema = z.discriminatedUnion('type', [
   /** A storage without enough space. A shared storage has no node. */
   z.object({ type: z.literal('storage'), clusterId, storage: z.string(), node: z.string().optional() }),
+  /** A storage that is not active on a node. */
+  z.object({ type: z.literal('inactive-storage'), clusterId, storage: z.string(), node: z.string() }),
   /** Privileges that the cluster's account lacks. */
   z.object({
     type: z.literal('privileges'),

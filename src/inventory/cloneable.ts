@@ -1,7 +1,13 @@
-/** The one rule that decides whether a template may be cloned. Lookups, names, placements and status use it. */
-import type { Template } from '../../prisma/generated/sqlite/client.ts';
+/**
+ * The rules that decide whether a template can be cloned. `findCloneRefusal` judges the template itself, and names,
+ * plans and removals depend on it. `findCloneObstacle` judges whether Proxmox can clone it on a node at present. An
+ * obstacle may pass, so it changes only what is offered and reported, and never what is copied, renamed or removed.
+ */
+import type { Node, Storage, Template } from '../../prisma/generated/sqlite/client.ts';
+import type { Reason } from '../domain/reason.ts';
 import type { Database } from '../store/database.ts';
 import { getBuildKey, type Build } from './revocations.ts';
+import { areShared, hasHostDisk, readCloneStorages } from './shared-storage.ts';
 
 interface CloneFacts extends Pick<Template, 'state' | 'integrity' | 'isReplica'> {
   readonly isRevoked?: boolean;
@@ -15,6 +21,81 @@ export function findCloneRefusal({ state, integrity, isReplica, isRevoked, isCar
   if (isRevoked) return 'REVOKED';
   if (integrity !== 'VERIFIED') return integrity;
   return state === 'OUTDATED' && isReplica && !isCarrier ? state : undefined;
+}
+
+/** What the last scan found of a cluster's quorum, nodes and storages. Whatever is unknown is assumed to work. */
+export interface Availability {
+  readonly quorate: boolean | null;
+  readonly nodes: readonly Pick<Node, 'name' | 'state'>[];
+  /** Includes the storages that Proxmox no longer lists, which are neither enabled nor active. */
+  readonly storages: readonly Pick<Storage, 'node' | 'name' | 'shared' | 'active' | 'enabled'>[];
+}
+
+/** Where a template and its volumes are. */
+export type TemplateLocation = Pick<Template, 'node' | 'storageNames' | 'cloneStorageNames'>;
+
+export type CloneObstacle = Reason<
+  'NO_QUORUM' | 'NODE_OFFLINE' | 'HOST_DISK' | 'NOT_SHARED' | 'STORAGE_INACTIVE'
+>;
+
+/**
+ * Returns why a template cannot be cloned on the node `target`, or undefined if it can. The placements,
+ * `nearestTemplate`, `resolveTemplate` and class sources all ask this function.
+ */
+export function findCloneObstacle(
+  template: TemplateLocation,
+  target: string,
+  availability: Availability,
+): CloneObstacle | undefined {
+  const { quorate, nodes, storages } = availability;
+  if (quorate === false) return { code: 'NO_QUORUM', message: 'The cluster has no quorum' };
+  const involved = [target, template.node];
+  const offline = nodes.find(({ name, state }) => state === 'OFFLINE' && involved.includes(name));
+  if (offline) return { code: 'NODE_OFFLINE', message: `Node ${offline.name} is offline` };
+  if (hasHostDisk(template))
+    return { code: 'HOST_DISK', message: 'The template uses a disk of its host, which Proxmox cannot clone' };
+  const names = readCloneStorages(template);
+  const findOnTarget = (name: string) =>
+    storages.find((storage) => storage.node === target && storage.name === name && storage.enabled);
+  if (template.node !== target && !areShared(names, findOnTarget))
+    return {
+      code: 'NOT_SHARED',
+      message: `The template is not on storage that is shared with node ${target}`,
+    };
+  const inactive = listInactiveStorages(availability).find(
+    ({ node, name }) => involved.includes(node) && names.includes(name),
+  );
+  if (!inactive) return undefined;
+  return {
+    code: 'STORAGE_INACTIVE',
+    message: `Storage ${inactive.name} is not active on node ${inactive.node}`,
+  };
+}
+
+/** Lists the storages that are known to be inactive. A node that is not online reports nothing about its storages. */
+export function listInactiveStorages({ nodes, storages }: Availability): Availability['storages'] {
+  return storages.filter(
+    ({ node, active }) => !active && nodes.some(({ name, state }) => name === node && state === 'ONLINE'),
+  );
+}
+
+/** Selects a cluster's `Availability`. */
+export const availabilityColumns = {
+  quorate: true,
+  nodes: { select: { name: true, state: true } },
+  storages: { select: { node: true, name: true, shared: true, active: true, enabled: true } },
+} as const;
+
+/** Reads the availability of a cluster. Nothing is known about an imported template that has no cluster. */
+export async function readAvailability(
+  prisma: Pick<Database, 'cluster'>,
+  clusterId: string | null,
+): Promise<Availability> {
+  const found =
+    clusterId === null
+      ? null
+      : await prisma.cluster.findUnique({ where: { id: clusterId }, select: availabilityColumns });
+  return found ?? { quorate: null, nodes: [], storages: [] };
 }
 
 /**

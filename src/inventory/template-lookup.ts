@@ -3,10 +3,10 @@ import type { Prisma, Template } from '../../prisma/generated/sqlite/client.ts';
 import { whereActsAsOriginal, whereReplica } from '../domain/template-role.ts';
 import { whereListed } from '../store/clusters.ts';
 import type { Database } from '../store/database.ts';
-import { findCloneRefusal, readRevocations } from './cloneable.ts';
+import { findCloneObstacle, findCloneRefusal, readAvailability, readRevocations } from './cloneable.ts';
 import { wherePublished } from './lineage/publication.ts';
 import { isSameCluster, listCopyConditions } from './lineage/relatives.ts';
-import { areShared, hasHostDisk, readCloneStorages } from './shared-storage.ts';
+import { areShared, readCloneStorages } from './shared-storage.ts';
 
 /** Identifies a cluster. As in the REST API, `clusterId` takes precedence over `clusterIp`. */
 export interface ClusterFilter {
@@ -182,36 +182,11 @@ export async function chooseNearest(
   { original: { clusterId }, instances }: Distribution,
   target: string,
 ): Promise<ServableTemplate | null> {
-  const { nodes, inactive, lacksQuorum } = await readAvailability(prisma, clusterId);
-  const findState = (node: string | null) => nodes.find(({ name }) => name === node)?.state;
-  if (lacksQuorum || findState(target) === 'OFFLINE') return null;
-  const lacksStorage = (row: ServableTemplate) =>
-    findState(row.node) === 'ONLINE' &&
-    inactive.some(({ node, name }) => node === row.node && readCloneStorages(row).includes(name));
-  const isShared = await readSharedWith(prisma, target);
-  const usable = instances.filter(
-    (row) => !hasHostDisk(row) && findState(row.node) !== 'OFFLINE' && !lacksStorage(row),
-  );
-  const shared = usable.filter(isShared);
-  return (
-    usable.find(({ node }) => node === target) ??
-    shared.find(({ node }) => findState(node) === 'ONLINE') ??
-    shared[0] ??
-    null
-  );
-}
-
-/** Reads what the last scan of a cluster found unavailable. Nothing is known without a cluster. */
-async function readAvailability(prisma: Database, clusterId: string | null) {
-  if (clusterId === null) return { nodes: [], inactive: [], lacksQuorum: false };
-  return {
-    nodes: await prisma.node.findMany({ where: { clusterId }, select: { name: true, state: true } }),
-    inactive: await prisma.storage.findMany({
-      where: { clusterId, active: false },
-      select: { node: true, name: true },
-    }),
-    lacksQuorum: (await prisma.cluster.count({ where: { id: clusterId, quorate: false } })) > 0,
-  };
+  const availability = await readAvailability(prisma, clusterId);
+  const usable = instances.filter((row) => !findCloneObstacle(row, target, availability));
+  const isOnline = ({ node }: ServableTemplate) =>
+    availability.nodes.some(({ name, state }) => name === node && state === 'ONLINE');
+  return usable.find(({ node }) => node === target) ?? usable.find(isOnline) ?? usable[0] ?? null;
 }
 
 /** Matches the link copies of an original, including those of a build that the original has replaced. */

@@ -61,6 +61,10 @@ function describePaths(): OpenApiDocument['paths'] {
         ),
         409: describeResponse('Error', 'Different templates have the requested name.'),
         410: describeResponse('Error', 'The requested template version has been revoked.'),
+        503: describeResponse(
+          'Error',
+          'The template exists, but Proxmox cannot clone it on the node at present.',
+        ),
       },
     }),
     '/api/templates': describeRead({

@@ -211,6 +211,7 @@ const statusByReason: Readonly<Record<string, number>> = {
   REVOKED: 410,
   NODE_AMBIGUOUS: 400,
   NAME_AMBIGUOUS: 409,
+  NOT_CLONEABLE: 503,
 };
 
 /** Converts the GraphQL result of `documents.channel`. */

@@ -1,4 +1,5 @@
 import { readReservedVmids } from '../../guests/index.ts';
+import { readAvailability } from '../../inventory/cloneable.ts';
 import { readClusterFacts } from '../../inventory/cluster-facts.ts';
 import { findMeasurement } from '../../inventory/measurements.ts';
 import { readSizes } from '../../inventory/storage-sizes.ts';
@@ -15,7 +16,13 @@ import { parseClassSettings, splitList } from './model.ts';
 import { inspectPendingRemovals } from './pending-removals.ts';
 import type { BaseFacts, ClassFacts, ClassSpec, NodeFacts, SourceFacts } from './plan/facts.ts';
 import { listNodeStorages } from './plan/storage.ts';
-import { assertSameSource, readFallbackSource, readPublishedSource, readSource } from './source.ts';
+import {
+  assertSameSource,
+  readFallbackSource,
+  readPublishedSource,
+  readSource,
+  selectCloneable,
+} from './source.ts';
 
 /**
  * Scans the cluster and loads the input for planning a class.
@@ -83,9 +90,8 @@ async function readClassSource(
   const bases = await readBases(prisma, classRow);
   const { publication: generation } = parseClassSettings(classRow);
   if (generation !== undefined) {
-    const nodes = await prisma.node.findMany({ where: { clusterId: classRow.clusterId, state: 'ONLINE' } });
-    const online = bases.filter(({ node }) => nodes.some(({ name }) => name === node));
-    return readPublishedSource(client, { vmid: classRow.sourceVmid, generation, online });
+    const cloneable = selectCloneable(bases, await readAvailability(prisma, classRow.clusterId));
+    return readPublishedSource(client, { vmid: classRow.sourceVmid, generation, cloneable });
   }
   // A base is orphaned if an unrelated template has taken the VMID of its original.
   const orphan = bases.find(

@@ -1,6 +1,12 @@
 import { getTemplateRole, whereReplica } from '../../domain/template-role.ts';
 import { selectSubstitutes } from '../../guests/index.ts';
-import { findCloneRefusal, readRevocations } from '../../inventory/cloneable.ts';
+import {
+  findCloneObstacle,
+  findCloneRefusal,
+  readAvailability,
+  readRevocations,
+  type Availability,
+} from '../../inventory/cloneable.ts';
 import { fingerprintGeneration, isCopiedDisk, isReopenedSince } from '../../inventory/lineage/generation.ts';
 import { readSettings } from '../../inventory/settings.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
@@ -88,35 +94,48 @@ async function findSourceProblem(
 }
 
 /**
- * Reads an original template's details from Proxmox, or from a replica if the original's node is offline. Throws
+ * Reads an original template's details from Proxmox, or from a replica if the original cannot be cloned at present. Throws
  * the same errors as `findUsableOriginal`.
  */
 export async function readSource(
-  database: Pick<Database, 'template' | 'node' | 'revokedBuild'>,
+  database: Pick<Database, 'template' | 'cluster' | 'revokedBuild'>,
   client: ProxmoxClient,
   { copyFrom, ...address }: OriginalAddress & { copyFrom?: 'any' | 'originals' },
 ): Promise<SourceFacts> {
   const original = await findUsableOriginal(database, address);
-  if (copyFrom === 'originals') return describeTemplate(client, original);
-  const substituted = await readSubstitute(database, client, { ...original, ...address });
+  const availability = await readAvailability(database, address.clusterId);
+  const obstacle = findCloneObstacle(original, original.node, availability);
+  if (copyFrom === 'originals') return { ...(await describeTemplate(client, original)), obstacle };
+  const substituted =
+    obstacle && (await readSubstitute(database, client, { ...original, ...address }, availability));
   if (substituted) return substituted;
   const facts = await describeTemplate(client, original);
-  const replicas = await findReplicas(database, address, facts.generation);
-  return { ...facts, replicas: replicas.map((row) => toReplica(row, facts.generation)) };
+  const replicas = (await findReplicas(database, address, facts.generation)).filter(
+    (row) => !findCloneObstacle(row, row.node, availability),
+  );
+  return { ...facts, obstacle, replicas: replicas.map((row) => toReplica(row, facts.generation)) };
 }
 
-/** Describes the last scanned build of an original on an offline node, if an intact replica of it is online. */
+/** Returns the templates that can be cloned on their own node, and whose node answers, so that a plan can read them. */
+export function selectCloneable(rows: readonly PlacedRow[], availability: Availability): PlacedRow[] {
+  return rows.filter(
+    (row) =>
+      !findCloneObstacle(row, row.node, availability) &&
+      availability.nodes.some(({ name, state }) => name === row.node && state === 'ONLINE'),
+  );
+}
+
+/** Describes the last scanned build of an original through an intact replica, if one can be cloned. */
 async function readSubstitute(
-  database: Pick<Database, 'template' | 'node' | 'revokedBuild'>,
+  database: Pick<Database, 'template'>,
   client: ProxmoxClient,
   original: PlacedRow & OriginalAddress,
+  availability: Availability,
 ): Promise<SourceFacts | undefined> {
-  const { clusterId, vmid, node, name, generation } = original;
-  const nodes = await database.node.findMany({ where: { clusterId } });
-  const states = new Map(nodes.map((item) => [item.name, item.state]));
-  if (states.get(node) !== 'OFFLINE' || generation === null) return undefined;
-  const rows = (await findReplicas(database, original, generation))
-    .filter((row) => states.get(row.node) === 'ONLINE' && row.passwordChangedAt === null)
+  const { vmid, node, name, generation } = original;
+  if (generation === null) return undefined;
+  const rows = selectCloneable(await findReplicas(database, original, generation), availability)
+    .filter((row) => row.passwordChangedAt === null)
     // A template that was temporarily a regular guest may have been modified.
     .filter((row) => !isReopenedSince(original, row) && !isReopenedSince(row, row));
   const candidates = await Promise.all(
@@ -163,15 +182,15 @@ function toReplica({ vmid, node, storageNames }: PlacedRow, generation: string) 
  */
 export async function readPublishedSource(
   client: ProxmoxClient,
-  { vmid, generation, online }: { vmid: number; generation: string; online: readonly PlacedRow[] },
+  { vmid, generation, cloneable }: { vmid: number; generation: string; cloneable: readonly PlacedRow[] },
 ): Promise<SourceFacts> {
-  const bases = online.filter(
+  const bases = cloneable.filter(
     (row) => row.sourceGeneration === generation && row.integrity !== 'DISK_MISSING',
   );
   const verified = bases.filter(({ integrity }) => integrity === 'VERIFIED');
   const first = verified[0] ?? bases[0];
   if (first === undefined) {
-    const message = `No base template of the latest publication is available. Bring its node back online, or publish the class again.`;
+    const message = `No base template of the latest publication is available. Bring its node and storage back online, or publish the class again.`;
     throw new ClassError('SOURCE_NOT_FOUND', message);
   }
   return {

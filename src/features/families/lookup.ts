@@ -13,15 +13,24 @@ import {
 } from '../placements/index.ts';
 import {
   findMergedInstance,
+  offerInstance,
   resolveTemplate,
   type Resolution,
   type ResolutionFacts,
+  type ResolutionReason,
   type ResolutionRequest,
-  type VersionInstance,
 } from './plan/resolution.ts';
 import { compareVersions, computeVersionState } from './plan/versions.ts';
 import { readFamilies } from './repository.ts';
 import { readResolutionFacts } from './resolution-query.ts';
+
+/** The reasons that a template on shared storage can overcome, or that the placements can explain. */
+const unavailableReasons: ReadonlySet<ResolutionReason | null> = new Set([
+  'CHANNEL_EMPTY',
+  'NOT_ON_NODE',
+  'NOT_IN_CLUSTER',
+  'NOT_CLONEABLE',
+]);
 
 /**
  * Finds the template to clone, within the caller's access scope. If the requested node has no template of its
@@ -44,13 +53,13 @@ export async function lookUpTemplate(
     const context = { store: store.unscoped ?? store, clock: { now: () => now } };
     const cluster = await readClusterEvaluation(context, facts.clusterIds[0] ?? '');
     const instance = findMergedInstance(request, facts, cluster?.originals ?? []);
-    if (instance) return { ...resolution, instance, reasonCode: null, reason: null };
+    if (instance) return offerInstance(resolution, instance, instance.obstacle);
   }
-  if (reasonCode !== 'CHANNEL_EMPTY' && reasonCode !== 'NOT_ON_NODE' && reasonCode !== 'NOT_IN_CLUSTER')
-    return resolution;
+  if (!unavailableReasons.has(reasonCode)) return resolution;
   const evaluation = await readEvaluation({ store, clock: { now: () => now } });
   const shared = findSharedInstance(evaluation, request, facts);
-  if (shared) return { ...resolution, instance: shared, reasonCode: null, reason: null };
+  if (shared) return offerInstance(resolution, shared.instance, shared.obstacle);
+  if (reasonCode === 'NOT_CLONEABLE') return resolution;
   const details = await explainUnavailable({ store, evaluation, now }, request, facts);
   return { ...resolution, reason: [reason, ...details].join(' ') };
 }
@@ -93,13 +102,16 @@ function findSharedInstance(
   { clusters }: Evaluation,
   { node }: ResolutionRequest,
   { instances, clusterIds: [clusterId] }: ResolutionFacts,
-): VersionInstance | undefined {
-  const shared = (clusters.find(({ id }) => id === clusterId)?.originals ?? []).filter(({ placements }) =>
-    placements.some(
-      (item) => item.node === node && item.exclusion?.code === 'SHARED_STORAGE' && item.isUsable,
-    ),
-  );
-  return instances.find((instance) => shared.some(({ id }) => id === instance.id));
+) {
+  const originals = clusters.find(({ id }) => id === clusterId)?.originals ?? [];
+  const shared = instances.flatMap((instance) => {
+    const placement = originals
+      .find(({ id }) => id === instance.id)
+      ?.placements.find((item) => item.node === node);
+    const isShared = placement?.exclusion?.code === 'SHARED_STORAGE' && placement.isUsable;
+    return isShared ? { instance, obstacle: placement.cloneObstacle ?? instance.obstacle } : [];
+  });
+  return shared.find(({ obstacle }) => !obstacle) ?? shared[0];
 }
 
 /** Describes the blockers of the requested version or, if the channel is empty, of the newest pending version. */

@@ -1,6 +1,11 @@
 import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { whereReplica } from '../../domain/template-role.ts';
-import { findCloneRefusal, readRevocations } from '../../inventory/cloneable.ts';
+import {
+  availabilityColumns,
+  findCloneObstacle,
+  findCloneRefusal,
+  readRevocations,
+} from '../../inventory/cloneable.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
 import { findTemplatesByName } from '../../inventory/template-lookup.ts';
 import { whereListed } from '../../store/clusters.ts';
@@ -23,7 +28,7 @@ export async function readResolutionFacts(
   const isFamilyVisible =
     version !== null || (await prisma.family.count({ where: { name: request.family } })) > 0;
   const clusterIds = await findClusterIds(prisma, request);
-  if (!isFamilyVisible && request.channel === 'latest') return readTemplateFacts(prisma, request, clusterIds);
+  if (!isFamilyVisible && request.channel === 'latest') return readTemplateFacts(store, request, clusterIds);
   const pointer = {
     isChannel: channel !== null,
     version: version?.name ?? null,
@@ -33,16 +38,18 @@ export async function readResolutionFacts(
   return {
     pointer: isFamilyVisible ? pointer : undefined,
     clusterIds,
-    instances: version ? await findInstances(prisma, { versionId: version.id }) : [],
+    instances: version ? await findInstances(store, { versionId: version.id }, request) : [],
   };
 }
 
 /** Reads the data for a request that names a template instead of a family. */
 async function readTemplateFacts(
-  prisma: Database,
-  { family: name, node }: ResolutionRequest,
+  store: Store,
+  request: ResolutionRequest,
   clusterIds: readonly string[],
 ): Promise<ResolutionFacts> {
+  const { prisma } = store;
+  const { family: name, node } = request;
   const named = await prisma.template.findMany({
     where: { ...whereListed, name, state: { not: 'MISSING' } },
   });
@@ -62,7 +69,7 @@ async function readTemplateFacts(
   return {
     pointer: { isChannel: false, version: null, revokedFrom, revokedReason, originals },
     clusterIds,
-    instances: await findInstances(prisma, { id: { in: usable.map(({ id }) => id) } }),
+    instances: await findInstances(store, { id: { in: usable.map(({ id }) => id) } }, request),
   };
 }
 
@@ -79,8 +86,13 @@ async function findClusterIds(prisma: Database, { node, clusterId }: ResolutionR
   return clusters.map(({ id }) => id).sort();
 }
 
-/** Lists the matching templates and their replicas that can be cloned, sorted by VMID. */
-async function findInstances(prisma: Database, where: Prisma.TemplateWhereInput): Promise<VersionInstance[]> {
+/** Lists the matching templates and their replicas that may be served, sorted by VMID. */
+async function findInstances(
+  store: Store,
+  where: Prisma.TemplateWhereInput,
+  { ignoreObstacles }: ResolutionRequest,
+): Promise<VersionInstance[]> {
+  const { prisma } = store;
   // Besides originals, this matches the replicas of a promoted build whose original is gone.
   const isMember = { ...where, ...whereListed, state: { not: 'MISSING' } } as const;
   const members = await prisma.template.findMany({
@@ -112,16 +124,33 @@ async function findInstances(prisma: Database, where: Prisma.TemplateWhereInput)
       state: true,
       integrity: true,
       buildId: true,
+      storageNames: true,
+      cloneStorageNames: true,
     },
     orderBy: [{ vmid: 'asc' }, { id: 'asc' }],
   });
   const isRevoked = await readRevocations(prisma, templates);
+  // Teachers cannot read storages. The templates are already limited to the caller's scope.
+  const availabilities = await readAvailabilities(
+    (store.unscoped ?? store).prisma,
+    ignoreObstacles ? [] : templates.flatMap(({ clusterId }) => clusterId ?? []),
+  );
   return templates.flatMap((row) => {
     const { clusterId, node, id, vmid, name, isReplica } = row;
     if (findCloneRefusal({ ...row, isRevoked: isRevoked(row), isCarrier: true })) return [];
     const isBeingRemoved = removals.some((step) => step.clusterId === clusterId && step.vmid === vmid);
-    return clusterId === null || node === null || isBeingRemoved
-      ? []
-      : { id, vmid, name, isReplica, clusterId, node };
+    if (clusterId === null || node === null || isBeingRemoved) return [];
+    const availability = availabilities.get(clusterId);
+    const obstacle = availability && findCloneObstacle(row, node, availability);
+    return { id, vmid, name, isReplica, clusterId, node, obstacle };
   });
+}
+
+/** Reads the availability of some clusters, by ID. */
+async function readAvailabilities(prisma: Database, clusterIds: readonly string[]) {
+  const clusters = await prisma.cluster.findMany({
+    where: { id: { in: [...new Set(clusterIds)] } },
+    select: { id: true, ...availabilityColumns },
+  });
+  return new Map(clusters.map((cluster) => [cluster.id, cluster]));
 }

@@ -1,6 +1,7 @@
 /** Applies the rules of this folder to a snapshot. Everything here is pure. */
 import { getTemplateRole } from '../../domain/template-role.ts';
 import { hasUnknownOrigin } from '../../inventory/assigned-name.ts';
+import { listInactiveStorages, type Availability } from '../../inventory/cloneable.ts';
 import { inheritsVersion } from '../../inventory/lineage/relatives.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
 import { readCloneStorages } from '../../inventory/shared-storage.ts';
@@ -56,6 +57,8 @@ export interface ClusterEvaluation extends Pick<
   readonly updating: ReadonlySet<number>;
   /** The names of the storages on any node, sorted. */
   readonly storageNames: readonly string[];
+  /** The inactive storages that hold templates, sorted by name and node. */
+  readonly inactiveStorages: Availability['storages'];
   /** Sorted by VMID, like the other lists of templates. */
   readonly originals: readonly EvaluatedOriginal[];
   /** The originals and copies that a removed family built, by VMID. */
@@ -100,6 +103,9 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
   const cluster = {
     ...unsorted,
     nodes: unsorted.nodes.toSorted((a, b) => compareStrings(a.name, b.name)),
+    storages: unsorted.storages.toSorted(
+      (a, b) => compareStrings(a.name, b.name) || compareStrings(a.node, b.node),
+    ),
     templates: unsorted.templates.toSorted((a, b) => a.vmid - b.vmid || a.id - b.id),
   };
   const { id, policy, nodes, templates, usedAliases } = cluster;
@@ -126,10 +132,13 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     ...aliases.flatMap(({ pattern, isUsed }) => (isUsed ? pattern : [])),
   ]);
   const updating = listUpdatingCopies(cluster, originals, catalog.links);
-  const storageNames = [...new Set(cluster.storages.map(({ name }) => name))].sort();
+  const storageNames = [
+    ...new Set(cluster.storages.flatMap(({ name, enabled }) => (enabled ? name : []))),
+  ].sort();
   return {
     id,
     storageNames,
+    inactiveStorages: listInactiveStorages(cluster).filter((storage) => holdsTemplates(storage, cluster)),
     policy,
     isAvailable: cluster.isAvailable,
     nodes,
@@ -174,11 +183,30 @@ export function listExpectingNodes(
     .map(({ node }) => node);
 }
 
+/**
+ * Returns whether a storage holds a template of its node, or shares one with a node that the policy selects. A template
+ * whose disk is missing does not count, because the storage may have been removed for good.
+ */
+function holdsTemplates(
+  { node, name, shared, enabled }: Availability['storages'][number],
+  { templates, policy }: ClusterSnapshot,
+): boolean {
+  const servesOthers = shared && enabled && !findNodeExclusion(policy, node);
+  return templates.some(
+    (row) =>
+      (row.node === node || servesOthers) &&
+      row.integrity !== 'DISK_MISSING' &&
+      readCloneStorages(row).includes(name),
+  );
+}
+
 function createRequirementContext(
   { policy, nodes, storages, steps }: ClusterSnapshot,
   replicas: ReadonlyMap<string, readonly SnapshotTemplate[]>,
 ) {
-  const storageMap = new Map(storages.map((storage) => [`${storage.node} ${storage.name}`, storage]));
+  const storageMap = new Map(
+    storages.filter(({ enabled }) => enabled).map((storage) => [`${storage.node} ${storage.name}`, storage]),
+  );
   const running = new Set(
     steps
       .filter(({ remoteClusterId, phase }) => !remoteClusterId && phase !== 'FAILED')
@@ -250,6 +278,7 @@ function evaluateOriginals(
         original: row,
         isShared: row.onSharedStorage === true && context.isOnline(row.node),
         node,
+        availability: cluster,
         requirement: findRequirement(original, node.name, ownContext),
         outdated: policy.outdated,
         replicas: facts.replicas.get(`${row.vmid} ${node.name} ${row.isClassTemplate}`) ?? [],

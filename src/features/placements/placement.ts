@@ -3,7 +3,13 @@ import type { Integrity } from '../../../prisma/generated/sqlite/enums.ts';
 import { parseCause, type Cause, type Reason } from '../../domain/reason.ts';
 import { nameState } from '../../domain/state-names.ts';
 import { getTemplateRole } from '../../domain/template-role.ts';
-import { findCloneRefusal } from '../../inventory/cloneable.ts';
+import {
+  findCloneObstacle,
+  findCloneRefusal,
+  type Availability,
+  type CloneObstacle,
+  type TemplateLocation,
+} from '../../inventory/cloneable.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import type { Blocker } from './blockers.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
@@ -64,8 +70,10 @@ export interface Lack extends Explained {
 }
 
 export interface NodePlacement extends Placement {
-  /** Whether the template could be cloned if the node were online and the build were not revoked. */
+  /** Whether the template could be cloned if there were no obstacle and the build were not revoked. */
   readonly isUsable: boolean;
+  /** Why Proxmox cannot clone a usable template on the node at present. */
+  readonly cloneObstacle: CloneObstacle | undefined;
   readonly exclusion: Requirement['exclusion'];
   readonly servedBy?: Requirement['servedBy'];
   readonly lack: Lack | undefined;
@@ -76,13 +84,15 @@ export interface NodePlacement extends Placement {
 type PlacementGuest = Pick<
   SnapshotTemplate,
   'id' | 'vmid' | 'state' | 'integrity' | 'integrityDetail' | 'isReplica'
->;
+> &
+  TemplateLocation;
 
 export interface PlacementFacts {
-  readonly original: PlacementGuest & { readonly node: string | null; readonly isRevoked: boolean };
+  readonly original: PlacementGuest & { readonly isRevoked: boolean };
   /** Whether the original's node is online, and its volumes are on shared storage. */
   readonly isShared: boolean;
   readonly node: SnapshotNode;
+  readonly availability: Availability;
   readonly requirement: Requirement;
   readonly outdated: ReplicationPolicy['outdated'];
   /** The original's replicas on the node, sorted by VMID. */
@@ -109,11 +119,13 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
   const isShort = !hasTemplate || (!exclusion && current.length < requirement.replicas);
   const lack = isShort ? describeLack(facts, unusable) : undefined;
   const { status, reasonCode, reason } = !hasTemplate && lack ? lack : describePresence(node, guest);
-  const isIntact = !findCloneRefusal({ ...original, isRevoked: false });
-  const isUsable =
-    (isOwn && isIntact) ||
-    current.some((row) => !findCloneRefusal(row)) ||
-    (exclusion?.code === 'SHARED_STORAGE' && facts.isShared && isIntact);
+  const isServedByOriginal = isOwn || (exclusion?.code === 'SHARED_STORAGE' && facts.isShared);
+  const usable = [...current, ...(isServedByOriginal ? [original] : [])].filter(
+    (row) => !findCloneRefusal({ ...row, isRevoked: false }),
+  );
+  const isUsable = usable.length > 0;
+  const obstacles = usable.map((row) => findCloneObstacle(row, node.name, facts.availability));
+  const cloneObstacle = obstacles.includes(undefined) ? undefined : obstacles[0];
   const isOffered =
     !original.isRevoked && original.integrity !== 'UNVERIFIED' && original.integrity !== 'UNTRUSTED';
   return {
@@ -121,7 +133,8 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
     status,
     reasonCode,
     reason,
-    cloneable: isUsable && !original.isRevoked && node.state === 'ONLINE' && status !== 'UNKNOWN',
+    cloneable:
+      isUsable && !cloneObstacle && !original.isRevoked && node.state === 'ONLINE' && status !== 'UNKNOWN',
     required: isOffered && status !== 'EXCLUDED',
     original: isOwn,
     vmid: guest?.vmid ?? step?.vmid ?? null,
@@ -130,6 +143,7 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
     nodeState: node.state,
     integrity: guest?.integrity,
     isUsable,
+    cloneObstacle,
     exclusion,
     servedBy: requirement.servedBy,
     lack,

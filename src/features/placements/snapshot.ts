@@ -7,11 +7,11 @@ import type {
   Node,
   PlanBlocker,
   RecoveryState,
-  Storage,
   Template,
 } from '../../../prisma/generated/sqlite/client.ts';
 import { listHomeClusters } from '../../domain/alias-scope.ts';
 import { roleColumns } from '../../domain/template-role.ts';
+import { availabilityColumns, type Availability } from '../../inventory/cloneable.ts';
 import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
 import { parseJson } from '../../lib/json.ts';
 import type { Database } from '../../store/database.ts';
@@ -110,13 +110,12 @@ export type SnapshotTemplate = Pick<Template, keyof typeof templateColumns>;
 export type SnapshotNode = Pick<Node, 'name' | 'state' | 'lastErrorCode' | 'lastErrorMessage'>;
 
 /** The state of one cluster. Its lists may be in any order. */
-export interface ClusterSnapshot extends OpenSteps {
+export interface ClusterSnapshot extends OpenSteps, Availability {
   readonly id: string;
   readonly policy: ReplicationPolicy;
   /** False if the last scan found the cluster unreachable or without quorum. */
   readonly isAvailable: boolean;
   readonly nodes: readonly SnapshotNode[];
-  readonly storages: readonly Pick<Storage, 'node' | 'name' | 'shared' | 'active'>[];
   readonly templates: readonly SnapshotTemplate[];
   /** The VMIDs of the originals that were ever copied within their own node, which only an alias requires. */
   readonly copiedInPlace: ReadonlySet<number>;
@@ -266,7 +265,7 @@ export async function readClusterSnapshots(
       dueWork: true,
       policy: true,
       nodes: { select: { name: true, state: true, lastErrorCode: true, lastErrorMessage: true } },
-      storages: { where: { enabled: true }, select: { node: true, name: true, shared: true, active: true } },
+      storages: availabilityColumns.storages,
       planBlockers: true,
       appliedTags: { select: { vmid: true, generation: true } },
       runs: { where: { kind: 'REPLICATION', status: 'RUNNING' }, select: { id: true } },
@@ -282,12 +281,13 @@ export async function readClusterSnapshots(
   });
   const templates = Map.groupBy(rows, ({ clusterId }) => clusterId);
   const recoveries = await prisma.recoveryState.findMany({ where });
-  return clusters.map(({ id, nodes, storages, ...cluster }) => ({
+  return clusters.map(({ id, quorate, nodes, storages, ...cluster }) => ({
     id,
+    quorate,
     nodes,
     storages,
     policy: choosePolicy(cluster),
-    isAvailable: cluster.status !== 'UNREACHABLE' && cluster.quorate !== false,
+    isAvailable: cluster.status !== 'UNREACHABLE' && quorate !== false,
     templates: templates.get(id) ?? [],
     ...(steps.get(id) ?? { steps: [], failures: [] }),
     copiedInPlace: new Set(cluster.steps.map(({ sourceVmid }) => sourceVmid)),

@@ -96,7 +96,7 @@ export function groupProblems(problems: readonly Problem[]): Problem[] {
 /** The subjects under which scans report the privileges that copies and transfers need. */
 const copyPrivilegeSubjects = new Set(['privileges for replication', 'privileges for links']);
 
-/** Returns whether `finding` reports the full storage, the privilege or the modified copy that blocks something. */
+/** Returns whether `finding` reports the full or inactive storage, the privilege or the modified copy that blocks something. */
 export function isCauseOf(
   finding: Problem,
   { code, cause, clusterId }: Pick<Problem, 'code' | 'cause' | 'clusterId'>,
@@ -104,6 +104,12 @@ export function isCauseOf(
   const found = finding.cause;
   if (finding.clusterId !== (cause?.clusterId ?? clusterId)) return false;
   if (finding.code === 'MODIFIED') return code === 'COPY_MODIFIED';
+  if (cause?.type === 'inactive-storage')
+    return (
+      finding.code === 'STORAGE_INACTIVE' &&
+      finding.subject === `storage ${cause.storage}` &&
+      finding.nodes.includes(cause.node)
+    );
   if (cause?.type === 'privileges' && found?.type === 'privileges')
     // A scan reports only the privileges that the account has on no path.
     return (
@@ -121,7 +127,8 @@ function explains(cause: Problem, copy: Problem): boolean {
   const { clusterId, subject, code, nodes } = copy;
   if (subject !== 'replicas' || cause.clusterId !== clusterId || code === 'NO_SPACE_ON_SOURCE') return false;
   if (code === 'SOURCE_NOT_VERIFIED') return cause.code === 'DISK_MISSING' && cause.vmid === copy.vmid;
-  if (cause.code !== 'PRIVILEGE_MISSING' && !nodes.every((node) => cause.nodes.includes(node))) return false;
+  const reachesOtherNodes = cause.code === 'PRIVILEGE_MISSING' || cause.code === 'STORAGE_INACTIVE';
+  if (!reachesOtherNodes && !nodes.every((node) => cause.nodes.includes(node))) return false;
   return isCauseOf(cause, copy);
 }
 
@@ -130,7 +137,10 @@ export function attributeToCauses(problems: readonly Problem[]): Problem[] {
   const causes = problems.filter(({ subject }) => subject !== 'replicas');
   return problems.map((problem) => {
     const cause = causes.find((other) => explains(other, problem));
-    return cause ? { ...cause, nodes: problem.nodes, severity: problem.severity } : problem;
+    if (!cause) return problem;
+    // An inactive storage names only its own nodes, although it can also be the source of a copy to another one.
+    const { nodes } = cause.code === 'STORAGE_INACTIVE' ? cause : problem;
+    return { ...cause, nodes, severity: problem.severity };
   });
 }
 

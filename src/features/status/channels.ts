@@ -176,7 +176,20 @@ function findFailures({ id, originals, updating }: ClusterEvaluation, version: V
     .filter(({ versionId }) => versionId === version.id)
     .flatMap((original) =>
       original.placements.flatMap(
-        ({ node, nodeState, status, vmid, required, cloneable, lack, isOnItsWay, templateId }) => {
+        ({
+          node,
+          nodeState,
+          status,
+          vmid,
+          required,
+          cloneable,
+          cloneObstacle,
+          lack,
+          isOnItsWay,
+          templateId,
+        }) => {
+          // Like an offline node, these outages have a problem of their own.
+          if (cloneObstacle?.code === 'NO_QUORUM' || cloneObstacle?.code === 'STORAGE_INACTIVE') return [];
           const isAvailable = nodeState === 'ONLINE' && lack?.reasonCode !== 'NODE_IN_MAINTENANCE';
           if (cloneable || !required || !isAvailable || isOnItsWay || status === 'UNKNOWN') return [];
           if (updating.has(templateId ?? 0)) return [];

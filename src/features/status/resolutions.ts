@@ -93,6 +93,7 @@ function describeRecovery(ended: EndedProblem, { hasTemplate }: PresentState): s
     WEBHOOK_FAILING: 'The webhook no longer fails',
     PAUSED: `${subject === 'link' ? 'The link' : 'Replication'} is no longer paused`,
     STORAGE_LOW: `Space on ${subject} no longer limits copies to ${nodes}`,
+    STORAGE_INACTIVE: `The ${subject} is active again on ${nodes}`,
     CERTIFICATE_EXPIRING: 'No pinned certificate is about to expire',
     TOKEN_EXPIRING: 'The API token in use is not about to expire',
     PRIVILEGE_MISSING: 'The Proxmox account no longer lacks a privilege for this work',

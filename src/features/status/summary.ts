@@ -20,6 +20,7 @@ import { listLinkProblems, placementTopic } from './placements.ts';
 import { endSentence, type Topic } from './problem.ts';
 import { describeUnconfirmedPromotions } from './promotions.ts';
 import { readScanFindings } from './scan-findings.ts';
+import { listStorageProblems } from './storages.ts';
 import { templateTopic } from './templates.ts';
 import { isAcknowledged, severityRanks } from './transitions.ts';
 import { readVolumeProblems } from './volumes.ts';
@@ -59,7 +60,7 @@ export async function listProblems(
   ).map(({ id }) => id);
   const clusterIds = configured.filter((id) => id === (clusterId ?? id));
   if (clusterIds.length === 0) return addStates(store, await readHubProblems(store, [], clock), clock.now());
-  const [evaluation, findings, moves, ...recorded] = await Promise.all([
+  const [evaluation, scanFindings, moves, ...recorded] = await Promise.all([
     readEvaluation({ store, clock }),
     readScanFindings(store, configured, clock),
     prisma.channelMove.findMany({
@@ -68,6 +69,7 @@ export async function listProblems(
     }),
     ...sources.map((read) => read(store, clusterIds, clock)),
   ]);
+  const findings = [...scanFindings, ...evaluation.clusters.flatMap(listStorageProblems)];
   const clusters = evaluation.clusters.filter(({ id }) => clusterIds.includes(id));
   const replicating = await readReplicatingClusters(store, clusterIds);
   const isRestricted = Boolean(scope?.clusters);

@@ -157,5 +157,5 @@ function describeHostDisk({ drive }: Disk, node: string): Reason<ReasonCode> {
 
 function describeUnavailableStorage(storage: string, node: string): Reason<ReasonCode> {
   const message = `Source storage ${storage} is unavailable on node ${node}, or the Proxmox account does not have ${requiredTo.readStorages} on that storage`;
-  return { code: 'STORAGE_UNAVAILABLE', message };
+  return { code: 'STORAGE_UNAVAILABLE', message, cause: { type: 'inactive-storage', storage, node } };
 }

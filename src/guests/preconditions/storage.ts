@@ -114,7 +114,10 @@ export function findStorageBlockers(
     const storage = map.find(node, name);
     if (!storage || !acceptsDisks(storage, request.kind)) {
       const message = `Storage ${name} is unavailable on node ${node} or does not accept guest disks`;
-      return [{ code: 'STORAGE_UNAVAILABLE', message }];
+      const cause = storage?.active
+        ? undefined
+        : ({ type: 'inactive-storage', storage: name, node } as const);
+      return [{ code: 'STORAGE_UNAVAILABLE', message, cause }];
     }
     if (!request.linkedClones || supportsLinkedClones(storage)) return [];
     const message = `Storage ${name} (${storage.type}) on node ${node} does not support linked clones`;

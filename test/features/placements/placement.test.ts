@@ -16,7 +16,9 @@ const blind: SnapshotNode = {
   lastErrorMessage: 'no privileges',
 };
 
+const location = { node: 'b', storageNames: 'lvm', cloneStorageNames: 'lvm' };
 const original = {
+  ...location,
   id: 1,
   vmid: 111,
   state: 'PRESENT',
@@ -25,6 +27,7 @@ const original = {
   isReplica: false,
 } as const;
 const replica = {
+  ...location,
   id: 2,
   vmid: 201,
   state: 'PRESENT',
@@ -253,6 +256,7 @@ function place(node: SnapshotNode, { guest, exclusion, ...others }: Records) {
     node,
     original: { ...original, node: isOwn ? node.name : 'a', isRevoked: false },
     isShared: false,
+    availability: { quorate: true, nodes: [node], storages: [] },
     requirement: { replicas: isOwn ? 0 : 1, exclusion },
     outdated: 'replace',
     replicas: guest && !isOwn ? [guest] : [],

@@ -122,7 +122,7 @@ export function buildSnapshot(world: World): { cluster: ClusterSnapshot; catalog
       lastErrorMessage: null,
     })),
     storages: nodeNames.flatMap((node) =>
-      ['lvm', 'nas'].map((name) => ({ node, name, shared: name === 'nas', active: true })),
+      ['lvm', 'nas'].map((name) => ({ node, name, shared: name === 'nas', active: true, enabled: true })),
     ),
     failures:
       step?.phase === 'FAILED'
@@ -160,6 +160,7 @@ export function buildSnapshot(world: World): { cluster: ClusterSnapshot; catalog
     ),
     copiedInPlace: new Set(),
     isAvailable: true,
+    quorate: null,
     isReplicating: world.isReplicating ?? false,
     namesakes: world.namesakes ?? [],
     usedAliases: world.usedAliases ?? [],

@@ -67,7 +67,9 @@ async function resolveSource(
       field,
     });
   const [family = '', channel = ''] = source.split('@');
-  const { instance, reasonCode } = await lookUpTemplate(store, { family, channel, clusterId }, clock.now());
+  // The class keeps this VMID, so an outage must not turn a replica into its source.
+  const request = { family, channel, clusterId, ignoreObstacles: true };
+  const { instance, reasonCode } = await lookUpTemplate(store, request, clock.now());
   if (instance) return instance.vmid;
   // The lookup's own message is not used, because it can describe clusters that the caller may not access.
   const message = `${source} has no usable template in cluster "${clusterId}". Check the family's channels.`;

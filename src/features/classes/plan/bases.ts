@@ -99,15 +99,22 @@ export interface CopyRoute {
  * Chooses the cheapest route to a node: a local clone, then a direct clone over shared storage, then a
  * migration.
  *
- * @throws {ClassError} `SOURCE_NOT_FOUND` if the original no longer exists.
+ * @throws {ClassError} `SOURCE_NOT_FOUND` if the original no longer exists, and `COPY_NOT_POSSIBLE` if it cannot be
+ * cloned at present.
  */
 export function planCopy(source: SourceFacts, capabilities: StorageCapabilities, node: string): CopyRoute {
   if (source.gone) {
     const message = `Cannot clone the class's original template to node ${node} because the template no longer exists, was revoked or is not verified. Student VMs can still be cloned from the existing base templates.`;
     throw new ClassError('SOURCE_NOT_FOUND', message);
   }
-  if (source.node === node) return { transfer: 'SAME_NODE', copy: source.substitute };
   const localReplica = source.replicas.find((replica) => replica.node === node);
-  if (localReplica !== undefined) return { transfer: 'SAME_NODE', copy: localReplica };
+  if (localReplica !== undefined && source.node !== node)
+    return { transfer: 'SAME_NODE', copy: localReplica };
+  if (source.obstacle)
+    throw new ClassError(
+      'COPY_NOT_POSSIBLE',
+      `Template ${source.vmid} cannot be cloned. ${source.obstacle.message}.`,
+    );
+  if (source.node === node) return { transfer: 'SAME_NODE', copy: source.substitute };
   return { transfer: capabilities.copyToTarget ? 'TARGET' : 'MIGRATE', copy: source.substitute };
 }

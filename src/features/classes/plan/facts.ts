@@ -1,4 +1,5 @@
 import type { InheritedContent, SpacePolicy } from '../../../guests/index.ts';
+import type { CloneObstacle } from '../../../inventory/cloneable.ts';
 import type { ClusterFacts, GuestRequirements } from '../../../inventory/cluster-facts.ts';
 import type { ObservedNodeState, ObservedStorage } from '../../../inventory/observation.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
@@ -61,10 +62,12 @@ export interface SourceFacts extends SourceTemplate {
   /** The up-to-date replicas of the original template. Storage names are separated by commas. */
   replicas: readonly (SourceTemplate & { storageNames?: string | null })[];
   /**
-   * The replica that is cloned instead of the original, whose node is offline. If set, the drives and the
+   * The replica that is cloned instead of the original, which cannot be cloned at present. If set, the drives and the
    * content are those of this replica.
    */
   substitute?: SourceTemplate;
+  /** Why the original cannot be cloned at present, if it has no substitute. Existing bases can still be used. */
+  obstacle?: CloneObstacle;
   /**
    * Set if the content is the class's own. `substitute` is then the teacher VM (NEW) or a published base
    * (EXISTING), `replicas` are the published bases, and only `vmid` refers to the original.

@@ -1,3 +1,4 @@
+import type { CloneObstacle } from '../../../inventory/cloneable.ts';
 import type { EvaluatedOriginal } from '../../placements/index.ts';
 
 /** A request to find the template to clone for a given family, channel and location. */
@@ -9,6 +10,8 @@ export interface ResolutionRequest {
   /** The node on which the clone will be created. Defaults to any node of the cluster. */
   readonly node?: string | null;
   readonly clusterId?: string | null;
+  /** Whether the template is chosen for later use, so that a present outage must not change the choice. */
+  readonly ignoreObstacles?: boolean;
 }
 
 export type ResolutionReason =
@@ -21,7 +24,8 @@ export type ResolutionReason =
   | 'NODE_AMBIGUOUS'
   | 'NAME_AMBIGUOUS'
   | 'NOT_IN_CLUSTER'
-  | 'NOT_ON_NODE';
+  | 'NOT_ON_NODE'
+  | 'NOT_CLONEABLE';
 
 /** An existing template, either an original or a replica, that belongs to a family version. */
 export interface VersionInstance {
@@ -31,6 +35,8 @@ export interface VersionInstance {
   readonly clusterId: string;
   readonly node: string;
   readonly isReplica: boolean;
+  /** Why Proxmox cannot clone it on its own node at present. */
+  readonly obstacle?: CloneObstacle;
 }
 
 /** The stored data needed to find the template to clone for a family, channel and node. */
@@ -72,8 +78,10 @@ export function resolveTemplate(request: ResolutionRequest, facts: ResolutionFac
     checkPointer(request, facts, now) ?? checkLocation(request, facts) ?? checkName(family, facts);
   if (rejection) return { family, version, instance: null, reasonCode: rejection[0], reason: rejection[1] };
   const instance = findVersionInstance(facts.instances, request);
-  if (instance) return { family, version, instance, reasonCode: null, reason: null };
-  const others = facts.instances.filter(({ clusterId }) => facts.clusterIds.includes(clusterId));
+  if (instance) return offerInstance({ family, version }, instance, instance.obstacle);
+  const others = facts.instances.filter(
+    ({ clusterId, obstacle }) => facts.clusterIds.includes(clusterId) && !obstacle,
+  );
   const where = others.map(({ node, vmid }) => `${node} (${vmid})`).join(', ');
   const elsewhere =
     where === '' ? 'no node in that cluster has a usable copy' : `it is available on ${where}`;
@@ -85,13 +93,25 @@ export function resolveTemplate(request: ResolutionRequest, facts: ResolutionFac
   return { family, version, instance: null, reasonCode, reason };
 }
 
-/** Returns the template at the requested location, preferring an original to a replica. */
+/** Resolves a request to the template that was found for it, unless an obstacle keeps it from being cloned. */
+export function offerInstance(
+  { family, version }: Pick<Resolution, 'family' | 'version'>,
+  instance: VersionInstance,
+  obstacle: CloneObstacle | undefined,
+): Resolution {
+  if (!obstacle) return { family, version, instance, reasonCode: null, reason: null };
+  const reason = `${describe(family, version)} cannot be cloned. ${obstacle.message}.`;
+  return { family, version, instance: null, reasonCode: 'NOT_CLONEABLE', reason };
+}
+
+/** Returns the template at the requested location, preferring one that can be cloned, and then an original. */
 function findVersionInstance(
   instances: readonly VersionInstance[],
   request: ResolutionRequest,
 ): VersionInstance | undefined {
   const matches = instances.filter((instance) => matchesLocation(instance, request));
-  return matches.find(({ isReplica }) => !isReplica) ?? matches[0];
+  const cloneable = matches.filter(({ obstacle }) => !obstacle);
+  return cloneable.find(({ isReplica }) => !isReplica) ?? cloneable[0] ?? matches[0];
 }
 
 /**

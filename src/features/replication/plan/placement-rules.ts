@@ -241,7 +241,8 @@ function findSharedStorageBlocker(pair: CopyCandidate, context: PlanContext): Re
   const inactive = findSharedStorages(...toRequirementInput(pair, context))?.find(({ active }) => !active);
   if (inactive === undefined) return undefined;
   const message = `Shared storage ${inactive.name} is currently inactive on node ${pair.node}`;
-  return { code: 'STORAGE_UNAVAILABLE', message };
+  const cause = { type: 'inactive-storage', storage: inactive.name, node: pair.node } as const;
+  return { code: 'STORAGE_UNAVAILABLE', message, cause };
 }
 
 /** Names each group of originals that `sameName: merge` treats as one template, and its surplus replicas. */

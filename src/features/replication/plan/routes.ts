@@ -1,6 +1,5 @@
-import type { Reason } from '../../../domain/reason.ts';
+import type { Cause, Reason } from '../../../domain/reason.ts';
 import {
-  blockedBy,
   canCloneInPlace,
   canMigrateVolume,
   findConversion,
@@ -78,7 +77,7 @@ function findRouteByNames(request: RouteRequest): RouteResult {
     source.disks.map(({ storage }) => storage.name),
   );
   if (blocked?.reason.code === 'STORAGE_UNAVAILABLE' || !canCloneInPlace(source))
-    return routeToAnyStorage(request);
+    return routeToAnyStorage(request, blocked?.reason.cause);
   if (blocked) {
     const fallback = routeToAnyStorage(request);
     return 'route' in fallback ? fallback : blocked;
@@ -88,8 +87,12 @@ function findRouteByNames(request: RouteRequest): RouteResult {
   return moves ? routeToSameStorages(request, 'LOCAL_MIGRATE') : routeToAnyStorage(request);
 }
 
-/** Finds a way to copy a guest to any target storage that the policy allows, avoiding disk conversion if possible. */
-function routeToAnyStorage(request: RouteRequest): RouteResult {
+/**
+ * Finds a way to copy a guest to any target storage that the policy allows, avoiding disk conversion if possible.
+ *
+ * @param cause - Why the preferred storage cannot be used. It is reported if the node has no other.
+ */
+function routeToAnyStorage(request: RouteRequest, cause?: Cause): RouteResult {
   const { storages, source, target, policyStorage } = request;
   const usable = listDestinations(storages, target, source.kind, policyStorage);
   const results = usable
@@ -103,8 +106,13 @@ function routeToAnyStorage(request: RouteRequest): RouteResult {
     checkStorages(
       request,
       usable.map(({ name }) => name),
-    ) ??
-    blockedBy('NO_STORAGE', `No storage on node ${target} accepts the template's disks`)
+    ) ?? {
+      reason: {
+        code: 'NO_STORAGE',
+        message: `No storage on node ${target} accepts the template's disks`,
+        cause,
+      },
+    }
   );
 }
 
@@ -190,7 +198,9 @@ function checkStorages(
   });
   if (!blocker) return undefined;
   const otherwise = blocker.code === 'STORAGE_CANNOT_HOLD_BASES' ? ', or set fullCloneOnly: replicate' : '';
-  return blockedBy(blocker.code, `${blocker.message}. Choose another storage in the policy${otherwise}`);
+  return {
+    reason: { ...blocker, message: `${blocker.message}. Choose another storage in the policy${otherwise}` },
+  };
 }
 
 /**

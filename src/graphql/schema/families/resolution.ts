@@ -15,6 +15,8 @@ const ResolutionReason = defineEnum('ResolutionReason', {
     NAME_AMBIGUOUS: 'Different templates at the requested location have the name.',
     NOT_IN_CLUSTER: 'The cluster has no template of the requested version.',
     NOT_ON_NODE: 'The requested node has no up-to-date template of the requested version.',
+    NOT_CLONEABLE:
+      'The template exists, but the last scan found that Proxmox cannot clone it there: the cluster has no quorum, a node is offline, a storage is inactive or the template uses a disk of its host.',
   },
 });
 
@@ -83,7 +85,7 @@ builder.queryField('resolveTemplate', (t) =>
       }),
     },
     description:
-      'Returns the template to clone on a node for the given family and channel, or for a template name. If that node has no copy and cannot use the template on shared storage, the result gives the reason.',
+      'Returns the template to clone on a node for the given family and channel, or for a template name. If that node has no copy and cannot use the template on shared storage, or if Proxmox cannot clone it at present, the result gives the reason.',
     resolve: (_parent, args, { store, clock }) => {
       if (typeof args.node !== 'string' && typeof args.clusterId !== 'string')
         throw new RequestError('BAD_USER_INPUT', 'Specify the clone\'s location with "node" or "clusterId".');

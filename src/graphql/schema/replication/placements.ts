@@ -45,7 +45,7 @@ const PlacementRef = builder.objectRef<Placement>('Placement').implement({
     status: t.expose('status', { type: PlacementStatus, description: 'Placement status.' }),
     cloneable: t.exposeBoolean('cloneable', {
       description:
-        'Whether the node is online and a lookup for it returns this template or a replica. False for edited, outdated, unverified and revoked templates.',
+        'Whether the node is online and a lookup for it returns this template or a replica. False for edited, outdated, unverified and revoked templates, without quorum, on an inactive storage and with a disk of the host.',
     }),
     required: t.exposeBoolean('required', {
       description:
