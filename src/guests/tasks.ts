@@ -36,7 +36,16 @@ export async function awaitTask(
   let sent = 0;
   const onProgress = (disk: TaskProgress) => {
     sent = addDisk(disk);
-    record(sent);
+  };
+  let isActive = false;
+  const onActivity = () => {
+    isActive = true;
+  };
+  // Progress is recorded only while the task runs, because the log of a finished task may be read many times.
+  const onRunning = async () => {
+    record(sent, isActive);
+    isActive = false;
+    await onPoll?.(sent);
   };
   const onUnreachable = (reason: string) =>
     context.logger.warn(
@@ -50,7 +59,8 @@ export async function awaitTask(
         signal,
         // Only a task that writes a disk logs its progress.
         onProgress: onPoll && onProgress,
-        onPoll: onPoll && (() => onPoll(sent)),
+        onActivity,
+        onPoll: onRunning,
         onUnreachable,
       }),
     );
@@ -68,14 +78,23 @@ export async function abortTask({ client, signal }: StepContext, upid: string): 
   }
 }
 
-/** Converts the bytes that a task has copied to the step's total progress and transfer rate. */
-function createProgressRecorder({ progress, clock }: StepContext, step: StepRow): (sent: number) => void {
+/**
+ * Converts the bytes that a task has copied to the step's total progress and transfer rate. Records nothing unless
+ * the task is active or has copied more than is known, because a resumed step reads the log from its start.
+ */
+function createProgressRecorder(
+  { progress, clock }: StepContext,
+  step: StepRow,
+): (sent: number, isActive: boolean) => void {
   const sampleRate = createRateMeter();
-  return (sent) => {
-    if (step.bytesTotal === 0n) return;
+  let known = step.bytesDone;
+  return (sent, isActive) => {
+    const isMeasured = sent > 0 && step.bytesTotal > 0n;
+    const bytesDone = isMeasured ? countDone(step, sent) : known;
+    if (!isActive && bytesDone <= known) return;
+    known = bytesDone;
     const now = clock.now();
-    const bytesDone = countDone(step, sent);
-    const bytesPerSecond = sampleRate(bytesDone, now) ?? null;
+    const bytesPerSecond = isMeasured ? (sampleRate(bytesDone, now) ?? null) : null;
     progress.record(step, { bytesDone, bytesPerSecond, progressAt: new Date(now) });
   };
 }

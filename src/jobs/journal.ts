@@ -2,6 +2,7 @@ import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
 import type { Clock } from '../lib/clock.ts';
 import type { Database } from '../store/database.ts';
 import type { Store } from '../store/store.ts';
+import { isAdvance } from './advance.ts';
 import type { JobEvents } from './events.ts';
 import { guardStore, LeaseLostError, type Lease } from './lease.ts';
 import { recount } from './progress.ts';
@@ -41,8 +42,13 @@ export interface Journal {
   transaction<Result>(work: (database: Database) => Promise<Result>): Promise<Result>;
 }
 
-export function createJournal(options: { store: Store; lease: Lease; events: JobEvents }): Journal {
-  const { store, lease, events } = options;
+export function createJournal(options: {
+  store: Store;
+  lease: Lease;
+  events: JobEvents;
+  clock: Pick<Clock, 'now'>;
+}): Journal {
+  const { store, lease, events, clock } = options;
   const { transaction } = guardStore(store, lease);
   return {
     transaction,
@@ -53,6 +59,8 @@ export function createJournal(options: { store: Store; lease: Lease; events: Job
           where: { id },
           data: { waitingFor: null, ...change },
         });
+        if (data.phase !== undefined && isAdvance(updated))
+          await recordAdvance(database, updated.runId, new Date(clock.now()));
         await afterWrite?.(database, updated);
         return {
           step: updated,
@@ -78,6 +86,10 @@ export function createJournal(options: { store: Store; lease: Lease; events: Job
       for (const run of runs) events.emit('run', run);
     },
   };
+}
+
+async function recordAdvance(database: Database, runId: number, advancedAt: Date): Promise<void> {
+  await database.replicationRun.updateMany({ where: { id: runId }, data: { advancedAt } });
 }
 
 /** Returns whether an update changes the step's phase or task, making the stored transfer rate obsolete. */

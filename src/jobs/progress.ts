@@ -102,7 +102,7 @@ export async function recount(database: Database, runId: number, progressAt?: Da
   }));
   const rates = groups.flatMap(({ _sum }) => _sum.bytesPerSecond ?? []);
   const bytesPerSecond = rates.length === 0 ? null : rates.reduce((sum, rate) => sum + rate, 0);
-  const data = { ...sumGroups(counts), bytesPerSecond, progressAt };
+  const data = { ...sumGroups(counts), bytesPerSecond, progressAt, advancedAt: progressAt };
   return database.replicationRun.update({ where: { id: runId }, data });
 }
 

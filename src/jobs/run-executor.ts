@@ -1,13 +1,16 @@
 import type { HubEventKind } from '../../prisma/generated/sqlite/enums.ts';
+import type { Reason } from '../domain/reason.ts';
 import { computeBackoff } from '../lib/backoff.ts';
 import { createWakeSignal } from '../lib/concurrency.ts';
-import { isProxmoxError } from '../proxmox/errors.ts';
 import type { Database } from '../store/database.ts';
-import { Cancelled, type PlanFailure, type RunContext } from './handlers.ts';
+import { discountQueueTime } from './advance.ts';
+import { describeException, isInterruption } from './exceptions.ts';
+import { Cancelled, type PlanFailure, type RunContext, type RunHandler } from './handlers.ts';
 import { clusterLeaseName } from './lease.ts';
 import { sumSteps } from './progress.ts';
-import type { RunOutcome, RunRow, StepRow } from './rows.ts';
-import { executeSteps, readSteps } from './step-scheduler.ts';
+import { isFinal, type RunOutcome, type RunRow, type StepRow } from './rows.ts';
+import { abandonStep } from './step-executor.ts';
+import { CancellationStalled, executeSteps, readSteps } from './step-scheduler.ts';
 
 const maxPlanAttempts = 4;
 /** Maximum number of times a run handler may add follow-up steps. */
@@ -27,16 +30,51 @@ export async function executeRun(context: RunContext, run: RunRow): Promise<RunR
     const started = await context.journal.writeRun(run, {
       status: 'RUNNING',
       startedAt: run.startedAt ?? now,
+      advancedAt: discountQueueTime(run, now.getTime()),
+      requeuedAt: null,
     });
-    const failure = await planWithRetries(context, started, cancelled.signal);
-    if (failure !== undefined && !(await hasSteps(context, run))) return await finish(context, started);
-    const executed =
-      (await executeSteps(context, started, cancelled.signal)) &&
-      (await followUp(context, started, cancelled.signal));
-    return executed ? await finish(context, started) : await requeue(context, started);
+    return await executeWithRetries(context, started, cancelled.signal);
   } finally {
     stopWatching();
   }
+}
+
+/** An exception outside the steps uses one of the run's attempts. After the last attempt, the run fails. */
+async function executeWithRetries(context: RunContext, run: RunRow, cancelled: AbortSignal): Promise<RunRow> {
+  const { clock, logger, random, step: settings } = context.engine;
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return await executeOnce(context, run, cancelled);
+    } catch (error) {
+      if (isInterruption(error, context.signal)) throw error;
+      if (error instanceof CancellationStalled)
+        return abandonRun(context, run, { code: error.code, message: error.message });
+      logger.error({ err: error, runId: run.id, attempt }, 'Run failed with an unexpected error');
+      if (attempt >= settings.attempts) return abandonRun(context, run, describeException(error));
+    }
+    await clock.sleep(computeBackoff(attempt, settings.backOff, random), context.signal);
+  }
+}
+
+async function executeOnce(context: RunContext, run: RunRow, cancelled: AbortSignal): Promise<RunRow> {
+  const failure = await planWithRetries(context, run, cancelled);
+  if (failure !== undefined && !(await hasSteps(context, run))) return finish(context, run);
+  const executed = (await executeSteps(context, run, cancelled)) && (await followUp(context, run, cancelled));
+  return executed ? finish(context, run) : requeue(context, run);
+}
+
+/** Fails a run's unfinished steps and finishes it, skipping whatever throws, so that the cluster becomes free. */
+async function abandonRun(context: RunContext, run: RunRow, reason: Reason): Promise<RunRow> {
+  const { engine, journal, signal } = context;
+  const skip = (error: unknown) => {
+    if (isInterruption(error, signal)) throw error;
+    engine.logger.error({ err: error, runId: run.id }, 'Skipped a part of finishing the run');
+    return undefined;
+  };
+  await journal.writeRun(run, { errorCode: reason.code, errorMessage: reason.message });
+  for (const step of await readSteps(context, run))
+    if (!isFinal(step)) await abandonStep({ journal, clock: engine.clock }, step, reason).catch(skip);
+  return (await finish(context, run).catch(skip)) ?? finish(context, run, {});
 }
 
 /** Requeues a run that cannot make progress, so that it does not block other runs. */
@@ -45,7 +83,7 @@ function requeue({ engine, journal }: RunContext, run: RunRow): Promise<RunRow> 
     { runId: run.id, clusterId: run.clusterId },
     'Returned the run to the queue because it is paused, cannot proceed yet, or yields to an urgent run',
   );
-  return journal.writeRun(run, { status: 'QUEUED' });
+  return journal.writeRun(run, { status: 'QUEUED', requeuedAt: new Date(engine.clock.now()) });
 }
 
 /** Creates the run's steps, unless they already exist or the run handler has no `plan` method. */
@@ -76,13 +114,16 @@ async function hasSteps({ engine }: RunContext, { id: runId }: RunRow): Promise<
   return (await engine.store.prisma.replicationStep.count({ where: { runId } })) > 0;
 }
 
-/** Makes one planning attempt and converts Proxmox errors to plan failures. */
+/** Makes one planning attempt and converts exceptions to plan failures. */
 async function planOnce(context: RunContext, run: RunRow): Promise<PlanFailure | undefined> {
   try {
     return await context.engine.handlers.runs[run.kind].plan?.(context, run);
   } catch (error) {
-    if (isProxmoxError(error)) return { code: error.code, message: error.message };
-    throw error;
+    if (isInterruption(error, context.signal)) throw error;
+    const failure = describeException(error);
+    if (failure.code === 'INTERNAL')
+      context.engine.logger.error({ err: error, runId: run.id }, 'Planning failed with an unexpected error');
+    return failure;
   }
 }
 
@@ -100,7 +141,11 @@ async function followUp(context: RunContext, run: RunRow, cancelled: AbortSignal
   return true;
 }
 
-async function finish(context: RunContext, run: RunRow): Promise<RunRow> {
+async function finish(
+  context: RunContext,
+  run: RunRow,
+  handler: RunHandler = context.engine.handlers.runs[run.kind],
+): Promise<RunRow> {
   const { engine, journal } = context;
   const steps = await readSteps(context, run);
   const { cancelRequestedAt, errorCode, errorMessage } =
@@ -111,7 +156,6 @@ async function finish(context: RunContext, run: RunRow): Promise<RunRow> {
   // An incomplete plan may lack steps, so completing it is not a success.
   if (outcome === 'SUCCEEDED' && errorCode !== null) outcome = steps.length > 0 ? 'PARTIAL' : 'FAILED';
   const failed = steps.find(({ phase }) => phase === 'FAILED');
-  const handler = engine.handlers.runs[run.kind];
   const blocked = outcome === 'SUCCEEDED' ? await handler.findBlocked?.(run) : undefined;
   if (blocked) outcome = 'BLOCKED';
   const reason = {

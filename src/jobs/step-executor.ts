@@ -1,8 +1,9 @@
-import { formatCause } from '../domain/reason.ts';
+import { formatCause, type Reason } from '../domain/reason.ts';
 import { computeBackoff } from '../lib/backoff.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { getRetryAfterMs, isProxmoxError, ProxmoxError } from '../proxmox/errors.ts';
 import { Attempt } from './attempt.ts';
+import { describeException, isInterruption } from './exceptions.ts';
 import type { StepContext, StepHandler, StepResources } from './handlers.ts';
 import { isDue } from './queue.ts';
 import { isFinal, type StepRow } from './rows.ts';
@@ -51,7 +52,7 @@ async function advance(
     await awaitBackoff(interruptible, step);
     return await runPhase(interruptible, step, handler);
   } catch (error) {
-    if (context.signal.aborted) throw error;
+    if (isInterruption(error, context.signal)) throw error;
     if (signal.aborted) return cancel(context, step.id, handler);
     const latest = await reload(context, step.id);
     return recover(context, latest, { handler, failure: toStepFailure(error, context, latest) });
@@ -93,18 +94,14 @@ async function awaitBackoff({ clock, signal }: StepContext, step: StepRow): Prom
   if (!isDue(step, now)) await clock.sleep(Number(step.notBefore) - now, signal);
 }
 
-/**
- * Converts Proxmox errors to step failures. Rethrows other errors, such as a lost lease, for the worker to
- * handle.
- */
 function toStepFailure(error: unknown, context: StepContext, step: StepRow): StepFailure {
   if (error instanceof StepFailure) return error;
   if (isProxmoxError(error)) return toFailure(error);
   context.logger.error(
     { err: error, stepId: step.id, phase: step.phase },
-    'Step interrupted by an unexpected error',
+    'Step failed with an unexpected error',
   );
-  throw error;
+  return new StepFailure('retry', describeException(error), error);
 }
 
 async function reload(context: StepContext, id: number): Promise<StepRow> {
@@ -150,8 +147,8 @@ async function recover(
     getRetryAfterMs(failure.cause),
   );
   const notBefore = new Date(clock.now() + delayMs);
-  // A failed request does not mean that the task failed, so keep the UPID and poll it again.
-  const task = failure.cause instanceof ProxmoxError ? {} : { upid: null };
+  // A failed request or a bug does not mean that the task failed, so keep the UPID and poll it again.
+  const task = failure.cause instanceof ProxmoxError || failure.code === 'INTERNAL' ? {} : { upid: null };
   const retry = { attempts, notBefore, ...task, ...reason };
   if (failure.action === 'replan') return endAsCancelled(context, step, reason);
   if (failure.action === 'leave') return failStep(context, step, reason);
@@ -230,6 +227,20 @@ function failStep(
     finishedAt,
     ...includeAdvice(step, includeRemoteGuest(step, columns)),
   });
+}
+
+/**
+ * Fails a step that the engine can neither execute nor roll back. Does not read the step's parameters, which may be
+ * the cause. The VMID stays in the row, so that a later run removes the guest.
+ */
+export function abandonStep(
+  { journal, clock }: Pick<StepResources, 'journal' | 'clock'>,
+  step: StepRow,
+  { code, message }: Reason,
+): Promise<StepRow> {
+  const reason = includeRemoteGuest(step, { errorCode: code, errorMessage: message });
+  const finishedAt = new Date(clock.now());
+  return journal.writeStep(step, { phase: 'FAILED', upid: null, finishedAt, ...reason });
 }
 
 /** Names the guest that a failed transfer may have left in its target cluster, where no step tracks it. */

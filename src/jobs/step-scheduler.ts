@@ -1,4 +1,6 @@
+import { HubError } from '../lib/hub-error.ts';
 import { withSpan } from '../telemetry/tracing.ts';
+import { describeException, isInterruption } from './exceptions.ts';
 import {
   Stopped,
   type ConcurrencyGroup,
@@ -9,7 +11,7 @@ import {
 } from './handlers.ts';
 import { maxBackoffMs, findNextRun, isDue, mustYield, runPriorities } from './queue.ts';
 import { isFinal, type RunRow, type StepRow } from './rows.ts';
-import { runStep } from './step-executor.ts';
+import { abandonStep, runStep } from './step-executor.ts';
 import { readPredecessors } from './step-state.ts';
 
 /** The in-memory state of a run while its steps execute. */
@@ -17,11 +19,13 @@ interface Execution {
   context: RunContext;
   run: RunRow;
   cancelled: AbortSignal;
+  /** When this execution first noticed the cancellation, in epoch milliseconds. */
+  cancelledAt?: number;
   /** Aborted when this server stops executing the run for any reason. */
   signal: AbortSignal;
   /** The steps executing in this process, by ID. */
   active: Map<number, StepRow>;
-  /** The first error thrown by any step. Such an error interrupts the whole run. */
+  /** The first error that could not be recorded on its step. Such an error interrupts the whole run. */
   failure?: { error: unknown };
 }
 
@@ -45,6 +49,7 @@ export async function executeSteps(
     for (;;) {
       const remaining = await startReadySteps(execution);
       if (remaining.state === 'NONE' || remaining.state === 'YIELDING') return remaining.state === 'NONE';
+      if (cancelled.aborted) await checkCancellation(execution);
       if (remaining.state === 'BACKING_OFF' && (await hasWaitingRun(context, run))) {
         const until = Math.min(remaining.nextRetryAt, context.engine.clock.now() + maxBackoffMs);
         context.cluster.deferredRuns.set(run.id, new Date(until));
@@ -64,6 +69,26 @@ export async function executeSteps(
     // Wait for the active steps to notice the aborted signal and return.
     while (execution.active.size > 0) await wakeSignal.wait(1_000, new AbortController().signal);
   }
+}
+
+/** How long a cancelled run waits without progress for its rollbacks and other uninterruptible phases. */
+const cancellationGraceMs = 15 * 60_000;
+
+/** The reason for which a cancelled run gives up its unfinished steps. */
+export class CancellationStalled extends HubError {}
+
+/** Ensures that cancelling frees the cluster even if a task cannot be stopped. @throws {CancellationStalled} */
+async function checkCancellation(execution: Execution): Promise<void> {
+  const { store, clock } = execution.context.engine;
+  const now = clock.now();
+  execution.cancelledAt ??= now;
+  if (now - execution.cancelledAt < cancellationGraceMs) return;
+  const run = await store.prisma.replicationRun.findUniqueOrThrow({ where: { id: execution.run.id } });
+  if (now - Number(run.advancedAt) < cancellationGraceMs) return;
+  throw new CancellationStalled(
+    'CANCELLATION_STALLED',
+    'The run was cancelled, but its work in Proxmox did not end. An incomplete guest may remain until a later run can remove it.',
+  );
 }
 
 async function hasWaitingRun({ engine, cluster }: RunContext, { id }: RunRow): Promise<boolean> {
@@ -89,7 +114,10 @@ async function startReadySteps(execution: Execution): Promise<RemainingWork> {
     if (cancelled.aborted || (step.phase !== 'PLANNED' && isDue(step, now))) startStep(execution, step);
   const canYield = runPriorities[run.kind] === 'BACKGROUND' && open.some(({ phase }) => phase === 'PLANNED');
   const isYielding = canYield && !cancelled.aborted && (await mustYield(engine, run.clusterId));
-  if (!cancelled.aborted && !isYielding) await startPlannedSteps(execution, steps);
+  if (!cancelled.aborted && !isYielding)
+    await startPlannedSteps(execution, steps).catch((error: unknown) =>
+      abandonUnschedulable(execution, open, error),
+    );
   const nextRetryAt = findNextRetry(open, now);
   return {
     state: classifyRemainingWork(engine.handlers, { open, isYielding, active: active.size, nextRetryAt }),
@@ -107,7 +135,10 @@ function classifyRemainingWork(
   },
 ): RemainingWork['state'] {
   const { open, isYielding, active, nextRetryAt } = facts;
-  const isDetached = (step: StepRow) => steps[step.kind].isDetached?.(step) ?? false;
+  // A rollback may wait for a task that never ends, such as the one for which an earlier run was cancelled.
+  const isDetached = (step: StepRow) =>
+    (step.phase === 'ROLLING_BACK' && step.waitingFor !== null) ||
+    (steps[step.kind].isDetached?.(step) ?? false);
   const isWaiting = open.every((step) => step.phase === 'PLANNED' || isDetached(step));
   if (active > 0) return isWaiting && open.some(isDetached) ? 'DETACHED' : 'ACTIVE';
   if (open.length === 0) return 'NONE';
@@ -153,6 +184,46 @@ async function startPlannedSteps(execution: Execution, steps: readonly StepRow[]
     );
 }
 
+/** Fails the steps that cannot be scheduled even alone, so that the others proceed. Rethrows if there are none. */
+async function abandonUnschedulable(
+  execution: Execution,
+  open: readonly StepRow[],
+  error: unknown,
+): Promise<void> {
+  const { context, run, active } = execution;
+  if (isInterruption(error, context.signal)) throw error;
+  const limits = await context.engine.scheduler.readLimits(run.clusterId);
+  const broken = open.filter(
+    (step) => !active.has(step.id) && !isSchedulable(context.engine.handlers, step, limits),
+  );
+  if (broken.length === 0) throw error;
+  for (const step of broken) await abandonAfterException(execution, step, error);
+  context.cluster.wakeSignal.notify();
+}
+
+function isSchedulable(handlers: JobHandlers, step: StepRow, limits: ConcurrencyLimits): boolean {
+  try {
+    readPredecessors(step);
+    selectSteps(handlers, { ready: [step], running: [], all: [step], limits });
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Handles an exception outside a step's phases, where no attempt can be counted and no rollback begun. */
+async function abandonAfterException(
+  { context, signal }: Execution,
+  { id }: StepRow,
+  error: unknown,
+): Promise<void> {
+  if (isInterruption(error, signal)) throw error;
+  const { store, clock, logger } = context.engine;
+  logger.error({ err: error, stepId: id }, 'Step abandoned after an unexpected error');
+  const step = await store.prisma.replicationStep.findUniqueOrThrow({ where: { id } });
+  if (!isFinal(step)) await abandonStep({ journal: context.journal, clock }, step, describeException(error));
+}
+
 /**
  * Stores the handlers' estimate of future parallel work, which `estimateRunEnd` uses to adjust its
  * prediction.
@@ -195,6 +266,7 @@ function startStep(execution: Execution, step: StepRow): void {
   const { context, active } = execution;
   active.set(step.id, step);
   traceStep(execution, step)
+    .catch((error: unknown) => abandonAfterException(execution, step, error))
     .catch((error: unknown) => {
       execution.failure ??= { error };
     })

@@ -124,7 +124,7 @@ function withRunContext(
   { cluster, lease, signal }: Pick<RunContext, 'cluster' | 'lease' | 'signal'>,
   work: (context: RunContext) => Promise<void>,
 ): Promise<void> {
-  const journal = createJournal({ store: engine.store, lease, events: engine.events });
+  const journal = createJournal({ store: engine.store, lease, events: engine.events, clock: engine.clock });
   const progress = createProgressTracker({ journal, clock: engine.clock, logger: engine.logger });
   return withHeartbeat(engine, { lease, signal }, (workSignal) =>
     work({ engine, cluster, lease, journal, progress, signal: workSignal }),

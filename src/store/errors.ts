@@ -124,6 +124,35 @@ const networkCodesByKind = new Map([
   ['SocketTimeout', 'ETIMEDOUT'],
 ]);
 
+/** SQLSTATEs for a lost connection, a rejected login, exhausted resources, a shutdown, I/O and a read-only server. */
+const operationalSqlStates = /^(08|28|53|57|58|25006|25P03)/;
+
+/** Prisma's codes for a failed connection, an exhausted pool and a transaction that timed out. */
+const operationalPrismaCodes = /^(P10\d\d|P2024|P2028|P2037)$/;
+
+/** The messages of the PostgreSQL driver's connection errors, which have no code. */
+const connectionErrorPattern = /connection terminated|when trying to connect|is not queryable/i;
+
+/** Returns whether the database cannot be used at the moment, as opposed to having rejected one statement. */
+export function isDatabaseUnavailable(error: unknown): boolean {
+  if (error instanceof DatabaseError) return true;
+  const parsed = driverErrorSchema.safeParse(error);
+  const cause = parsed.data?.meta.driverAdapterError.cause;
+  const code = cause?.originalCode ?? readErrorCode(error);
+  return (
+    networkCodesByKind.has(cause?.kind ?? '') ||
+    isOperationalSqliteError(code) ||
+    operationalSqlStates.test(code) ||
+    operationalPrismaCodes.test(readErrorCode(error)) ||
+    (!(error instanceof HubError) && connectionErrorPattern.test(describeError(error)))
+  );
+}
+
+/** Returns the database's own message for a failed statement. Returns undefined for other errors. */
+export function readDriverMessage(error: unknown): string | undefined {
+  return driverErrorSchema.safeParse(error).data?.meta.driverAdapterError.cause.originalMessage;
+}
+
 interface DatabaseAddress {
   /** The database URL, in the format of `DATABASE_URL`. */
   readonly url: string;

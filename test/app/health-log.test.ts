@@ -41,6 +41,8 @@ const run: RunRow = {
   bytesDone: 0n,
   bytesPerSecond: null,
   progressAt: null,
+  advancedAt: null,
+  requeuedAt: null,
   errorCode: null,
   errorMessage: null,
   cancelRequestedAt: null,

@@ -20,7 +20,9 @@ import {
 
 export interface RunWaitSources {
   store: Pick<Store, 'prisma'>;
-  clock: Clock;
+  clock: Pick<Clock, 'now'>;
+  /** The policies by cluster ID, for a process that does not execute runs. */
+  policies?: ReadonlyMap<string, Pick<EffectivePolicy, 'policy'>>;
   /** The lease owner ID and replication policies of this process. Omitted if it does not execute runs. */
   worker?: {
     owner: string;
@@ -68,7 +70,7 @@ export async function readRunWaits(
         others.find(({ kind }) => isBackground && runPriorities[kind] === 'URGENT') ??
         others.find(({ id, kind }) => id < run.id && kind === run.kind),
       pause: cluster?.paused ? { since: cluster.pausedAt?.getTime() } : undefined,
-      policy: policies?.get(clusterId)?.policy,
+      policy: (policies ?? sources.policies)?.get(clusterId)?.policy,
       configured: policies?.has(clusterId),
       worker: lease && describeWorker(lease, sources.worker?.owner),
       steps: steps.filter(({ runId }) => runId === run.id),

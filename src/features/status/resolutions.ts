@@ -101,6 +101,7 @@ function describeRecovery(ended: EndedProblem, { hasTemplate }: PresentState): s
     ALIAS_MISSING: `The alias of ${subject} is no longer missing`,
     ALIAS_TAKEN: `The alias of ${subject} no longer has this conflict`,
     STAGE_FAILING: `The stage "${getDiscriminator(ended)}" works again`,
+    RUN_STALLED: 'The run has continued or ended',
     IMAGE_STALE: `The ${subject} no longer uses a stale image`,
     replicas: `${template} can be cloned on ${nodes}`,
     link: 'No transfer is held up by this any more',

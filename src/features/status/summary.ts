@@ -20,6 +20,7 @@ import { listLinkProblems, placementTopic } from './placements.ts';
 import { endSentence, type Topic } from './problem.ts';
 import { describeUnconfirmedPromotions } from './promotions.ts';
 import { readScanFindings } from './scan-findings.ts';
+import { readStalledRuns } from './stalls.ts';
 import { listStorageProblems } from './storages.ts';
 import { templateTopic } from './templates.ts';
 import { isAcknowledged, severityRanks } from './transitions.ts';
@@ -38,6 +39,7 @@ const topics: readonly Topic[] = [
       readExpiryProblems,
       readEditedRuleProblems,
       readVolumeProblems,
+      readStalledRuns,
     ],
   },
 ];

@@ -28,6 +28,11 @@ export interface WaitForTaskOptions {
   signal?: AbortSignal;
   /** Called when the log reports new progress. */
   onProgress?: (progress: TaskProgress) => void;
+  /**
+   * Called when the log gains a line that shows work: other progress than before, or new text. The lines that it
+   * already had when it was first read do not count. Requires `onProgress`.
+   */
+  onActivity?: () => void;
   /** Called after each poll that does not find the task finished. An error ends the wait, but not the task. */
   onPoll?: () => Promise<void>;
   /** Called once per outage when the task's node stops responding. */
@@ -156,6 +161,7 @@ class LogReader {
   #read = 0;
   #tail: string[] = [];
   #lastReported = '';
+  #hasCaughtUp = false;
   readonly #progress = createProgressReader();
 
   constructor(client: ProxmoxClient, options: WaitForTaskOptions) {
@@ -189,21 +195,31 @@ class LogReader {
       return undefined;
     }
     this.#read += lines.length;
-    this.#tail = [...this.#tail, ...lines].slice(-tailLength);
     const reports = lines.map((line) => this.#progress.read(line));
-    this.#reportProgress(reports.findLast((report) => report !== undefined));
+    const known = new Set(this.#tail.map(omitTime));
+    const hasNewText = lines.some((line, index) => !reports[index] && !known.has(omitTime(line)));
+    const hasNewProgress = this.#reportProgress(reports.findLast((report) => report !== undefined));
+    if (this.#hasCaughtUp && (hasNewText || hasNewProgress)) this.#options.onActivity?.();
+    this.#tail = [...this.#tail, ...lines].slice(-tailLength);
     const isFull = lines.length >= pageLength;
+    this.#hasCaughtUp ||= !isFull;
     const endsInProgress = !isFull && reports.at(-1) !== undefined;
     if (lines.length > 0) this.showsProgress = endsInProgress;
     return { isFull, endsInProgress };
   }
 
-  #reportProgress(progress: TaskProgress | undefined): void {
+  /** Returns whether the progress differs from the last report. */
+  #reportProgress(progress: TaskProgress | undefined): boolean {
     const key = JSON.stringify(progress);
-    if (progress === undefined || key === this.#lastReported) return;
+    if (progress === undefined || key === this.#lastReported) return false;
     this.#lastReported = key;
     this.#options.onProgress?.(progress);
+    return true;
   }
+}
+
+function omitTime(line: string): string {
+  return line.replaceAll(/(?:\d{4}-\d\d-\d\d )?\d\d:\d\d:\d\d/g, '');
 }
 
 async function readResult(upid: string, exitStatus: string, log: LogReader): Promise<TaskResult> {

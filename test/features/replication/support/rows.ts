@@ -76,6 +76,8 @@ export function buildRun(overrides: Partial<RunRow> = {}): RunRow {
     bytesDone: 0n,
     bytesPerSecond: null,
     progressAt: null,
+    advancedAt: null,
+    requeuedAt: null,
     errorCode: null,
     errorMessage: null,
     cancelRequestedAt: null,
