@@ -74,6 +74,8 @@ export const faultSchema = z.discriminatedUnion('kind', [
     /** How long a task works before it fails `midway`. It cleans up as if it had been stopped. */
     afterMs: z.int().default(1000),
   }),
+  /** Makes matching tasks hang after `afterMs`, or at their end if that comes first, until they are stopped. */
+  z.object({ kind: z.literal('task-hangs'), ...tasks, afterMs: z.int().default(1000) }),
   /** Kills matching tasks after `afterMs`, leaving their guests locked. */
   z.object({ kind: z.literal('worker-killed'), ...tasks, afterMs: z.int().default(1000) }),
   /** Makes a migration fail before (`early`) or after (`late`) the guest moves to the target node. */

@@ -79,6 +79,8 @@ export const controlStepSchema = z.discriminatedUnion('do', [
    * Like `qmrestore`, it keeps the UUID, the creation time and the MAC addresses, but writes a new `vmgenid`.
    */
   z.object({ do: z.literal('restore-guest'), cluster, vmid, as: vmid.optional() }),
+  /** Migrates a guest with its local volumes at once, without validation, and records the task. */
+  z.object({ do: z.literal('move-guest'), cluster, vmid, node: z.string() }),
   /** Takes a snapshot without validation. Does nothing if the name is already in use. */
   z.object({ do: z.literal('snapshot-guest'), cluster, vmid, name: z.string() }),
   z.object({

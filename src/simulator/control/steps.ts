@@ -73,6 +73,8 @@ async function runClusterStep(
       return runRemoveGuest(cluster, step);
     case 'restore-guest':
       return restoreGuest(cluster, step);
+    case 'move-guest':
+      return moveGuest(cluster, step);
     case 'set-token':
       return { secret: setToken(cluster, step.token) };
     default:
@@ -216,9 +218,28 @@ function duplicateGuest(cluster: Cluster, saved: Guest, vmid: number): Guest {
   return guest;
 }
 
-function recordGuestTask(cluster: Cluster, guest: Guest, action: 'destroy' | 'restore'): ControlReport {
+function moveGuest(cluster: Cluster, { vmid, node }: StepByAction<'move-guest'>): ControlReport {
+  const guest = requireGuest(cluster, vmid);
+  requireNode(cluster, node);
+  const report = recordGuestTask(cluster, guest, 'migrate');
+  for (const drive of listConfigVolumes(guest.config)) {
+    const volume = cluster.volumes.findById(drive.volume, guest.node);
+    if (volume?.vmid !== vmid || volume.node === undefined) continue;
+    cluster.volumes.remove(volume);
+    cluster.volumes.add({ ...volume, node, createdAt: cluster.nowSeconds() });
+  }
+  cluster.guests.change(guest, () => (guest.node = node));
+  return report;
+}
+
+function recordGuestTask(
+  cluster: Cluster,
+  guest: Guest,
+  action: 'destroy' | 'restore' | 'migrate',
+): ControlReport {
   const now = cluster.nowSeconds();
-  const type = `${guest.type === 'qemu' ? 'qm' : 'vz'}${action}`;
+  // Proxmox calls the migration of a VM `qmigrate`.
+  const type = `${guest.type === 'qemu' ? 'qm' : 'vz'}${action}`.replace('qmm', 'qm');
   const task = {
     node: guest.node,
     type,

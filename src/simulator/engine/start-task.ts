@@ -6,6 +6,8 @@ import { spawnTask, type Task, type UpidParts, type Worker } from './tasks.ts';
 
 /** Milliseconds needed to fork a worker. */
 const forkTime = 30;
+/** A hung task sleeps a day at a time, because real timers cannot wait for ever. */
+const hangSleepMs = 24 * 3_600_000;
 
 export interface TaskRequest {
   readonly node: string;
@@ -16,7 +18,7 @@ export interface TaskRequest {
   run(worker: Worker): Promise<void>;
 }
 
-/** Starts a worker task. If an injected fault applies to the task, the task fails or is killed. */
+/** Starts a worker task. If an injected fault applies to the task, the task fails, hangs or is killed. */
 export async function startTask(cluster: Cluster, request: TaskRequest): Promise<Task> {
   const { clock, faults } = cluster;
   await clock.sleep(forkTime);
@@ -26,12 +28,13 @@ export async function startTask(cluster: Cluster, request: TaskRequest): Promise
     faults.trigger('task-fails', (fault) => fault.when === when && matches(fault));
   const failure = trigger('start') ?? trigger('midway') ?? trigger('end');
   const kill = faults.trigger('worker-killed', matches);
+  const hang = faults.trigger('task-hangs', matches);
   const { node, type, id, identity } = request;
   const user = identity.token ? `${identity.user}!${identity.token}` : identity.user;
   const task = spawnOnNode(cluster, { node, type, id, user }, async (worker) => {
     if (failure?.when === 'start') throw serverError(failure.message);
     try {
-      await request.run(worker);
+      await (hang ? runUntilHung(cluster, request, { worker, ...hang }) : request.run(worker));
     } catch (error) {
       const isInjected = failure?.when === 'midway' && worker.signal?.reason instanceof WorkerStopped;
       if (!isInjected) throw error;
@@ -54,6 +57,20 @@ export function spawnOnNode(
   const pstart = Math.max(1, Math.floor((clock.now() - bootedAt) / 10));
   const parts = { ...origin, node, pid: cluster.nextPid(node), pstart, startTime: cluster.nowSeconds() };
   return spawnTask({ clock, registry, parts, run });
+}
+
+/** Runs a task that makes no more progress after `afterMs`. Rejects when the task is stopped. */
+async function runUntilHung(
+  { clock }: Cluster,
+  request: TaskRequest,
+  { worker, afterMs }: { worker: Worker; afterMs: number },
+): Promise<void> {
+  const hangsAt = clock.now() + afterMs;
+  const hang = async (): Promise<never> => {
+    for (;;) await worker.sleep(hangSleepMs);
+  };
+  await request.run({ ...worker, sleep: (ms) => (clock.now() + ms > hangsAt ? hang() : worker.sleep(ms)) });
+  await hang();
 }
 
 async function stopLater(

@@ -30,7 +30,7 @@ const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] 
        npm run -s fault -- --people [--runs 200] [--seed 1] [--shrink 3] [--replay ACTIONS]
        npm run -s fault -- --shapes [--runs 100] [--seed 1] [--replay SEED:INDEX]
        npm run -s fault -- --year [--runs 3] [--seed 1] [--weeks 52] [--only INDEX]
-       npm run -s fault -- --sweep [--only OPERATION] [--replay CASE]
+       npm run -s fault -- --sweep [--only OPERATION,...] [--replay CASE] [--workers N]
        npm run -s fault -- --server [--kills 100] [--seed 1]
        npm run -s fault -- --servers 3 [--runs 100] [--seed 1]
 --server       kill servers while clients write, and check that acknowledged writes survive
@@ -42,7 +42,7 @@ const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] 
 --people       mix human actions with runs and crashes, and check what is served and deleted
 --shapes       run the quick start on generated clusters, and clone by name on every node
 --year         leave a server unattended with weekly images, and check the nodes and the status
---sweep        fail each request and task of each operation in turn, once and then lastingly
+--sweep        fail each request and task of each operation in turn, and let people act in each phase
 --shrink N     with --people, shrink the first N failing sequences; 0 skips shrinking
 --replay ACTIONS  with --people, repeat a sequence from a failure report and print each action
 --replay SEED:INDEX  with --shapes, repeat a run from a failure report and print each command
@@ -236,8 +236,9 @@ async function reportYear(weeks: number): Promise<number> {
 /** Runs the sweep and returns the exit code. */
 async function reportSweep(): Promise<number> {
   const { only, replay } = values;
-  const selected = Object.keys(operations).filter((name) => name === (only ?? name));
-  if (selected.length === 0 || (replay !== undefined && only === undefined)) fail(usage);
+  const selected = only?.split(',') ?? Object.keys(operations);
+  if (!selected.every((name) => name in operations) || (replay !== undefined && selected.length > 1))
+    fail(usage);
   return (await runSweep(selected, { replay, workers: workers ?? 1, log: printLine })) ? 0 : 1;
 }
 

@@ -1,21 +1,35 @@
 /** Finds the cases of an operation by recording it, and executes them. */
+import { z } from 'zod';
 import { createMirror } from '../../../features/builds/support/mirror.ts';
 import { ManualClock } from '../../../support/manual-clock.ts';
 import { listRootCommands } from '../people/remedies.ts';
 import { cleanupCommandPattern, runCommand } from '../support/administrator.ts';
 import { hourMs } from '../year/server.ts';
-import { getCausePattern, isRollback, listFaults, type Fault, type Point } from './faults.ts';
+import {
+  getCausePattern,
+  isRollback,
+  listExceptions,
+  listFaults,
+  namePhase,
+  type Fault,
+  type Point,
+  type Step,
+} from './faults.ts';
 import { Lab, Unbounded, type Log } from './lab.ts';
-import { operations, type Operation } from './operations.ts';
-import { listRemainders, Oracle, type Outcome } from './oracle.ts';
-import { buildTemplate, bystander, locations } from './world.ts';
+import { change, operations, type Operation } from './operations.ts';
+import { describeProblems, listRemainders, Oracle, type Outcome } from './oracle.ts';
+import { listActions, Person, type Intervention } from './people.ts';
+import { buildTemplate, bystander, isOriginal, locations } from './world.ts';
 
-export interface Case {
+interface Setting {
   readonly operation: string;
-  readonly fault: Fault;
-  /** The fault that causes the rollback in which the point of `fault` lies. */
+  /** The fault that causes the rollback in which the case takes place. */
   readonly provocation?: Fault;
 }
+
+type FaultCase = Setting & { readonly fault: Fault };
+type PersonCase = Setting & Intervention;
+export type Case = FaultCase | PersonCase;
 
 export interface CaseReport {
   readonly findings: Oracle['findings'];
@@ -31,41 +45,82 @@ const recoveryHours = [1, 5, 19, 23];
 /** With the lab's idle time before and after it, this stays within the two minutes that users are promised. */
 const reactionMs = 90_000;
 
+/** Users are promised a warning after an hour without progress. */
+const stallMs = hourMs + 5 * 60_000;
+
+/** Shorter than the first backoff, so that a server which backs off has nothing to do. */
+const retryProbeMs = 3 * 60_000;
+
 /** Removing a lock can uncover volumes that the same task has left. */
 const remedyRounds = 2;
 
 /** Identifies a case within its operation. */
-export function nameCase({ fault: { point, kind, isLasting } }: Case): string {
+export function nameCase(item: Case): string {
+  if ('action' in item) return `${item.phase} ${item.action}`;
+  const { point, kind, isLasting } = item.fault;
   return `${point.phase} ${point.request} ${kind} ${isLasting ? 'lasting' : 'once'}`;
 }
 
-/** Records a clean run, and runs in which each task fails until the step rolls back. Lists the faults of each point. */
+/**
+ * Records a clean run, and runs in which each task fails until the step rolls back. Lists the faults of each point,
+ * and the exceptions and people's actions of each phase.
+ */
 export async function listCases(operation: string): Promise<Case[]> {
-  const clean = await recordPoints(operation);
-  const found = new Map<string, Omit<Case, 'fault'> & { point: Point }>();
-  for (const [key, point] of clean) found.set(key, { operation, point });
-  for (const provoked of [...clean.values()].filter(({ task }) => task !== undefined))
+  const { steps, hasBothRefusals } = getOperation(operation);
+  const clean = await record(operation);
+  const points = new Map<string, Setting & { point: Point }>();
+  const phases = new Map<string, Setting & { step: Step }>();
+  for (const [key, point] of clean.points) points.set(key, { operation, point });
+  for (const [phase, step] of clean.phases) phases.set(phase, { operation, step });
+  for (const provoked of [...clean.points.values()].filter(({ task }) => task !== undefined))
     for (const kind of ['403', 'task-midway'] as const) {
       const provocation = { point: provoked, kind, isLasting: true };
-      for (const [key, point] of await recordPoints(operation, provocation))
-        if (isRollback(point) && !found.has(key)) found.set(key, { operation, point, provocation });
+      const recording = await record(operation, provocation);
+      for (const [key, point] of recording.points) {
+        if (!isRollback(point) || points.has(key)) continue;
+        points.set(key, { operation, point, provocation });
+        // People act in the first rollback that has a guest to delete.
+        const step = recording.phases.get(point.phase);
+        if (step && point.task?.type.endsWith('destroy') && !phases.has(point.phase))
+          phases.set(point.phase, { operation, step, provocation });
+      }
     }
-  return [...found.values()]
-    .filter(({ point }) => operations[operation]?.steps.includes(point.phase.replace(/\..*/, '')))
-    .flatMap(({ point, ...context }) => listFaults(point).map((fault) => ({ ...context, fault })));
+  const isSwept = (phase: string) => steps.includes(phase.replace(/\..*/, ''));
+  const requestCases = [...points.values()]
+    .filter(({ point }) => isSwept(point.phase))
+    .flatMap(({ point, ...setting }, index) =>
+      listFaults(point, hasBothRefusals ? undefined : index).map((fault) => ({ ...setting, fault })),
+    );
+  const phaseCases = [...phases]
+    .filter(([phase]) => isSwept(phase))
+    .flatMap(([phase, { step, ...setting }]): Case[] => [
+      ...listExceptions(phase).map((fault) => ({ ...setting, fault })),
+      ...listActions(step).map((action) => ({ ...setting, phase, action })),
+    ]);
+  return [...requestCases, ...phaseCases];
 }
 
-function recordPoints(name: string, provocation?: Fault): Promise<ReadonlyMap<string, Point>> {
+interface Recording {
+  readonly points: ReadonlyMap<string, Point>;
+  /** The first step that entered each phase. */
+  readonly phases: ReadonlyMap<string, Step>;
+}
+
+function record(name: string, provocation?: Fault): Promise<Recording> {
   return withLab(name, undefined, async (lab, operation) => {
     const oracle = new Oracle(lab, operation);
     const points = lab.interceptor.record();
+    const phases = new Map<string, Step>();
+    lab.interceptor.observer = {
+      onPhase: (step) => phases.set(namePhase(step), phases.get(namePhase(step)) ?? step),
+    };
     lab.interceptor.inject({ provocation });
     // The case of the provocation itself reports the loop.
     await catchLoop(() => operation.begin(lab));
-    if (provocation) return points;
+    if (provocation) return { points, phases };
     const defects = [...listRemainders(await oracle.inspect()), ...Object.values(oracle.findings)];
     if (defects.length > 0) throw new Error(`${name} fails without a fault: ${defects.join('; ')}`);
-    return points;
+    return { points, phases };
   });
 }
 
@@ -74,20 +129,83 @@ export function executeCase(item: Case, log?: Log): Promise<CaseReport> {
     const oracle = new Oracle(lab, operation);
     const experiment: Experiment = { lab, operation, oracle, remedies: [] };
     lab.onChange = async () => void (await oracle.checkOffers());
+    lab.interceptor.inject(item);
     const loop = await catchLoop(async () => {
-      lab.interceptor.inject(item);
-      await operation.begin(lab);
-      if (!lab.interceptor.triggered.has(item.fault)) throw new Error('The point was not reached');
-      let outcome = await oracle.inspect();
-      if (item.fault.isLasting && listRemainders(outcome).length > 0)
-        outcome = await endure(experiment, item, outcome);
+      const outcome = await ('action' in item
+        ? letPersonAct(experiment, item, log)
+        : injectFault(experiment, item));
       lab.interceptor.inject({});
-      log?.('the fault has ended');
+      log?.('the disturbance has ended');
       await recover(experiment, outcome);
     });
     if (loop !== undefined) oracle.report('unbounded', loop);
+    if (operation.needsNoRoot && !item.provocation && experiment.remedies.length > 0)
+      oracle.report('stuck', `root had to run: ${experiment.remedies.join('; ')}`);
     return { findings: oracle.findings, remedies: experiment.remedies };
   });
+}
+
+async function injectFault(experiment: Experiment, item: FaultCase): Promise<Outcome> {
+  const { lab, operation, oracle } = experiment;
+  const { fault } = item;
+  if (fault.kind === 'task-hangs' || fault.kind === 'throw') lab.maxRunMs = stallMs;
+  await operation.begin(lab);
+  if (!lab.interceptor.triggered.has(fault)) throw new Error('The point was not reached');
+  const outcome = await oracle.inspect();
+  if (fault.kind === 'task-hangs' && outcome.hasOpenRun) return freeCluster(experiment, outcome);
+  return fault.isLasting && listRemainders(outcome).length > 0 ? endure(experiment, item, outcome) : outcome;
+}
+
+/** A change of the original is no failure: it causes no warning, and its copies follow without a backoff. */
+async function letPersonAct(experiment: Experiment, item: PersonCase, log?: Log): Promise<Outcome> {
+  const { lab, operation, oracle } = experiment;
+  const person = new Person(item, { ...experiment, log });
+  lab.interceptor.observer = person;
+  await operation.begin(lab);
+  const target = await person.finish();
+  const isRoutine = isOriginal(target) && !item.provocation && !operation.keepsContent;
+  const { warnings } = await oracle.inspect();
+  await change(lab);
+  await lab.wait(reactionMs);
+  // This scan is the first that must have included other clusters.
+  if (!isRoutine) await lab.wait(hourMs);
+  oracle.unseen = undefined;
+  const outcome = await oracle.inspect();
+  const alarms = [...warnings, ...outcome.warnings];
+  if (isRoutine && alarms.length > 0) oracle.report('stuck', `a false alarm; ${describeProblems(alarms)}`);
+  if (isRoutine && !outcome.isServed)
+    oracle.report(
+      'stuck',
+      `two minutes after a scan: ${outcome.missing.join('; ')}; ${describeProblems(outcome.problems)}`,
+    );
+  return outcome;
+}
+
+/** Follows the warning about a run whose task has hung for an hour. Another template must then get its replica. */
+async function freeCluster({ lab, oracle }: Experiment, { warnings, problems }: Outcome): Promise<Outcome> {
+  const commands = warnings.flatMap((warning) => warning.commands);
+  if (commands.length === 0)
+    oracle.report('silent', `a task has hung for an hour; ${describeProblems(problems)}`);
+  for (const command of commands) await paste(lab, command);
+  await lab.simulator.control({ do: 'add-guest', guest: buildTemplate(bystander) });
+  await lab.settle();
+  await lab.wait(hourMs);
+  if (!(await oracle.hasBystanderReplica())) await lab.wait(reactionMs);
+  const outcome = await oracle.inspect();
+  await oracle.checkBystander(true, outcome);
+  // Waiting for two more days would only repeat the finding, at the cost of polling for hours.
+  if (outcome.hasOpenRun) throw new Unbounded(`the task still holds its run: ${outcome.missing.join('; ')}`);
+  return outcome;
+}
+
+/** Does what a command of a stalled run's warning does. */
+async function paste(lab: Lab, command: string): Promise<void> {
+  const [, id] = /^template-hub replicate cancel (\d+)/.exec(command) ?? [];
+  if (id === undefined) return;
+  await lab.query(
+    `mutation { result: cancelReplicationRun(input: { id: "${id}" }) { __typename } }`,
+    z.unknown(),
+  );
 }
 
 interface Experiment {
@@ -100,9 +218,10 @@ interface Experiment {
 /** Lets the fault last through the next run, which has another template to replicate. */
 async function endure(
   { lab, oracle }: Experiment,
-  { fault, provocation }: Case,
+  { fault, provocation }: FaultCase,
   previous: Outcome,
 ): Promise<Outcome> {
+  await probeRetries(lab);
   await lab.simulator.control({ do: 'add-guest', guest: buildTemplate(bystander) });
   await lab.wait(hourMs);
   const outcome = await oracle.inspect();
@@ -119,6 +238,16 @@ async function endure(
   if (!(await oracle.hasBystanderReplica())) await lab.wait(reactionMs);
   await oracle.checkBystander(!lab.interceptor.hasFailedScan, outcome);
   return outcome;
+}
+
+/** A skipped hour gives the server only one chance to retry. This gives it more, for as long as it takes them. */
+async function probeRetries(lab: Lab): Promise<void> {
+  const { attempts } = lab.interceptor;
+  const latest = lab.clock.now() + hourMs;
+  for (let seen = -1; attempts.length > seen && lab.clock.now() < latest;) {
+    seen = attempts.length;
+    await lab.wait(retryProbeMs);
+  }
 }
 
 /** Waits for two days. If only root can then remove what is left, runs the printed commands and waits again. */
@@ -179,14 +308,19 @@ async function catchLoop(work: () => Promise<void>): Promise<string | undefined>
   }
 }
 
+function getOperation(name: string): Operation {
+  const operation = operations[name];
+  if (!operation) throw new Error(`The sweep has no operation ${name}`);
+  return operation;
+}
+
 /** Calls `use` with a lab in which the operation is about to begin. */
 async function withLab<Result>(
   name: string,
   log: Log | undefined,
   use: (lab: Lab, operation: Operation) => Promise<Result>,
 ): Promise<Result> {
-  const operation = operations[name];
-  if (!operation) throw new Error(`The sweep has no operation ${name}`);
+  const operation = getOperation(name);
   const clock = new ManualClock();
   const logWithTime =
     log && ((line: string) => log(`${new Date(clock.now()).toISOString().slice(8, 19)} ${line}`));

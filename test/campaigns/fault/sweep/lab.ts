@@ -10,15 +10,11 @@ import { watchStore } from '../../../support/environment/watched-store.ts';
 import type { ManualClock } from '../../../support/manual-clock.ts';
 import { Installation } from '../support/installation.ts';
 import { hourMs, slowPolls } from '../year/server.ts';
-import { Interceptor, type Point } from './faults.ts';
+import { Interceptor } from './faults.ts';
 import { locations } from './world.ts';
 
 export type Log = (line: string) => void;
 
-/** A step that sends more writes than this is in a loop. */
-const maxWrites = 100;
-/** How long a run may take before it must say what it waits for. */
-const maxRunMs = 6 * hourMs;
 /** After a skip, a worker may sleep for another five seconds before it runs its timers. */
 const idleChecks = 4;
 const checkMs = 2000;
@@ -42,9 +38,11 @@ export class Lab {
   readonly clock: ManualClock;
   /** Called while the server works, soon after it has recorded a change of a template or step. */
   onChange: (() => Promise<void>) | undefined;
+  /** How long a run may take before it must say what it waits for. */
+  maxRunMs = 6 * hourMs;
   readonly #installation: Installation;
   #hasChanged = false;
-  #loop: Point | undefined;
+  #loop: string | undefined;
 
   constructor({ world, buildClustersFile, mirror, clock, log }: LabOptions) {
     const random = createRandom(1);
@@ -53,12 +51,11 @@ export class Lab {
     // Only the lab may advance the clock.
     const passive = { now: () => clock.now(), sleep: clock.sleep.bind(clock) };
     this.simulator = createSimulator({ world, clock: passive, random, download: mirror.fetch });
-    const onWrite = (count: number, point: Point) => {
-      if (count <= maxWrites) return;
-      this.#loop = point;
+    const onLoop = (description: string) => {
+      this.#loop = description;
       this.#installation.kill();
     };
-    this.interceptor = new Interceptor({ simulator: this.simulator, clock, onWrite, log });
+    this.interceptor = new Interceptor({ simulator: this.simulator, clock, onLoop, log });
     this.#installation = new Installation({
       proxmox: this.interceptor,
       clock,
@@ -67,7 +64,7 @@ export class Lab {
       download: mirror.download,
       // Every wait is long enough for a run, which scans, too.
       environment: { SCAN_INTERVAL: '0' },
-      wrapStore: withoutAnnouncements,
+      wrapStore: (store) => intercept(store, this.interceptor),
       // A long lease saves heartbeats.
       leaseMs: 280_000,
       buildClustersFile: () => buildClustersFile(mirror),
@@ -102,7 +99,7 @@ export class Lab {
 
   /** Lets time pass normally until the server has nothing to do, or has had `maxRunMs`. */
   async settle(): Promise<void> {
-    const latest = this.clock.now() + maxRunMs;
+    const latest = this.clock.now() + this.maxRunMs;
     this.interceptor.changedAt = this.clock.now();
     for (let idle = 0; idle < idleChecks && this.clock.now() < latest;) {
       await this.#installation.wait(Math.max(checkMs, this.#getPollMs()));
@@ -120,10 +117,7 @@ export class Lab {
   }
 
   #requireNoLoop(): void {
-    if (this.#loop)
-      throw new Unbounded(
-        `more than ${maxWrites} writes, the last in ${this.#loop.phase}: ${this.#loop.request}`,
-      );
+    if (this.#loop !== undefined) throw new Unbounded(this.#loop);
   }
 
   /** Lengthens the server's sleeps while nothing changes, so that hours of polling cost little. */
@@ -139,12 +133,18 @@ export class Lab {
   }
 }
 
-/** Halts the loop that announces problems to webhooks. It takes a quarter of the time, and `problems` does not need it. */
-function withoutAnnouncements(store: Store): Store {
+/**
+ * Shows the interceptor the result of each database operation. Also halts the loop that announces problems to
+ * webhooks: it takes a quarter of the time, and `problems` does not need it.
+ */
+function intercept(store: Store, interceptor: Interceptor): Store {
   return watchStore(store, {
-    run: (name, operation) =>
-      name === 'problemRecord.findMany' && new Error('Caller').stack?.includes('trackProblems')
-        ? new Promise(() => undefined)
-        : operation(),
+    run: async (name, operation) => {
+      if (name === 'problemRecord.findMany' && new Error('Caller').stack?.includes('trackProblems'))
+        await new Promise(() => undefined);
+      const result = await operation();
+      interceptor.afterQuery(name, result);
+      return result;
+    },
   });
 }

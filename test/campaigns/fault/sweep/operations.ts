@@ -11,23 +11,27 @@ import {
   buildCluster,
   buildTemplate,
   configureCluster,
+  findGuest,
+  listImages,
   original,
   token,
-  type GuestInput,
+  type Address,
+  type Images,
   type StorageKind,
 } from './world.ts';
 
 /** A guest that the API gives to users. */
-export interface Offer {
-  readonly clusterId: string;
-  readonly vmid: number;
-}
+export type Offer = Address;
 
 export interface Operation {
   readonly world: WorldInput;
   readonly buildClustersFile: (mirror: Mirror) => object;
   /** The kinds of steps whose requests are failed. `SCAN` is nearly the same everywhere, so few operations have it. */
   readonly steps: readonly string[];
+  /** Whether each read is failed with both a 403 and a 500, instead of one of them. */
+  readonly hasBothRefusals?: boolean;
+  /** Whether the server must remove all that a single fault leaves behind, without the help of root. */
+  readonly needsNoRoot?: boolean;
   /** The work that precedes the operation, without faults. */
   prepare?(lab: Lab): Promise<void>;
   /** Starts the operation and lets the server work on it. */
@@ -38,11 +42,15 @@ export interface Operation {
   /** The failures that users are shown outside `problems`. */
   listFailures?(lab: Lab): Promise<string[]>;
   /** What each offered guest must hold, by disk. */
-  readonly images: Readonly<Record<string, string | undefined>>;
+  readonly images: Images;
   /** Settings that each offered guest must have. */
   readonly settings?: Readonly<Record<string, string>>;
+  /** Whether finished guests stay as they are when the original changes. */
+  readonly keepsContent?: boolean;
   /** The node of each guest that must be offered in the end. */
   readonly nodes: readonly string[];
+  /** Replaces `nodes` once the original has moved to pve2. */
+  readonly nodesAfterMove?: readonly string[];
 }
 
 const vmidShape = z.object({ vmid: z.int().nullable() });
@@ -57,7 +65,7 @@ function toOffers(clusterId: string, guests: readonly (z.output<typeof vmidShape
 }
 
 /** Changes the cluster, and has the server scan it, so that lookups cannot be excused as not knowing. */
-async function change(lab: Lab, ...steps: ControlStepInput[]): Promise<void> {
+export async function change(lab: Lab, ...steps: ControlStepInput[]): Promise<void> {
   for (const step of [...steps, { do: 'broadcast' } as const]) await lab.simulator.control(step);
   await mutateCluster(lab, 'scanCluster');
 }
@@ -69,20 +77,21 @@ async function mutateCluster(lab: Lab, mutation: string): Promise<void> {
   );
 }
 
-function listImages({ disks = [] }: GuestInput): Operation['images'] {
-  return Object.fromEntries(disks.map(({ key, image }) => [key, image]));
-}
-
-function replicate(kind: StorageKind, type: 'qemu' | 'lxc' = 'qemu'): Operation {
-  const guest = buildTemplate(original, { type, storage: kind === 'shared' ? 'nas' : 'data' });
+function replicate(kind: StorageKind, options: { type?: 'lxc'; mebibytes?: number } = {}): Operation {
+  const guest = buildTemplate(original, { ...options, storage: kind === 'shared' ? 'nas' : 'data' });
   return {
     world: { clusters: [buildCluster('lab', kind, [guest])] },
     buildClustersFile: () => ({ clusters: [configureCluster('lab')] }),
     steps: ['REPLICA'],
     begin: (lab) => lab.start(),
-    listOffers: (lab) => findNearest(lab, { clusterId: 'lab', vmid: original.vmid }, 'pve2'),
+    listOffers: (lab) => {
+      const address = { clusterId: 'lab', vmid: original.vmid };
+      const hasMoved = findGuest(lab.simulator.state(), address)?.node === 'pve2';
+      return findNearest(lab, address, hasMoved ? 'pve1' : 'pve2');
+    },
     images: listImages(guest),
     nodes: ['pve2'],
+    nodesAfterMove: ['pve1'],
   };
 }
 
@@ -160,12 +169,14 @@ function deployClass(): Operation {
     },
     begin: deploy,
     repeat: deploy,
+    keepsContent: true,
     listFailures: async (lab) => (await readClass(lab)).failures.map(({ message }) => message),
     listOffers: async (lab) => {
       const { baseTemplates, students } = await readClass(lab);
       return toOffers('lab', [...baseTemplates, ...students.filter(({ state }) => state === 'PRESENT')]);
     },
     nodes: ['pve2', 'pve2'],
+    nodesAfterMove: undefined,
   };
 }
 
@@ -211,16 +222,22 @@ function transfer(): Operation {
       return copy ? findNearest(lab, copy, 'edge1') : [];
     },
     nodes: ['edge1'],
+    nodesAfterMove: undefined,
     steps: ['SCAN', 'TRANSFER'],
   };
 }
 
 export const operations: Readonly<Record<string, Operation>> = {
-  'replica-lvmthin': replicate('lvmthin'),
+  // The disks are so large that a migration which fails midway leaves a partial volume.
+  'replica-lvmthin': {
+    ...replicate('lvmthin', { mebibytes: 512 }),
+    hasBothRefusals: true,
+    needsNoRoot: true,
+  },
   'replica-zfs': replicate('zfs'),
   'replica-directory': replicate('directory'),
   'replica-shared': replicate('shared'),
-  container: replicate('lvmthin', 'lxc'),
+  container: replicate('lvmthin', { type: 'lxc' }),
   update: update(),
   replacement: replace(),
   class: deployClass(),

@@ -2,9 +2,21 @@
 import { z } from 'zod';
 import type { SimulatorState } from '../../../../src/simulator/state.ts';
 import { findOrphanedVolumes } from '../support/audit.ts';
+import type { Request } from './faults.ts';
 import type { Lab } from './lab.ts';
-import { findNearest, type Offer, type Operation } from './operations.ts';
-import { bystander, describeGuest, listDisks, listGuests, original, type Guest } from './world.ts';
+import { findNearest, type Operation } from './operations.ts';
+import {
+  bystander,
+  describeGuest,
+  findGuest,
+  isSame,
+  isOriginal,
+  listDisks,
+  listGuests,
+  type Address,
+  type Guest,
+  type Images,
+} from './world.ts';
 
 export const counters = ['unbounded', 'blocking', 'silent', 'stuck', 'wrong'] as const;
 export type Counter = (typeof counters)[number];
@@ -26,6 +38,9 @@ const runsSchema = z.object({
   ),
 });
 
+/** The warnings about copies whose original no longer exists. */
+const orphanCodes: ReadonlySet<string> = new Set(['ORIGINAL_MISSING']);
+
 type Problem = z.output<typeof problemSchema>;
 
 /** A guest, volume or file that the operation has left and that nobody is offered. */
@@ -44,21 +59,61 @@ export interface Outcome {
   /** The parts of the operation that are not done. */
   readonly missing: readonly string[];
   readonly leftovers: readonly Leftover[];
+  /** The warnings and errors, without those that a person's action justifies. A note alerts nobody. */
+  readonly warnings: readonly Problem[];
   readonly problems: readonly Problem[];
+  /** Whether every node is offered what the original now holds. */
+  readonly isServed: boolean;
+  readonly hasOpenRun: boolean;
+}
+
+/** What a person's action changes about the result that users expect. */
+export interface Consequence extends Partial<Pick<Operation, 'images' | 'settings' | 'nodes'>> {
+  readonly isOriginalGone?: boolean;
+  /** The node to which the original has moved. An intact replica may stay there, since only people remove such replicas. */
+  readonly spareNode?: string;
 }
 
 export class Oracle {
   /** The first reason for each counter. */
   readonly findings: Partial<Record<Counter, string>> = {};
+  /** Where a person has acted since the last scan. The server cannot know what is there now. */
+  unseen: Address | undefined;
   readonly #lab: Lab;
   readonly #operation: Operation;
   readonly #before: SimulatorState;
+  /** The guests that the server must leave alone, as their owners last left them. */
+  #strangers: readonly (Guest & { fingerprint: string })[] = [];
+  #consequence: Consequence = {};
 
   /** Create the oracle just before the operation begins. */
   constructor(lab: Lab, operation: Operation) {
     this.#lab = lab;
     this.#operation = operation;
     this.#before = lab.simulator.state();
+    for (const guest of listGuests(this.#before))
+      if (guest.name.startsWith('machine-') || isOriginal(guest)) this.recordStranger(guest);
+  }
+
+  /** Records that whatever now has an address, if anything, is someone else's. */
+  recordStranger(address: Address): void {
+    const state = this.#lab.simulator.state();
+    const guest = findGuest(state, address);
+    const others = this.#strangers.filter((other) => !isSame(other, address));
+    this.#strangers = guest ? [...others, { ...guest, fingerprint: fingerprint(state, guest) }] : others;
+  }
+
+  expect(consequence: Consequence): void {
+    this.#consequence = consequence;
+  }
+
+  /** Checks that a request does not write to someone else's guest. Only the original may be cloned, as a template. */
+  checkRequest({ cluster = '', method, path }: Request): void {
+    const vmid = Number(/\/(?:qemu|lxc)\/(\d+)/.exec(path)?.[1]);
+    const guest = this.#strangers.find((stranger) => isSame(stranger, { clusterId: cluster, vmid }));
+    if (!guest || method === 'GET' || (path.endsWith('/clone') && isOriginal(guest) && guest.template))
+      return;
+    this.report('wrong', `${method} ${path} was sent to ${describeGuest(guest)}`);
   }
 
   report(counter: Counter, reason: string): void {
@@ -70,11 +125,34 @@ export class Oracle {
     const offers = await this.#operation.listOffers(this.#lab);
     const state = this.#lab.simulator.state();
     return offers.flatMap((offer) => {
+      if (this.unseen && isSame(offer, this.unseen)) return [];
       const guest = findGuest(state, offer);
-      const defect = guest ? findDefect(state, guest, this.#operation) : 'does not exist';
+      const defect = guest ? this.#findDefect(state, guest) : 'does not exist';
       if (defect !== undefined) this.report('wrong', `${offer.vmid} is offered, but ${defect}`);
       return guest ?? [];
     });
+  }
+
+  /** A guest may be offered as the original was before a person acted, or as it is now. */
+  #findDefect(state: SimulatorState, guest: Guest): string | undefined {
+    return findDefect(state, guest, this.#operation) && this.#findOutdated(state, guest);
+  }
+
+  #findOutdated(state: SimulatorState, guest: Guest): string | undefined {
+    return findDefect(state, guest, { ...this.#operation, ...this.#consequence });
+  }
+
+  /** Checks that none of our guests has a disk that the original never had as a template. */
+  #checkDisks(state: SimulatorState): void {
+    const known = new Set([
+      ...this.#before.clusters.flatMap(({ volumes }) => volumes.map(({ image }) => image)),
+      ...Object.values(this.#operation.images),
+      ...Object.values(this.#consequence.images ?? {}),
+    ]);
+    for (const guest of listGuests(state).filter((item) => !this.#isSomeoneElses(item)))
+      for (const { key, volume: { image } = {} } of listDisks(state, guest))
+        if (image !== undefined && !known.has(image) && !image.startsWith(bystander.name))
+          this.report('wrong', `${key} of ${describeGuest(guest)} holds ${image}`);
   }
 
   /** Checks that each run has ended or says what it waits for. Returns the runs that have not ended. */
@@ -99,18 +177,32 @@ export class Oracle {
       z.array(problemSchema),
     );
     const state = this.#lab.simulator.state();
-    for (const guest of listGuests(this.#before).filter(isSomeoneElses)) {
+    for (const guest of this.#strangers) {
       const now = findGuest(state, guest);
-      if (!now || fingerprint(state, now) !== fingerprint(this.#before, guest))
+      if (!now || fingerprint(state, now) !== guest.fingerprint)
         this.report('wrong', `${describeGuest(guest)} was changed or deleted`);
     }
-    const nodes = offered.filter((guest) => !isSomeoneElses(guest)).map(({ node }) => node);
-    const isComplete = nodes.join() === this.#operation.nodes.join();
-    const unused = listGuests(state).filter((guest) => !offered.some((other) => isSame(guest, other)));
-    const replaced = unused.filter((guest) => !isSomeoneElses(guest) && this.#existedBefore(guest));
+    if (openRuns.length === 0) this.#checkDisks(state);
+    const warnings = problems.filter(({ severity }) => severity !== 'INFO');
+    const orphanWarnings = warnings.filter(
+      ({ code }) => this.#consequence.isOriginalGone && orphanCodes.has(code),
+    );
+    const isOrphan = ({ template, vmid }: Guest) =>
+      template && orphanWarnings.some(({ message }) => message.includes(String(vmid)));
+    const isSpare = (guest: Guest) =>
+      guest.template && guest.node === this.#consequence.spareNode && !this.#findDefect(state, guest);
+    const unused = listGuests(state).filter(
+      (guest) =>
+        !offered.some((other) => isSame(guest, other)) &&
+        !this.#isSomeoneElses(guest) &&
+        !isOrphan(guest) &&
+        !isSpare(guest),
+    );
+    const replaced = unused.filter((guest) => this.#existedBefore(guest));
+    const unserved = this.#listUnserved(state, offered);
     return {
       missing: [
-        ...(isComplete ? [] : [`offered on [${nodes.join()}] instead of [${this.#operation.nodes.join()}]`]),
+        ...unserved,
         ...offered
           .filter(({ template, running }) => !template && !running)
           .map((guest) => `${describeGuest(guest)} is not running`),
@@ -118,8 +210,25 @@ export class Oracle {
         ...openRuns,
       ],
       leftovers: [...this.#listLeftGuests(state, unused), ...this.#listLeftVolumes(state)],
+      warnings: warnings.filter((problem) => !orphanWarnings.includes(problem)),
       problems,
+      isServed: unserved.length === 0,
+      hasOpenRun: openRuns.length > 0,
     };
+  }
+
+  /** Without an original, nothing has to be offered. */
+  #listUnserved(state: SimulatorState, offered: readonly Guest[]): string[] {
+    const { isOriginalGone, nodes: expected = this.#operation.nodes } = this.#consequence;
+    if (isOriginalGone) return [];
+    const own = offered.filter((guest) => !this.#isSomeoneElses(guest));
+    const nodes = own.map(({ node }) => node);
+    if (nodes.join() !== expected.join())
+      return [`offered on [${nodes.join()}] instead of [${expected.join()}]`];
+    if (this.#operation.keepsContent) return [];
+    return own
+      .filter((guest) => this.#findOutdated(state, guest))
+      .map((guest) => `${describeGuest(guest)} is outdated`);
   }
 
   /** Checks the leftovers that already existed at the `previous` inspection, because only a later scan can find some. */
@@ -134,9 +243,12 @@ export class Oracle {
   }
 
   /** A fault that has no consequence needs no problem. */
-  async checkExplained({ missing, leftovers, problems }: Outcome, causes: readonly RegExp[]): Promise<void> {
+  async checkExplained(
+    { missing, leftovers, warnings, problems }: Outcome,
+    causes: readonly RegExp[],
+  ): Promise<void> {
     const failures = (await this.#operation.listFailures?.(this.#lab)) ?? [];
-    const messages = [...problems.map(({ message }) => message), ...failures];
+    const messages = [...warnings.map(({ message }) => message), ...failures];
     const [consequence] = [...missing, ...leftovers.map(({ description }) => description)];
     if (consequence !== undefined && !messages.some((message) => causes.some((cause) => cause.test(message))))
       this.report('silent', `${consequence}; ${describeProblems(problems)}`);
@@ -156,6 +268,10 @@ export class Oracle {
         'blocking',
         ['another template got no replica', ...openRuns, describeProblems(problems)].join('; '),
       );
+  }
+
+  #isSomeoneElses(guest: Guest): boolean {
+    return this.#strangers.some((stranger) => isSame(stranger, guest));
   }
 
   #existedBefore(guest: Guest): boolean {
@@ -190,22 +306,22 @@ export class Oracle {
 }
 
 /** Lists what keeps a case from having converged. */
-export function listRemainders({ missing, leftovers, problems }: Outcome): string[] {
+export function listRemainders({ missing, leftovers, warnings }: Outcome): string[] {
   return [
     ...missing,
     ...leftovers.map(({ description }) => `${description} is left`),
-    ...(problems.some(({ severity }) => severity !== 'INFO') ? [describeProblems(problems)] : []),
+    ...(warnings.length > 0 ? [describeProblems(warnings)] : []),
   ];
 }
 
-function describeProblems(problems: readonly Problem[]): string {
+export function describeProblems(problems: readonly Problem[]): string {
   return `problems: ${problems.map(({ code, message, commands }) => `${code} "${message}" [${commands.join('; ')}]`).join(', ') || 'none'}`;
 }
 
 function findDefect(
   state: SimulatorState,
   guest: Guest,
-  { images, settings = {} }: Operation,
+  { images, settings = {} }: { images: Images; settings?: Operation['settings'] },
 ): string | undefined {
   const disks = listDisks(state, guest);
   for (const [key, image] of Object.entries(images)) {
@@ -218,20 +334,8 @@ function findDefect(
   return key === undefined ? undefined : `it has the former ${key}`;
 }
 
-function isSomeoneElses({ name, vmid, clusterId }: Guest): boolean {
-  return name.startsWith('machine-') || (clusterId === 'lab' && vmid === original.vmid);
-}
-
 /** Omits the lock, which counts as a leftover. */
 function fingerprint(state: SimulatorState, guest: Guest): string {
   const options = Object.entries(guest.config).filter(([key]) => key !== 'lock');
   return JSON.stringify([guest.node, guest.running, options.map(String).toSorted(), listDisks(state, guest)]);
-}
-
-function isSame(left: Offer, right: Offer): boolean {
-  return left.clusterId === right.clusterId && left.vmid === right.vmid;
-}
-
-function findGuest(state: SimulatorState, offer: Offer): Guest | undefined {
-  return listGuests(state).find((guest) => isSame(guest, offer));
 }

@@ -11,6 +11,14 @@ export interface Guest extends GuestState {
   readonly clusterId: string;
 }
 
+export interface Address {
+  readonly clusterId: string;
+  readonly vmid: number;
+}
+
+/** The content of a guest, by disk. */
+export type Images = Readonly<Record<string, string | undefined>>;
+
 export const storages = {
   lvmthin: { type: 'lvmthin', options: { vgname: 'pve', thinpool: 'data' } },
   zfs: { type: 'zfspool', options: { pool: 'rpool/data', sparse: '1' } },
@@ -42,13 +50,14 @@ export function buildTemplate(
     type = 'qemu',
     image = name,
     storage = 'data',
-  }: { type?: 'qemu' | 'lxc'; image?: string; storage?: string } = {},
+    mebibytes = 64,
+  }: { type?: 'qemu' | 'lxc'; image?: string; storage?: string; mebibytes?: number } = {},
 ): GuestInput {
   const keys = type === 'lxc' ? ['rootfs', 'mp0'] : ['scsi0', 'scsi1'];
   const disks = keys.map((key) => ({
     key,
     storage,
-    size: 64 * mebibyte,
+    size: mebibytes * mebibyte,
     data: 16 * mebibyte,
     image: `${image}/${key}`,
     ...(key === 'mp0' && { options: 'mp=/srv' }),
@@ -92,6 +101,23 @@ export function configureCluster(id: string, excluded: readonly string[] = []): 
     skip_duplicate_check: true,
     replication: { templates: { exclude: { names: excluded } } },
   };
+}
+
+export function isSame(left: Address, right: Address): boolean {
+  return left.clusterId === right.clusterId && left.vmid === right.vmid;
+}
+
+export function isOriginal(address: Address): boolean {
+  return isSame(address, { clusterId: 'lab', vmid: original.vmid });
+}
+
+export function findGuest(state: SimulatorState, address: Address): Guest | undefined {
+  return listGuests(state).find((guest) => isSame(guest, address));
+}
+
+/** Returns what each of a guest's disks holds. */
+export function listImages({ disks = [] }: GuestInput): Images {
+  return Object.fromEntries(disks.map(({ key, image }) => [key, image]));
 }
 
 export function listGuests({ clusters }: SimulatorState): Guest[] {
