@@ -190,6 +190,6 @@ function buildSuccessor({ state, guest }: Scene): GuestInput {
   const [storage] = listDisks(state, guest)[0]?.volume?.volid.split(':') ?? [];
   const template = buildTemplate(guest, { type, storage, image: 'successor' });
   const identity =
-    type === 'lxc' ? {} : { ...otherIdentity, smbios1: 'uuid=22222222-2222-4222-8222-222222222222' };
+    type === 'lxc' ? { net0: 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:22:22:22' } : { ...otherIdentity, smbios1: 'uuid=22222222-2222-4222-8222-222222222222' };
   return { ...template, node, config: { ...template.config, ...identity } };
 }
