@@ -7,6 +7,7 @@ import { toTemplateDetails } from '../inventory/scan/guests.ts';
 import {
   omittedScriptNote,
   mapBridges,
+  readBaselineNote,
   readSettings,
   withoutAppendedDrives,
   writeBaselineNote,
@@ -273,12 +274,24 @@ export async function verifyClone(context: StepContext, step: StepRow, clone: Gu
   const { prepared, bootOrder } = readCloneState(step);
   // Either is stored only after this check, and means that the step may have changed the clone itself.
   if (prepared || bootOrder !== undefined) return;
-  await readSource(context, step);
+  const source = await readSource(context, step);
+  if (hasOutdatedBaseline(step, clone.config, source.config))
+    throw outdatedPlan(step, 'SOURCE_CHANGED', `Template ${source.address.vmid} was edited`);
   // People may edit an original, but not a copy or a base template. Such an edit may have been undone since the clone.
   const isEditable = !clonesCopy(step) && step.kind !== 'CLASS_STUDENT';
   if (isEditable || hasExpectedContent(step, clone)) return;
   const message = `Guest ${getClonedVmid(step)} was changed while it was being cloned, so clone ${clone.address.vmid} is discarded.`;
   throw new StepFailure('roll-back', { code: 'SOURCE_CHANGED', message });
+}
+
+/**
+ * Returns whether a clone has inherited an edit that was made after its notes were written. A scan would take that
+ * edit for a change to the copy.
+ */
+function hasOutdatedBaseline(step: StepRow, clone: GuestConfig, source: GuestConfig): boolean {
+  const noted = readBaselineNote(clone.description ?? '');
+  const toBaseline = (config: GuestConfig) => readBaselineNote(noteBaseline(step, config, clone.description));
+  return noted !== undefined && toBaseline(clone) !== noted && toBaseline(clone) === toBaseline(source);
 }
 
 /**

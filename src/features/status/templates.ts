@@ -44,7 +44,13 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
   const evaluation = await readEvaluation({ store, clock });
   const { clusters } = evaluation;
   const rows = await prisma.template.findMany({
-    where: { clusterId: { in: clusterIds }, state: { not: 'MISSING' }, integrity: { not: 'VERIFIED' } },
+    where: {
+      clusterId: { in: clusterIds },
+      state: { not: 'MISSING' },
+      integrity: { not: 'VERIFIED' },
+      // No run can update a replica whose original is gone. `readLostOriginals` reports it.
+      NOT: { state: 'ORPHANED', integrity: 'DRIFTED', isReplica: true },
+    },
     select: {
       ...guestColumns,
       ...lineageColumns,

@@ -69,10 +69,13 @@ export async function clonePhase(
 
 /**
  * Records the fingerprint of an unmarked guest after a successful clone task. This proves ownership even if
- * Proxmox dropped the description, so the guest can still be rolled back.
+ * Proxmox dropped the description, so the guest can still be rolled back. The guest must have the requested name,
+ * because someone may have replaced the clone since its task ended.
  */
 async function acknowledge(context: StepContext, step: StepRow, inspection: PresentGuest): Promise<StepRow> {
   if (inspection.marker !== undefined || inspection.config.lock !== undefined) return step;
+  const requestedNames = [step.name, toIncompleteName(step.name, step.remoteVmid ?? requireVmid(step))];
+  if (!requestedNames.includes(inspection.config.name ?? '')) return step;
   return context.journal.writeStep(step, { parameters: withFingerprint(step, inspection) });
 }
 
