@@ -146,6 +146,15 @@ describe('the simulator', () => {
     expect(response.exit).toBe('VM is locked (clone)');
   });
 
+  test('can make a task hang until it is stopped', async () => {
+    await lab.fault({ kind: 'task-hangs', type: 'qmclone', afterMs: 1500 });
+    const upid = await cloneOverHttps();
+    await lab.control({ do: 'pause', ms: 48 * 3_600_000 });
+    expect(lab.guest(101)).toMatchObject({ lock: 'clone' });
+    await lab.send('DELETE', `/api2/json/nodes/pve1/tasks/${encodeURIComponent(upid)}`);
+    expect((await lab.finish(upid)).exit).toMatch(/^clone failed/);
+  });
+
   test('can make a task fail with a configured message', async () => {
     await lab.fault({ kind: 'task-fails', type: 'qmclone', message: 'the sky fell', times: 1 });
     expect((await lab.finish(await cloneOverHttps())).exit).toBe('the sky fell');

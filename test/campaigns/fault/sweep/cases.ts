@@ -48,6 +48,9 @@ const reactionMs = 90_000;
 /** Users are promised a warning after an hour without progress. */
 const stallMs = hourMs + 5 * 60_000;
 
+/** How long a cancelled run may take to roll back. */
+const cancellationMs = 15 * 60_000;
+
 /** Shorter than the first backoff, so that a server which backs off has nothing to do. */
 const retryProbeMs = 3 * 60_000;
 
@@ -152,7 +155,7 @@ async function injectFault(experiment: Experiment, item: FaultCase): Promise<Out
   await operation.begin(lab);
   if (!lab.interceptor.triggered.has(fault)) throw new Error('The point was not reached');
   const outcome = await oracle.inspect();
-  if (fault.kind === 'task-hangs' && outcome.hasOpenRun) return freeCluster(experiment, outcome);
+  if (fault.kind === 'task-hangs') return endHang(experiment, outcome);
   return fault.isLasting && listRemainders(outcome).length > 0 ? endure(experiment, item, outcome) : outcome;
 }
 
@@ -181,6 +184,15 @@ async function letPersonAct(experiment: Experiment, item: PersonCase, log?: Log)
   return outcome;
 }
 
+/** The hang ends only once the cluster is free. If a run has given up on the task by itself, it must have warned. */
+async function endHang(experiment: Experiment, initial: Outcome): Promise<Outcome> {
+  const { lab, oracle } = experiment;
+  if (!initial.hasOpenRun) await oracle.checkExplained(initial, [/./]);
+  const outcome = initial.hasOpenRun ? await freeCluster(experiment, initial) : initial;
+  lab.interceptor.stopHungTask();
+  return outcome;
+}
+
 /** Follows the warning about a run whose task has hung for an hour. Another template must then get its replica. */
 async function freeCluster({ lab, oracle }: Experiment, { warnings, problems }: Outcome): Promise<Outcome> {
   const commands = warnings.flatMap((warning) => warning.commands);
@@ -188,13 +200,13 @@ async function freeCluster({ lab, oracle }: Experiment, { warnings, problems }: 
     oracle.report('silent', `a task has hung for an hour; ${describeProblems(problems)}`);
   for (const command of commands) await paste(lab, command);
   await lab.simulator.control({ do: 'add-guest', guest: buildTemplate(bystander) });
+  lab.maxRunMs = cancellationMs;
   await lab.settle();
   await lab.wait(hourMs);
   if (!(await oracle.hasBystanderReplica())) await lab.wait(reactionMs);
   const outcome = await oracle.inspect();
   await oracle.checkBystander(true, outcome);
-  // Waiting for two more days would only repeat the finding, at the cost of polling for hours.
-  if (outcome.hasOpenRun) throw new Unbounded(`the task still holds its run: ${outcome.missing.join('; ')}`);
+  lab.maxRunMs = stallMs;
   return outcome;
 }
 

@@ -7,7 +7,7 @@ import type { FaultInput } from '../../../../src/simulator/faults.ts';
 import type { Simulator } from '../../../../src/simulator/simulator.ts';
 import type { RequestHandler } from '../../../proxmox/support/simulator-transport.ts';
 import { hourMs } from '../year/server.ts';
-import { bystander, original } from './world.ts';
+import { bystander, original, token } from './world.ts';
 
 export type Request = Parameters<RequestHandler['handle']>[0];
 type Response = Awaited<ReturnType<RequestHandler['handle']>>;
@@ -151,6 +151,8 @@ export class Interceptor implements RequestHandler {
   readonly #sparedVmids = new Set([bystander.vmid]);
   readonly #writes = new Map<number | undefined, number>();
   #points: Map<string, Point> | undefined;
+  /** The request that stops the hung task. */
+  #hungTask: Request | undefined;
   #fault: Fault | undefined;
   #provocation: Fault | undefined;
 
@@ -200,6 +202,12 @@ export class Interceptor implements RequestHandler {
     this.triggered.add(fault);
     this.#options.log?.('  FAULT throw');
     throw new TypeError(unknownError);
+  }
+
+  /** Stops the task that a fault has made hang, unless the server has done so. */
+  stopHungTask(): void {
+    // The response takes simulated time, which only the lab lets pass.
+    if (this.#hungTask) void this.#options.simulator.handle(this.#hungTask);
   }
 
   /** Returns a map that receives the points which are passed from now on. */
@@ -287,10 +295,20 @@ export class Interceptor implements RequestHandler {
         : { kind: 'task-fails', type, message: unknownError, when: failureTimes[kind], afterMs };
     const { fault: id } = await simulator.control({ do: 'fault-on', cluster, fault: failure });
     try {
-      return await simulator.handle(request);
+      const response = await simulator.handle(request);
+      if (kind === 'task-hangs') this.#hungTask = this.#buildStop(request, type);
+      return response;
     } finally {
       await simulator.control({ do: 'fault-off', cluster, id });
     }
+  }
+
+  #buildStop({ cluster }: Request, type: string): Request | undefined {
+    const { tasks = [] } = this.#options.simulator.state().clusters.find(({ id }) => id === cluster) ?? {};
+    const task = tasks.find((item) => item.type === type && item.status === 'running');
+    if (!task) return undefined;
+    const path = `/api2/json/nodes/${task.node}/tasks/${encodeURIComponent(task.upid)}`;
+    return { cluster, method: 'DELETE', path, headers: { authorization: `PVEAPIToken=${token}` } };
   }
 
   async #pass(request: Request, point: Point): Promise<Response> {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { executeCase, listCases, nameCase } from './cases.ts';
+import { executeCase, listCases, nameCase, type Case } from './cases.ts';
 
 const cases = await listCases('update');
 
@@ -9,6 +9,27 @@ describe('the sweep of an update in place', () => {
   });
 
   test.each(cases.map((item) => [nameCase(item), item] as const))('survives %s', async (_name, item) => {
+    expect(await executeCase(item)).toEqual({ findings: {}, remedies: [] });
+  });
+});
+
+describe('the sweep of a replica', () => {
+  // Naming the cases saves the recording, which costs more than they do.
+  const operation = 'replica-zfs';
+  const migration = {
+    phase: 'REPLICA.MIGRATING',
+    request: 'POST /nodes/pve1/qemu/{vmid}/migrate',
+    task: { type: 'qmigrate', ms: 1500 },
+  };
+  const samples: Case[] = [
+    { operation, phase: 'REPLICA.PLANNED', action: 'source-becomes-vm' },
+    { operation, phase: 'REPLICA.CLONING', action: 'source-becomes-template' },
+    { operation, phase: 'REPLICA.CLONING', action: 'edit-source' },
+    { operation, phase: 'REPLICA.CLONING', action: 'replace-ours' },
+    { operation, fault: { point: migration, kind: 'task-hangs', isLasting: false } },
+  ];
+
+  test.each(samples.map((item) => [nameCase(item), item] as const))('survives %s', async (_name, item) => {
     expect(await executeCase(item)).toEqual({ findings: {}, remedies: [] });
   });
 });
