@@ -48,8 +48,8 @@ const reactionMs = 90_000;
 /** Users are promised a warning after an hour without progress. */
 const stallMs = hourMs + 5 * 60_000;
 
-/** How long a cancelled run may take to roll back. */
-const cancellationMs = 15 * 60_000;
+/** A cancelled run gives up on its rollback after 15 minutes without progress. */
+const cancellationMs = 20 * 60_000;
 
 /** Shorter than the first backoff, so that a server which backs off has nothing to do. */
 const retryProbeMs = 3 * 60_000;
