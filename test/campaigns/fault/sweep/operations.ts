@@ -132,19 +132,19 @@ function replace(): Operation {
 }
 
 /** For the operations in which only the bystander is replicated. */
-const labEntry = configureCluster('lab', [original.name]);
+const labEntry = configureCluster('lab', [original.name, 'machine-*']);
 
 function deployClass(): Operation {
   const classShape = z.object({
     id: z.string(),
     failures: z.array(z.object({ message: z.string() })),
     state: z.string(),
-    baseTemplates: z.array(vmidShape),
+    baseTemplates: z.array(vmidShape.extend({ state: z.string() })),
     students: z.array(vmidShape.extend({ state: z.string() })),
   });
   const readClass = async (lab: Lab) => {
     const query =
-      '{ result: classes { nodes { id state failures { message } baseTemplates { vmid } students { vmid state } } } }';
+      '{ result: classes { nodes { id state failures { message } baseTemplates { vmid state } students { vmid state } } } }';
     return (await lab.query(query, z.object({ nodes: z.tuple([classShape]) }))).nodes[0];
   };
   const deploy = async (lab: Lab) => {
@@ -173,7 +173,10 @@ function deployClass(): Operation {
     listFailures: async (lab) => (await readClass(lab)).failures.map(({ message }) => message),
     listOffers: async (lab) => {
       const { baseTemplates, students } = await readClass(lab);
-      return toOffers('lab', [...baseTemplates, ...students.filter(({ state }) => state === 'PRESENT')]);
+      return toOffers(
+        'lab',
+        [...baseTemplates, ...students].filter(({ state }) => state === 'PRESENT'),
+      );
     },
     nodes: ['pve2', 'pve2'],
     nodesAfterMove: undefined,

@@ -38,8 +38,8 @@ const runsSchema = z.object({
   ),
 });
 
-/** The warnings about copies whose original no longer exists. */
-const orphanCodes: ReadonlySet<string> = new Set(['ORIGINAL_MISSING']);
+/** The warnings about copies whose original no longer exists, and about a class that could not be made from it. */
+const orphanCodes: ReadonlySet<string> = new Set(['ORIGINAL_MISSING', 'CLASS_DEGRADED']);
 
 type Problem = z.output<typeof problemSchema>;
 

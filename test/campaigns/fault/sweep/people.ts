@@ -73,6 +73,8 @@ export class Person implements Observer {
   readonly #intervention: Intervention;
   readonly #surroundings: Surroundings;
   #step: Step | undefined;
+  /** The source of a student, which its step does not name while it is only planned. */
+  #baseVmid: number | null = null;
   #isDue = false;
   #acted: Promise<Address> | undefined;
 
@@ -83,6 +85,7 @@ export class Person implements Observer {
 
   onPhase(step: Step): void {
     const { phase, action } = this.#intervention;
+    if (step.kind === 'CLASS_BASE') this.#baseVmid = step.vmid;
     if (this.#step || namePhase(step) !== phase) return;
     this.#step = step;
     // The cases of PLANNED change the source before the step checks it. Those of CLONING do so after the check.
@@ -107,7 +110,8 @@ export class Person implements Observer {
     if (!this.#step || !this.#isDue || this.#acted) return;
     const { lab, operation, oracle, log } = this.#surroundings;
     const { action } = this.#intervention;
-    const { clusterId, sourceVmid } = this.#step;
+    const { kind, clusterId } = this.#step;
+    const sourceVmid = (kind === 'CLASS_STUDENT' ? this.#baseVmid : null) ?? this.#step.sourceVmid;
     const state = lab.simulator.state();
     const addresses =
       action === 'replace-ours' ? listOwnAddresses(this.#step) : [{ clusterId, vmid: sourceVmid }];
@@ -121,6 +125,7 @@ export class Person implements Observer {
     const isReplaced = steps.some((step) => step.do === 'add-guest');
     if (isOriginal(guest) || isReplaced) oracle.recordStranger(guest);
     if (isOriginal(guest)) oracle.expect(consequence);
+    else if (action === 'move-source') oracle.expect({ nodes: operation.nodes.with(0, getOtherNode(guest)) });
     oracle.unseen = guest;
   }
 }
@@ -155,7 +160,7 @@ function planAction(action: Action, scene: Scene): { steps: ControlStepInput[]; 
     { do: 'add-guest', cluster: guest.clusterId, guest: other },
   ];
   const successor = buildSuccessor(scene);
-  const otherNode = guest.node === 'pve1' ? 'pve2' : 'pve1';
+  const otherNode = getOtherNode(guest);
   switch (action) {
     case 'delete-source':
       return { steps: [removal], consequence: { isOriginalGone: true } };
@@ -178,18 +183,27 @@ function planAction(action: Action, scene: Scene): { steps: ControlStepInput[]; 
       };
     default:
       return {
-        steps: replaceWith({ ...successor, name: `machine-${guest.vmid}`, template: false }),
+        steps: replaceWith({ ...successor, template: false }),
         consequence: {},
       };
   }
 }
 
-/** Builds a template that resembles a guest in everything but its identity and what its disks hold. */
+function getOtherNode({ node }: Guest): string {
+  return node === 'pve1' ? 'pve2' : 'pve1';
+}
+
+/** Builds a template like a guest, with another identity and content. Only that of the original keeps the name. */
 function buildSuccessor({ state, guest }: Scene): GuestInput {
-  const { type, node } = guest;
+  const { vmid, type, node } = guest;
   const [storage] = listDisks(state, guest)[0]?.volume?.volid.split(':') ?? [];
-  const template = buildTemplate(guest, { type, storage, image: 'successor' });
+  const template = buildTemplate(
+    { vmid, name: isOriginal(guest) ? guest.name : `machine-${vmid}` },
+    { type, storage, image: 'successor' },
+  );
   const identity =
-    type === 'lxc' ? { net0: 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:22:22:22' } : { ...otherIdentity, smbios1: 'uuid=22222222-2222-4222-8222-222222222222' };
+    type === 'lxc'
+      ? { net0: 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:22:22:22' }
+      : { ...otherIdentity, smbios1: 'uuid=22222222-2222-4222-8222-222222222222' };
   return { ...template, node, config: { ...template.config, ...identity } };
 }
