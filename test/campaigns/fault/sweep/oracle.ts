@@ -72,6 +72,8 @@ export interface Consequence extends Partial<Pick<Operation, 'images' | 'setting
   readonly isOriginalGone?: boolean;
   /** The node to which the original has moved. An intact replica may stay there, since only people remove such replicas. */
   readonly spareNode?: string;
+  /** Set if someone has changed a class's base template. `nodes` then lists only those of the students. */
+  readonly isBaseOptional?: boolean;
 }
 
 export class Oracle {
@@ -219,9 +221,11 @@ export class Oracle {
 
   /** Without an original, nothing has to be offered. */
   #listUnserved(state: SimulatorState, offered: readonly Guest[]): string[] {
-    const { isOriginalGone, nodes: expected = this.#operation.nodes } = this.#consequence;
+    const { isOriginalGone, isBaseOptional, nodes: expected = this.#operation.nodes } = this.#consequence;
     if (isOriginalGone) return [];
-    const own = offered.filter((guest) => !this.#isSomeoneElses(guest));
+    const own = offered.filter(
+      (guest) => !this.#isSomeoneElses(guest) && !(isBaseOptional && guest.template),
+    );
     const nodes = own.map(({ node }) => node);
     if (nodes.join() !== expected.join())
       return [`offered on [${nodes.join()}] instead of [${expected.join()}]`];

@@ -125,7 +125,8 @@ export class Person implements Observer {
     const isReplaced = steps.some((step) => step.do === 'add-guest');
     if (isOriginal(guest) || isReplaced) oracle.recordStranger(guest);
     if (isOriginal(guest)) oracle.expect(consequence);
-    else if (action === 'move-source') oracle.expect({ nodes: operation.nodes.with(0, getOtherNode(guest)) });
+    else if (action !== 'replace-ours')
+      oracle.expect({ nodes: operation.nodes.slice(1), isBaseOptional: true });
     oracle.unseen = guest;
   }
 }
@@ -160,7 +161,7 @@ function planAction(action: Action, scene: Scene): { steps: ControlStepInput[]; 
     { do: 'add-guest', cluster: guest.clusterId, guest: other },
   ];
   const successor = buildSuccessor(scene);
-  const otherNode = getOtherNode(guest);
+  const otherNode = guest.node === 'pve1' ? 'pve2' : 'pve1';
   switch (action) {
     case 'delete-source':
       return { steps: [removal], consequence: { isOriginalGone: true } };
@@ -187,10 +188,6 @@ function planAction(action: Action, scene: Scene): { steps: ControlStepInput[]; 
         consequence: {},
       };
   }
-}
-
-function getOtherNode({ node }: Guest): string {
-  return node === 'pve1' ? 'pve2' : 'pve1';
 }
 
 /** Builds a template like a guest, with another identity and content. Only that of the original keeps the name. */
