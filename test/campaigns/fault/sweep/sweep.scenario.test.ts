@@ -16,17 +16,17 @@ describe('the sweep of an update in place', () => {
 describe('the sweep of a replica', () => {
   // Naming the cases saves the recording, which costs more than they do.
   const operation = 'replica-zfs';
-  const migration = {
-    phase: 'REPLICA.MIGRATING',
-    request: 'POST /nodes/pve1/qemu/{vmid}/migrate',
-    task: { type: 'qmigrate', ms: 1500 },
+  const clone = {
+    phase: 'REPLICA.CLONING',
+    request: 'POST /nodes/pve1/qemu/9000/clone',
+    task: { type: 'qmclone', ms: 360 },
   };
   const samples: Case[] = [
     { operation, phase: 'REPLICA.PLANNED', action: 'source-becomes-vm' },
     { operation, phase: 'REPLICA.CLONING', action: 'source-becomes-template' },
     { operation, phase: 'REPLICA.CLONING', action: 'edit-source' },
     { operation, phase: 'REPLICA.CLONING', action: 'replace-ours' },
-    { operation, fault: { point: migration, kind: 'task-hangs', isLasting: false } },
+    { operation, fault: { point: clone, kind: 'task-hangs', isLasting: false } },
   ];
 
   test.each(samples.map((item) => [nameCase(item), item] as const))('survives %s', async (_name, item) => {
