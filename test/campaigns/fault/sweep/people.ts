@@ -198,7 +198,7 @@ function buildSuccessor({ state, guest }: Scene): GuestInput {
     { vmid, name: isOriginal(guest) ? guest.name : `machine-${vmid}` },
     { type, storage, image: 'successor' },
   );
-  const identity =
+  const identity: Record<string, string> =
     type === 'lxc'
       ? { net0: 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:22:22:22' }
       : { ...otherIdentity, smbios1: 'uuid=22222222-2222-4222-8222-222222222222' };
