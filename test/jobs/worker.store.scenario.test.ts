@@ -11,8 +11,9 @@ test("the worker detects another process's database changes within seconds, even
   const world = buildWorld({ nodes: 2, local: 1, shared: 0 });
   environment = await createTestEnvironment({ world, intervals: { runMs: 60 * second } });
   const { store, clock, drive } = environment;
+  // `drive` does not see this store, so it would let any amount of time pass while PostgreSQL answers.
   const write = (paused: boolean) =>
-    drive(store.prisma.cluster.update({ where: { id: clusterId }, data: { paused } }));
+    store.prisma.cluster.update({ where: { id: clusterId }, data: { paused } });
   const countRuns = () => store.prisma.replicationRun.count();
   await environment.settle(environment.boot());
   await write(true);
