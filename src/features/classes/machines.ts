@@ -43,9 +43,9 @@ export async function syncMachines(
   return { machines: await readMachines(prisma, classId), taken: new Set(byVmid.keys()) };
 }
 
-/** Updates the idle classes whose guests a scan did not find where they are recorded. */
+/** Updates the idle classes whose guests a scan did not find as they are recorded. */
 export async function syncScannedMachines({ store, client, observation }: RecordedScan): Promise<void> {
-  const nodes = new Map(observation.guests.map(({ vmid, node }) => [vmid, node]));
+  const guests = new Map(observation.guests.map((guest) => [guest.vmid, guest]));
   const rows = await store.prisma.classMachine.findMany({
     where: {
       clusterId: observation.clusterId,
@@ -53,13 +53,19 @@ export async function syncScannedMachines({ store, client, observation }: Record
       OR: [{ state: 'PRESENT' }, { state: 'MISSING', managed: false }],
       class: { state: { not: 'DELETED' }, runs: { none: { status: { not: 'FINISHED' } } } },
     },
-    select: { classId: true, vmid: true, node: true, state: true },
+    select: { classId: true, vmid: true, node: true, state: true, name: true, managed: true },
   });
-  const changed = rows.filter(
-    ({ vmid, node, state }) => nodes.get(vmid ?? 0) !== (state === 'PRESENT' ? node : undefined),
-  );
+  const changed = rows.filter((row) => {
+    const guest = guests.get(row.vmid ?? 0);
+    return guest?.node !== (row.state === 'PRESENT' ? row.node : undefined) || hasOtherName(row, guest);
+  });
   for (const id of new Set(changed.map(({ classId }) => classId)))
     await ignoreProxmoxError(syncMachines(store, client, id));
+}
+
+/** Returns whether a managed guest is listed under another name. It has then been renamed or replaced. */
+function hasOtherName(row: Pick<MachineRow, 'name' | 'managed'>, guest?: { name?: string }): boolean {
+  return row.managed && guest?.name !== undefined && guest.name !== row.name;
 }
 
 interface IdentityCheck extends Pick<Store, 'prisma'> {
@@ -73,7 +79,7 @@ interface IdentityCheck extends Pick<Store, 'prisma'> {
 
 /**
  * Returns whether the row's VMID now belongs to a different guest. Queries Proxmox only if the guest was
- * missing, two rows share the VMID, or a failed removal may have deleted the guest.
+ * missing or has another name, two rows share the VMID, or a failed removal may have deleted the guest.
  */
 async function isVmidReused({
   prisma,
@@ -87,7 +93,8 @@ async function isVmidReused({
   if (clusterId === null || vmid === null || !byVmid.has(vmid)) return false;
   const needsCheck = isShared || (managed && state === 'MISSING');
   if (needsCheck) return !(await isSameGuest(prisma, client, { ...row, vmid }));
-  return managed && hasFailedRemoval && isReplaced(prisma, client, { ...row, vmid });
+  const isInDoubt = (managed && hasFailedRemoval) || hasOtherName(row, byVmid.get(vmid));
+  return isInDoubt && isReplaced(prisma, client, { ...row, vmid });
 }
 
 /** Returns whether a readable, unlocked guest that the class did not create has the row's VMID. */

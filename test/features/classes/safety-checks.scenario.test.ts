@@ -510,3 +510,16 @@ test('a class releases a VMID that another guest has taken after a failed remova
 
   expect(await lab.prisma.classMachine.count({ where: { vmid: lab.vmid } })).toBe(0);
 });
+
+test.each([
+  ['keeps a VM that was renamed', {}, 1],
+  ['releases a VMID that another guest has taken', { ...otherIdentity, description: null }, 0],
+])('a scan %s', async (_name, change, rows) => {
+  const lab = await openClass();
+  await lab.set(lab.vmid, { ...change, name: 'payroll' });
+  await lab.control({ do: 'broadcast' });
+
+  await lab.drive(lab.replicator.scan(clusterId));
+
+  expect(await lab.prisma.classMachine.count({ where: { vmid: lab.vmid } })).toBe(rows);
+});
