@@ -146,6 +146,7 @@ export {
   cloneOptionsSchema,
   formatCloneState,
   formatInitialState,
+  hasPartialVolumes,
   linkedCopy,
   linkedMigration,
   readCloneState,
@@ -153,6 +154,7 @@ export {
   requireVmid,
   type CloneOptionsInput,
   type CloneState,
+  type LeftVolume,
   type SourceRoute,
 } from './step-state.ts';
 export {

@@ -148,6 +148,8 @@ export const leftVolumesSchema = z.array(
     vmid: z.int(),
     /** Whether a task of the step provably created the volume. Otherwise, its origin is unknown. */
     isProven: z.boolean().optional(),
+    /** The error that kept the rollback from deleting the volume. */
+    error: z.string().optional(),
   }),
 );
 
@@ -172,6 +174,8 @@ const cloneStateSchema = z.object({
     .object({
       volumes: z.array(z.object({ node: z.string(), volume: z.string(), ctime: z.number().optional() })),
       isRequested: z.boolean(),
+      /** The error with which that request failed. */
+      error: z.string().optional(),
     })
     .optional(),
   /** Whether a capture must start the teacher VM again, how often it was started before, and whether it stayed off. */
@@ -213,6 +217,11 @@ const volumeStateSchema = z.looseObject({
 /** Parses the recorded volumes in the `parameters` of any step, and keeps the other keys. */
 export function readVolumeState(parameters: string): z.output<typeof volumeStateSchema> {
   return volumeStateSchema.parse(JSON.parse(parameters));
+}
+
+/** Returns whether a step's rollback has recorded partial volumes, even if the rest of its state is invalid. */
+export function hasPartialVolumes({ parameters }: Pick<StepRow, 'parameters'>): boolean {
+  return 'partial' in readVolumeState(parameters);
 }
 
 /** Parses an update step's `parameters`. @throws {ZodError} If the stored state is invalid. */

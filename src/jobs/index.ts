@@ -8,6 +8,7 @@
 export { repeatedWriteCode } from './attempt.ts';
 export { JobError } from './errors.ts';
 export { JobEvents, type ClusterScanned } from './events.ts';
+export { describeException, isInterruption } from './exceptions.ts';
 export {
   Stopped,
   type ClusterScheduler,

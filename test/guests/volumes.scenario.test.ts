@@ -166,6 +166,18 @@ describe('a rollback', () => {
     expect(await lab.reported()).toMatchObject([{ volume: partialId, isProven: true }]);
   });
 
+  test.each([
+    { kind: 'task-fails', type: 'qmcreate', message: 'condition 4711' },
+    { kind: 'refuse', status: 403, reason: 'condition 4711', method: 'POST', path: '/qemu' },
+  ] as const)('reports why the holder was not created ($kind)', async (fault) => {
+    const lab = await openMigration();
+    await lab.control({ do: 'fault-on', fault });
+    await lab.cancel();
+    expect(await listProblems(lab.store, lab.clock)).toContainEqual(
+      expect.objectContaining({ code: 'UNREFERENCED_VOLUMES', message: expect.stringContaining('4711') }),
+    );
+  });
+
   test.each<[string, object, 'lxc'?]>([
     ['has other notes', { config: { description: 'mine' } }],
     ['has moved', { node: 'pve1' }],

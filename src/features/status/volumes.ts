@@ -1,12 +1,12 @@
 import { onNode } from '../../domain/host-commands.ts';
 import { createProblem } from '../../domain/problem.ts';
-import { readLeftVolumes } from '../../guests/index.ts';
+import { readLeftVolumes, type LeftVolume } from '../../guests/index.ts';
 import { quoteShell } from '../../lib/shell.ts';
-import type { ProblemSource } from './problem.ts';
+import { addSentence, type ProblemSource } from './problem.ts';
 
 /** Reports each unused volume that a step found. Its own subject keeps a full storage from replacing it. */
 export const readVolumeProblems: ProblemSource = async ({ prisma }, clusterIds) =>
-  (await readLeftVolumes(prisma, clusterIds)).map(({ clusterId, node, volume, isProven }) =>
+  (await readLeftVolumes(prisma, clusterIds)).map(({ clusterId, node, volume, isProven, error }) =>
     createProblem(
       { clusterId, node },
       {
@@ -17,9 +17,14 @@ export const readVolumeProblems: ProblemSource = async ({ prisma }, clusterIds) 
         discriminator: `${node}/${volume}`,
         title: isProven ? 'Volume left behind' : 'Volume of unknown origin',
         message: isProven
-          ? `An interrupted copy left volume ${volume} on ${node}. No guest in this cluster uses it, and it takes space until it is deleted`
+          ? describeLeftVolume({ node, volume, error })
           : `No guest in this cluster uses volume ${volume} on ${node}, and its origin is unknown. Delete it only if nobody needs its data`,
         remedy: { commands: [onNode(node, `pvesm free ${quoteShell(volume)}`)] },
       },
     ),
   );
+
+function describeLeftVolume({ node, volume, error }: Pick<LeftVolume, 'node' | 'volume' | 'error'>): string {
+  const text = `An interrupted copy left volume ${volume} on ${node}. No guest in this cluster uses it, and it takes space until it is deleted`;
+  return error === undefined ? text : addSentence(text, `Template Hub could not delete it: ${error}`);
+}

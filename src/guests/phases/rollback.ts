@@ -14,8 +14,10 @@ import {
   awaitTask,
   cloneSourceNodes,
   describeSurvival,
+  describeTaskFailure,
   hasCloned,
   hasRunningTask,
+  isSuccess,
   cloneTaskFilter,
 } from '../tasks.ts';
 import { findUnreferencedVolumes, addLeftVolumes, markProven } from '../volumes.ts';
@@ -46,7 +48,9 @@ export async function rollbackPhase(context: StepContext, step: StepRow): Promis
   const holding = ownership === 'ABSENT' ? await requestHolder(context, step) : undefined;
   if (holding !== undefined) return holding;
   const state = readCloneState(step);
-  const left = markProven(await findUnreferencedVolumes(context, step), state.partial?.volumes);
+  const error = result && !isSuccess(result) ? describeTaskFailure(result).message : state.partial?.error;
+  const found = markProven(await findUnreferencedVolumes(context, step), state.partial?.volumes);
+  const left = found.map((volume) => (volume.isProven ? { ...volume, error } : volume));
   return finishRollback(context, step, addLeftVolumes(state, left));
 }
 

@@ -9,7 +9,7 @@
 import { toIncompleteName } from '../../inventory/lineage/incomplete-name.ts';
 import { markDescription, unknownGeneration } from '../../inventory/lineage/marker.ts';
 import { signMarker } from '../../inventory/proof/signature.ts';
-import type { StepContext, StepRow } from '../../jobs/index.ts';
+import { describeException, isInterruption, type StepContext, type StepRow } from '../../jobs/index.ts';
 import { createVm } from '../../proxmox/endpoints/guest-tasks.ts';
 import { listStorageDefinitions } from '../../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
@@ -51,7 +51,7 @@ export async function reportContainerVolumes(context: StepContext, step: StepRow
 
 /**
  * Requests the holder of the recorded volumes that are unchanged. The step's VMID must be free. The request is not
- * repeated once it has ended, so the rollback reports the volumes if another guest takes the VMID or the deletion fails.
+ * repeated once it has ended, however it ends. The rollback then reports the volumes that remain.
  *
  * @returns Undefined if there is nothing to request.
  */
@@ -75,9 +75,18 @@ export async function requestHolder(context: StepContext, step: StepRow): Promis
   };
   // After a crash, the holder must not look like a guest that survived the last task.
   const idle = await journal.writeStep(step, { upid: null });
-  const upid = (await ignoreProxmoxError(createVm(client, place, { set, signal }))) ?? null;
-  const parameters = formatCloneState({ ...state, partial: { ...partial, isRequested: true } });
+  const { upid, error } = await createVm(client, place, { set, signal }).then(
+    (started) => ({ upid: started, error: undefined }),
+    (cause: unknown) => ({ upid: null, error: describeRefusal(context, cause) }),
+  );
+  const parameters = formatCloneState({ ...state, partial: { ...partial, isRequested: true, error } });
   return journal.writeStep(idle, { upid, parameters });
+}
+
+function describeRefusal({ logger, signal }: StepContext, error: unknown): string {
+  if (isInterruption(error, signal)) throw error;
+  logger.warn({ err: error }, 'Failed to create the guest that deletes the volumes of an interrupted copy');
+  return describeException(error).message;
 }
 
 /** Returns whether a guest is the step's unlocked holder. Anyone can copy a marker, so it must have no other disk. */

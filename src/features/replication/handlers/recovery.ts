@@ -2,6 +2,7 @@
 import {
   classifyOwnership,
   formatCloneState,
+  hasPartialVolumes,
   inspectVmid,
   readCloneState,
   type GuestInspection,
@@ -152,7 +153,7 @@ export interface Reopening {
 }
 
 /**
- * Decides how to recover a leftover step: release its VMID if the guest is gone, mark it DONE if the template
+ * Decides how to recover a leftover step: release its VMID if nothing is left, mark it DONE if the template
  * is complete, or else resume or roll it back in this run. Leaves it unchanged if the plan cannot determine
  * whether the replica is needed.
  */
@@ -177,7 +178,8 @@ export function reopenStep(
   if (inspection === undefined) return { step, change: {}, active: !offline?.has(step.cloneSourceNode) };
   if (inspection.state === 'hidden') return { step, change: {}, active: request?.retry !== true };
   const ownership = classifyOwnership(inspection, step);
-  if (ownership === 'ABSENT' || ownership === 'FOREIGN')
+  // Only the rollback deletes or reports the partial volumes that it has recorded.
+  if ((ownership === 'ABSENT' || ownership === 'FOREIGN') && !hasPartialVolumes(step))
     return { step, change: { vmid: null }, active: false };
   const finished =
     ownership === 'OURS' &&

@@ -40,6 +40,14 @@ test('reopenStep releases the VMID of a failed step if the cloned guest no longe
   });
 });
 
+test('reopenStep finishes a rollback that has deleted its guest, but not yet its partial volumes', () => {
+  const partial = { volumes: [{ node: 'pve2', volume: 'data:vm-100-disk-0' }], isRequested: false };
+  const parameters = formatCloneState({ ...readCloneState(failed), verdict: 'FAIL', partial });
+  const leftover = { step: { ...failed, parameters }, inspection: { state: 'absent' } } as const;
+  const { change } = reopenStep(leftover, { runId: 2, plan: planWith('EXCLUDED') });
+  expect(change).toMatchObject({ phase: 'ROLLING_BACK' });
+});
+
 test('reopenStep prevents a new copy if the node is unreachable', () => {
   expect(
     reopenStep({ step: failed, inspection: undefined }, { runId: 2, plan: planWith('PLANNED') }),
