@@ -36,8 +36,12 @@ export interface StepHandler {
   readonly createsGuest: boolean;
   /** Returns the concurrency group whose limits apply to the step in its current phase. */
   concurrencyGroup(step: StepRow): ConcurrencyGroup;
-  /** Returns whether the step may start alongside the other active steps of the same kind. */
-  canStart?(step: StepRow, active: readonly StepRow[]): boolean;
+  /**
+   * Returns whether the step may start alongside the other active steps of the same kind.
+   *
+   * @param blocked - The run's blocked rollbacks, of any kind. `active` omits them, because they count toward no limit.
+   */
+  canStart?(step: StepRow, active: readonly StepRow[], blocked: readonly StepRow[]): boolean;
   /**
    * Estimates how many bytes to subtract from the remaining work because more steps will run in parallel
    * later. Both lists contain only steps of this handler's kind.

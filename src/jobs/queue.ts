@@ -1,4 +1,5 @@
 import { isWaitingUntil } from '../lib/clock.ts';
+import { parseUpid } from '../proxmox/tasks/upid.ts';
 import type { Engine } from './handlers.ts';
 import { finalPhases, type RunKind, type RunRow, type StepRow } from './rows.ts';
 import type { EngineCluster } from './runtime.ts';
@@ -112,4 +113,23 @@ export function isDue(
   now: number,
 ): boolean {
   return !isWaitingUntil(notBefore, now, errorCode === 'QUIET_HOURS' ? maxQuietMs : maxBackoffMs);
+}
+
+/** How long a rollback's task may be silent before other work stops waiting for it. */
+const rollbackPatienceMs = 60_000;
+
+/**
+ * Returns whether a step is a rollback that cannot advance, because it waits for a lock, a retry or a silent task.
+ * That wait may never end, so such a step holds neither a concurrency slot nor its cluster. Any other rollback goes
+ * first, because it frees space.
+ */
+export function isBlockedRollback(
+  step: Pick<StepRow, 'phase' | 'waitingFor' | 'notBefore' | 'upid' | 'progressAt'>,
+  now: number,
+): boolean {
+  if (step.phase !== 'ROLLING_BACK') return false;
+  if (step.waitingFor !== null || !isDue(step, now)) return true;
+  if (step.upid === null) return false;
+  const activeAt = Math.max(parseUpid(step.upid).startTime * 1000, step.progressAt?.getTime() ?? 0);
+  return now - activeAt >= rollbackPatienceMs;
 }

@@ -2,11 +2,12 @@ import type { HubEventKind } from '../../prisma/generated/sqlite/enums.ts';
 import type { Reason } from '../domain/reason.ts';
 import { computeBackoff } from '../lib/backoff.ts';
 import { createWakeSignal } from '../lib/concurrency.ts';
+import { stopTask } from '../proxmox/endpoints/tasks.ts';
 import type { Database } from '../store/database.ts';
 import { discountQueueTime } from './advance.ts';
 import { describeException, isInterruption } from './exceptions.ts';
 import { Cancelled, type PlanFailure, type RunContext, type RunHandler } from './handlers.ts';
-import { clusterLeaseName } from './lease.ts';
+import { clusterLeaseName, guardClient } from './lease.ts';
 import { sumSteps } from './progress.ts';
 import { isFinal, type RunOutcome, type RunRow, type StepRow } from './rows.ts';
 import { abandonStep } from './step-executor.ts';
@@ -47,8 +48,10 @@ async function executeWithRetries(context: RunContext, run: RunRow, cancelled: A
       return await executeOnce(context, run, cancelled);
     } catch (error) {
       if (isInterruption(error, context.signal)) throw error;
-      if (error instanceof CancellationStalled)
+      if (error instanceof CancellationStalled) {
+        await stopTasks(context, run);
         return abandonRun(context, run, { code: error.code, message: error.message });
+      }
       logger.error({ err: error, runId: run.id, attempt }, 'Run failed with an unexpected error');
       if (attempt >= settings.attempts) return abandonRun(context, run, describeException(error));
     }
@@ -61,6 +64,21 @@ async function executeOnce(context: RunContext, run: RunRow, cancelled: AbortSig
   if (failure !== undefined && !(await hasSteps(context, run))) return finish(context, run);
   const executed = (await executeSteps(context, run, cancelled)) && (await followUp(context, run, cancelled));
   return executed ? finish(context, run) : requeue(context, run);
+}
+
+/**
+ * Tries to stop the tasks that a run's steps would otherwise let finish, such as a deletion. A hung task may hold the
+ * lock of its storage, which every other copy needs.
+ */
+async function stopTasks(context: RunContext, run: RunRow): Promise<void> {
+  const { engine, cluster, lease, signal } = context;
+  for (const step of await readSteps(context, run)) {
+    if (isFinal(step) || step.upid === null) continue;
+    await stopTask(guardClient(cluster.client, lease), step.upid, { signal }).catch((error: unknown) => {
+      if (isInterruption(error, signal)) throw error;
+      engine.logger.warn({ err: error, stepId: step.id }, 'Failed to stop the task of a cancelled step');
+    });
+  }
 }
 
 /** Fails a run's unfinished steps and finishes it, skipping whatever throws, so that the cluster becomes free. */

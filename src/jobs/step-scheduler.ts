@@ -9,7 +9,7 @@ import {
   type RunContext,
   type StepResources,
 } from './handlers.ts';
-import { maxBackoffMs, findNextRun, isDue, mustYield, runPriorities } from './queue.ts';
+import { maxBackoffMs, findNextRun, isBlockedRollback, isDue, mustYield, runPriorities } from './queue.ts';
 import { isFinal, type RunRow, type StepRow } from './rows.ts';
 import { abandonStep, runStep } from './step-executor.ts';
 import { readPredecessors } from './step-state.ts';
@@ -120,7 +120,13 @@ async function startReadySteps(execution: Execution): Promise<RemainingWork> {
     );
   const nextRetryAt = findNextRetry(open, now);
   return {
-    state: classifyRemainingWork(engine.handlers, { open, isYielding, active: active.size, nextRetryAt }),
+    state: classifyRemainingWork(engine.handlers, {
+      open,
+      isYielding,
+      active: active.size,
+      nextRetryAt,
+      now,
+    }),
     nextRetryAt,
   };
 }
@@ -132,13 +138,12 @@ function classifyRemainingWork(
     isYielding: boolean;
     active: number;
     nextRetryAt: number;
+    now: number;
   },
 ): RemainingWork['state'] {
-  const { open, isYielding, active, nextRetryAt } = facts;
-  // A rollback may wait for a task that never ends, such as the one for which an earlier run was cancelled.
+  const { open, isYielding, active, nextRetryAt, now } = facts;
   const isDetached = (step: StepRow) =>
-    (step.phase === 'ROLLING_BACK' && step.waitingFor !== null) ||
-    (steps[step.kind].isDetached?.(step) ?? false);
+    isBlockedRollback(step, now) || (steps[step.kind].isDetached?.(step) ?? false);
   const isWaiting = open.every((step) => step.phase === 'PLANNED' || isDetached(step));
   if (active > 0) return isWaiting && open.some(isDetached) ? 'DETACHED' : 'ACTIVE';
   if (open.length === 0) return 'NONE';
@@ -174,7 +179,10 @@ async function startPlannedSteps(execution: Execution, steps: readonly StepRow[]
   const working = steps
     .filter(({ id }) => active.has(id))
     .map((step) => (step.phase === 'PLANNED' ? (active.get(step.id) ?? step) : step));
-  const selected = selectSteps(handlers, { ready, running: [...working, ...backingOff], all: steps, limits });
+  const { running = [], blocked } = Object.groupBy([...working, ...backingOff], (step) =>
+    isBlockedRollback(step, now) ? 'blocked' : 'running',
+  );
+  const selected = selectSteps(handlers, { ready, running, all: steps, limits }, blocked);
   for (const step of selected) startStep(execution, step);
   if (selected.length > 0)
     await updateOverlap(
@@ -249,11 +257,12 @@ async function updateOverlap(
 function selectSteps(
   { steps: handlers }: JobHandlers,
   { ready, running, all, limits }: Parameters<ConcurrencyGroup>[0],
+  blocked: readonly StepRow[] = [],
 ): StepRow[] {
   const admitted: StepRow[] = [];
   for (const step of ready) {
     const listActive = () => [...running, ...admitted].filter(({ kind }) => kind === step.kind);
-    if (handlers[step.kind].canStart?.(step, listActive()) ?? true) admitted.push(step);
+    if (handlers[step.kind].canStart?.(step, listActive(), blocked) ?? true) admitted.push(step);
   }
   const getGroup = (step: StepRow) => handlers[step.kind].concurrencyGroup(step);
   const active = Map.groupBy(running, getGroup);

@@ -1,6 +1,6 @@
 /** Tests that neither an exception nor a hang in a handler keeps a run from finishing. */
 import { expect, onTestFinished, test } from 'vitest';
-import type { Engine, RunHandler, StepHandler } from '../../src/jobs/handlers.ts';
+import type { ConcurrencyGroup, Engine, RunHandler, StepHandler } from '../../src/jobs/handlers.ts';
 import { LeaseLostError } from '../../src/jobs/lease.ts';
 import { cancelRun, waitForRun } from '../../src/jobs/run-control.ts';
 import { submitRun } from '../../src/jobs/submission.ts';
@@ -13,23 +13,34 @@ const throwBug = (): never => {
   throw new TypeError('bug');
 };
 
+const upid = 'UPID:pve1:00000001:00000001:00000001:qmdestroy:501:root@pam:';
+
 interface Setup {
   /** Replaces phases of the first step. The second step is healthy. */
   phases?: Partial<StepHandler['phases']>;
   parameters?: string;
   run?: RunHandler;
   hasSteps?: boolean;
+  /** Replaces the concurrency group, which has no limit. */
+  group?: ConcurrencyGroup;
   /** Called after ten minutes. */
   meanwhile?: (engine: Engine) => Promise<unknown>;
 }
 
 /** Executes a run of two steps with the default settings, for half an hour. */
-async function execute({ phases = {}, parameters = '{}', run = {}, hasSteps = true, meanwhile }: Setup) {
+async function execute({
+  phases = {},
+  parameters = '{}',
+  run = {},
+  hasSteps = true,
+  group,
+  meanwhile,
+}: Setup) {
   const lab = await createTestEnvironment({ world: buildWorld({ nodes: 1, local: 0, shared: 0 }) });
   onTestFinished(() => lab.close());
   const healthy = {
     PLANNED: ({ journal }, step) =>
-      journal.writeStep(step, { phase: 'PREPARING', vmid: 500 + step.id, upid: 'task' }),
+      journal.writeStep(step, { phase: 'PREPARING', vmid: 500 + step.id, upid }),
     PREPARING: ({ journal }, step) => journal.writeStep(step, { phase: 'DONE' }),
     ROLLING_BACK: ({ journal }, step) => journal.writeStep(step, { phase: 'FAILED', vmid: null }),
   } satisfies StepHandler['phases'];
@@ -45,7 +56,7 @@ async function execute({ phases = {}, parameters = '{}', run = {}, hasSteps = tr
     },
     uninterruptible: [],
     createsGuest: true,
-    concurrencyGroup: () => selectAll,
+    concurrencyGroup: () => group ?? selectAll,
   });
   const runs = { ...base.handlers.runs, REPLICATION: run };
   const engine: Engine = { ...base, handlers: { ...base.handlers, runs } };
@@ -75,7 +86,7 @@ test('an exception uses an attempt and keeps the task, and the last attempt roll
     errorMessage: expect.stringContaining('TypeError: bug'),
     steps: [{ phase: 'FAILED', vmid: null }, { phase: 'DONE' }],
   });
-  expect(tasks).toEqual(Array.from({ length: 8 }, () => 'task'));
+  expect(tasks).toEqual(Array.from({ length: 8 }, () => upid));
 });
 
 test('a lost lease uses no attempt', async () => {
@@ -129,4 +140,13 @@ test('a rollback that waits for Proxmox lets other runs pass', async () => {
   };
   expect(await execute({ phases, meanwhile })).toMatchObject({ steps: [{ phase: 'ROLLING_BACK' }, {}] });
   expect(hasPassed).toBe(true);
+});
+
+const oneAtATime: ConcurrencyGroup = ({ ready, running }) => (running.length > 0 ? [] : ready.slice(0, 1));
+
+test('a rollback that waits for Proxmox gives up its concurrency slot', async () => {
+  const phases = { PREPARING: throwBug, ROLLING_BACK: hang };
+  expect(await execute({ phases, group: oneAtATime })).toMatchObject({
+    steps: [{ phase: 'ROLLING_BACK' }, { phase: 'DONE' }],
+  });
 });

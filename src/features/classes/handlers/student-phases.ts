@@ -73,10 +73,15 @@ export async function saveStudentIdentity(
  * Delays a step while an earlier step for the same guest is rolled back, because both steps use the same
  * VMID.
  */
-export function canStartStudent(step: StepRow, active: readonly StepRow[]): boolean {
-  if (step.kind === 'CLASS_TEACHER') return active.every(({ classId }) => classId !== step.classId);
+export function canStartStudent(
+  step: StepRow,
+  active: readonly StepRow[],
+  blocked: readonly StepRow[],
+): boolean {
+  const others = [...active, ...blocked.filter(({ kind }) => kind === step.kind)];
+  if (step.kind === 'CLASS_TEACHER') return others.every(({ classId }) => classId !== step.classId);
   const { student } = readCloneState(step).recipe;
-  return student === undefined || active.every((other) => readCloneState(other).recipe.student !== student);
+  return student === undefined || others.every((other) => readCloneState(other).recipe.student !== student);
 }
 
 /** Handles the PLANNED phase: claims the reserved VMID and, after a reset, selects the old pool and power state. */
@@ -145,8 +150,8 @@ export async function registerStudentPhase(context: StepContext, step: StepRow):
     !rules || rules.isExempt(id) ? [] : toAclEntry(vmid, id, rules.role),
   );
   const entries = row ? listAclEntries(row, vmid, wanted) : [];
-  // After a crash, another guest may have the VMID. The student must not get access to that guest.
-  if (entries.length > 0 && !(await findOwnGuest(context, step, []))) return step;
+  // Another guest may have the VMID by now. It must neither be opened to the student nor recorded as theirs.
+  if (!(await findOwnGuest(context, step, []))) return step;
   const warnings = [];
   // An entry for Template Hub's own account may restrict that account, so it is added last.
   const rank = ({ id }: AclEntry) => Number(isOwnUser(context.client, id));

@@ -33,3 +33,23 @@ describe('the sweep of a replica', () => {
     expect(await executeCase(item)).toEqual({ findings: {}, remedies: [] });
   });
 });
+
+test("cancelling stops a hung deletion, which holds its storage's lock", async () => {
+  const migration = { phase: 'REPLICA.MIGRATING', request: 'POST /nodes/pve1/qemu/{vmid}/migrate' };
+  const deletion = {
+    phase: 'REPLICA.ROLLING_BACK',
+    request: 'DELETE /nodes/pve1/qemu/{vmid}',
+    task: { type: 'qmdestroy', ms: 200 },
+  };
+  const { findings } = await executeCase({
+    operation: 'replica-lvmthin',
+    provocation: { point: migration, kind: '403', isLasting: true },
+    fault: { point: deletion, kind: 'task-hangs', isLasting: false },
+  });
+  expect(findings).toEqual({});
+});
+
+test("a VM that replaces a student's just before it is recorded does not become the student's", async () => {
+  const item = { operation: 'class', phase: 'CLASS_STUDENT.REGISTERING', action: 'replace-ours' } as const;
+  expect(await executeCase(item)).toEqual({ findings: {}, remedies: [] });
+});
